@@ -14,6 +14,7 @@ import type { RankedRounds } from '../../core/consensus/rankedRounds'
 import type { Signer } from '../../core/crypto/ed25519'
 import type { AgentRecord, Genesis } from '../../core/schema'
 import type { MessageOf } from '../../core/encoding/wire'
+import { AwakeClock } from '../awakeClock'
 import type { CoreEvent, Effect, RequestName, SharedEffect } from './messages'
 import { Outbox } from './outbox'
 import type { SentRequest } from './outbox'
@@ -27,6 +28,11 @@ import { AgentIndex, AgentTimes } from '../network/agentIndex'
  * slots.
  */
 const ABSENT_AFTER_SLOTS = 5
+/**
+ * A running node has an input at least every second slot, when its presence message is due. A gap
+ * of more slots than this is an interruption.
+ */
+const MAX_INPUT_GAP_SLOTS = 5
 
 /**
  * An unanswered request. `hashes` lists the requested blocks, and `from` is the first height of a
@@ -43,6 +49,13 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   /** When each agent was last seen, on the clock that the room's validators share (room time). */
   readonly lastSeen: AgentTimes
   readonly clock: RoomClock
+  /**
+   * Is read in room time at every input. A timeout that leads to an irreversible step must run
+   * without interruption on this clock.
+   */
+  readonly awake: AwakeClock
+  /** The newest timestamp that a quorum has voted for, cached for one round. */
+  #certified = { round: 0, timestamp: 0 }
   /**
    * The highest height at which the store refused to record this node's vote or proposal, because
    * the key may already have signed a conflicting message elsewhere (R6). The node counts itself as
@@ -83,10 +96,56 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     super()
     this.lastSeen = new AgentTimes(agentIndex)
     this.clock = new RoomClock(agentIndex)
+    this.awake = new AwakeClock(MAX_INPUT_GAP_SLOTS * tree.final.state!.config.slotMs)
+    this.awake.read(now)
     this.mempool = new Mempool(limits, () => prioritySenders(tree.final.state!, rules.genesis))
     this.publicKey = signer.publicKey
     this.head = tree.final
     this.localNow = now
+  }
+
+  /**
+   * Sets `now` and `localNow` for a new input.
+   * @returns whether room time has stepped back, as it does when a fast clock is corrected. Each
+   *   component must then reset its timers, which could otherwise be hours in the future.
+   */
+  setTime(localNow: number): boolean {
+    const { slotMs } = this.tree.final.state!.config
+    const before = this.now
+    this.awake.maxGapMs = MAX_INPUT_GAP_SLOTS * slotMs
+    if (this.clock.followsChain) this.clock.noteElapsed(localNow - this.localNow, slotMs)
+    this.localNow = localNow
+    if (this.clock.toRoom(localNow) < this.tree.final.header.timestamp) this.followChain()
+    // The next block builds on a notarised one, which may never become final by itself.
+    const certifiedAt = this.#certifiedTimestamp()
+    if (this.clock.toRoom(localNow) < certifiedAt - this.awake.maxGapMs) this.followChain(certifiedAt)
+    this.now = this.clock.toRoom(localNow)
+    this.awake.read(this.now)
+    if (this.now >= before - slotMs) return false
+    this.lastSeen.shift(this.now - before)
+    this.upkeepAt = 0
+    const record = this.rounds.record(this.rounds.round)
+    record.enteredAt = Math.min(record.enteredAt ?? this.now, this.now)
+    this.rounds.markDirty()
+    return true
+  }
+
+  /** Lets room time continue from a block's timestamp if that is ahead of the clocks. */
+  followChain(timestamp = this.tree.final.header.timestamp): void {
+    const { slotMs } = this.tree.final.state!.config
+    this.clock.follow(timestamp, this.localNow, { slotMs, intervalMs: this.rounds.intervalMs })
+  }
+
+  #certifiedTimestamp(): number {
+    const { round } = this.rounds
+    if (round !== this.#certified.round) {
+      const hashes = [...(this.rounds.peek(round - 1)?.notarisations.keys() ?? [])]
+      this.#certified = {
+        round,
+        timestamp: Math.max(0, ...hashes.map(hash => this.tree.get(hash)?.header.timestamp ?? 0))
+      }
+    }
+    return this.#certified.timestamp
   }
 
   get genesis(): Genesis {

@@ -405,28 +405,27 @@ export class NodeCore {
    * @param localNow the time on this device's clock, which the core converts to room time
    */
   handle(input: Input, localNow: number): Effect[] {
-    const now = this.#roomNow(localNow)
-    this.#context.now = now
-    this.#context.localNow = localNow
+    if (this.#context.setTime(localNow)) this.#resetTimers()
+    const { now } = this.#context
     this.#dispatch(input, now)
     this.#turns.observe(now)
     this.#settle(now)
     return this.#context.takeEffects()
   }
 
-  #roomNow(localNow: number): number {
-    const { clock, localNow: before } = this.#context
-    if (clock.followsChain) clock.noteElapsed(localNow - before, this.tree.final.state!.config.slotMs)
-    if (clock.toRoom(localNow) < this.tree.final.header.timestamp) this.#followChain(localNow)
-    return clock.toRoom(localNow)
+  #resetTimers(): void {
+    this.#contact.resetTimers(this.now)
+    this.#catchUp.resetTimers()
+    this.#ownTransactions.resubmitSoon()
   }
 
-  #followChain(localNow: number): void {
-    const { header, state } = this.tree.final
-    this.#context.clock.follow(header.timestamp, localNow, {
-      slotMs: state!.config.slotMs,
-      intervalMs: this.rounds.intervalMs
-    })
+  /**
+   * Returns for how long this node has run without sleep or a step of room time, or Infinity if
+   * there has been neither.
+   * @param now room time
+   */
+  uninterruptedMs(now: number): number {
+    return this.#context.awake.uninterruptedMs(now)
   }
 
   /** Converts a time on this device's clock to the room's shared clock, for views of this node. */
@@ -771,7 +770,7 @@ export class NodeCore {
 
   #onFinalised({ finals, stale, certificate }: Extract<ConsensusAction, { do: 'finalised' }>, now: number): void {
     const { height } = this.tree.final
-    if (this.#context.clock.followsChain) this.#followChain(this.#context.localNow)
+    if (this.#context.clock.followsChain) this.#context.followChain()
     const headers = this.light.note(finals, certificate)
     this.#snapshots.noteFinalised(finals, certificate)
     this.#finality.emitEvents(finals)

@@ -30,4 +30,9 @@ export class AgentTimes {
   set(agent: string, time: number): void {
     this.#times[this.agentIndex.numberOf(agent)] = time
   }
+
+  /** Adds `ms` to every timestamp, which preserves their ages when the clock steps by as much. */
+  shift(ms: number): void {
+    this.#times.forEach((time, number) => (this.#times[number] = time + ms))
+  }
 }

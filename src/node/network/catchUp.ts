@@ -120,6 +120,11 @@ export class CatchUp {
     return previous === undefined || previous.times % peers !== 0 || previous.at <= retryCutoff
   }
 
+  /** Allows every missing body to be requested again, after room time has stepped back. */
+  resetTimers(): void {
+    this.#bodyRequests.clear()
+  }
+
   /** Processes the next range if it has already arrived. */
   takeBuffered(now: number): void {
     if (this.#buffered.size === 0) return

@@ -110,6 +110,14 @@ export class PeerContact {
     this.#reconnectedAt = now
   }
 
+  /** Restarts every timer after room time has stepped back. */
+  resetTimers(now: number): void {
+    this.#pollAt = this.#presenceAt = this.#helloAt = 0
+    this.#reconnectedAt &&= now
+    this.#awaitingPeersSince &&= now
+    this.context.rounds.stayPassiveUntil(now)
+  }
+
   /** Delays voting until this node knows how far its peers have progressed. */
   delayVotingUntilSynced(now: number): void {
     if (this.#awaitingPeersSince !== null || this.#reconnectedAt !== null) this.#updateVotingDelay(now)

@@ -13,7 +13,7 @@
  * could be half of them, so the offset stays unchanged. A replayed message from an absent validator
  * would look like a slow clock, so samples with an outdated final height are ignored.
  *
- * Time never runs backwards. If most clocks were fast and get corrected, or users with correct
+ * Room time never falls behind the chain. If most clocks were fast and get corrected, or users with correct
  * clocks join a server with a wrong one, the newest final block can be minutes in the future. Room
  * time then continues from that block's timestamp, and each block takes slightly longer than its
  * interval until the clocks catch up.
@@ -143,7 +143,8 @@ export class RoomClock {
     // greater final height.
     if (clock <= samples[base + CLOCK]! && finalHeight <= samples[base + FINAL_HEIGHT]!) return
     const ahead = clock - own
-    if (!this.#hasSample(base) || ahead >= samples[base + AHEAD]! || own - samples[base + AT]! > SAMPLE_WINDOW_MS) {
+    const isOld = Math.abs(own - samples[base + AT]!) > SAMPLE_WINDOW_MS
+    if (!this.#hasSample(base) || ahead >= samples[base + AHEAD]! || isOld) {
       samples[base + AHEAD] = ahead
       samples[base + AT] = own
     }

@@ -137,6 +137,8 @@ export class StateSync {
   #begin(now: number): void {
     const { tree, genesis } = this.context
     const { final } = tree
+    // Room time may have stepped back since the retry was scheduled.
+    this.#retryAt = Math.min(this.#retryAt, now + RETRY_MS)
     if (this.#sync !== null || now < this.#retryAt || final.state === null) return
     const behind = this.#lagForSync()
     if (behind === 0) return

@@ -90,6 +90,8 @@ export class Production {
    * in the future, the attempt is recorded as waiting.
    */
   earliestStart(position: AttemptPosition, now: number): number {
+    // Room time may have stepped back since the last block was started.
+    this.#lastStart &&= Math.min(this.#lastStart, now)
     const decision = this.#decisionAt(position.height)
     const earliest = earliestProductionTime(this.#config, { lastStart: this.#lastStart, decision })
     if (earliest <= now) return earliest

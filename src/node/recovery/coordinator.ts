@@ -63,12 +63,8 @@ export class RecoveryCoordinator {
    * nor abstained. They are left out of the new validator set.
    */
   #call: { startedAt: number; sentAt: number; isSent: boolean; idle: readonly string[] } | null = null
-  /**
-   * When this node started or last resumed from sleep. Validators' silence is measured from this
-   * time.
-   */
+  /** When this node started, or was last interrupted. Validators' silence counts from this time. */
   #awakeSince: number
-  #tickedAt: number
   #due = { round: 0, at: 0 }
   /**
    * The height of the highest abstention record in the store. The authority may release a leaving
@@ -90,7 +86,7 @@ export class RecoveryCoordinator {
     readonly options: RecoveryOptions,
     rows: readonly VoteRow[]
   ) {
-    this.#awakeSince = this.#tickedAt = context.now
+    this.#awakeSince = context.now
     this.#storedUpTo = Math.max(0, ...rows.filter(row => row.kind === 'rest').map(row => row.height))
     this.ledger = new AbstentionLedger(context.genesis, this.#storedUpTo)
     this.#forcedRestart = new ForcedRestartTimer(context, options.anchorAfterMs ?? Infinity)
@@ -159,8 +155,10 @@ export class RecoveryCoordinator {
    */
   tick(now: number): number {
     const { rounds, tree, hasRecoveryRules } = this.context
-    if (now - this.#tickedAt > SILENCE_SLOTS * this.#slotMs) this.#awakeSince = now
-    this.#tickedAt = now
+    if (this.context.awake.uninterruptedMs(now) === 0) {
+      this.#awakeSince = now
+      this.#due.at = 0
+    }
     if (this.anchors.hasUnpublished) return this.#persistCheckpoint(now)
     if (this.own.isLeaving || tree.final.height === 0 || !(hasRecoveryRules || this.#forcedRestart.isEnabled))
       return Infinity

@@ -6,7 +6,7 @@ import type { PauseView } from '../../bridge/views'
 
 /**
  * How long missing validators have to return before the server starts a new room for a waiting
- * newcomer.
+ * newcomer. The wait starts again if the server sleeps or its clock steps, as `paused.since` does.
  */
 export const NEW_ROOM_AFTER_MS = 120_000
 

@@ -162,6 +162,8 @@ export class OwnAbstention {
   tick(now: number): number {
     const { stored, context } = this
     if (stored === null || this.active === null || this.isLeaving || this.#isAuthority) return Infinity
+    // Room time may have stepped back since the last message.
+    this.#repeatAt = Math.min(this.#repeatAt, now + REPEAT_MS)
     if (now < this.#repeatAt) return this.#repeatAt
     if (stored.until !== GOODBYE) this.#announce(stored)
     else

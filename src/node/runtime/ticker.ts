@@ -6,7 +6,7 @@ import type { Clock } from '../clock'
 
 /**
  * If two periodic runs are this far apart, the core is woken too, because its wake-up timer may be
- * just as late.
+ * just as late. A clock that was set back also wakes it, so that it requests a new wake-up time.
  */
 const LATE_BEAT_MS = 2000
 /**
@@ -46,14 +46,14 @@ export class Ticker {
   start(): void {
     const now = this.clock.now()
     const gap = now - this.lastBeatAt
-    if (now - this.#gapAt >= GAP_BUCKET_MS) {
+    if (Math.abs(now - this.#gapAt) >= GAP_BUCKET_MS) {
       this.#gaps = [0, ...this.#gaps.slice(0, GAP_BUCKETS - 1)]
       this.#gapAt = now
     }
     this.#gaps[0] = Math.max(this.#gaps[0] ?? 0, gap - this.intervalMs)
     this.lastBeatAt = now
     this.clock.after(this.intervalMs, () => this.start())
-    if (gap > LATE_BEAT_MS) this.wake()
+    if (gap > LATE_BEAT_MS || gap < 0) this.wake()
     this.beat()
   }
 

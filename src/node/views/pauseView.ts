@@ -18,10 +18,13 @@ export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8A
   const isCatchingUp = core.stateSync !== null || core.syncTarget > 0
   const waitMs = core.recoveryMode === 'none' ? 0 : RECOVERY_SLOTS * state.config.slotMs
   if (stalledAt === null || isCatchingUp || now < stalledAt + waitMs) return null
+  // A node that has just woken knows nothing about the room until its peers have had time to report.
+  const awakeMs = core.uninterruptedMs(now)
+  if (awakeMs < RECOVERY_SLOTS * state.config.slotMs) return null
   const silentSince = now - SILENCE_SLOTS * state.config.slotMs
   const validators = [...(rounds.setAt(rounds.round) ?? state.currentSet).weights.keys()]
   return {
-    since: core.localTime(stalledAt),
+    since: core.localTime(Math.max(stalledAt, now - awakeMs)),
     missing: validators
       .filter(key => !core.isPresent(key, silentSince))
       .map(publicKey => ({ publicKey, name: nameOf(fromHex(publicKey)!) })),
