@@ -79,7 +79,7 @@ export class Submitter {
     if (intent.kind === 'profile' && intent.status === 'active')
       throw badOption('An account cannot become active, because it has no node that could propose or vote.')
     if (via !== undefined) this.cluster.validators[via]!.requireRuntime()
-    const deadline = Date.now() + timeoutMs
+    const deadline = performance.now() + timeoutMs
     let job: Job | null = null
     const receipt = await this.waiters.limit(
       timeoutMs,
@@ -91,14 +91,14 @@ export class Submitter {
     const hasCaughtUp = (): true | null =>
       (this.cluster.entry(via)?.runtime!.chain.tree.final.height ?? Infinity) >= receipt.height || null
     if (hasCaughtUp() === null)
-      await this.waiters.until(Math.max(0, deadline - Date.now()), () => '', hasCaughtUp).catch(() => undefined)
+      await this.waiters.until(Math.max(0, deadline - performance.now()), () => '', hasCaughtUp).catch(() => undefined)
     return receipt
   }
 
   async #submitAsNode(validator: Validator, intent: TransactionIntent, timeoutMs: number): Promise<Receipt> {
     if (intent.kind === 'reanchor' || (intent.kind === 'meme' && intent.attach))
       throw badOption(`This transaction bypasses the mempool and has no receipt. Use nodes[${validator.index}].submit.`)
-    const deadline = Date.now() + timeoutMs
+    const deadline = performance.now() + timeoutMs
     const node = validator.requireRuntime()
     const sent = await node.submit(intent)
     if (!sent.ok) throw refusedError(intent.kind, sent)
@@ -116,7 +116,7 @@ export class Submitter {
       if (status?.status === 'dropped' && status.permanent)
         throw droppedError(intent.kind, { code: status.reason, message: status.message })
       await this.waiters.until(
-        Math.max(0, deadline - Date.now()),
+        Math.max(0, deadline - performance.now()),
         () => this.#timeoutMessage(intent, timeoutMs, true),
         () => (this.cluster.entry(validator.index)?.runtime!.chain.tree.final.height ?? 0) > height || null
       )

@@ -5,6 +5,9 @@
  * processor. Validators would mistake that for a lost quorum, and their retries would add to the
  * load. The clock therefore pauses while a task is overdue, and the chain merely slows down.
  * Nodes outside the process follow it as they follow any room's clock.
+ *
+ * The clock follows the system's forwards, because the machine may have slept. It never steps back:
+ * while it is ahead, it runs slightly slow on the monotonic clock.
  */
 import { setImmediate } from 'node:timers/promises'
 import type { Clock } from '../../src/node/clock'
@@ -15,6 +18,8 @@ const SLICE_MS = 5
 const MAX_OVERDUE_MS = 50
 /** The speed of the clock while it is behind the system's. */
 const CATCH_UP_RATE = 1.1
+/** The speed of the clock while it is ahead of the system's. */
+const FALL_BACK_RATE = 0.9
 /** The longest delay that a timer supports. */
 const MAX_TIMER_MS = 0x7fff_ffff
 
@@ -23,14 +28,17 @@ export class TaskQueue implements Clock {
   readonly #due = new Map<() => void, number>()
   #isRunning = false
   #time = Date.now()
-  #readAt = this.#time
+  #readAt = { system: this.#time, monotonic: performance.now() }
 
   now(): number {
-    const system = Date.now()
+    const [system, monotonic] = [Date.now(), performance.now()]
     const [oldest = Infinity] = this.#due.values()
-    const unhindered = this.#time + CATCH_UP_RATE * (system - this.#readAt)
-    this.#time = Math.max(this.#time, Math.min(system, unhindered, oldest + MAX_OVERDUE_MS))
-    this.#readAt = system
+    const unhindered =
+      this.#time >= system + 1
+        ? this.#time + FALL_BACK_RATE * (monotonic - this.#readAt.monotonic)
+        : Math.min(system, this.#time + CATCH_UP_RATE * (system - this.#readAt.system))
+    this.#time = Math.max(this.#time, Math.min(unhindered, oldest + MAX_OVERDUE_MS))
+    this.#readAt = { system, monotonic }
     return Math.floor(this.#time)
   }
 
