@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Status } from '../../src/bridge/views'
+import { AwakeClock } from '../../src/node/awakeClock'
 import type { HostControls } from '../../src/node/runtime/classroom/classHost'
 import type { NodeStore } from '../../src/node/ports'
 import type { ServerNode } from './serverNode'
@@ -21,6 +22,8 @@ const RUNNING_STEPS = 3
  * failed. In this time peers can reconnect and several proposers can miss their turns.
  */
 const SETTLE_MS = 60_000
+/** A longer time between two readings of the status is sleep or a step of the clock. */
+const MAX_POLL_GAP_MS = SETTLE_MS / 4
 
 /**
  * Lets a key that was restored from a backup vote again at heights where it may already have
@@ -50,15 +53,18 @@ export async function forceRestart(
     await sleep(POLL_MS, null, { signal })
     return node.status()
   }
-  const start = node.status()
-  let status = start
+  const awake = new AwakeClock(MAX_POLL_GAP_MS)
+  let status = node.status()
+  const startedAt = awake.read(status.at)
   let steps = 0
   while (status.paused === null) {
     const before = status.finalHeight
     status = await poll()
     if (status.finalHeight > before) steps++
     const isIdle =
-      status.at >= start.at + SETTLE_MS && status.stalledSince === null && status.quorum.present >= status.quorum.needed
+      awake.read(status.at) >= startedAt + SETTLE_MS &&
+      status.stalledSince === null &&
+      status.quorum.present >= status.quorum.needed
     // Stop waiting if the room is not paused. Otherwise `--re-anchor` would stay active and force a
     // restart during some later partition.
     if (status.paused === null && (steps >= RUNNING_STEPS || isIdle))
@@ -67,10 +73,11 @@ export async function forceRestart(
   const result = await submit({ kind: 'reanchor' })
   if (!result.ok) return `The forced restart was rejected: ${result.message}`
   const checkpoint = node.status()
+  const deadline = awake.read(checkpoint.at) + checkpoint.room.blockIntervalMs + SETTLE_MS
   do {
     status = await poll()
     if (status.finalHeight > checkpoint.finalHeight)
       return `The forced restart succeeded: block ${status.finalHeight} is final, and the connected members are now the validators.`
-  } while (status.at < checkpoint.at + checkpoint.room.blockIntervalMs + SETTLE_MS)
+  } while (awake.read(status.at) < deadline)
   return `The forced restart failed: no block after ${checkpoint.finalHeight} became final. Restart with --re-anchor again, or with --new-network for a new room.`
 }

@@ -104,6 +104,16 @@ it.each([
   expect(running.size).toBe(0)
 })
 
+it.each([3_600_000, -3_600_000])('keeps the nodes for the usual time when the clock jumps by %i ms', ms => {
+  practice.request()
+  visitors = []
+  vi.setSystemTime(Date.now() + ms)
+  vi.advanceTimersByTime(PRACTICE_LINGER_MS - 5000)
+  expect(running.size).toBe(2)
+  vi.advanceTimersByTime(10_000)
+  expect(running.size).toBe(0)
+})
+
 it('removes the nodes when a class starts', () => {
   practice.request()
   isClassRunning = true

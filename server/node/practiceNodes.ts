@@ -9,6 +9,7 @@ import type { Failure, Result } from '../../src/bridge/api'
 import type { Hex } from '../../src/bridge/hex'
 import { practiceNodeName } from '../../src/bridge/practiceNodes'
 import type { PracticeNodesView } from '../../src/bridge/practiceNodes'
+import { AwakeClock } from '../../src/node/awakeClock'
 import type { ServerStudentPool } from '../classroom/simulated/studentPool'
 import type { ServerNode } from './serverNode'
 
@@ -48,6 +49,8 @@ export class PracticeNodes {
   readonly #keys = new Map<string, Hex>()
   /** The node that was removed last. It may still be in the validator set. */
   #lastRemoved: Hex | null = null
+  readonly #awake = new AwakeClock(2 * WATCH_MS)
+  /** When a browser was last connected, as a reading of `#awake`. */
   #visitedAt = 0
   readonly #timer = setInterval(() => this.#watch(), WATCH_MS)
 
@@ -69,7 +72,7 @@ export class PracticeNodes {
     if (node.status().paused !== null) return ROOM_PAUSED
     this.#forgetStopped()
     if (this.#hasOtherPeer() && !this.#hasEnoughValidators()) {
-      this.#visitedAt = Date.now()
+      this.#visitedAt = this.#awake.read(Date.now())
       for (let number = 1; number <= MAX_PRACTICE_NODES; number++) this.#start(practiceNodeName(number))
     }
     return { ok: true, value: { running: this.#keys.size } }
@@ -88,11 +91,12 @@ export class PracticeNodes {
   #watch(): void {
     this.#forgetStopped()
     if (this.#keys.size === 0) return
-    if (this.init.hasBrowser()) this.#visitedAt = Date.now()
+    const now = this.#awake.read(Date.now())
+    if (this.init.hasBrowser()) this.#visitedAt = now
     // A room that finalises nothing cannot replace them, and may need their votes to resume.
     const { paused, stalledSince } = this.init.node.status()
     if (paused !== null || stalledSince !== null) return
-    if (Date.now() - this.#visitedAt >= PRACTICE_LINGER_MS || this.init.isClassRunning()) this.#remove(this.#keys.size)
+    if (now - this.#visitedAt >= PRACTICE_LINGER_MS || this.init.isClassRunning()) this.#remove(this.#keys.size)
     // One at a time, so that the others always have a quorum and the room needs no checkpoint.
     else if (this.#hasEnoughValidators() && !this.#isLastRemovalPending()) this.#remove(1)
   }

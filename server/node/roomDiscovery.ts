@@ -81,7 +81,7 @@ const nameOf = (folder: URL): string => folder.href.replace(/\/$/, '')
 
 async function fetchBootstrap(folder: URL): Promise<Response> {
   const url = new URL('api/bootstrap', folder)
-  const deadline = Date.now() + STARTUP_TIMEOUT_MS
+  const deadline = performance.now() + STARTUP_TIMEOUT_MS
   for (;;) {
     const response = await fetch(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) }).catch((error: unknown) => {
       const { cause, message } = error as Error
@@ -92,7 +92,7 @@ async function fetchBootstrap(folder: URL): Promise<Response> {
     })
     if (!isTemporaryStatus(response.status)) return response
     await response.body?.cancel()
-    if (Date.now() > deadline)
+    if (performance.now() > deadline)
       throw new StartError(
         `The server at ${nameOf(folder)} has been unavailable for ${STARTUP_TIMEOUT_MS / 1000} s (HTTP ${response.status}). It may be restarting, or stopped behind its proxy. Try again later.`
       )

@@ -162,6 +162,17 @@ describe('operator messages', () => {
     )
   })
 
+  it('do not report a forced restart as failed because the server slept', async () => {
+    const [sleepMs, readings] = [3_600_000, [0, 0, 1, 1]]
+    const status = () => {
+      const finalHeight = readings.length === 1 ? 11 : 10
+      return { ...own, paused, finalHeight, at: readings.shift()! * sleepMs }
+    }
+    expect(await forceRestart({ status }, async () => ({ ok: true }), new AbortController().signal)).toContain(
+      'The forced restart succeeded'
+    )
+  })
+
   it('say that no forced restart was made when --re-anchor is given to a room that is already finalising blocks', async () => {
     let finalHeight = 0
     const submit = vi.fn()

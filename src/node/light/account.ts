@@ -244,6 +244,10 @@ export class Account {
     } else if (record?.status === AGENT_ACTIVE) this.#send(TX_LEAVE, 0n, new Uint8Array(0), now)
   }
 
+  resubmitSoon(): void {
+    this.#resubmitAt = 0
+  }
+
   /**
    * Periodically sends the pending transactions directly to a peer, because gossip alone may lose
    * them.

@@ -93,6 +93,7 @@ export class LightCore {
    */
   #greetCounter = 0
   #registryAt = 0
+  #handledAt = 0
   #pollsSinceAuthority = 0
   /** True once a peer has reported that the registry is too large for one proof. */
   #registryTooLarge = false
@@ -178,11 +179,19 @@ export class LightCore {
   // ------------------------------------------------------------------------------------- handling
 
   handle(input: LightInput, now: number): LightEffect[] {
+    if (now < this.#handledAt) this.#resetTimers()
+    this.#handledAt = now
     this.#dispatch(input, now)
     this.#clockSkew.note(this.head, now, this.config.blockIntervalMs)
     this.#stallDetector.note(this.head.height, now, this.config.blockIntervalMs)
     this.#upkeep(now)
     return this.#context.takeEffects()
+  }
+
+  /** After the clock was set back, the timers would otherwise wait for it to catch up. */
+  #resetTimers(): void {
+    this.#pollAt = this.#registryAt = 0
+    this.account.resubmitSoon()
   }
 
   #dispatch(input: LightInput, now: number): void {

@@ -44,3 +44,17 @@ it("makes a light node's status show the time at which the chain stalled and the
   expect(status().paused).toMatchObject({ since: light.core.head.timestamp, newcomers: 0 })
   expect(new Set(status().paused!.missing.map(({ publicKey }) => publicKey))).toEqual(new Set(gone))
 })
+
+it('keeps following the chain after its clock is set back an hour', () => {
+  const cluster = new TestCluster({
+    verify: check => verifier.verify(check),
+    founders: 1,
+    parameters: { minCommittee: 1 }
+  })
+  const light = new TestLightNode(cluster, 50, [0])
+  light.run(10_000)
+  light.clockErrorMs = -3_600_000
+  light.give({ type: 'tick' })
+  light.run(20_000)
+  expect(cluster.cores[0]!.tree.final.height - light.core.head.height).toBeLessThanOrEqual(2)
+})

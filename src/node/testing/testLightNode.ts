@@ -29,6 +29,8 @@ export class TestLightNode {
   bytesRead = 0
   readonly #ingress: Ingress
   #queue: (() => void)[] = []
+  /** How far this node's clock is ahead of the cluster's. */
+  clockErrorMs = 0
   #wakeAt = 0
 
   /**
@@ -53,7 +55,7 @@ export class TestLightNode {
   }
 
   give(input: LightInput): LightEffect[] {
-    const effects = this.core.handle(input, this.cluster.now)
+    const effects = this.core.handle(input, this.cluster.now + this.clockErrorMs)
     for (const effect of effects) this.#perform(effect)
     return effects
   }
@@ -123,7 +125,7 @@ export class TestLightNode {
     while (this.cluster.now < until) {
       this.cluster.run(50)
       for (let next = this.#queue.shift(); next !== undefined; next = this.#queue.shift()) next()
-      if (this.cluster.now >= this.#wakeAt) this.give({ type: 'tick' })
+      if (this.cluster.now + this.clockErrorMs >= this.#wakeAt) this.give({ type: 'tick' })
     }
   }
 }

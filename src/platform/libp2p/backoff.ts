@@ -4,6 +4,7 @@
  */
 export class Backoff {
   #failures = 0
+  #failedAt = 0
   #notBefore = 0
 
   constructor(
@@ -11,15 +12,16 @@ export class Backoff {
     readonly maxMs: number
   ) {}
 
-  /** Whether the operation may be tried again. */
+  /** Whether the operation may be tried again. A clock that was set back ends the wait. */
   isReady(now: number): boolean {
-    return now >= this.#notBefore
+    return now >= this.#notBefore || now < this.#failedAt
   }
 
   /** Adds up to 25 % of random jitter, so that nodes that failed together do not retry together. */
   recordFailure(now: number): void {
     const wait = Math.min(this.maxMs, this.minMs * 2 ** this.#failures)
     this.#failures++
+    this.#failedAt = now
     this.#notBefore = now + wait * (1 + Math.random() / 4)
   }
 

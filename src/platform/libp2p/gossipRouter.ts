@@ -118,20 +118,20 @@ export class GossipRouter {
     const isUpgrading =
       this.#init.webrtc &&
       transportOf(connection) === 'relayed' &&
-      now - connection.timeline.open < GOSSIP_UPGRADE_WAIT_MS
-    if (isUpgrading || now - (this.#attachedAt.get(peer) ?? 0) < GOSSIP_ATTACH_INTERVAL_MS) return
+      Math.abs(now - connection.timeline.open) < GOSSIP_UPGRADE_WAIT_MS
+    if (isUpgrading || Math.abs(now - (this.#attachedAt.get(peer) ?? 0)) < GOSSIP_ATTACH_INTERVAL_MS) return
     this.#attachedAt.set(peer, now)
     void this.#parts.gate.attach(connection)
   }
 
   /** Resets the streams of a peer whose subscriptions have not arrived. */
   #repair(peer: PeerId, connections: readonly Connection[], now: number): void {
-    if (now - (this.#attachedAt.get(peer) ?? 0) <= GOSSIP_TOPICS_WAIT_MS) return
+    if (Math.abs(now - (this.#attachedAt.get(peer) ?? 0)) <= GOSSIP_TOPICS_WAIT_MS) return
     this.#attachedAt.set(peer, now)
     this.#parts.gate.reset(connections)
   }
 
   #detach(peer: PeerId, connections: readonly Connection[], now: number): void {
-    if (now - (this.#neededAt.get(peer) ?? 0) > GOSSIP_LINGER_MS) this.#parts.gate.reset(connections)
+    if (Math.abs(now - (this.#neededAt.get(peer) ?? 0)) > GOSSIP_LINGER_MS) this.#parts.gate.reset(connections)
   }
 }

@@ -108,6 +108,14 @@ describe('LivenessMonitor', () => {
     expect(connection.status).toBe('open')
   })
 
+  it('closes a dead link although the clock was set back', async () => {
+    await advance(2 * PING_INTERVAL_MS, true)
+    vi.setSystemTime(Date.now() - 600_000)
+    isDead = true
+    await advance(2 * PING_INTERVAL_MS)
+    expect(connection.status).toBe('closed')
+  })
+
   it('does not count time during which this device was suspended towards the ping timeout', async () => {
     wake = () => undefined
     const alive = isAlive(connection, PING_TIMEOUT_MS)

@@ -85,7 +85,7 @@ export class LivenessMonitor {
 
   /** Whether a message has recently arrived directly from this peer. */
   isActive(peer: string, now: number): boolean {
-    return now - (this.#lastMessageAt.get(peer) ?? 0) < PING_INTERVAL_MS
+    return Math.abs(now - (this.#lastMessageAt.get(peer) ?? 0)) < PING_INTERVAL_MS
   }
 
   forget(peer: string): void {
@@ -106,6 +106,8 @@ export class LivenessMonitor {
 
   #dueAt(connection: Connection, now: number): number {
     const pingedAt = this.#pingedAt.get(connection)
+    // The clock was set back, and a dead link must not stay open until it has caught up.
+    if (now < (pingedAt ?? connection.timeline.open)) return now
     // Ping a new link early. `LinkManager` closes other links to the same peer only after the new
     // link has answered a ping.
     if (pingedAt === undefined) return connection.timeline.open + FIRST_PING_DELAY_MS

@@ -19,6 +19,7 @@ export class Penalties {
 
   #pointsOf(peer: string, now: number): number {
     const entry = this.#points.get(peer)
-    return entry ? entry.points * 0.5 ** ((now - entry.at) / PENALTY_HALF_LIFE_MS) : 0
+    // A negative age, after the clock was set back, would multiply the points and ban the peer.
+    return entry ? entry.points * 0.5 ** (Math.abs(now - entry.at) / PENALTY_HALF_LIFE_MS) : 0
   }
 }

@@ -4,6 +4,7 @@
  * can replace it by a recovery checkpoint (R14) and needs no forced restart.
  */
 import type { Result } from '../../bridge/api'
+import { AwakeClock } from '../../node/awakeClock'
 import { goodbyeHelps } from '../../node/recovery/goodbye'
 import type { OpenedNode } from '../openNode'
 
@@ -20,14 +21,16 @@ const PRESENCE_WAIT_SLOTS = 3
 const GOODBYE_MS = 1000
 /** How often the node's state is checked while it waits for the server. */
 const POLL_INTERVAL_MS = 100
+/** A longer time between two checks is sleep or a step of the clock. */
+const MAX_POLL_GAP_MS = 2000
 
 const NOT_FOUND: Result<null> = { ok: false, code: 'no-server', message: 'The server does not answer at this address.' }
 
 const sleep = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))
 
 async function becomesTrue(condition: () => boolean, timeoutMs: number): Promise<boolean> {
-  const deadline = Date.now() + timeoutMs
-  while (!condition() && Date.now() < deadline) await sleep(POLL_INTERVAL_MS)
+  const awake = new AwakeClock(MAX_POLL_GAP_MS)
+  while (!condition() && awake.read(Date.now()) < timeoutMs) await sleep(POLL_INTERVAL_MS)
   return condition()
 }
 

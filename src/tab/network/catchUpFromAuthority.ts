@@ -4,6 +4,7 @@
  * old chain and would lead it back there.
  */
 import type { NodeSlices } from '../../bridge/views'
+import { AwakeClock } from '../../node/awakeClock'
 import type { PeerId } from '../../node/ports'
 import type { DeferredNetwork } from './deferredNetwork'
 
@@ -14,7 +15,10 @@ const POLL_INTERVAL_MS = 500
  * up. Some lag is normal, since any peer can be slightly ahead.
  */
 const MAX_LAG_BLOCKS = 2
-/** If the authority is unreachable for this long, the node falls back to the other peers. */
+/**
+ * If the authority is unreachable for this long while the tab runs, the node falls back to the other
+ * peers.
+ */
 const AUTHORITY_TIMEOUT_MS = 30_000
 
 interface SyncingNode {
@@ -28,17 +32,19 @@ interface SyncingNode {
  * @returns a function that stops the polling without lifting the restriction
  */
 export function catchUpFromAuthority(authority: PeerId, network: DeferredNetwork, node: SyncingNode): () => void {
-  let seenAt = Date.now()
+  const awake = new AwakeClock(2 * POLL_INTERVAL_MS)
+  let seenAt = awake.read(Date.now())
   const liftRestriction = (): void => {
     clearInterval(timer)
     network.restrictTo(null)
   }
   const poll = (): void => {
     const peer = node.slices().peers.find(({ peerId }) => peerId === authority)
-    if (peer !== undefined) seenAt = Date.now()
+    const now = awake.read(Date.now())
+    if (peer !== undefined) seenAt = now
     const { finalHeight } = node.status()
     const hasCaughtUp = peer?.finalHeight != null && finalHeight > 0 && finalHeight >= peer.finalHeight - MAX_LAG_BLOCKS
-    if (hasCaughtUp || Date.now() > seenAt + AUTHORITY_TIMEOUT_MS) liftRestriction()
+    if (hasCaughtUp || now > seenAt + AUTHORITY_TIMEOUT_MS) liftRestriction()
   }
   const timer = setInterval(poll, POLL_INTERVAL_MS)
   return () => clearInterval(timer)

@@ -67,6 +67,9 @@ export class DivergenceMonitor {
   follow(now: number): void {
     const { core } = this
     if (this.parted !== null) return
+    // The clock may have been set back since these checks were scheduled.
+    this.#nextAuthorityCheckAt = Math.min(this.#nextAuthorityCheckAt, now + AUTHORITY_CHECK_MS)
+    this.#surveyAt = Math.min(this.#surveyAt, now + SURVEY_MS)
     if (hasNewerRules(core)) return this.#report('rules')
     const { authority } = core.genesis
     const peer = isAuthority(core.genesis, core.publicKey) ? null : core.peers.linkTo(toHex(authority))
@@ -97,7 +100,7 @@ export class DivergenceMonitor {
       peers.map(({ peer }) => [peer, this.#surveyed.get(peer) ?? { at: now - RESURVEY_MS, conflicts: false }])
     )
     const [next] = [...this.#surveyed]
-      .filter(([, { at }]) => at <= now - RESURVEY_MS)
+      .filter(([, { at }]) => Math.abs(now - at) >= RESURVEY_MS)
       .sort(([, a], [, b]) => a.at - b.at)
     if (next === undefined) return
     const [peer, last] = next
