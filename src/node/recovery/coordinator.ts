@@ -23,6 +23,7 @@ import { AbstentionLedger } from './abstentionLedger'
 import { ForcedRestartTimer } from './forcedRestartTimer'
 import { publishAbstentionMessage } from './ownAbstention'
 import type { OwnAbstention } from './ownAbstention'
+import { ReturnWatch } from './returnWatch'
 
 /**
  * A round is overdue this many slots after its start. The delay gives a reloading tab time to
@@ -34,6 +35,13 @@ const OVERDUE_SLOTS = 2
  * presence messages.
  */
 export const SILENCE_SLOTS = 7
+/** A validator that is heard after this many silent slots (two presence periods) has reconnected. */
+const AWAY_SLOTS = 4
+/**
+ * How long recovery waits after a validator has reconnected. It is the time after which another
+ * would count as missing, plus a presence period and a slot for that one's first message to arrive.
+ */
+const HEALING_SLOTS = SILENCE_SLOTS + 3
 /** How often an overdue round is examined. */
 const POLL_MS = 250
 
@@ -57,6 +65,7 @@ export interface RecoveryOptions {
 export class RecoveryCoordinator {
   protected readonly ledger: AbstentionLedger
   readonly #forcedRestart: ForcedRestartTimer
+  readonly #returns = new ReturnWatch()
   /**
    * The authority's current request that validators stop voting, or null. If the round had already
    * stalled for long when the request started, `idle` lists the validators that had neither voted
@@ -185,12 +194,25 @@ export class RecoveryCoordinator {
     const start = rounds.startOf(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)
     const overdueAt = Math.max(start + OVERDUE_SLOTS * this.#slotMs, this.#awakeSince + SILENCE_SLOTS * this.#slotMs)
     const isStuck = now >= overdueAt && (this.#isLongStalled(now) || !this.#hasQuorum(now))
-    if (isStuck && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now)))
+    const mayRecover = !this.#isHealing(now) && isStuck
+    if (mayRecover && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now)))
       this.#recover(now)
     else this.#endCall()
     if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs))
       this.#checkpoint(now, this.#target(now) ?? this.context.head)
-    return this.anchors.hasUnpublished ? now : Math.max(overdueAt, now + POLL_MS)
+    return this.anchors.hasUnpublished ? now : Math.max(start + OVERDUE_SLOTS * this.#slotMs, now + POLL_MS)
+  }
+
+  /**
+   * Whether a validator has reconnected so recently that it may not have voted yet, and others may
+   * follow. A call that has begun continues, because its answers cannot be revoked.
+   */
+  #isHealing(now: number): boolean {
+    const { context } = this
+    const { round } = context.rounds
+    const voters = [...(context.rounds.setAt(round)?.weights.keys() ?? [])].filter(each => !this.#abstains(each))
+    this.#returns.observe(round, voters, each => context.isPresent(each, now - AWAY_SLOTS * this.#slotMs), now)
+    return this.#call === null && now < this.#returns.lastReturnAt + HEALING_SLOTS * this.#slotMs
   }
 
   /**
