@@ -23,6 +23,13 @@ const JOIN_MS = 40_000
 /** The timeout for a node to register and enter the validator set four epochs later. */
 const BECOME_VALIDATOR_MS = 90_000
 const SOON_MS = 40_000
+/** For how many final blocks the light node's lag is sampled. */
+const FOLLOWED_BLOCKS = 20
+/**
+ * The most final blocks by which a light node typically trails the server: one until its next poll,
+ * one by which the polled peer may trail, and two for the reply and its verification.
+ */
+const MAX_MEDIAN_LAG = 4
 const PHONE = {
   viewport: { width: 390, height: 844 },
   hasTouch: true,
@@ -125,6 +132,28 @@ describe('a tab that runs a light node', () => {
         ok: false,
         code: 'light'
       })
+    }))
+
+  it('stays within a few blocks of the server’s final height', () =>
+    report('light lag', async () => {
+      // Keep the worst lag at each of the server's heights. The server is read first, so that a slow
+      // reading cannot add to the lag.
+      const lags = new Map<number, number>()
+      const sample = async () => {
+        const { finalHeight } = await serverStatus(server.url)
+        const lag = finalHeight - (await lightStatus()).finalHeight
+        return lags.set(finalHeight, Math.max(lag, lags.get(finalHeight) ?? lag)).size
+      }
+      await waitFor(
+        `${FOLLOWED_BLOCKS} final blocks`,
+        sample,
+        heights => heights >= FOLLOWED_BLOCKS,
+        BECOME_VALIDATOR_MS
+      )
+      // A busy machine can hold up one tab for several blocks, so this bounds the median.
+      // lightCrowd.test.ts bounds the maximum in virtual time.
+      const median = [...lags.values()].sort((a, b) => a - b)[FOLLOWED_BLOCKS / 2]
+      expect(median, `the lags ${[...lags.values()].join(', ')}`).toBeLessThanOrEqual(MAX_MEDIAN_LAG)
     }))
 
   it('verifies a final block from a peer’s excerpt of the state (a witness), and gets the same result as the server', () =>

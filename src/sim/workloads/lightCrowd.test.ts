@@ -46,6 +46,20 @@ describe('light nodes in the simulator', () => {
     }
   )
 
+  it.each([500, 2000])('never trail the newest final block by more than three blocks of %i ms', blockIntervalMs => {
+    const { simulation, crowd: lights } = crowd({ seed: 6, ...FAULT_FREE, blockIntervalMs, virtualMs: 600_000 }, 2, [])
+    const finalHeight = () => Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
+    // The light nodes first have to find their peers.
+    lights.runUntil(SIM_EPOCH_MS + 5000)
+    const lags: number[] = []
+    while (simulation.now < SIM_EPOCH_MS + 5000 + 60 * blockIntervalMs) {
+      lights.runUntil(simulation.now + 250)
+      lags.push(...lights.lights.map(({ core }) => finalHeight() - core.head.height))
+    }
+    expect(finalHeight()).toBeGreaterThan(30)
+    expect(Math.max(...lags)).toBeLessThanOrEqual(3)
+  })
+
   it('follow a room through at least ten validator set changes', () => {
     const change = {
       seed: 5,
