@@ -297,6 +297,35 @@ export const Certificate = new ContainerType({
 })
 export type Certificate = ValueOf<typeof Certificate>
 
+/** A quorum of prepares for one block in one view of the fallback (R18), sorted by voter. */
+export const FallbackCertificate = new ContainerType({
+  view: U32,
+  hash: Bytes32,
+  signatures: new ListCompositeType(VoteSignature, MAX_VALIDATORS)
+})
+export type FallbackCertificate = ValueOf<typeof FallbackCertificate>
+
+/**
+ * A validator's status in the fallback (R18). The optional fields are lists of at most one element.
+ *
+ * - `view` is the highest view that the validator is ready to enter.
+ * - `prepared` and `committed` are its newest steps. A prepare has its own signature, so that it can
+ *   go into a certificate.
+ * - `certificate` is the newest quorum of prepares that it knows.
+ * - `number` makes repeated messages distinct so that gossip does not drop them.
+ */
+export const FallbackStatus = new ContainerType({
+  height: U32,
+  view: U32,
+  prepared: new ListCompositeType(new ContainerType({ view: U32, hash: Bytes32, signature: Bytes64 }), 1),
+  committed: new ListCompositeType(new ContainerType({ view: U32, hash: Bytes32 }), 1),
+  certificate: new ListCompositeType(FallbackCertificate, 1),
+  number: U32,
+  signer: Bytes32,
+  signature: Bytes64
+})
+export type FallbackStatus = ValueOf<typeof FallbackStatus>
+
 export const ValidatorEntry = new RecordType({ publicKey: Bytes32, weight: U32 })
 export type ValidatorEntry = ValueOf<typeof ValidatorEntry>
 export const ValidatorList = new ListCompositeType(ValidatorEntry, MAX_VALIDATORS)

@@ -14,7 +14,7 @@ import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
 export type PeerId = string
 
 /** The gossip topics. On the wire each is named `/quorumble/<network id>/<topic>`. */
-export const TOPICS = ['announce', 'vote', 'tx', 'presence', 'rest'] as const
+export const TOPICS = ['announce', 'vote', 'tx', 'presence', 'rest', 'fallback'] as const
 export type Topic = (typeof TOPICS)[number]
 
 /** The result of validating a gossip message. It determines peer scoring and forwarding. */
@@ -111,7 +111,8 @@ export interface StoredBlock {
   subjects: string[]
 }
 export interface StoredCertificate {
-  kind: 'notarise' | 'finalise'
+  /** A `fallback` certificate holds a `FallbackCertificate` (R18), and the others a `Certificate`. */
+  kind: 'notarise' | 'finalise' | 'fallback'
   height: number
   hash: string
   bytes: Uint8Array

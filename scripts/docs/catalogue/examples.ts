@@ -7,6 +7,8 @@ import { makeStateHeader } from '../../../src/core/light/stateHeader'
 import { compareBytes, fromHex, utf8 } from '../../../src/core/encoding/bytes'
 import type { BlockEntry } from '../../../src/core/chain/blockTree'
 import type { ChainRules } from '../../../src/core/chain/execute'
+import { Fallback } from '../../../src/core/consensus/fallback'
+import { signFallbackStatus } from '../../../src/core/consensus/fallbackMessages'
 import { decode } from '../../../src/core/encoding/codec'
 import { branchOf } from '../../../src/core/proofs/merkleBranch'
 import { blockHashSubject } from '../../../src/core/proofs/blockWitness'
@@ -134,6 +136,8 @@ function messageExamples(): {
     witness: unwrap(makeWitness(rules, root.state!, block))
   }
   const packed = { ...witness, witness: packWitness(witness.witness) }
+  const fallback = new Fallback(second.height)
+  fallback.noteStored({ phase: 'prepare', view: 1, hash: second.hash })
   const messages: Examples['messages'] = {
     announce,
     vote: voteFor(network, signers[0]!, second),
@@ -146,6 +150,7 @@ function messageExamples(): {
       { what: ABSTENTION_BEGIN, height: first.height, until: GOODBYE, number: 1, about: new Uint8Array(32) },
       signers[0]!
     ),
+    fallback: signFallbackStatus(networkId, fallback, 1, signers[0]!),
     helloRequest: hello,
     bodiesRequest: { hashes: [first.hashBytes] },
     rangeRequest: { from: 1, count: 2 },

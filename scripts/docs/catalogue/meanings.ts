@@ -78,6 +78,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A validator that is leaving, or that the room’s authority has asked to abstain. The authority sends the release.',
     rules: ['R13', 'R14']
   },
+  fallback: {
+    what: 'A validator’s status in the fallback: the view that it is ready for, its newest prepare and commit, and the newest quorum of prepares that it knows.',
+    who: 'Each validator, but only at the last height whose validator set is known. It sends its status after each step and every two slots.',
+    rules: ['R9', 'R18']
+  },
   opinion: {
     what: 'A validator’s verdict on a valid block, with the points that led to it. Opinions are counted and displayed, but no consensus rule uses them.',
     who: 'A validator in a family that uses personalities, once for each block that it executes.',

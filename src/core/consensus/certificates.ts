@@ -16,8 +16,15 @@ import type { ValidatorSet } from '../state/worldState'
  */
 export function inspectCertificate(certificate: Certificate): Failure | null {
   if (certificate.kind !== VOTE_NOTARISE && certificate.kind !== VOTE_FINALISE) return fail('bad-vote-kind')
-  for (let i = 1; i < certificate.signatures.length; i++) {
-    if (compareBytes(certificate.signatures[i - 1]!.voter, certificate.signatures[i]!.voter) >= 0)
+  return checkSignerOrder(certificate)
+}
+
+/** The part that all kinds of certificate share. */
+type Signed = Pick<Certificate, 'signatures'>
+
+export function checkSignerOrder({ signatures }: Signed): Failure | null {
+  for (let i = 1; i < signatures.length; i++) {
+    if (compareBytes(signatures[i - 1]!.voter, signatures[i]!.voter) >= 0)
       return fail('certificate-order', 'signers must ascend, each once')
   }
   return null
@@ -43,7 +50,7 @@ const weightCache = new WeakMap<Certificate['signatures'], { weights: Members['w
  * Returns the total weight of the signers, or null if any signer is not a member, which invalidates
  * the whole certificate.
  */
-export function certificateWeight({ signatures }: Certificate, { weights }: Members): number | null {
+export function certificateWeight({ signatures }: Signed, { weights }: Members): number | null {
   const known = weightCache.get(signatures)
   if (known?.weights === weights) return known.weight
   let weight = 0
@@ -60,7 +67,7 @@ export function certificateWeight({ signatures }: Certificate, { weights }: Memb
  * Checks that the signers form a quorum of the validator set (S3). The signatures were already
  * verified when the message arrived.
  */
-export function checkCertificate(certificate: Certificate, set: ValidatorSet): Failure | null {
+export function checkCertificate(certificate: Signed, set: ValidatorSet): Failure | null {
   const weight = certificateWeight(certificate, set)
   if (weight === null) return fail('certificate-stranger', 'signed by someone outside the validator set of that height')
   return isQuorum(weight, set.total)

@@ -10,6 +10,8 @@ import type { VoteRow } from './voteGuard'
 export type ConsensusAction =
   | { do: 'propose'; parent: BlockEntry; turn: Turn; tentative: boolean }
   | { do: 'store'; row: VoteRow; entry: BlockEntry }
+  /** This validator must sign and send its status in the fallback of this height (R18). */
+  | { do: 'fallbackStatus'; height: number }
   | { do: 'notarised'; entry: BlockEntry; certificate: Certificate }
   | { do: 'finalised'; entry: BlockEntry; certificate: Certificate | null; finals: BlockEntry[]; stale: BlockEntry[] }
   | { do: 'evidence'; first: BlockEntry; second: BlockEntry }

@@ -8,11 +8,12 @@ import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { fail } from '../result'
 import type { Failure } from '../result'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
-import type { Certificate, Vote } from '../schema'
+import type { Certificate, FallbackStatus, Vote } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
 import { checkCertificate } from './certificates'
 import type { ConsensusAction } from './consensusAction'
 import { DecidedSets } from './decidedSets'
+import { Fallback } from './fallback'
 import { ForkChoice } from './forkChoice'
 import { Leak } from './leak'
 import { PendingAnchor } from './pendingAnchor'
@@ -90,6 +91,14 @@ export class KnownRounds {
     return this.setAt(height)?.weights.has(this.#selfHex) ?? false
   }
 
+  /**
+   * Whether this is the last height whose validator set is known, so that no round can follow it
+   * until another block is final (R9).
+   */
+  protected isLastKnown(height: number): boolean {
+    return this.sets.at(height + 1) === null && this.sets.at(height) !== null
+  }
+
   protected learnSets(final: BlockEntry): void {
     this.sets.learn(this.pendingAnchor.setsAfter(final))
   }
@@ -141,6 +150,26 @@ export class KnownRounds {
     const bad = checkCertificate(certificate, set)
     if (bad !== null) return bad
     return this.recordCertificate(certificate) ? null : DUPLICATE
+  }
+
+  fallbackAt(height: number): Fallback {
+    return (this.record(height).fallback ??= new Fallback(height))
+  }
+
+  /**
+   * Records a validator's verified status in the fallback (R18).
+   * @returns The reason it was not recorded, or null if it was.
+   */
+  addFallbackStatus(status: FallbackStatus): Failure | null {
+    if (status.height <= this.tree.final.height) return BELOW_FINAL
+    const set = this.sets.at(status.height)
+    if (set === null) return UNKNOWN_SET
+    if (!set.weights.has(cachedHex(status.signer))) return NOT_A_MEMBER
+    const bad = status.certificate[0] === undefined ? null : checkCertificate(status.certificate[0], set)
+    if (bad !== null) return bad
+    this.fallbackAt(status.height).receive(status)
+    this.dirty = true
+    return null
   }
 
   protected recordCertificate(certificate: Certificate): boolean {
@@ -205,11 +234,16 @@ export class KnownRounds {
 
   /**
    * Returns whether the block tree must keep this block. It must if the block has a quorum
-   * certificate or this node has voted for the block.
+   * certificate, this node has voted for the block, or the fallback needs it.
    */
   readonly isWanted = (height: number, hash: string): boolean => {
     const record = this.peek(height)
-    return record !== undefined && (record.ownNotarisations.has(hash) || record.proofOf(hash) !== null)
+    if (record === undefined) return false
+    return (
+      record.ownNotarisations.has(hash) ||
+      record.proofOf(hash) !== null ||
+      record.fallback?.wanted.includes(hash) === true
+    )
   }
 
   /**

@@ -20,7 +20,7 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
       ...record.notarisations.keys(),
       ...(record.finalisation === null ? [] : [toHex(record.finalisation.hash)])
     ]
-    if (record.height <= round) wanted.push(...bodiesNeededToVote(tree, record))
+    if (record.height <= round) wanted.push(...bodiesNeededToVote(tree, record), ...(record.fallback?.wanted ?? []))
     for (const hash of wanted) if (tree.get(hash)?.transactions == null && !hashes.includes(hash)) hashes.push(hash)
   }
   return hashes

@@ -26,6 +26,7 @@
  * - R13: `beginAbstention`
  * - R15: `followsAnchor`
  * - R16: `#hasProposed`
+ * - R18: `#notariseAgreed`
  *
  * R11 follows from the other rules. The node implements R7 (fetching from peers) and R14
  * (recovery).
@@ -34,9 +35,11 @@ import { cachedHex } from '../encoding/bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits'
 import type { Family, RoundClock, Turn } from '../families/family'
+import { VOTE_NOTARISE } from '../schema'
 import type { Certificate, Header, ValidatorEntry } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
 import type { ConsensusAction } from './consensusAction'
+import { stepToRow } from './fallbackMessages'
 import { childrenOf, countsFrom, familyAt } from './forkChoice'
 import { KnownRounds } from './knownRounds'
 import { missingBodies } from './missingBodies'
@@ -81,6 +84,9 @@ export const TENTATIVE_AFTER_SLOTS = 6
  */
 const MAX_ARRIVAL_LAG = 1
 
+/** A validator repeats its status in the fallback after this many slots, in case it was lost. */
+const FALLBACK_REPEAT_SLOTS = 2
+
 export interface RankedRoundsOptions {
   /** This node's public key. The node need not be a validator or even registered. */
   self: Uint8Array
@@ -113,6 +119,8 @@ export class RankedRounds extends KnownRounds {
   /** The node neither votes nor proposes before this time (ms). */
   #passiveUntil = 0
   #abstention: AbstentionRange | null = null
+  /** When this validator next repeats its status in the fallback (ms). */
+  #fallbackRepeatAt = 0
 
   constructor(tree: BlockTree, options: RankedRoundsOptions, now: number) {
     super(tree, options.self)
@@ -571,11 +579,58 @@ export class RankedRounds extends KnownRounds {
         if (this.disqualifies) disqualify(record, entry)
         continue
       }
+      if (this.isLastKnown(this.#round)) return this.#notariseAgreed(record, entry, now)
       best = entry
       if (record.ownNotarisations.has(entry.hash)) continue
       record.ownNotarisations.add(entry.hash)
       this.#store('notarise', entry)
     }
+  }
+
+  /**
+   * Votes in the last round that can take place without another final block (R18). A second vote
+   * here could halt the room permanently, so this validator notarises only the block on which the
+   * fallback decides. It also joins a third of the weight that has voted for a block. That third
+   * includes an honest validator, which has seen the decision or a newer final block, or runs a
+   * release without the fallback.
+   * @param preferred The block that this validator would otherwise notarise now.
+   */
+  #notariseAgreed(record: RoundRecord, preferred: BlockEntry, now: number): void {
+    const { height } = record
+    const set = this.setAt(height)!
+    const fallback = this.fallbackAt(height)
+    const isTimeReached = (time: number): boolean => this.#isTimeReached(time, now)
+    const isValid = (entry: BlockEntry): boolean =>
+      entry.transactions !== null &&
+      this.followsAnchor(entry) &&
+      isTimeReached(countsFrom(entry, this.tree.get(entry.parent)!)) &&
+      this.tree.stateOf(entry) !== null
+    const ranked = this.#ranked(record)
+    const { readyFor } = fallback
+    const steps = fallback.advance(
+      {
+        set,
+        self: cachedHex(this.#self),
+        slotMs: this.slotMs,
+        preferred: preferred.hash,
+        isValid: hash => ranked.some(entry => entry.hash === hash && isValid(entry)),
+        isTimeReached
+      },
+      now
+    )
+    for (const step of steps)
+      this.actions.push({ do: 'store', row: stepToRow(height, step), entry: this.tree.get(step.hash)! })
+    if (fallback.readyFor > readyFor || isTimeReached(this.#fallbackRepeatAt)) {
+      this.#fallbackRepeatAt = now + FALLBACK_REPEAT_SLOTS * this.tree.final.state!.config.slotMs
+      this.actions.push({ do: 'fallbackStatus', height })
+    }
+    if (record.ownNotarisations.size > 0) return
+    const isAgreed = ({ hash }: BlockEntry): boolean =>
+      hash === fallback.decided || 3 * record.weightOf(VOTE_NOTARISE, hash) >= set.total
+    const agreed = ranked.find(entry => isAgreed(entry) && isValid(entry))
+    if (agreed === undefined) return
+    record.ownNotarisations.add(agreed.hash)
+    this.#store('notarise', agreed)
   }
 
   protected get disqualifies(): boolean {

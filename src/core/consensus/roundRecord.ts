@@ -12,6 +12,7 @@ import { isQuorum } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
 import { Ballot } from './ballot'
 import { certificateOf } from './certificates'
+import type { Fallback } from './fallback'
 import { RankedBlocks } from './rankedBlocks'
 
 /**
@@ -56,6 +57,8 @@ export class RoundRecord {
    */
   readonly turns = new Map<string, Turn | null>()
   readonly ranked = new RankedBlocks()
+  /** The agreement that precedes the votes if no round can follow this one (R18), or null. */
+  fallback: Fallback | null = null
   /** Voters whose conflicting votes have already been reported. */
   readonly #reportedVoters = new Set<string>()
   /**

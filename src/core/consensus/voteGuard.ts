@@ -15,15 +15,16 @@ import { decodeAbstention } from './abstentionRow'
  * - `finalise`: at most one block per height, and only if no other block was notarised.
  * - `propose`: at most one block per height and parent, since two would be equivocation.
  * - `rest`: an abstention, which is a commitment to stop voting (see abstention.ts).
+ * - `fallback`: at most one block per height, view and phase (see fallbackMessages.ts).
  */
 export interface VoteRow {
-  kind: 'propose' | 'notarise' | 'finalise' | 'rest'
+  kind: 'propose' | 'notarise' | 'finalise' | 'rest' | 'fallback'
   height: number
   /** The block hash in hex. */
   hash: string
   /**
-   * The parent block's hash in hex. Only `propose` rows use it as part of their key. The other rows
-   * carry it so that all rows have the same shape.
+   * The parent block's hash in hex. `propose` rows use it as part of their key, and `fallback` rows
+   * put their view and phase here. The other rows carry it so that all rows have the same shape.
    */
   parent: string
 }
@@ -54,8 +55,8 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
   if (row.kind === 'rest') return admitAbstention(rows, row, watermark)
   if (row.height <= watermark) return belowWatermark(watermark)
   for (const old of rows) {
-    if (row.kind === 'propose') {
-      if (old.kind === 'propose' && old.parent === row.parent && old.hash !== row.hash)
+    if (row.kind === 'propose' || row.kind === 'fallback') {
+      if (old.kind === row.kind && old.parent === row.parent && old.hash !== row.hash)
         return { ok: false, code: 'proposed-another', existing: old }
     } else if (row.kind === 'notarise') {
       // After a finalisation vote at this height, the validator may only repeat a notarisation vote

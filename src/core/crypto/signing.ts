@@ -11,6 +11,7 @@ import { encode } from '../encoding/codec'
 import { memo } from '../memo'
 import {
   ChainConfig,
+  FallbackStatus,
   Genesis,
   Header,
   Opinion,
@@ -29,6 +30,8 @@ const TAG_PRESENCE = utf8('quorumble/presence/1')
 const TAG_CLAIM = utf8('quorumble/claim/1')
 const TAG_OPINION = utf8('quorumble/opinion/1')
 const TAG_ABSTENTION = utf8('quorumble/rest/1')
+const TAG_FALLBACK_PREPARE = utf8('quorumble/fallback-prepare/1')
+const TAG_FALLBACK_STATUS = utf8('quorumble/fallback-status/1')
 
 export const networkIdOf = memo((genesis: Genesis) => taggedHash('genesis', encode(Genesis, genesis)))
 
@@ -84,6 +87,18 @@ export function opinionBytes(networkId: Uint8Array, opinion: Omit<Opinion, 'sign
 
 export function abstentionBytes(networkId: Uint8Array, abstention: Omit<AbstentionMessage, 'signature'>): Uint8Array {
   return concat(TAG_ABSTENTION, networkId, encode(AbstentionMessage, { ...abstention, signature: new Uint8Array(64) }))
+}
+
+export function fallbackPrepareBytes(
+  networkId: Uint8Array,
+  height: number,
+  { view, hash }: { view: number; hash: Uint8Array }
+): Uint8Array {
+  return concat(TAG_FALLBACK_PREPARE, networkId, u32le(height), u32le(view), hash)
+}
+
+export function fallbackStatusBytes(networkId: Uint8Array, status: Omit<FallbackStatus, 'signature'>): Uint8Array {
+  return concat(TAG_FALLBACK_STATUS, networkId, encode(FallbackStatus, { ...status, signature: new Uint8Array(64) }))
 }
 
 /**

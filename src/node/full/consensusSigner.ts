@@ -98,13 +98,8 @@ export class ConsensusSigner {
     const proposal = this.#proposals.get(row.hash)
     this.#proposals.delete(row.hash)
     if (outcome === null || !outcome.ok) {
-      const code = outcome?.code ?? 'store-failed'
-      if (outcome?.code === 'below-watermark') {
-        context.silentAt = Math.max(context.silentAt, row.height)
-        context.closedUpTo = Math.max(context.closedUpTo, outcome.closedUpTo)
-      }
-      if (row.kind === 'propose') this.turns.failed(row, code, now)
-      return context.event({ kind: 'abstained', height: row.height, code })
+      if (row.kind === 'propose') this.turns.failed(row, outcome?.code ?? 'store-failed', now)
+      return context.noteRefusedVote(row, outcome)
     }
     if (row.height <= context.tree.final.height) return this.finality.removeIfStale(row)
     this.finality.noteStored(row.hash)

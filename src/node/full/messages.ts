@@ -20,7 +20,15 @@ declare const verified: unique symbol
 /** A message that has been decoded, is within its size limits and has only valid signatures. */
 export type Verified<T> = T & { readonly [verified]: true }
 
-export type GossipName = 'announce' | 'vote' | 'transaction' | 'presence' | 'certificate' | 'opinion' | 'rest'
+export type GossipName =
+  | 'announce'
+  | 'vote'
+  | 'transaction'
+  | 'presence'
+  | 'certificate'
+  | 'opinion'
+  | 'rest'
+  | 'fallback'
 export const REQUEST_NAMES = [
   'helloRequest',
   'bodiesRequest',
@@ -46,7 +54,8 @@ export const TOPIC_KINDS: Record<Topic, readonly GossipName[]> = {
   vote: ['vote'],
   tx: ['transaction'],
   presence: ['presence', 'opinion'],
-  rest: ['rest']
+  rest: ['rest'],
+  fallback: ['fallback']
 }
 
 export function replyTo(request: RequestName): ReplyName {

@@ -11,6 +11,7 @@ import { Mempool } from '../../core/chain/mempool'
 import { prioritySenders } from '../../core/chain/dutyPriority'
 import type { MempoolLimits } from '../../core/chain/mempool'
 import type { RankedRounds } from '../../core/consensus/rankedRounds'
+import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import type { Signer } from '../../core/crypto/ed25519'
 import type { AgentRecord, Genesis } from '../../core/schema'
 import type { MessageOf } from '../../core/encoding/wire'
@@ -213,6 +214,18 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
    */
   get canSign(): boolean {
     return this.rounds.round > this.silentAt
+  }
+
+  /**
+   * Records that the store did not admit a vote record, so this node will not sign its message.
+   * @param outcome null if the store failed
+   */
+  noteRefusedVote({ height }: VoteRow, outcome: Extract<VoteOutcome, { ok: false }> | null): void {
+    if (outcome?.code === 'below-watermark') {
+      this.silentAt = Math.max(this.silentAt, height)
+      this.closedUpTo = Math.max(this.closedUpTo, outcome.closedUpTo)
+    }
+    this.event({ kind: 'abstained', height, code: outcome?.code ?? 'store-failed' })
   }
 
   isPresent(publicKey: string, since: number): boolean {

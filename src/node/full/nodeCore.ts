@@ -45,6 +45,7 @@ import type { ClaimLedger } from '../production/claimLedger'
 import { PeerContact } from '../network/peerContact'
 import { BlockEvaluator } from './blockEvaluator'
 import { NodeContext } from './nodeContext'
+import { FallbackSigner } from './fallbackSigner'
 import { Finality } from './finality'
 import { HeadTracker } from '../network/headTracker'
 import { maintainMembership } from '../production/maintainMembership'
@@ -148,6 +149,7 @@ export class NodeCore {
   readonly #ownTransactions: OwnTransactions
   readonly #space: ShareSubmitter
   readonly #consensusSigner: ConsensusSigner
+  readonly #fallbackSigner: FallbackSigner
   readonly #abstention: OwnAbstention
   /**
    * Coordinates recovery after validators leave. It is null unless this node is the room's
@@ -230,6 +232,7 @@ export class NodeCore {
       this.#turns,
       this.production
     )
+    this.#fallbackSigner = new FallbackSigner(context, this.#finality)
     const rows = stored?.votes ?? []
     const Coordinator = options.coordinator ?? RecoveryCoordinator
     this.#abstention = new OwnAbstention(context)
@@ -246,11 +249,12 @@ export class NodeCore {
       personality: () => this.production.personality
     })
     this.#anchors.restore(stored?.final.anchor, now)
-    for (const { bytes } of stored?.certificates ?? []) {
-      const certificate = decode(Certificate, bytes)
-      if (certificate.ok) this.rounds.restoreCertificate(certificate.value)
+    for (const { kind, bytes } of stored?.certificates ?? []) {
+      const certificate = kind === 'fallback' ? null : decode(Certificate, bytes)
+      if (certificate?.ok === true) this.rounds.restoreCertificate(certificate.value)
     }
-    for (const row of rows) if (row.kind !== 'rest') this.#consensusSigner.restore(row)
+    for (const row of rows) if (row.kind !== 'rest' && row.kind !== 'fallback') this.#consensusSigner.restore(row)
+    if (stored !== null) this.#fallbackSigner.restore(stored)
     this.#abstention.restore(rows)
   }
 
@@ -460,6 +464,7 @@ export class NodeCore {
         return this.#ownTransactions.resubmitSoon()
       case 'stored':
         this.rounds.markDirty()
+        if (input.row.kind === 'fallback') return this.#fallbackSigner.takeStored(input.row, input.outcome)
         return input.row.kind === 'rest'
           ? this.#onAbstentionStored(input.row, input.outcome)
           : this.#consensusSigner.takeStored(input.row, input.outcome, now)
@@ -530,6 +535,8 @@ export class NodeCore {
         return this.#takePresence(message.value, now)
       case 'opinion':
         return this.#takeOpinion(message.value)
+      case 'fallback':
+        return this.rounds.addFallbackStatus(message.value)
       case 'rest':
         this.#abstention.receive(message.value)
         this.#recovery?.receive(message.value)
@@ -747,7 +754,11 @@ export class NodeCore {
         this.#ownTransactions.releaseAttached()
         return this.#consensusSigner.propose(action.parent, action.turn, now)
       case 'store':
-        return this.#consensusSigner.vote(action.row, action.entry)
+        return action.row.kind === 'fallback'
+          ? this.#fallbackSigner.store(action.row, action.entry)
+          : this.#consensusSigner.vote(action.row, action.entry)
+      case 'fallbackStatus':
+        return this.#fallbackSigner.publish(action.height)
       case 'notarised': {
         const { height, hash, header } = action.entry
         this.production.notarised(height, hash, now)

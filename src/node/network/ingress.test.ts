@@ -39,6 +39,8 @@ import {
   LazyMessage
 } from './ingress'
 import type { OpenedMessage, Rejection } from './ingress'
+import { Fallback } from '../../core/consensus/fallback'
+import { signFallbackStatus } from '../../core/consensus/fallbackMessages'
 import { REQUEST_NAMES, TOPIC_KINDS } from '../full/messages'
 import type { GossipName } from '../full/messages'
 import { TOPICS } from '../ports'
@@ -116,6 +118,12 @@ const abstentionOf = (signer = alice) =>
     signer
   )
 
+function fallbackOf(signer = alice) {
+  const fallback = new Fallback(FINAL + 1)
+  fallback.noteStored({ phase: 'prepare', view: 1, hash: 'ab'.repeat(32) })
+  return signFallbackStatus(network.networkId, fallback, 1, signer)
+}
+
 const at = (height: number) => ({ height, hashBytes: new Uint8Array(32).fill(height) })
 const VALID: Record<GossipName, { topic: Topic; bytes: Uint8Array }> = {
   vote: { topic: 'vote', bytes: encodeMessage('vote', voteFor(network, alice, at(FINAL + 1))) },
@@ -127,7 +135,8 @@ const VALID: Record<GossipName, { topic: Topic; bytes: Uint8Array }> = {
   transaction: { topic: 'tx', bytes: encodeMessage('transaction', template.transactions![0]!) },
   presence: { topic: 'presence', bytes: encodeMessage('presence', presenceOf()) },
   opinion: { topic: 'presence', bytes: encodeMessage('opinion', opinionOf()) },
-  rest: { topic: 'rest', bytes: encodeMessage('rest', abstentionOf()) }
+  rest: { topic: 'rest', bytes: encodeMessage('rest', abstentionOf()) },
+  fallback: { topic: 'fallback', bytes: encodeMessage('fallback', fallbackOf()) }
 }
 const NAMES = Object.keys(VALID) as GossipName[]
 

@@ -16,6 +16,7 @@
 import { cachedHex } from '../../core/encoding/bytes'
 import { certificateChecks, certificateWeight, inspectCertificate } from '../../core/consensus/certificates'
 import type { Members } from '../../core/consensus/certificates'
+import { fallbackStatusChecks } from '../../core/consensus/fallbackMessages'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
 import type { StateHeader } from '../../core/light/schema'
 import type { Announce, Block, Certificate, Opinion, Transaction, Vote } from '../../core/schema'
@@ -342,7 +343,7 @@ export class Ingress<Id = string> {
    * Checks that all signers of a certificate are validators, so that outsiders' signatures are
    * never verified.
    */
-  #checkSigners(certificate: Certificate | undefined): Rejection | null {
+  #checkSigners(certificate: Pick<Certificate, 'height' | 'signatures'> | undefined): Rejection | null {
     if (certificate === undefined || certificate.signatures.length === 0) return null
     const set = this.#context.setAt(certificate.height)
     return set === null ? UNKNOWN_SET : certificateWeight(certificate, set) === null ? NOT_A_MEMBER : null
@@ -375,6 +376,13 @@ export class Ingress<Id = string> {
         return this.#context.isAgent(message.value.sender) ? null : UNKNOWN_SENDER
       case 'rest':
         return this.#context.isAgent(message.value.signer) ? null : UNKNOWN_SENDER
+      case 'fallback': {
+        const { height, signer, certificate } = message.value
+        const signatures = certificate[0]?.signatures ?? []
+        return (
+          this.#checkWindow(height) ?? this.#checkMember(signer, height) ?? this.#checkSigners({ height, signatures })
+        )
+      }
     }
   }
 }
@@ -460,6 +468,8 @@ export function signatureChecksOf(
           signature: message.value.signature
         }
       ])
+    case 'fallback':
+      return fallbackStatusChecks(networkId, message.value)
     case 'submitRequest':
       return transactions(message.value.transactions)
     case 'bodiesReply':

@@ -241,9 +241,10 @@ export class RecoveryCoordinator {
     return this.context.isPresent(validator, now - SILENCE_SLOTS * this.#slotMs)
   }
 
+  /** A validator that takes part in the fallback (R18) is withholding its vote by the rules. */
   #hasVoted(validator: string): boolean {
-    const { rounds } = this.context
-    return [...rounds.record(rounds.round).notarise.values()].some(votes => votes.has(validator))
+    const { notarise, fallback } = this.context.rounds.record(this.context.rounds.round)
+    return fallback?.hasHeardFrom(validator) === true || [...notarise.values()].some(votes => votes.has(validator))
   }
 
   #abstains(validator: string): boolean {

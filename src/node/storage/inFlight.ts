@@ -29,7 +29,7 @@ const MAX_LENGTH = 2 ** 28
  * The kinds of vote record. A kind is encoded as its index in this list. The check against
  * conflicting votes accepts the records of one height in this order.
  */
-const KINDS = ['propose', 'notarise', 'finalise', 'rest'] as const
+const KINDS = ['propose', 'notarise', 'finalise', 'rest', 'fallback'] as const
 
 const Bytes = new ByteListType(MAX_LENGTH)
 const Hash = new ByteVectorType(32)

@@ -156,7 +156,7 @@ export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning 
           ],
     blocks: finalChain(stored).map(({ hash, height, bytes }) => ({ hash: bytesOf(hash), height, bytes })),
     certificates: stored.certificates
-      .filter(({ height }) => height <= final.height)
+      .filter(({ kind, height }) => kind !== 'fallback' && height <= final.height)
       .map(({ kind, height, hash, bytes }) => ({
         finalise: kind === 'finalise' ? 1 : 0,
         height,

@@ -132,9 +132,9 @@ export class StoreWriter {
   ): Promise<VoteOutcome | null> {
     let wasClosed = false
     for (;;) {
-      // A finalise vote depends on the certificate queued before it, so the queue must be written
+      // These records depend on the certificates queued before them, so the queue must be written
       // first.
-      if (row.kind === 'finalise' && !(await this.#flush())) {
+      if ((row.kind === 'finalise' || row.kind === 'fallback') && !(await this.#flush())) {
         if (this.#waitingVotes >= MAX_WAITING_VOTES || !(await this.#waitBeforeRetry())) return null
         continue
       }

@@ -5,6 +5,7 @@
 import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { abstentionToRow } from '../../core/consensus/abstention'
+import { stepToRow } from '../../core/consensus/fallbackMessages'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import { EMPTY_BATCH, RETAINED_SNAPSHOTS, StoreError } from '../../node/ports'
 import type {
@@ -422,6 +423,24 @@ export function storeContract(name: string, harness: StoreHarness): void {
           closedUpTo: 8
         })
         expect((await again.castVote(row('notarise', 9), [])).ok).toBe(true)
+      })
+
+      it('keeps the steps and the certificate of a fallback, and admits one block per view and phase', async () => {
+        const step = (phase: 'prepare' | 'commit', view: number, byte: string): VoteRow =>
+          stepToRow(8, { phase, view, hash: byte.repeat(32) })
+        const steps = [step('prepare', 1, 'aa'), step('commit', 1, 'aa'), step('prepare', 2, 'bb')]
+        const certificate = { kind: 'fallback' as const, height: 8, hash: 'aa'.repeat(32), bytes: Uint8Array.of(1) }
+        const database = newDatabaseName()
+        const store = await open(database)
+        await store.init(GENESIS)
+        await store.commit(batch({ certificates: [certificate] }))
+        for (const each of steps) expect(await store.castVote(each, [])).toEqual({ ok: true })
+        const again = await reopen(database, store)
+        expect((await again.load())?.votes).toEqual(steps)
+        expect((await again.load())?.certificates).toEqual([certificate])
+        expect((await again.castVote(step('commit', 1, 'bb'), [])).ok).toBe(false)
+        // The steps are not votes, so they leave the validator free to finalise any block.
+        expect(await again.castVote(row('finalise', 8), [])).toEqual({ ok: true })
       })
 
       it("keeps a validator's commitment to stop voting while it applies, and rejects a new one at heights where the key may have signed", async () => {

@@ -578,6 +578,7 @@ export class Checkers {
    * than two thirds of its weight. The count does not use the code under test.
    */
   #checkQuorum(node: number, { kind, hash, bytes }: StoredCertificate): void {
+    if (kind === 'fallback') return
     const read = this.#voters.read(bytes)
     if (read?.kind !== (kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE) || read.hash !== hash)
       throw new Violation('S3', `node ${node} stored a certificate that is malformed or has the wrong kind or hash`)
@@ -630,7 +631,9 @@ export class Checkers {
    */
   checkSigningRecord(node: number, row: VoteRow): void {
     const { height, hash } = row
-    if (row.kind === 'propose') return this.#signingRecords.proposed(node, height, row.parent, hash)
+    // Like a proposal, a step of the fallback (R18) allows one block for each value of `parent`.
+    if (row.kind === 'propose' || row.kind === 'fallback')
+      return this.#signingRecords.proposed(node, height, row.parent, hash)
     if (row.kind === 'rest') return void this.#abstentions.set(node, abstentionFromRows([row]).abstention)
     const abstention = this.#abstentions.get(node) ?? null
     // A validator that has committed to stop voting from some height (an abstention, R13) may still

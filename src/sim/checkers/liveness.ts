@@ -246,7 +246,7 @@ export function checkNoTimerWait(node: number, core: NodeCore, effects: readonly
         'L4',
         `node ${node}: height ${effect.event.height} became ${effect.event.kind} on a timer instead of a message`
       )
-    if (effect.type !== 'store' || effect.row.kind === 'propose' || effect.row.kind === 'rest') continue
+    if (effect.type !== 'store' || (effect.row.kind !== 'notarise' && effect.row.kind !== 'finalise')) continue
     const first = (core.rounds.peek(effect.row.height)?.ownNotarisations.size ?? 0) <= 1
     const entry = core.tree.get(effect.row.hash)!
     const isLate = core.rounds.timeOf(entry, core.tree.get(entry.parent)!) < now

@@ -91,12 +91,12 @@ const CHECKS: { [Name in keyof Records]: [what: string, check: Check] } = {
   ],
   certificates: [
     'certificate',
-    hasFields({ kind: isOneOf('notarise', 'finalise'), height: isHeight, hash: isHash, bytes: isBytes })
+    hasFields({ kind: isOneOf('notarise', 'finalise', 'fallback'), height: isHeight, hash: isHash, bytes: isBytes })
   ],
   votes: [
     'vote',
     hasFields({
-      kind: isOneOf('propose', 'notarise', 'finalise', 'rest'),
+      kind: isOneOf('propose', 'notarise', 'finalise', 'rest', 'fallback'),
       height: isHeight,
       hash: isHash,
       parent: isHash
