@@ -551,12 +551,12 @@ export class NodeCore {
   }
 
   /**
-   * Processes a vote received by gossip, which also shows that the voter is online. A vote in a
-   * peer's reply does not show this, because its voter may have left long ago.
+   * Processes a vote received by gossip, which also shows that the voter is online. A repeated vote
+   * or one in a peer's reply does not show this, because its voter may have left long ago.
    */
   #takeGossipedVote(vote: Vote, now: number): Failure | null {
     const failure = this.rounds.addVote(vote, now)
-    if (failure === null || failure.code === 'duplicate') this.#context.lastSeen.set(cachedHex(vote.voter), now)
+    if (failure === null) this.#context.lastSeen.set(cachedHex(vote.voter), now)
     return failure
   }
 

@@ -174,12 +174,21 @@ describe('gossip admission', () => {
   })
 
   it('ignores a duplicate from any peer, even if the first copy was rejected', () => {
-    gossip('vote', VALID.vote.bytes)
-    expect(gossip('vote', VALID.vote.bytes)).toMatchObject(rejection('ignore', 'duplicate'))
-    expect(gossip('vote', VALID.vote.bytes, { from: 'another' })).toMatchObject(rejection('ignore', 'duplicate'))
+    const { topic, bytes } = VALID.presence
+    gossip(topic, bytes)
+    expect(gossip(topic, bytes)).toMatchObject(rejection('ignore', 'duplicate'))
+    expect(gossip(topic, bytes, { from: 'another' })).toMatchObject(rejection('ignore', 'duplicate'))
     expect(gossip('vote', Uint8Array.of(2))).toMatchObject(rejection('reject', 'malformed'))
     expect(gossip('vote', Uint8Array.of(2))).toMatchObject(rejection('ignore', 'duplicate'))
   })
+
+  it.each(['transaction', 'announce', 'vote', 'certificate'] as const)(
+    'admits every copy of a %s message, because the core may have discarded the first',
+    name => {
+      const { topic, bytes } = VALID[name]
+      expect([gossip(topic, bytes), gossip(topic, bytes)]).toMatchObject([{ kind: name }, { kind: name }])
+    }
+  )
 
   it('rejects malformed, unknown and empty messages', () => {
     expect(gossip('vote', Uint8Array.of(2, 1, 2, 3))).toMatchObject(rejection('reject', 'malformed'))
@@ -478,9 +487,6 @@ describe('a LazyMessage shared by several nodes', () => {
     expect(opened[0]).toBe(lazyMessage.opened)
     expect(opened[3]).toBe(opened[0])
     expect(opened.slice(1, 3)).toMatchObject([rejection('ignore', 'below-final'), rejection('ignore', 'not-a-member')])
-    expect(receivers[0]!.openGossip('peer', topic, bytes, 'id', 0, lazyMessage)).toMatchObject(
-      rejection('ignore', 'duplicate')
-    )
     expect(lazyMessage.opened).toEqual(new Ingress(context).openGossip('peer', topic, bytes, 'id', 0))
   })
 
@@ -498,7 +504,7 @@ describe('a LazyMessage shared by several nodes', () => {
     }
     const { bytes } = VALID.vote
     const lazyMessage = new Watched(network.networkId, bytes, TOPIC_KINDS.vote)
-    ingress.openGossip('peer', 'vote', bytes, 'seen', 0)
+    ingress.openGossip('peer', VALID.presence.topic, VALID.presence.bytes, 'seen', 0)
     ingress.openGossip('peer', 'vote', new Uint8Array(MAX_GOSSIP_BYTES + 1), 'large', 0, lazyMessage)
     ingress.openGossip('peer', 'vote', bytes, 'seen', 0, lazyMessage)
     const affordable = (length: number) =>

@@ -99,6 +99,12 @@ const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
  * this.
  */
 const MAX_BUCKETS = 512
+/**
+ * The kinds of gossip that bypass the duplicate filter, because the core may refuse or discard one
+ * and need it again: the mempool and the block tree evict, and a recovery checkpoint voids votes.
+ * Only the core knows whether a copy is redundant. Every copy is charged to the sender's bucket.
+ */
+const DEDUPLICATED_BY_CORE: ReadonlySet<GossipName> = new Set(['transaction', 'announce', 'vote', 'certificate'])
 
 /** What ingress needs to know about the node. Every method must be cheap to call. */
 export interface IngressContext {
@@ -240,7 +246,7 @@ export class Ingress<Id = string> {
     // The message is not marked as seen. It may only be early (its validator set or proposer is not
     // known yet), in which case a later copy is useful.
     if (irrelevant !== null) return irrelevant
-    this.#seen.set(id, true)
+    if (!decoded.ok || !DEDUPLICATED_BY_CORE.has(decoded.value.kind)) this.#seen.set(id, true)
     return lazyMessage.opened
   }
 

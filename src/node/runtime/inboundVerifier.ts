@@ -31,7 +31,7 @@ export class InboundVerifier {
     return this.#admit(this.#ingress.openGossip(from, topic, bytes, messageId(bytes), this.clock.now()))
   }
 
-  /** Verifies a message from this process, to which no rate limit or duplicate filter applies. */
+  /** Verifies a message from this process, to which no rate limit applies. */
   local(topic: Topic, bytes: Uint8Array): Promise<Verified<MessageOf<GossipName>> | Rejection> {
     return this.#admit(readGossip(this.context.networkId, topic, bytes).opened)
   }

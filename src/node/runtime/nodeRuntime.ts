@@ -534,8 +534,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   /**
    * Adds a transaction that was signed elsewhere to the mempool and gossips it.
    * @param bytes an encoded `Transaction`
-   * @param isLocal whether the sender is in this process, and may therefore send at any rate and
-   *   retry a transaction that the node has refused or dropped
+   * @param isLocal whether the sender is in this process, and may therefore send at any rate
    */
   handIn(bytes: Uint8Array, isLocal = false): Promise<ApiResult<{ id: string }>> {
     return this.runUserCall(async () =>
@@ -543,7 +542,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         bytes,
         isLocal ? { gossip: (_from, topic, message) => this.inbound.local(topic, message) } : this.inbound,
         input => this.input(input),
-        message => this.publish('tx', message)
+        message => this.publish('tx', message),
+        id => this.#transactions.find(id)
       )
     )
   }

@@ -1,5 +1,6 @@
 /** Accepts transactions that were signed outside this node. */
 import type { Result as ApiResult } from '../../bridge/api'
+import type { TransactionStatus } from '../../bridge/lookups'
 import { toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import { Transaction } from '../../core/schema'
@@ -21,12 +22,14 @@ const EXTERNAL_SENDER_ID = 'visitors'
  * accepts it.
  * @param input passes a message to the node's core
  * @param publish gossips a message to peers
+ * @param find looks up a transaction by its id
  */
 export async function submitSignedTransaction(
   bytes: Uint8Array,
   inbound: Pick<InboundVerifier, 'gossip'>,
   input: (message: Extract<Input, { type: 'gossip' }>) => readonly Effect[],
-  publish: (message: Uint8Array) => void
+  publish: (message: Uint8Array) => void,
+  find: (id: string) => Promise<ApiResult<TransactionStatus>>
 ): Promise<ApiResult<{ id: string }>> {
   const decoded = decode(Transaction, bytes)
   if (!decoded.ok) return apiFailure(decoded)
@@ -34,7 +37,14 @@ export async function submitSignedTransaction(
   const message = await inbound.gossip(EXTERNAL_SENDER_ID, 'tx', gossip)
   if (isRejection(message)) return apiFailure({ ok: false, code: message.code, detail: '' })
   const verdict = input({ type: 'gossip', from: EXTERNAL_SENDER_ID, message }).find(effect => effect.type === 'verdict')
-  if (verdict?.verdict !== 'accept') return apiFailure({ ok: false, code: verdict?.code ?? 'stopped', detail: '' })
-  publish(gossip)
-  return { ok: true, value: { id: toHex(transactionId(decoded.value)) } }
+  const id = toHex(transactionId(decoded.value))
+  if (verdict?.verdict === 'accept') {
+    publish(gossip)
+    return { ok: true, value: { id } }
+  }
+  // A client that is told `nonce-used` signs again with a new nonce. If this very transaction used
+  // the nonce, that would execute it twice.
+  const known = verdict?.code === 'nonce-used' ? await find(id) : null
+  const isIncluded = known?.ok === true && known.value.status !== 'dropped'
+  return apiFailure({ ok: false, code: isIncluded ? 'duplicate' : (verdict?.code ?? 'stopped'), detail: '' })
 }

@@ -15,7 +15,7 @@ export type Drop = Pick<DroppedTransaction, 'reason' | 'message' | 'replacedBy'>
 const MESSAGES = {
   replaced: 'A transaction with the same nonce and a higher fee replaced it.',
   'nonce-used': 'A different transaction with the same nonce is final. Sign it again with a new nonce.',
-  evicted: 'The mempool was full. Sign it again with a higher fee.',
+  evicted: 'The mempool was full. Send it again later, or sign it again with a higher fee.',
   expired: 'The heartbeat names a block that is too old or was abandoned. Send a new one.',
   'insufficient-balance': 'The sender can no longer pay the amount and the fee.'
 }

@@ -144,6 +144,39 @@ describe('look-ups on a node', () => {
     expect(dropped).toMatchObject([{ reason: 'evicted', permanent: false }])
   })
 
+  it('accepts an evicted transaction that is resent unchanged, and finalises it', async () => {
+    valueOf(await room.node.agent.run({ toml: 'max_transactions = 6', script: null }))
+    await room.finalise(2)
+    // Only the first transfer pays no fee, so that it is the one to be evicted.
+    const id = await room.transfer(ALICE, 1, 1n)
+    for (let nonce = 2; room.node.status().mempool < MIN_MEMPOOL_TRANSACTIONS; nonce++)
+      await room.transfer(ALICE, nonce, 1n, 1n)
+    await room.transfer(BOB, 1, 1n, 100n)
+    expect(await room.lookUp(id)).toMatchObject({ status: 'dropped', reason: 'evicted' })
+    await expect(room.transfer(ALICE, 1, 1n)).rejects.toThrow(/^mempool-full/)
+    await room.finalise(2)
+    expect(await room.transfer(ALICE, 1, 1n)).toBe(id)
+    await room.finalise(2)
+    expect(await room.lookUp(id)).toMatchObject({ status: 'final' })
+  })
+
+  it('accepts a refused transaction once its sender can pay for it', async () => {
+    const amount = BigInt((await room.account(keyOf(ALICE))).balance) + 1n
+    await expect(room.transfer(ALICE, 1, amount)).rejects.toThrow(/^insufficient-balance/)
+    await room.handIn(BOB, TX_TRANSFER, encode(TransferPayload, { to: signerOf(ALICE).publicKey, amount: 1n }), 1, 0n)
+    await room.finalise(2)
+    expect(await room.lookUp(await room.transfer(ALICE, 1, amount))).toMatchObject({ status: 'pending' })
+  })
+
+  it('calls a resent transaction a duplicate only if it is pending or final', async () => {
+    await room.transfer(ALICE, 1, 5n)
+    await expect(room.transfer(ALICE, 1, 5n)).rejects.toThrow(/^duplicate/)
+    await room.finalise(2)
+    await expect(room.transfer(ALICE, 1, 5n)).rejects.toThrow(/^duplicate/)
+    for (let attempt = 0; attempt < 2; attempt++)
+      await expect(room.transfer(ALICE, 1, 6n)).rejects.toThrow(/^nonce-used/)
+  })
+
   it('finds a final transaction in the store after a restart', { tags: 'slow' }, async () => {
     const id = await room.transfer(ALICE, 1, 5n)
     await room.finalise(RETAINED_FINAL_BLOCKS + 4)
