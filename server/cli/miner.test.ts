@@ -60,6 +60,10 @@ it('warns when plot files have disappeared since the last start, and when the mi
   expect(await missingPlotWarnings(list, { plots: [{ name: 'a.plot' }] }, false)).toEqual([
     'Plots missing since the last start: b.plot. Restore them, or create new ones with --plot.'
   ])
+  for (const damaged of ['{"plots":7}', '{"plots":[null]}']) {
+    await writeFile(list, damaged)
+    expect(await missingPlotWarnings(list, { plots: [{ name: 'a.plot' }] }, false)).toEqual([])
+  }
   expect(await missingPlotWarnings(join(folder, 'no list'), { plots: [] }, false)).toEqual([
     expect.stringMatching(/^No plot was found, .* --plot 64\.$/)
   ])

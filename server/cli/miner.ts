@@ -6,6 +6,8 @@ import { randomInt } from 'node:crypto'
 import { unwatchFile, watchFile } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
+import * as v from 'valibot'
+import { parseJson } from '../../src/bridge/parse'
 import type { SpaceView } from '../../src/bridge/space'
 import { defaultName } from '../../src/agent/names'
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
@@ -140,7 +142,10 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
   let lastWritten = ''
   let lastUse: string | null = null
   const metadataTimer = setInterval(() => {
-    void readSpaceView(peer).then(async view => {
+    void node.space(null).then(async found => {
+      // The node refuses once it has stopped.
+      if (!found.ok) return
+      const view = found.value
       // A node that is catching up passes through the families that the room used earlier.
       const { reasonCode, family } = node.status()
       const use = reasonCode === 'syncing' ? lastUse : unusedPlotsWarning(view, family)
@@ -167,20 +172,19 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
     })
   }, POLL_INTERVAL_MS)
   const statsTimer = setInterval(() => {
-    void readSpaceView(peer).then(view => {
-      const line = formatStats(settings, view, node.mining().blocks_produced)
+    void node.space(null).then(found => {
+      const line = found.ok ? formatStats(settings, found.value, node.mining().blocks_produced) : null
       if (line !== null) printLine(line)
     })
   }, STATS_INTERVAL_MS)
   watchFile(file, { interval: POLL_INTERVAL_MS, persistent: false }, () => {
-    void loadSettings(file).then(
-      async changed => {
+    loadSettings(file)
+      .then(async changed => {
         settings = { ...settings, ...changed }
         await applySettings(peer, settings)
         printLine('Settings reloaded. Changes to paths, the address and the network take effect after a restart.')
-      },
-      (error: unknown) => printError(`The settings were not reloaded. ${(error as Error).message}`)
-    )
+      })
+      .catch((error: unknown) => printError(`The settings were not reloaded. ${(error as Error).message}`))
   })
   let stopping: Promise<void> | null = null
   const stop = (): Promise<void> =>
@@ -236,6 +240,8 @@ async function applySettings(
   }
 }
 
+const PlotList = v.object({ plots: v.array(v.object({ name: v.string() })) })
+
 /**
  * Returns a warning if plots listed in the metadata file at `path` no longer exist. Also warns if
  * the miner has no plot at all.
@@ -245,12 +251,9 @@ export async function missingPlotWarnings(
   { plots }: Pick<SpaceView, 'plots'>,
   willCreatePlot: boolean
 ): Promise<string[]> {
-  const known = await readFile(path, 'utf8')
-    .then(text => (JSON.parse(text) as { plots?: { name?: unknown }[] }).plots ?? [])
-    .catch(() => [])
-  const missing = known.flatMap(({ name }) =>
-    typeof name === 'string' && !plots.some(plot => plot.name === name) ? [name] : []
-  )
+  const list = parseJson(PlotList, await readFile(path, 'utf8').catch(() => ''))
+  const known = list.ok ? list.value.plots.map(({ name }) => name) : []
+  const missing = known.filter(name => !plots.some(plot => plot.name === name))
   return [
     ...(missing.length > 0
       ? [`Plots missing since the last start: ${missing.join(', ')}. Restore them, or create new ones with --plot.`]
