@@ -161,7 +161,7 @@ module.exports = {
     ),
     ...layer(
       'platform-browser',
-      'Browser adapters may import only the ports, store logic, core types, libp2p, idb and the script interpreter.',
+      'Browser adapters may import only the ports, store logic, core types, libp2p, idb, Valibot and the script interpreter.',
       { path: '^src/platform/', pathNot: [SERVER_ADAPTERS, '^src/platform/contract/', '/testing/'] },
       {
         to: [
@@ -172,7 +172,7 @@ module.exports = {
           ...CORE_FOR_ADAPTERS,
           ...P2P_LIBRARIES,
           ...SANDBOX_LIBRARIES,
-          ...npm('idb/')
+          ...npm('idb/', 'valibot/')
         ],
         types: ['^src/core/']
       }

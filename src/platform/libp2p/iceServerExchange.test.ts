@@ -54,7 +54,7 @@ it('a tab gets new credentials when its list is old, and keeps the list if the a
   const tab = await startTab((await startRelay(() => list as IceServer[])).localAddress)
   expect(await Promise.all([tab.iceServers(), tab.iceServers()])).toEqual([turn('first'), turn('first')])
 
-  list = turn('second')
+  list = [null, { urls: [7] }, ...turn('second')]
   expect(await tab.iceServers()).toEqual(turn('first'))
   letAnswerAge()
   expect(await tab.iceServers()).toEqual(turn('second'))

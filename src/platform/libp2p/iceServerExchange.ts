@@ -4,15 +4,17 @@
  * relay answers each stream with one frame, which holds a JSON list of `RTCIceServer` objects.
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
+import * as v from 'valibot'
 import { asError, closeStream, readFrames, writeFrame } from './frames'
 import { iceServerProtocol } from './protocols'
 
 /** An entry of the list. Only the browser can tell whether it is usable (see rtcBroker.ts). */
-export interface IceServer {
-  urls: string | string[]
-  username?: string
-  credential?: string
-}
+const IceServer = v.object({
+  urls: v.union([v.string(), v.array(v.string())]),
+  username: v.optional(v.string()),
+  credential: v.optional(v.string())
+})
+export type IceServer = v.InferOutput<typeof IceServer>
 
 /** How long a tab reuses its relays' answer. TURN credentials stay valid for hours. */
 export const ICE_SERVERS_MAX_AGE_MS = 60_000
@@ -76,11 +78,16 @@ async function ask(relay: Connection, networkId: string): Promise<IceServer[] | 
     const { value: frame } = await readFrames(stream, MAX_ANSWER_BYTES).next()
     const list: unknown = frame && JSON.parse(new TextDecoder().decode(frame.body))
     closeStream(stream)
-    return Array.isArray(list) ? (list as IceServer[]) : null
+    return Array.isArray(list) ? list.flatMap(parseEntry) : null
   } catch (error) {
     stream.abort(asError(error))
     return null
   } finally {
     signal.removeEventListener('abort', abort)
   }
+}
+
+function parseEntry(entry: unknown): IceServer[] {
+  const parsed = v.safeParse(IceServer, entry)
+  return parsed.success ? [parsed.output] : []
 }
