@@ -20,6 +20,7 @@ import type { CoreEvent, Effect, RequestName, SharedEffect } from './messages'
 import { Outbox } from './outbox'
 import type { SentRequest } from './outbox'
 import { PeerBook } from '../network/peerBook'
+import { QuorumTimestamp } from '../network/quorumTimestamp'
 import { RoomClock } from '../network/roomClock'
 import type { PeerId } from '../ports'
 import { AgentIndex, AgentTimes } from '../network/agentIndex'
@@ -55,8 +56,7 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
    * without interruption on this clock.
    */
   readonly awake: AwakeClock
-  /** The newest timestamp that a quorum has voted for, cached for one round. */
-  #certified = { round: 0, timestamp: 0 }
+  readonly #quorumTimestamp: QuorumTimestamp
   /**
    * The highest height at which the store refused to record this node's vote or proposal, because
    * the key may already have signed a conflicting message elsewhere (R6). The node counts itself as
@@ -99,6 +99,7 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     this.clock = new RoomClock(agentIndex)
     this.awake = new AwakeClock(MAX_INPUT_GAP_SLOTS * tree.final.state!.config.slotMs)
     this.awake.read(now)
+    this.#quorumTimestamp = new QuorumTimestamp(tree, rounds)
     this.mempool = new Mempool(limits, () => prioritySenders(tree.final.state!, rules.genesis))
     this.publicKey = signer.publicKey
     this.head = tree.final
@@ -117,9 +118,8 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     if (this.clock.followsChain) this.clock.noteElapsed(localNow - this.localNow, slotMs)
     this.localNow = localNow
     if (this.clock.toRoom(localNow) < this.tree.final.header.timestamp) this.followChain()
-    // The next block builds on a notarised one, which may never become final by itself.
-    const certifiedAt = this.#certifiedTimestamp()
-    if (this.clock.toRoom(localNow) < certifiedAt - this.awake.maxGapMs) this.followChain(certifiedAt)
+    const signedAt = this.#quorumTimestamp.value
+    if (this.clock.toRoom(localNow) < signedAt - this.awake.maxGapMs) this.followChain(signedAt)
     this.now = this.clock.toRoom(localNow)
     this.awake.read(this.now)
     if (this.now >= before - slotMs) return false
@@ -127,6 +127,8 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     this.upkeepAt = 0
     const record = this.rounds.record(this.rounds.round)
     record.enteredAt = Math.min(record.enteredAt ?? this.now, this.now)
+    // In some families, a turn depends on the time at which it was looked up.
+    record.turns.clear()
     this.rounds.markDirty()
     return true
   }
@@ -135,18 +137,6 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   followChain(timestamp = this.tree.final.header.timestamp): void {
     const { slotMs } = this.tree.final.state!.config
     this.clock.follow(timestamp, this.localNow, { slotMs, intervalMs: this.rounds.intervalMs })
-  }
-
-  #certifiedTimestamp(): number {
-    const { round } = this.rounds
-    if (round !== this.#certified.round) {
-      const hashes = [...(this.rounds.peek(round - 1)?.notarisations.keys() ?? [])]
-      this.#certified = {
-        round,
-        timestamp: Math.max(0, ...hashes.map(hash => this.tree.get(hash)?.header.timestamp ?? 0))
-      }
-    }
-    return this.#certified.timestamp
   }
 
   get genesis(): Genesis {

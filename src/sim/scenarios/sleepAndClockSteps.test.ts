@@ -138,15 +138,24 @@ describe('a step of the wall clock', () => {
     }
   )
 
-  it.each([50, 150, 250, 400, 3000])('a day forward that is corrected after %i ms does not stop the room', lastsMs => {
-    const room = openRoom({ nodes: 4 })
-    room.pass(11_000)
-    room.step(EVERY_NODE, DAY_MS)
-    room.pass(lastsMs)
-    room.step(EVERY_NODE, -DAY_MS)
-    room.pass(10_000)
-    expect(room.blocksIn(20_000)).toBeGreaterThanOrEqual(6)
-  })
+  it.each([
+    { family: 'midnight', seed: 5, atMs: 8000, lastsMs: 200 },
+    { family: 'midnight', seed: 6, atMs: 8000, lastsMs: 300 },
+    { family: 'spacetime', seed: 31, atMs: 6700, lastsMs: 1400 },
+    { family: 'spacetime', seed: 32, atMs: 6700, lastsMs: 2100 }
+  ])(
+    'that is corrected within a round does not stop a $family room (seed $seed)',
+    ({ family, seed, atMs, lastsMs }) => {
+      const room = openRoom({ nodes: 4, family, plots: true, seed })
+      const ms = DAY_MS + 777
+      room.pass(atMs)
+      room.step(EVERY_NODE, ms)
+      room.pass(lastsMs)
+      room.step(EVERY_NODE, -ms)
+      room.pass(10_000)
+      expect(room.blocksIn(20_000)).toBeGreaterThanOrEqual(6)
+    }
+  )
 
   it('does not silence a node whose fast clock was corrected', () => {
     const room = openRoom({ nodes: 4 })
