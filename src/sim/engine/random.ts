@@ -20,6 +20,7 @@ export const streams = {
   named: 12,
   roomMix: 13,
   mining: 14,
+  roomStress: 62,
   visits: 100
 } as const
 

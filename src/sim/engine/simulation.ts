@@ -214,6 +214,8 @@ export class Simulation {
    */
   readonly #watermarkOpensAt = new Map<string, number>()
   #finalAtHeal = 0
+  /** The most that a step has set a clock ahead. Timestamps may be ahead by as much (R10). */
+  #maxClockLeadMs = 0
   #eventsThisMs = 0
   #hasManualFaults = false
   /**
@@ -262,7 +264,7 @@ export class Simulation {
       // `reachMs`, the time for a block to reach every node, covers three messages: the
       // announcement, a request for the body, and the reply.
       {
-        now: () => this.now,
+        now: () => this.now + this.#maxClockLeadMs,
         isFaultFree: () => isIdeal && !this.#hasManualFaults && scenario.familyOf === undefined,
         reachMs: 3 * scenario.latencyMs[1],
         isHonest: index => this.nodes[index]?.adversary === null,
@@ -824,6 +826,7 @@ export class Simulation {
       },
       freeze: (index, until) => this.#freeze(this.nodes[index]!, until),
       drift: (index, driftPermille) => this.#drift(this.nodes[index]!, driftPermille),
+      step: (index, ms) => this.#stepClock(this.nodes[index]!, ms),
       // Asks the authority to force a recovery checkpoint. A second request at the same moment is
       // rejected, as a real operator's request would be.
       anchor: ifPaused => {
@@ -853,10 +856,10 @@ export class Simulation {
     if (fault !== null) this.#queue.push(this.now + fault.afterMs, { kind: 'interrupt', fault })
   }
 
-  #interrupt({ writes, restores, downMs }: Interrupt): void {
+  #interrupt({ writes, restores, empty, downMs }: Interrupt): void {
     const authority = this.nodes[0]!
     if (!this.#switchOff(authority, writes)) return
-    if (restores) this.#wipe(authority, true)
+    if (restores) this.#wipe(authority, empty !== true)
     this.#queue.push(this.now + downMs, { kind: 'restart', node: 0, life: authority.life })
   }
 
@@ -900,6 +903,12 @@ export class Simulation {
     if (driftPermille === null) node.clock.resync()
     else node.clock.drift(this.now, driftPermille)
     this.#planWake(node)
+  }
+
+  #stepClock(node: SimNode, ms: number): void {
+    node.clock.step(ms)
+    this.#maxClockLeadMs = Math.max(this.#maxClockLeadMs, node.clock.at(this.now) - this.now)
+    if (awake(node, this.now)) this.#input(node, { type: 'tick' }, 0)
   }
 
   /**

@@ -26,6 +26,8 @@ export interface FaultTarget {
   freeze(node: number, until: number): void
   /** Sets the drift of the node's clock. Null resynchronises the clock. */
   drift(node: number, driftPermille: number | null): void
+  /** Sets the node's clock forwards, or backwards if `ms` is negative. */
+  step(node: number, ms: number): void
   /** Makes the authority force a recovery checkpoint if its node sees no quorum. */
   anchor(ifPaused: boolean): void
   /** Closes the links between these nodes and the others. @returns a function that reopens them */
@@ -103,6 +105,10 @@ export class FaultInjector {
       case 'clock':
         target.drift(fault.node, fault.rateMilli)
         this.#undo.set(index, () => target.drift(fault.node, null))
+        return
+      case 'step':
+        target.step(fault.node, fault.ms)
+        this.#undo.set(index, () => target.step(fault.node, -fault.ms))
         return
       case 'slow':
         target.network.slow(fault.node, fault.ms)

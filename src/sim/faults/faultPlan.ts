@@ -48,6 +48,8 @@ export type Fault =
   | ({ kind: 'wipe'; node: number; backup: boolean } & Span)
   | ({ kind: 'freeze'; node: number } & Span)
   | ({ kind: 'clock'; node: number; rateMilli: number } & Span)
+  /** Sets the node's clock forwards by `ms`, or backwards if it is negative, and later corrects it. */
+  | ({ kind: 'step'; node: number; ms: number } & Span)
   /** Adds `ms` of latency to every message to and from the node. */
   | ({ kind: 'slow'; node: number; ms: number } & Span)
   /** The nodes go offline together and return together. */
@@ -61,7 +63,8 @@ export type Fault =
   /**
    * Crashes the authority during a recovery. The trigger is the first time in the span that the
    * authority asks validators to abstain or issues a checkpoint. The crash comes `afterMs` later
-   * and lasts `downMs`. With `restores`, the authority restarts from a backup.
+   * and lasts `downMs`. With `restores`, the authority restarts from a backup, or with an empty
+   * database if `empty` is set too.
    */
   | ({
       kind: 'interrupt'
@@ -70,6 +73,7 @@ export type Fault =
       downMs: number
       writes: Writes
       restores: boolean
+      empty?: boolean
     } & Span)
   /** In a `visitors` scenario, every node except node 0 is online only during its visits. */
   | ({ kind: 'visit'; node: number; writes: Writes } & Span)
@@ -104,7 +108,7 @@ export const FAULT_KINDS = [
  * Fault kinds that `planFaults` never produces. They come from visitor workloads, the randomised
  * room faults (roomMix.ts) and the lab.
  */
-const OTHER_KINDS = ['visit', 'goodbye', 'sleep', 'slow', 'interrupt'] as const satisfies readonly FaultKind[]
+const OTHER_KINDS = ['visit', 'goodbye', 'sleep', 'slow', 'step', 'interrupt'] as const satisfies readonly FaultKind[]
 
 /** No random fault starts in the first second, so that the nodes can complete their handshakes. */
 const FIRST_FAULT_MS = 1000
@@ -376,6 +380,10 @@ function validateFault(value: unknown, nodes: number): string | null {
       return isNode(fault.node) && isNonNegativeInteger(fault.ms)
         ? null
         : 'a "slow" event needs a valid "node" and a whole number "ms"'
+    case 'step':
+      return isNode(fault.node) && Number.isSafeInteger(fault.ms)
+        ? null
+        : 'a "step" event needs a valid "node" and an integer "ms"'
     case 'freeze':
     case 'sleep':
       return isNode(fault.node) ? null : `a "${fault.kind}" event needs a valid "node"`

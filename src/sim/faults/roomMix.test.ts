@@ -33,9 +33,25 @@ describe('the plan of randomised room faults', () => {
     expect(Math.max(...lengths)).toBeGreaterThan(1_800_000)
   })
 
-  it('includes a forced restart by the operator only if the authority was restored from a backup', () => {
+  it('includes a forced restart by the operator only if the authority was restored', () => {
     for (const { plan } of runs)
-      expect(plan.some(({ kind }) => kind === 'anchor')).toBe(plan.some(({ kind }) => kind === 'wipe'))
+      expect(plan.some(({ kind }) => kind === 'anchor')).toBe(
+        plan.some(({ kind, restores }) => kind === 'wipe' || restores)
+      )
+  })
+
+  it.each([
+    ['an empty database for the authority', ({ kind, backup }) => kind === 'wipe' && !backup],
+    ['an empty database during a recovery', ({ kind, empty }) => kind === 'interrupt' && empty],
+    [
+      'a sleep of the authority that outlasts two minutes',
+      ({ kind, node, at, until }) => kind === 'sleep' && node === 0 && until - at > 120_000
+    ],
+    ['a clock that is set forwards', ({ kind, ms }) => kind === 'step' && ms > 0],
+    ['a clock that is set backwards', ({ kind, ms }) => kind === 'step' && ms < 0],
+    ['a delay of every message', ({ kind, milli }) => kind === 'delay' && milli === 1000]
+  ])('includes %s', (_, matches) => {
+    expect(runs.some(({ plan }) => plan.some(matches))).toBe(true)
   })
 })
 

@@ -21,6 +21,10 @@ const REDIAL_MS: Range = [0, 5000]
 /** Time from a node's announcement that it is leaving until its page closes. */
 const GOODBYE_MS = 300
 const FIRST_FAULT_MS = 10_000
+/** Time after which a silent validator has left the set: its heartbeat's lifetime and the look-ahead. */
+const EVICTION_MS = 50_000
+/** The range of message delays on a congested network. */
+const CONGESTED_MS: Range = [1500, 5000]
 /** The fraction of a run in which faults occur. */
 const FAULTY_SHARE = 0.7
 /**
@@ -75,7 +79,9 @@ export function roomMixRun(options: RoomMixOptions): Run {
   const clones = adversaries.every(fault => fault.kind === 'liar' && fault.lie === 'clone') ? byzantine : 0
   const cloneFaults = range(members, clones).map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
   const planner = new Planner(random, members, clones, Math.floor(options.virtualMs * FAULTY_SHARE))
-  const faults = planner.plan()
+  // These faults have a stream of their own, so that a seed's other faults do not depend on them.
+  const stressPlanner = new Planner(new Random(options.seed, streams.roomStress), members, clones, planner.endMs)
+  const faults = [...planner.plan(), ...stressPlanner.planStress()]
   const lastFaultAt = Math.max(planner.endMs, ...faults.map(fault => ('until' in fault ? fault.until : fault.at)))
   const operator = planOperatorRestarts(faults, lastFaultAt)
   const healAtMs = lastFaultAt + (operator.length > 0 ? OPERATOR_MS : 0)
@@ -139,6 +145,75 @@ class Planner {
     return this.#faults
   }
 
+  /**
+   * Plans the faults that test what a node may conclude from its own database and clock: restores
+   * around recoveries, sleep, steps of a clock and long delays. Two runs in five have none of them.
+   */
+  planStress(): Fault[] {
+    const { random } = this
+    if (!random.chance(600)) return []
+    if (random.chance(400)) this.#restoreAfterGoodbye()
+    if (random.chance(200)) this.#interrupt(true, random.chance(500))
+    if (random.chance(500)) this.#repeat(0.6, () => this.#sleep())
+    if (random.chance(500)) this.#stepClock()
+    if (random.chance(400)) this.#congest()
+    return this.#faults
+  }
+
+  /**
+   * Partitions the authority with a validator that says goodbye, and restores the authority before,
+   * during or after the recovery that follows. A witness, which has been away for long enough to
+   * have left the set, sees the recovery and is away again when the validator returns.
+   */
+  #restoreAfterGoodbye(): void {
+    const { random, members, endMs } = this
+    if (members < 3) return
+    const leaver = random.between(1, members - 1)
+    const witness = 1 + ((leaver + random.below(members - 2)) % (members - 1))
+    const at = random.between(Math.min(endMs >> 1, 2 * EVICTION_MS), endMs - 1)
+    const cut = this.#span([GOODBYE_MS, random.chance(300) ? 3000 : 30_000], at)
+    const restore = this.#span([500, 5000], cut.until)
+    if (random.chance(800)) this.#faults.push({ kind: 'partition', left: [0, leaver, witness], oneWay: false, ...cut })
+    this.#faults.push(
+      { kind: 'crash', node: witness, writes: 'kept', at: Math.max(0, at - EVICTION_MS), until: at },
+      { kind: 'goodbye', node: leaver, at },
+      {
+        kind: 'crash',
+        node: leaver,
+        writes: 'kept',
+        at: Math.min(at + GOODBYE_MS, restore.until),
+        until: restore.until
+      },
+      { kind: 'crash', node: witness, writes: 'kept', ...this.#span([20_000, 40_000], cut.until) },
+      { kind: 'wipe', node: 0, backup: random.chance(500), ...restore }
+    )
+  }
+
+  /** Suspends the authority or several visitors, often for about as long as a timeout of R14. */
+  #sleep(): void {
+    const { random } = this
+    const span = this.#span(random.chance(500) ? [2000, 12_000] : [12_000, 180_000])
+    for (const node of random.chance(500) ? [0] : this.#someVisitors(500))
+      this.#faults.push({ kind: 'sleep', node, ...span })
+  }
+
+  /** Sets one clock wrong by between a second and an hour. Half of the time it is the authority's. */
+  #stepClock(): void {
+    const { random } = this
+    const node = random.chance(500) ? 0 : random.below(this.members)
+    const ms = random.between(1000, random.pick([10_000, 120_000, 3_600_000])) * random.pick([1, -1])
+    this.#faults.push({ kind: 'step', node, ms, ...this.#span([5000, 90_000]) })
+  }
+
+  /** Delays every message on every link for about a minute. */
+  #congest(): void {
+    const span = this.#span([45_000, 75_000])
+    const [least, most] = CONGESTED_MS
+    for (const node of range(0, this.members + this.clones))
+      this.#faults.push({ kind: 'slow', node, ms: least, ...span })
+    this.#faults.push({ kind: 'delay', milli: 1000, ms: most - least, ...span })
+  }
+
   /** Calls `add` a random number of times, up to `perMinute` for each minute of the fault phase. */
   #repeat(perMinute: number, add: () => unknown): void {
     for (let left = this.random.between(0, Math.ceil((perMinute * this.endMs) / 60_000)); left > 0; left--) add()
@@ -194,7 +269,7 @@ class Planner {
     )
   }
 
-  #interrupt(restores: boolean): void {
+  #interrupt(restores: boolean, empty = false): void {
     const { random } = this
     const on = random.chance(600) ? 'call' : 'checkpoint'
     const afterMs = random.below(on === 'call' ? 400 : 30)
@@ -210,6 +285,7 @@ class Planner {
         downMs,
         writes: random.pick(WRITES),
         restores,
+        ...(empty && { empty }),
         at,
         until: latest
       })
