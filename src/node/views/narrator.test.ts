@@ -100,16 +100,15 @@ it('states the rank of a final block’s proposer', () => {
 
 it('reports neither a stall nor its end while the node is catching up', () => {
   const narrator = new Narrator('owner')
-  const stallOf = (core, total) => [
-    narrator.narrate(core, { kind: 'stalled', height: 1, present: 1, total }, 0),
+  const stallOf = core => [
+    narrator.narrate(core, { kind: 'stalled', height: 1, present: 1, total: 1 }, 0),
     narrator.narrate(core, { kind: 'resumed', height: 2 }, 0)
   ]
-  expect(stallOf(nodeWithPeersAt([80]), 1)).toEqual([null, null])
-  expect(stallOf(nodeWithPeersAt([0]), 4)).toEqual([
-    'Blocks stopped becoming final at #1: only 1 of 4 votes are online.',
+  expect(stallOf(nodeWithPeersAt([80]))).toEqual([null, null])
+  expect(stallOf(nodeWithPeersAt([0]))).toEqual([
+    'Blocks stopped becoming final at #1: this node has 0 of the 1 vote that a block needs.',
     'Blocks are becoming final again, starting at #2.'
   ])
-  expect(stallOf(nodeWithPeersAt([0]), 1)[0]).toMatch(/every voter is online/)
 })
 
 it('reports the node’s own departure only if its user has asked to leave since it started', () => {

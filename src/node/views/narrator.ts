@@ -2,6 +2,7 @@
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import { reasonName } from '../../core/social/blockEvaluation'
 import type { ReasonName } from '../../core/social/blockEvaluation'
+import { quorumWeight } from '../../core/state/worldState'
 import type { CoreEvent } from '../full/messages'
 import type { NodeCore } from '../full/nodeCore'
 import { medianLead } from '../production/proofOfSync'
@@ -115,11 +116,21 @@ function describeSyncEnd(core: NodeCore, height: number): FeedEntry {
   }
 }
 
-function stallCause(core: NodeCore, { present, total }: Extract<CoreEvent, { kind: 'stalled' }>): string {
-  if (core.peers.all().length === 0) return 'this node is not connected to any other'
-  return present < total
-    ? `only ${present} of ${total} votes are online`
-    : 'every voter is online, but the votes are late'
+/**
+ * Counts the votes that have arrived. The validators who are online would be a poor guide, because
+ * those whose loss caused the stall may still count as online when it is detected.
+ */
+function stallCause({ peers, rounds }: NodeCore, height: number): string {
+  if (peers.all().length === 0) return 'this node is not connected to any other'
+  const set = rounds.setAt(height)
+  if (set === null) return 'its voters are not decided yet'
+  const ballots = [...(rounds.peek(height)?.notarise.values() ?? [])]
+  let arrived = 0
+  for (const [voter, weight] of set.weights) if (ballots.some(ballot => ballot.has(voter))) arrived += weight
+  const needed = quorumWeight(set.total)
+  return arrived < needed
+    ? `this node has ${arrived} of the ${needed === 1 ? '1 vote' : `${needed} votes`} that a block needs`
+    : 'enough voters have voted, but they have not agreed on a block yet'
 }
 
 /** Sentences refer to a block as `#47`, which the screens turn into a link. */
@@ -179,7 +190,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'stalled':
       return {
         kind: 'no-quorum',
-        text: `Blocks stopped becoming final at #${event.height}: ${stallCause(core, event)}.`,
+        text: `Blocks stopped becoming final at #${event.height}: ${stallCause(core, event.height)}.`,
         height: event.height
       }
     case 'resumed':
