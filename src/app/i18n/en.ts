@@ -75,6 +75,7 @@ export const en = {
     final: (h: number) => `final #${h}`,
     votes: 'You vote',
     votesNot: 'You do not vote yet',
+    excluded: 'You are excluded',
     checks: 'You check blocks',
     rules: 'Room rules',
     change: (name: string, height: number) => `Rules change to ${name} from #${height}`

@@ -3,6 +3,7 @@
   import { useApp } from './appContext'
   import { familyName } from '../ui/familyText'
   import { showsOtherChain } from '../features/live/feedEvents'
+  import { isVoting } from '../features/why/isVoting'
   import WhyButton from '../features/why/WhyButton.svelte'
 
   /**
@@ -50,10 +51,10 @@
     {/if}
   </ul>
   {#if session.live && status}
+    {@const idle = status.reasonCode === 'penalised' ? 'excluded' : 'votesNot'}
+    {@const part = status.role === 'light' ? 'checks' : isVoting(status) ? 'votes' : idle}
     <p>
-      <span class={status.validator || status.role === 'light' ? 'good' : 'warn'}
-        >{t.statusBar[status.role === 'light' ? 'checks' : status.validator ? 'votes' : 'votesNot']}</span
-      >
+      <span class={part === idle ? 'warn' : 'good'}>{t.statusBar[part]}</span>
       <WhyButton about={{ about: 'me' }} />
     </p>
   {/if}

@@ -1,8 +1,9 @@
 /** Tells a student whether the device votes, and why. */
 import { studentText } from '../../i18n/student'
 import { voteOutlook } from '../live/newcomerProgress'
-import { explainOwnVote, isVoting } from '../why/explainOwnVote'
+import { explainOwnVote } from '../why/explainOwnVote'
 import type { OwnVoteFacts } from '../why/explainOwnVote'
+import { isVoting } from '../why/isVoting'
 
 /** `soon` needs no action from the student. For `not`, the reason says what to do. */
 export type VoteState = 'votes' | 'soon' | 'watches' | 'not'

@@ -1,8 +1,9 @@
 /** Explains why this tab's agent votes, or what it still needs before it can. */
-import type { AgentView, ReasonCode, Status } from '../../../bridge/views'
+import type { AgentView, Status } from '../../../bridge/views'
 import { whyText } from '../../i18n/why'
 import { voteText } from '../node/voteText'
 import type { Answer, Step } from './answer'
+import { INACTIVE_REASONS, isVoting } from './isVoting'
 
 const text = whyText.me
 
@@ -11,20 +12,6 @@ export interface OwnVoteFacts {
   me: AgentView | null
   agents: readonly AgentView[]
 }
-
-/** Reasons for which a node neither proposes nor votes, even if it is in the validator set. */
-const INACTIVE_REASONS: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
-  'left',
-  'resting',
-  'penalised',
-  'store-doubtful',
-  'below-watermark',
-  'syncing',
-  'fork'
-])
-
-/** Whether the node is in the validator set and able to vote. */
-export const isVoting = ({ validator, reasonCode }: Status): boolean => validator && !INACTIVE_REASONS.has(reasonCode)
 
 export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
   if (status.role === 'light')
