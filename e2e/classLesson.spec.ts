@@ -93,7 +93,10 @@ describe('a classroom lesson', () => {
       const resultText = await waitForProjector('the correct answer', /Neither half\s*✓\scorrect/)
       expect(resultText).toContain('Neither half finalised a block.')
       await at(phone, async () => {
+        await phone.reload()
+        await showTab(phone)
         await phone.getByRole('heading', { name: 'Neither half finalised a block.' }).waitFor()
+        await phone.getByText('You predicted “Both halves”.').waitFor()
         expect(await audit(phone, 'student, result')).toEqual([])
       })
       await press(teacher, 'Done')
@@ -104,6 +107,11 @@ describe('a classroom lesson', () => {
       await at(volunteer, () => press(volunteer, 'I volunteer'))
       const agents = async () => ((await (await fetch(`${server.url}/api/agents`)).json()) as { items: Agent[] }).items
       await waitFor('a penalised agent', agents, all => all.some(({ status }) => status === 'penalised'), VOTES_MS)
+      await room.waitForStates('excluded', 1)
+      await at(volunteer, async () => {
+        await volunteer.getByRole('heading', { name: 'Your node was caught.' }).waitFor()
+        await volunteer.getByText('You are excluded').waitFor()
+      })
       await press(teacher, 'Back to normal')
       await waitForProjector('the result of the equivocation', 'The Byzantine node was caught')
       await at(volunteer, () => volunteer.getByRole('button', { name: 'Rejoin as a new node' }).waitFor())

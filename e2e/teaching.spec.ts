@@ -159,9 +159,9 @@ describe('a teacher', () => {
       await tabTo(teacher, teacher.locator('summary', { hasText: 'Who proposes blocks?' }))
       await teacher.keyboard.press('Enter')
       await tabTo(teacher, teacher.getByLabel('Rules'))
-      await teacher.keyboard.press('ArrowDown')
+      await teacher.keyboard.press('Home')
       await tabTo(teacher, teacher.getByLabel('A block every'))
-      await teacher.keyboard.press('ArrowDown')
+      await teacher.keyboard.press('Home')
       await press(teacher, 'Change')
       await waitFor(
         'a different family and block interval',
@@ -169,6 +169,9 @@ describe('a teacher', () => {
         now => now.family !== before.family && now.room.blockIntervalMs !== before.room.blockIntervalMs,
         VOTES_MS
       )
+      await teacher.getByText('The change is in force.').waitFor()
+      await teacher.getByText('Rules: Chaos, a block every 1 s.').waitFor()
+      expect(await teacher.getByLabel('Rules').inputValue()).toBe('chaos')
       await expectProgress()
     }))
 
@@ -194,7 +197,7 @@ describe('a teacher', () => {
       // The URL of the teacher's screen works on any other device.
       room!.teacher = await room!.visit(address)
       await press(room!.teacher, 'Back to normal')
-      await room!.waitForProjector('a block finalised by the remaining nodes', 'final after', VOTES_MS)
+      await room!.waitForProjector('the recovery', 'resumed by a recovery checkpoint', VOTES_MS)
       await press(room!.teacher, 'Done')
       await expectProgress()
     }))

@@ -5,7 +5,7 @@
 import * as v from 'valibot'
 import type { Obstacle } from '../core/classroom/readiness'
 import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
-import { ExperimentNameSchema, WebSocketBlockSchema } from './classRequests'
+import { ExperimentNameSchema, StudentMessage, WebSocketBlockSchema } from './classRequests'
 import type * as Class from './classroom'
 import { Finite, Integer, objectOf, oneOf } from './parse'
 import type { SimulationView } from './simulatedStudents'
@@ -44,7 +44,8 @@ const Tally = objectOf<Class.ClassTally>({
   status: oneOf<Class.ClassTally['status']>({ final: true, checkpoint: true, waiting: true }),
   votes: Finite,
   total: Finite,
-  needed: Finite
+  needed: Finite,
+  excluded: Count
 })
 
 const Side = objectOf<Class.PartitionSide>({
@@ -72,6 +73,7 @@ const Experiment = objectOf<Class.Experiment>({
   until: Finite,
   halves: Halves,
   hadCheckpoint: Flag,
+  validatorsLeft: Count,
   lostTurns: Count,
   convicted: Count,
   hasResult: Flag,
@@ -122,8 +124,11 @@ const Outcome = objectOf<Class.Outcome>({
   usualMs: v.nullable(Finite),
   longestMs: Finite,
   afterMs: v.nullable(Finite),
+  afterVotes: Count,
   convicted: Finite,
   hadCheckpoint: Flag,
+  resumedByCheckpoint: Flag,
+  validatorsLeft: Count,
   lostTurns: Count,
   voters: Finite,
   needed: Finite
@@ -181,6 +186,7 @@ const Board = objectOf<Class.ClassBoard>({
   removed: v.array(Named),
   isClosed: Flag,
   server: objectOf<Class.ClassBoard['server']>({ ...Named.entries, place: Finite, voted: Flag }),
+  formerProposers: v.optional(v.array(v.object({ ...Named.entries, place: Finite }))),
   voters: Finite,
   needed: Finite,
   otherVotes: Count,
@@ -226,7 +232,9 @@ export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
   ),
   advertised: v.optional(Address),
   score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite })),
-  saveFailure: v.optional(Text)
+  saveFailure: v.optional(Text),
+  answer: StudentMessage.entries.answer,
+  follows: Flag
 })
 
 /** The body of a reply that refuses a request. */

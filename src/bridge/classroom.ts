@@ -81,6 +81,8 @@ export interface ClassTally {
   votes: number
   total: number
   needed: number
+  /** The votes of penalised nodes, which stay in the sets decided before their conviction (R9). */
+  excluded?: number
 }
 
 /** One side of a network partition. */
@@ -111,8 +113,9 @@ export interface Experiment {
    * partition.
    */
   halves: [PartitionSide, PartitionSide] | null
-  /** These three fields have the same meaning as in `Outcome`, for the time so far. */
+  /** These four fields have the same meaning as in `Outcome`, for the time so far. */
   hadCheckpoint?: boolean
+  validatorsLeft?: number
   lostTurns?: number
   convicted?: number
   /** Whether the experiment has run for long enough to have a result. */
@@ -166,7 +169,7 @@ export interface Outcome {
   halves: [PartitionSide, PartitionSide] | null
   /** The number of nodes that were taken offline, slowed down or made Byzantine. */
   hit: number
-  /** The number of votes that these nodes held. */
+  /** The number of votes that these nodes held, without those of students who opted out. */
   hitVotes?: number
   /** The number of blocks finalised during the experiment, which lasted `lastedMs`. */
   finals: number
@@ -181,13 +184,19 @@ export interface Outcome {
    * The time from the end of the experiment to the next final block, or null if there is none yet.
    */
   afterMs: number | null
+  /** The votes for that block, or unset if a checkpoint came first. */
+  afterVotes?: number
   /** The number of Byzantine nodes that the chain has penalised. */
   convicted: number
   /** Whether a recovery checkpoint replaced the validator set during the experiment. */
   hadCheckpoint?: boolean
+  /** Set if the room resumed only by a checkpoint, as when too few nodes reconnect after a split. */
+  resumedByCheckpoint?: boolean
+  /** The number of validators that the checkpoint named, if there was one. */
+  validatorsLeft?: number
   /** The number of the slow node's turns in which a lower-ranked block became final. */
   lostTurns?: number
-  /** The number of votes in the room when the experiment began, and the quorum. */
+  /** The number of votes in the validator set that the fault acted on, and its quorum. */
   voters: number
   needed: number
 }
@@ -251,6 +260,8 @@ export interface ClassBoard {
   isClosed?: boolean
   /** The server's own node, which proposes blocks like any other node. */
   server: Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'voted'>
+  /** The simulated students who have left the class, but proposed one of `blocks`. */
+  formerProposers?: Pick<ClassStudent, 'publicKey' | 'name' | 'place'>[]
   /**
    * `voters` is the number of votes in the room, which is one per validator unless the room weights
    * them. `needed` is the number of votes required to finalise a block.
@@ -333,6 +344,10 @@ export interface ClassUpdate {
   score?: ClassScore
   /** Sent only to the teacher, while the host cannot save the class. It gives the cause and a remedy. */
   saveFailure?: string
+  /** The student's own answer to the current question, as the class has recorded it. */
+  answer?: { question: number; option: number }
+  /** Whether the student takes part in the current experiment, as the class has recorded it. */
+  follows?: boolean
 }
 
 /** How many of a student's predictions an experiment has decided, and how many were correct. */

@@ -103,20 +103,28 @@ const findings: Readonly<Record<Finding, string>> = {
   resumed: 'The nodes have resumed.'
 }
 
-/** Why each finding came about, in the standard terms. `quorum` reads like "5 of 7 votes". */
-const explanations: Readonly<Record<Finding, (quorum: string) => string>> = {
-  'bigger-half': quorum =>
-    `Only one side of a partition can hold a quorum (${quorum}). The other side waits, which preserves safety: no conflicting blocks.`,
+/** The votes during an experiment. `others` are those of the nodes that the fault spared. */
+interface VoteCount {
+  all: number
+  needed: number
+  others: number
+}
+const othersHeld = ({ all, needed, others }: VoteCount): string =>
+  `The others held ${ofVotes(others, all)}, and a quorum was ${needed}`
+
+/** Why each finding came about, in the standard terms. */
+const explanations: Readonly<Record<Finding, (votes: VoteCount) => string>> = {
+  'bigger-half': ({ all, needed }) =>
+    `A quorum was ${ofVotes(needed, all)}, which only one side of a partition can hold. The other side waits, which preserves safety: no conflicting blocks.`,
   'both-halves': () =>
     'This violates safety. It takes at least a third of the votes signing for both halves, or an inactivity leak.',
-  'neither-half': quorum =>
-    `Neither side of the partition had a quorum (${quorum}). The room gave up liveness (progress) to keep safety (no conflicting blocks).`,
-  continued: quorum =>
-    `The others still formed a quorum (${quorum}). To them, a disconnected node looks like a crash fault, which the room tolerates.`,
-  recovered: quorum =>
-    `The others were no quorum (${quorum}), so the room’s authority (its creator) signed a checkpoint with new validators: a reconfiguration.`,
-  halted: quorum =>
-    `The others were no quorum (${quorum}). The room gave up liveness (progress) to keep safety (no conflicting blocks).`,
+  'neither-half': ({ all, needed }) =>
+    `A quorum was ${ofVotes(needed, all)}, and each side of the partition had fewer. The room gave up liveness (progress) to keep safety (no conflicting blocks).`,
+  continued: votes =>
+    `${othersHeld(votes)}. To them, a disconnected node looks like a crash fault, which the room tolerates.`,
+  recovered: votes =>
+    `${othersHeld(votes)}. The room’s authority (its creator) signed a checkpoint with new validators: a reconfiguration.`,
+  halted: votes => `${othersHeld(votes)}. The room gave up liveness (progress) to keep safety (no conflicting blocks).`,
   'waited-on-turn': () =>
     'Validators wait for the first proposer’s block until a timeout, and then take the next. They did not need the slow node’s vote for a quorum.',
   caught: () =>
@@ -186,22 +194,26 @@ export const classText = {
   notFinal: 'not final',
   halves: ['Left half', 'Right half'] as const,
   ofVotes,
-  tally: ({ height, needed, status, total, votes }: ClassTally) =>
+  tally: ({ excluded, height, needed, status, total, votes }: ClassTally) =>
     status === 'checkpoint'
       ? `Block #${height} is final by a recovery checkpoint`
       : status === 'final'
-        ? `Block #${height} is final with ${ofVotes(votes, total)}`
+        ? `Block #${height} is final with ${ofVotes(votes, total)}${excluded ? `, ${excluded} of them from an excluded node` : ''}`
         : `Block #${height} is ${votes < needed ? 'waiting with' : 'not final yet, with'} ${ofVotes(votes, total)}`,
   live: {
     out: (who: string, n: number) => `${who} ${n === 1 ? 'is' : 'are'} disconnected.`,
     slow: (who: string, n: number) => `${who} ${n === 1 ? 'is' : 'are'} slow.`,
     liar: (who: string) => `${who} signs two blocks in one turn.`,
+    liarCaught: (who: string) => `${who} was caught signing two blocks.`,
     students: (n: number) => (n === 1 ? 'One node' : `${n} nodes`),
     optedOut: 'The chosen students have left the experiment.',
     recovered: 'A recovery checkpoint has replaced the missing validators.',
+    recoveredAlone:
+      'A recovery checkpoint left the server as the only validator, because too few remain to tolerate a fault.',
     lostTurn: 'On its turn, the room waited for its block and then took the next best one.',
     uncaught: 'The other nodes will get both blocks, each with that node’s signature.',
-    caught: 'The proof is in a final block, and the node has lost its vote.'
+    caught:
+      'The proof is in a final block. An excluded node votes for a few more blocks, because validators are chosen in advance.'
   },
   tentative: 'Dashed blocks are reported by this half and are not final.',
   canFinal: 'Can finalise blocks',
@@ -222,7 +234,15 @@ export const classText = {
     finals > 0 ? plural(finals, 'final block') : `${plural(blocks, 'tentative block')} reported, none final`,
   otherNodes: 'Votes of all other nodes',
   affectedNodes: (n: number) => `Votes of the affected ${n === 1 ? 'node' : 'nodes'}`,
+  excludedNode: 'Votes that the Byzantine node lost',
   finalAfter: (ms: number) => `new block final after ${seconds(ms)}`,
+  resumedByCheckpoint: 'Too few nodes were back in time, so the room resumed by a recovery checkpoint.',
+  validatorsLeft: (n: number) =>
+    n === 1
+      ? 'Too few remained to tolerate a fault, so the server became the only validator until more return.'
+      : `The checkpoint kept ${n} validators. The others vote again soon after they are back.`,
+  withoutAuthority: 'The lesson “Two thirds of which votes?” has no authority, so there the others keep waiting.',
+  votesNow: (then: number, now: number) => `The room had ${plural(then, 'vote')} then, and has ${now} now.`,
   finalSoon: 'Waiting for the next final block.',
   dropped: (half: string, n: number) => `${half} reported ${plural(n, 'tentative block')} that the room did not keep.`,
   convicted: (n: number) => `${plural(n, 'node')} penalised for signing two blocks`,
@@ -294,7 +314,9 @@ export const classText = {
   family: 'Rules',
   pace: 'A block every',
   change: 'Change',
-  changed: 'The change takes effect within the next few blocks.',
+  changing: 'The change takes effect within the next few blocks.',
+  changed: 'The change is in force.',
+  rulesInForce: (family: string, intervalMs: number) => `Rules: ${family}, a block every ${intervalMs / 1000} s.`,
   orderTitle: 'Moderation',
   lockStudio: 'No new memes',
   memes: 'Memes',

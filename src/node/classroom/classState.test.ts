@@ -180,22 +180,57 @@ describe('ClassState', () => {
   it.each([
     [3, 2],
     [4, 2],
+    [5, 2],
     [6, 3],
+    [7, 4],
     [8, 4],
     [29, 11]
-  ])('of %i students disconnects %i as a third, with a spare only if the rest easily recover', (size, count) => {
-    const all = Array.from({ length: size + 1 }, (_, n) => key(n))
-    classState = new ClassState(snapshot(all, 1), () => 0, now)
-    for (const student of all.slice(1)) classState.checkIn(student, now)
-    classState.execute({ kind: 'begin', name: 'third' }, now)
-    expect(classState.networkCommand(now).out).toHaveLength(count)
-  })
+  ])(
+    'of %i students disconnects %i as a third, with a spare only if the rest easily recover and keep their votes',
+    (size, count) => {
+      const all = Array.from({ length: size + 1 }, (_, n) => key(n))
+      classState = new ClassState(snapshot(all, 1), () => 0, now)
+      for (const student of all.slice(1)) classState.checkIn(student, now)
+      classState.execute({ kind: 'begin', name: 'third' }, now)
+      expect(classState.networkCommand(now).out).toHaveLength(count)
+    }
+  )
 
   it('blames an opt-out if it gives the others a quorum again', () => {
     classState.execute({ kind: 'begin', name: 'third', who: [1, 2, 3].map(key) }, now)
     classState.setParticipation(key(1), false)
     run(8, without(2, 3))
     expect(verdictAtEnd()).toEqual({ state: 'inconclusive', reason: 'opted-out' })
+  })
+
+  it('counts a validator who joins during an experiment, and still counts the target once the room drops it', () => {
+    classState.execute({ kind: 'begin', name: 'out', who: [key(1)] }, now)
+    classState.update(snapshot([...voters, key(7)], 2, now, without(1)), now)
+    classState.update(snapshot([...without(1), key(7)], 3, now), now)
+    verdictAtEnd()
+    expect(classState.board(now).outcome).toMatchObject({ voters: 8, needed: 6, hitVotes: 1 })
+  })
+
+  it('tells a student which answer and participation it has recorded', () => {
+    classState.execute({ kind: 'ask', about: 'out', text: 'Which?', options: ['a', 'b'] }, now)
+    const question = classState.board(now).question.id
+    classState.answer(key(1), question, 1)
+    classState.execute({ kind: 'begin', name: 'out', who: [key(1)] }, now)
+    classState.answer(key(1), question, 0)
+    classState.setParticipation(key(1), false)
+    expect([1, 2].map(n => classState.privateUpdateOf(key(n)))).toEqual([
+      { answer: { question, option: 1 }, follows: false },
+      { follows: true }
+    ])
+  })
+
+  it('keeps the name on the blocks of a simulated student who has left', () => {
+    classState.checkIn(key(9), now, { called: 'Robin', isSimulated: true })
+    const room = snapshot(voters, 2)
+    classState.update({ ...room, finals: [{ ...room.finals[0], proposer: key(9) }] }, now)
+    expect(classState.refreshBoard(now, null).formerProposers).toEqual([])
+    classState.roster.forget(key(9))
+    expect(classState.refreshBoard(now, null).formerProposers).toMatchObject([{ publicKey: key(9), name: 'Robin' }])
   })
 
   it('counts the final blocks of the whole time that an experiment lasted', () => {

@@ -11,6 +11,7 @@ import type {
   ClassQuestion,
   ClassResults,
   ClassScore,
+  ClassUpdate,
   NetworkCommand,
   ClassStudent,
   StudentReport,
@@ -30,7 +31,7 @@ import { chooseTargets } from './experimentTargets'
 import { QuestionHistory } from './questionHistory'
 import { canRecover, totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'
-import { ASLEEP_AFTER_MS, Roster } from './roster'
+import { ASLEEP_AFTER_MS, MAX_STUDENTS, Roster } from './roster'
 import type { Newcomer } from './roster'
 import type { SavedClass } from './savedClass'
 import { countVotes } from './voteTally'
@@ -66,6 +67,8 @@ export class ClassState {
   #question: AskedQuestion | null = null
   readonly #history: QuestionHistory
   readonly #hidden = new Set<Hex>()
+  /** The latest simulated students, whose blocks keep their names after they have left. */
+  readonly #simulated = new Map<Hex, Pick<ClassStudent, 'publicKey' | 'name' | 'place'>>()
   #order = { studioLocked: false, namesHidden: false }
   #isOver = false
   #woundTo: number | null = null
@@ -334,6 +337,13 @@ export class ClassState {
     return this.#isOver ? this.#history.scoreOf(this.roster.keysOf(publicKey)) : undefined
   }
 
+  /** Returns what only this student may see. A reloaded page learns its own choices from it. */
+  privateUpdateOf(publicKey: Hex): Pick<ClassUpdate, 'answer' | 'follows' | 'score'> {
+    const { follows, option } = this.roster.members.get(publicKey)!
+    const answer = this.#question === null || option === null ? undefined : { question: this.#question.id, option }
+    return { answer, follows: follows || this.#running === null, score: this.finalScoreOf(publicKey) }
+  }
+
   /**
    * Whether the server's own node must be suspended, which is the case during a partition or pause
    * experiment. That node belongs to neither side of a partition. If it kept running, it would
@@ -430,6 +440,7 @@ export class ClassState {
     const open = this.#question
     const allStudents = this.#students(weights, counted, now)
     const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
+    const blocks = this.#finals.newest(SHOWN_BLOCKS)
     return {
       networkId,
       serial: this.#boardSerial,
@@ -449,7 +460,10 @@ export class ClassState {
       hasTurns,
       blockIntervalMs,
       family,
-      blocks: this.#finals.newest(SHOWN_BLOCKS),
+      blocks,
+      formerProposers: [...this.#simulated.values()].filter(
+        ({ publicKey }) => !this.roster.members.has(publicKey) && blocks.some(({ maker }) => maker === publicKey)
+      ),
       tentative:
         counted?.tally.status === 'waiting'
           ? pending.slice(0, SHOWN_BLOCKS).map(block => classBlockOf(block, false))
@@ -479,6 +493,9 @@ export class ClassState {
    */
   refreshBoard(now: number, before: ClassBoard | null, simulated?: ClassBoard['simulated']): ClassBoard {
     const board = { ...this.board(now), simulated }
+    for (const { isSimulated, name, place, publicKey } of board.pupils)
+      if (isSimulated) this.#simulated.set(publicKey, { publicKey, name, place })
+    for (const key of [...this.#simulated.keys()].slice(0, -MAX_STUDENTS)) this.#simulated.delete(key)
     if (before !== null && sameBoard(before, board)) return before
     return { ...board, serial: ++this.#boardSerial }
   }

@@ -63,7 +63,8 @@ export class ExperimentRun {
   #updatedAt: number
   readonly #obstacle: Obstacle | null
   readonly #settledAt: number
-  readonly #startWeights: Weights
+  #weights: Weights
+  #hitVotes: number
   readonly #usualMs: number | null
   readonly #volunteers = new Set<Hex>()
   readonly #turns = { all: 0, lost: 0 }
@@ -72,6 +73,8 @@ export class ExperimentRun {
   #canRecover = true
   #wasRecovered = false
   #hadCheckpoint = false
+  #resumedByCheckpoint = false
+  #validatorsLeft: number | undefined
   #blocksWithoutTargets = 0
   /** How long the partition has been in force since both halves last finalised a block together. */
   #heldMs = 0
@@ -80,6 +83,7 @@ export class ExperimentRun {
   #longestMs = 0
   #blocksAfter = 0
   #afterMs: number | null = null
+  #afterVotes: number | undefined
   /** A conclusive verdict, which later events do not change. */
   #conclusion: Verdict | null = null
 
@@ -96,11 +100,12 @@ export class ExperimentRun {
     this.#updatedAt = this.#lastFinalAt = since
     this.#obstacle = obstacle
     this.#settledAt = since + SETTLING_MS
-    this.#startWeights = room.weights
+    this.#weights = room.weights
     this.#usualMs = chain.medianIntervalMs
     const halves = { left: targets, right: present.filter(key => !targets.includes(key)) }
     this.partition = name === 'split' ? new PartitionLog(halves, room, chain, this.#settledAt) : null
     this.affected = new Set(name === 'split' ? [] : targets)
+    this.#hitVotes = totalWeight(room.weights, this.affected)
   }
 
   get isOver(): boolean {
@@ -109,7 +114,7 @@ export class ExperimentRun {
 
   /** The validator set that the experiment is about. */
   get weights(): Weights {
-    return this.partition?.weights ?? this.#startWeights
+    return this.partition?.weights ?? this.#weights
   }
 
   /** Accepts the first volunteer to equivocate, or a replacement for one who has left the role. */
@@ -145,7 +150,10 @@ export class ExperimentRun {
   update(room: RoomSnapshot, finals: readonly VerifiedBlock[], now: number): void {
     this.#room = room
     if (this.#endedAt === null) this.#observe(finals, now)
-    else for (const block of finals) this.#recordAfterEnd(block, this.#endedAt, now)
+    else {
+      if (this.#blocksAfter === 0) this.#recordResumption(finals, this.#endedAt)
+      for (const block of finals) this.#recordAfterEnd(block, this.#endedAt, now)
+    }
     this.#updatedAt = now
     if (this.isOver && this.#verdict.state === 'conclusive') this.#conclusion = this.#verdict
   }
@@ -156,7 +164,10 @@ export class ExperimentRun {
   }
 
   #observe(finals: readonly VerifiedBlock[], now: number): void {
+    const isIntact = !this.#hadCheckpoint && !finals.some(({ isRecovery }) => isRecovery)
+    if (isIntact) this.#followValidatorSet()
     const lapse = this.#currentLapse
+    if (isIntact && lapse === null) this.#hitVotes = totalWeight(this.weights) - this.#unaffectedWeight(this.weights)
     this.#lapse = lapse ?? this.#lapse
     if (lapse === null) this.#heldMs += Math.max(0, now - Math.max(this.#updatedAt, this.#settledAt))
     const missing = this.#room.missing?.map(({ publicKey }) => publicKey)
@@ -172,6 +183,7 @@ export class ExperimentRun {
       // The block that includes an earlier checkpoint can follow it by a moment.
       if (block.isRecovery && now > this.#settledAt) {
         this.#hadCheckpoint = true
+        this.#validatorsLeft ??= weights.size
         this.#wasRecovered ||= lapse === null
       }
       if (block.timestamp <= this.#settledAt) continue
@@ -181,6 +193,24 @@ export class ExperimentRun {
         if (this.name !== 'lie') this.#lapse ??= 'not-applied'
       } else this.#blocksWithoutTargets++
     }
+  }
+
+  /** Follows validators who join or leave, until the room drops one that the fault affects. */
+  #followValidatorSet(): void {
+    const { weights } = this.#room
+    if ([...this.affected].every(key => weights.has(key) || !this.#weights.has(key))) this.#weights = weights
+  }
+
+  /** Records whether votes or a checkpoint made the first blocks final after the experiment. */
+  #recordResumption(finals: readonly VerifiedBlock[], endedAt: number): void {
+    if (!this.#hadCheckpoint && finals.some(({ isRecovery, timestamp }) => isRecovery && timestamp > this.since)) {
+      this.#resumedByCheckpoint = true
+      this.#validatorsLeft ??= this.#room.weights.size
+    }
+    const block = finals.findLast(({ timestamp }) => timestamp > endedAt)
+    if (block === undefined || this.#resumedByCheckpoint) return
+    const votes = totalWeight(block.weights, block.voters)
+    if (isQuorum(votes, totalWeight(block.weights))) this.#afterVotes = votes
   }
 
   #recordSlowBlock({ leader, rank, signers }: VerifiedBlock, isSlow: boolean, now: number): void {
@@ -275,6 +305,7 @@ export class ExperimentRun {
       until: this.until,
       halves: this.#halves,
       hadCheckpoint: this.#hadCheckpoint,
+      validatorsLeft: this.#validatorsLeft,
       lostTurns: this.#turns.lost,
       convicted: this.#convictedCount,
       hasResult:
@@ -292,14 +323,17 @@ export class ExperimentRun {
       verdict: this.#verdict,
       halves: this.#halves,
       hit: this.affected.size,
-      hitVotes: totalWeight(this.weights, this.affected),
+      hitVotes: this.name === 'lie' ? totalWeight(this.weights, this.affected) : this.#hitVotes,
       finals: this.#finals,
       lastedMs: this.#endedAt - this.since,
       usualMs: this.#usualMs,
       longestMs: this.#longestMs,
       afterMs: this.#afterMs,
+      afterVotes: this.#afterVotes,
       convicted: this.#convictedCount,
       hadCheckpoint: this.#hadCheckpoint,
+      resumedByCheckpoint: this.#resumedByCheckpoint,
+      validatorsLeft: this.#validatorsLeft,
       lostTurns: this.#turns.lost,
       voters,
       needed: quorumWeight(voters)

@@ -1,7 +1,7 @@
 /** Chooses the students whom an experiment affects, unless the teacher has chosen them. */
 import type { ExperimentName } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
-import { readinessOf, weightOf } from '../../core/classroom/readiness'
+import { MIN_VOTING_STUDENTS, readinessOf, weightOf } from '../../core/classroom/readiness'
 import type { Electorate } from '../../core/classroom/readiness'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
@@ -45,7 +45,8 @@ export function chooseTargets(
 
 /**
  * Takes enough voters to break the quorum, and a spare so that one of them can opt out. It takes no
- * spare if the recovery would then depend on every remaining voter.
+ * spare if the recovery would then depend on every remaining voter, or if too few would remain to
+ * keep their votes.
  */
 function chooseThird(voters: readonly Student[], room: Electorate, canRecover: RecoveryTest): Student[] {
   const weightOfFirst = (count: number): number =>
@@ -54,6 +55,7 @@ function chooseThird(voters: readonly Student[], room: Electorate, canRecover: R
   while (count < voters.length && isQuorum(room.voters - weightOfFirst(count), room.voters)) count++
   const present = weightOfFirst(voters.length) + (room.otherVotes ?? 0)
   const recoversWithout = (taken: number): boolean => canRecover(present - weightOfFirst(taken), room.voters)
-  const hasSpare = count + 2 <= voters.length && recoversWithout(count + 2) === recoversWithout(count)
+  const hasSpare =
+    voters.length - count - 1 >= MIN_VOTING_STUDENTS && recoversWithout(count + 2) === recoversWithout(count)
   return voters.slice(0, hasSpare ? count + 1 : count)
 }

@@ -28,8 +28,12 @@ export function countVotes(room: RoomSnapshot, latest: VerifiedBlock | null, now
   const [votes, needed] = [totalWeight(block.weights, block.voters), quorumWeight(total)]
   const status = block !== latest ? 'waiting' : votes >= needed ? 'final' : block.isRecovery ? 'checkpoint' : null
   if (status === null) return null
+  const excluded = totalWeight(
+    block.weights,
+    room.convicted.filter(key => block.voters.includes(key))
+  )
   return {
-    tally: { height: block.height, status, votes, total, needed },
+    tally: { height: block.height, status, votes, total, needed, ...(excluded > 0 && { excluded }) },
     hasVoted: key => (block.weights.has(key) ? block.voters.includes(key) : undefined)
   }
 }

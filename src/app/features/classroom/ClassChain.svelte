@@ -17,7 +17,8 @@
     firstLabel = null
   }: { board: ClassBoard; blocks: readonly ClassBlock[]; slots: number; firstLabel?: string | null } = $props()
   const findProposer = (proposer: string) =>
-    [board.server, ...board.pupils].find(({ publicKey }) => publicKey === proposer)
+    [board.server, ...board.pupils, ...(board.formerProposers ?? [])].find(({ publicKey }) => publicKey === proposer) ??
+    board.pupils.find(({ otherKeys }) => otherKeys?.includes(proposer))
 </script>
 
 <!-- A scrollable region must be reachable by keyboard. -->

@@ -2,6 +2,7 @@
   import type { ClassBoard, ClassQuestion, Outcome } from '../../../bridge/classroom'
   import { classText as c } from '../../i18n/classroom'
   import { correctAnswer } from './boardText'
+  import { resultFacts, voteLanes } from './resultDetails'
 
   /** Shows the class's predictions next to the observed outcome of the experiment. */
   let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } =
@@ -11,48 +12,10 @@
   const maxCount = $derived(Math.max(1, ...(counts ?? [])))
   const correctIndex = $derived(outcome !== null && question?.about === outcome.name ? correctAnswer(outcome) : null)
   const isUndecided = $derived(question?.about === outcome?.name && outcome?.verdict?.state === 'inconclusive')
-  /** The bars that are compared with the quorum. */
-  const lanes = $derived.by((): { label: string; votes: number; note?: string; isFinal?: boolean }[] => {
-    if (outcome === null || outcome.name === 'pause') return []
-    const { afterMs, halves, hit, hitVotes, voters } = outcome
-    if (halves === null)
-      return hitVotes === undefined || hit === 0
-        ? []
-        : [
-            { label: c.affectedNodes(hit), votes: hitVotes },
-            { label: c.otherNodes, votes: voters - hitVotes }
-          ]
-    // Until the check is complete, the host may not know all final blocks of a half. An outcome
-    // from an older version has no verdict, and is shown as it was recorded.
-    const isKnown = outcome.verdict === undefined || outcome.verdict.state === 'conclusive'
-    return [
-      ...halves.map((half, i) => ({
-        label: c.halves[i]!,
-        votes: half.voters,
-        note: isKnown ? c.blocksOf(half.blocks.length, half.finals) : undefined,
-        isFinal: isKnown && half.finals > 0
-      })),
-      {
-        label: c.together,
-        votes: voters,
-        note: afterMs === null ? c.finalSoon : c.finalAfter(afterMs),
-        isFinal: afterMs !== null
-      }
-    ]
-  })
-  const facts = $derived.by(() => {
-    if (outcome === null) return []
-    const { afterMs, finals, halves, lastedMs, longestMs, lostTurns = 0, usualMs } = outcome
-    if (outcome.name === 'pause') return [afterMs === null ? c.finalSoon : `${c.together}: ${c.finalAfter(afterMs)}`]
-    if (halves !== null) return halves.flatMap(({ dropped }, i) => (dropped ? [c.dropped(c.halves[i]!, dropped)] : []))
-    return [
-      ...(outcome.convicted > 0 ? [c.convicted(outcome.convicted)] : []),
-      lostTurns > 0 ? c.results.lostTurns(lostTurns) : c.finals(finals, lastedMs),
-      ...(usualMs === null ? [] : [c.usual(usualMs)]),
-      c.longest(longestMs)
-    ]
-  })
-  const shareOf = (votes: number) => `${(100 * votes) / Math.max(1, outcome?.voters ?? board.voters)}%`
+  const lanes = $derived(outcome === null ? [] : voteLanes(outcome))
+  const facts = $derived(outcome === null ? [] : resultFacts(outcome, board.voters))
+  const fullWidthVotes = $derived(Math.max(1, outcome?.voters ?? 0, outcome?.afterVotes ?? 0))
+  const shareOf = (votes: number) => `${(100 * votes) / fullWidthVotes}%`
 </script>
 
 <div class={['result', question !== null && outcome !== null && 'both']}>
@@ -208,6 +171,9 @@
   .fact {
     font-size: 1.45em;
     font-weight: 600;
+  }
+  .fact + .fact {
+    margin-top: 0.25em;
   }
   @media (max-width: 719px) {
     .both {

@@ -7,7 +7,7 @@
   import PartitionView from './PartitionView.svelte'
   import StudentGrid from './StudentGrid.svelte'
   import { addressWarning } from './addressWarning'
-  import { headline, pauseDetail, voterCountText } from './boardText'
+  import { headline, pauseDetail, rulesText, voterCountText } from './boardText'
   import ExperimentResult from './ExperimentResult.svelte'
   import JoinInstructions from './JoinInstructions.svelte'
   import ProjectedQuestion from './ProjectedQuestion.svelte'
@@ -60,7 +60,8 @@
           {notice}
         </p>{:else if title.more && !(hasNoAddress && title.more === c.open)}<p>{title.more}</p>{/if}
       {#if !isEmpty}<p class="counts">
-          {voterCountText(board)}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
+          {voterCountText(board)}{#if isIdle}&ensp;<span class="rules">{rulesText(board)}</span
+            >{/if}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
         </p>{/if}
     </div>
     {#if !isEmpty}<JoinInstructions
@@ -137,6 +138,11 @@
   header .counts {
     color: var(--text);
     font-weight: 700;
+  }
+  .rules {
+    display: inline-block;
+    color: var(--muted);
+    font-weight: 400;
   }
   .left {
     color: var(--accent);

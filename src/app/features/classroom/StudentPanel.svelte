@@ -12,7 +12,6 @@
   import { avatarAt } from '../../ui/avatars/avatars'
   import { keepScreenOn } from '../../ui/wakeLock'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { predictionsIn } from './predictions'
   import { getNamedRoom, rememberNamedRoom } from './namedRoom'
   import { StudentClient } from './studentClient.svelte'
   import ExperimentResult from './ExperimentResult.svelte'
@@ -25,7 +24,15 @@
   import VoteStatus from './VoteStatus.svelte'
   import { openClass } from './openClass.svelte'
   import { ownVote } from './ownVote'
-  import { answeredText, headline, connectionLostText, isQuorumAsleep, pauseDetail } from './boardText'
+  import {
+    answeredText,
+    headline,
+    connectionLostText,
+    isQuorumAsleep,
+    pauseDetail,
+    recoveryText,
+    rulesText
+  } from './boardText'
   import { presentStudents } from './presentStudents'
   import { rememberDisplayName } from '../../session/displayName'
 
@@ -39,7 +46,6 @@
     session.settings.change({ name: null })
     void session.tab.restart()
   })
-  const predictions = predictionsIn(session.node.status?.networkId ?? '')
   onDestroy(() => client.stop())
 
   const board = $derived(client.board)
@@ -75,14 +81,17 @@
     untrack(() => void session.tab.enterClass(attendedRoom))
     return keepScreenOn(isKeptOn => (mayLock = !isKeptOn))
   })
+  const isPenalised = $derived(me?.isExcluded === true || session.node.status?.reasonCode === 'penalised')
+  const isCaught = $derived(me?.part === 'liar' && isPenalised)
   const vote = $derived.by(() => {
     const { status, me: agent, agents } = session.node
+    if (isPenalised) return { state: 'not', why: s.penalisedWhy } as const
     if (serverLink.isIsolated && serverLink.problem !== 'connecting')
       return { state: 'not', why: serverLinkText.notVoting } as const
     return status && ownVote({ status, me: agent, agents })
   })
   /** Whether the experiment stops this node from voting, which its heading then explains. */
-  const isSilenced = $derived(client.follows && (me?.part === 'out' || running?.name === 'pause'))
+  const isSilenced = $derived(isCaught || (client.follows && (me?.part === 'out' || running?.name === 'pause')))
   const seeksVolunteer = $derived(board !== null && needsVolunteer(board))
   const canVolunteer = $derived(me?.votes === true && vote?.state === 'votes')
   let editing = $state(false)
@@ -122,16 +131,16 @@
     rememberDisplayName(displayName)
     if ((await eraseAgent(session)).ok) await session.tab.join(null, displayName)
   }
+  let tapped = $state.raw<typeof client.answer>()
   function answer(option: number) {
-    predictions.set(question!.id, option)
-    chosen = option
-    void client.send({ answer: { question: question!.id, option } })
+    tapped = { question: question!.id, option }
+    void client.send({ answer: tapped })
   }
-  /**
-   * The answer that the student chose. It is set locally as soon as the student answers, because
-   * the class state can take a second to update.
-   */
-  let chosen = $derived(question === null ? null : (predictions.get(question.id) ?? null))
+  /** A tap shows at once. After the question closes, only the answer that the class scores counts. */
+  const chosen = $derived(
+    [isQuestionOpen ? tapped : undefined, client.answer].find(each => each && each.question === question?.id)?.option ??
+      null
+  )
   const dropped = $derived.by(() => {
     const own =
       board?.outcome?.halves?.flatMap(({ blocks }) =>
@@ -146,14 +155,7 @@
     class={[
       'card',
       'class',
-      !running &&
-        !question &&
-        !board.outcome &&
-        !needsName &&
-        !mayHaveMoved &&
-        !board.isOver &&
-        session.node.status?.reasonCode !== 'penalised' &&
-        'slim'
+      !running && !question && !board.outcome && !needsName && !mayHaveMoved && !board.isOver && !isPenalised && 'slim'
     ]}
     aria-label={c.title}
   >
@@ -186,10 +188,18 @@
         <ReturnChoice {name} students={others} bind:choice />
       </NameForm>
     {/if}
-    {#if session.node.status?.reasonCode === 'penalised'}
+    {#if running && isCaught}
+      <div role="status">
+        <h2>{s.caught}</h2>
+        <p>{s.caughtMore}</p>
+      </div>
+    {/if}
+    {#if isPenalised}
       <p><button class="button primary" type="button" onclick={rejoinAsNewNode}>{s.newNode}</button></p>
     {/if}
-    {#if running}
+    {#if running && isCaught}
+      <p class="small muted">{c.left(remainingMs)}</p>
+    {:else if running}
       <div role="status">
         {#if !client.follows}
           <h2>{s.stepped}</h2>
@@ -214,7 +224,9 @@
         {:else if seeksVolunteer}
           <h2>{headline(board).heading}</h2>
           <p>{s.cannotVolunteer}</p>
-        {:else}<h2>{s.others(headline(board).heading)}</h2>{/if}
+        {:else}<h2>{s.others(headline(board).heading)}</h2>
+          {#if running.hadCheckpoint}<p>{recoveryText(running)}</p>{/if}
+        {/if}
       </div>
       <p class="flow">
         {#if seeksVolunteer && canVolunteer}
@@ -256,6 +268,7 @@
       {#if dropped > 0}<p>{s.yourBlock(dropped)}</p>{/if}
     {:else if !needsName && !board.isOver}
       <p class="small muted">
+        {rulesText(board)}
         {s.teacherCan}
         <button class="link" type="button" onclick={() => ((editing = true), (name = me?.name ?? ''))}
           >{s.changeName}</button

@@ -3,17 +3,17 @@
   import type { Hex } from '../../../bridge/hex'
   import { needsVolunteer, readinessOf } from '../../../core/classroom/readiness'
   import { classText as c } from '../../i18n/classroom'
-  import { FAMILIES, familyOption } from '../../i18n/families'
   import { simulatedText } from '../../i18n/simulatedStudents'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
-  import { answeredText, connectionLostText, headline, resultText, voterCountText } from './boardText'
+  import { answeredText, connectionLostText, headline, resultText, rulesText, voterCountText } from './boardText'
   import { presentStudents } from './presentStudents'
   import AddressPicker from './AddressPicker.svelte'
   import PausedRoom from './PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
   import ResultsDownload from './ResultsDownload.svelte'
+  import RulesForm from './RulesForm.svelte'
   import SimulatedStudents from './SimulatedStudents.svelte'
   import StudentList from './StudentList.svelte'
   import TeacherMemes from './TeacherMemes.svelte'
@@ -28,16 +28,12 @@
   const board = $derived(client.board!)
   const classHistory = new ClassHistory()
   const HISTORY_POLL_MS = 5000
-  const BLOCK_INTERVALS_MS = [1000, 2000, 4000, 8000] as const
 
   let picked = $state<ExperimentName | null>(null)
   let chosen = $state<Hex[]>([])
   let rejection = $state('')
-  let rulesStatus = $state('')
   let isConfirmingNewRoom = $state(false)
   let isOpening = $state(false)
-  let family = $state('')
-  let pace = $state(0)
   let question = $state('')
   let answers = $state('')
 
@@ -106,14 +102,6 @@
     await sendCommand({ kind: 'next' })
     isOpening = false
   }
-  async function changeRules(event: SubmitEvent) {
-    event.preventDefault()
-    const change = {
-      ...(family !== '' && family !== board.family && { family }),
-      ...(pace > 0 && { blockIntervalMs: pace })
-    }
-    rulesStatus = (await sendCommand({ kind: 'rules', ...change })) ? c.changed : ''
-  }
 </script>
 
 <div class="teacher">
@@ -123,6 +111,7 @@
       <p class="muted">
         {c.here(present.length)}
         {#if present.length > 0}<strong>{voterCountText(board)}</strong>{/if}
+        {rulesText(board)}
       </p>
       {#if board.address === ''}<p class="small muted">
           {c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a>
@@ -283,29 +272,7 @@
     </details>
     <details class="card">
       <summary><strong>{c.rules}</strong></summary>
-      <form class="stack" onsubmit={changeRules}>
-        <label
-          >{c.family}
-          <select bind:value={family}
-            ><option value="">{familyOption(board.family)}</option
-            >{#each Object.keys(FAMILIES).filter(name => name !== board.family) as name (name)}<option value={name}
-                >{familyOption(name)}</option
-              >{/each}</select
-          ></label
-        >
-        <label
-          >{c.pace}
-          <select bind:value={pace}
-            ><option value={0}>{board.blockIntervalMs / 1000} s</option
-            >{#each BLOCK_INTERVALS_MS.filter(ms => ms !== board.blockIntervalMs) as ms (ms)}<option value={ms}
-                >{ms / 1000} s</option
-              >{/each}</select
-          ></label
-        >
-        <p class="flow">
-          <button class="button primary" type="submit">{c.change}</button> <span role="status">{rulesStatus}</span>
-        </p>
-      </form>
+      <RulesForm {board} {sendCommand} />
     </details>
     <TeacherMemes {board} {sendCommand} />
     <section class="card">

@@ -90,6 +90,10 @@ it('counts the voters among the students who are here', () => {
 it('labels a convicted student as excluded', () => {
   const board = { question: null, experiment: null, outcome: null }
   expect(stateText({ state: 'here', part: null, votes: false, isExcluded: true }, board)).toBe('excluded')
+  const caught = { name: 'Ada', state: 'here', part: 'liar', votes: false, voted: true, isExcluded: true }
+  const running = { ...board, experiment: { name: 'lie', convicted: 1 }, tally: {}, pupils: [caught] }
+  expect(stateText(caught, running)).toBe('excluded')
+  expect(headline(running).heading).toBe('Ada was caught signing two blocks.')
 })
 
 it('notices a half whose quorum depends on sleeping devices', () => {

@@ -7,6 +7,7 @@ import { weightOf } from '../../../core/classroom/readiness'
 import { classText as c } from '../../i18n/classroom'
 import { pauseText } from '../../i18n/pausedRoom'
 import { blockedStudentsText } from '../../i18n/serverLink'
+import { familyName } from '../../ui/familyText'
 import { presentStudents } from './presentStudents'
 import { isolate } from '../../../core/text/direction'
 
@@ -20,18 +21,23 @@ export const correctAnswer = ({ verdict }: Outcome): number | null =>
   verdict?.state === 'conclusive' ? verdict.answer : null
 
 export function resultText(outcome: Outcome): Headline {
-  const { verdict } = outcome
+  const { hitVotes, needed, verdict, voters } = outcome
   const { results } = c
   if (verdict === undefined) return { heading: results.notVerified, more: results.unverified }
   if (verdict.state === 'checking') return { heading: results.checking, more: results.checkingMore }
   if (verdict.state === 'inconclusive') return { heading: results.inconclusive, more: results.reasons[verdict.reason] }
   return {
     heading: results.findings[verdict.finding],
-    more: results.explanations[verdict.finding](c.ofVotes(outcome.needed, outcome.voters))
+    more: results.explanations[verdict.finding]({ all: voters, needed, others: voters - (hitVotes ?? outcome.hit) })
   }
 }
 
-function experimentText({ convicted, hadCheckpoint, lostTurns, name }: Experiment, board: ClassBoard): Headline {
+/** Says what a recovery checkpoint has done during the experiment, or returns null without one. */
+export const recoveryText = ({ hadCheckpoint, validatorsLeft }: Experiment): string | null =>
+  hadCheckpoint !== true ? null : validatorsLeft === 1 ? c.live.recoveredAlone : c.live.recovered
+
+function experimentText(experiment: Experiment, board: ClassBoard): Headline {
+  const { convicted, lostTurns, name } = experiment
   const { now, nowMore } = c.experiments[name]
   const { live } = c
   const targets = board.pupils.filter(({ part }) => part === 'out' || part === 'slow' || part === 'liar')
@@ -42,10 +48,13 @@ function experimentText({ convicted, hadCheckpoint, lostTurns, name }: Experimen
       ? { heading: now, more: nowMore }
       : { heading: live.optedOut, more: '' }
   const who = targets.length === 1 && !board.namesHidden ? isolate(targets[0]!.name) : live.students(targets.length)
-  if (name === 'lie') return { heading: live.liar(who), more: isCaught ? live.caught : live.uncaught }
+  if (name === 'lie')
+    return isCaught
+      ? { heading: live.liarCaught(who), more: live.caught }
+      : { heading: live.liar(who), more: live.uncaught }
   if (name === 'slow')
     return { heading: live.slow(who, targets.length), more: (lostTurns ?? 0) > 0 ? live.lostTurn : nowMore }
-  return { heading: live.out(who, targets.length), more: hadCheckpoint === true ? live.recovered : nowMore }
+  return { heading: live.out(who, targets.length), more: recoveryText(experiment) ?? nowMore }
 }
 
 /** Whether a half of the split room (0 is the left) holds a quorum only with its sleeping devices. */
@@ -75,6 +84,9 @@ export function voterCountText(board: ClassBoard): string {
   return isServerAlone ? `${count}. ${c.serverAlone}.` : `${count}.`
 }
 
+export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>
+  c.rulesInForce(familyName(family), blockIntervalMs)
+
 /** Says how many students have answered, of those who are here or answered before they left. */
 export function answeredText({ pupils, question }: ClassBoard): string {
   const asked = pupils.filter(({ answered, isSimulated, state }) => answered || (state === 'here' && !isSimulated))
@@ -97,8 +109,8 @@ export const connectionLostText = ({ address }: ClassBoard): string => (address 
 /** Returns a short label for a student's current state. */
 export function stateText(student: ClassStudent, { question, experiment, outcome, tally }: ClassBoard): string {
   const { states } = c
-  if (student.part === 'out' || student.part === 'slow' || student.part === 'liar') return states[student.part]
   if (student.isExcluded === true) return states.excluded
+  if (student.part === 'out' || student.part === 'slow' || student.part === 'liar') return states[student.part]
   const showsVote = experiment !== null && tally !== undefined
   if (showsVote && student.voted === true) return `✓ ${states.voted}`
   if (student.blocked !== undefined) return blockedStudentsText.shortState

@@ -5,7 +5,7 @@ import { resultText } from './boardText'
 import { FINDING_TERMS, predictionFeedback } from './predictionFeedback'
 
 const question = { about: 'split', options: classText.experiments.split.options }
-const outcome = verdict => ({ name: 'split', verdict, voters: 7, needed: 5 })
+const outcome = verdict => ({ name: 'split', verdict, hit: 0, voters: 7, needed: 5 })
 const neither = outcome({ state: 'conclusive', finding: 'neither-half', answer: 2 })
 
 it('gives the right answer after a wrong prediction or none, and confirms only the right one', () => {
@@ -15,7 +15,7 @@ it('gives the right answer after a wrong prediction or none, and confirms only t
     { isRight: true, text: 'Your prediction was right: “Neither half”.' },
     { isRight: false, text: 'The right answer is “Neither half”.' }
   ])
-  expect(resultText(neither).more).toContain('a quorum (5 of 7 votes)')
+  expect(resultText(neither).more).toContain('A quorum was 5 of 7 votes')
 })
 
 it('judges no prediction without a verified result of the experiment that it was about', () => {
@@ -30,6 +30,6 @@ it.each(Object.entries(FINDING_TERMS).filter(([finding]) => finding !== 'resumed
   (finding, terms) => {
     const { more } = resultText(outcome({ state: 'conclusive', finding, answer: 0 }))
     expect(terms).not.toEqual([])
-    for (const id of terms) expect(more).toContain(GLOSSARY[id].term.toLowerCase())
+    for (const id of terms) expect(more.toLowerCase()).toContain(GLOSSARY[id].term.toLowerCase())
   }
 )

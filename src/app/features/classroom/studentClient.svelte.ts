@@ -108,6 +108,8 @@ export class StudentClient {
   refusal = $state.raw<Rejection | null>(null)
   /** The student's score over all of their devices, once the class has ended. */
   score = $state.raw<ClassScore>({ right: 0, all: 0 })
+  /** The student's answer to the current question, as the class has recorded it. */
+  answer = $state.raw<ClassUpdate['answer']>()
   aheadMs = $state(0)
   follows = $state(true)
   /** When the first of the requests was sent that have failed in a row, or null if none has. */
@@ -118,6 +120,8 @@ export class StudentClient {
   #unsent: Partial<StudentMessage> = {}
   #token: string | null = null
   #hasActiveCommand = false
+  /** False after a reload, until the student or the class has said whether the node takes part. */
+  #knowsParticipation = false
   #isStopped = false
   #isStarting = true
   #since = 0
@@ -157,7 +161,7 @@ export class StudentClient {
    * @returns the rejection, or null if the input was accepted or is queued for another attempt
    */
   async send(message: Partial<StudentMessage>): Promise<Rejection | null> {
-    if (message.follows !== undefined) this.follows = message.follows
+    if (message.follows !== undefined) [this.follows, this.#knowsParticipation] = [message.follows, true]
     this.#unsent = { ...this.#unsent, ...message }
     return this.#sync()
   }
@@ -261,14 +265,16 @@ export class StudentClient {
     return null
   }
 
-  async #applyUpdate({ board, now, score, wish: command }: ClassUpdate): Promise<void> {
+  async #applyUpdate({ answer, board, follows, now, score, wish: command }: ClassUpdate): Promise<void> {
     if (score !== undefined) this.score = score
+    if (answer !== undefined) this.answer = answer
     this.aheadMs = now - Date.now()
     if (board !== null) {
       if (board.experiment?.since !== this.board?.experiment?.since) this.follows = true
       this.board = board
       this.#since = board.serial
     }
+    if (follows !== undefined && !this.#knowsParticipation) [this.follows, this.#knowsParticipation] = [follows, true]
     const follow = this.follows ? command : null
     if (follow === null && !this.#hasActiveCommand) return
     this.#hasActiveCommand = follow !== null

@@ -232,7 +232,7 @@ export class ClassHost {
     // Update the teacher's view of the class immediately after a student's action. A student's
     // report of blocks is shown only after the next poll.
     if (message.answer !== undefined || message.name !== undefined || message.follows !== undefined) this.#refresh()
-    return reply({ ...this.#updateSince(message.since), score: state.finalScoreOf(publicKey) })
+    return reply({ ...this.#updateSince(message.since), ...state.privateUpdateOf(publicKey) })
   }
 
   async #handleTeacher(node: HostNode, { since, do: command }: TeacherMessage): Promise<ClassReply> {

@@ -188,6 +188,19 @@ describe('splitting the room', () => {
     expect((await room.teach({ kind: 'normal' })).board!.outcome!.verdict).toEqual({ state: 'checking' })
     expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'neither-half', answer: 2 })
     expect(room.board.outcome!.halves!.some(({ dropped }) => dropped! > 0)).toBe(true)
+    expect(room.board.outcome!.resumedByCheckpoint).toBe(false)
+    expect(room.board.outcome!.afterVotes).toBeGreaterThanOrEqual(5)
+  })
+
+  it('reports the checkpoint if too few nodes reconnect for a quorum', async () => {
+    await begin('split', [1, 2])
+    await room.run(12)
+    for (const student of [3, 4, 5]) {
+      room.tokens.delete(student)
+      await room.nodes[student]!.halt()
+    }
+    expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
+    expect(room.board.outcome).toMatchObject({ resumedByCheckpoint: true, validatorsLeft: 1, afterVotes: undefined })
   })
 
   it('ignores final blocks that students make up', async () => {
@@ -288,31 +301,32 @@ describe('disconnecting a third', () => {
   it('stalls the room without a quorum, until a checkpoint replaces the missing validators', async () => {
     await begin('third')
     await room.run(30, board => board.tally?.status === 'waiting')
-    expect(room.board).toMatchObject({ tally: { votes: 3, needed: 5 }, experiment: { hasResult: false } })
+    expect(room.board).toMatchObject({ tally: { votes: 4, needed: 5 }, experiment: { hasResult: false } })
     await room.run(40, hasResult)
     expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'recovered', answer: 1 })
     expect(room.board.outcome, 'the result uses the set from before').toMatchObject({
       voters: 6,
       needed: 5,
-      hitVotes: 3
+      hitVotes: 2,
+      validatorsLeft: 4
     })
   })
 
   it('still needs a checkpoint if one of the chosen students opts out', async () => {
-    await begin('third')
-    const { publicKey } = room.board.pupils.find(({ part }) => part === 'out')!
-    await room.follow(
-      STUDENTS.find(student => keyOf(student) === publicKey)!,
-      false
-    )
+    await begin('third', [1, 2, 3])
+    await room.follow(1, false)
     await room.run(45, hasResult)
     expect(await room.finish()).toMatchObject({ finding: 'recovered' })
+    expect(room.board.outcome).toMatchObject({ voters: 6, hitVotes: 2 })
   })
 
   it('pauses a room that has no authority', async () => {
     await begin('third', [], { authority: new Uint8Array(32) })
     await room.run(45, hasResult)
     expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'halted', answer: 2 })
+    expect(room.nodes[0]!.log.lines().map(({ text }) => text)).toContainEqual(
+      expect.stringContaining('this node has 4 of the 5 votes that a block needs')
+    )
   })
 
   it('is inconclusive if it ends while a recovery is still possible', async () => {
@@ -333,6 +347,10 @@ describe('a Byzantine node', () => {
     await begin('lie')
     await room.follow(4, true)
     await room.run(60, hasResult)
+    expect(room.board.tally, 'the set was decided before the conviction').toMatchObject({ total: 6, excluded: 1 })
+    await room.run(20, board => board.tally!.total < 6)
+    expect(room.board.tally).toMatchObject({ votes: 5, total: 5 })
+    expect(room.board.tally!.excluded).toBeUndefined()
     expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'caught', answer: 1 })
   })
 

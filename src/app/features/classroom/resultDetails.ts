@@ -1,0 +1,64 @@
+/** Derives the bars and the facts under "What happened" from an experiment's outcome. */
+import type { Outcome } from '../../../bridge/classroom'
+import { classText as c } from '../../i18n/classroom'
+
+interface Lane {
+  label: string
+  votes: number
+  note?: string
+  isFinal?: boolean
+}
+
+/** Returns the bars that are compared with the quorum. */
+export function voteLanes(outcome: Outcome): Lane[] {
+  const { afterMs, afterVotes, convicted, halves, hit, hitVotes, name, verdict, voters } = outcome
+  if (name === 'pause') return []
+  if (halves === null)
+    return hitVotes === undefined || hit === 0
+      ? []
+      : [
+          { label: convicted > 0 ? c.excludedNode : c.affectedNodes(hit), votes: hitVotes },
+          { label: c.otherNodes, votes: voters - hitVotes }
+        ]
+  // Until the check is complete, the host may not know all final blocks of a half. An outcome
+  // from an older version has no verdict, and is shown as it was recorded.
+  const isKnown = verdict === undefined || verdict.state === 'conclusive'
+  const lanes = halves.map((half, i) => ({
+    label: c.halves[i]!,
+    votes: half.voters,
+    note: isKnown ? c.blocksOf(half.blocks.length, half.finals) : undefined,
+    isFinal: isKnown && half.finals > 0
+  }))
+  if (afterMs === null || afterVotes === undefined) return lanes
+  return [...lanes, { label: c.together, votes: afterVotes, note: c.finalAfter(afterMs), isFinal: true }]
+}
+
+function resumptionFact({ afterMs, resumedByCheckpoint }: Outcome): string {
+  if (resumedByCheckpoint === true) return c.resumedByCheckpoint
+  return afterMs === null ? c.finalSoon : `${c.together}: ${c.finalAfter(afterMs)}`
+}
+
+function experimentFacts(outcome: Outcome): string[] {
+  const { afterVotes, convicted, finals, halves, lastedMs, longestMs, lostTurns = 0, usualMs, verdict } = outcome
+  if (outcome.name === 'pause') return [resumptionFact(outcome)]
+  if (halves !== null)
+    return [
+      ...halves.flatMap(({ dropped }, i) => (dropped ? [c.dropped(c.halves[i]!, dropped)] : [])),
+      ...(afterVotes === undefined ? [resumptionFact(outcome)] : [])
+    ]
+  if (verdict?.state === 'conclusive' && verdict.finding === 'recovered') return [c.withoutAuthority]
+  return [
+    ...(convicted > 0 ? [c.convicted(convicted)] : []),
+    lostTurns > 0 ? c.results.lostTurns(lostTurns) : c.finals(finals, lastedMs),
+    ...(usualMs === null ? [] : [c.usual(usualMs)]),
+    c.longest(longestMs)
+  ]
+}
+
+/** @param votersNow the number of votes in the room at present */
+export function resultFacts(outcome: Outcome, votersNow: number): string[] {
+  const { name, validatorsLeft, voters } = outcome
+  const facts = experimentFacts(outcome)
+  if (validatorsLeft !== undefined) return [...facts, c.validatorsLeft(validatorsLeft)]
+  return name === 'pause' || voters === votersNow ? facts : [...facts, c.votesNow(voters, votersNow)]
+}
