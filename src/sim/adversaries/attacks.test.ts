@@ -53,6 +53,24 @@ describe('attacks', () => {
     expect(anchors).toEqual([])
   })
 
+  it('a censor proposes most blocks, and yet every honest validator stays in the set (R17)', () => {
+    const { scenario, plan } = attack('censor', 70_000, { nodes: 4, byzantine: 1 })
+    const simulation = new Simulation(scenario, platform, {}, plan)
+    simulation.runUntil(SIM_EPOCH_MS + 70_000)
+    const { height, state } = simulation.nodes[0]!.core.tree.final
+    expect(height).toBeGreaterThan(scenario.heartbeatTtl + 8)
+    expect(state!.agent(simulation.nodes[3]!.signer.publicKey)!.blocksMade).toBeGreaterThan(height / 2)
+    expect(simulation.checkers.setAt(height + 1)!.weights.size).toBe(4)
+  })
+
+  it('votes in order of arrival violate L5 without any Byzantine node, so attacks do not check it there', () => {
+    const { scenario, plan } = attack('silent', 60_000, { family: 'midnight', mode: 2, nodes: 8, byzantine: 0 })
+    const run = (rowLimit: number) => () =>
+      new Simulation({ ...scenario, rowLimit }, platform, {}, plan).runUntil(SIM_EPOCH_MS + 60_000)
+    expect(run(1)).toThrow(/^L5/)
+    expect(run(scenario.rowLimit)).not.toThrow()
+  })
+
   it('the clone attack runs two nodes with the same key, one on each side of every partition', () => {
     const { scenario, plan } = attack('clone', 300_000, { nodes: 4, byzantine: 1 })
     const { nodes, genesis } = new Simulation(scenario, platform, {}, plan)

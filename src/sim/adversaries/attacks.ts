@@ -4,11 +4,13 @@
  * network partitions.
  */
 import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
+import { familyModule } from '../../core/families/registry'
 import type { Fault } from '../faults/faultPlan'
 import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
 import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario'
 import type { AdversaryKind, Scenario } from '../engine/scenario'
+import { LARGE_PLOT_LEAVES } from './censor'
 
 /** Byzantine nodes behave honestly until this time, so that the room has some blocks first. */
 const ATTACK_START_MS = 4000
@@ -35,11 +37,6 @@ const BEYOND_LEAK_MS = 60_000
  * engine/scenario.ts.
  */
 const LEAK = { leakAfter: 40, minCommittee: 1 } as const
-/**
- * The size of the proof-of-space plot of an attacker with extra disk space, in leaves. It is 128
- * times the default.
- */
-const LARGE_PLOT_LEAVES = 32_768
 
 const BASE_SCENARIO = {
   ...FAULT_FREE,
@@ -109,6 +106,9 @@ export function attackRun({
     ...(leaks ? LEAK : {}),
     // Pauses and membership changes are expected during a partition, so their checks are disabled.
     ...(setup.hasPartitions === true ? { rowLimit: 0, pauseLimitMs: 0, keepsSeats: false } : {}),
+    // When validators vote in order of arrival, no proposer ranks first and votes split even without
+    // an attack, so L5 does not apply.
+    ...(familyModule(family)?.modes[options.mode] === 'firstToQuorum' ? { rowLimit: 0 } : {}),
     ...options,
     family,
     nodes: nodes + clones + newcomers,

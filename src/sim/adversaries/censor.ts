@@ -12,6 +12,7 @@
  */
 import { equalBytes, cachedHex } from '../../core/encoding/bytes'
 import { plotRoot } from '../../core/families/spacetime/plot'
+import { MAX_COMPUTED_PAGE_LEAVES } from '../../core/families/spacetime/proofSource'
 import { DepositPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { TX_DEPOSIT, TX_PLOT } from '../../core/transactions/dispatcher'
@@ -23,10 +24,10 @@ import type { OutgoingMessage } from './adversary'
 import { leafFunctionFor } from '../../core/plots/leafFunctions'
 
 /**
- * The size of the proof-of-space plot that the `upstart` adversary registers, in leaves. It is 64
- * times the default.
+ * The size of a censor's proof-of-space plot, in leaves. It is 16 times the default, and the largest
+ * that a node can prove without a miner. With a larger plot, a simulated censor would win no block.
  */
-const UPSTART_LEAVES = 16_384
+export const LARGE_PLOT_LEAVES = MAX_COMPUTED_PAGE_LEAVES
 const PLOT_SEED = new Uint8Array(32).fill(7)
 /** The smallest stake deposit that gives an agent voting rights, in thousandths of a coin. */
 const DEPOSIT = 1_000_000n
@@ -61,13 +62,13 @@ export class Censor extends Adversary {
     const { state } = this.core.head()
     const plots = state?.plots() ?? []
     const leafFunction = leafFunctionFor(state?.requiresPagedPlots ?? true)
-    if (!plots.some(({ owner, leaves }) => leaves === UPSTART_LEAVES && equalBytes(owner, publicKey)))
+    if (!plots.some(({ owner, leaves }) => leaves === LARGE_PLOT_LEAVES && equalBytes(owner, publicKey)))
       return {
         kind: 'plot',
         seed: PLOT_SEED,
-        leaves: UPSTART_LEAVES,
+        leaves: LARGE_PLOT_LEAVES,
         leafFunction,
-        root: (this.#root ??= plotRoot(publicKey, PLOT_SEED, UPSTART_LEAVES, leafFunction))
+        root: (this.#root ??= plotRoot(publicKey, PLOT_SEED, LARGE_PLOT_LEAVES, leafFunction))
       }
     return own.deposit === 0n && own.balance >= DEPOSIT
       ? composeIntent(TX_DEPOSIT, DepositPayload, { amount: DEPOSIT })

@@ -21,7 +21,7 @@ export const MAX_SCANNED_LEAVES = 1 << 16
  * in the paged format. The node generates them when the plot is first used, which takes about 50
  * ms.
  */
-const MAX_COMPUTED_PAGE_LEAVES = 1 << 12
+export const MAX_COMPUTED_PAGE_LEAVES = 1 << 12
 /**
  * The maximum number of plot entries (leaves) cached in memory, across all plots. Each takes 96
  * bytes. The cache fits the plots of four owners that each have MAX_SCANNED_LEAVES leaves.
