@@ -217,11 +217,20 @@ export class RecoveryCoordinator {
 
   /**
    * Whether the round has stalled for longer than a validator may delay its vote for a block that
-   * it dislikes (R8).
+   * it dislikes (R8). If the round's first block came after the stall, the delay counts from that
+   * block, because the validators had nothing to vote for until then.
    */
   #isLongStalled(now: number): boolean {
-    const { rounds } = this.context
-    return now >= (rounds.stalledSince(now) ?? Infinity) + MAX_TASTE_SLOTS * rounds.slotMs
+    const { rounds, tree } = this.context
+    const cutoff = now - MAX_TASTE_SLOTS * rounds.slotMs
+    if ((rounds.stalledSince(now) ?? Infinity) > cutoff) return false
+    const parents = rounds.notarisedAt(rounds.round - 1)
+    const voteTimes = tree.at(rounds.round).flatMap(entry => {
+      const parent = parents.find(({ hash }) => hash === entry.parent)
+      if (parent === undefined || tree.stateOf(entry) === null) return []
+      return Math.max(entry.seenAt, rounds.timeOf(entry, parent))
+    })
+    return voteTimes.length === 0 || Math.min(...voteTimes) <= cutoff
   }
 
   /**
