@@ -482,13 +482,9 @@ const CLAIMS: Record<LessonSlug, Record<Step, Claim>> = {
 }
 
 describe.each(LESSONS.map(({ slug }) => slug))('the lesson %s', slug => {
-  it.each(STEPS)(
-    'links its %s question to a moment that shows the answer',
-    async step => {
-      expect.hasAssertions()
-      const lesson = await loadLesson(slug)
-      await CLAIMS[slug][step]((await lesson[step](api)).href)
-    },
-    120_000
-  )
+  it.each(STEPS)('links its %s question to a moment that shows the answer', async step => {
+    expect.hasAssertions()
+    const lesson = await loadLesson(slug)
+    await CLAIMS[slug][step]((await lesson[step](api)).href)
+  })
 })

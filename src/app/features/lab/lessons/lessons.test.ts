@@ -38,41 +38,37 @@ function withSoundRule(report: FlawedRuleReport): SimApi {
 }
 
 describe.each(LESSONS.map(({ slug }) => slug))('the lesson %s', slug => {
-  it.each(STEPS)(
-    'accepts only the answer that the run shows for its %s question',
-    async step => {
-      const lesson = await loadLesson(slug)
-      const { answers, expected } = lesson.text[step]
-      const outcome = await lesson[step](api)
-      expect(outcome.answer, outcome.facts.join(' ')).toBe(expected)
+  it.each(STEPS)('accepts only the answer that the run shows for its %s question', async step => {
+    const lesson = await loadLesson(slug)
+    const { answers, expected } = lesson.text[step]
+    const outcome = await lesson[step](api)
+    expect(outcome.answer, outcome.facts.join(' ')).toBe(expected)
 
-      const accepted: string[] = []
-      for (const guess of Object.keys(answers)) {
-        const attempt = new Attempt(lesson.text[step], async () => outcome)
-        attempt.guess = guess
-        expect(await attempt.run(api)).toBeNull()
-        if (attempt.isCorrect) accepted.push(guess)
-      }
-      expect(accepted).toEqual([expected])
+    const accepted: string[] = []
+    for (const guess of Object.keys(answers)) {
+      const attempt = new Attempt(lesson.text[step], async () => outcome)
+      attempt.guess = guess
+      expect(await attempt.run(api)).toBeNull()
+      if (attempt.isCorrect) accepted.push(guess)
+    }
+    expect(accepted).toEqual([expected])
 
-      expect(outcome.figures).not.toEqual([])
-      expect(outcome.facts.join()).not.toMatch(/undefined|NaN|Infinity/)
+    expect(outcome.figures).not.toEqual([])
+    expect(outcome.facts.join()).not.toMatch(/undefined|NaN|Infinity/)
 
-      const trial = outcome.figures.find(each => each.kind === 'flawedRule')
-      const control = trial && (await lesson[step](withSoundRule(trial.report))).answer
-      expect(control).toBe(CONTROLS[slug]?.[step])
-      if (trial !== undefined) expect(Object.keys(answers).filter(key => key !== expected)).toContain(control)
+    const trial = outcome.figures.find(each => each.kind === 'flawedRule')
+    const control = trial && (await lesson[step](withSoundRule(trial.report))).answer
+    expect(control).toBe(CONTROLS[slug]?.[step])
+    if (trial !== undefined) expect(Object.keys(answers).filter(key => key !== expected)).toContain(control)
 
-      for (const figure of outcome.figures.filter(each => each.kind === 'overlap')) {
-        const { names, voters } = figure.overlap
-        const quorum = Math.floor((2 * names.length) / 3) + 1
-        expect(voters.map(({ length }) => length)).toEqual([quorum, quorum])
-        const byzantine = parseLabLink(parseRoute(outcome.href).query).script.acts.flatMap(act =>
-          act.do === 'lie' ? act.node : []
-        )
-        expect(voters[0].filter(node => voters[1].includes(node)).toSorted()).toEqual(byzantine)
-      }
-    },
-    120_000
-  )
+    for (const figure of outcome.figures.filter(each => each.kind === 'overlap')) {
+      const { names, voters } = figure.overlap
+      const quorum = Math.floor((2 * names.length) / 3) + 1
+      expect(voters.map(({ length }) => length)).toEqual([quorum, quorum])
+      const byzantine = parseLabLink(parseRoute(outcome.href).query).script.acts.flatMap(act =>
+        act.do === 'lie' ? act.node : []
+      )
+      expect(voters[0].filter(node => voters[1].includes(node)).toSorted()).toEqual(byzantine)
+    }
+  })
 })

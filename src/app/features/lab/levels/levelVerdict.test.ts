@@ -102,7 +102,7 @@ describe('level 13', () => {
   })
 })
 
-describe('the verdicts on levels', { tags: 'slow', timeout: 180_000 }, () => {
+describe('the verdicts on levels', { tags: 'slow' }, () => {
   it.each(LEVELS)('level $number, $name, says nothing at its start and accepts its solution', async level => {
     const { attempt } = player(level.name)
     expect(await attempt()).toBeNull()
