@@ -65,13 +65,16 @@ export async function reopenRoom(dataDirectory: string, name: string, now: Date)
 /**
  * Deletes automatically archived rooms beyond the limit, but never the newest. The smallest go
  * first, so a run of short-lived rooms cannot push out a long history.
+ * @param newest the room that was just archived, whose name sorts last only if the clock is right
  * @returns the deleted folder names
  */
-export async function pruneAutomaticRooms(dataDirectory: string): Promise<string[]> {
+export async function pruneAutomaticRooms(dataDirectory: string, newest: string): Promise<string[]> {
   const names = (await roomsSetAside(dataDirectory)).filter(name => name.endsWith(AUTOMATIC_SUFFIX))
   if (names.length <= MAX_AUTOMATIC_ROOMS) return []
   const older = await Promise.all(
-    names.slice(0, -1).map(async name => ({ name, bytes: await folderBytes(join(dataDirectory, name)) }))
+    names
+      .filter(name => name !== newest)
+      .map(async name => ({ name, bytes: await folderBytes(join(dataDirectory, name)) }))
   )
   const surplus = older.sort((a, b) => a.bytes - b.bytes).slice(0, names.length - MAX_AUTOMATIC_ROOMS)
   for (const { name } of surplus) await rm(join(dataDirectory, name), { recursive: true })

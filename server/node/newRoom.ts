@@ -60,7 +60,7 @@ export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { 
     // room. If that room is reopened, --plot computes them again.
     if (plotBytes !== null)
       await rm(join(dataDirectory, plotFolderName(fromHex(publicKey)!)), { recursive: true, force: true })
-    for (const deleted of await pruneAutomaticRooms(dataDirectory))
+    for (const deleted of await pruneAutomaticRooms(dataDirectory, name))
       printLine(
         `Deleted ${deleted}, the smallest of more than ${MAX_AUTOMATIC_ROOMS} rooms that the server had set aside by itself.`
       )

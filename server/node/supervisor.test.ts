@@ -128,13 +128,14 @@ describe('an unattended server', () => {
 
   it('deletes the smallest automatically archived rooms when there are too many, but keeps the newest room and all rooms that the operator archived', async () => {
     const data = scratchFolder()
-    const sizes = [900, 5, ...Array(MAX_AUTOMATIC_ROOMS - 2).fill(50), 1]
+    // The clock was set back before the newest room, of one byte, got its name.
+    const sizes = [900, 5, 1, ...Array(MAX_AUTOMATIC_ROOMS - 2).fill(50)]
     const rooms = [['node-until-000', 0], ...sizes.map((bytes, i) => [`node-until-${100 + i}-auto`, bytes])]
     for (const [name, bytes] of rooms) {
       mkdirSync(join(data, name))
       writeFileSync(join(data, name, 'log'), new Uint8Array(bytes))
     }
-    expect(await pruneAutomaticRooms(data)).toEqual(['node-until-101-auto'])
+    expect(await pruneAutomaticRooms(data, 'node-until-102-auto')).toEqual(['node-until-101-auto'])
     expect(existsSync(join(data, 'node-until-101-auto'))).toBe(false)
     expect(readdirSync(data)).toHaveLength(MAX_AUTOMATIC_ROOMS + 1)
   })
