@@ -331,7 +331,7 @@ describe('a mischievous student', () => {
     await teach({ kind: 'remove', who, back: false })
     expect(await enter(5)).toMatchObject({ status: 200 })
     expect(await teach({ kind: 'remove', who, back: true })).toMatchObject({ status: 409, code: 'class-full' })
-    now += 600_000
+    for (let minute = 0; minute < 10; minute++, now += 60_000) await get()
     expect((await enter(6)).board.removed).toMatchObject([{ publicKey: who }])
   })
 })

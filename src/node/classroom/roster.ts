@@ -234,6 +234,14 @@ export class Roster {
     this.#members.delete(publicKey)
   }
 
+  /** Adds `ms` to every recorded time, which preserves their ages when the clock steps by as much. */
+  shiftTimes(ms: number): void {
+    for (const member of this.#members.values()) {
+      member.joinedAt += ms
+      member.seenAt += ms
+    }
+  }
+
   /** Forgets every student who is listed as having no node. */
   forgetWithoutNode(now: number): void {
     for (const key of this.#keysWhere(member => !member.isRemoved && lacksNode(member, now))) this.forget(key)

@@ -22,6 +22,8 @@ export class ReturnWatch {
       this.#returned.clear()
       this.#lastReturnAt = -Infinity
     }
+    // Room time may have stepped back since the last return.
+    this.#lastReturnAt = Math.min(this.#lastReturnAt, now)
     for (const validator of validators) {
       if (this.#returned.has(validator)) continue
       if (!isHeard(validator)) this.#away.add(validator)

@@ -20,6 +20,7 @@ import { parse } from '../../../bridge/parse'
 import { toHex } from '../../../core/encoding/bytes'
 import { classMessageHash } from '../../../core/classroom/classSigning'
 import type { Signer } from '../../../core/crypto/ed25519'
+import { AwakeClock } from '../../awakeClock'
 import { ClassState } from '../../classroom/classState'
 import type { SavedClass } from '../../classroom/savedClass'
 import { roomSnapshotOf } from '../../classroom/roomSnapshot'
@@ -40,9 +41,11 @@ export const MAX_MESSAGE_LENGTH = 16 * 1024
 const POLL_INTERVAL_MS = 500
 /**
  * A class opens on the first request from a teacher or a projector view, and closes this long after
- * the last one. The timeout allows for a laptop that sleeps through a break.
+ * the last one. Time in which the host sleeps does not count.
  */
 const CLASS_IDLE_TIMEOUT_MS = 1_800_000
+/** A longer time between two polls is sleep or a clock step. A hidden tab may poll once a minute. */
+const MAX_POLL_GAP_MS = 65_000
 /**
  * How often the teacher's current command is signed again. The signed text includes the command's
  * remaining duration, which keeps changing.
@@ -114,6 +117,9 @@ export class ClassHost {
   readonly #simulated = new SimulatedClass(() => this.init.simulated?.() ?? null)
   /** The time of the last request from a teacher or a projector view. */
   #taughtAt = -Infinity
+  readonly #awake = new AwakeClock(MAX_POLL_GAP_MS)
+  /** The wall clock minus `#awake`, as last read. It changes only with an interruption. */
+  #wallOffset: number | null = null
   #stopPolling: (() => void) | null = null
   #isSuspended = false
   #isResumed = false
@@ -154,6 +160,7 @@ export class ClassHost {
   }
 
   async answer(call: ClassCall, node: HostNode): Promise<ClassReply> {
+    this.#skipInterruption()
     this.#resume(node)
     if (call.ask === 'past') return reply(this.#history.filter(({ at }) => at > call.after))
     if (call.ask === 'board') {
@@ -309,7 +316,19 @@ export class ClassHost {
     }
   }
 
+  /** Keeps sleep and clock steps from counting as the absence of the teacher or the students. */
+  #skipInterruption(): void {
+    const now = this.init.now()
+    const offset = now - this.#awake.read(now)
+    const skippedMs = offset - (this.#wallOffset ?? offset)
+    this.#wallOffset = offset
+    if (skippedMs === 0 || this.#state === null) return
+    this.#taughtAt += skippedMs
+    this.#state.roster.shiftTimes(skippedMs)
+  }
+
   #poll(): void {
+    this.#skipInterruption()
     const node = this.init.node()
     const state = this.#state
     const now = this.init.now()

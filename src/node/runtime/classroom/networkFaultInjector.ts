@@ -98,7 +98,8 @@ export class NetworkFaultInjector {
 
   #apply(): void {
     const now = this.#clock.now()
-    const command = now < this.#expiresAt && now < this.#lastReceivedAt + HOST_TIMEOUT_MS ? this.#command : null
+    const command =
+      now < this.#expiresAt && Math.abs(now - this.#lastReceivedAt) < HOST_TIMEOUT_MS ? this.#command : null
     const { network } = this.node
     this.#cancelTimer?.()
     this.#cancelTimer = command === null ? null : this.#clock.after(REAPPLY_INTERVAL_MS, () => this.#apply())
