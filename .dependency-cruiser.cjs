@@ -48,7 +48,7 @@ const BRIDGE_TYPES = [
   '^src/bridge/(views|api|blockVotes|audit|hex|lookups|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission)[.]ts$'
 ]
 /** The schemas of a class's messages, which the page and the host share, and their library. */
-const CLASS_SCHEMAS = ['^src/bridge/(parse|classRequests|classReplies)[.]ts$', ...npm('valibot/')]
+const CLASS_SCHEMAS = ['^src/bridge/(parse|classRequests|classQuestions)[.]ts$', ...npm('valibot/')]
 /** The lab's requests, replies and link format, which the page and the simulator share. */
 const LAB = '^src/bridge/(lab(Link)?|longestChain[A-Za-z]*)[.]ts$'
 /**

@@ -5,6 +5,7 @@
 import * as v from 'valibot'
 import type { Obstacle } from '../core/classroom/readiness'
 import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
+import { AnsweredQuestionSchema, AskedQuestion } from './classQuestions'
 import { ExperimentNameSchema, StudentMessage, WebSocketBlockSchema } from './classRequests'
 import type * as Class from './classroom'
 import { Finite, Integer, objectOf, oneOf } from './parse'
@@ -134,32 +135,11 @@ const Outcome = objectOf<Class.Outcome>({
   needed: Finite
 })
 
-const QUESTION_FIELDS = { id: Finite, text: Text, options: Texts }
-
-/** Earlier hosts stored any value as `about`, so an unknown one counts as the teacher's own question. */
-export const AskedQuestion = v.object({
-  ...QUESTION_FIELDS,
-  about: v.fallback(v.nullable(ExperimentNameSchema), null)
-})
-
 const Question = objectOf<Class.ClassQuestion>({
   ...AskedQuestion.entries,
   answers: Finite,
   counts: v.nullable(v.array(Finite))
 })
-
-export const AnsweredQuestionSchema = v.pipe(
-  objectOf<Class.AnsweredQuestion>({
-    ...QUESTION_FIELDS,
-    correct: v.nullable(Integer),
-    answers: v.array(v.tuple([Text, Integer]))
-  }),
-  v.check(
-    ({ answers, correct, options }) =>
-      (correct === null || correct in options) && answers.every(([, option]) => option in options),
-    'refers to an option that the question does not have'
-  )
-)
 
 const Simulation = objectOf<SimulationView>({
   count: Finite,
