@@ -488,6 +488,33 @@ describe('hostile memes', () => {
       expect(pages.flatMap(page => consoleOf(page)).filter(line => line.startsWith('uncaught'))).toEqual([])
     }))
 
+  it('wraps a caption without spaces instead of squeezing it', () =>
+    report('a Japanese caption', async () => {
+      const [page] = pages as [Page, Page, Page]
+      const caption = '投票が集まらないままネットワークが二つに分かれてしまい次のブロックを待ち続けている'
+      const drawn = await page.evaluateHandle(() => {
+        const squeezeByLine = new Map<string, number>()
+        const { prototype } = CanvasRenderingContext2D
+        const fillText = Reflect.get(prototype, 'fillText')
+        prototype.fillText = function (text, x, y, maxWidth) {
+          squeezeByLine.set(text, maxWidth! / this.measureText(text).width)
+          fillText.call(this, text, x, y, maxWidth)
+        }
+        return squeezeByLine
+      })
+      await showScreen(page, '#/memes')
+      await page.getByRole('button', { name: /^“/ }).first().click()
+      await page.getByRole('textbox', { name: 'Text', exact: true }).fill(caption)
+      const lines = await waitFor(
+        'the whole caption to be drawn',
+        async () => (await drawn.evaluate(map => [...map])).filter(([line]) => caption.includes(line)),
+        found => found.map(([line]) => line).join('') === caption,
+        SOON_MS
+      )
+      expect(Math.min(...lines.map(([, squeeze]) => squeeze))).toBeGreaterThan(0.95)
+      await page.getByRole('button', { name: 'Start over' }).click()
+    }))
+
   const waitForEmptyMempool = (page: Page) =>
     waitForStatus(page, 'an empty mempool', each => each.mempool === 0, SOON_MS)
 

@@ -9,6 +9,7 @@ import type { Shape } from './art/shapes'
 import { stickerOf } from './art/stickers'
 import { templateOf } from './art/templates'
 import { MONO, SANS } from './font'
+import { LINE_HEIGHT, fitText, type TextBox } from './textLayout'
 import { directionOf } from '../../../core/text/direction'
 
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
@@ -26,9 +27,8 @@ export const GRID_STEP_UNITS = 4
 /** The side length of the square in which stickers are defined. */
 const STICKER_UNITS = 100
 const MARGIN = 30
-const LINE_HEIGHT = 1.12
-/** The most lines drawn for one text after wrapping. Further lines would not fit on the canvas. */
-const MAX_TEXT_LINES = 12
+/** The space and the largest font of a text or ASCII meme. */
+const PLAIN_BOX: TextBox = { size: 110, width: CANVAS_UNITS - 4 * MARGIN, height: CANVAS_UNITS - 4 * MARGIN }
 
 const fonts: Record<TextLayer['style'], (size: number) => string> = {
   bold: size => `800 ${size}px ${SANS}`,
@@ -36,6 +36,8 @@ const fonts: Record<TextLayer['style'], (size: number) => string> = {
   mono: size => `600 ${size}px ${MONO}`,
   plate: size => `750 ${size}px ${SANS}`
 }
+
+const plainFont = (size: number): string => `700 ${size}px ${SANS}`
 
 type TextLayer = Extract<MemeLayer, { kind: 'text' }>
 
@@ -71,45 +73,34 @@ function paintShapes(context: Context, shapes: readonly Shape[], tint: number): 
   context.globalAlpha = 1
 }
 
-/** Wraps text at spaces. A word that is wider than `width` is not broken and gets its own line. */
-function wrapText(context: Context, text: string, width: number): string[] {
-  const lines: string[] = []
-  for (const paragraph of text.split('\n')) {
-    let line = ''
-    for (const word of paragraph.split(' ')) {
-      const longer = line === '' ? word : `${line} ${word}`
-      if (line === '' || context.measureText(longer).width <= width) line = longer
-      else {
-        lines.push(line)
-        line = word
-      }
-    }
-    lines.push(line)
-  }
-  return lines.slice(0, MAX_TEXT_LINES)
+/**
+ * Returns the width or height that a text centred at `centre` can use without leaving the canvas,
+ * but at least 200 units.
+ */
+const roomAround = (centre: number, margin: number): number =>
+  Math.max(200, 2 * (Math.min(centre, CANVAS_UNITS - centre) - margin))
+
+/** Lays out a text in a box, and leaves the context set to the resulting font. */
+function layOut(context: Context, text: string, font: (size: number) => string, box: TextBox) {
+  context.font = font(box.size)
+  const fitted = fitText(text, box, piece => context.measureText(piece).width / box.size)
+  context.font = font(fitted.size)
+  return fitted
 }
 
-/**
- * Returns the width that a text centred at `x` can use without leaving the canvas, but at least 200
- * units.
- */
-const availableWidthAt = (x: number): number =>
-  Math.max(200, 2 * Math.min(Math.max(0, x), CANVAS_UNITS - Math.min(CANVAS_UNITS, x)) - 2 * MARGIN)
-
-function textLayout(
-  context: Context,
-  layer: TextLayer
-): { lines: string[]; width: number; height: number; available: number } {
-  context.font = fonts[layer.style](layer.size)
-  const available = availableWidthAt(layer.x)
-  const lines = wrapText(context, layer.text, available)
+function textLayout(context: Context, layer: TextLayer) {
+  const available = roomAround(layer.x, MARGIN)
+  // The author's own line breaks never shrink the font, even at the edge of the canvas.
+  const typedHeight = layer.text.split('\n').length * layer.size * LINE_HEIGHT
+  const box = { size: layer.size, width: available, height: Math.max(typedHeight, roomAround(layer.y, 0)) }
+  const { lines, size } = layOut(context, layer.text, fonts[layer.style], box)
   const widest = Math.max(...lines.map(line => context.measureText(line).width))
-  return { lines, width: Math.min(available, widest), height: lines.length * layer.size * LINE_HEIGHT, available }
+  return { lines, size, width: Math.min(available, widest), height: lines.length * size * LINE_HEIGHT, available }
 }
 
 function paintText(context: Context, layer: TextLayer): void {
-  const { lines, width, height, available } = textLayout(context, layer)
-  const pad = layer.size * 0.32
+  const { lines, size, width, height, available } = textLayout(context, layer)
+  const pad = size * 0.32
   if (layer.style === 'plate') {
     context.fillStyle = colourOf(layer.colour)
     context.beginPath()
@@ -120,12 +111,12 @@ function paintText(context: Context, layer: TextLayer): void {
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.lineJoin = 'round'
-  context.lineWidth = layer.size * 0.2
+  context.lineWidth = size * 0.2
   const contrast = contrastingColour(layer.colour)
   context.strokeStyle = colourOf(contrast)
   context.fillStyle = colourOf(layer.style === 'plate' ? contrast : layer.colour)
   lines.forEach((text, i) => {
-    const y = -height / 2 + (i + 0.5) * layer.size * LINE_HEIGHT
+    const y = -height / 2 + (i + 0.5) * size * LINE_HEIGHT
     if (layer.style === 'outlined') context.strokeText(text, 0, y, available)
     context.fillText(text, 0, y, available)
   })
@@ -200,30 +191,30 @@ function paintPicture(context: Context, picture: MemePicture): void {
   for (const layer of picture.layers) paintLayer(context, layer)
 }
 
+/** Returns the lines of ASCII art, which are never wrapped, and sets the largest font that fits. */
+function layOutAscii(context: Context, text: string, box: TextBox) {
+  const lines = text.split('\n')
+  context.font = fonts.mono(box.size)
+  const widest = Math.max(...lines.map(line => context.measureText(line).width))
+  const size = Math.min(box.size, (box.size * box.width) / widest, box.height / (lines.length * LINE_HEIGHT))
+  context.font = fonts.mono(size)
+  return { lines, size, width: (widest * size) / box.size }
+}
+
 /** Paints a text or ASCII meme in the largest font size that fits. */
 function paintPlain(context: Context, format: 'text' | 'ascii', text: string): void {
   context.fillStyle = colourOf(format === 'ascii' ? 2 : 15)
   context.fillRect(0, 0, CANVAS_UNITS, CANVAS_UNITS)
   context.fillStyle = colourOf(format === 'ascii' ? 8 : INK)
   context.textBaseline = 'middle'
+  context.textAlign = format === 'ascii' ? 'left' : 'center'
   context.direction = directionOf(text)
-  const available = CANVAS_UNITS - 4 * MARGIN
-  for (let size = 110; ; size -= 4) {
-    context.font = format === 'ascii' ? `600 ${size}px ${MONO}` : `700 ${size}px ${SANS}`
-    const lines = format === 'ascii' ? text.split('\n') : wrapText(context, text, available)
-    const width = Math.max(...lines.map(line => context.measureText(line).width))
-    if (
-      size > 14 &&
-      (width > available || lines.length * size * LINE_HEIGHT > available || lines.length === MAX_TEXT_LINES)
-    )
-      continue
-    context.textAlign = format === 'ascii' ? 'left' : 'center'
-    const left = format === 'ascii' ? (CANVAS_UNITS - width) / 2 : CANVAS_UNITS / 2
-    lines.forEach((line, i) =>
-      context.fillText(line, left, CANVAS_UNITS / 2 + (i - (lines.length - 1) / 2) * size * LINE_HEIGHT)
-    )
-    return
-  }
+  const ascii = format === 'ascii' ? layOutAscii(context, text, PLAIN_BOX) : null
+  const { lines, size } = ascii ?? layOut(context, text, plainFont, PLAIN_BOX)
+  const x = (CANVAS_UNITS - (ascii?.width ?? 0)) / 2
+  lines.forEach((line, i) =>
+    context.fillText(line, x, CANVAS_UNITS / 2 + (i - (lines.length - 1) / 2) * size * LINE_HEIGHT, PLAIN_BOX.width)
+  )
 }
 
 /**
