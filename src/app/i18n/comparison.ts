@@ -54,8 +54,8 @@ export const comparisonText = {
   meanNote: 'Time to finality is the mean from when a block was due or first proposed.',
 
   rules: {
-    allHalt: 'The chain halts under all of these rules.',
-    someHalt: (names: string[]) => `The chain halts under ${listed(names, 0)}.`,
+    allHalt: 'Finality halts under all of these rules.',
+    someHalt: (names: string[]) => `Finality halts under ${listed(names, 0)}.`,
     forks: (names: string[]) => `Safety is violated under ${listed(names, 0)}.`,
     fastest: (names: string[], ms: number) =>
       `${listed(names, 0)} ${names.length === 1 ? 'finalises' : 'finalise'} fastest in this run: ${seconds(ms)} on average.`

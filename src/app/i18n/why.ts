@@ -69,7 +69,13 @@ export const whyText = {
     final: 'The block is therefore final.',
     byCheckpoint:
       'The room had no quorum, so its authority (usually its creator) signed a checkpoint that declares the block final.',
-    forcedNote: 'There is one exception: the room’s authority can force a restart that discards this block.',
+    /** The ways in which a room's settings weaken finality. */
+    exceptions: {
+      intro: 'In this room, finality has limits.',
+      authority: 'Its authority is trusted, and can force a restart that discards this block.',
+      crashSafe: 'While the room recovers from a pause, one Byzantine validator can be enough to fork the chain.',
+      leak: 'If a partition outlasts the inactivity leak, both sides can finalise blocks.'
+    },
     finalNote:
       'A conflicting block could become final only if validators with more than a third of the votes signed for both. Their signatures would prove that they cheated.',
     notYet: (phase: 'First' | 'Second', have: number, all: number, need: number) =>

@@ -51,6 +51,16 @@ describe('explanation of a block’s status', () => {
     expect(help).toBeNull()
   })
 
+  it.each([
+    [{ authority: null, recovery: 'none', leakAfter: null }, []],
+    [{ authority: 'a', recovery: 'proven', leakAfter: null }, ['force a restart']],
+    [{ authority: 'a', recovery: 'crash-safe', leakAfter: null }, ['force a restart', 'one Byzantine validator']],
+    [{ authority: null, recovery: 'none', leakAfter: 16 }, ['inactivity leak']]
+  ] as const)('names every exception to finality in a room with %j', (room, exceptions) => {
+    const { text } = about({ room }).steps.at(-1)!
+    expect(text!.match(/force a restart|one Byzantine validator|inactivity leak/g) ?? []).toEqual(exceptions)
+  })
+
   it('names the descendant block when a block became final through that descendant’s votes', () => {
     const finalisation = { ...detail.finalisation, height: 10 }
     expect(about({ detail: { ...detail, finalisation } }).steps[3]!.title).toBe(

@@ -2,7 +2,7 @@
  * Explains why a block won, lost or is not final yet, from the block, its votes and the proposer
  * ranking at its height.
  */
-import type { BlockDetail, BlockView, FamilyRules, SignatureView, Status } from '../../../bridge/views'
+import type { BlockDetail, BlockView, FamilyRules, RoomRules, SignatureView, Status } from '../../../bridge/views'
 import { byCheckpointText } from '../../i18n/finalisedBy'
 import { whyText } from '../../i18n/why'
 import { displayStatus } from '../chain/blockStatus'
@@ -16,6 +16,7 @@ const text = whyText.block
 
 export interface BlockFacts extends AbsenceFacts {
   block: BlockView
+  room: Pick<RoomRules, 'authority' | 'recovery' | 'leakAfter'> | null
   /**
    * The block's certificates and ranked proposers, as far as this node has them. Null if the node
    * stores no blocks.
@@ -127,13 +128,23 @@ const facesOf = (signatures: readonly SignatureView[] = []): Pick<Step, 'faces'>
         }))
       }
 
+/** Lists what can undo a final block in this room, other than a Byzantine third. */
+function exceptionsOf({ authority, recovery, leakAfter }: NonNullable<BlockFacts['room']>): string[] {
+  const exceptions = [
+    ...(authority === null ? [] : [text.exceptions.authority]),
+    ...(recovery === 'crash-safe' ? [text.exceptions.crashSafe] : []),
+    ...(leakAfter === null ? [] : [text.exceptions.leak])
+  ]
+  return exceptions.length === 0 ? [] : [text.exceptions.intro, ...exceptions]
+}
+
 /** Returns the steps from the first vote on a final block to its finality. */
 function finalitySteps(facts: BlockFacts): Step[] {
   const { block, detail, live, room } = facts
   const end = (note: string): Step => ({
     state: 'done',
     title: text.final,
-    text: live && room?.authority != null ? `${note} ${text.forcedNote}` : note
+    text: [note, ...(live && room !== null ? exceptionsOf(room) : [])].join(' ')
   })
   const proof = detail?.finalisation?.height === block.height ? detail.finalisation : null
   const signer = proof?.signatures.length === 1 && proof.weight === proof.totalWeight ? proof.signatures[0]! : null

@@ -156,16 +156,16 @@ describe('the effect of a change', () => {
 
   it('is a halt for a partition without a quorum, and progress once it is removed or ended', async () => {
     const [calm, split, healed] = [await run([]), await run([partition()]), await run([partition(7000)])]
-    expect(measure(calm, split)).toMatchObject({ headline: 'The partition halts the chain.', first: { what: 'lost' } })
-    expect(measure(split, calm).headline).toBe('Removing the partition lets the chain continue.')
-    expect(measure(split, healed).headline).toBe('Ending the partition lets the chain continue.')
+    expect(measure(calm, split)).toMatchObject({ headline: 'The partition halts finality.', first: { what: 'lost' } })
+    expect(measure(split, calm).headline).toBe('Removing the partition lets finality continue.')
+    expect(measure(split, healed).headline).toBe('Ending the partition lets finality continue.')
     expect(measure(split, await run([partition(), crash(4, 5000)])).headline).not.toContain('halts')
     expect(
       rulesHeadline([
         { name: 'A', ...calm },
         { name: 'B', ...split }
       ])
-    ).toBe('The chain halts under B.')
+    ).toBe('Finality halts under B.')
   })
 
   it('reports a slow node, a caught equivocator and a safety violation', async () => {
@@ -183,7 +183,7 @@ describe('the effect of a change', () => {
     expect(measure(await run([], { nodes: 3 }), now).first).toBeNull()
     expect(measure(await run([], { nodes: 3 }, 42_000), now)).toMatchObject({
       first: { at: 31_000 },
-      headline: 'Moth’s crash halts the chain.'
+      headline: 'Moth’s crash halts finality.'
     })
   })
 })
