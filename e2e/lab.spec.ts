@@ -100,7 +100,7 @@ describe('the lab', () => {
       const faults = page.getByRole('list', { name: 'Faults you have added' })
       await page.getByRole('button', { name: 'Partition', exact: true }).click()
       await page.getByRole('button', { name: 'See both' }).click()
-      await heading(page).filter({ hasText: 'The partition halts the chain.' }).waitFor()
+      await heading(page).filter({ hasText: 'The partition halts finality.' }).waitFor()
       const diagram = page.getByRole('img', { name: /With your change, #3 is not final/ })
       const forkAt = /fork at ([\d.]+ s)/.exec((await diagram.getAttribute('aria-label'))!)![1]!
       await page.keyboard.press('f')
@@ -240,6 +240,30 @@ describe('the lab', () => {
       await page.getByRole('button', { name: 'Compare', exact: true }).click()
       for (const rules of ['Yours', 'Chaos', 'Midnight', 'Spacetime', 'Vision'])
         await page.getByRole('slider', { name: `Time: ${rules}` }).waitFor()
+    }))
+
+  it('keeps custom rules that have not run, and a run whose script is too long for a link', () =>
+    report('drafts of custom rules', async () => {
+      const page = await visit('#/lab')
+      const editor = page.locator('.cm-content')
+      const openEditor = async () => {
+        await page.getByRole('button', { name: /^Rules:/ }).click()
+        await page.getByRole('button', { name: 'Write your own rules' }).click()
+      }
+      await openEditor()
+      await editor.fill(`function rank(node) { return node.made } // mine${' ~'.repeat(500)}`)
+      await page.getByRole('button', { name: 'Vote delay' }).click()
+      await page.getByRole('button', { name: 'Restore my script' }).click()
+      await page.reload()
+      await openEditor()
+      await editor.filter({ hasText: '// mine' }).waitFor()
+
+      await page.getByRole('button', { name: 'Run it' }).click()
+      await page.getByText('longer than 2 kB').waitFor()
+      await page.waitForURL(/&j=1/)
+      await page.reload()
+      await page.getByRole('button', { name: 'Rules: Yours' }).waitFor()
+      await editor.filter({ hasText: '// mine' }).waitFor()
     }))
 
   it('checks the user’s prediction in a lesson against a simulation, and then asks a follow-up question', () =>

@@ -7,6 +7,8 @@ import type { LabAction, Cast, LabScript, LabMessageId, CustomRules } from './la
 
 /** The maximum length of a link, because some programs truncate longer ones. */
 export const MAX_LINK_LENGTH = 2000
+/** The maximum length of a run in the tab's own address. It holds the longest script, fully escaped. */
+export const MAX_ADDRESS_LENGTH = 50_000
 
 export interface LabLink {
   script: LabScript
@@ -54,7 +56,7 @@ const escapeText = (text: string): string =>
  * The names are kept if the run has custom rules that might refer to them.
  * @returns null if the run does not fit in a link
  */
-export function formatLabLink({ script, at, cast }: LabLink): string | null {
+export function formatLabLink({ script, at, cast }: LabLink, maxLength = MAX_LINK_LENGTH): string | null {
   const { family, mode, nodes, seed, acts, pace, own } = script
   const parts = [`r=${mode === null ? family : `${family}.${mode}`}`, `n=${nodes}`, `s=${seed.toString(16)}`, `t=${at}`]
   if (pace !== undefined) parts.push(`p=${pace}`)
@@ -66,7 +68,7 @@ export function formatLabLink({ script, at, cast }: LabLink): string | null {
       : [`w=${cast.places.map((place, node) => `${place}-${escapeText(cast.names[node] ?? '')}`).join('.')}`]
   const query = [[...parts, ...named], ...(own === undefined ? [parts] : [])]
     .map(each => each.join('&'))
-    .find(({ length }) => length <= MAX_LINK_LENGTH)
+    .find(({ length }) => length <= maxLength)
   return query !== undefined && acts.length <= MAX_LAB_ACTIONS ? query : null
 }
 
@@ -154,7 +156,7 @@ function parseCast(text: string | undefined, nodes: number): Cast | null {
 export function parseLabLink(query: string): LabLink | null {
   // A run's parameters have one-letter names. Others were appended on the way, for tracking.
   const parts = query.split('&').filter(part => part[1] === '=')
-  if (parts.join('&').length > MAX_LINK_LENGTH) return null
+  if (parts.join('&').length > MAX_ADDRESS_LENGTH) return null
   // Valid links never contain percent-encoding, so none is decoded.
   const values = new Map(parts.map(part => [part.slice(0, 1), part.slice(2)]))
   const [family, mode = null, ...more] = (values.get('r') ?? '').split('.')

@@ -29,6 +29,10 @@
   const { announcer } = useApp()
   const id = $props.id()
 
+  const TEXT_FIELD = 'textarea, input:not([type=radio], [type=checkbox], [type=range])'
+  /** Once the user has typed, a stray click beside the dialog must not close it and lose the text. */
+  let hasTyped = false
+
   function modal(dialog: HTMLDialogElement) {
     dialog.showModal()
     return () => dialog.close()
@@ -42,7 +46,8 @@
   closedby={closable ? 'closerequest' : 'none'}
   {onclose}
   oncancel={event => closable || event.preventDefault()}
-  onclick={event => closable && event.target === event.currentTarget && onclose()}
+  oninput={({ target }) => (hasTyped ||= (target as Element).matches(TEXT_FIELD))}
+  onclick={event => closable && !hasTyped && event.target === event.currentTarget && onclose()}
 >
   <div class="body stack far">
     <header>

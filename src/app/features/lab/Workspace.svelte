@@ -1,13 +1,15 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte'
   import type { LabScript } from '../../../bridge/lab'
-  import { parseLabLink, formatLabLink } from '../../../bridge/labLink'
+  import { MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '../../../bridge/labLink'
   import { useFrame } from '../../embed/frameContext'
   import { t } from '../../i18n'
   import { labText } from '../../i18n/lab'
   import { levelText } from '../../i18n/levels'
   import { rulesName } from '../../ui/familyText'
+  import { browserStorage } from '../../session/browserStorage'
   import type { Session } from '../../session/session.svelte'
+  import { RulesDraft } from './customRules/rulesDraft.svelte'
   import FaultList from './FaultList.svelte'
   import PlaybackControls from './PlaybackControls.svelte'
   import { endFault } from './faults'
@@ -57,9 +59,6 @@
   let stepBy = $state<StepBy>('moment')
   let view = $state<'run' | 'both' | 'rules'>('run')
   let showsOptions = $state(false)
-  /** The source code of the user's custom rules, as it currently reads in the editor. */
-  let rulesSource = $state('')
-  let isEditorOpen = $state(false)
 
   // The URL is read only once. The parent recreates this component when the URL changes.
   const linked = untrack(() => (query === '' ? null : parseLabLink(query)))
@@ -82,10 +81,8 @@
     lab.failure ??= linkFailure
   }
   void (levelRun === null ? open() : levelRun.open(linked))
-  untrack(() => {
-    rulesSource = linked?.script.own?.text ?? ''
-    isEditorOpen = rulesSource !== ''
-  })
+  const draft = new RulesDraft(browserStorage(), linked?.script.own?.text ?? '')
+  let isEditorOpen = $state(linked?.script.own !== undefined)
   // Pause the start screen's demo simulation, which is not visible while the lab is open.
   untrack(() => {
     if (!session.live) void session.simulation.setVisible(false)
@@ -108,24 +105,28 @@
     return lab.script.own?.isRule ? labText.own.yours : rulesName(lab.trace.room.rules, lab.trace.room.families)
   })
 
-  /** The address of the run as it is now, or null if it does not fit into a link. */
-  const runHash = $derived.by(() => {
+  /** Returns the address of the run as it is now, or null if it is longer than `maxLength`. */
+  function hashOfRun(maxLength: number): string | null {
     if (lab.trace === null) return null
     if (goal?.isHidden === true && levelRun?.isSolved === false) return levelHref(goal)
-    const query = formatLabLink({ script: lab.script, at: lab.at, ...(lab.cast === null ? {} : { cast: lab.cast }) })
+    const link = { script: lab.script, at: lab.at, ...(lab.cast === null ? {} : { cast: lab.cast }) }
+    const query = formatLabLink(link, maxLength)
     return query === null ? null : `${goal === null ? '#/lab' : levelHref(goal)}?${query}`
-  })
+  }
+  const runHash = $derived(hashOfRun(MAX_LINK_LENGTH))
+  /** A run that is too long to share still fits into the browser's own address. */
+  const fullHash = $derived(runHash ?? hashOfRun(MAX_ADDRESS_LENGTH))
   /** A revealed solution stays out of the address, because reopening it would count as solving. */
   function addressOfRun(): string | null {
     if (lab.trace === null) return null
-    return (levelRun?.isRevealed === true ? null : runHash) ?? (goal === null ? '#/lab' : levelHref(goal))
+    return (levelRun?.isRevealed === true ? null : fullHash) ?? (goal === null ? '#/lab' : levelHref(goal))
   }
   const frame = useFrame()
   // The address of a run with hidden faults would give them away.
   if (hiddenFaults.length === 0) keepRunInAddress(useApp().router, lab, addressOfRun)
   $effect(() => {
     if (frame === undefined) return
-    frame.runHash = runHash
+    frame.runHash = fullHash
     return () => (frame.runHash = null)
   })
 
@@ -174,7 +175,7 @@
       />{/if}
   {:else if isEditorOpen}
     {#await import('./customRules/CustomRulesPanel.svelte') then { default: CustomRulesPanel }}
-      <CustomRulesPanel {lab} bind:rulesSource onclose={() => (isEditorOpen = false)} oncompare={compareRules} />
+      <CustomRulesPanel {lab} {draft} onclose={() => (isEditorOpen = false)} oncompare={compareRules} />
     {:catch}
       <div class="sheet stack">
         <p role="alert">{labText.own.missing}</p>

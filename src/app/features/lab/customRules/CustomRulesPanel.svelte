@@ -6,17 +6,11 @@
   import CodeEditor from '../../agent/editor/CodeEditor.svelte'
   import type { Lab } from '../labState.svelte'
   import { exampleOf, type ExampleName } from './examples'
+  import type { RulesDraft } from './rulesDraft.svelte'
 
-  /**
-   * An editor for the user's custom rules, shown beside the diagram. `rulesSource` is the text in
-   * the editor.
-   */
-  let {
-    lab,
-    rulesSource = $bindable(),
-    onclose,
-    oncompare
-  }: { lab: Lab; rulesSource: string; onclose: () => void; oncompare: () => void } = $props()
+  /** An editor for the user's custom rules, shown beside the diagram. */
+  let { lab, draft, onclose, oncompare }: { lab: Lab; draft: RulesDraft; onclose: () => void; oncompare: () => void } =
+    $props()
 
   const { own: text } = labText
   const EXAMPLES: readonly ExampleName[] = ['rank', 'taste', 'lie']
@@ -39,7 +33,7 @@
   async function run() {
     isChecking = true
     rejection = null
-    const script = { ...lab.script, own: { text: rulesSource, isRule: true } }
+    const script = { ...lab.script, own: { text: draft.text, isRule: true } }
     try {
       // Validate the script in a throwaway run first, so that an invalid script leaves the current
       // run unchanged.
@@ -49,6 +43,7 @@
       if (opened.ok) {
         await lab.connection.api.closeLab(opened.value.id)
         await lab.open(script, lab.at)
+        draft.setRunning(lab.script.own?.text ?? '')
       } else
         rejection = {
           line: Number(/^Line (\d+):/.exec(opened.message)?.[1] ?? Number.NaN) || null,
@@ -58,6 +53,26 @@
       rejection = { line: null, message: messageOf(error) }
     }
     isChecking = false
+  }
+
+  async function remove() {
+    await lab.open({ ...lab.script, own: undefined }, lab.at)
+    draft.setRunning(lab.script.own?.text ?? '')
+  }
+
+  /** The user's script that an example has replaced. A phone has no key for undoing that. */
+  let replaced = $state<string | null>(null)
+
+  function showExample(name: ExampleName) {
+    const { names } = lab.trace!.room
+    if (draft.text.trim() !== '' && !EXAMPLES.some(each => exampleOf(each, names) === draft.text)) replaced = draft.text
+    draft.text = exampleOf(name, names)
+    rejection = null
+  }
+
+  function restore() {
+    draft.text = replaced!
+    replaced = null
   }
 
   function onkeydown(event: KeyboardEvent) {
@@ -74,34 +89,28 @@
   </header>
   <div class="flow">
     {#each EXAMPLES as name (name)}
-      <button
-        class="button"
-        type="button"
-        onclick={() => ((rulesSource = exampleOf(name, lab.trace!.room.names)), (rejection = null))}
-        >{text.examples[name]}</button
-      >
+      <button class="button" type="button" onclick={() => showExample(name)}>{text.examples[name]}</button>
     {/each}
+    {#if replaced !== null}<button class="link" type="button" onclick={restore}>{text.restore}</button>{/if}
   </div>
   <CodeEditor
-    value={rulesSource}
+    value={draft.text}
     language="javascript"
     label={text.heading}
     problems={diagnostics}
-    onchange={value => (rulesSource = value)}
+    onchange={value => (draft.text = value)}
   />
   {#if problem !== null}<p class="error" role="alert">{problem.message}</p>{/if}
   <div class="flow">
-    <button class="button primary" type="button" disabled={isChecking || rulesSource.trim() === ''} onclick={run}
+    <button class="button primary" type="button" disabled={isChecking || draft.text.trim() === ''} onclick={run}
       >{isChecking ? text.trying : text.run}</button
     >
     {#if current !== null}
       <button class="button" type="button" onclick={oncompare}>{text.compare}</button>
-      <button class="button" type="button" onclick={() => void lab.open({ ...lab.script, own: undefined }, lab.at)}
-        >{text.remove}</button
-      >
+      <button class="button" type="button" onclick={remove}>{text.remove}</button>
     {/if}
   </div>
-  <p class="muted small">{text.note}</p>
+  <p class="muted small">{draft.isPersisted ? text.saved : text.notSaved} {text.note}</p>
 </section>
 
 <style>
