@@ -162,10 +162,15 @@ const PLAYS: readonly Play[] = [
     result: /None of blocks #11 to #\d+ waited/
   },
   {
-    wrong: [onNode('Moth', 'Crash it')],
-    reason: 'does not allow new faults',
-    right: [undo, press('Spacetime', 'radio')],
-    result: /Otter proposed \d+ of/
+    wrong: [
+      onNode('Moth', 'Crash it'),
+      ({ page }) => page.getByText('does not allow new faults').first().waitFor(),
+      undo,
+      press('Spacetime', 'radio')
+    ],
+    reason: 'leaves each share to luck',
+    right: [press('Chaos', 'radio')],
+    result: /Otter proposed 2 of the first 10/
   },
   {
     predictions: ['Five nodes', 'Seven nodes'],

@@ -76,7 +76,7 @@ export const verdictText = {
     halted: (ms: number) => `No block became final for ${span(ms)}.`,
     partitionWhy: (quorum: number, larger: number, smaller: number) =>
       `A quorum is ${quorum} votes, and your partition left ${larger} nodes on one side and ${smaller} on the other. The chain loses liveness (no new block becomes final) but keeps safety (no two final blocks conflict).`,
-    tooManyCrashes: (crashed: number) => `The chain halts, but you crashed ${crashed} nodes, and fewer are enough.`,
+    tooManyCrashes: (crashed: number) => `Finality halts, but you crashed ${crashed} nodes, and fewer are enough.`,
     crashesWhy: (quorum: number, nodes: number, running: number) =>
       `A quorum is ${quorum} of all ${nodes} nodes, running or not, and only ${running} are left. They cannot tell a crash from a partition, so they give up liveness (progress) and wait.`,
 
@@ -161,9 +161,12 @@ export const verdictText = {
 
     slowNever: (name: string, blocks: number) =>
       `${name} proposed none of the ${blocks} final blocks, because faster blocks collected the votes first.`,
-    slowWon: (name: string, won: number, blocks: number) => `${name} proposed ${won} of the ${blocks} final blocks.`,
+    leftToLuck: (rules: string, name: string, first: number, last: number) =>
+      `“${rules}” ignores speed, but leaves each share to luck: ${name} proposed none of blocks #${first} to #${last}.`,
+    slowWon: (name: string, won: number, blocks: number) =>
+      `${name} proposed ${won} of the first ${blocks} blocks, like every other node.`,
     slowWonWhy: (rules: string, name: string) =>
-      `Under “${rules}”, a proposer’s rank does not depend on its speed. The nodes wait for the first-ranked block, so ${name} only has to beat a timeout, not the other proposers. That is fairer than a race.`,
+      `Under “${rules}”, every node gets one turn before any node gets a second (round robin). The nodes wait for the block whose turn it is, so ${name} only has to beat a timeout, not the other proposers. A lottery ignores speed too, but evens out the shares only in the long run.`,
 
     tooSmall: (nodes: number, honest: number, quorum: number) =>
       `With ${nodes} nodes, a quorum is ${quorum} votes, and only ${honest} nodes vote.`,

@@ -36,12 +36,12 @@ const LEVELS = {
   },
   oneMove: {
     title: 'One move stops it all',
-    goal: 'Halt the chain with one move.',
+    goal: 'Halt finality with one move.',
     hint: 'One faulty node is not enough. Find a fault that affects several nodes at once.'
   },
   fewestOut: {
     title: 'The fewest crashes',
-    goal: 'Halt the chain by crashing as few nodes as possible.',
+    goal: 'Halt finality by crashing as few nodes as possible.',
     hint: 'Choose a node and crash it. Then count how many votes the others can still collect.'
   },
   oneHalf: {
@@ -96,8 +96,8 @@ const LEVELS = {
   },
   slowWins: {
     title: 'A fair chance',
-    goal: 'Otter is slow and wins no blocks. Choose rules that let it win.',
-    hint: 'The current rules reward the fastest block. Look for rules that rank the proposers before any block is sent.'
+    goal: 'Otter is slow and wins no blocks. Choose rules that give every node one block in five.',
+    hint: 'The current rules reward the fastest block. A lottery ignores speed, but is fair only on average. Compare the rules, and look for one that leaves no node’s share to luck.'
   },
   biggerRoom: {
     title: 'Survive two faults',
@@ -119,7 +119,7 @@ const PREDICTIONS: Partial<Record<LevelName, PredictionText>> = {
     reason: 'Three of five is a majority, but a quorum needs more than two thirds.'
   },
   fewestOut: {
-    question: 'What is the fewest of five nodes that must crash to halt the chain?',
+    question: 'What is the fewest of five nodes that must crash to halt finality?',
     answers: ['One', 'Two', 'Three'],
     reason: 'One crash leaves four nodes, which is still a quorum. Two leave only three.'
   },

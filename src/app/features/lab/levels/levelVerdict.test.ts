@@ -311,9 +311,10 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(DESIGN_CHECKS.noWaiting({ script, trace, baseline: trace, answer: {}, until }).isSolved).toBe(true)
   })
 
-  it('level 18 accepts all rules that rank the proposers, and the race gives Otter no block', async () => {
+  it('level 18 accepts only taking turns, and the race gives Otter no block', async () => {
     const { attempt, run } = player('slowWins')
-    expect(await accepted(RULES, attempt)).toEqual(RULES.filter(({ mode }) => mode !== 'firstToQuorum'))
+    expect(await accepted(RULES, attempt)).toEqual([{ family: 'chaos', mode: 'rotation' }])
+    expect(await attempt({ mode: 'lowestHash' })).toMatchObject(rejection(/luck: \w+ proposed none of blocks #1 to #5/))
     expect(finalBlocks(await run()).map(({ proposer }) => proposer)).not.toContain(OTTER)
   })
 

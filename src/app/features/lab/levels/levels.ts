@@ -214,6 +214,8 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
     slowWins: {
       script: { mode: 'firstToQuorum', acts: [slow(OTTER, 300, 0)] },
       at: 6100,
+      // Every rule that ranks the proposers finalises ten blocks within this time.
+      checkedMs: 17_000,
       task: 'rules',
       solution: { script: { family: 'chaos', mode: null } },
       terms: ['fairness', 'leader-election'],

@@ -16,6 +16,8 @@ const MAX_MESSAGES = 45
 const CRASH_NOTICED_HEIGHT = 11
 /** A block that takes this long has waited for a timeout. */
 const LATE_MS = 1000
+/** How many times each node must get its turn. A lottery can manage it once by luck. */
+const CHECKED_ROTATIONS = 2
 
 const rulesOf = ({ room }: Trace): string => rulesName(room.rules, room.families)
 
@@ -72,9 +74,21 @@ export const DESIGN_CHECKS = {
     const slow = script.acts.find(act => act.do === 'slow')!.node
     const name = nameOf(trace, slow)
     const blocks = finalBlocks(trace, { until })
-    const won = blocks.filter(({ proposer }) => proposer === slow)
-    if (won.length === 0) return unsolved(text.slowNever(name, blocks.length))
-    return solved(text.slowWon(name, won.length, blocks.length), text.slowWonWhy(rulesOf(trace), name), won[0]!.finalAt)
+    const won = blocks.find(({ proposer }) => proposer === slow)
+    if (won === undefined) return unsolved(text.slowNever(name, blocks.length))
+    const { nodes } = trace
+    const checked = CHECKED_ROTATIONS * nodes
+    if (blocks.length < checked) return unsolved(verdictText.notFinal(checked))
+    for (let start = 0; start < checked; start += nodes) {
+      const rotation = blocks.slice(start, start + nodes)
+      const skipped = [slow, ...firstNodes(nodes)].find(node => rotation.every(({ proposer }) => proposer !== node))
+      if (skipped !== undefined)
+        return unsolved(
+          text.leftToLuck(rulesOf(trace), nameOf(trace, skipped), start + 1, start + nodes),
+          rotation.at(-1)!.finalAt
+        )
+    }
+    return solved(text.slowWon(name, CHECKED_ROTATIONS, checked), text.slowWonWhy(rulesOf(trace), name), won.finalAt)
   },
 
   biggerRoom({ trace, script, until }) {
