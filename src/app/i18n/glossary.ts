@@ -164,7 +164,7 @@ export const GLOSSARY = {
   flp: {
     term: 'FLP impossibility',
     definition:
-      'Fischer, Lynch and Paterson proved that under asynchrony no deterministic consensus protocol is both safe and certain to decide, if even one node may crash. Real protocols add timing assumptions or randomness.'
+      'Fischer, Lynch and Paterson proved that under asynchrony no deterministic consensus protocol is both safe and certain to decide, if even one node may crash and the decision must depend on the inputs. Real protocols add timing assumptions or randomness.'
   },
   'message-complexity': {
     term: 'Message complexity',

@@ -37,7 +37,7 @@ export const SYNONYMS: Partial<Record<TermId, string>> = {
   'fork-choice': 'longest-chain rule (Bitcoin), LMD-GHOST (Ethereum)',
   'stale-block': 'orphaned block',
   reorganisation: 'reorg',
-  'confirmation-depth': 'z (Bitcoin paper), k-deep',
+  'confirmation-depth': 'k-deep; the Bitcoin paper’s z counts only the blocks after the payment’s block',
   'merkle-proof': 'Merkle branch (Bitcoin paper), inclusion proof',
   'light-client': 'simplified payment verification or SPV (Bitcoin)',
   reconfiguration: 'membership change (Raft), validator set change'
@@ -63,7 +63,7 @@ export const RUN_NOTES = {
   safety:
     'Safety fails here, because two of four nodes are Byzantine. Moth and Fern are honest, but have finalised different blocks at height 5.',
   partition:
-    'Moth and Fern are cut off from the other three. Neither side has the four votes that block #3 needs, so the chain halts.',
+    'Moth and Fern are cut off from the other three. Neither side has the four votes that block #3 needs, so finality halts.',
   'cap-theorem':
     'The same partition under both protocols: the longest chain grows on both sides, while BFT finalises nothing new.',
   'byzantine-fault': 'Fern breaks the rules: it has just sent two different blocks for height 2.',

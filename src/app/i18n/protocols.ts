@@ -169,12 +169,13 @@ const PROTOCOL_TEXT = {
   },
   hotstuff: {
     name: 'HotStuff',
-    summary: 'A BFT protocol (2019) that adds a voting phase in order to make changing the leader cheap.',
+    summary:
+      'A BFT protocol (2019) that adds a voting phase, so that a leader change is both cheap and free of fixed waits.',
     aspects: {
       faults: ['Byzantine, n ≥ 3f + 1', 'The replicas are known in advance, and each has one vote.'],
       timing: [
         'Partial synchrony',
-        'Once the network is stable, an honest leader proceeds at the network’s actual speed. The paper calls this responsiveness.'
+        'Once the network is stable, an honest leader proceeds at the network’s actual speed. The paper calls this responsiveness, and it is what the third phase buys: Tendermint’s leader change is cheap too, but waits for a timeout.'
       ],
       phases: [
         'Three',
@@ -368,12 +369,13 @@ export const protocolsText = {
       'The random beacon is a chain of VRF outputs instead of threshold signatures. Validators need no shared key, but a proposer can bias it slightly by withholding its block.',
       'Votes are weighted, and the rule that ranks proposers can be exchanged. By default all nodes propose at once.',
       'A validator may briefly delay its vote for a block that it dislikes, and nodes build tentative blocks while there is no quorum.',
+      'The validator set can change, and is known only a limited number of blocks ahead. If finality falls that far behind, the validators first agree on one block, much as in PBFT, and vote only for that one.',
       'A room’s authority can replace missing validators by a recovery checkpoint. The authority is trusted, and in an open room one Byzantine validator can be enough to fork the chain during a recovery. A restart that the operator forces can discard final blocks.'
     ]
   },
   paxos: {
     heading: 'What about Paxos?',
-    text: 'Lamport’s Paxos is the classic protocol for crash faults, and like Raft it uses majorities. It decides a single value in two phases: a proposer first gets a majority to promise to ignore older proposals and to report what they have accepted, and then asks a majority to accept a value. Multi-Paxos runs the first phase once per leader, for the whole log, so each entry needs only the second. Unlike in Raft, a server whose log is behind may lead, and learns the missing entries in that first phase.',
+    text: 'Lamport’s Paxos is the classic protocol for crash faults, and like Raft it uses majorities. It decides a single value in two phases: a proposer first gets a majority to promise to ignore older proposals and to report what they have accepted, and then asks a majority to accept a value. Multi-Paxos runs the first phase once per leader, for the whole log, so each entry needs only the second. Unlike in Raft, a server whose log is behind may lead, and learns the missing entries in that first phase. Two proposers can interrupt each other indefinitely, so progress needs a single leader.',
     source: RAFT_DISSERTATION
   }
 }

@@ -10,7 +10,7 @@ export const agreementText = {
       answers: {
         same: 'The same person on all five nodes',
         disagree: 'Bob on some nodes, and Carol on others',
-        neither: 'Still Alice, because both payments are rejected'
+        neither: 'Still Alice: both payments are rejected'
       },
       expected: 'disagree',
       reason:
@@ -25,11 +25,11 @@ export const agreementText = {
     transfer: {
       setup:
         'The nodes now vote on every block. Wren is switched off before Alice pays, so it receives neither payment. Eight seconds later it restarts with an empty disk.',
-      question: 'What does Wren’s ledger show once it is running again?',
+      question: 'Who owns the coin in Wren’s ledger once it is running again?',
       answers: {
         same: 'The same owner as on the other nodes',
-        neither: 'Alice still owns the coin, because Wren missed both payments',
-        disagree: 'Whichever payment a peer happens to send first'
+        neither: 'Alice, as it did before the two payments',
+        disagree: 'The payee of whichever payment a peer sends first'
       },
       expected: 'same',
       reason:
@@ -38,6 +38,7 @@ export const agreementText = {
     },
     inPractice:
       'Bitcoin was designed to prevent double spending without a bank. Raft and Paxos solve the same ordering problem inside data centres: etcd, the database behind Kubernetes, uses Raft to keep its copies identical. Their papers call the chain a log and the nodes servers or replicas.',
+    sources: ['stateMachines', 'bitcoin'],
     teacher: {
       goal: 'explain why copies of a ledger need an agreed order, and why signatures do not provide one.',
       misconception:
@@ -72,7 +73,7 @@ export const agreementText = {
       answers: {
         liveness: 'Liveness: no block becomes final',
         safety: 'Safety: nodes finalise different blocks',
-        neither: 'Neither, because three votes are still a quorum'
+        neither: 'Neither: the nodes finalise the same blocks'
       },
       expected: 'safety',
       reason:
@@ -81,6 +82,7 @@ export const agreementText = {
     },
     inPractice:
       'Almost every consensus paper proves these two properties separately. The Tendermint paper calls them agreement and termination. PBFT’s replicas likewise count only matching messages, which name the same request at the same position.',
+    sources: ['liveness'],
     teacher: {
       goal: 'define safety and liveness, and say which of the two a given failure breaks.',
       misconception:
@@ -99,7 +101,7 @@ export const agreementText = {
         'In this network there are no fixed rules for what a block may contain. Validators vote for any block that they like, and trust the balances that it claims. One popular node proposes blocks in which it pays itself a thousand times the usual reward.',
       question: 'What happens to such a block?',
       answers: {
-        rejected: 'Consensus rejects it, because it creates money',
+        rejected: 'Consensus rejects it, and the node gets nothing',
         final: 'It becomes final, and the node keeps the money',
         fork: 'The nodes disagree, and the chain splits'
       },
@@ -118,7 +120,7 @@ export const agreementText = {
         'The fixed rules are back. Of four validators, one is offline, so Moth needs the votes of both others. Nodes can ask their peers for messages that they lack. Fern’s vote is damaged on its way to Moth: one bit of its signature changes.',
       question: 'What does Moth do with the damaged vote?',
       answers: {
-        counts: 'It counts the vote, because Fern is a known validator',
+        counts: 'It counts the vote, and finalises the block at once',
         discards: 'It discards the vote, and gets valid votes from its peers later',
         halts: 'It discards the vote, and never finalises that block'
       },
@@ -132,6 +134,7 @@ export const agreementText = {
     forPapers: [
       'Older papers use “validity” differently. There, every node starts with a value of its own, and if all honest nodes start with the same one, that value must be decided. That rules out a protocol that always decides the same value. External validity alone does not, because an empty block is valid, so a blockchain must also promise to include transactions.'
     ],
+    sources: ['externalValidity', 'tendermint'],
     teacher: {
       goal: 'distinguish agreement from validity, and say what even a majority cannot do.',
       misconception:

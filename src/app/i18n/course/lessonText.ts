@@ -1,5 +1,6 @@
 /** The shape of a lesson's text. */
 import type { TermId } from '../glossary'
+import type { SourceId } from './sources'
 
 export interface QuestionText {
   /** The situation, which the student reads before the question. */
@@ -28,6 +29,8 @@ export interface LessonText {
   inPractice: string
   /** What a student needs beyond the lesson in order to read the published papers. */
   forPapers?: readonly string[]
+  /** The primary sources of the lesson's idea. */
+  sources: readonly [SourceId] | readonly [SourceId, SourceId]
   teacher: {
     /** Completes the sentence "Students can …". */
     goal: string

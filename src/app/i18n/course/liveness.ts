@@ -38,6 +38,7 @@ export const livenessText = {
     },
     inPractice:
       'In PBFT, replicas that time out send view-change messages, and the new leader must carry over whatever may already be committed. Tendermint moves to the next round with a new proposer. In Raft, a server that receives nothing from its leader starts an election for a new term.',
+    sources: ['pbft', 'raft'],
     teacher: {
       goal: 'describe how a timeout replaces a leader, and why a wrong suspicion is harmless.',
       misconception:
@@ -82,6 +83,7 @@ export const livenessText = {
     },
     inPractice:
       'PBFT and Tendermint also send votes from all to all, which is quadratic, so Tendermint networks typically have a hundred or two validators rather than thousands. HotStuff sends votes to the leader, which combines them into one certificate. That is linear, but each phase takes two message delays.',
+    sources: ['icc', 'hotstuff'],
     teacher: {
       goal: 'estimate a protocol’s latency after a crash, and count its messages.',
       misconception:
@@ -101,8 +103,8 @@ export const livenessText = {
       question: 'In which runs do blocks keep becoming final?',
       answers: {
         crashOnly: 'Only with one crashed node',
-        oneFault: 'With one faulty node of either kind',
-        crashes: 'In both runs with crashes, because no node lies',
+        oneFault: 'With one crashed or one Byzantine node',
+        crashes: 'In both runs with crashes only',
         all: 'In all three'
       },
       expected: 'oneFault',
@@ -131,6 +133,7 @@ export const livenessText = {
       'The number f + 1 appears in the papers as often as 2f + 1, because any f + 1 nodes include an honest one. A PBFT client accepts a result after f + 1 matching replies. A Tendermint validator jumps to a later round when f + 1 others are already in it.',
       'The bound depends on the timing model. With signatures and a known limit on delays, a sender can broadcast a value consistently despite any number of Byzantine nodes, as the 1982 paper shows. Agreeing on the nodes’ own inputs still needs an honest majority.'
     ],
+    sources: ['generals', 'partialSynchrony'],
     teacher: {
       goal: 'derive n ≥ 3f + 1 and n ≥ 2f + 1, and size a network for either kind of fault.',
       misconception:
@@ -159,14 +162,14 @@ export const livenessText = {
       moment: 'See the first delayed message arrive'
     },
     explanation: [
-      'If every message arrives within a known time, the network is synchronous, and silence proves a fault. If delays have no bound, it is asynchronous, and no wait is long enough. Fischer, Lynch and Paterson (FLP) proved that in an asynchronous network no deterministic protocol can guarantee both agreement and a decision, if even one node may crash.',
+      'If every message arrives within a known time, the network is synchronous, and silence proves a fault. If delays have no bound, it is asynchronous, and no wait is long enough. Fischer, Lynch and Paterson (FLP) proved that in an asynchronous network no deterministic protocol can guarantee both agreement and a decision, if even one node may crash. The decision must depend on the nodes’ inputs, which rules out always deciding the same value.',
       'Practical protocols assume something in between, partial synchrony: the network may misbehave for any length of time, but eventually delivers messages promptly. They stay safe at all times, and promise progress only once the network has recovered.'
     ],
     terms: ['synchrony', 'asynchrony', 'partial-synchrony', 'flp'],
     transfer: {
       setup:
-        'No node fails now, but for about ten seconds every message takes 1.5 s longer. That is more than the timeout of 1.2 s, so the protocol’s assumption about the network is wrong. Then the network recovers.',
-      question: 'What does the wrong assumption cost?',
+        'No node fails now, but for about ten seconds every message takes 1.5 s longer. That is more than the timeout of 1.2 s, so the nodes give up on proposers that are only slow. Then the network recovers.',
+      question: 'What does the short timeout cost?',
       answers: {
         late: 'Time: blocks become final late, and then on time again',
         fork: 'Safety: two conflicting blocks become final',
@@ -174,11 +177,12 @@ export const livenessText = {
       },
       expected: 'late',
       reason:
-        'Safety rests on overlapping quorums, which do not depend on any clock. Bad timing can hold up a decision, but cannot make two blocks final at one height. That is the safety guarantee of a partially synchronous protocol.',
+        'Safety rests on overlapping quorums, which do not depend on any clock. Bad timing can hold up a decision, but cannot make two blocks final at one height. Partial synchrony allows such a period: the timeout was too short, but no assumption was broken.',
       moment: 'See the delayed votes'
     },
     inPractice:
-      'Paxos, Raft, PBFT, Tendermint and HotStuff are all safe under any delay and live once the network is timely. Papers call that moment GST, the global stabilisation time. Bitcoin needs bounded delays for safety too. Fully asynchronous protocols exist, and avoid FLP by using randomness.',
+      'Raft, PBFT, Tendermint and HotStuff are all safe under any delay and live once the network is timely. Papers call that moment GST, the global stabilisation time. Paxos is as safe, but is live only if the nodes also settle on a single proposer. Bitcoin needs bounded delays for safety too. Fully asynchronous protocols exist, and avoid FLP by using randomness.',
+    sources: ['flp', 'partialSynchrony'],
     teacher: {
       goal: 'distinguish the three timing models, and state what FLP rules out.',
       misconception:
@@ -208,25 +212,26 @@ export const livenessText = {
     },
     explanation: [
       'A quorum of more than two thirds gives any third of the validators a veto. They need not lie to use it; they only have to wait. Liveness therefore depends on what honest validators are obliged to do, and not only on what they are forbidden to do.',
-      'Under the sound rule, a validator may delay its vote for a block that it dislikes, but only for a limited time. Every wait for a particular node or block needs such a limit.'
+      'Every wait for a particular node or block therefore needs a limit. A leader without backups has a veto too: if it is offline, a quorum has no block to vote for.'
     ],
     terms: ['liveness', 'censorship', 'timeout'],
     transfer: {
       setup:
-        'Another design has no opinions at all. A lottery picks one leader for each height, and only that leader’s block can win. One of the four nodes is switched off, so three votes are still available.',
-      question: 'Does the chain keep going?',
+        'The same two validators dislike the same proposer, but now they may hold back a vote for at most seven timeouts. The other two still vote only for the best-ranked block.',
+      question: 'What happens now when the disliked proposer is ranked first?',
       answers: {
-        continues: 'Yes, because three of four are a quorum',
-        halts: 'No, it halts when that node is picked',
-        skips: 'Yes, but it skips the heights of the missing node'
+        halts: 'No block becomes final, then or afterwards',
+        delayed: 'The second-ranked block becomes final instead',
+        outvoted: 'Its block becomes final, but late'
       },
-      expected: 'halts',
+      expected: 'outvoted',
       reason:
-        'This design gives each leader a veto over its height. A quorum is available, but it has no block to vote for, and no timeout passes the turn to another node.',
-      moment: 'See the chain stop at the missing leader'
+        'A worse block can get only the two critics’ votes, which are no quorum. When their limit runs out, they must vote for the best block. Their opinion costs time, but no longer decides anything.',
+      moment: 'Return to the deadlock, and switch to the sound rule'
     },
     inPractice:
       'A third of the voting power can halt a Tendermint chain, and can censor a transaction by refusing every block that contains it. Ethereum responds to a long loss of finality with an inactivity leak, which drains the stake of validators that do not vote until the rest hold two thirds again.',
+    sources: ['tendermint', 'casper'],
     teacher: {
       goal: 'find the parties that can block progress in a protocol.',
       misconception:

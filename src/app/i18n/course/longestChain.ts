@@ -29,7 +29,7 @@ export const longestChainText = {
       answers: {
         same: 'It stays about the same',
         tenth: 'It becomes about ten times smaller',
-        none: 'It falls to zero, because every block now arrives in time'
+        none: 'It falls to zero'
       },
       expected: 'tenth',
       reason:
@@ -42,6 +42,7 @@ export const longestChainText = {
       'A Bitcoin block starts with a short header: the previous block’s hash, a hash of the transactions, and a counter called the nonce, which the miner varies until the header’s hash is small enough. Changing an old block changes its hash, so every later block would have to be mined again. Each block also pays its miner new coins.',
       'Bitcoin has no account balances. A transaction spends the outputs of earlier transactions and creates new ones, so a double spend is two transactions that spend the same output.'
     ],
+    sources: ['bitcoin', 'propagation'],
     teacher: {
       goal: 'explain why honest miners fork, and how the block interval controls that.',
       misconception:
@@ -78,8 +79,8 @@ export const longestChainText = {
       setup: 'The partition is the same, but the two nodes on the small side now have 76 % of the computing power.',
       question: 'Whose blocks survive the reconnection in this run?',
       answers: {
-        three: 'Those of the three, because they are the majority',
-        two: 'Those of the two, because their chain is longer',
+        three: 'Those of the three nodes',
+        two: 'Those of the two nodes',
         both: 'Each node keeps its own side’s blocks'
       },
       expected: 'two',
@@ -89,6 +90,7 @@ export const longestChainText = {
     },
     inPractice:
       'In March 2013, two versions of Bitcoin’s software disagreed about one block and built separate chains for hours. Miners coordinated to abandon one of them, and at least one large payment was spent twice. Transactions from dropped blocks can be included again, unless the surviving chain has spent the same coins.',
+    sources: ['cap', 'ebbAndFlow'],
     teacher: {
       goal: 'compare what the two families guarantee during a partition.',
       misconception:
@@ -107,7 +109,7 @@ export const longestChainText = {
         'An attacker with 30 % of the hash power mines one block in secret, which pays a coin back to itself. It then pays a merchant with the same coin, and keeps extending its secret branch. The merchant delivers once the payment has six confirmations. If the secret branch is ever longer after that, the attacker publishes it and the payment is undone.',
       question: 'How often does the attack succeed?',
       answers: {
-        never: 'Never, because the attacker has less than half',
+        never: 'Never',
         rarely: 'Less than once in a hundred attempts',
         sixth: 'About once in six attempts',
         most: 'In most attempts'
@@ -127,7 +129,7 @@ export const longestChainText = {
         'The attacker rents more machines, and now has 55 % of the hash power. The merchant waits for ten confirmations.',
       question: 'How often does the attack succeed now?',
       answers: {
-        rarely: 'Rarely, thanks to the extra confirmations',
+        rarely: 'Rarely',
         half: 'In about 55 % of attempts',
         always: 'Practically always'
       },
@@ -139,8 +141,9 @@ export const longestChainText = {
     inPractice:
       'With Bitcoin’s customary six confirmations, about an hour, this attack succeeds less than once in a thousand attempts if the attacker has a tenth of the hash power. Smaller proof-of-work chains, including Ethereum Classic, have suffered real majority attacks. A BFT block needs no confirmations, as long as fewer than a third of the validators are Byzantine.',
     forPapers: [
-      'Section 11 starts from the gambler’s ruin problem. If the attacker finds the next block with probability q and the honest miners with a larger probability p, its chance of ever making up z blocks is (q/p) to the power z. The paper then averages this over how far the attacker has got when the merchant delivers.'
+      'Section 11 starts from the gambler’s ruin problem. If the attacker finds the next block with probability q and the honest miners with a larger probability p, its chance of ever making up z blocks is (q/p) to the power z. The paper then averages this over how far the attacker has got when the merchant delivers. Its text has the merchant wait for z blocks after the payment’s block, whereas confirmations include that block.'
     ],
+    sources: ['bitcoin', 'doubleSpending'],
     teacher: {
       goal: 'choose a number of confirmations for a given attacker and an acceptable risk.',
       misconception:
@@ -181,6 +184,7 @@ export const longestChainText = {
     },
     inPractice:
       'A real miner is somewhere between these cases. Selfish mining pays above a third of the hash power if no honest miner builds on its block in a tie, and above a quarter if half of the honest hash power does. Proof-of-stake chains have related problems, such as proposers that delay their blocks to collect more fees.',
+    sources: ['selfishMining'],
     teacher: {
       goal: 'explain how withholding blocks raises a miner’s share, and what decides whether it pays.',
       misconception:

@@ -8,8 +8,8 @@ export const proposersText = {
         'Eight nodes share a random number for each block. Each node lists itself and the peers that it is connected to, divides the number by the length of that list, and takes the remainder as the leader’s position. One link is down, so two nodes each have one name missing from their list.',
       question: 'How often does one of those two nodes draw the same leader as the rest?',
       answers: {
-        always: 'Always, because the random number is the same',
-        mostly: 'Seven times in eight, unless the missing name is drawn',
+        always: 'Every time',
+        mostly: 'About seven times in eight',
         chance: 'About as often as by guessing'
       },
       expected: 'chance',
@@ -38,6 +38,7 @@ export const proposersText = {
     },
     inPractice:
       'PBFT takes turns in a fixed order: the leader is the view number modulo n. Tendermint rotates too, weighted by stake. Ethereum draws proposers from a beacon called RANDAO. Raft is the exception: its servers elect a leader by voting.',
+    sources: ['icc', 'algorand'],
     teacher: {
       goal: 'say which inputs a leader election may use.',
       misconception:
@@ -68,16 +69,17 @@ export const proposersText = {
     terms: ['hash', 'grinding', 'vrf', 'random-beacon'],
     transfer: {
       setup:
-        'Another lottery, among five nodes, ignores the block that is being proposed. Instead it takes its randomness from the hash of the previous block, which is already fixed. One node can try a hundred versions of each block that it proposes.',
+        'Another lottery, among five nodes, takes its randomness from the previous block: it uses the VRF output that this block’s proposer put into it. One node can try a hundred versions of each block that it proposes.',
       question: 'Once that node has won a block, what share of the later blocks does it win?',
-      answers: { fair: 'One in five, because the previous block is fixed', half: 'About half', always: 'Nearly all' },
-      expected: 'always',
+      answers: { fair: 'About one in five', half: 'About half', always: 'Nearly all' },
+      expected: 'fair',
       reason:
-        'The previous block was not fixed when its proposer built it. The node picks a version that makes it win the next draw, and repeats the trick with that block.',
-      moment: 'See the winning streak'
+        'All hundred versions contain the same VRF output, so they all lead to the same draw. The flawed rule below uses the previous block’s hash instead. There the node picks a version that makes it win the next draw, and repeats the trick with that block.',
+      moment: 'Compare: see the winning streak under the flawed rule'
     },
     inPractice:
-      'Algorand and Cardano choose proposers with VRFs. In Ethereum, a proposer can still bias the beacon slightly, for example by giving up its block. Bitcoin turns the flaw into its design: mining is grinding, and every attempt costs electricity.',
+      'Algorand and Cardano draw proposers in secret: each node evaluates a VRF with its own key, so no other node knows the winner in advance. Quorumble’s tickets are public, so an attacker knows whom to flood. In Ethereum, a proposer can still bias the beacon slightly, for example by giving up its block. Bitcoin turns the flaw into its design: mining is grinding, and every attempt costs electricity.',
+    sources: ['vrf', 'algorand'],
     teacher: {
       goal: 'find the inputs of a lottery that a participant can vary.',
       misconception:
@@ -110,7 +112,7 @@ export const proposersText = {
       setup: 'The lottery is in force, and Otter moves further away. Its messages now take 1.5 s longer.',
       question: 'What happens to Otter’s share of the blocks?',
       answers: {
-        keeps: 'It stays the same, because tickets do not depend on speed',
+        keeps: 'It stays the same',
         shrinks: 'It shrinks a little',
         none: 'It falls to nothing'
       },
@@ -121,6 +123,7 @@ export const proposersText = {
     },
     inPractice:
       'A Bitcoin block that spreads slowly is more likely to lose to a rival, which favours large, well-connected miners. The ten-minute interval keeps that advantage small. Ethereum gives a proposer a few seconds of its twelve-second turn to deliver its block.',
+    sources: ['propagation'],
     teacher: {
       goal: 'explain how the selection rule and the timeout decide who can take part.',
       misconception:
@@ -161,6 +164,7 @@ export const proposersText = {
     },
     inPractice:
       'Bitcoin combines proof of work with the longest chain. Cosmos combines proof of stake with Tendermint. PBFT and Raft assume a known list of members. A Quorumble network, called a room, gives every key a vote by default, which suits only people who trust each other. A room can also require an invitation, stake or space.',
+    sources: ['sybil'],
     teacher: {
       goal: 'explain why open networks weigh votes by a resource, and separate that from consensus itself.',
       misconception:
@@ -195,20 +199,21 @@ export const proposersText = {
     terms: ['proof-of-space', 'commitment', 'sybil-attack'],
     transfer: {
       setup:
-        'The proofs are now sound. A value wins only if it is close enough to the challenge, and each new block brings the next challenge. All nodes are honest and online.',
-      question: 'What can go wrong?',
+        'The proofs are now sound, and all nodes are honest and online. A value wins only if it is close enough to the challenge, and the challenge changes at fixed intervals. Sooner or later, no node stores a value that is close enough.',
+      question: 'What happens then?',
       answers: {
-        nothing: 'Nothing',
         halts: 'The chain halts permanently',
-        fork: 'Two conflicting blocks become final'
+        fork: 'Two conflicting blocks become final',
+        late: 'The next block comes late'
       },
-      expected: 'halts',
+      expected: 'late',
       reason:
-        'Sooner or later no stored value is close enough. A disk cannot try again as a processor can, and without a block there is no new challenge. Challenges must also advance with time.',
-      moment: 'See the challenge that no node can answer'
+        'A disk cannot try again as a processor can, so that challenge has no winner. But time brings another one. Under the flawed rule below, only a new block brings a new challenge, so one unlucky challenge halts the chain permanently.',
+      moment: 'Compare: see the flawed rule wait for an answer'
     },
     inPractice:
       'Chia combines proofs of space with a verifiable delay function, which keeps producing challenges as time passes. Filecoin’s storage providers commit to their data on the chain and answer challenges about it. In Quorumble, the spacetime rules use real plots, which you can create on the Turns screen.',
+    sources: ['proofsOfSpace'],
     teacher: {
       goal: 'explain why a commitment must come before the challenge.',
       misconception:

@@ -23,7 +23,7 @@ export const realSystemsText = {
         'The server lies. It claims that Alice has 2,500 coins instead of 25, and sends the same ten genuine hashes.',
       question: 'What does the phone find?',
       answers: {
-        accepted: 'Nothing wrong, because all ten hashes are genuine',
+        accepted: 'Nothing wrong: the root still matches',
         oneStep: 'The first hash is wrong, but the root still matches',
         rejected: 'Every hash that it computes is different, including the root'
       },
@@ -34,6 +34,7 @@ export const realSystemsText = {
     },
     inPractice:
       'The Bitcoin paper calls this simplified payment verification: a wallet follows only the blocks’ short headers, and checks a Merkle proof for each payment. Ethereum’s blocks contain the root of all accounts. Tendermint chains verify each other with light clients, and Quorumble runs one on phones.',
+    sources: ['merkle', 'bitcoin'],
     teacher: {
       goal: 'check a Merkle proof, estimate its size, and say what a light client still trusts.',
       misconception:
@@ -82,7 +83,8 @@ export const realSystemsText = {
       moment: 'See the two catch up'
     },
     inPractice:
-      'Raft changes its membership through its own log, and during the change a decision needs a majority of both the old and the new servers. An etcd cluster that has permanently lost its majority must be rebuilt by an operator. Ethereum’s inactivity leak is automatic, and accepts the consequence: after a partition of several weeks, both sides can finalise.',
+      'Raft changes its membership through its own log. Its paper requires majorities of both the old and the new servers during a change. Ongaro’s dissertation recommends adding or removing one server at a time instead, so that old and new majorities always overlap. An etcd cluster that has permanently lost its majority must be rebuilt by an operator. Ethereum’s inactivity leak is automatic, and accepts the consequence: after a partition of several weeks, both sides can finalise.',
+    sources: ['raft', 'raftDissertation'],
     teacher: {
       goal: 'explain why the old validators must approve a new set, and what a forced restart risks.',
       misconception:
@@ -130,6 +132,7 @@ export const realSystemsText = {
     forPapers: [
       'PBFT orders single requests instead of blocks, and works on several sequence numbers at once, within a window between two “watermarks”. It replaces most signatures with cheaper authentication codes. Tendermint assumes gossip: once one honest node has a message, all honest nodes eventually get it. Neither changes the quorum argument that you know.'
     ],
+    sources: ['goodCase', 'gasper'],
     teacher: {
       goal: 'place a published protocol by its faults, timing, membership and finality, and start reading its paper.',
       misconception:

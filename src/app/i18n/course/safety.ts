@@ -33,10 +33,11 @@ export const safetyText = {
     },
     inPractice:
       'PBFT, Tendermint and HotStuff stop in the same way when no side has a quorum. Raft needs only a simple majority, so the larger side would continue in each of these partitions. Bitcoin makes the other choice and continues on both sides, as part 5 shows.',
+    sources: ['cap'],
     teacher: {
       goal: 'compute a quorum, and predict which side of a partition makes progress.',
       misconception:
-        'Most students predict that the larger side continues. That is true of a simple majority, which is safe only if no node lies. The lesson on overlapping quorums shows why.',
+        'Most students predict that the larger side continues. That is true of a simple majority, which is safe only if no node lies. Lesson 2.3 shows why.',
       activity:
         'Agree that a decision needs more than two thirds of the whole class. Send part of the class to the corridor, and let each group work out whether it may decide. Move students until one group may.',
       discussion: [
@@ -67,24 +68,25 @@ export const safetyText = {
     terms: ['quorum', 'fork', 'safety'],
     transfer: {
       setup:
-        'The sound rule is back, and the list of validators is fixed. This time there is no partition: two of five nodes really have crashed, and will never return. It would be harmless for the other three to continue.',
+        'The sound rule is back, and the list of validators is fixed: no server or operator can change it. This time there is no partition: two of five nodes really have crashed, and will never return. It would be harmless for the other three to continue.',
       question: 'Do the three finalise new blocks?',
       answers: {
         later: 'Yes, once a timeout shows that the two have crashed',
-        atOnce: 'Yes, because no other side exists',
-        never: 'No'
+        atOnce: 'Yes, without any delay',
+        never: 'No, however long they wait'
       },
       expected: 'never',
       reason:
-        'The three see only silence, exactly as they would in a partition. They cannot know that no other side exists, so they may not shrink the quorum by themselves. Part 6 returns to this problem.',
+        'The three see only silence, exactly as they would in a partition. They cannot know that no other side exists, so they may not shrink the quorum by themselves. A class’s experiment “Disconnect a third” ends differently, because a class’s list is not fixed. Its server can replace the missing validators, after enough of the others have promised to stop voting in the old set. Lesson 6.2 explains that.',
       moment: 'See the three still waiting'
     },
     inPractice:
       'Raft counts its majority out of the configured servers, not the reachable ones, and so does every protocol in this course that uses quorums. That is why operators run three or five servers: with two, the loss of either stops the service.',
+    sources: ['paxos', 'raft'],
     teacher: {
       goal: 'explain why a quorum is counted out of all validators.',
       misconception:
-        'Elections count the votes cast, so that rule feels natural. An election has one count. Here every node counts for itself, and each may receive different votes. A live room differs from these runs: its server can replace missing validators, as lesson 6.2 explains.',
+        'Elections count the votes cast, so that rule feels natural. An election has one count. Here every node counts for itself, and each may receive different votes.',
       activity:
         'Let the two halves of the class vote on lunch without talking to each other, by two thirds of those present. Each half announces the decision of “the class”.',
       discussion: [
@@ -120,6 +122,7 @@ export const safetyText = {
     },
     inPractice:
       'With n = 3f + 1 replicas, PBFT’s quorums have 2f + 1 members and overlap in f + 1, which is one more than may be faulty. Tendermint, HotStuff and Ethereum’s finality use the same argument. Raft and Paxos assume that no node lies, so an overlap of one is enough for them.',
+    sources: ['pbft'],
     teacher: {
       goal: 'compute the overlap of two quorums, and derive how many Byzantine nodes break safety.',
       misconception:
@@ -138,7 +141,7 @@ export const safetyText = {
         'Quorums overlap, so one phase of voting looks sufficient. In this protocol, a block is final as soon as it has a quorum. Votes can split between several blocks, so a node that sees no quorum in time votes again, for another block. All four nodes are honest.',
       question: 'Is this protocol safe?',
       answers: {
-        safe: 'Yes, because any two quorums share an honest node',
+        safe: 'Yes, and it keeps finalising blocks',
         halts: 'Yes, but it never finalises a block',
         fork: 'No, two conflicting blocks become final'
       },
@@ -154,26 +157,27 @@ export const safetyText = {
     terms: ['notarisation', 'locking', 'certificate', 'finality'],
     transfer: {
       setup:
-        'The nodes now use both phases correctly, but to save time they keep their own votes only in memory. All four are honest, but the network is partitioned, and two of them crash and restart at awkward moments.',
-      question: 'What is the worst that can happen?',
+        'The nodes now use both phases, and write each vote to disk before they send it. All four are honest, but the network is partitioned. Two of them vote, crash, restart on the other side of the partition and are offered a rival block.',
+      question: 'What is the worst that happens?',
       answers: {
         fork: 'Two conflicting blocks become final',
-        halts: 'Finality stops until the two have restarted',
-        safe: 'Nothing, because a crash is not a lie'
+        halts: 'Finality stops for a while',
+        safe: 'Nothing: blocks become final even while the two are down'
       },
-      expected: 'fork',
+      expected: 'halts',
       reason:
-        'A validator may send a commit vote only if it has voted for no other block. These two forget their first votes and commit to a rival. To the other nodes, that is the same as lying. A validator must write every vote to disk before it sends it.',
-      moment: 'See the forgetful nodes cause a fork'
+        'Two of four nodes are no quorum, so finality pauses. After the restart, the two read their earlier votes and refuse to commit to the rival. The flawed rule below keeps votes only in memory. There the two forget and commit, which to the other nodes is the same as lying.',
+      moment: 'Compare: see forgetful nodes cause a fork'
     },
     inPractice:
-      'PBFT calls the two phases prepare and commit. Tendermint calls them prevote and precommit, and a validator that precommits a block is locked on it until it sees a newer quorum. The original HotStuff adds a third phase, which makes changing the leader cheaper. Raft also requires a server to store its vote before it replies.',
+      'PBFT calls the two phases prepare and commit. Tendermint calls them prevote and precommit, and a validator that precommits a block is locked on it until it sees a newer quorum. The original HotStuff adds a third phase, so that a new leader can proceed as soon as a quorum has answered, where Tendermint’s waits for a timeout. Raft also requires a server to store its vote before it replies.',
     forPapers: [
       'Quorumble moves on to the next height when commit votes fall short. PBFT and Tendermint instead try the same height again, in a new view or round, so they must carry a possible decision into the next attempt.',
       'Take Tendermint with four validators. In round 0, three see a quorum of prevotes for A, lock on A and precommit it. Only one node receives those precommits and decides A. The others time out, and cannot tell that it has. In round 1, a new proposer offers B. The locked validators refuse by prevoting for no block (nil), so B gets at most one vote. Only A can still win. A lock gives way only to a quorum of prevotes from a later round, and after a decision no such quorum can form for another block.',
       'PBFT does the same through its new leader. That leader collects 2f + 1 view-change messages, which report what each sender has prepared, and must propose the newest prepared request again. Quorum intersection guarantees that any committed request is among them.',
-      'One voting phase can suffice if a new leader first finds out what may have been decided. Raft does that for crashes. With Byzantine nodes, it takes about 5f + 1 validators instead of 3f + 1.'
+      'One voting phase can suffice if every new leader knows what may have been decided. With crash faults, a Paxos leader first asks a majority, while Raft elects only a server that already has every committed entry. With Byzantine nodes, one phase takes at least 5f − 1 validators instead of 3f + 1.'
     ],
+    sources: ['tendermint', 'goodCase'],
     teacher: {
       goal: 'explain what the second voting phase adds, and why votes must be stored.',
       misconception:
@@ -210,7 +214,7 @@ export const safetyText = {
       setup: 'Quartz tries a different attack. It stays online, but deliberately sends no blocks and no votes.',
       question: 'Can the honest nodes prove that Quartz is cheating?',
       answers: {
-        nothing: 'No',
+        nothing: 'No, they have no proof against any node',
         culprit: 'Yes, its missing votes are the proof',
         unknown: 'They can prove that a node is cheating, but not which one'
       },
@@ -220,7 +224,8 @@ export const safetyText = {
       moment: 'See the others continue without Quartz'
     },
     inPractice:
-      'Ethereum slashes a validator that proposes two blocks in one turn or casts contradictory votes, and normally charges only a small penalty for being offline. Tendermint chains put evidence of double signing into blocks. Bitcoin has no deposits to slash, so an attacker’s cost is the mining that it wastes.',
+      'Ethereum slashes a validator that proposes two blocks in one turn or casts contradictory votes, and normally charges only a small penalty for being offline. Tendermint chains put evidence of double signing into blocks. Validators can also fork such a chain by ignoring their locks (amnesia), which the protocol does not punish: finding the culprits takes the votes that all validators have collected. Bitcoin has no deposits to slash, so an attacker’s cost is the mining that it wastes.',
+    sources: ['casper', 'forensics'],
     teacher: {
       goal: 'say which kinds of misbehaviour can be proved, and how slashing uses that.',
       misconception:

@@ -20,6 +20,7 @@ export const courseText = {
   place: (label: string, part: string, minutes: number) => `Lesson ${label} · ${part} · about ${duration(minutes)}`,
   all: 'All lessons',
   print: 'Print',
+  printBlocked: 'This course page does not allow printing. Choose “Open in a new tab”, and print the lesson there.',
   restart: 'Start over',
   loading: 'Loading the lesson …',
   notLoaded: 'The lesson could not be loaded. Check your connection, and then reload the page.',
@@ -39,6 +40,7 @@ export const courseText = {
   terms: 'Terms',
   inPractice: 'In real protocols',
   forPapers: 'For reading the papers',
+  sources: 'Sources',
   next: (title: string) => `Next lesson: ${title}`,
 
   teacher: {

@@ -9,9 +9,10 @@
   import { nonBreaking } from './nonBreaking'
   import { LESSONS, lessonHref, type LessonEntry } from './outline'
   import Question from './Question.svelte'
+  import SourceList from './SourceList.svelte'
   import TeacherNotes from './TeacherNotes.svelte'
 
-  /** Reveals a lesson step by step: prediction, explanation, transfer question, real protocols. */
+  /** Reveals a lesson step by step: prediction, explanation, transfer question, real protocols, sources. */
   let { entry, lesson }: { entry: LessonEntry; lesson: Lesson } = $props()
 
   const connection = useApp().session.backend.openSim()
@@ -63,6 +64,10 @@
       {#each lesson.text.forPapers as paragraph (paragraph)}<p>{nonBreaking(paragraph)}</p>{/each}
     </section>
   {/if}
+  <section class="prose stack wide">
+    <h2>{text.sources}</h2>
+    <SourceList ids={lesson.text.sources} />
+  </section>
   <div class="actions">
     {#if next === undefined}<a class="button primary" href={PROTOCOLS_HREF}>{text.protocols}</a>
     {:else}<a class="button primary" href={lessonHref(next.slug)}>{text.next(next.title)}</a>{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { useFrame } from '../../../embed/frameContext'
   import { courseText as text } from '../../../i18n/course/screen'
   import { outlineText } from '../../../i18n/course/outline'
   import { embedText } from '../../../i18n/embed'
@@ -12,6 +13,15 @@
   let { slug }: { slug: LessonSlug } = $props()
 
   const entry = untrack(() => lessonEntry(slug))
+  const frame = useFrame()
+  let isPrintBlocked = $state(false)
+
+  /** A sandboxed frame without `allow-modals` ignores `print`, and reports no error. */
+  function printLesson() {
+    isPrintBlocked = frame !== undefined
+    addEventListener('beforeprint', () => (isPrintBlocked = false), { once: true })
+    print()
+  }
 </script>
 
 <article class="stack far">
@@ -22,10 +32,11 @@
     </div>
     <div class="actions">
       <a class="button" href="#/lab/lessons">{text.all}</a>
-      <button class="button" type="button" onclick={() => print()}>{text.print}</button>
+      <button class="button" type="button" onclick={printLesson}>{text.print}</button>
       <EmbedButton hash={lessonHref(slug)} title={embedText.lessonTitle(entry.title)} />
     </div>
   </header>
+  {#if isPrintBlocked}<p class="caution" role="alert">{text.printBlocked}</p>{/if}
   {#await loadLesson(slug)}
     <p class="muted" role="status">{text.loading}</p>
   {:then lesson}

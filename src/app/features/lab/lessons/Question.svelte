@@ -24,7 +24,11 @@
   const { outcome } = $derived(attempt)
   const failure = $derived(workerFailure ?? runFailure)
 
-  async function run(event: SubmitEvent) {
+  /**
+   * Handles the button's click, which the Enter key also causes. A sandboxed frame without
+   * `allow-forms` never fires the form's submit event.
+   */
+  async function run(event: MouseEvent) {
     event.preventDefault()
     needsAnswer = attempt.guess === null
     if (needsAnswer || isRunning) return
@@ -42,7 +46,7 @@
   <p class="step small">{text.steps[step]}</p>
   <p class="setup">{nonBreaking(setup)}</p>
   <h2 id="{id}-question">{question}</h2>
-  <form class="stack wide" onsubmit={run}>
+  <form class="stack wide">
     <fieldset aria-labelledby="{id}-question" disabled={outcome !== null || isRunning}>
       {#each Object.entries(answers) as [key, answer] (key)}
         {@const isChosen = attempt.guess === key}
@@ -57,7 +61,9 @@
     </fieldset>
     {#if outcome === null}
       <div class="flow">
-        <button class="button primary" aria-disabled={isRunning}>{isRunning ? text.running : text.run}</button>
+        <button class="button primary" aria-disabled={isRunning} onclick={run}
+          >{isRunning ? text.running : text.run}</button
+        >
         {#if isRunning && failure === null}<progress aria-label={text.running}></progress>{/if}
         {#if needsAnswer && attempt.guess === null}<p class="error" role="alert">{text.chooseFirst}</p>{/if}
       </div>

@@ -2,6 +2,7 @@
   import type { LessonText } from '../../../i18n/course/lessonText'
   import { courseText } from '../../../i18n/course/screen'
   import { STEPS } from './lesson'
+  import SourceList from './SourceList.svelte'
 
   /** Everything that a teacher needs in order to teach a lesson without running it first. */
   let { lessonText, minutes }: { lessonText: LessonText; minutes: number } = $props()
@@ -30,6 +31,8 @@
     <dd>{teacher.misconception}</dd>
     <dt>{text.discussion}</dt>
     <dd><b>{teacher.discussion[0]}</b> {teacher.discussion[1]}</dd>
+    <dt>{courseText.sources}</dt>
+    <dd><SourceList ids={lessonText.sources} /></dd>
   </dl>
 </details>
 

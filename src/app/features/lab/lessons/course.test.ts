@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { SOURCES } from '../../../i18n/course/sources'
 import { GLOSSARY } from '../../../i18n/glossary'
 import { STEPS } from './lesson'
 import { Attempt } from './lessonState.svelte'
@@ -8,6 +9,13 @@ import { LESSONS, findLesson, lessonEntry } from './outline'
 const lessons = await Promise.all(LESSONS.map(async entry => ({ ...entry, ...(await loadLesson(entry.slug)) })))
 const questions = lessons.flatMap(({ text }) => STEPS.map(step => text[step]))
 
+const options = questions.flatMap(({ answers, expected }) =>
+  Object.entries(answers).map(([key, answer]) => ({ answer, isRight: key === expected }))
+)
+const wordsOf = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? []
+
+/** A student may notice a pattern in a word that occurs in this many answers. */
+const FREQUENT = 8
 /** The estimate that docs/COURSE.md describes. */
 const [WORDS_PER_MINUTE, MINUTES_PER_QUESTION] = [150, 3]
 
@@ -34,15 +42,49 @@ describe('the course', () => {
     expect(Object.keys(GLOSSARY).filter(id => !taught.has(id))).toEqual([])
   })
 
-  it('cannot be passed by always choosing the same position or the longest answer', () => {
+  it('links every lesson to one or two sources, and lists no unused source', () => {
+    for (const { slug, text } of lessons) expect([1, 2], slug).toContain(new Set(text.sources).size)
+    expect(new Set(lessons.flatMap(({ text }) => text.sources))).toEqual(new Set(Object.keys(SOURCES)))
+    for (const { url } of Object.values(SOURCES)) expect(new URL(url)).toMatchObject({ protocol: 'https:', search: '' })
+  })
+
+  it('cannot be passed by always choosing the same position, or the longest or shortest answer', () => {
+    const byLength = answers => Object.keys(answers).toSorted((a, b) => answers[b].length - answers[a].length)
     const strategies = [
       answers => Object.keys(answers)[0],
       answers => Object.keys(answers)[1],
       answers => Object.keys(answers).at(-1),
-      answers => Object.keys(answers).toSorted((a, b) => answers[b].length - answers[a].length)[0]
+      answers => byLength(answers)[0],
+      answers => byLength(answers).at(-1)
     ]
     const scores = strategies.map(choose => questions.filter(q => choose(q.answers) === q.expected).length)
     expect(Math.max(...scores), scores.join()).toBeLessThan(questions.length / 2)
+  })
+
+  it('gives reasons only after the run, never inside an answer', () => {
+    expect(options.filter(({ answer }) => /\b(because|since|thanks to)\b/i.test(answer))).toEqual([])
+  })
+
+  it('has no frequent word that marks an answer as right or wrong', () => {
+    const tells = [...new Set(options.flatMap(({ answer }) => wordsOf(answer)))].filter(word => {
+      const containing = options.filter(({ answer }) => wordsOf(answer).includes(word))
+      const share = containing.filter(({ isRight }) => isRight).length / containing.length
+      return containing.length >= FREQUENT && (share < 0.1 || share > 0.75)
+    })
+    expect(tells).toEqual([])
+  })
+
+  it('has no title that presumes an outcome, or that uses a word which only the result reveals', () => {
+    const stemsOf = (...texts: string[]) =>
+      wordsOf(texts.join(' ')).flatMap(word => (word.length > 4 ? word.slice(0, 4) : []))
+    const giveaways = lessons.filter(({ title, text: { prediction } }) => {
+      const { setup, question, answers, expected } = prediction
+      const wrong = Object.keys(answers).flatMap(key => (key === expected ? [] : answers[key]))
+      const [known, revealed] = [stemsOf(setup, question, ...wrong), stemsOf(answers[expected])]
+      const presumes = /\b(why|nothing|never|fails?|forks?|halts?|winning)\b/i.test(title)
+      return presumes || stemsOf(title).some(stem => revealed.includes(stem) && !known.includes(stem))
+    })
+    expect(giveaways.map(({ title }) => title)).toEqual([])
   })
 
   it('opens the same lessons from the released links, and stores them under the released names', () => {

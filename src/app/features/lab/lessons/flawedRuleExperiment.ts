@@ -1,8 +1,8 @@
-/** Experiments that run a flawed rule (docs/FLAWED-RULES.md) and read the answer from that run. */
+/** Experiments that run a flawed rule (docs/FLAWED-RULES.md) beside its sound replacement. */
 import type { LabScript } from '../../../../bridge/lab'
 import { runNames } from '../../../i18n/course/results'
 import { finalBlocks } from '../finalBlocks'
-import { TrialPlayback, runTrial } from '../flawedRules/trialPlayback.svelte'
+import { TrialPlayback, runTrial, type TrialSide } from '../flawedRules/trialPlayback.svelte'
 import { forkOf, haltOf } from '../runStats'
 import type { Trace } from '../trace'
 import { valueOf } from './experiments'
@@ -19,29 +19,32 @@ interface Trial {
 /** Returns the key of the answer that describes a run, or null if none does. */
 export type AnswerReader = (trial: Trial) => string | null
 
-/**
- * The sound rule's run is shown for comparison, but has no part in the answer.
- * @param seed replaces the rule's stored seed
- */
-export const flawedRule =
-  (id: string, readAnswer: AnswerReader, seed: number | null = null): Experiment =>
+/** Shows both runs of a trial, but reads the answer only from the run on `side`. */
+const trialOf =
+  (side: TrialSide) =>
+  (id: string, readAnswer: AnswerReader): Experiment =>
   async api => {
-    const report = valueOf(await runTrial(api, id, seed))
+    const report = valueOf(await runTrial(api, id, null))
     const { traces, script, at } = new TrialPlayback(report)
     const runs = [
       { name: runNames.flawed, script, trace: traces.written },
       { name: runNames.sound, script, trace: traces.sound }
     ]
     return {
-      answer: readAnswer({ script, trace: traces.written, measured: report.measurements.written }),
+      answer: readAnswer({ script, trace: traces[side], measured: report.measurements[side] }),
       facts: [],
       figures: [
         { kind: 'runs', runs, at },
         { kind: 'flawedRule', report }
       ],
-      href: `#/lab/rule/${id}${seed === null ? '' : `/${seed}`}`
+      href: `#/lab/rule/${id}`
     }
   }
+
+/** A question about the flawed rule with this id. */
+export const flawedRule = trialOf('written')
+/** A question about its sound replacement, so that predicting a failure is not always right. */
+export const soundRule = trialOf('sound')
 
 export const hasForked = (trace: Trace): boolean => forkOf(trace) !== null
 export const hasHalted = (trace: Trace): boolean => haltOf(trace) !== null

@@ -387,12 +387,11 @@ const CLAIMS: Record<LessonSlug, Record<Step, Claim>> = {
       expect([...new Set(worse.flat())]).toEqual([MOTH, FERN])
     }),
     transfer: inTrial((scene, { traces }) => {
-      const height = scene.final.length + 1
-      expect(height).toBeGreaterThan(1)
+      const { height } = scene
       expectHalt(scene, height)
-      expect([scene.trace.heights.has(height), scene.nodesWhere(({ isDown }) => isDown)]).toEqual([false, [WREN]])
-      // The sound rule draws the same leader there, and needs its first backup.
-      expect(finalBlocks(traces.sound).find(({ rank }) => rank > 0)).toMatchObject({ height, rank: 1 })
+      const { proposer, rank, waitMs } = finalBlockAt(traces.sound, height)!
+      expect([proposer, rank]).toEqual([WREN, 0])
+      expect(waitMs).toBeGreaterThan(traces.sound.room.intervalMs)
     })
   },
   'same-leader': {

@@ -6,6 +6,7 @@ import { VerificationCache } from '../../../../core/crypto/verificationCache'
 import { systemClock } from '../../../../platform/systemClock'
 import { SimService } from '../../../../sim/service/simService'
 import { parseRoute } from '../../../shell/routes'
+import type { TrialSide } from '../flawedRules/trialPlayback.svelte'
 import { STEPS, type Step } from './lesson'
 import { Attempt } from './lessonState.svelte'
 import { loadLesson } from './loadLesson'
@@ -16,26 +17,40 @@ const api = new SimService(
   systemClock
 )
 
+type Controls = Partial<Record<LessonSlug, Partial<Record<Step, string>>>>
+
 /** For each question about a flawed rule, the answer that describes the run of the sound rule. */
-const CONTROLS: Partial<Record<LessonSlug, Partial<Record<Step, string>>>> = {
+const ABOUT_FLAWED: Controls = {
   'own-block': { prediction: 'all', transfer: 'neither' },
   validity: { prediction: 'rejected' },
   'quorum-size': { prediction: 'halts' },
-  'two-phases': { prediction: 'safe', transfer: 'halts' },
-  veto: { prediction: 'outvoted', transfer: 'continues' },
+  'two-phases': { prediction: 'safe' },
+  veto: { prediction: 'outvoted' },
   'same-leader': { prediction: 'always' },
-  grinding: { prediction: 'fair', transfer: 'fair' },
-  'proof-of-space': { prediction: 'storers', transfer: 'nothing' },
+  grinding: { prediction: 'fair' },
+  'proof-of-space': { prediction: 'storers' },
   'forced-recovery': { prediction: 'majority' }
 }
+/** For each question about a sound rule, the answer that describes the run of the flawed rule. */
+const ABOUT_SOUND: Controls = {
+  'two-phases': { transfer: 'fork' },
+  veto: { transfer: 'halts' },
+  grinding: { transfer: 'always' },
+  'proof-of-space': { transfer: 'halts' }
+}
 
-/** Returns a simulator that reports the sound rule's run in place of the flawed rule's. */
-function withSoundRule(report: FlawedRuleReport): SimApi {
-  const bothSound = <T>({ sound }: { sound: T }) => ({ written: sound, sound })
+/** Returns a simulator that reports the run on `side` for both rules. */
+function withOnly(side: TrialSide, report: FlawedRuleReport): SimApi {
+  const both = <T>(sides: Record<TrialSide, T>) => ({ written: sides[side], sound: sides[side] })
   const { runs, measurements, failed } = report
-  const value = { ...report, runs: bothSound(runs!), measurements: bothSound(measurements), failed: bothSound(failed) }
+  const value = { ...report, runs: both(runs!), measurements: both(measurements), failed: both(failed) }
   return { asWritten: async () => ({ ok: true, value }) } as unknown as SimApi
 }
+
+it('asks about the sound rule in at least a quarter of the trials, so that a failure is not always the answer', () => {
+  const count = (controls: Controls): number => Object.values(controls).flatMap(Object.keys).length
+  expect(3 * count(ABOUT_SOUND)).toBeGreaterThanOrEqual(count(ABOUT_FLAWED))
+})
 
 describe.each(LESSONS.map(({ slug }) => slug))('the lesson %s', slug => {
   it.each(STEPS)('accepts only the answer that the run shows for its %s question', async step => {
@@ -57,8 +72,9 @@ describe.each(LESSONS.map(({ slug }) => slug))('the lesson %s', slug => {
     expect(outcome.facts.join()).not.toMatch(/undefined|NaN|Infinity/)
 
     const trial = outcome.figures.find(each => each.kind === 'flawedRule')
-    const control = trial && (await lesson[step](withSoundRule(trial.report))).answer
-    expect(control).toBe(CONTROLS[slug]?.[step])
+    const ifFlawed = ABOUT_SOUND[slug]?.[step]
+    const control = trial && (await lesson[step](withOnly(ifFlawed ? 'written' : 'sound', trial.report))).answer
+    expect(control).toBe(ifFlawed ?? ABOUT_FLAWED[slug]?.[step])
     if (trial !== undefined) expect(Object.keys(answers).filter(key => key !== expected)).toContain(control)
 
     for (const figure of outcome.figures.filter(each => each.kind === 'overlap')) {

@@ -15,7 +15,7 @@ import {
   showRuns,
   simulate
 } from '../experiments'
-import { flawedRule, hasHalted, type AnswerReader } from '../flawedRuleExperiment'
+import { flawedRule, hasHalted, soundRule, type AnswerReader } from '../flawedRuleExperiment'
 import type { NamedRun } from '../figures/figure'
 import type { Experiment, Part } from '../lesson'
 
@@ -146,16 +146,6 @@ const turnOfDislikedProposer: AnswerReader = ({ trace }) => {
   return answerWhere({ outvoted: winner === LAST_OF_FOUR, delayed: winner !== undefined, halts: hasHalted(trace) })
 }
 
-const progressWithoutLeader: AnswerReader = ({ trace }) =>
-  answerWhere({
-    halts: hasHalted(trace),
-    skips: finalBlocks(trace).some(({ height }, i) => height !== i + 1),
-    continues: true
-  })
-
-/** With this seed, several blocks are final before the offline node is first picked. */
-const LATE_PICK_SEED = 1
-
 export const lessons: Part = {
   'leader-failure': { text: text['leader-failure'], prediction: crashedLeader, transfer: slowLeader },
   'leader-or-lottery': { text: text['leader-or-lottery'], prediction: leaderOrAll, transfer: messageGrowth },
@@ -164,6 +154,6 @@ export const lessons: Part = {
   veto: {
     text: text.veto,
     prediction: flawedRule('veto-for-ever', turnOfDislikedProposer),
-    transfer: flawedRule('leader-only', progressWithoutLeader, LATE_PICK_SEED)
+    transfer: soundRule('veto-for-ever', turnOfDislikedProposer)
   }
 }

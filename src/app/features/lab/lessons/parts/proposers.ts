@@ -8,7 +8,7 @@ import { GRINDER, LAST_OF_FOUR } from '../../flawedRules/flaws'
 import { FERN, MOTH, OTTER, firstNodes, partition, slow } from '../../scriptedFaults'
 import type { Trace } from '../../trace'
 import { answerNear, answerWhere, messageRecords, showRuns, simulate, valueOf } from '../experiments'
-import { flawedRule, hasForked, hasHalted, shareOf, type AnswerReader } from '../flawedRuleExperiment'
+import { flawedRule, hasForked, hasHalted, shareOf, soundRule, type AnswerReader } from '../flawedRuleExperiment'
 import type { NamedRun } from '../figures/figure'
 import type { Experiment, Part } from '../lesson'
 
@@ -95,7 +95,7 @@ const winsWithoutDisk: AnswerReader = ({ trace }) => {
 }
 
 const fateOfChain: AnswerReader = ({ trace }) =>
-  answerWhere({ fork: hasForked(trace), halts: hasHalted(trace), nothing: true })
+  answerWhere({ fork: hasForked(trace), halts: hasHalted(trace), late: true })
 
 export const lessons: Part = {
   'same-leader': {
@@ -106,13 +106,13 @@ export const lessons: Part = {
   grinding: {
     text: text.grinding,
     prediction: flawedRule('lowest-block-hash', winsOfGrinder),
-    transfer: flawedRule('challenge-is-block-hash', winsAfterFirst)
+    transfer: soundRule('challenge-is-block-hash', winsAfterFirst)
   },
   fairness: { text: text.fairness, prediction: lotteryOrRace, transfer: beyondTheTimeout },
   sybil: { text: text.sybil, prediction: manyIdentities('byIdentity'), transfer: manyIdentities('byHashPower') },
   'proof-of-space': {
     text: text['proof-of-space'],
     prediction: flawedRule('plot-not-bound', winsWithoutDisk),
-    transfer: flawedRule('challenge-only-from-blocks', fateOfChain)
+    transfer: soundRule('challenge-only-from-blocks', fateOfChain)
   }
 }

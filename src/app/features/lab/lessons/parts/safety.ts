@@ -28,7 +28,14 @@ import {
   showRuns,
   simulate
 } from '../experiments'
-import { flawedRule, hasForked, hasHalted, sidesFinalising, type AnswerReader } from '../flawedRuleExperiment'
+import {
+  flawedRule,
+  hasForked,
+  hasHalted,
+  sidesFinalising,
+  soundRule,
+  type AnswerReader
+} from '../flawedRuleExperiment'
 import type { Figure, NamedRun } from '../figures/figure'
 import type { Experiment, Outcome, Part } from '../lesson'
 
@@ -163,7 +170,7 @@ export const lessons: Part = {
   'two-phases': {
     text: text['two-phases'],
     prediction: flawedRule('revote-without-lock', safetyOfOnePhase),
-    transfer: flawedRule('votes-not-persisted', worstOfRestarts)
+    transfer: soundRule('votes-not-persisted', worstOfRestarts)
   },
   accountability: { text: text.accountability, prediction: misbehaviour('two'), transfer: misbehaviour('quiet') }
 }
