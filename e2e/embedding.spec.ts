@@ -85,7 +85,45 @@ describe('the embedded view', () => {
     const play = page.frameLocator('iframe').getByRole('button', { name: 'Play', exact: true })
     await play.waitFor()
     expect(await play.evaluate(button => innerHeight - button.getBoundingClientRect().bottom)).toBeGreaterThan(0)
+
+    await page.frames()[1]!.evaluate(() => {
+      navigator.clipboard.writeText = () => Promise.reject(new Error('Denied.'))
+      document.execCommand = () => false
+    })
+    await page.frameLocator('iframe').getByRole('button', { name: 'Copy link' }).click()
+    const manualCopy = page.frameLocator('iframe').getByRole('dialog')
+    await manualCopy.getByRole('button', { name: 'Close' }).click()
+    await manualCopy.waitFor({ state: 'detached' })
     expect(uncaught(page)).toEqual([])
+  })
+
+  it('runs a lesson by mouse and by Enter in a sandbox that allows only scripts, and explains why it cannot print', async () => {
+    await newContext()
+    const page = await openCourse(
+      frameOf(`${server.url}/embed.html#/lab/lesson/light-clients`, 'sandbox="allow-scripts"')
+    )
+    const frame = page.frameLocator('iframe')
+    await frame.getByRole('radio').first().check()
+    await frame.getByRole('button', { name: 'Run the simulation' }).click()
+    await frame.getByRole('radio', { name: /^Every hash/ }).check()
+    await page.keyboard.press('Enter')
+    await frame.getByRole('heading', { name: 'Sources' }).waitFor()
+    expect(consoleOf(page).filter(line => line.startsWith('error') || line.startsWith('uncaught'))).toEqual([])
+    await frame.getByRole('button', { name: 'Print' }).click()
+    await frame.getByRole('alert').filter({ hasText: 'does not allow printing' }).waitFor()
+  })
+
+  it('lets the user type over highlighted code without violating the content security policy', async () => {
+    await newContext()
+    const page = await openPage(context, `${server.url}/embed.html#/lab`)
+    await page.getByRole('button', { name: /^Rules:/ }).click()
+    await page.getByRole('button', { name: 'Write your own rules' }).click()
+    const editor = page.locator('.cm-content')
+    await editor.fill('function rank() {}')
+    await page.keyboard.press('Control+a')
+    await page.keyboard.type('const a = 1')
+    expect(await editor.innerText()).toBe('const a = 1')
+    expect(consoleOf(page).filter(line => line.includes('Content Security Policy'))).toEqual([])
   })
 
   it('never shows the teacher’s screen in a frame', async () => {

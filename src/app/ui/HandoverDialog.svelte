@@ -18,7 +18,7 @@
 </script>
 
 <dialog {@attach dialog => dialog.showModal()} aria-labelledby={id} {onclose}>
-  <form method="dialog" class="stack wide">
+  <div class="stack wide">
     <h2 {id}>{fileName === null ? copy.heading : download.heading}</h2>
     <p>
       {#if fileName === null}{copy.advice}{:else}
@@ -37,8 +37,12 @@
     {:else if content !== null}
       <img src={content.pictureUrl} alt={fileName} />
     {/if}
-    <p><button class="button">{t.close}</button></p>
-  </form>
+    <p>
+      <button class="button" type="button" onclick={event => event.currentTarget.closest('dialog')!.close()}
+        >{t.close}</button
+      >
+    </p>
+  </div>
 </dialog>
 
 <style>

@@ -71,12 +71,7 @@
         aria-label={labText.removeAct(text)}>✕</button
       >
       {#if editedIndex === i && (!('message' in act) || act.do === 'late')}
-        <form
-          class="times"
-          onsubmit={event => event.preventDefault()}
-          onchange={() => applyTimes(i)}
-          aria-label={labText.edit.change(text)}
-        >
+        <div class="times" role="group" onchange={() => applyTimes(i)} aria-label={labText.edit.change(text)}>
           {#if 'ms' in act}
             <label
               >{labText.edit.late}
@@ -104,7 +99,7 @@
               {labText.edit.unit}</label
             >
           {/if}
-        </form>
+        </div>
       {/if}
     </li>
   {/each}

@@ -83,6 +83,19 @@
   })
   const readOnlyCompartment = new Compartment()
 
+  /**
+   * Replaces a selection with typed text in the browser's place. Chromium would carry the selection's
+   * highlighting over to the new text in a `style` attribute, which the content security policy blocks.
+   */
+  const typeOverSelection = EditorView.domEventHandlers({
+    beforeinput({ inputType, data }, editor) {
+      const { state } = editor
+      if (inputType !== 'insertText' || data === null || state.selection.main.empty || state.readOnly) return false
+      editor.dispatch(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
+      return true
+    }
+  })
+
   function lineAt(doc: Text, line: number | null) {
     return doc.line(Math.max(1, Math.min(line ?? 1, doc.lines)))
   }
@@ -123,6 +136,7 @@
             syntaxHighlighting(highlightStyle),
             syntaxHighlighting(defaultHighlightStyle, { fallback: true }),
             theme,
+            typeOverSelection,
             readOnlyCompartment.of([EditorState.readOnly.of(readonly)]),
             EditorView.contentAttributes.of({
               'aria-label': label,
