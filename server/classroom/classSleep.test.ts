@@ -34,7 +34,7 @@ it.each([
   const [student, text] = [signerAt(5), JSON.stringify({ at: Date.now() })]
   const signature = toHex(student.sign(classMessageHash(fakeStatus.networkId, text)))
   await host.answer(
-    { ask: 'post', text: JSON.stringify({ text, publicKey: toHex(student.publicKey), signature }) },
+    { ask: 'words', text: JSON.stringify({ text, publicKey: toHex(student.publicKey), signature }) },
     node
   )
 

@@ -68,7 +68,7 @@ export async function reopenRoom(dataDirectory: string, name: string, now: Date)
  * @param newest the room that was just archived, whose name sorts last only if the clock is right
  * @returns the deleted folder names
  */
-export async function pruneAutomaticRooms(dataDirectory: string, newest: string): Promise<string[]> {
+export async function pruneAutomaticRooms(dataDirectory: string, newest: string | null): Promise<string[]> {
   const names = (await roomsSetAside(dataDirectory)).filter(name => name.endsWith(AUTOMATIC_SUFFIX))
   if (names.length <= MAX_AUTOMATIC_ROOMS) return []
   const older = await Promise.all(

@@ -6,8 +6,8 @@
  * load. The clock therefore pauses while a task is overdue, and the chain merely slows down.
  * Nodes outside the process follow it as they follow any room's clock.
  *
- * The clock follows the system's forwards, because the machine may have slept. It never steps back:
- * while it is ahead, it runs slightly slow on the monotonic clock.
+ * Unless a task is waiting, the clock steps forwards with the system's, because the machine may have
+ * slept. It never steps back: while it is ahead, it runs slightly slow on the monotonic clock.
  */
 import { setImmediate } from 'node:timers/promises'
 import type { Clock } from '../../src/node/clock'

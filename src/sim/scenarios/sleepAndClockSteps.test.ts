@@ -31,7 +31,7 @@ function openRoom(changes: Partial<Scenario>, plan: Fault[] = []) {
     plan
   )
   const { nodes } = simulation
-  const pass = (ms: number): void => void simulation.runUntil(simulation.now + ms)
+  const pass = (ms: number): void => simulation.runUntil(simulation.now + ms)
   const heights = (): number[] => nodes.map(({ core }) => core.tree.final.height)
   return {
     simulation,
