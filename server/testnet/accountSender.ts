@@ -178,7 +178,8 @@ export class AccountSender {
 
   /**
    * Sends each pending transaction to the nodes that lack it, as after a restart or a partition.
-   * Nodes resend only their own transactions.
+   * Nodes resend only their own transactions. A full mempool is skipped until a block has made room,
+   * because offering it every evicted transaction again would leave the nodes no time for that block.
    */
   async resend(): Promise<void> {
     if (this.#isSending) return
@@ -186,7 +187,9 @@ export class AccountSender {
       const entry = this.cluster.entry(slot.job?.via)
       for (const node of entry === null ? [] : this.cluster.sideOf(entry.index)) {
         const { id, transaction } = slot.current
-        if (!node.chain.mempool.has(id)) await node.handIn(encode(Transaction, transaction), true)
+        const { mempool } = node.chain
+        if (mempool.size < mempool.capacity && !mempool.has(id))
+          await node.handIn(encode(Transaction, transaction), true)
       }
     }
   }
