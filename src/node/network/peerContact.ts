@@ -30,7 +30,7 @@ const PEERS_PER_POLL = 2
  * The number of slots between the presence messages in which this node announces itself and its
  * height.
  */
-const PRESENCE_SLOTS = 2
+export const PRESENCE_SLOTS = 2
 /**
  * The maximum number of slots that a reconnected node waits for every peer's hello message before
  * it votes.

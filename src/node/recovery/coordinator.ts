@@ -19,6 +19,7 @@ import type { ValidatorSet } from '../../core/state/worldState'
 import { MAX_TASTE_SLOTS } from '../../core/social/blockEvaluation'
 import type { Anchors } from '../full/anchors'
 import type { NodeContext } from '../full/nodeContext'
+import { PRESENCE_SLOTS } from '../network/peerContact'
 import { AbstentionLedger } from './abstentionLedger'
 import { ForcedRestartTimer } from './forcedRestartTimer'
 import { publishAbstentionMessage } from './ownAbstention'
@@ -65,7 +66,7 @@ export interface RecoveryOptions {
 export class RecoveryCoordinator {
   protected readonly ledger: AbstentionLedger
   readonly #forcedRestart: ForcedRestartTimer
-  readonly #returns = new ReturnWatch()
+  #returns = new ReturnWatch()
   /**
    * The authority's current request that validators stop voting, or null. If the round had already
    * stalled for long when the request started, `idle` lists the validators that had neither voted
@@ -74,6 +75,8 @@ export class RecoveryCoordinator {
   #call: { startedAt: number; sentAt: number; isSent: boolean; idle: readonly string[] } | null = null
   /** When this node started, or was last interrupted. Validators' silence counts from this time. */
   #awakeSince: number
+  /** When a running node calls `tick` again at the latest. */
+  #expectedAt = Infinity
   #due = { round: 0, at: 0 }
   /**
    * The height of the highest abstention record in the store. The authority may release a leaving
@@ -164,16 +167,34 @@ export class RecoveryCoordinator {
    */
   tick(now: number): number {
     const { rounds, tree, hasRecoveryRules } = this.context
-    if (this.context.awake.uninterruptedMs(now) === 0) {
-      this.#awakeSince = now
-      this.#due.at = 0
-    }
+    this.#discountInterruption(now)
     if (this.anchors.hasUnpublished) return this.#persistCheckpoint(now)
     if (this.own.isLeaving || tree.final.height === 0 || !(hasRecoveryRules || this.#forcedRestart.isEnabled))
       return Infinity
     if (now >= this.#due.at || rounds.round !== this.#due.round)
       this.#due = { round: rounds.round, at: this.#examineRound(now) }
+    this.#expectedAt = Math.min(this.#due.at, now + PRESENCE_SLOTS * this.#slotMs)
     return this.#due.at
+  }
+
+  /**
+   * Keeps time in which this node did not run from counting as the silence of others. Sleep or a
+   * step of the clock restarts every timeout. A shorter freeze only extends them, so that a busy
+   * machine still recovers its room.
+   */
+  #discountInterruption(now: number): void {
+    const { awake, lastSeen } = this.context
+    const lateMs = now - this.#expectedAt
+    this.#expectedAt = Infinity
+    if (awake.uninterruptedMs(now) === 0) {
+      this.#awakeSince = now
+      this.#due.at = 0
+      this.#returns = new ReturnWatch()
+    } else if (lateMs > POLL_MS) {
+      lastSeen.shift(lateMs)
+      this.#awakeSince += lateMs
+      if (this.#call !== null) this.#call.startedAt += lateMs
+    }
   }
 
   /**
