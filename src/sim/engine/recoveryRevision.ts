@@ -1,7 +1,7 @@
 /**
- * Identifies the revision of the recovery rules (R13 to R15) that produced a recording or run file.
- * Files from older releases have no revision. The nodes of those releases used different timers, so
- * a replay cannot match such files exactly. This number is separate from the chain's rules version,
- * because the revision changes neither blocks nor messages.
+ * Identifies the behaviour of the node that produced a recording or run file. Raise it in a release
+ * that changes when nodes send messages or set timers, because a replay cannot match an earlier
+ * file exactly. The oldest files have no revision. This number is separate from the chain's rules
+ * version, because it says nothing about which blocks are valid.
  */
-export const RECOVERY_REVISION = 2
+export const RECOVERY_REVISION = 3
