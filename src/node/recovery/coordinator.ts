@@ -232,8 +232,12 @@ export class RecoveryCoordinator {
     const { context } = this
     const { round } = context.rounds
     const voters = [...(context.rounds.setAt(round)?.weights.keys() ?? [])].filter(each => !this.#abstains(each))
-    this.#returns.observe(round, voters, each => context.isPresent(each, now - AWAY_SLOTS * this.#slotMs), now)
-    return this.#call === null && now < this.#returns.lastReturnAt + HEALING_SLOTS * this.#slotMs
+    const isHeard = (validator: string): boolean => context.isPresent(validator, now - AWAY_SLOTS * this.#slotMs)
+    this.#returns.observe(round, voters, isHeard, now)
+    if (this.#call !== null || now >= this.#returns.lastReturnAt + HEALING_SLOTS * this.#slotMs) return false
+    // If all are back and too many still abstain after an interrupted recovery, no vote can help.
+    // Waiting then matters only in a long stall, whose checkpoint omits those that have not voted.
+    return !voters.every(isHeard) || this.#hasQuorum(now) || this.#isLongStalled(now)
   }
 
   /**

@@ -57,7 +57,8 @@ describe('the plan of randomised room faults', () => {
 
 it.each([
   ['midnight', 20016],
-  ['chaos', 20038]
+  ['chaos', 20038],
+  ['vision', 117]
 ])(
   'a stalled room recovers promptly even if an earlier recovery attempt has left some validators abstaining (%s family, seed %i)',
   { tags: 'slow' },
