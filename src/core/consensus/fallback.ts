@@ -132,7 +132,8 @@ export class Fallback {
     const joined = this.#highestViewWith(set, weight => 3 * weight >= set.total)
     const entered = this.#highestViewWith(set, weight => isQuorum(weight, set.total))
     if (entered > this.#view) [this.#view, this.#enteredAt, this.#proposed] = [entered, now, null]
-    this.#enteredAt ??= now
+    // Room time may have stepped back since the view began.
+    this.#enteredAt = Math.min(this.#enteredAt ?? now, now)
     const hasTimedOut = this.#view === 0 || isTimeReached(this.#enteredAt + (VIEW_SLOTS + this.#view) * slotMs)
     this.readyFor = Math.max(this.readyFor, joined, this.#view + Number(hasTimedOut))
   }
