@@ -123,6 +123,11 @@ describe('the embedded view', () => {
     await page.keyboard.press('Control+a')
     await page.keyboard.type('const a = 1')
     expect(await editor.innerText()).toBe('const a = 1')
+    await page.keyboard.press('Control+a')
+    const inputMethod = await context.newCDPSession(page)
+    await inputMethod.send('Input.imeSetComposition', { text: 'に', selectionStart: 1, selectionEnd: 1 })
+    await inputMethod.send('Input.insertText', { text: '日本' })
+    expect(await editor.innerText()).toBe('日本')
     expect(consoleOf(page).filter(line => line.includes('Content Security Policy'))).toEqual([])
   })
 

@@ -223,6 +223,33 @@ describe('memes', () => {
       await author.getByRole('button', { name: 'Love: 1' }).waitFor()
     }))
 
+  it('wraps a caption without spaces instead of squeezing it', () =>
+    report('a Japanese caption', async () => {
+      const [page] = pages as [Page, Page, Page]
+      const caption = '投票が集まらないままネットワークが二つに分かれてしまい次のブロックを待ち続けている'
+      const drawn = await page.evaluateHandle(() => {
+        const squeezeByLine = new Map<string, number>()
+        const { prototype } = OffscreenCanvasRenderingContext2D
+        const fillText = Reflect.get(prototype, 'fillText')
+        prototype.fillText = function (text, x, y, maxWidth) {
+          squeezeByLine.set(text, maxWidth! / this.measureText(text).width)
+          fillText.call(this, text, x, y, maxWidth)
+        }
+        return squeezeByLine
+      })
+      await showScreen(page, '#/memes')
+      await page.getByRole('button', { name: /^“/ }).first().click()
+      await page.getByRole('textbox', { name: 'Text', exact: true }).fill(caption)
+      const lines = await waitFor(
+        'the whole caption to be drawn',
+        async () => (await drawn.evaluate(map => [...map])).filter(([line]) => caption.includes(line)),
+        found => found.map(([line]) => line).join('') === caption,
+        SOON_MS
+      )
+      expect(Math.min(...lines.map(([, squeeze]) => squeeze))).toBeGreaterThan(0.95)
+      await page.getByRole('button', { name: 'Start over' }).click()
+    }))
+
   it('lets a keyboard user move, resize, reorder and delete a layer from the layer list', () =>
     report('layers by keyboard', async () => {
       const [page] = pages as [Page, Page, Page]
@@ -486,33 +513,6 @@ describe('hostile memes', () => {
       await viewer.locator('[data-meme] canvas[data-painted]').first().waitFor()
       for (const page of [author, viewer]) await expectNoAttack(page)
       expect(pages.flatMap(page => consoleOf(page)).filter(line => line.startsWith('uncaught'))).toEqual([])
-    }))
-
-  it('wraps a caption without spaces instead of squeezing it', () =>
-    report('a Japanese caption', async () => {
-      const [page] = pages as [Page, Page, Page]
-      const caption = '投票が集まらないままネットワークが二つに分かれてしまい次のブロックを待ち続けている'
-      const drawn = await page.evaluateHandle(() => {
-        const squeezeByLine = new Map<string, number>()
-        const { prototype } = CanvasRenderingContext2D
-        const fillText = Reflect.get(prototype, 'fillText')
-        prototype.fillText = function (text, x, y, maxWidth) {
-          squeezeByLine.set(text, maxWidth! / this.measureText(text).width)
-          fillText.call(this, text, x, y, maxWidth)
-        }
-        return squeezeByLine
-      })
-      await showScreen(page, '#/memes')
-      await page.getByRole('button', { name: /^“/ }).first().click()
-      await page.getByRole('textbox', { name: 'Text', exact: true }).fill(caption)
-      const lines = await waitFor(
-        'the whole caption to be drawn',
-        async () => (await drawn.evaluate(map => [...map])).filter(([line]) => caption.includes(line)),
-        found => found.map(([line]) => line).join('') === caption,
-        SOON_MS
-      )
-      expect(Math.min(...lines.map(([, squeeze]) => squeeze))).toBeGreaterThan(0.95)
-      await page.getByRole('button', { name: 'Start over' }).click()
     }))
 
   const waitForEmptyMempool = (page: Page) =>

@@ -83,17 +83,22 @@
   })
   const readOnlyCompartment = new Compartment()
 
+  /** @returns whether there was a selection to replace */
+  function replaceSelection(editor: EditorView, text: string): boolean {
+    const { state } = editor
+    if (state.selection.main.empty || state.readOnly) return false
+    editor.dispatch(state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true })
+    return true
+  }
+
   /**
-   * Replaces a selection with typed text in the browser's place. Chromium would carry the selection's
-   * highlighting over to the new text in a `style` attribute, which the content security policy blocks.
+   * Keeps the browser from typing over a selection itself. Chromium would carry the selection's
+   * highlighting over in a `style` attribute, which the content security policy blocks.
    */
   const typeOverSelection = EditorView.domEventHandlers({
-    beforeinput({ inputType, data }, editor) {
-      const { state } = editor
-      if (inputType !== 'insertText' || data === null || state.selection.main.empty || state.readOnly) return false
-      editor.dispatch(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
-      return true
-    }
+    beforeinput: ({ inputType, data }, editor) =>
+      inputType === 'insertText' && data !== null && replaceSelection(editor, data),
+    compositionstart: (_, editor) => void replaceSelection(editor, '')
   })
 
   function lineAt(doc: Text, line: number | null) {
