@@ -149,7 +149,10 @@ export interface Status {
  * or when its operator intervenes.
  */
 export interface PauseView {
-  /** When the round stalled, by this device's clock, in milliseconds since 1970. */
+  /**
+   * When the round stalled, by this device's clock, in milliseconds since 1970. After sleep or a
+   * change of the clock, it is the time at which the node noticed the stall again.
+   */
   since: number
   /** Validators from which this node has received nothing recently. */
   missing: { publicKey: Hex; name: string }[]

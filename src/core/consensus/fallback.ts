@@ -35,9 +35,9 @@ export interface FallbackRound {
   /** The block that this validator proposes as leader if no block has been prepared. */
   readonly preferred: string
   /** Returns whether this validator has executed the block and may vote for it. */
-  isValid(hash: string): boolean
+  readonly isValid: (hash: string) => boolean
   /** Returns whether `time` has come. If not, the caller runs `advance` again at that time. */
-  isTimeReached(time: number): boolean
+  readonly isTimeReached: (time: number) => boolean
 }
 
 /**

@@ -607,6 +607,9 @@ export class RankedRounds extends KnownRounds {
       this.tree.stateOf(entry) !== null
     const ranked = this.#ranked(record)
     const { readyFor } = fallback
+    const repeatMs = FALLBACK_REPEAT_SLOTS * this.tree.final.state!.config.slotMs
+    // Room time may have stepped back since the last status.
+    this.#fallbackRepeatAt = Math.min(this.#fallbackRepeatAt, now + repeatMs)
     const steps = fallback.advance(
       {
         set,
@@ -621,7 +624,7 @@ export class RankedRounds extends KnownRounds {
     for (const step of steps)
       this.actions.push({ do: 'store', row: stepToRow(height, step), entry: this.tree.get(step.hash)! })
     if (fallback.readyFor > readyFor || isTimeReached(this.#fallbackRepeatAt)) {
-      this.#fallbackRepeatAt = now + FALLBACK_REPEAT_SLOTS * this.tree.final.state!.config.slotMs
+      this.#fallbackRepeatAt = now + repeatMs
       this.actions.push({ do: 'fallbackStatus', height })
     }
     if (record.ownNotarisations.size > 0) return
