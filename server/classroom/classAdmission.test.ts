@@ -26,7 +26,7 @@ function start(): void {
     every: (_, callback) => ((poll = callback), () => undefined),
     draw: () => 0,
     token: () => crypto.randomUUID(),
-    file: { read: () => parseClassRecord(savedText).value ?? null, write: record => (writes++, write(record)) },
+    file: { read: () => parseClassRecord(savedText).value ?? null, write: record => (writes++, void write(record)) },
     next: async () => undefined
   })
 }
