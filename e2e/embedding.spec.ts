@@ -88,7 +88,7 @@ describe('the embedded view', () => {
 
     await page.frames()[1]!.evaluate(() => {
       navigator.clipboard.writeText = () => Promise.reject(new Error('Denied.'))
-      document.execCommand = () => false
+      Object.assign(document, { execCommand: () => false })
     })
     await page.frameLocator('iframe').getByRole('button', { name: 'Copy link' }).click()
     const manualCopy = page.frameLocator('iframe').getByRole('dialog')
