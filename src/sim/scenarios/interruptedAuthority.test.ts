@@ -9,8 +9,8 @@ import { defaultRoom } from '../testing/defaultRoom'
 import { votingRoom } from '../testing/recoverySchedules'
 
 /** Suspends the authority, and runs until it may wake. */
-function suspend({ sim, pass }, seconds) {
-  sim.nodes[0].frozenUntil = sim.now + seconds * 1000
+function suspend({ sim, pass }: ReturnType<typeof defaultRoom>, seconds: number): void {
+  sim.nodes[0]!.frozenUntil = sim.now + seconds * 1000
   pass(seconds)
 }
 
