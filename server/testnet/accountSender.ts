@@ -30,6 +30,11 @@ import type { Receipt } from './types'
 
 /** The refusals that say nothing about the transaction, which is therefore sent again later. */
 const TRANSIENT_CODES = new Set(['mempool-full', 'mempool-sender-full', 'nonce-used', 'nonce-taken', 'stopped', 'busy'])
+/**
+ * How long gossip has to deliver a transaction before it is resent. The testnet's clock pauses while
+ * messages queue, so a burst is not sent twice.
+ */
+const GOSSIP_GRACE_MS = 200
 
 export interface Job {
   readonly intent: TransactionIntent
@@ -51,6 +56,8 @@ interface Slot {
   /** What is sent with this nonce: the original, or the heartbeat that replaces it. */
   current: Signed
   reason: Reason | null
+  /** When the transaction was first sent, on the testnet's clock. */
+  sentAt: number
 }
 
 const withId = (transaction: Transaction): Signed => ({ transaction, id: toHex(transactionId(transaction)) })
@@ -102,7 +109,7 @@ export class AccountSender {
     }
     const signed = this.#sign(composed, nonce, node.chain.rules)
     // A lone validator can finalise the transaction before `handIn` returns.
-    this.#slots.set(nonce, { job, original: signed, current: signed, reason: null })
+    this.#slots.set(nonce, { job, original: signed, current: signed, reason: null, sentAt: this.cluster.now() })
     const result = await node.handIn(encode(Transaction, signed.transaction), true)
     // A node that stopped during the call may already have gossiped the transaction.
     const isSent = result.ok || result.code === 'stopped'
@@ -122,7 +129,7 @@ export class AccountSender {
       const foreign = pending.find(transaction => transaction.nonce === nonce)
       if (foreign === undefined) return nonce
       const signed = withId(foreign)
-      this.#slots.set(nonce, { job: null, original: signed, current: signed, reason: null })
+      this.#slots.set(nonce, { job: null, original: signed, current: signed, reason: null, sentAt: 0 })
     }
   }
 
@@ -184,6 +191,7 @@ export class AccountSender {
   async resend(): Promise<void> {
     if (this.#isSending) return
     for (const slot of [...this.#slots.values()]) {
+      if (this.cluster.now() < slot.sentAt + GOSSIP_GRACE_MS) continue
       const entry = this.cluster.entry(slot.job?.via)
       for (const node of entry === null ? [] : this.cluster.sideOf(entry.index)) {
         const { id, transaction } = slot.current

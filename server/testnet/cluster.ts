@@ -81,6 +81,11 @@ export class Cluster {
     )
   }
 
+  /** The time on the testnet's clock, which pauses while messages wait for the processor. */
+  now(): number {
+    return this.#hub.tasks.now()
+  }
+
   /**
    * Returns the preferred node if it is running, and otherwise the first running node on the side
    * with the most running nodes. Returns null if all are crashed.

@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
+import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../../src/core/limits'
 import { signTransaction } from '../library/library'
 import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet'
 
@@ -15,6 +16,18 @@ describe("a testnet's transactions", TESTNET_TEST, () => {
     const { id, height, blockHash, index } = receipts.at(-1)!
     const found = await fetch(`${net.url}/api/transactions/${id}`)
     expect(await found.json()).toMatchObject({ status: 'final', height, blockHash, index })
+  })
+
+  it('finalises a burst that overflows the mempool, including the evicted transfers', async () => {
+    const net = await testnet({ nodes: 1, accounts: 80, timeoutMs: TESTNET_TEST.timeout })
+    const count = net.accounts.length * MAX_MEMPOOL_PER_SENDER
+    expect(count).toBeGreaterThan(MAX_MEMPOOL_TRANSACTIONS)
+    const receipts = await Promise.all(
+      Array.from({ length: count }, (_, i) =>
+        net.transfer({ from: net.accounts[i % 80]!, to: net.accounts[(i + 1) % 80]!, amount: 1n })
+      )
+    )
+    expect(new Set(receipts.map(({ id }) => id)).size).toBe(count)
   })
 
   it('gives the reason for a refusal, and accepts the same transfer once it is valid', async () => {
