@@ -41,7 +41,7 @@ function piecesOf(run: string): string[] {
     const isBoundary = wordStarts.has(index) || BREAKS_ANYWHERE.test(previous + grapheme)
     if (index === 0 || (isBoundary && !NEVER_STARTS_LINE.test(grapheme) && !NEVER_ENDS_LINE.test(previous)))
       pieces.push(grapheme)
-    else pieces[pieces.length - 1] += grapheme
+    else pieces.push(pieces.pop()! + grapheme)
     previous = grapheme
     index += grapheme.length
   }
