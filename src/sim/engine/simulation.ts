@@ -214,7 +214,10 @@ export class Simulation {
    */
   readonly #watermarkOpensAt = new Map<string, number>()
   #finalAtHeal = 0
-  /** The most that a step has set a clock ahead. Timestamps may be ahead by as much (R10). */
+  /**
+   * The sum of all forward steps of clocks, by which timestamps may be ahead (R10). The correction
+   * of a slow clock counts too, because a node cannot tell it from time that has passed.
+   */
   #maxClockLeadMs = 0
   #eventsThisMs = 0
   #hasManualFaults = false
@@ -907,7 +910,7 @@ export class Simulation {
 
   #stepClock(node: SimNode, ms: number): void {
     node.clock.step(ms)
-    this.#maxClockLeadMs = Math.max(this.#maxClockLeadMs, node.clock.at(this.now) - this.now)
+    this.#maxClockLeadMs += Math.max(0, ms)
     if (awake(node, this.now)) this.#input(node, { type: 'tick' }, 0)
   }
 
