@@ -110,9 +110,11 @@ export interface StoredBlock {
   /** Hex ids of the agents and memes that the block affects. `blocksOf` searches by these ids. */
   subjects: string[]
 }
+export const CERTIFICATE_KINDS = ['notarise', 'finalise', 'fallback'] as const
+
 export interface StoredCertificate {
   /** A `fallback` certificate holds a `FallbackCertificate` (R18), and the others a `Certificate`. */
-  kind: 'notarise' | 'finalise' | 'fallback'
+  kind: (typeof CERTIFICATE_KINDS)[number]
   height: number
   hash: string
   bytes: Uint8Array

@@ -3,6 +3,7 @@
  * in idbSchema.ts.
  */
 import type { IDBPTransaction } from 'idb'
+import { CERTIFICATE_KINDS } from '../../node/ports'
 import type { StoredCertificate } from '../../node/ports'
 import { compareRows } from '../../node/storage/store/transaction'
 import type { Addition, Changes, StoreQuery, Removal } from '../../node/storage/store/transaction'
@@ -10,8 +11,6 @@ import { deepCopy } from '../deepCopy'
 
 /** An untyped transaction. Rows are validated when they are read. */
 export type IdbTransaction = IDBPTransaction<unknown, string[], 'readwrite'>
-
-const CERTIFICATE_KINDS = ['finalise', 'notarise']
 
 /** The range of all keys `[group, height, …]` with a height from `from` to `to`, inclusive. */
 const groupRange = (group: unknown, from: number, to: number): IDBKeyRange =>

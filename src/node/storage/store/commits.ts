@@ -2,7 +2,7 @@
  * Applies one commit batch. It writes the blocks, certificates, snapshot and final pointer, and
  * deletes the data that they replace.
  */
-import { newerFinalPointer } from '../../ports'
+import { CERTIFICATE_KINDS, newerFinalPointer } from '../../ports'
 import type { CommitBatch, FinalPointer } from '../../ports'
 import { closeUpTo } from './voteRecords'
 import { storeSnapshot } from './snapshots'
@@ -35,7 +35,7 @@ function* remove(tx: Transaction, hashes: readonly string[]): Step<void> {
   for (const block of yield* tx.get('blocks', hashes)) {
     if (block === undefined) continue
     tx.delete('blocks', block)
-    for (const kind of ['finalise', 'notarise'] as const) tx.delete('certificates', { ...block, kind })
+    for (const kind of CERTIFICATE_KINDS) tx.delete('certificates', { ...block, kind })
   }
 }
 

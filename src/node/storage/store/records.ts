@@ -1,6 +1,6 @@
 /** Defines the records that a node stores, on any backend, and the checks that validate them. */
 import type { VoteRow } from '../../../core/consensus/voteGuard'
-import { StoreError } from '../../ports'
+import { CERTIFICATE_KINDS, StoreError } from '../../ports'
 import type {
   FinalPointer,
   Identity,
@@ -91,7 +91,7 @@ const CHECKS: { [Name in keyof Records]: [what: string, check: Check] } = {
   ],
   certificates: [
     'certificate',
-    hasFields({ kind: isOneOf('notarise', 'finalise', 'fallback'), height: isHeight, hash: isHash, bytes: isBytes })
+    hasFields({ kind: isOneOf(...CERTIFICATE_KINDS), height: isHeight, hash: isHash, bytes: isBytes })
   ],
   votes: [
     'vote',
