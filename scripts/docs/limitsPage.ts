@@ -119,6 +119,7 @@ const SECTIONS: readonly Section[] = [
     heading: 'In-browser simulator',
     limits: [
       'src/sim/service/labScenario.ts MAX_LAB_NODES MAX_LAB_SECONDS',
+      'src/app/features/lab/customRules/rulesDraft.svelte.ts MAX_DRAFTS',
       'src/bridge/longestChain.ts MIN_CHAIN_PACE_MS MAX_HASH_POWER MAX_CHAIN_INTERVALS'
     ]
   }
