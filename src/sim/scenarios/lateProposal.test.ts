@@ -27,7 +27,11 @@ it('L8: validators that had no block to vote for stay in the set (censor attack,
   const sim = new Simulation(
     scenario,
     platform,
-    { event: (node, event) => void (node === 0 && event.kind === 'stalled' && stalls.push(event.height)) },
+    {
+      event(node, event) {
+        if (node === 0 && event.kind === 'stalled') stalls.push(event.height)
+      }
+    },
     []
   )
   sim.runUntil(SIM_EPOCH_MS + 130_000)

@@ -75,6 +75,7 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
   }
 }
 
+// oxlint-disable-next-line no-console -- A hosting tab has no other log that keeps a stack trace.
 const logError = (error: unknown): void => console.error('The class failed with an internal error:', error)
 
 /**
