@@ -110,8 +110,8 @@ function room(size: number, firstByzantine: number) {
     }
   }
   /** One message delay of a good network. */
-  const tick = () => {
-    now += SLOT_MS / 2
+  const tick = (delayMs = SLOT_MS / 2) => {
+    now += delayMs
     exchange(honest)
   }
   return { honest, decisions, moves, tick }
@@ -135,7 +135,8 @@ describe('the fallback (R18)', () => {
         for (const [kind, a, b, c] of moves) perform[kind](a, b, c)
         const isDecided = () => honest.every(({ fallback }) => fallback.decided !== null)
         for (let delays = 0; delays < 1000 && !isDecided(); delays++) {
-          tick()
+          // Some networks stay slower than a slot assumes.
+          tick(((1 + (firstByzantine % 7)) * SLOT_MS) / 2)
           for (const lie of laterLies) perform.lie(...lie)
         }
         expect(isDecided()).toBe(true)
@@ -144,6 +145,14 @@ describe('the fallback (R18)', () => {
       // Shrinking a schedule of this length takes minutes.
       { numRuns: 100, endOnFailure: true }
     )
+  })
+
+  it('decides for a lock whose certificate is lost, although the others prefer other blocks', () => {
+    const { honest, tick } = room(4, 0)
+    honest[0]!.steps.push({ phase: 'commit', view: 1, hash: 'dd'.repeat(32) })
+    honest[0]!.fallback.noteStored(honest[0]!.steps[0]!)
+    for (let delays = 0; delays < 100; delays++) tick()
+    expect(honest.map(({ fallback }) => fallback.decided)).toEqual(honest.map(() => 'dd'.repeat(32)))
   })
 
   it('needs four message delays when the first leader is honest', () => {

@@ -42,7 +42,7 @@ export interface FallbackRound {
 
 /**
  * A view lasts this many slots plus its number, so views outgrow any network delay. The leader
- * waits one slot, and the three message delays that follow take a slot and a half.
+ * waits half a slot per view, and the rest is for the three message delays that follow.
  */
 const VIEW_SLOTS = 2
 
@@ -157,7 +157,7 @@ export class Fallback {
 
   /**
    * Returns the block of the current view, or null if its leader has not named one yet. After the
-   * first view the leader waits a slot, in which it learns the certificate behind every lock.
+   * first view the leader waits, so that it learns the certificate behind every lock.
    */
   #proposal({ set, self, slotMs, preferred, isTimeReached }: FallbackRound): string | null {
     const leader = [...set.weights.keys()].sort()[(this.height + this.#view) % set.weights.size]!
@@ -165,8 +165,9 @@ export class Fallback {
       const prepared = this.#members.get(leader)?.prepared
       return prepared?.view === this.#view ? cachedHex(prepared.hash) : null
     }
-    if (this.#view > 1 && !isTimeReached(this.#enteredAt! + slotMs)) return null
-    return this.certificate === null ? preferred : cachedHex(this.certificate.hash)
+    if (this.#view > 1 && !isTimeReached(this.#enteredAt! + (this.#view * slotMs) / 2)) return null
+    // A lock normally matches the certificate, but an imported node has only the lock.
+    return this.#lock?.hash ?? (this.certificate === null ? preferred : cachedHex(this.certificate.hash))
   }
 
   #commit(round: FallbackRound): FallbackStep | null {
