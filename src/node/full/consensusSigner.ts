@@ -62,7 +62,7 @@ export class ConsensusSigner {
 
   vote(row: VoteRow, entry: BlockEntry): void {
     if (row.kind === 'finalise') this.finality.storeNotarisation(entry)
-    this.context.effect({ type: 'store', row, blocks: this.finality.blocksToStore(entry) })
+    this.finality.storeVote(row, entry)
   }
 
   propose(parent: BlockEntry, turn: Turn, now: number): void {
@@ -97,12 +97,12 @@ export class ConsensusSigner {
     const { context } = this
     const proposal = this.#proposals.get(row.hash)
     this.#proposals.delete(row.hash)
+    this.finality.noteWritten(row, outcome?.ok === true)
     if (outcome === null || !outcome.ok) {
       if (row.kind === 'propose') this.turns.failed(row, outcome?.code ?? 'store-failed', now)
       return context.noteRefusedVote(row, outcome)
     }
-    if (row.height <= context.tree.final.height) return this.finality.removeIfStale(row)
-    this.finality.noteStored(row.hash)
+    if (row.height <= context.tree.final.height) return
     if (row.kind !== 'propose') return context.publish('vote', 'vote', this.#signAndCount(row))
     if (proposal !== undefined) this.#announce(proposal, now)
   }

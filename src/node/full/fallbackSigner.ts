@@ -42,15 +42,15 @@ export class FallbackSigner {
       const certificates = [{ kind: 'fallback' as const, height, hash: cachedHex(certificate.hash), bytes }]
       context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, certificates } })
     }
-    context.effect({ type: 'store', row, blocks: finality.blocksToStore(entry) })
+    finality.storeVote(row, entry)
   }
 
   /** @param outcome null if the store failed */
   takeStored(row: VoteRow, outcome: VoteOutcome | null): void {
     const { context, finality } = this
+    finality.noteWritten(row, outcome?.ok === true)
     if (outcome?.ok !== true) return context.noteRefusedVote(row, outcome)
-    if (row.height <= context.tree.final.height) return finality.removeIfStale(row)
-    finality.noteStored(row.hash)
+    if (row.height <= context.tree.final.height) return
     context.rounds.fallbackAt(row.height).noteStored(stepFromRow(row))
     this.publish(row.height)
   }

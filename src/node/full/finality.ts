@@ -15,12 +15,16 @@ import { restoreCheckpointLabels } from './checkpointLabels'
 import type { NodeContext } from './nodeContext'
 import type { CoreEvent } from './messages'
 import { EMPTY_BATCH } from '../ports'
-import type { CommitBatch, Stored, StoredBlock, StoredStateHeader } from '../ports'
+import type { CommitBatch, Stored, StoredStateHeader } from '../ports'
 import { socialTransactionsForFeed } from '../social/socialSentences'
+
+const keyOf = ({ kind, hash, parent }: VoteRow): string => `${kind}/${hash}/${parent}`
 
 export class Finality {
   /** Hashes of the blocks that are stored but not yet final. */
   readonly #stored = new Set<string>()
+  /** The blocks that are being written with each vote record. */
+  readonly #writing = new Map<string, BlockEntry[]>()
   /**
    * The most recently stored notarisation certificate and its encoding. They are cached because the
    * certificate is written again when its block becomes final.
@@ -36,14 +40,33 @@ export class Finality {
     if (stored !== null) restoreCheckpointLabels(context.tree, stored)
   }
 
-  /** Records that this block was stored together with a vote record. */
-  noteStored(hash: string): void {
-    this.#stored.add(hash)
+  /**
+   * Stores a vote record with its block and the block's unfinalised ancestors, unless they are
+   * stored already. A restart drops a block whose parent is missing, so a notarised block could
+   * otherwise be lost on every node.
+   */
+  storeVote(row: VoteRow, entry: BlockEntry): void {
+    const { tree } = this.context
+    const ancestors = tree.path(tree.final, entry).slice(0, -1)
+    const blocks = [...ancestors, entry].filter(({ hash }) => !this.#stored.has(hash))
+    if (blocks.length > 0) this.#writing.set(keyOf(row), blocks)
+    this.context.effect({ type: 'store', row, blocks: blocks.map(storedBlock) })
   }
 
-  /** Returns the block to store with a vote record, or an empty list if it is already stored. */
-  blocksToStore(entry: BlockEntry): StoredBlock[] {
-    return this.#stored.has(entry.hash) ? [] : [storedBlock(entry)]
+  /**
+   * Notes the outcome of a write of a vote or proposal record. If a different block became final
+   * during the write, this deletes the block that was stored with the record.
+   */
+  noteWritten(row: VoteRow, isStored: boolean): void {
+    const { context } = this
+    const ancestors = this.#writing.get(keyOf(row))?.filter(({ hash }) => hash !== row.hash) ?? []
+    this.#writing.delete(keyOf(row))
+    if (!isStored) return
+    for (const { height, hash } of [...ancestors, row]) {
+      if (height > context.tree.final.height) this.#stored.add(hash)
+      else if ((context.finalAt(height) ?? hash) !== hash)
+        context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, removeBlocks: [hash] } })
+    }
   }
 
   /**
@@ -73,17 +96,6 @@ export class Finality {
     const stored = dropped.filter(({ hash }) => this.#stored.has(hash)).map(({ hash }) => hash)
     for (const hash of stored) this.#stored.delete(hash)
     return stored
-  }
-
-  /**
-   * Cleans up after a vote whose write to the store completed only after its height became final.
-   * If a different block is final at that height, this deletes the block that was stored with the
-   * vote.
-   */
-  removeIfStale({ height, hash }: VoteRow): void {
-    const final = this.context.finalAt(height)
-    if (final !== null && final !== hash)
-      this.context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, removeBlocks: [hash] } })
   }
 
   emitEvents(finals: readonly BlockEntry[]): void {

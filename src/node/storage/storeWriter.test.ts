@@ -124,17 +124,20 @@ describe('StoreWriter', () => {
     }
   })
 
-  it('does not store a finalise vote before the batch queued ahead of it', async () => {
-    const { store, writer, timers } = await setUpFailing('commit', 'unavailable', 'unavailable')
-    writer.commit(commit(1))
-    await vi.waitFor(() => expect(writer.isHealthy).toBe(false))
-    const cast = writer.castVote(row('finalise', 2), [])
-    await vi.waitFor(() => expect(timers, 'the immediate retry also failed').toHaveLength(2))
-    expect((await store.load())?.votes).toEqual([])
-    for (const timer of timers.splice(0)) timer()
-    expect(await cast).toEqual({ ok: true })
-    expect((await store.load())?.final.height).toBe(1)
-  })
+  it.each(['notarise', 'finalise', 'fallback'] as const)(
+    'does not store a %s record before the final block queued ahead of it',
+    async kind => {
+      const { store, writer, timers } = await setUpFailing('commit', 'unavailable', 'unavailable')
+      writer.commit(commit(1))
+      await vi.waitFor(() => expect(writer.isHealthy).toBe(false))
+      const cast = writer.castVote(row(kind, 2), [])
+      await vi.waitFor(() => expect(timers, 'the immediate retry also failed').toHaveLength(2))
+      expect((await store.load())?.votes).toEqual([])
+      for (const timer of timers.splice(0)) timer()
+      expect(await cast).toEqual({ ok: true })
+      expect((await store.load())?.final.height).toBe(1)
+    }
+  )
 
   const proof = { kind: 'notarise' as const, height: 2, hash: block(2).hash, bytes: new Uint8Array(3) }
 

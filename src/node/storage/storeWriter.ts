@@ -132,9 +132,7 @@ export class StoreWriter {
   ): Promise<VoteOutcome | null> {
     let wasClosed = false
     for (;;) {
-      // These records depend on the certificates queued before them, so the queue must be written
-      // first.
-      if ((row.kind === 'finalise' || row.kind === 'fallback') && !(await this.#flush())) {
+      if (this.#dependsOnQueue(row) && !(await this.#flush())) {
         if (this.#waitingVotes >= MAX_WAITING_VOTES || !(await this.#waitBeforeRetry())) return null
         continue
       }
@@ -151,6 +149,16 @@ export class StoreWriter {
         if (this.#waitingVotes >= MAX_WAITING_VOTES || isPermanent || !(await this.#waitBeforeRetry())) return null
       }
     }
+  }
+
+  /**
+   * Whether the queued batches must be written before this record. A finalise vote and a step of the
+   * fallback depend on a certificate. A notarisation may depend on a new final block, without which
+   * the node would have waited for the fallback (R18).
+   */
+  #dependsOnQueue({ kind }: VoteRow): boolean {
+    if (kind === 'notarise') return this.#queue.some(({ final }) => final !== null)
+    return kind === 'finalise' || kind === 'fallback'
   }
 
   /** @returns false if the node has stopped */

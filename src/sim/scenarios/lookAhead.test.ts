@@ -3,6 +3,8 @@
  * fallback (R18) can make a block final there.
  */
 import { describe, expect, it } from 'vitest'
+import { toHex } from '../../core/encoding/bytes'
+import { Block } from '../../core/schema'
 import type { Scenario } from '../engine/scenario'
 import type { Fault } from '../faults/faultPlan'
 import { defaultRoom, range } from '../testing/defaultRoom'
@@ -41,6 +43,25 @@ describe('a minute of long delays in an honest room (R18)', { tags: 'slow' }, ()
     room.pass(40)
     for (const node of room.everyNode) expect(room.growth(node, 4)).toBeGreaterThan(0)
   })
+})
+
+it('stores a whole branch with each vote, because a restart drops a block without its parent', () => {
+  const room = slowRoom(4, 5000, {})
+  let checked = 0
+  for (let step = 0; step < 12; step++) {
+    room.pass(5)
+    for (const { store } of room.sim.nodes) {
+      const { final, votes } = store.peek()!
+      for (const { kind, hash } of votes) {
+        if (kind === 'propose' || kind === 'rest') continue
+        let block = store.block(hash)
+        for (; block !== null && block.height > final.height + 1; checked++)
+          block = store.block(toHex(Block.deserialize(block.bytes).header.parent))
+        expect(block, `an ancestor of ${hash}`).not.toBeNull()
+      }
+    }
+  }
+  expect(checked).toBeGreaterThan(0)
 })
 
 describe('a room whose look-ahead runs out at the first round without finality (R18)', () => {
