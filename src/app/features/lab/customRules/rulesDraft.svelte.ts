@@ -48,9 +48,15 @@ export class RulesDraft {
     this.setRunning(this.#running)
   }
 
-  /** Call this when the user runs or removes a script. The draft then belongs to the new run. */
+  /**
+   * Call this when the user runs or removes a script. The draft then belongs to the new run. Removing
+   * a shared link's script instead returns to what the user had typed before opening the link.
+   */
   setRunning(running: string): void {
-    const others = this.#load().filter(each => each.running !== running && each.running !== this.#running)
+    const drafts = this.#load()
+    const earlier = running === '' && this.#running !== '' ? drafts.find(each => each.running === '') : undefined
+    if (earlier !== undefined) [this.#running, this.#text] = ['', earlier.text]
+    const others = drafts.filter(each => each.running !== running && each.running !== this.#running)
     this.#running = running
     inMemory = [{ running, text: this.#text }, ...others].slice(0, MAX_DRAFTS)
     saveJson(this.#storage, STORAGE_KEY, inMemory)

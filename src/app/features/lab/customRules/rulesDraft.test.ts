@@ -20,6 +20,9 @@ describe('the draft of custom rules', () => {
     expect(shared.text).toBe('theirs')
     shared.text = 'theirs, edited'
     expect(new RulesDraft(storage, '').text).toBe('mine')
+    shared.setRunning('')
+    expect([shared.text, new RulesDraft(storage, '').text]).toEqual(['mine', 'mine'])
+    expect(new RulesDraft(storage, 'theirs').text).toBe('theirs, edited')
   })
 
   it('outlives its screen without storage', () => {
