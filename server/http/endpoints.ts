@@ -245,7 +245,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     produces: ['application/json', 'text/event-stream'],
     errors: { 404: [OTHER_CODES], 503: ['too-many-listeners'] },
     description:
-      'Returns the plots of this node: their progress, when each was registered, the cost of answering a challenge from the plot compared with recomputing it, activity since the start (summarised in `record`), and the node’s share of the room’s space. An `EventSource` client receives a new event whenever this changes.',
+      'Returns the plots of this node: their progress, when each was registered, the cost of answering a challenge from the plot compared with recomputing it, activity since the start (summarised in `record`), and the node’s share of the room’s space. An `EventSource` client receives a new event whenever this changes, and an empty stream while the server starts.',
     example: '/api/space'
   },
   {

@@ -20,7 +20,7 @@ export const syllabusText = {
     validity: 'Validity',
     partitions: 'Partitions and the CAP theorem',
     safety: 'Safety and quorum intersection',
-    phases: 'Two voting phases and locking',
+    phases: 'Voting phases and locking',
     accountability: 'Equivocation, slashing and accountability',
     liveness: 'Liveness, timeouts and view change',
     complexity: 'Latency and message complexity',

@@ -16,7 +16,7 @@ export const outlineText = {
     partition: { title: 'A network partition', topic: 'Partitions, the CAP theorem' },
     'quorum-size': { title: 'Two thirds of which votes?', topic: 'Quorums, split brain' },
     'quorum-overlap': { title: 'Quorums with Byzantine nodes', topic: 'Quorum intersection, Byzantine faults' },
-    'two-phases': { title: 'How many voting phases?', topic: 'Two voting phases, locking' },
+    'two-phases': { title: 'How many voting phases?', topic: 'Voting phases, locking' },
     accountability: { title: 'A validator signs two blocks', topic: 'Equivocation, slashing' },
     'leader-failure': { title: 'The leader has crashed', topic: 'Timeouts, view change' },
     'leader-or-lottery': { title: 'One leader, or all nodes propose?', topic: 'Latency, message complexity' },
