@@ -30,7 +30,13 @@ import {
   VOTE_FINALISE
 } from '../../../src/core/schema'
 import type { Announce, Block, ClashEvidence, Transaction } from '../../../src/core/schema'
-import { claimBytes, presenceBytes, signOpinion, signAbstention } from '../../../src/core/crypto/signing'
+import {
+  claimBytes,
+  fallbackPrepareBytes,
+  presenceBytes,
+  signOpinion,
+  signAbstention
+} from '../../../src/core/crypto/signing'
 import { chunkOf, manifestOf, readManifest } from '../../../src/core/state/chunks'
 import { conflictAt } from '../../../src/core/state/conflicts'
 import { ledgerOf } from '../../../src/core/state/provedSpace'
@@ -136,7 +142,16 @@ function messageExamples(): {
     witness: unwrap(makeWitness(rules, root.state!, block))
   }
   const packed = { ...witness, witness: packWitness(witness.witness) }
+  const prepared = { view: 1, hash: second.hashBytes }
+  const prepareBytes = fallbackPrepareBytes(networkId, second.height, prepared)
+  const prepares = {
+    ...prepared,
+    signatures: quorum
+      .map(signer => ({ voter: signer.publicKey, signature: signer.sign(prepareBytes) }))
+      .sort((a, b) => compareBytes(a.voter, b.voter))
+  }
   const fallback = new Fallback(second.height)
+  fallback.addCertificate(prepares)
   fallback.noteStored({ phase: 'prepare', view: 1, hash: second.hash })
   const messages: Examples['messages'] = {
     announce,
@@ -183,6 +198,7 @@ function messageExamples(): {
     records: {
       Header: first.header,
       Block: block,
+      FallbackCertificate: prepares,
       UnsignedTransaction: unsignedTransfer,
       ChainConfig: genesis.config,
       Genesis: genesis,

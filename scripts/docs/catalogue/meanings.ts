@@ -20,6 +20,7 @@ import {
   CustomRecord,
   DivergentEvidence,
   DramaEvent,
+  FallbackCertificate,
   Genesis,
   Header,
   InconsistentEvidence,
@@ -213,6 +214,13 @@ export const RECORD_MEANINGS = {
     what: 'A header with the proposer’s signature and all of the block’s transactions.',
     who: 'In replies and in each node’s storage.',
     rules: ['R2']
+  },
+  FallbackCertificate: {
+    schema: FallbackCertificate,
+    group: 'blocks',
+    what: 'Prepares for one block in one view of the fallback, from validators with more than two thirds of the voting weight.',
+    who: 'In a validator’s fallback status, and in its storage beside the lock that it justifies.',
+    rules: ['R18']
   },
   UnsignedTransaction: {
     schema: UnsignedTransaction,
