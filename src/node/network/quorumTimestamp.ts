@@ -39,10 +39,15 @@ export class QuorumTimestamp {
   #proposedAt(height: number): number {
     const set = this.rounds.setAt(height)
     if (set === null) return 0
-    const headers = this.tree.at(height).map(({ header }) => header)
+    // A sole validator proposes before its slot instead of waiting for absent proposers (R11). Its
+    // timestamp may then be in the future although its clock is right.
+    const proposals = this.tree.at(height).map(({ header: { proposer, timestamp }, seenAt }) => ({
+      proposer,
+      timestamp: set.weights.size === 1 ? Math.min(timestamp, seenAt) : timestamp
+    }))
     const counted = new Set<string>()
     let weight = 0
-    for (const { proposer, timestamp } of headers.sort((a, b) => b.timestamp - a.timestamp)) {
+    for (const { proposer, timestamp } of proposals.sort((a, b) => b.timestamp - a.timestamp)) {
       const validator = cachedHex(proposer)
       if (!counted.has(validator)) weight += set.weights.get(validator) ?? 0
       counted.add(validator)

@@ -69,6 +69,23 @@ it.each([
   }
 )
 
+it(
+  'R10: a sole validator that proposes before its slot does not move room time (seed 78876744)',
+  { tags: 'slow' },
+  () => {
+    const { scenario, plan } = roomMixRun({
+      ...options,
+      family: 'vision',
+      mode: 1,
+      nodes: 7,
+      seed: 78_876_744,
+      byzantine: 0
+    })
+    const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
+    expect(() => simulation.runUntil(simulation.now + 150_000)).not.toThrow()
+  }
+)
+
 describe('a simulation with randomised room faults', () => {
   const founders = { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4 }
 
