@@ -12,13 +12,13 @@ import type { OpenedNode } from '../openNode'
 const CONNECT_TIMEOUT_MS = 20_000
 /** The longest wait for the server to fetch the blocks that were finalised without it. */
 const CATCH_UP_TIMEOUT_MS = 15_000
-/**
- * A node abstains only if it has heard from the authority lately (R13). This wait covers one of the
- * authority's presence messages, which come every two slots.
- */
-const PRESENCE_WAIT_SLOTS = 3
-/** The time for a goodbye to be stored and sent, and to be repeated once. */
+/** The time for a goodbye to be stored and sent, after which the node tries again. */
 const GOODBYE_MS = 1000
+/**
+ * A node abstains only if it has heard from the authority lately (R13), and a new link takes a few
+ * seconds to carry gossip. The node stops trying after this many attempts.
+ */
+const MAX_GOODBYE_ATTEMPTS = 15
 /** How often the node's state is checked while it waits for the server. */
 const POLL_INTERVAL_MS = 100
 /** A longer time between two checks is sleep or a step of the clock. */
@@ -50,8 +50,18 @@ export async function leaveThrough({ network, runtime }: OpenedNode, address: st
     () => runtime.slices().peers.some(peer => peer.peerId === server && (peer.finalHeight ?? -1) >= finalHeight),
     CATCH_UP_TIMEOUT_MS
   )
-  await sleep(Math.min(CATCH_UP_TIMEOUT_MS, PRESENCE_WAIT_SLOTS * (runtime.slices().round?.slotMs ?? 0)))
-  if (goodbyeHelps(runtime.status())) await runtime.submit({ kind: 'leave' })
-  await sleep(GOODBYE_MS)
+  if (goodbyeHelps(runtime.status())) await sayGoodbye(runtime)
   return { ok: true, value: null }
+}
+
+/** Leaves until the goodbye has gone out to a peer, because the page is about to close. */
+async function sayGoodbye(runtime: OpenedNode['runtime']): Promise<void> {
+  const { room, validator } = runtime.status()
+  const sent = () => runtime.slices().info.deliveries['rest']?.sent ?? 0
+  const before = sent()
+  for (let attempt = 0; attempt < MAX_GOODBYE_ATTEMPTS; attempt++) {
+    await runtime.submit({ kind: 'leave' })
+    await sleep(GOODBYE_MS)
+    if (sent() > before || !validator || !room.carriesOn) return
+  }
 }
