@@ -54,14 +54,18 @@ export async function leaveThrough({ network, runtime }: OpenedNode, address: st
   return { ok: true, value: null }
 }
 
-/** Leaves until the goodbye has gone out to a peer, because the page is about to close. */
+/**
+ * Repeats the goodbye until it has gone out to every connected peer, because the page is about to
+ * close. Links from the old network can still accept it while the new link to the server cannot.
+ */
 async function sayGoodbye(runtime: OpenedNode['runtime']): Promise<void> {
   const { room, validator } = runtime.status()
-  const sent = () => runtime.slices().info.deliveries['rest']?.sent ?? 0
-  const before = sent()
+  const deliveries = () => runtime.slices().info.deliveries['rest']!
   for (let attempt = 0; attempt < MAX_GOODBYE_ATTEMPTS; attempt++) {
+    const before = deliveries()
     await runtime.submit({ kind: 'leave' })
     await sleep(GOODBYE_MS)
-    if (sent() > before || !validator || !room.carriesOn) return
+    const { sent, failed } = deliveries()
+    if ((sent > before.sent && failed === before.failed) || !validator || !room.carriesOn) return
   }
 }
