@@ -220,3 +220,18 @@ export function pauseOf(node: SimNode, now: number): PauseView | null {
 export function awake(node: SimNode, now: number): boolean {
   return node.online && node.frozenUntil <= now
 }
+
+/**
+ * Whether the authority is the only agent of its chain and has lost blocks that no other node has.
+ * No block can then be proposed, even for a forced restart, unless the operator lets the key sign
+ * those heights again (`--re-anchor`). That makes the authority Byzantine.
+ */
+export function needsReopenedHeights([authority, ...others]: readonly SimNode[]): boolean {
+  const { core, store } = authority!
+  const { height, state } = core.tree.final
+  return (
+    store.closedUpTo() > height &&
+    state!.agents().length === 1 &&
+    [authority!, ...others].every(node => node.core.tree.top <= height)
+  )
+}

@@ -51,7 +51,7 @@ import { SeenTable } from './seenTable'
 import { genesisOf, SIM_EPOCH_MS } from './simGenesis'
 import { socialIntent } from '../workloads/socialLoad'
 import { personalityIntent } from '../workloads/society'
-import { awake, createNode, describeNode, pauseOf, personalityAt, reopen } from './simNode'
+import { awake, createNode, describeNode, needsReopenedHeights, pauseOf, personalityAt, reopen } from './simNode'
 import type { SimEnvironment, SimNode } from './simNode'
 import { Violation } from '../checkers/violation'
 
@@ -183,7 +183,8 @@ export class Simulation {
   /** How many checkpoints the authority has applied. */
   checkpoints = 0
   /**
-   * True if the run ended because Byzantine nodes held a third of a validator set (`stopsAtBound`).
+   * True if the run ended because Byzantine nodes held a third of a validator set (`stopsAtBound`),
+   * or because the authority would have had to sign heights again.
    */
   isOutOfBound = false
   readonly #checkpointWatch = new CheckpointWatch()
@@ -834,7 +835,8 @@ export class Simulation {
       // rejected, as a real operator's request would be.
       anchor: ifPaused => {
         const server = this.nodes[0]!
-        if (ifPaused ? pauseOf(server, this.now) !== null : server.core.stalled)
+        if (ifPaused && needsReopenedHeights(this.nodes)) this.isOutOfBound = true
+        else if (ifPaused ? pauseOf(server, this.now) !== null : server.core.stalled)
           this.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
       },
       corrupt: index => void (this.nodes[index]!.adversary!.isActive = true),

@@ -86,6 +86,14 @@ it(
   }
 )
 
+it('ends a run in which a lone authority has lost blocks that no other node has (seed 247983837)', () => {
+  const { scenario, plan } = roomMixRun({ ...options, nodes: 5, seed: 247_983_837, byzantine: 0 })
+  const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
+  simulation.run()
+  expect(simulation.isOutOfBound).toBe(true)
+  expect(simulation.nodes.map(({ core }) => core.tree.final.height)).toEqual([0, 0, 0, 0, 0])
+})
+
 describe('a simulation with randomised room faults', () => {
   const founders = { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4 }
 
