@@ -6,6 +6,7 @@ import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
 import { VOTE_FINALISE } from '../../core/schema'
 import type { MessageOf } from '../../core/encoding/wire'
 import type { GossipName, Input } from '../../node/full/messages'
+import { EMPTY_BATCH } from '../../node/ports'
 import type { Scenario } from '../engine/scenario'
 import type { SimStore } from '../engine/simStore'
 import type { Fault } from '../faults/faultPlan'
@@ -148,6 +149,9 @@ export function restartBelowOwnVote(changes: Changes = {}): Room {
   for (let step = 0; step < 3000 && room.height(2) <= STUCK_HEIGHT; step++) room.pass(0.02)
   room.sim.partition([0, 1])
   isLossy = false
+  // Without this block, a restart drops the next one. Earlier releases did not store it.
+  const removeBlocks = [room.core(2).tree.final.parent]
+  room.sim.nodes[0]!.store.commit({ ...EMPTY_BATCH, removeBlocks }, room.sim.now, 0)
   room.sim.crash(0, 1000, 'kept')
   room.pass(30)
   return room
