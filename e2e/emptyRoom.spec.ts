@@ -150,8 +150,9 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
         const { height } = await waitForStatus(page, 'the node to restart', () => true, VOTE_MS)
         await waitForStatus(
           page,
-          'the founder to finalise blocks alone',
-          each => each.quorum.validators === 1 && each.finalHeight >= height + 3,
+          'the room to finalise blocks without the stopped nodes',
+          // Nodes that restart in time are a quorum with the founder, and need no recovery.
+          each => (remaining.length > 0 || each.quorum.validators === 1) && each.finalHeight >= height + 3,
           LEAVE_MS
         )
         await waitFor('the remaining nodes', names, found => found.length >= remaining.length, VOTE_MS)
