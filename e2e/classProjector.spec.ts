@@ -25,7 +25,7 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
   expect(await projector.locator('.seat').count(), 'an empty seat for each missing vote').toBe(3)
   await waitForResult(teacher)
   await press(teacher, 'Back to normal')
-  await room.waitForProjector('the result', 'Neither side of the partition had a quorum (3 of 4 votes).')
+  await room.waitForProjector('the result', 'A quorum was 3 of 4 votes, and each side of the partition had fewer.')
   await press(teacher, 'Done')
 
   await press(teacher, /^Disconnect one/)
@@ -44,12 +44,12 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
   await waitForResult(teacher)
   await press(teacher, 'Back to normal')
   await press(teacher, 'Compare')
-  await room.waitForProjector('the reason', 'The others still formed a quorum (3 of 4 votes).')
+  await room.waitForProjector('the reason', 'The others held 3 of 4 votes, and a quorum was 3')
   await room.asStudent(phone, async () => {
     await phone
       .getByText('You predicted “No, not until it returns”. The right answer is “Yes, the others carry on”.')
       .waitFor()
-    await phone.getByText('The others still formed a quorum').waitFor()
+    await phone.getByText('The others held 3 of 4 votes').waitFor()
     await phone.getByRole('link', { name: 'Crash fault' }).waitFor()
     expect(await audit(phone, 'student, wrong prediction')).toEqual([])
   })
