@@ -88,7 +88,7 @@ describe('four tabs and a server', () => {
   let pages: Page[] = []
 
   beforeAll(async () => {
-    server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
+    server = await startServer({ by: 'npm start', intervalMs: BLOCK_INTERVAL_MS })
     const browser = await sharedBrowser()
     contexts = await Promise.all(Array.from({ length: 4 }, () => browser.newContext()))
     const insecure = `http://${INSECURE_HOST}:${server.port}`
