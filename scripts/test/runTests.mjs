@@ -236,14 +236,15 @@ finish()
 
 /**
  * Runs the stages that depend on real time, two at once. The browser specs run beside the network
- * suites, which mostly wait for blocks and for outages to end.
+ * suites, which mostly wait for blocks and for outages to end. They go first, because `npm test`
+ * covers the least of them.
  */
 async function runRealTimeStages() {
+  await Promise.all([runVitest('e2e'), runAllSuites('networks', 'scripts/test/testNetworks.mjs')])
   await Promise.all([
     runVitest('unit', { filters: UNIT_FILTERS.realTime }),
     runAllSuites('browsers', 'scripts/test/testBrowsers.mjs')
   ])
-  await Promise.all([runVitest('e2e'), runAllSuites('networks', 'scripts/test/testNetworks.mjs')])
 }
 
 /** Runs the stages that need only the CPU. They fill the time in which the others wait. */
