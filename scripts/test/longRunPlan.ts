@@ -2,7 +2,6 @@
 import { FAMILIES } from '../../src/core/families/registry'
 import { Random } from '../../src/sim/engine/random'
 import { ADVERSARY_KINDS } from '../../src/sim/engine/scenario'
-import type { AdversaryKind } from '../../src/sim/engine/scenario'
 
 /** The values of the simulator's flags, by name. */
 type Flags = Record<string, string | number>
@@ -25,18 +24,7 @@ export interface Selection {
 }
 
 /** Behaviours that depend on the setup that `--attack` gives them. */
-const ATTACKS: readonly AdversaryKind[] = [
-  'lateShow',
-  'heldVote',
-  'censor',
-  'starve',
-  'upstart',
-  'phantom',
-  'echo',
-  'clone',
-  'gate',
-  'claimant'
-]
+const ATTACKS = ADVERSARY_KINDS.slice(ADVERSARY_KINDS.indexOf('lateShow'))
 /** The room mix can also run a cloned key. */
 const ROOM_ADVERSARIES = ADVERSARY_KINDS.filter(kind => kind === 'clone' || !ATTACKS.includes(kind))
 
