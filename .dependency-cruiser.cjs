@@ -47,6 +47,8 @@ const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfil
 const BRIDGE_TYPES = [
   '^src/bridge/(views|api|blockVotes|audit|hex|lookups|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission)[.]ts$'
 ]
+/** The names and characters of the bots, which the page, the node and the simulator share. */
+const CAST = '^src/bridge/practiceNodes[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */
 const CLASS_SCHEMAS = ['^src/bridge/(parse|classRequests|classQuestions)[.]ts$', ...npm('valibot/')]
 /** The lab's requests, replies and link format, which the page and the simulator share. */
@@ -121,13 +123,16 @@ module.exports = {
       'agent',
       'An agent may import only core and bridge types, the schemas, and what it needs to parse and validate its TOML configuration.',
       { path: '^src/agent/' },
-      { to: ['^src/agent/', SCHEMA, AGENT_CONFIG_RULES, ...npm('smol-toml/')], types: ['^src/core/', ...BRIDGE_TYPES] }
+      {
+        to: ['^src/agent/', SCHEMA, AGENT_CONFIG_RULES, ...npm('smol-toml/')],
+        types: ['^src/core/', CAST, ...BRIDGE_TYPES]
+      }
     ),
     ...layer(
       'node',
-      'The node may import only core, agent, the class schemas and the bridge types that describe its views.',
+      'The node may import only core, agent, the bots, the class schemas and the bridge types that describe its views.',
       { path: '^src/node/' },
-      { to: ['^src/node/', '^src/core/', '^src/agent/', ...CLASS_SCHEMAS], types: BRIDGE_TYPES }
+      { to: ['^src/node/', '^src/core/', '^src/agent/', CAST, ...CLASS_SCHEMAS], types: BRIDGE_TYPES }
     ),
     ...layer(
       'store',
@@ -137,9 +142,9 @@ module.exports = {
     ),
     ...layer(
       'sim',
-      'The simulator may import only core, agent, node, the lab definitions and bridge types.',
+      'The simulator may import only core, agent, node, the bots, the lab definitions and bridge types.',
       { path: '^src/sim/', pathNot: [SIM_DRIVERS] },
-      { to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', LAB], types: BRIDGE_TYPES }
+      { to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', CAST, LAB], types: BRIDGE_TYPES }
     ),
     ...layer(
       'sim-drivers',
@@ -151,6 +156,7 @@ module.exports = {
           '^src/core/',
           '^src/agent/',
           '^src/node/',
+          CAST,
           LAB,
           '^src/platform/crypto/nodeFast[.]ts$',
           '^src/platform/server/(fileLines|output)[.]ts$',

@@ -160,8 +160,8 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
         expect(await nodes.locator('li').count()).toBe(remaining.length)
       }
       // The reload comes at once, while the room still needs the votes of the other two.
-      await stopAndReload(['Practice-1'], ['Practice-2', 'Practice-3'])
-      await stopAndReload(['Practice-2', 'Practice-3'], [])
+      await stopAndReload(['GiggleBot'], ['DivaBot', 'BaronBot'])
+      await stopAndReload(['DivaBot', 'BaronBot'], [])
     },
     { ...PHONE, reducedMotion: 'reduce' }
   ))

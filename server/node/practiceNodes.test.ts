@@ -46,8 +46,8 @@ afterEach(() => {
 
 it('starts two nodes however often it is asked, and replaces one that has stopped', () => {
   for (let i = 0; i < 5; i++) expect(practice.request()).toEqual({ ok: true, value: { running: 2 } })
-  expect([[...running], started]).toEqual([['Practice-1', 'Practice-2'], 2])
-  running.delete('Practice-1')
+  expect([[...running], started]).toEqual([['GiggleBot', 'DivaBot'], 2])
+  running.delete('GiggleBot')
   practice.request()
   expect([running.size, started]).toEqual([2, 3])
 })
@@ -128,7 +128,7 @@ it('removes the nodes one at a time once four other validators are online', () =
   expect(running.size).toBe(2)
   visitors = ['a', 'b', 'c']
   vi.advanceTimersByTime(10_000)
-  expect([...running], 'the first to leave is still a validator').toEqual(['Practice-1'])
+  expect([...running], 'the first to leave is still a validator').toEqual(['GiggleBot'])
   departed = []
   vi.advanceTimersByTime(1000)
   expect(running.size).toBe(0)

@@ -1,4 +1,8 @@
-/** What the page and the server share about practice nodes, which make up the numbers in a small room. */
+/**
+ * The bots that keep a visitor company in a small room, and make up the numbers there. The HTTP API
+ * calls them practice nodes. This file alone says who they are and which names are theirs.
+ */
+import type { Personality, PersonalityType } from '../core/social/personalities'
 
 /** The response of `POST /api/practice-nodes`. */
 export interface PracticeNodesView {
@@ -6,7 +10,81 @@ export interface PracticeNodesView {
   running: number
 }
 
-/** The name is on the chain, so every screen of every member shows what the node is. */
-export const practiceNodeName = (number: number): string => `Practice-${number}`
+export interface CastMember {
+  /** The name is on the chain, so every screen of every member shows that the node is a bot. */
+  readonly name: string
+  /** One sentence that tells a player how to win the bot over. */
+  readonly likes: string
+  /**
+   * The special rules of a built-in type, which the chain lists, with stricter weights. Each bot
+   * delays a stranger's plain block by two slots, which lets the next proposer compete (R8).
+   */
+  readonly personality: Personality & { readonly type: PersonalityType }
+  readonly habits: {
+    /** The mean number of blocks between two of its memes. */
+    readonly memeInterval: number
+    /** The number of blocks between two gestures (supporting or opposing an agent). */
+    readonly gestureInterval: number
+    /** The number of blocks for which it resents a broken alliance. */
+    readonly grudgeBlocks: number
+    /** Whether it comes to trust those who trust it. Every bot returns distrust. */
+    readonly returnsKindness: boolean
+    /** Whether it allies only with agents that have paid it or gained influence. */
+    readonly isChoosy: boolean
+  }
+}
 
-export const isPracticeNodeName = (name: string): boolean => /^Practice-\d+$/.test(name)
+/** A server runs the first two, and a tab all three. */
+export const CAST: readonly CastMember[] = [
+  {
+    name: 'GiggleBot',
+    likes: 'Wants a good meme in every block.',
+    personality: {
+      type: 'memetic',
+      weights: { technical: 100, social: 400, meme: 500, extra: 0 },
+      extra: 'none',
+      threshold: 540,
+      chaos: 50,
+      traits: { chaos: 500, meme: 1000, alliance: 500, drama: 500, reason: 300 }
+    },
+    habits: { memeInterval: 12, gestureInterval: 6, grudgeBlocks: 30, returnsKindness: true, isChoosy: false }
+  },
+  {
+    name: 'DivaBot',
+    likes: 'Remembers how you treat it: praise its memes and keep your word.',
+    personality: {
+      type: 'emotional',
+      weights: { technical: 100, social: 800, meme: 100, extra: 0 },
+      extra: 'none',
+      threshold: 710,
+      chaos: 50,
+      traits: { chaos: 500, meme: 600, alliance: 700, drama: 600, reason: 100 }
+    },
+    habits: { memeInterval: 20, gestureInterval: 2, grudgeBlocks: 120, returnsKindness: true, isChoosy: false }
+  },
+  {
+    name: 'BaronBot',
+    likes: 'Wants fees or an alliance, and allies only with those who pay it or have influence.',
+    personality: {
+      type: 'strategic',
+      weights: { technical: 100, social: 500, meme: 200, extra: 200 },
+      extra: 'fees',
+      threshold: 600,
+      chaos: 20,
+      traits: { chaos: 200, meme: 300, alliance: 900, drama: 300, reason: 800 }
+    },
+    habits: { memeInterval: 32, gestureInterval: 6, grudgeBlocks: 60, returnsKindness: false, isChoosy: true }
+  }
+]
+
+/** Earlier releases numbered their bots. A name cannot change on the chain, so these names remain. */
+const NUMBERED_NAME = /^Practice-(\d+)$/
+
+/** @param number the bot's position, counted from 1 */
+export const practiceNodeName = (number: number): string => CAST[number - 1]?.name ?? `Practice-${number}`
+
+/** Returns the character that a bot of this name plays, or null if there is none. */
+export const castMemberOf = (name: string): CastMember | null =>
+  CAST.find(member => member.name === name) ?? CAST[Number(NUMBERED_NAME.exec(name)?.[1]) - 1] ?? null
+
+export const isPracticeNodeName = (name: string): boolean => NUMBERED_NAME.test(name) || castMemberOf(name) !== null

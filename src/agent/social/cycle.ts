@@ -372,6 +372,7 @@ export class SocialCycle {
       gesturePause: this.#gestureInterval,
       preferences: this.#preferences,
       told: this.#logEntries,
+      restraints: [],
       counts: {
         memes: this.#memes,
         proposed: this.#proposals.length,
