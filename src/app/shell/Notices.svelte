@@ -4,6 +4,7 @@
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { watchServerLink } from '../features/connection/watchServerLink'
   import { resumePracticeNodes } from '../features/live/practiceNodes.svelte'
+  import { recallExtraNodesWhenPaused } from '../session/node/recallExtraNodes.svelte'
   import { useApp } from './appContext'
   import ConditionBanner from './ConditionBanner.svelte'
 
@@ -17,6 +18,7 @@
   const hasOwnSummary = $derived(router.route.screen === 'testnet' && session.settings.isInTestnet)
   onMount(() => watchServerLink(session.tab))
   resumePracticeNodes(session)
+  recallExtraNodesWhenPaused(session)
 </script>
 
 <!-- During an experiment, the class panel explains the effects instead of the banner. -->
