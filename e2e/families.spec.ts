@@ -1,6 +1,6 @@
 /**
  * Tests each consensus family (a rule for ranking proposers) in real tabs. A room starts with one
- * family and switches to another while running. All tabs must hold the same blocks and state roots,
+ * family and switches to others while running. All tabs must hold the same blocks and state roots,
  * and the server's recorded inputs must replay exactly. A final test checks that a simulation
  * produces the same history in Node and in a Chromium worker.
  */
@@ -32,14 +32,13 @@ const INTERVAL_MS = 500
 const CHAIN_MS = 40_000
 /** How many final blocks are compared across the tabs. */
 const COMPARED_BLOCKS = 20
-/** The rules that each room starts with and switches to, in the syntax of `--family`. */
+/**
+ * The rules that each room starts with and then switches to, in the syntax of `--family`. The rooms
+ * of all other specs start with midnight.
+ */
 const ROOMS = [
   ['chaos', 'vision'],
-  ['vision', 'midnight:lowestHash'],
-  ['midnight:lowestHash', 'midnight:leader'],
-  ['midnight:leader', 'midnight:vrf'],
-  ['midnight:vrf', 'midnight:firstToQuorum'],
-  ['midnight:firstToQuorum', 'spacetime'],
+  ['vision', 'midnight:lowestHash', 'midnight:leader', 'midnight:vrf', 'midnight:firstToQuorum', 'spacetime'],
   ['spacetime', 'chaos']
 ] as const
 /**
@@ -173,7 +172,7 @@ async function chainOf(page: Page, from: number, count: number): Promise<BlockSu
   )
 }
 
-describe.each(ROOMS)('a room that starts with the consensus rules %s and switches to %s', (...rules) => {
+describe.each(ROOMS)('a room that starts with the consensus rules %s and then switches', (...rules) => {
   let room: Room
   beforeAll(async () => {
     room = await Room.open(familyOption(rules[0]))

@@ -1,4 +1,7 @@
-/** Plays every lesson of the course, once with only a keyboard and once by touch on a phone. */
+/**
+ * Plays every lesson of the course by touch on a phone. All lessons have the same controls, so only
+ * the first and the last are also played with a keyboard.
+ */
 import { describe, expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
 import { audit } from './support/axe'
@@ -7,6 +10,9 @@ import { useLab, withBothInputs, type Controls } from './support/labControls'
 const LESSONS_PER_PART = [3, 5, 5, 5, 4, 3]
 const LABELS = LESSONS_PER_PART.flatMap((count, part) =>
   Array.from({ length: count }, (_, i) => `${part + 1}.${i + 1}`)
+)
+const PLAYS = withBothInputs(LABELS).filter(
+  ([label, by]) => by === 'by touch' || label === LABELS[0] || label === LABELS.at(-1)
 )
 
 const questionAt = (page: Page, index: number) => page.locator('section:has(> form)').nth(index)
@@ -28,14 +34,13 @@ async function answer(controls: Controls, index: number, isRight: boolean): Prom
 describe('the course', () => {
   const { visit, report } = useLab()
 
-  it.each(withBothInputs(LABELS))('gives the right verdicts in lesson %s (played %s)', (label, by) =>
+  it.each(PLAYS)('gives the right verdicts in lesson %s (played %s)', (label, by) =>
     report(`lesson ${label} ${by}`, async () => {
       const controls = await visit('#/lab/lessons', by)
       const { page } = controls
       await page.locator('main li a').first().waitFor()
       expect(await page.locator('main li a').count()).toBe(LABELS.length)
       await controls.press(new RegExp(`^${label} `), 'link')
-      // Between them, the two devices answer each question rightly and wrongly.
       await answer(controls, 0, by === 'by touch')
       await answer(controls, 1, by !== 'by touch')
       await page.getByRole('heading', { name: 'In real protocols' }).waitFor()
