@@ -326,8 +326,10 @@ export interface NodeApi {
    * Called when the tab is closing (`pagehide`). Announces that this node is leaving, so that the
    * other validators stop waiting for it. Does nothing if the announcement would not help them (see
    * `goodbyeHelps`).
+   * @param canWait true if the caller has time and stops the node next. The promise then resolves
+   *   once the goodbye has gone out, and the node sends nothing after it.
    */
-  leave(): Promise<void>
+  leave(canWait?: boolean): Promise<void>
   /** Erases this agent's database. The caller must get the user's confirmation first. */
   erase(): Promise<Result<null>>
   /**

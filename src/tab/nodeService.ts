@@ -30,12 +30,13 @@ import type { CreatedTestnet } from '../bridge/testnet'
 import type { BlockDetail, DryRunRow, EventView, MiningStatus, Status, Update } from '../bridge/views'
 import type { NodeContents } from '../node/storage/nodeFile'
 import type { NodeRuntime } from '../node/runtime/nodeRuntime'
-import { goodbyeHelps } from '../node/recovery/goodbye'
+import { goodbyeHelps, isAwaitedByAuthority } from '../node/recovery/goodbye'
 import type { LightSocial } from '../node/light/lightSocial'
 import type { Gallery } from '../node/runtime/social/gallery'
 import type { OwnAgent } from '../node/runtime/production/ownAgent'
 import { forgetOriginGenesis } from '../platform/browser/originDb'
 import { enableLibp2pLogging } from '../platform/libp2p/logging'
+import { sayGoodbye } from '../platform/network/sayGoodbye'
 import { handleClassRequest, signForClass } from './classroom/classCommands'
 import { changeKeyProtection } from './storage/keyProtection'
 import {
@@ -54,6 +55,9 @@ import { removePlots } from './plots/openPlots'
 import { roomHistoryOf } from './roomHistory'
 import { failureOf, LockedKeyError, startFailureOf } from './startFailure'
 import { createTestnet, eraseTestnet } from './testnetStorage'
+
+/** How long a node that the user stops tries to reach the authority with its goodbye. */
+const GOODBYE_TIMEOUT_MS = 3000
 
 type Listener = (update: Update) => void | Promise<void>
 
@@ -172,10 +176,12 @@ export class NodeService implements NodeApi {
     await node?.release()
   }
 
-  async leave(): Promise<void> {
-    const runtime = this.#node?.runtime
-    if (runtime === undefined || !goodbyeHelps(runtime.status())) return
-    await runtime.submit({ kind: 'leave' })
+  async leave(canWait = false): Promise<void> {
+    if (this.#node === null) return
+    const { runtime, network } = this.#node
+    const status = runtime.status()
+    if (canWait && isAwaitedByAuthority(status)) await sayGoodbye(runtime, network, GOODBYE_TIMEOUT_MS)
+    else if (goodbyeHelps(status)) await runtime.submit({ kind: 'leave' })
   }
 
   // --------------------------------------------------------------------------------------- Queries

@@ -22,9 +22,12 @@ import { createNodeFastVerifier, nodeFastSign } from '../../../src/platform/cryp
 import { createTabNetwork } from '../../../src/platform/libp2p/tabNode'
 import { openLevelStore } from '../../../src/platform/server/levelStore'
 import { systemClock } from '../../../src/platform/systemClock'
+import { sayGoodbye } from '../../../src/platform/network/sayGoodbye'
 import { version } from '../../version'
-import { sayGoodbye } from './sayGoodbye'
 import type { StudentRoom, StudentUpdate } from './threadMessages'
+
+/** How long a leaving student tries to reach the authority, which may be restarting. */
+const GOODBYE_TIMEOUT_MS = 20_000
 
 /** How often a student reports to the class, the same as a student's page. */
 const REPORT_INTERVAL_MS = 1000
@@ -143,7 +146,7 @@ export class SimulatedStudent {
    */
   async leave(closing: AbortSignal): Promise<void> {
     while (!closing.aborted && this.node.status().seat.registeredAt === null) await pause(closing)
-    await sayGoodbye(this.node, this.injector.node.network)
+    await sayGoodbye(this.node, this.injector.node.network, GOODBYE_TIMEOUT_MS)
     await this.node.stop()
   }
 }

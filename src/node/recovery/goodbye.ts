@@ -1,6 +1,10 @@
 /** Decides whether a node that is shutting down should sign a Leave transaction. */
 import type { Status } from '../../bridge/views'
 
+/** Whether another node is an authority that needs this node's goodbye to recover the room (R13). */
+export const isAwaitedByAuthority = ({ room }: Pick<Status, 'room'>): boolean =>
+  room.carriesOn && room.authority?.mine === false
+
 /**
  * Whether the remaining validators benefit if this node announces that it is leaving. They always
  * do if another node is an authority that recovers the room automatically (R13). Otherwise they
@@ -12,6 +16,5 @@ import type { Status } from '../../bridge/views'
  * (R9).
  */
 export function goodbyeHelps({ quorum, room, validator }: Pick<Status, 'quorum' | 'room' | 'validator'>): boolean {
-  const isAwaited = room.carriesOn && room.authority?.mine === false
-  return isAwaited || quorum.present - (validator ? 1 : 0) >= quorum.needed
+  return isAwaitedByAuthority({ room }) || quorum.present - (validator ? 1 : 0) >= quorum.needed
 }

@@ -82,7 +82,7 @@ export class ExtraNodes {
   async remove(node: ExtraNode): Promise<void> {
     this.list = this.list.filter(other => other !== node)
     if (node.phase === 'live') {
-      await node.connection.api.leave().catch(() => undefined)
+      await node.connection.api.leave(true).catch(() => undefined)
       await node.connection.api.stop().catch(() => undefined)
     }
     node.connection.close()
