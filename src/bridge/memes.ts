@@ -75,6 +75,31 @@ export interface MemeInspection {
 
 export type ReactionName = 'love' | 'like' | 'neutral' | 'dislike'
 
+/** The formats that the chain scores. A picture is a `drawing` if it has a drawn line. */
+export type MemeFormatName = 'text' | 'ascii' | 'template' | 'drawing' | 'remix'
+
+/** The tag and the format that a personality likes in a meme, and the two that it dislikes. */
+export interface MemeTaste {
+  tag: string
+  peeveTag: string
+  format: MemeFormatName
+  peeveFormat: MemeFormatName
+}
+
+/** One agent's reaction to a meme. */
+export interface MemeReactionView {
+  publicKey: Hex
+  name: string
+  reaction: ReactionName
+  /** The height of the block that contains the reaction. */
+  height: number
+  /**
+   * A bot's main reason, in its own words. It is derived from the rule that bots react by, so it is
+   * null for a person and on a light node.
+   */
+  remark: string | null
+}
+
 /** A published meme, as recorded in the state of this node's latest block. */
 export interface MemeView {
   id: Hex
@@ -106,6 +131,8 @@ export interface MemeView {
   /** The meme's current virality score. `quality.virality` is the score at publication. */
   virality: number
   reactions: Record<ReactionName, number>
+  /** Who reacted, oldest first. */
+  reactedBy: MemeReactionView[]
   myReaction: ReactionName | null
   /**
    * The reaction to this meme that the personality of this node's agent suggests. Null if the agent

@@ -193,8 +193,10 @@ describe('SocialCycle memes', () => {
   })
 
   it('attaches a meme to a block only if its quality reaches the threshold', () => {
-    expect(kinds(step(new SocialCycle(), on, moment(10), 500))).toEqual(['meme'])
-    expect(step(new SocialCycle(), on, moment(10), 499)).toEqual([])
+    const lively = moment(10, { recentTags: ['fork', 'vote', 'tea', 'cat'] })
+    expect(step(new SocialCycle(), on, lively, 500)).toMatchObject([{ kind: 'meme', attach: true }])
+    expect(step(new SocialCycle(), on, lively, 499)).toEqual([])
+    expect(step(new SocialCycle(), on, moment(10), 499)).toMatchObject([{ kind: 'meme', attach: false }])
   })
 
   it('broadcasts a meme when the agent has low influence and is not a proposer of the next block', () => {

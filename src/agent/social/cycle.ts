@@ -271,7 +271,7 @@ export class SocialCycle {
       -MAX_MEME_HISTORY
     )
     this.#log(`Made a meme (${made.strategy}, quality ${made.quality}, draft ${made.attempt}).`)
-    return [{ kind: 'meme', draft: made.draft, attach: moment.hasTurn }]
+    return [{ kind: 'meme', draft: made.draft, attach: moment.hasTurn && !made.isOpener }]
   }
 
   /**
@@ -303,7 +303,7 @@ export class SocialCycle {
       {
         kind: 'react',
         meme: meme.id,
-        reaction: reactionTo(moment.personality, { quality: meme.quality, relevance: meme.relevance, trust })
+        reaction: reactionTo(moment.personality, { ...meme, trust })
       }
     ]
   }

@@ -1,25 +1,76 @@
 import { describe, expect, it } from 'vitest'
-import type { MemeDraft } from '../../bridge/memes'
+import type { MemeDraft, MemePicture } from '../../bridge/memes'
 import { DEFAULT_CONFIG, MEME_STRATEGIES } from '../config/config'
 import type { MemeStrategy } from '../config/config'
-import {
-  chooseArm,
-  isAutomatic,
-  makeMeme,
-  MAX_MEME_ATTEMPTS,
-  PLAIN_STRATEGIES,
-  preferencesOf,
-  trendingTags
-} from './memeGenerator'
+import { chooseArm, makeMeme, MAX_MEME_ATTEMPTS, PLAIN_STRATEGIES, preferencesOf, trendingTags } from './memeGenerator'
 import type { DraftContext, PlainStrategy, Rewards } from './memeGenerator'
-import { random, moment, otherAgent, seenMeme } from './testing/moments'
+import { catchphraseOf } from './memeGeneratorChoice'
+import { JOKES, VOICES } from './memeGeneratorJokes'
+import { isAutomatic } from './memeGeneratorMark'
+import { SCENES } from './memeGeneratorScenes'
+import { TOPICS } from './memeGeneratorTopics'
+import type { Happening, RoomNews, Topic } from './view'
+import { random, moment, otherAgent } from './testing/moments'
 
 const NO_REWARDS = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 0 }])) as Rewards
 const config = { ...DEFAULT_CONFIG.meme, qualityThreshold: 500 }
-const now = moment(12, { memes: [seenMeme('a', '1', { tags: ['tea'] })], recentTags: ['fork', 'vote', 'vote', 'tea'] })
+const happenings: Happening[] = [
+  { topic: 'won', height: 12, who: 'Ada' },
+  { topic: 'reply', height: 11, who: 'Bo', meme: 'a'.repeat(64) }
+]
+const now = moment(12, {
+  news: () => ({ happenings, published: [] }),
+  recentTags: ['fork', 'vote', 'vote', 'tea', 'cat']
+})
 const view: DraftContext = { moment: now, preferences: preferencesOf(DEFAULT_CONFIG, now), random }
 const made = (strategy: MemeStrategy, quality: (draft: MemeDraft) => number | null = () => 1000) =>
   makeMeme(config, strategy, NO_REWARDS, view, quality)
+
+function pictureIn({ content }: MemeDraft): MemePicture {
+  if (content.format !== 'picture') throw new Error('expected a picture')
+  return content.picture
+}
+const wordsOf = (draft: MemeDraft): string =>
+  pictureIn(draft)
+    .layers.flatMap(layer => (layer.kind === 'text' ? [layer.text.replaceAll('\n', ' ')] : []))
+    .join('|')
+const madeFrom = (news: RoomNews): MemeDraft =>
+  makeMeme(config, 'template', NO_REWARDS, { ...view, moment: { ...now, news: () => news } }, () => 1000)!.draft
+
+describe('jokes', () => {
+  const all = [JOKES, ...Object.values(VOICES)].flatMap(table =>
+    Object.entries(table).flatMap(([topic, jokes]) => jokes.map(joke => ({ topic: topic as Topic, joke })))
+  )
+
+  it('fill the boxes of their scene and use only the facts that their topic has', () => {
+    for (const { topic, joke } of all) {
+      const [scene, , ...lines] = joke
+      expect(lines, lines[0]).toHaveLength(SCENES[scene].boxes.length)
+      for (const field of lines.join().match(/\{\w+\}/g) ?? []) expect(TOPICS[topic].fact, lines[0]).toContain(field)
+      expect(lines.join('|')).not.toMatch(/\{whom?\}\W{1,2}(\d|\{count|\{height)/)
+    }
+  })
+
+  it('can each be recognised by a phrase of their own', () => {
+    expect(new Set(all.map(({ joke }) => catchphraseOf(joke))).size).toBe(all.length)
+  })
+
+  it('prefer rare news, and state the fact in the caption', () => {
+    const draft = madeFrom({ happenings: [...happenings, { topic: 'leftMe', height: 11, who: 'Cy' }], published: [] })
+    expect(wordsOf(draft)).toContain('Cy')
+    expect(draft.caption).toBe('Cy broke our alliance in block 11.')
+  })
+
+  it('are all told before one is repeated', () => {
+    const published: RoomNews['published'][number][] = []
+    const count = JOKES.won.length + VOICES.strategic.won!.length
+    while (published.length < count) {
+      const draft = madeFrom({ happenings, published })
+      published.unshift({ template: pictureIn(draft).template, text: wordsOf(draft), caption: draft.caption })
+    }
+    expect(new Set(published.map(({ text }) => text)).size).toBe(count)
+  })
+})
 
 describe('preferencesOf', () => {
   const agents = [
@@ -49,12 +100,12 @@ describe('makeMeme', () => {
   it('generates a different meme for each strategy', () => {
     const drafts = PLAIN_STRATEGIES.map(strategy => made(strategy)!.draft)
     expect(new Set(drafts.map(draft => JSON.stringify(draft))).size).toBe(PLAIN_STRATEGIES.length)
-    expect(made('remix')!.draft.references).toEqual([now.memes[0]!.id])
-    expect(made('trending')!.draft.tags).toEqual(['vote', 'fork', 'tea'])
-    expect(made('experimental')!.draft.content).toMatchObject({ picture: { template: 0 } })
+    expect(made('remix')!.draft.references).toEqual([happenings[1]!.meme])
+    expect(made('trending')!.draft.tags).toEqual(['vote', 'cat', 'fork', 'tea'])
+    expect(pictureIn(made('experimental')!.draft).layers[0]).toMatchObject({ kind: 'stroke' })
   })
 
-  it('recognises a generated meme as machine-made until someone adds a picture layer to it', () => {
+  it('recognises a generated meme as machine-made until someone edits it', () => {
     for (const strategy of PLAIN_STRATEGIES) {
       const { content } = made(strategy)!.draft
       expect(isAutomatic(content), strategy).toBe(true)
@@ -64,6 +115,8 @@ describe('makeMeme', () => {
         isAutomatic({ ...content, picture: { ...content.picture, layers: [...layers, layers[0]!] } }),
         strategy
       ).toBe(false)
+      const retyped = layers.map(layer => (layer.kind === 'text' ? { ...layer, text: `${layer.text}!` } : layer))
+      expect(isAutomatic({ ...content, picture: { ...content.picture, layers: retyped } }), strategy).toBe(false)
     }
     expect(isAutomatic({ format: 'text', text: 'I read the rules' })).toBe(false)
     expect(isAutomatic(null)).toBe(false)
@@ -80,6 +133,7 @@ describe('makeMeme', () => {
       () => 1000
     )!
     expect(draft.targets).toEqual([agents[2]!.publicKey])
+    expect(draft.tags).toContain('fees')
   })
 
   it('returns no meme if none of a limited number of drafts reaches the quality threshold', () => {
@@ -105,7 +159,16 @@ describe('makeMeme', () => {
 
   it('returns no meme when no draft can be built or published', () => {
     expect(made('template', () => null)).toBeNull()
-    expect(makeMeme(config, 'remix', NO_REWARDS, { ...view, moment: moment(2) }, () => 1000)).toBeNull()
+    const silent = moment(0, { news: () => ({ happenings: [], published: [] }) })
+    expect(makeMeme(config, 'remix', NO_REWARDS, { ...view, moment: silent }, () => 1000)).toBeNull()
+  })
+
+  it('opens a room without trending tags with a meme that would be good enough if its tags trended', () => {
+    const opener = (qualityThreshold: number) =>
+      makeMeme({ ...config, qualityThreshold }, 'adaptive', NO_REWARDS, { ...view, moment: moment(2) }, () => 450)
+    expect(opener(450)).toMatchObject({ isOpener: false })
+    expect(opener(700)).toMatchObject({ isOpener: true, draft: { tags: { length: 4 } } })
+    expect(opener(900)).toBeNull()
   })
 
   it('tries every meme strategy in adaptive mode and then favours the one with the best reactions', () => {

@@ -1,23 +1,29 @@
 /**
- * Generates an agent's automatic memes. A draft depends only on the configuration, the audience and
- * the seeded random source, so the same inputs give the same meme. Drafts are scored with the
- * chain's own quality rule, and those below the threshold are discarded.
+ * Generates an agent's automatic memes: jokes about what has happened in the room. A draft depends
+ * only on the configuration, the room and the seeded random source, so the same inputs give the
+ * same meme. Drafts are scored with the chain's own quality rule, and those below the threshold are
+ * discarded.
  */
-import type { MemeContentView, MemeDraft, MemeLayer } from '../../bridge/memes'
+import type { MemeDraft } from '../../bridge/memes'
 import { MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
 import type { PersonalityType } from '../../core/social/personalities'
 import type { MemeStrategy, ProducerConfig } from '../config/config'
-import type { SeededRandom, OtherAgent, SeenMeme, SocialMoment } from './view'
+import { TASTES } from '../memeReaction'
+import { chooseJoke } from './memeGeneratorChoice'
+import { pictureOf } from './memeGeneratorScenes'
+import { fillIn, TOPICS } from './memeGeneratorTopics'
+import type { Happening, OtherAgent, RoomNews, SeededRandom, SocialMoment } from './view'
 
 /** The number of drafts to try before giving up. */
 export const MAX_MEME_ATTEMPTS = 6
-/**
- * The number of meme templates that the web app has. The app draws a placeholder for a template
- * that it does not know.
- */
-const TEMPLATE_COUNT = 10
-/** The number of meme stickers that the web app has. */
-const STICKER_COUNT = 18
+/** This many drafts may spend a tag on a new subject. Later ones use only trending tags. */
+const ADVENTUROUS_ATTEMPTS = 2
+/** What each trending tag adds to a meme's quality under the chain's rule. */
+const QUALITY_PER_TAG = 100
+/** Tags that suit every meme. They fill the places that its subject leaves. */
+const GENERAL_TAGS = ['blocks', 'quorum', 'nodelife', 'onchain']
+/** The tags that some personality likes or dislikes. */
+const LOADED_TAGS = Object.values(TASTES).flatMap(({ tag, peeveTag }) => [tag, peeveTag])
 
 export interface Preference {
   readonly publicKey: string
@@ -47,99 +53,18 @@ export function preferencesOf(
   }))
 }
 
-/** A two-line joke and tags for each personality type. */
-const JOKES: Record<PersonalityType, { top: string; bottom: string; tags: readonly string[] }> = {
-  lawful: { top: 'I read the rules', bottom: 'all of them', tags: ['rules', 'order'] },
-  neutral: { top: 'Both sides have a point', bottom: 'I have a block', tags: ['calm', 'middle'] },
-  chaotic: { top: 'There was a plan', bottom: 'it forked', tags: ['fork', 'chaos'] },
-  memetic: { top: 'A block without a meme', bottom: 'is a receipt', tags: ['meme', 'block'] },
-  greedy: { top: 'First the fees', bottom: 'then the poetry', tags: ['fees', 'coins'] },
-  dramatic: { top: 'One vote was missing', bottom: 'and it was yours', tags: ['drama', 'vote'] },
-  rational: { top: 'Two thirds', bottom: 'and one more', tags: ['quorum', 'proof'] },
-  emotional: { top: 'You notarised me', bottom: 'I will not forget it', tags: ['love', 'vote'] },
-  strategic: { top: 'My ally leads', bottom: 'by accident', tags: ['ally', 'plan'] }
-}
-const KINDS = Object.keys(JOKES) as PersonalityType[]
-
 /**
- * A text pattern and a layer count that identify each kind of generated meme. A user who remixes
- * such a meme normally changes its text or its layer count.
+ * Returns the most common personality type in the audience, or null if there is none. Agents that
+ * rejected this agent's blocks count extra, because they are the ones to win over.
  */
-const GENERATED_PATTERNS: readonly (readonly [says: RegExp, layers: number])[] = [
-  [
-    new RegExp(
-      `^(${Object.values(JOKES)
-        .map(({ top }) => top)
-        .join('|')})$`
-    ),
-    2
-  ],
-  [/^Everybody says /, 2],
-  [/^And again, at #\d+$/, 3],
-  [/^untitled \d{3}$/, 4]
-]
-
-/**
- * Guesses from the content whether a meme was generated automatically. The chain does not record
- * whether a human made it.
- */
-export const isAutomatic = (content: MemeContentView | null): boolean =>
-  content?.format === 'picture' &&
-  content.picture.layers.some(
-    layer =>
-      layer.kind === 'text' &&
-      layer.style === 'outlined' &&
-      layer.x === 500 &&
-      GENERATED_PATTERNS.some(
-        ([pattern, layers]) => layers === content.picture.layers.length && pattern.test(layer.text)
-      )
-  )
-
-function textLayer(text: string, y: number, random: SeededRandom, label: string): MemeLayer {
-  return {
-    kind: 'text',
-    text,
-    style: 'outlined',
-    x: 500,
-    y,
-    size: 64 + random(`${label} size`, 24),
-    turn: 0,
-    colour: random(`${label} colour`, 16)
-  }
-}
-
-function picture(template: number, layers: MemeLayer[], ground: number, overrides: Partial<MemeDraft>): MemeDraft {
-  return {
-    content: { format: 'picture', picture: { template, ground, layers } },
-    caption: '',
-    tags: [],
-    references: [],
-    targets: [],
-    ...overrides
-  }
-}
-
-/**
- * Returns the most common personality type in the audience. Agents that rejected this agent's
- * blocks count extra, because they are the ones to win over. Ties go to the earlier type.
- */
-function audienceKind(preferences: readonly Preference[], random: SeededRandom): PersonalityType {
-  if (preferences.length === 0) return KINDS[random('kind', KINDS.length)]!
-  const weight = (kind: PersonalityType): number =>
-    preferences.reduce(
-      (sum, { personality, approvals, rejections }) =>
-        sum + (personality === kind ? 1 + Math.max(0, rejections - approvals) : 0),
-      0
-    )
-  return KINDS.reduce((bestMemeByOthers, kind) => (weight(kind) > weight(bestMemeByOthers) ? kind : bestMemeByOthers))
-}
-
-function best(memes: readonly SeenMeme[]): SeenMeme | null {
-  const score = ({ quality, reactions }: SeenMeme): number =>
-    quality + 100 * (2 * reactions.love + reactions.like - reactions.dislike)
-  return memes
-    .filter(({ mine }) => !mine)
-    .reduce<SeenMeme | null>((found, meme) => (found === null || score(meme) > score(found) ? meme : found), null)
+function audienceKind(preferences: readonly Preference[], random: SeededRandom): PersonalityType | null {
+  const weights = new Map<PersonalityType, number>()
+  for (const { personality, approvals, rejections } of preferences)
+    if (personality !== 'custom')
+      weights.set(personality, (weights.get(personality) ?? 0) + 1 + Math.max(0, rejections - approvals))
+  const most = Math.max(...weights.values())
+  const kinds = [...weights.keys()].filter(kind => weights.get(kind) === most)
+  return kinds.length === 0 ? null : kinds[random('audience', kinds.length)]!
 }
 
 /** Returns up to `max` tags, most frequent first, with ties in alphabetical order. */
@@ -161,91 +86,73 @@ export interface DraftContext {
 export type PlainStrategy = Exclude<MemeStrategy, 'adaptive'>
 export const PLAIN_STRATEGIES: readonly PlainStrategy[] = ['template', 'targeted', 'trending', 'remix', 'experimental']
 
-/** One generator per strategy. A generator returns null if it has no material to work from. */
-const GENERATORS: Record<PlainStrategy, (view: DraftContext) => MemeDraft | null> = {
-  /** Puts a random stock joke on a random template. */
-  template({ moment, random }) {
-    const { top, bottom, tags } = JOKES[KINDS[random('line', KINDS.length)]!]
-    const layers = [
-      textLayer(top, 130, random, 'top'),
-      textLayer(`${bottom} #${moment.height + 1}`, 870, random, 'bottom')
-    ]
-    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), {
-      tags: tags.slice(0, MAX_MEME_TAGS)
-    })
-  },
-  /**
-   * Uses the joke for the audience's main personality type and fills any spare tag slots with
-   * trending tags.
-   */
-  targeted({ moment, preferences, random }) {
+/** How a strategy differs from a plain joke about the news. */
+interface Angle {
+  /** A subject that the strategy prefers while there are fresh jokes about it. */
+  readonly subject?: Happening | undefined
+  /** Tags that come before all others. */
+  readonly tags?: readonly string[]
+  readonly targets?: string[]
+  /** Whether to draw on the picture by hand. */
+  readonly doodles?: boolean
+}
+
+const ANGLES: Record<PlainStrategy, (view: DraftContext, news: RoomNews) => Angle> = {
+  template: () => ({}),
+  /** Addresses the audience's main personality type and follows its taste. */
+  targeted({ preferences, random }) {
     const kind = audienceKind(preferences, random)
-    const { top, bottom, tags } = JOKES[kind]
-    const targets = preferences
-      .filter(({ personality }) => personality === kind)
-      .map(({ publicKey }) => publicKey)
-      .slice(0, MAX_MEME_TARGETS)
-    const layers = [textLayer(top, 130, random, 'top'), textLayer(bottom, 870, random, 'bottom')]
-    const combinedTags = [...new Set([...tags, ...trendingTags(moment.recentTags, MAX_MEME_TAGS)])].slice(
-      0,
-      MAX_MEME_TAGS
-    )
-    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), {
-      tags: combinedTags,
-      targets
-    })
+    if (kind === null) return {}
+    const targets = preferences.filter(({ personality }) => personality === kind).map(({ publicKey }) => publicKey)
+    const { tag, format } = TASTES[kind]
+    return { tags: [tag], targets: targets.slice(0, MAX_MEME_TARGETS), doodles: format === 'drawing' }
   },
-  /** Builds the text from the trending tags. */
-  trending({ moment, random }) {
+  /** Uses the most frequent tags. It jokes only about a tag that agents use, never a person's. */
+  trending({ moment }) {
     const tags = trendingTags(moment.recentTags, MAX_MEME_TAGS)
-    if (tags.length === 0) return null
-    const layers = [
-      textLayer(`Everybody says ${tags[0]}`, 130, random, 'top'),
-      textLayer(`so ${tags.at(-1)} it is at #${moment.height + 1}`, 870, random, 'bottom')
-    ]
-    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), { tags })
+    const tag = tags.find(each => GENERAL_TAGS.includes(each) || LOADED_TAGS.includes(each))
+    return { tags, subject: tag === undefined ? tag : { topic: 'trend', height: moment.height, who: `#${tag}` } }
   },
-  /** Responds to the best recent meme by another agent. */
-  remix({ moment, random }) {
-    const parent = best(moment.memes)
-    if (parent === null) return null
-    const stickers = Array.from({ length: 2 }, (_, i): MemeLayer => ({
-      kind: 'sticker',
-      sticker: 1 + random(`sticker ${i}`, STICKER_COUNT),
-      x: 200 + random(`x ${i}`, 600),
-      y: 250 + random(`y ${i}`, 500),
-      size: 180 + random(`s ${i}`, 200),
-      turn: random(`t ${i}`, 360),
-      colour: random(`c ${i}`, 16)
-    }))
-    const layers = [...stickers, textLayer(`And again, at #${moment.height + 1}`, 870, random, 'bottom')]
-    const tags = [...new Set([...parent.tags, ...trendingTags(moment.recentTags, MAX_MEME_TAGS)])].slice(
-      0,
-      MAX_MEME_TAGS
-    )
-    return picture(1 + random('template', TEMPLATE_COUNT), layers, random('ground', 16), {
-      references: [parent.id],
-      tags
-    })
-  },
-  /** Draws random strokes on a blank canvas. */
-  experimental({ moment, random }) {
-    const strokes = Array.from({ length: 3 }, (_, i): MemeLayer => ({
-      kind: 'stroke',
-      steps: Array.from({ length: 24 }, (__, j) => random(`step ${i}.${j}`, 61) - 30),
-      x: 200 + random(`x ${i}`, 600),
-      y: 200 + random(`y ${i}`, 600),
-      size: 8 + random(`s ${i}`, 40),
-      turn: 0,
-      colour: random(`c ${i}`, 16)
-    }))
-    const tags = trendingTags(moment.recentTags, MAX_MEME_TAGS).slice(random('skip', 2))
-    return picture(
-      0,
-      [...strokes, textLayer(`untitled ${random('number', 900) + 100}`, 900, random, 'title')],
-      random('ground', 16),
-      { tags }
-    )
+  /** Replies to the newest meme that the agent liked. */
+  remix: (_, { happenings }) => ({ subject: happenings.find(({ topic }) => topic === 'reply') }),
+  experimental: () => ({ doodles: true })
+}
+
+/**
+ * Returns a full set of tags, with as many trending ones as possible.
+ * @param wanted the tags that suit the meme, best first
+ * @param isAdventurous whether the first of them is used even if it is not trending
+ */
+function tagsFor(wanted: readonly string[], recentTags: readonly string[], isAdventurous: boolean): string[] {
+  const trending = trendingTags(recentTags, Infinity)
+  const suitable = [...wanted, ...GENERAL_TAGS]
+  const ranked = new Set([
+    ...wanted.slice(0, isAdventurous ? 1 : 0),
+    ...suitable.filter(tag => trending.includes(tag)),
+    ...trending.filter(tag => !LOADED_TAGS.includes(tag)),
+    ...trending,
+    ...suitable
+  ])
+  return [...ranked].slice(0, MAX_MEME_TAGS)
+}
+
+/** Returns null if nothing has happened in the room yet. */
+function draftOf(strategy: PlainStrategy, view: DraftContext, news: RoomNews, attempt: number): MemeDraft | null {
+  const { moment, random } = view
+  const { subject, tags = [], targets = [], doodles = false } = ANGLES[strategy](view, news)
+  const chosen = chooseJoke(moment, news, subject, random)
+  if (chosen === null) return null
+  const { happening, joke, voice } = chosen
+  const [scene, sticker, ...lines] = joke
+  const topic = TOPICS[happening.topic]
+  const wanted = [...tags, ...(voice === null ? [] : [TASTES[voice].tag]), topic.tag]
+  const texts = lines.map(line => fillIn(line, happening))
+  return {
+    content: { format: 'picture', picture: pictureOf(scene, sticker, texts, doodles, random) },
+    caption: fillIn(topic.fact, happening),
+    tags: tagsFor(wanted, moment.recentTags, attempt <= ADVENTUROUS_ATTEMPTS),
+    references: happening.meme === undefined ? [] : [happening.meme],
+    targets
   }
 }
 
@@ -273,13 +180,19 @@ export interface MadeMeme {
   readonly quality: number
   /** The 1-based number of the draft that was accepted. */
   readonly attempt: number
+  /**
+   * True if the meme is below the threshold only because too few tags are trending. Publishing it
+   * makes its tags trend, but it is not good enough to attach to a block.
+   */
+  readonly isOpener: boolean
 }
 
 /**
- * Generates drafts until one reaches the quality threshold.
+ * Generates drafts until one reaches the quality threshold. No meme can score above 480 while no
+ * tag is trending, so in such a room the result may be an opener.
  * @param qualityOf applies the chain's quality rule to the head state, and returns null for a draft
  *   that cannot be published
- * @returns the meme, or null if no draft reached the threshold
+ * @returns the meme, or null if no draft was good enough
  */
 export function makeMeme(
   { qualityThreshold }: ProducerConfig['meme'],
@@ -289,18 +202,20 @@ export function makeMeme(
   qualityOf: (draft: MemeDraft) => number | null
 ): MadeMeme | null {
   const first = strategy === 'adaptive' ? chooseArm(rewards, view.random) : strategy
+  const news = view.moment.news()
+  const missingTags = MAX_MEME_TAGS - trendingTags(view.moment.recentTags, MAX_MEME_TAGS).length
+  let opener: MadeMeme | null = null
   for (let attempt = 1; attempt <= MAX_MEME_ATTEMPTS; attempt++) {
     const random: SeededRandom = (label, bound) => view.random(`meme ${attempt} ${label}`, bound)
-    // On each retry, the adaptive strategy moves on to the next generator. Every other strategy
-    // uses the same generator again.
-    const arm =
-      strategy === 'adaptive'
-        ? PLAIN_STRATEGIES[(PLAIN_STRATEGIES.indexOf(first) + attempt - 1) % PLAIN_STRATEGIES.length]!
-        : first
-    const draft = GENERATORS[arm]({ ...view, random })
+    // The adaptive strategy moves on to the next strategy only if its choice fails with trending tags.
+    const skipped = strategy === 'adaptive' ? Math.max(0, attempt - ADVENTUROUS_ATTEMPTS - 1) : 0
+    const arm = PLAIN_STRATEGIES[(PLAIN_STRATEGIES.indexOf(first) + skipped) % PLAIN_STRATEGIES.length]!
+    const draft = draftOf(arm, { ...view, random }, news, attempt)
     const quality = draft === null ? null : qualityOf(draft)
-    if (draft !== null && quality !== null && quality >= qualityThreshold)
-      return { draft, strategy: arm, quality, attempt }
+    if (draft === null || quality === null) continue
+    const made = { draft, strategy: arm, quality, attempt, isOpener: quality < qualityThreshold }
+    if (!made.isOpener) return made
+    if (quality + QUALITY_PER_TAG * missingTags >= qualityThreshold) opener ??= made
   }
-  return null
+  return opener
 }

@@ -3,6 +3,7 @@
  * contains no text written by the agent's user.
  */
 import type { Personality } from '../../core/social/personalities'
+import type { MemeFacts } from '../memeReaction'
 
 /**
  * Another active agent. Keys are hex, ratios are in permille, and trust ranges from −1000 to 1000.
@@ -26,14 +27,11 @@ export interface OtherAgent {
 }
 
 /** A meme on the chain. Lists of memes are ordered newest first. */
-export interface SeenMeme {
+export interface SeenMeme extends MemeFacts {
   readonly id: string
   readonly creator: string
   readonly mine: boolean
   readonly height: number
-  readonly quality: number
-  readonly relevance: number
-  readonly tags: readonly string[]
   readonly reactions: {
     readonly love: number
     readonly like: number
@@ -50,6 +48,54 @@ export interface SeenAlliance {
   readonly others: readonly string[]
   readonly proposer: string
   readonly state: 'offered-to-me' | 'offered-by-me' | 'active'
+}
+
+/** What a generated meme can be about. `TOPICS` in memeGeneratorTopics.ts describes each. */
+export type Topic =
+  | 'won'
+  | 'iWon'
+  | 'lost'
+  | 'streak'
+  | 'myStreak'
+  | 'drought'
+  | 'missed'
+  | 'iMissed'
+  | 'heldBack'
+  | 'allied'
+  | 'iAllied'
+  | 'split'
+  | 'iLeft'
+  | 'leftMe'
+  | 'gift'
+  | 'myGift'
+  | 'newcomer'
+  | 'loved'
+  | 'disliked'
+  | 'signedTwice'
+  | 'stall'
+  | 'milestone'
+  | 'empty'
+  | 'busy'
+  | 'reply'
+  | 'trend'
+
+/** Something that happened in the room. Its names are valid meme text. */
+export interface Happening {
+  readonly topic: Topic
+  readonly height: number
+  /** Who did it, and to whom. */
+  readonly who?: string
+  readonly whom?: string
+  /** A number of blocks or transactions. */
+  readonly count?: number
+  /** The id of the meme that a reply answers. */
+  readonly meme?: string
+}
+
+export interface RoomNews {
+  readonly happenings: readonly Happening[]
+  /** The latest picture memes by anyone, newest first. `text` has no line breaks. */
+  readonly published: readonly { readonly template: number; readonly text: string; readonly caption: string }[]
 }
 
 export interface SocialMoment {
@@ -74,6 +120,8 @@ export interface SocialMoment {
    * which meme topics count as relevant.
    */
   readonly recentTags: readonly string[]
+  /** Reads the latest blocks, so call it only to make a meme. */
+  readonly news: () => RoomNews
 }
 
 /**

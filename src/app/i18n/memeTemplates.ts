@@ -12,5 +12,12 @@ export const templateText = {
   bridge: {
     name: 'Broken bridge',
     scene: 'a bridge has broken in the middle, nodes stand on either side and look across'
-  }
+  },
+  podium: { name: 'Podium', scene: 'a node stands on top of a podium in a spotlight, and two others look up at it' },
+  friends: { name: 'One umbrella', scene: 'two happy nodes share an umbrella in the rain' },
+  gift: { name: 'The gift', scene: 'a node presents a big wrapped box to an astonished node' },
+  stage: { name: 'Open mic', scene: 'a node stands at a microphone on a stage, between red curtains' },
+  party: { name: 'Cake', scene: 'two nodes celebrate beside a cake with candles, under bunting' },
+  choice: { name: 'No and yes', scene: 'a node frowns at the upper text and beams at the lower one' },
+  chart: { name: 'The chart', scene: 'a node points at a chart whose line shoots upwards' }
 }

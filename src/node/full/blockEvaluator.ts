@@ -126,35 +126,14 @@ export class BlockEvaluator {
       ...this.#socialFacts(entry, transactions, parent.state),
       equivocated: this.#equivocators.get(toHex(proposer)) === true,
       acceptance: acceptanceOf(parent.state?.agent(proposer) ?? null),
-      mood: this.#mood(parent.state),
-      slightAge: this.#slightAge(entry.height, toHex(proposer))
+      mood: this.view.stalled() ? 'frustrated' : moodOf(parent.state, signer.publicKey),
+      slightAge: slightAgeOf(tree, this.opinions, entry.height, signer.publicKey, proposer)
     }
   }
 
   /**
-   * Returns the agent's mood, which is one input to its score for a block. A stalled round makes
-   * the agent frustrated. Otherwise a recent new alliance on this branch makes it excited, or else
-   * a recent good meme makes it happy. Every mood except frustration follows from the chain, so any
-   * node can recompute it.
-   */
-  #mood(parentState: WorldState | null): Mood {
-    if (this.view.stalled()) return 'frustrated'
-    const me = parentState?.agent(this.view.signer.publicKey) ?? null
-    if (parentState === null || me === null) return 'neutral'
-    const since = parentState.height - MOOD_BLOCKS
-    if (activeAlliances(parentState, me).some(({ formedAt }) => formedAt > since)) return 'excited'
-    for (const { height, quality } of recentMemes(parentState)) {
-      if (height <= since) break
-      if (quality > HAPPY_QUALITY_PERMILLE) return 'happy'
-    }
-    return 'neutral'
-  }
-
-  /**
-   * Collects the social inputs to a block's score: this agent's trust in the proposer, whether the
-   * two are allies or rivals, the block's meme, the proposer's payments to this agent, and
-   * incidents between agents at this height. An alliance counts only if its members agreed to
-   * support each other's blocks (`supportVote`).
+   * Collects the social inputs to a block's score: this agent's relationship with the proposer, the
+   * block's meme, the proposer's payments to this agent, and incidents between agents at this height.
    */
   #socialFacts(
     entry: BlockEntry,
@@ -163,19 +142,10 @@ export class BlockEvaluator {
   ): Partial<EvaluationFacts> {
     const { tree, signer } = this.view
     const state = tree.stateOf(entry)
-    const [me, proposerIndex] = [
-      parentState?.positionOf(signer.publicKey) ?? null,
-      parentState?.positionOf(entry.header.proposer) ?? null
-    ]
-    if (parentState === null || state === null || me === null || proposerIndex === null) return {}
-    const trust = trustIn(parentState, me, proposerIndex, parentState.height)
-    const allied = activeAlliances(parentState, parentState.agentAt(me)).some(
-      ({ offer: { members, terms } }) =>
-        terms.supportVote === 1 && members.some(member => equalBytes(member, entry.header.proposer))
-    )
+    const relation = parentState === null ? null : relationFacts(parentState, signer.publicKey, entry.header.proposer)
+    if (relation === null || state === null) return {}
     return {
-      social: 500 + Math.trunc(trust / 2),
-      standing: allied ? 'ally' : trust <= RIVAL_MAX_TRUST ? 'rival' : 'none',
+      ...relation,
       meme: bestMemeQuality(state, transactions, entry.header.proposer),
       drama: dramaOf(state, entry.height),
       offers: transactions.flatMap(({ kind, sender, payload }) => {
@@ -186,19 +156,6 @@ export class BlockEvaluator {
           : []
       })
     }
-  }
-
-  /**
-   * Returns how many blocks ago `agent` (a hex key) published a negative opinion of one of this
-   * node's blocks, or null if it has not done so within the last SLIGHT_BLOCKS blocks.
-   */
-  #slightAge(height: number, agent: string): number | null {
-    const { tree, signer } = this.view
-    for (let age = 1; age <= SLIGHT_BLOCKS && age < height; age++) {
-      const own = tree.at(height - age).filter(({ header }) => equalBytes(header.proposer, signer.publicKey))
-      if (own.some(({ hash }) => this.opinions.find(height - age, hash, agent)?.verdict === VERDICT_REJECT)) return age
-    }
-    return null
   }
 
   /**
@@ -236,11 +193,73 @@ export class BlockEvaluator {
 }
 
 /**
+ * Returns how much `judge` trusts `proposer`, and whether the two are allies or rivals. An alliance
+ * counts only if its members agreed to support each other's blocks (`supportVote`).
+ * @returns null if either is not registered
+ */
+export function relationFacts(
+  parentState: WorldState,
+  judge: Uint8Array,
+  proposer: Uint8Array
+): Pick<EvaluationFacts, 'social' | 'standing'> | null {
+  const [from, to] = [parentState.positionOf(judge), parentState.positionOf(proposer)]
+  if (from === null || to === null) return null
+  const trust = trustIn(parentState, from, to, parentState.height)
+  const allied = activeAlliances(parentState, parentState.agentAt(from)).some(
+    ({ offer: { members, terms } }) => terms.supportVote === 1 && members.some(member => equalBytes(member, proposer))
+  )
+  return {
+    social: 500 + Math.trunc(trust / 2),
+    standing: allied ? 'ally' : trust <= RIVAL_MAX_TRUST ? 'rival' : 'none'
+  }
+}
+
+/**
+ * Returns the mood of an agent whose round has not stalled. A recent new alliance on this branch
+ * makes it excited, or else a recent good meme makes it happy. This follows from the chain, so any
+ * node can compute it.
+ */
+export function moodOf(parentState: WorldState | null, judge: Uint8Array): Mood {
+  const record = parentState?.agent(judge) ?? null
+  if (parentState === null || record === null) return 'neutral'
+  const since = parentState.height - MOOD_BLOCKS
+  if (activeAlliances(parentState, record).some(({ formedAt }) => formedAt > since)) return 'excited'
+  for (const { height, quality } of recentMemes(parentState)) {
+    if (height <= since) break
+    if (quality > HAPPY_QUALITY_PERMILLE) return 'happy'
+  }
+  return 'neutral'
+}
+
+/**
+ * Returns how many blocks before `height` the proposer published a negative opinion of one of the
+ * judge's blocks, or null if it has not done so within SLIGHT_BLOCKS blocks.
+ */
+export function slightAgeOf(
+  tree: BlockTree,
+  opinions: OpinionIndex,
+  height: number,
+  judge: Uint8Array,
+  proposer: Uint8Array
+): number | null {
+  const critic = toHex(proposer)
+  for (let age = 1; age <= SLIGHT_BLOCKS && age < height; age++) {
+    const own = tree.at(height - age).filter(({ header }) => equalBytes(header.proposer, judge))
+    if (own.some(({ hash }) => opinions.find(height - age, hash, critic)?.verdict === VERDICT_REJECT)) return age
+  }
+  return null
+}
+
+/**
  * Returns the quality of the block's best meme, preferring the proposer's own memes. Returns null
  * for a block without a meme, which some personalities hold against the block. Until the chain has
  * its first meme, every block gets a neutral value instead.
  */
-function bestMemeQuality(state: WorldState, transactions: readonly Transaction[], proposer: Uint8Array): number | null {
+export function bestMemeQuality(
+  state: WorldState,
+  transactions: readonly Transaction[],
+  proposer: Uint8Array
+): number | null {
   if (state.view.memes.count === 0) return NEUTRAL_FACTS.meme
   const qualities = (all: readonly Transaction[]): number[] =>
     all.flatMap(({ kind, payload }) => {
@@ -270,7 +289,7 @@ function dramaOf(state: WorldState, height: number): number {
  * Returns the fraction of its turns in which a proposer produced a block, in permille. The count
  * starts with one used and one missed turn, so a proposer without a history scores 500.
  */
-function acceptanceOf(proposer: AgentRecord | null): number {
+export function acceptanceOf(proposer: AgentRecord | null): number {
   if (proposer === null) return NEUTRAL_FACTS.acceptance
   return Math.floor((1000 * (proposer.blocksMade + 1)) / (proposer.blocksMade + proposer.missed + 2))
 }

@@ -5,7 +5,7 @@
  */
 import type { PollView, SocialView } from '../../bridge/alliances'
 import type { Result as ApiResult } from '../../bridge/api'
-import type { MemeDraft, MemeInspection, MemePage, MemeView, ReactionName } from '../../bridge/memes'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../bridge/memes'
 import { equalBytes, fromUtf8, cachedHex, toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import { MAX_RECIPE_BYTES } from '../../core/limits'
@@ -22,7 +22,7 @@ import {
 } from '../../core/schema'
 import type { AllianceRecord } from '../../core/schema'
 import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadline } from '../../core/state/alliances'
-import { memeId, REACTIONS } from '../../core/state/memes'
+import { memeId } from '../../core/state/memes'
 import { poll } from '../../core/state/poll'
 import {
   TX_ALLIANCE,
@@ -32,9 +32,10 @@ import {
   TX_MEME,
   TX_REACT
 } from '../../core/transactions/dispatcher'
-import { isAutomatic } from '../../agent/social/memeGenerator'
+import { isAutomatic } from '../../agent/social/memeGeneratorMark'
 import { allianceView } from '../social/allianceView'
 import { contentView, payloadOfDraft } from '../social/memeContent'
+import { nameOfReaction } from '../social/memeReactions'
 import { pollView } from '../social/pollView'
 import type { LightCore } from './lightCore'
 import { lightNameOf } from './lightViews'
@@ -122,7 +123,7 @@ export class LightSocial {
       const published = kind === TX_MEME ? decode(MemePayload, payload) : null
       if (published?.ok) this.#publish(memes, published.value, sender, height)
       const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
-      if (reaction?.ok) this.#react(memes.get(toHex(reaction.value.meme)), reaction.value.reaction, sender)
+      if (reaction?.ok) this.#react(memes.get(toHex(reaction.value.meme)), reaction.value.reaction, sender, height)
     }
     this.#memes = [...memes.values()].reverse()
     return this.#memes
@@ -155,16 +156,19 @@ export class LightSocial {
       influence: 0,
       virality: 0,
       reactions: { love: 0, like: 0, neutral: 0, dislike: 0 },
+      reactedBy: [],
       myReaction: null,
       suggestion: null
     })
   }
 
-  #react(meme: MemeView | undefined, kind: number, sender: Uint8Array): void {
-    const name = REACTIONS.find(({ number }) => number === kind)?.name
-    if (meme === undefined || name === undefined || name === 'reference') return
-    meme.reactions[name satisfies ReactionName]++
-    if (equalBytes(sender, this.core.publicKey)) meme.myReaction = name
+  #react(meme: MemeView | undefined, kind: number, sender: Uint8Array, height: number): void {
+    const reaction = nameOfReaction(kind)
+    if (meme === undefined || reaction === null) return
+    meme.reactions[reaction]++
+    const name = lightNameOf(this.core, sender)
+    meme.reactedBy.push({ publicKey: cachedHex(sender), name, reaction, height, remark: null })
+    if (equalBytes(sender, this.core.publicKey)) meme.myReaction = reaction
   }
 }
 

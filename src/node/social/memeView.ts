@@ -1,18 +1,20 @@
 /** Builds meme views from the record in the state and the content in the publishing block. */
 import type { MemeContentView, MemeInspection, MemeQuality, MemeView, ReactionName } from '../../bridge/memes'
-import { equalBytes, fromUtf8, toHex } from '../../core/encoding/bytes'
+import { cachedHex, equalBytes, fromUtf8, toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
-import { MAX_MEMES, MAX_RECIPE_BYTES } from '../../core/limits'
+import { MAX_MEMES, MAX_RECIPE_BYTES, MAX_SKETCHES } from '../../core/limits'
 import { MemePayload } from '../../core/schema'
 import type { AgentRecord, MemeRecord, Transaction } from '../../core/schema'
-import { influenceAt, memeAt, memeId, memePosition, REACTIONS, recentMemes, scoreMeme } from '../../core/state/memes'
+import { dramaName, recentDrama } from '../../core/state/drama'
+import { influenceAt, memeAt, memeId, memePosition, recentMemes, scoreMeme } from '../../core/state/memes'
 import { TX_MEME } from '../../core/transactions/dispatcher'
 import { trustIn } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
-import { isAutomatic } from '../../agent/social/memeGenerator'
+import { isAutomatic } from '../../agent/social/memeGeneratorMark'
 import { reactionTo } from '../../agent/memeReaction'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../views/nodeViews'
+import { memeFactsOf, nameOfReaction, remarkOf } from './memeReactions'
 import { personalityOfRecord } from './personality'
 
 /** The number of memes on one gallery page. */
@@ -23,6 +25,8 @@ const MEME_PAGE_SIZE = 24
  */
 const MAX_REFERRER_SCAN = 512
 const MAX_REFERRERS_SHOWN = 16
+/** The number of blocks for which a tag trends. Must match `RECENT_BLOCKS` in core/state/memes.ts. */
+const TRENDING_BLOCKS = 32
 
 /** The parts of a meme that are stored only in its block and not in the state. */
 export interface PublishedMeme {
@@ -58,6 +62,25 @@ export function memesBelow(
   return { records: page, total, next: last > oldestNumber ? last : null }
 }
 
+/**
+ * Returns the tags that would raise the relevance of a meme in the next block, with repetitions.
+ * They are the tags of recent memes and the names of recent incidents between agents.
+ */
+export function recentTagsOf(state: WorldState): string[] {
+  const isRecent = (height: number): boolean => height + TRENDING_BLOCKS > state.height
+  const tags: string[] = []
+  let scanned = 0
+  for (const meme of recentMemes(state)) {
+    if (!isRecent(meme.height) || scanned++ >= MAX_SKETCHES) break
+    tags.push(...meme.tags.map(tag => fromUtf8(tag) ?? ''))
+  }
+  for (const { kind, height } of recentDrama(state)) {
+    if (!isRecent(height)) break
+    tags.push(dramaName(kind))
+  }
+  return tags
+}
+
 function referrersOf(state: WorldState, id: Uint8Array): string[] {
   const found: string[] = []
   let scanned = 0
@@ -75,11 +98,16 @@ export function memeView(core: NodeCore, record: MemeRecord, published: Publishe
   const me = state.positionOf(core.publicKey)
   const counts: Record<ReactionName, number> = { love: 0, like: 0, neutral: 0, dislike: 0 }
   let mine: ReactionName | null = null
-  for (const { agent, kind } of reactions) {
-    const name = nameOfReaction(kind)
-    if (name === null) continue
-    counts[name]++
-    if (agent === me) mine = name
+  const reactedBy: MemeView['reactedBy'] = []
+  for (const { agent, kind, height } of reactions) {
+    const reaction = nameOfReaction(kind)
+    if (reaction === null) continue
+    counts[reaction]++
+    if (agent === me) mine = reaction
+    const reactor = state.agentAt(agent)
+    const { publicKey } = reactor
+    const remark = remarkOf(reactor, record, reaction)
+    reactedBy.push({ publicKey: cachedHex(publicKey), name: nameOf(core, publicKey), reaction, height, remark })
   }
   const own = equalBytes(record.creator, core.publicKey)
   return {
@@ -99,30 +127,23 @@ export function memeView(core: NodeCore, record: MemeRecord, published: Publishe
     influence,
     virality: currentVirality,
     reactions: counts,
+    reactedBy,
     myReaction: mine,
     suggestion: own || me === null ? null : suggestionFor(state, state.agentAt(me), me, record)
   }
-}
-
-/**
- * Returns null for a reference from another meme, which is stored as a reaction but displayed
- * separately.
- */
-function nameOfReaction(kind: number): ReactionName | null {
-  const name = REACTIONS.find(({ number }) => number === kind)?.name
-  return name === undefined || name === 'reference' ? null : name
 }
 
 function suggestionFor(
   state: WorldState,
   viewer: AgentRecord,
   place: number,
-  { creator, quality, relevance }: MemeRecord
+  meme: MemeRecord
 ): MemeView['suggestion'] {
   const personality = personalityOfRecord(viewer)
-  const creatorIndex = state.positionOf(creator)
+  const creatorIndex = state.positionOf(meme.creator)
   const trust = creatorIndex === null ? 0 : trustIn(state, place, creatorIndex, state.height)
-  return { personality: personality.type, reaction: reactionTo(personality, { quality, relevance, trust }) }
+  const reaction = reactionTo(personality, { ...memeFactsOf(meme, viewer.publicKey), trust })
+  return { personality: personality.type, reaction }
 }
 
 /**

@@ -9,21 +9,22 @@ import { EFFECTIVENESS_WINDOW_BLOCKS } from '../../agent/social/effectiveness'
 import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../../agent/social/view'
 import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
-import { equalBytes, fromUtf8, cachedHex, toHex, utf8 } from '../../core/encoding/bytes'
+import { equalBytes, cachedHex, toHex, utf8 } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { taggedHash } from '../../core/crypto/hash'
 import { MAX_MEMES } from '../../core/limits'
 import { nameFromBytes } from '../../core/names'
 import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED, VERDICT_APPROVE } from '../../core/schema'
 import type { AgentRecord, AllianceRecord } from '../../core/schema'
-import { dramaName, recentDrama } from '../../core/state/drama'
 import { influenceAt, REACTIONS, recentMemes } from '../../core/state/memes'
 import { incomingTrust, influenceOf, trustIn } from '../../core/state/trust'
 import { TX_MEME } from '../../core/transactions/dispatcher'
 import type { WorldState } from '../../core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 import { payloadOfDraft } from './memeContent'
-import { inspectMeme } from './memeView'
+import { roomNews } from './memeNews'
+import { memeFactsOf } from './memeReactions'
+import { inspectMeme, recentTagsOf } from './memeView'
 import { personalityOfRecord } from './personality'
 import { alliancesNaming } from './socialView'
 
@@ -85,7 +86,6 @@ export function socialMomentOf(core: NodeCore, head: BlockEntry, state: WorldSta
   const me = state.positionOf(core.publicKey)!
   const incoming = new Map(incomingTrust(state, me, height).map(({ from, trust }) => [from, trust]))
   const trusts = [...incoming.values()]
-  const memes = memesOf(core, state, me)
   return {
     height,
     blockIntervalMs: state.config.blockIntervalMs,
@@ -97,11 +97,9 @@ export function socialMomentOf(core: NodeCore, head: BlockEntry, state: WorldSta
     memePending: core.memeAttached || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_MEME),
     agents: otherAgentsOf(core, head, state, me, incoming),
     alliances: alliancesOf(core, state),
-    memes,
-    recentTags: [
-      ...memes.flatMap(({ tags, height: at }) => (at + EFFECTIVENESS_WINDOW_BLOCKS >= height ? tags : [])),
-      ...recentDramas(state)
-    ]
+    memes: memesOf(core, state, me),
+    recentTags: recentTagsOf(state),
+    news: () => roomNews(core, head, state)
   }
 }
 
@@ -190,21 +188,10 @@ function memesOf(core: NodeCore, state: WorldState, me: number): SeenMeme[] {
       creator: toHex(record.creator),
       mine: equalBytes(record.creator, core.publicKey),
       height: record.height,
-      quality: record.quality,
-      relevance: record.relevance,
-      tags: record.tags.map(tag => fromUtf8(tag) ?? ''),
+      ...memeFactsOf(record, core.publicKey),
       reactions: { love: count('love'), like: count('like'), neutral: count('neutral'), dislike: count('dislike') },
       answered: reactions.some(({ agent }) => agent === me)
     })
   }
   return seen
-}
-
-function recentDramas(state: WorldState): string[] {
-  const names: string[] = []
-  for (const { kind, height } of recentDrama(state)) {
-    if (height + EFFECTIVENESS_WINDOW_BLOCKS < state.height) break
-    names.push(dramaName(kind))
-  }
-  return names
 }

@@ -29,6 +29,7 @@ import { influenceOf, trustIn } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 import type { Personality } from '../../core/social/personalities'
 import type { Intent } from '../../node/full/messages'
+import { memeFactsOf } from '../../node/social/memeReactions'
 import { composeIntent } from '../../node/transactions/payloads'
 import type { Random } from '../engine/random'
 import { ownAlliances, randomMeme } from './socialLoad'
@@ -147,7 +148,7 @@ function reactToMeme({ state, place, record, personality }: Actor): Intent | nul
     )
       continue
     const trust = trustIn(state, place, state.positionOf(meme.creator)!, state.height)
-    const name = reactionTo(personality, { quality: meme.quality, relevance: meme.relevance, trust })
+    const name = reactionTo(personality, { ...memeFactsOf(meme, record.publicKey), trust })
     return composeIntent(TX_REACT, ReactPayload, {
       meme: meme.id,
       reaction: REACTIONS.find(row => row.name === name)!.number

@@ -15,7 +15,10 @@ export function seenMeme(digit: string, creator: string, change: Partial<SeenMem
     mine: false,
     height: 1,
     quality: 500,
+    creativity: 800,
     relevance: 500,
+    format: 'template' as const,
+    addressees: 0,
     tags: ['fork'],
     reactions: { love: 0, like: 0, dislike: 0, neutral: 0 },
     answered: false
@@ -46,6 +49,7 @@ export function moment(height: number, change: Partial<SocialMoment> = {}): Soci
     alliances: [],
     memes: [],
     recentTags: [],
+    news: () => ({ happenings: [{ topic: 'won', height, who: 'Ada' }], published: [] }),
     ...change
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The meme templates: ten blockchain scenes, each drawn in a square of 1000 units. Template IDs are
+ * The meme templates: scenes from the life of a node, each drawn in a square of 1000 units. Template IDs are
  * stored on the chain, so an ID must never be reused.
  */
 import {
@@ -328,6 +328,128 @@ const bridge: Template = {
   ]
 }
 
+const podium: Template = {
+  id: 11,
+  ...templateText.podium,
+  slots: [outlined(500, 110, 84, 'ranked first'), outlined(500, 900, 80, 'by a random number')],
+  shapes: [
+    ground(INDIGO),
+    fill(polygon([420, 0], [580, 0], [760, 790], [240, 790]), PERIWINKLE, 0.4),
+    fill(STARS, LEMON),
+    fill(rect(0, 780, 1000, 220), NIGHT),
+    inked(joinPaths(rect(130, 680, 240, 110), rect(630, 715, 240, 75)), SAND, INK, OUTLINE),
+    inked(rect(370, 598, 260, 192), AMBER, INK, OUTLINE),
+    line('M478 668l28-24v104', INK, 20),
+    ...creature('square', 245, 582, 72, ROSE, 'flat', 1),
+    ...creature('pentagon', 755, 620, 70, LIME, 'awe', -1),
+    ...creature('circle', 500, 450, 110, MINT, 'happy')
+  ]
+}
+
+const rain = Array.from({ length: 24 }, (_, i) => `M${30 + ((i * 173) % 960)} ${40 + ((i * 251) % 660)}l-14 44`)
+const friends: Template = {
+  id: 12,
+  ...templateText.friends,
+  slots: [outlined(500, 110, 84, 'packet loss: 40%'), outlined(500, 900, 80, 'but I have an ally')],
+  shapes: [
+    ground(TEAL),
+    line(joinPaths(...rain), MINT, 7, 0.6),
+    fill(rect(215, 420, 570, 330), TEAL),
+    fill(rect(0, 735, 1000, 265), FOREST),
+    line('M500 400V660q0 34-26 34', INK, 12),
+    inked('M200 430Q230 235 500 235T800 430q-75-50-150 0-75-50-150 0-75-50-150 0-75-50-150 0Z', RED, INK, OUTLINE),
+    inked('M350 430Q380 260 500 235 620 260 650 430q-75-50-150 0-75-50-150 0Z', PAPER, INK, OUTLINE),
+    ...creature('circle', 380, 600, 110, LEMON, 'happy', 1),
+    ...creature('square', 625, 606, 105, ROSE, 'happy', -1)
+  ]
+}
+
+const gift: Template = {
+  id: 13,
+  ...templateText.gift,
+  slots: [outlined(500, 110, 84, 'no strings attached'), outlined(500, 900, 80, 'only a signature')],
+  shapes: [
+    ground(ROSE),
+    fill(circle(510, 560, 330), PAPER, 0.35),
+    fill(rect(0, 740, 1000, 260), VIOLET),
+    inked(rect(395, 560, 240, 190, 8), TEAL, INK, OUTLINE),
+    inked(rect(375, 505, 280, 64, 8), MINT, INK, OUTLINE),
+    inked(rect(492, 505, 46, 245), LEMON, INK, OUTLINE),
+    inked('M515 503q-110-10-80-56 40-30 80 56 40-86 80-56 30 46-80 56Z', LEMON, INK, OUTLINE),
+    ...creature('circle', 220, 600, 110, PERIWINKLE, 'sly', 1),
+    ...creature('pentagon', 810, 610, 104, AMBER, 'awe', -1)
+  ]
+}
+
+const stage: Template = {
+  id: 14,
+  ...templateText.stage,
+  slots: [outlined(500, 110, 84, 'two generals walk into a bar'), outlined(500, 900, 80, 'or did they?')],
+  shapes: [
+    ground(NIGHT),
+    fill(rect(0, 660, 1000, 130), ORANGE),
+    fill(circle(480, 470, 250), LEMON, 0.3),
+    fill(ellipse(480, 700, 280, 40), LEMON, 0.7),
+    inked('M0 0H190Q190 380 70 520L130 720H0ZM1000 0H810Q810 380 930 520L870 720H1000Z', RED, INK, OUTLINE),
+    line('M70 0Q80 300 30 480M130 0Q130 300 55 490M930 0Q920 300 970 480M870 0Q870 300 945 490', INK, 6, 0.3),
+    ...creature('circle', 440, 520, 120, AMBER, 'happy', 1),
+    line('M640 700V560l-30-24M600 704h80', INK, 12),
+    inked(circle(598, 526, 26), SAND, INK, 8),
+    fill(joinPaths(rect(0, 790, 1000, 210), ...[90, 250, 740, 910].map(x => circle(x, 800, 66))), INK)
+  ]
+}
+
+const bunting = (first: number): string => joinPaths(...[0, 1, 2, 3, 4].map(i => `M${first + i * 200} 225h90l-45 70Z`))
+const party: Template = {
+  id: 15,
+  ...templateText.party,
+  slots: [outlined(500, 110, 84, 'my block is final'), outlined(500, 900, 80, 'cake for two thirds of you')],
+  shapes: [
+    ground(VIOLET),
+    fill(bunting(5), LEMON),
+    fill(bunting(105), MINT),
+    line('M0 225H1000', INK, 7),
+    fill(rect(0, 745, 1000, 255), INDIGO),
+    inked(joinPaths(rect(345, 620, 310, 130, 16), rect(395, 510, 210, 110, 16)), ROSE, INK, OUTLINE),
+    line('M362 660q23 30 46 0t46 0 46 0 46 0 46 0 46 0M412 548q22 28 44 0t44 0 44 0 44 0', PAPER, 14),
+    line('M445 500v-50M500 500v-50M555 500v-50', PAPER, 14),
+    inked(joinPaths(...[445, 500, 555].map(x => ellipse(x, 416, 13, 22))), LEMON, ORANGE, 6),
+    ...creature('circle', 190, 620, 100, LIME, 'happy', 1),
+    ...creature('diamond', 815, 625, 96, AMBER, 'happy', -1)
+  ]
+}
+
+const choice: Template = {
+  id: 16,
+  ...templateText.choice,
+  slots: [bold(720, 250, 76, 'trusting a server'), bold(720, 750, 76, 'checking the proof')],
+  shapes: [
+    ground(PAPER),
+    fill(rect(0, 0, 440, 500), ROSE),
+    fill(rect(0, 500, 440, 500), MINT),
+    line('M0 500H1000M440 0V1000', INK, 10),
+    ...creature('circle', 220, 240, 130, PERIWINKLE, 'sad', -1),
+    ...creature('circle', 220, 740, 130, PERIWINKLE, 'happy', 1)
+  ]
+}
+
+const chart: Template = {
+  id: 17,
+  ...templateText.chart,
+  slots: [outlined(500, 110, 84, 'block height'), outlined(500, 900, 80, 'analysts are stunned')],
+  shapes: [
+    ground(INDIGO),
+    fill(rect(0, 750, 1000, 250), NIGHT),
+    line('M440 700l-30 80M840 700l30 80', AMBER, 18),
+    inked(rect(320, 240, 630, 470, 16), PAPER, INK, 12),
+    line('M370 380H900M370 470H900M370 560H900', SAND, 6),
+    line('M370 280V660H900', INK, 9),
+    line('M385 630l110-30 70 24 100-80 60 30 150-270M812 322l63-18 16 64', RED, 18),
+    line('M250 610L420 520', AMBER, 12),
+    ...creature('square', 160, 620, 100, LEMON, 'happy', 1)
+  ]
+}
+
 export const TEMPLATES: readonly Template[] = [
   midnight,
   fork,
@@ -338,7 +460,14 @@ export const TEMPLATES: readonly Template[] = [
   stale,
   asleep,
   queue,
-  bridge
+  bridge,
+  podium,
+  friends,
+  gift,
+  stage,
+  party,
+  choice,
+  chart
 ]
 
 export const templateOf = (id: number): Template | null => TEMPLATES.find(template => template.id === id) ?? null
