@@ -23,11 +23,13 @@ export interface CastMember {
   readonly habits: {
     /** The mean number of blocks between two of its memes. */
     readonly memeInterval: number
-    /** The number of blocks between two gestures (supporting or opposing an agent). */
+    /** The mean number of blocks between two gestures (supporting or opposing an agent). */
     readonly gestureInterval: number
     /** The number of blocks for which it resents a broken alliance. */
     readonly grudgeBlocks: number
-    /** Whether it comes to trust those who trust it. Every bot returns distrust. */
+    /** How far below zero an agent's trust in it may fall before it returns the distrust. */
+    readonly tolerance: number
+    /** Whether it comes to trust people who trust it or ally with it. */
     readonly returnsKindness: boolean
     /** Whether it allies only with agents that have paid it or gained influence. */
     readonly isChoosy: boolean
@@ -41,13 +43,13 @@ export const CAST: readonly CastMember[] = [
     likes: 'Wants a good meme in every block.',
     personality: {
       type: 'memetic',
-      weights: { technical: 100, social: 400, meme: 500, extra: 0 },
+      weights: { technical: 50, social: 450, meme: 500, extra: 0 },
       extra: 'none',
-      threshold: 540,
-      chaos: 50,
+      threshold: 495,
+      chaos: 20,
       traits: { chaos: 500, meme: 1000, alliance: 500, drama: 500, reason: 300 }
     },
-    habits: { memeInterval: 12, gestureInterval: 6, grudgeBlocks: 30, returnsKindness: true, isChoosy: false }
+    habits: { memeInterval: 12, gestureInterval: 2, grudgeBlocks: 30, tolerance: 100, returnsKindness: false, isChoosy: false }
   },
   {
     name: 'DivaBot',
@@ -57,10 +59,10 @@ export const CAST: readonly CastMember[] = [
       weights: { technical: 100, social: 800, meme: 100, extra: 0 },
       extra: 'none',
       threshold: 710,
-      chaos: 50,
+      chaos: 40,
       traits: { chaos: 500, meme: 600, alliance: 700, drama: 600, reason: 100 }
     },
-    habits: { memeInterval: 20, gestureInterval: 2, grudgeBlocks: 120, returnsKindness: true, isChoosy: false }
+    habits: { memeInterval: 20, gestureInterval: 2, grudgeBlocks: 120, tolerance: 0, returnsKindness: true, isChoosy: false }
   },
   {
     name: 'BaronBot',
@@ -73,9 +75,15 @@ export const CAST: readonly CastMember[] = [
       chaos: 20,
       traits: { chaos: 200, meme: 300, alliance: 900, drama: 300, reason: 800 }
     },
-    habits: { memeInterval: 32, gestureInterval: 6, grudgeBlocks: 60, returnsKindness: false, isChoosy: true }
+    habits: { memeInterval: 32, gestureInterval: 12, grudgeBlocks: 60, tolerance: 100, returnsKindness: false, isChoosy: true }
   }
 ]
+
+/**
+ * The timing of the chaos room that a visitor shares with the cast. A vote that is held back for
+ * three slots still fits into one block interval, so disagreement does not slow the room down.
+ */
+export const CHAOS_ROOM = { blockIntervalMs: 2000, slotMs: 500 } as const
 
 /** Earlier releases numbered their bots. A name cannot change on the chain, so these names remain. */
 const NUMBERED_NAME = /^Practice-(\d+)$/

@@ -22,17 +22,16 @@ const file = (name: string): string =>
 describe('preset files', () => {
   const KIB = 1024
   it.each([
-    ['basic', 10_000, 128 * KIB, 100, true, 500, 'template', [], false, 300, 'reciprocal'],
-    ['meme', 10_000, 128 * KIB, 60, true, 700, 'adaptive', ['memetic', 'dramatic'], true, 400, 'cooperative'],
-    ['social', 10_000, 128 * KIB, 60, true, 400, 'targeted', ['emotional', 'neutral'], true, 200, 'loyal'],
+    ['basic', 128 * KIB, 100, true, 500, 'template', [], false, 300, 'reciprocal'],
+    ['meme', 128 * KIB, 60, true, 700, 'adaptive', ['memetic', 'dramatic'], true, 400, 'cooperative'],
+    ['social', 128 * KIB, 60, true, 400, 'targeted', ['emotional', 'neutral'], true, 200, 'loyal'],
     // The project's original specification gives this preset 512 KiB blocks. That exceeds the
     // chain's maximum block size, so the preset uses the maximum.
-    ['performance', 2_000, 256 * KIB, 500, false, 0, 'template', [], false, 0, 'hermit']
+    ['performance', 256 * KIB, 500, false, 0, 'template', [], false, 0, 'hermit']
   ] as const)(
     'parses the %s preset to its specified values',
     (
       name,
-      blockIntervalMs,
       maxBlockSize,
       maxTransactions,
       enabled,
@@ -45,7 +44,8 @@ describe('preset files', () => {
     ) => {
       expect(configOf(file(name))).toEqual({
         ...DEFAULT_CONFIG,
-        blockIntervalMs,
+        // A pause between blocks would skip turns in any room that is faster than the pause.
+        blockIntervalMs: 0,
         maxBlockSize,
         maxTransactions,
         meme: { enabled, qualityThreshold, creationStrategy, targetPersonalities: targets },

@@ -121,6 +121,22 @@ describe('SocialCycle alliances', () => {
     expect(intentKinds).toEqual(['decline-alliance', 'interact'])
   })
 
+  it('names the setting that made it decline an offer or ask nobody, until the configuration changes', () => {
+    const cycle = new SocialCycle()
+    const agents = [otherAgent('2', 'lawful', { influence: 350 }), otherAgent('3', 'memetic')]
+    const shortfall = { setting: 'social_config.influence_threshold', agent: { name: '2' }, found: 350, required: 400 }
+    const offer = alliance('a', '2', 'offered-to-me')
+    step(cycle, social, moment(10, { agents, alliances: [offer] }))
+    step(cycle, social, moment(11, { agents }))
+    expect(cycle.status(social).restraints).toMatchObject([
+      { kind: 'ally', height: 11, ...shortfall },
+      { kind: 'offer', height: 10, offer: offer.id, ...shortfall }
+    ])
+    const relaxed = configOf({}, { allianceFormation: true, relationshipStrategy: 'loyal' })
+    step(cycle, relaxed, moment(12, { agents }))
+    expect(cycle.status(relaxed).restraints).toEqual([])
+  })
+
   it('logs when an alliance becomes active and when it ends', () => {
     const cycle = new SocialCycle()
     step(cycle, social, moment(10, { alliances: [alliance('a', '2', 'active', '0')] }))
@@ -195,7 +211,9 @@ describe('SocialCycle memes', () => {
   it('attaches a meme to a block only if its quality reaches the threshold', () => {
     const lively = moment(10, { recentTags: ['fork', 'vote', 'tea', 'cat'] })
     expect(step(new SocialCycle(), on, lively, 500)).toMatchObject([{ kind: 'meme', attach: true }])
-    expect(step(new SocialCycle(), on, lively, 499)).toEqual([])
+    const cycle = new SocialCycle()
+    expect(step(cycle, on, lively, 499)).toEqual([])
+    expect(cycle.status(on).restraints).toMatchObject([{ kind: 'meme', found: 499, required: 500, draft: {} }])
     expect(step(new SocialCycle(), on, moment(10), 499)).toMatchObject([{ kind: 'meme', attach: false }])
   })
 

@@ -8,17 +8,18 @@
  */
 import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
-import { compatibility, PROPOSE_ABOVE, suggestAllies } from '../allies'
+import { PROPOSE_ABOVE, suggestAllies } from '../allies'
 import type { Candidate, Suggestion } from '../allies'
 import type { MemeStrategy, ProducerConfig } from '../config/config'
 import { reactionTo } from '../memeReaction'
 import { memeEffectiveness, socialEffectiveness, weakestArea, EFFECTIVENESS_WINDOW_BLOCKS } from './effectiveness'
 import type { Effectiveness } from './effectiveness'
-import type { SocialStatus, SocialLogEntry } from './status'
+import type { Restraint, SocialStatus, SocialLogEntry } from './status'
 import { makeMeme, PLAIN_STRATEGIES, preferencesOf } from './memeGenerator'
 import type { DraftContext, PlainStrategy, Preference, Rewards } from './memeGenerator'
-import { acceptsOffer, chooseGesture, allianceToLeave } from './relations'
-import type { SeededRandom, SocialMoment } from './view'
+import { allianceToLeave, byKey, chooseGesture, obstacleToAccepting, obstacleToAsking } from './relations'
+import type { Obstacle } from './relations'
+import type { OtherAgent, SeededRandom, SeenAlliance, SeenMeme, SocialMoment } from './view'
 
 /**
  * The minimum number of blocks between two memes by one agent. It limits a room of 30 agents to
@@ -85,6 +86,22 @@ const ONE_OFFER_AT_A_TIME: AllySearch = {
       : (suggestAllies(personality, preferred, blockIntervalMs)[0] ?? null)
 }
 
+export function reactionIntent(moment: SocialMoment, meme: SeenMeme): TransactionIntent {
+  const trust = byKey(moment, meme.creator)?.trusted ?? 0
+  return { kind: 'react', meme: meme.id, reaction: reactionTo(moment.personality, { ...meme, trust }) }
+}
+
+export const noRewards = () =>
+  Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 0 }])) as Record<
+    PlainStrategy,
+    { points: number; memes: number }
+  >
+
+const subjectOf = ({ publicKey, name }: OtherAgent): Restraint['agent'] => ({ publicKey, name })
+
+/** How far an agent is from qualifying as an ally. One of the wrong type is the farthest. */
+const distanceOf = ({ found = 0, required = Infinity }: Obstacle): number => required - found
+
 export class SocialCycle {
   #height = 0
   #memeAt = -MEME_INTERVAL_BLOCKS
@@ -117,6 +134,9 @@ export class SocialCycle {
   #effectiveness: Effectiveness = { meme: 0, social: 0, relationship: 0 }
   #preferences: readonly Preference[] = []
   #logEntries: SocialLogEntry[] = []
+  #restraints: Restraint[] = []
+  /** The configuration to which the restraints refer. */
+  #config: ProducerConfig | null = null
 
   constructor(readonly allySearch: AllySearch = ONE_OFFER_AT_A_TIME) {}
 
@@ -139,6 +159,9 @@ export class SocialCycle {
     this.#influence = moment.influence
     this.#preferences = preferencesOf(config, moment)
     this.#measure(moment)
+    const isCurrent = ({ height }: Restraint): boolean => height + EFFECTIVENESS_WINDOW_BLOCKS > moment.height
+    this.#restraints = config === this.#config ? this.#restraints.filter(isCurrent) : []
+    this.#config = config
     if (observeOnly) return []
     this.#adjust(config, moment)
     const intents = this.#reviewAlliances(config, moment)
@@ -167,6 +190,12 @@ export class SocialCycle {
     this.#logEntries = [...this.#logEntries, { height: this.#height, text }].slice(-MAX_LOG_ENTRIES)
   }
 
+  /** Replaces the restraint of this kind. Null means that the agent no longer holds back. */
+  #restrain(kind: Restraint['kind'], details: Omit<Restraint, 'kind' | 'height'> | null): void {
+    this.#restraints = this.#restraints.filter(other => other.kind !== kind)
+    if (details !== null) this.#restraints.unshift({ kind, height: this.#height, ...details })
+  }
+
   // ------------------------------------------------------------------------------------- alliances
 
   /**
@@ -185,12 +214,7 @@ export class SocialCycle {
     const offers = moment.alliances
       .filter(({ state, id }) => state === 'offered-to-me' && !this.#answered.has(id))
       .slice(0, MAX_INTENTS_PER_HEIGHT)
-    const intents = offers.map(({ id, ...offer }): TransactionIntent => {
-      const accepted = acceptsOffer(config, moment, { id, ...offer })
-      this.#markAnswered(id)
-      this.#log(accepted ? 'Accepted an alliance.' : 'Declined an alliance.')
-      return { kind: accepted ? 'accept-alliance' : 'decline-alliance', alliance: id }
-    })
+    const intents = offers.map(offer => this.#answer(config, moment, offer))
     const toLeave =
       intents.length < MAX_INTENTS_PER_HEIGHT ? allianceToLeave(config.social.relationshipStrategy, moment) : null
     if (toLeave !== null && !this.#answered.has(toLeave.id)) {
@@ -201,29 +225,34 @@ export class SocialCycle {
     return intents
   }
 
+  #answer(config: ProducerConfig, moment: SocialMoment, { id, proposer }: SeenAlliance): TransactionIntent {
+    const other = byKey(moment, proposer)
+    const obstacle = other && obstacleToAccepting(config, moment, other)
+    const accepted = other !== null && obstacle === null
+    if (other !== null && obstacle !== null) this.#restrain('offer', { ...obstacle, offer: id, agent: subjectOf(other) })
+    this.#markAnswered(id)
+    this.#log(accepted ? 'Accepted an alliance.' : 'Declined an alliance.')
+    return { kind: accepted ? 'accept-alliance' : 'decline-alliance', alliance: id }
+  }
+
   /** Proposes an alliance, preferably to an agent with enough compatibility and influence. */
-  #propose({ social, meme: { targetPersonalities } }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
-    if (!social.allianceFormation || social.relationshipStrategy === 'hermit') return []
+  #propose(config: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
+    if (!config.social.allianceFormation || config.social.relationshipStrategy === 'hermit') return []
     if (moment.height - this.#proposedAt < PROPOSAL_INTERVAL_BLOCKS) return []
     for (const [key, height] of this.#lastOfferHeight)
       if (height + PROPOSAL_RETRY_BLOCKS <= moment.height) this.#lastOfferHeight.delete(key)
     const taken = new Set([...moment.alliances.flatMap(({ others }) => others), ...this.#lastOfferHeight.keys()])
-    const candidates = moment.agents
-      // The personality types that the agent's memes are configured to target also restrict its
-      // choice of allies.
-      .filter(
-        ({ personality: { type } }) =>
-          targetPersonalities.length === 0 || (type !== 'custom' && targetPersonalities.includes(type))
-      )
-      .filter(({ influence }) => influence >= social.influenceThreshold)
-      .filter(({ personality }) => compatibility(moment.personality, personality) > this.#requiredCompatibility)
-      .map(({ publicKey, personality, influence }) => ({
-        publicKey,
-        personality,
-        influence,
-        taken: taken.has(publicKey)
-      }))
+    const candidates: Candidate[] = []
+    let closest: (Obstacle & Pick<Restraint, 'agent'>) | null = null
+    for (const other of moment.agents) {
+      const { publicKey, personality, influence } = other
+      const obstacle = obstacleToAsking(config, moment, other, this.#requiredCompatibility)
+      if (obstacle === null) candidates.push({ publicKey, personality, influence, taken: taken.has(publicKey) })
+      else if (closest === null || distanceOf(obstacle) < distanceOf(closest))
+        closest = { ...obstacle, agent: subjectOf(other) }
+    }
     const best = this.allySearch.choose(moment, candidates, taken)
+    this.#restrain('ally', best === null && moment.alliances.length === 0 ? closest : null)
     if (best === null) return []
     this.#proposedAt = moment.height
     this.#lastOfferHeight.set(best.candidate.publicKey, moment.height)
@@ -257,13 +286,21 @@ export class SocialCycle {
     if (!config.meme.enabled || !wanted || moment.memePending || moment.height - this.#memeAt < MEME_INTERVAL_BLOCKS)
       return []
     const view: DraftContext = { moment, preferences: this.#preferences, random }
+    const required = config.meme.qualityThreshold
+    const tried: { draft: MemeDraft; found: number }[] = []
     const made = makeMeme(
       config.meme,
       this.#memeStrategy ?? config.meme.creationStrategy,
       this.#rewards(moment),
       view,
-      qualityOf
+      draft => {
+        const found = qualityOf(draft)
+        if (found !== null) tried.push({ draft, found })
+        return found
+      }
     )
+    const [best] = made === null ? tried.sort((a, b) => b.found - a.found) : []
+    this.#restrain('meme', best === undefined ? null : { setting: 'meme_config.quality_threshold', ...best, required })
     if (made === null) return []
     this.#memeAt = moment.height
     this.#memes++
@@ -279,10 +316,7 @@ export class SocialCycle {
    * agent's first on-chain meme after the entry's height.
    */
   #rewards({ memes }: SocialMoment): Rewards {
-    const rewards = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 0 }])) as Record<
-      PlainStrategy,
-      { points: number; memes: number }
-    >
+    const rewards = noRewards()
     for (const { height, strategy } of this.#memeHistory) {
       const meme = memes.filter(other => other.mine && other.height > height).at(-1)
       rewards[strategy].memes++
@@ -298,14 +332,7 @@ export class SocialCycle {
     const meme = moment.memes.find(({ mine, answered, id }) => !mine && !answered && !this.#answered.has(id))
     if (meme === undefined) return []
     this.#markAnswered(meme.id)
-    const trust = moment.agents.find(({ publicKey }) => publicKey === meme.creator)?.trusted ?? 0
-    return [
-      {
-        kind: 'react',
-        meme: meme.id,
-        reaction: reactionTo(moment.personality, { ...meme, trust })
-      }
-    ]
+    return [reactionIntent(moment, meme)]
   }
 
   // ------------------------------------------------------------------------------------- influence
@@ -372,7 +399,7 @@ export class SocialCycle {
       gesturePause: this.#gestureInterval,
       preferences: this.#preferences,
       told: this.#logEntries,
-      restraints: [],
+      restraints: this.#restraints,
       counts: {
         memes: this.#memes,
         proposed: this.#proposals.length,

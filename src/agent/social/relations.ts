@@ -4,6 +4,7 @@
  */
 import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE } from '../allies'
 import type { ProducerConfig, RelationshipStrategy } from '../config/config'
+import type { Restraint } from './status'
 import type { OtherAgent, SeenAlliance, SocialMoment } from './view'
 
 /**
@@ -22,7 +23,7 @@ export interface Gesture {
   readonly what: 'support' | 'oppose'
 }
 
-const byKey = (moment: SocialMoment, key: string): OtherAgent | null =>
+export const byKey = (moment: SocialMoment, key: string): OtherAgent | null =>
   moment.agents.find(({ publicKey }) => publicKey === key) ?? null
 
 function maxBy(agents: readonly OtherAgent[], score: (agent: OtherAgent) => number): OtherAgent | null {
@@ -32,7 +33,7 @@ function maxBy(agents: readonly OtherAgent[], score: (agent: OtherAgent) => numb
   )
 }
 
-const allies = ({ alliances }: SocialMoment): Set<string> =>
+export const alliesOf = ({ alliances }: SocialMoment): Set<string> =>
   new Set(alliances.filter(({ state }) => state === 'active').flatMap(({ others }) => others))
 
 /**
@@ -46,7 +47,7 @@ export function chooseGesture(
   gestureCount: number
 ): Gesture | null {
   const { agents } = moment
-  const friends = agents.filter(({ publicKey }) => allies(moment).has(publicKey))
+  const friends = agents.filter(({ publicKey }) => alliesOf(moment).has(publicKey))
   const nextInRotation = (list: readonly OtherAgent[]): OtherAgent | null =>
     list[gestureCount % Math.max(1, list.length)] ?? null
   const gestureTo = (to: OtherAgent | null, what: Gesture['what']): Gesture | null =>
@@ -79,31 +80,59 @@ export function chooseGesture(
 
 /**
  * Returns the personality compatibility, in permille, above which an agent with this strategy
- * accepts an alliance offer. Infinity means that it accepts none.
+ * accepts an alliance offer.
  */
-function acceptsAbove(strategy: RelationshipStrategy): number {
+function acceptsAbove(strategy: Exclude<RelationshipStrategy, 'hermit'>): number {
   return {
     reciprocal: ACCEPT_ABOVE,
     cooperative: ACCEPT_ABOVE - 200,
     opportunistic: ACCEPT_ABOVE,
     loyal: ACCEPT_ABOVE,
-    rival: PROPOSE_ABOVE,
-    hermit: Infinity
+    rival: PROPOSE_ABOVE
   }[strategy]
 }
 
+/** The setting that rules an agent out as an ally, and by how much. */
+export type Obstacle = Pick<Restraint, 'setting' | 'found' | 'required'>
+
+const isTarget = ({ meme }: ProducerConfig, { personality: { type } }: OtherAgent): boolean =>
+  type !== 'custom' && meme.targetPersonalities.includes(type)
+
+/** An agent that the user has chosen by its personality need not be compatible as well. */
+function shortfallOf(config: ProducerConfig, moment: SocialMoment, other: OtherAgent, above: number): Obstacle | null {
+  const found = compatibility(moment.personality, other.personality)
+  if (found <= above && !isTarget(config, other)) return { setting: 'personality', found, required: above + 1 }
+  const required = config.social.influenceThreshold
+  return other.influence < required
+    ? { setting: 'social_config.influence_threshold', found: other.influence, required }
+    : null
+}
+
 /**
- * Returns true if the agent accepts the alliance offer. An opportunistic agent accepts an offer
- * from any agent that has more influence than itself.
+ * Returns why the agent would not ask another for an alliance, or null if it would.
+ * @param above the compatibility that a candidate must exceed
  */
-export function acceptsOffer({ social }: ProducerConfig, moment: SocialMoment, { proposer }: SeenAlliance): boolean {
-  const other = byKey(moment, proposer)
-  if (!social.allianceFormation || other === null) return false
-  if (social.relationshipStrategy === 'opportunistic' && other.influence > moment.influence) return true
-  return (
-    compatibility(moment.personality, other.personality) > acceptsAbove(social.relationshipStrategy) &&
-    other.influence >= social.influenceThreshold
-  )
+export function obstacleToAsking(
+  config: ProducerConfig,
+  moment: SocialMoment,
+  other: OtherAgent,
+  above: number
+): Obstacle | null {
+  if (config.meme.targetPersonalities.length > 0 && !isTarget(config, other))
+    return { setting: 'meme_config.target_personalities' }
+  return shortfallOf(config, moment, other, above)
+}
+
+/**
+ * Returns why the agent declines an offer from another, or null if it accepts. An opportunistic
+ * agent accepts an offer from any agent that has more influence than itself.
+ */
+export function obstacleToAccepting(config: ProducerConfig, moment: SocialMoment, other: OtherAgent): Obstacle | null {
+  const { allianceFormation, relationshipStrategy: strategy } = config.social
+  if (!allianceFormation) return { setting: 'social_config.alliance_formation' }
+  if (strategy === 'hermit') return { setting: 'social_config.relationship_strategy' }
+  if (strategy === 'opportunistic' && other.influence > moment.influence) return null
+  return shortfallOf(config, moment, other, acceptsAbove(strategy))
 }
 
 /**

@@ -85,7 +85,7 @@ export interface OpenedPlots {
 export interface RuntimeOptions extends LiveOptions, CoreOptions {
   /** Set for a server, whose tabs get most gossip from it and so ask it first for block bodies. */
   isRelay?: boolean
-  /** Set for a node without a user, which then answers alliance offers by `judgeOffer`. */
+  /** Set for a node without a user, which then answers alliance offers and may play a bot. */
   isUnattended?: boolean
   /** Opens a sandbox for user scripts. If omitted, this node runs no scripts. */
   openScripts?: () => Promise<ScriptRunner>

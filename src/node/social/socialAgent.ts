@@ -57,15 +57,19 @@ export class SocialAgent {
     const own = head.state.agent(core.publicKey)
     if (own?.status !== AGENT_ACTIVE) return []
     const moment = socialMomentOf(core, head, head.state, own)
-    const random: SeededRandom = (label, below) => {
-      const digest = taggedHash('agent', core.publicKey, head.hashBytes, utf8(label))
-      return new DataView(digest.buffer, digest.byteOffset).getUint32(0, true) % below
-    }
+    const random = seededRandom(core, head)
     return this.cycle.step(core.production.config, moment, random, draft => draftQuality(core, draft), silent)
   }
 
   life(): SocialStatus {
     return this.cycle.status(this.core.production.config)
+  }
+}
+
+export function seededRandom({ publicKey }: NodeCore, head: BlockEntry): SeededRandom {
+  return (label, below) => {
+    const digest = taggedHash('agent', publicKey, head.hashBytes, utf8(label))
+    return new DataView(digest.buffer, digest.byteOffset).getUint32(0, true) % below
   }
 }
 

@@ -1,8 +1,12 @@
 /** The interface through which the page runs and inspects the agent of a live node. */
 import type { AgentProgram } from '../../../agent/config/config'
 import type { ScriptListener } from '../../../agent/script/message'
+import { EFFECTIVENESS_WINDOW_BLOCKS } from '../../../agent/social/effectiveness'
+import type { Restraint } from '../../../agent/social/status'
 import type { Failure, Result } from '../../../bridge/api'
-import type { AgentRunView, DryRunRow } from '../../../bridge/views'
+import type { AgentRunView, AttemptView, DryRunRow } from '../../../bridge/views'
+import type { NodeCore } from '../../full/nodeCore'
+import { BotRunner } from '../social/botRunner'
 import { OfferResponder } from '../social/offerResponder'
 import { AgentRunner } from './agentRunner'
 import type { AgentHost } from './agentRunner'
@@ -17,14 +21,24 @@ export class OwnAgent {
   /** Created when the user first runs a program or a dry run. */
   #runner: AgentRunner | null = null
   #stopped = false
+  readonly #bot: BotRunner | null
   readonly #responder: OfferResponder | null
 
-  /** @param isUnattended whether to answer alliance offers while no program of the user's runs */
+  /**
+   * @param isUnattended whether to answer alliance offers, and to play the bot that the node is
+   *   named after, while no program of the user's runs
+   */
   constructor(
     readonly host: AgentHost,
     isUnattended = false
   ) {
-    this.#responder = isUnattended ? new OfferResponder(host) : null
+    const bot = (this.#bot = isUnattended ? new BotRunner(host) : null)
+    this.#responder = bot && new OfferResponder(host, record => bot.objectionTo(record))
+  }
+
+  /** Makes an unattended node publish memes, react and seek allies, or stops it, from the next height. */
+  setSociable(isSociable: boolean): void {
+    if (this.#bot !== null) this.#bot.isSociable = isSociable
   }
 
   /** Applies a program from the next block, without restarting the node. */
@@ -43,15 +57,22 @@ export class OwnAgent {
   /** Call this after each input, so that the script runs once in every new round. */
   follow(): void {
     this.#runner?.follow()
-    if (!this.#stopped && this.#runner?.hasOwnProgram !== true) this.#responder?.follow()
+    if (this.#stopped || this.#runner?.hasOwnProgram === true) return
+    this.#bot?.follow()
+    this.#responder?.follow()
   }
 
   view(): AgentRunView {
     const { production, mempool, publicKey } = this.host.core
+    const run = this.#runner?.view() ?? { program: 'default', fromHeight: 0, script: null, social: null }
+    const attempts = production.attempts()
+    const skipped = skippedTurns(this.host.core, attempts, run.fromHeight)
+    const restraints = [...skipped, ...(run.social?.restraints ?? [])].sort((a, b) => b.height - a.height)
     return {
-      ...(this.#runner?.view() ?? { program: 'default', fromHeight: 0, script: null, social: null }),
+      ...run,
+      social: run.social && { ...run.social, restraints },
       metrics: production.metrics(this.host.core.agent(publicKey)?.missed ?? 0),
-      attempts: production.attempts(),
+      attempts,
       mempool: { waiting: mempool.size, capacity: mempool.capacity }
     }
   }
@@ -60,4 +81,13 @@ export class OwnAgent {
     this.#stopped = true
     this.#runner?.stop()
   }
+}
+
+/** Reports the latest turn, if it is recent, that the running program's block interval let pass. */
+function skippedTurns(core: NodeCore, attempts: readonly AttemptView[], fromHeight: number): Restraint[] {
+  const { height: final, state } = core.tree.final
+  const height = attempts.find(({ outcome, reason }) => outcome === 'passed' && reason === 'interval')?.height
+  if (height === undefined || height < fromHeight || height + EFFECTIVENESS_WINDOW_BLOCKS <= final) return []
+  const required = core.production.config.blockIntervalMs
+  return [{ kind: 'turn', setting: 'block_interval', height, found: state!.config.blockIntervalMs, required }]
 }

@@ -1,6 +1,6 @@
 /**
- * Answers alliance offers for a node without a user: a server, a practice node or a simulated
- * student. The answers are ordinary transactions without a fee.
+ * Answers alliance offers for a node without a user: a server, a bot or a simulated student.
+ * The answers are ordinary transactions without a fee.
  */
 import type { TransactionIntent } from '../../../bridge/api'
 import { equalBytes, toHex } from '../../../core/encoding/bytes'
@@ -12,6 +12,7 @@ import type { WorldState } from '../../../core/state/worldState'
 import { TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN } from '../../../core/transactions/dispatcher'
 import type { NodeCore } from '../../full/nodeCore'
 import { judgeOffer } from '../../social/offerRule'
+import type { OfferVerdict } from '../../social/offerRule'
 import { nameOf } from '../../views/nodeViews'
 
 /**
@@ -28,6 +29,9 @@ interface ResponderHost {
   log(text: string): void
 }
 
+/** Returns why the node's character declines an offer whatever its terms, or null. */
+type Objection = (record: AllianceRecord) => string | null
+
 interface Answer {
   intents: TransactionIntent[]
   logLine: string
@@ -37,7 +41,10 @@ export class OfferResponder {
   #headHash = ''
   #isSending = false
 
-  constructor(readonly host: ResponderHost) {}
+  constructor(
+    readonly host: ResponderHost,
+    readonly objectionTo: Objection
+  ) {}
 
   /** Call this after each input. It looks for offers once per head block. */
   follow(): void {
@@ -47,7 +54,7 @@ export class OfferResponder {
     this.#headHash = hash
     const own = state.agent(core.publicKey)
     if (own?.status !== AGENT_ACTIVE || hasPendingAnswer(core, own)) return
-    const answers = answersAt(core, state, own)
+    const answers = answersAt(core, state, own, this.objectionTo)
     if (answers.length > 0) void this.#send(answers)
   }
 
@@ -72,7 +79,7 @@ function hasPendingAnswer({ mempool }: NodeCore, own: AgentRecord): boolean {
 }
 
 /** Acceptances come first, so that unacceptable offers cannot delay them. */
-function answersAt(core: NodeCore, state: WorldState, own: AgentRecord): Answer[] {
+function answersAt(core: NodeCore, state: WorldState, own: AgentRecord, objectionTo: Objection): Answer[] {
   const offers = unansweredOffers(state, own.publicKey)
   if (offers.length === 0) return []
   let held = own.alliances.flatMap(id => state.alliance(id) ?? []).sort((a, b) => a.number - b.number)
@@ -80,7 +87,8 @@ function answersAt(core: NodeCore, state: WorldState, own: AgentRecord): Answer[
   const refusals: Answer[] = []
   for (const record of offers) {
     if (acceptances.length === MAX_PENDING_ANSWERS) break
-    const verdict = judgeOffer(record, held)
+    const objection = objectionTo(record)
+    const verdict: OfferVerdict = objection === null ? judgeOffer(record, held) : { accept: false, reason: objection }
     const alliance = toHex(record.id)
     const subject = `an alliance offer from ${nameOf(core, record.offer.proposer)}`
     if (!verdict.accept) {

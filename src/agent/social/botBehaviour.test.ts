@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest'
+import { CAST } from '../../bridge/practiceNodes'
+import type { CastMember } from '../../bridge/practiceNodes'
+import { botActions, objectionTo } from './botBehaviour'
+import type { BotSituation } from './botBehaviour'
+import { alliance, moment, otherAgent, seenMeme } from './testing/moments'
+import type { OtherAgent, SocialMoment } from './view'
+
+const [giggle, diva, baron] = CAST as [CastMember, CastMember, CastMember]
+const key = (digit: string): string => digit.repeat(64)
+const keys = (digits: string): Set<string> => new Set([...digits].map(key))
+/** Agents 1 and 2 are bots, and agent 3 is a person. */
+const agentsWith = (person: Partial<OtherAgent>): OtherAgent[] => [
+  otherAgent('1', 'memetic', { influence: 500 }),
+  otherAgent('2', 'emotional', { influence: 400 }),
+  otherAgent('3', 'lawful', { influence: 250, ...person })
+]
+
+function situation(
+  { habits, personality }: CastMember,
+  seen: Partial<SocialMoment>,
+  change: Partial<BotSituation> = {}
+): BotSituation {
+  return {
+    habits,
+    moment: moment(100, { personality, agents: agentsWith({}), ...seen }),
+    bots: keys('12'),
+    online: keys('123'),
+    resented: keys(''),
+    estranged: keys(''),
+    breakable: keys('abc'),
+    opinionsCount: false,
+    isBusy: false,
+    ...change
+  }
+}
+
+/** @param due the labels of the random draws that succeed */
+const intentsOf = (given: BotSituation, ...due: string[]) =>
+  botActions(given, (label, bound) => (due.includes(label) ? 0 : bound - 1), () => 600).map(({ intent }) => intent)
+
+describe('a bot', () => {
+  it('reacts to a person’s meme before newer memes of bots, and ignores old ones', () => {
+    const memes = [...'abcd'].map(id => seenMeme(id, '1', { height: 100 }))
+    memes.push(seenMeme('e', '3', { height: 99 }), seenMeme('f', '3', { height: 1 }))
+    expect(intentsOf(situation(diva, { memes }))).toMatchObject([...'eabc'].map(id => ({ meme: key(id) })))
+  })
+
+  it('pauses between memes, for longer in a crowd, and attaches them only where opinions count', () => {
+    const after = (blocks: number, change: Partial<BotSituation> = {}) => {
+      const memes = [seenMeme('a', '0', { mine: true, height: 100 - blocks })]
+      return intentsOf(situation(giggle, { memes }, change), 'meme due')
+    }
+    expect(after(8)).toEqual([])
+    expect(after(12)).toMatchObject([{ kind: 'meme', attach: false }])
+    expect(after(12, { opinionsCount: true })).toMatchObject([{ kind: 'meme', attach: true }])
+    expect(after(12, { online: keys('123456') })).toEqual([])
+  })
+
+  it('returns kindness and distrust according to its character, and never overshoots', () => {
+    const gesture = (member: CastMember, person: Partial<OtherAgent>, change: Partial<BotSituation> = {}) =>
+      intentsOf(situation(member, { agents: agentsWith(person) }, change), 'gesture due')
+    expect(gesture(diva, { trustsMe: 60 })).toEqual([{ kind: 'interact', to: key('3'), what: 'support' }])
+    expect(gesture(diva, { trustsMe: 60, trusted: 31 })).toEqual([])
+    expect(gesture(diva, { trustsMe: 60 }, { resented: keys('3') })).toEqual([])
+    expect(gesture(baron, { trustsMe: 60 })).toEqual([])
+    expect(gesture(diva, { trustsMe: -40 })).toEqual([{ kind: 'interact', to: key('3'), what: 'oppose' }])
+    expect(gesture(diva, { trustsMe: -40, trusted: -30 })).toEqual([])
+    expect(gesture(giggle, { trustsMe: -40 })).toEqual([])
+  })
+
+  it('offers a free alliance to a person who has been kind, unless an offer has just failed', () => {
+    const offers = (change: Partial<BotSituation>) =>
+      intentsOf(situation(diva, { agents: agentsWith({ trustsMe: 60, trusted: 60 }) }, change), 'offer due')
+    expect(offers({})).toMatchObject([{ members: [key('3')], terms: { breakPenalty: 0, rewardShare: 0 } }])
+    expect(offers({ estranged: keys('123') })).toEqual([])
+    expect(offers({ isBusy: true })).toEqual([])
+  })
+
+  it('leaves an ally that has turned against it, if it can afford to', () => {
+    const seen = { agents: agentsWith({ trustsMe: -10 }), alliances: [alliance('a', '3', 'active')] }
+    expect(intentsOf(situation(giggle, seen))).toEqual([{ kind: 'break-alliance', alliance: key('a') }])
+    expect(intentsOf(situation(giggle, seen, { breakable: keys('') }))).toEqual([])
+  })
+
+  it('drops its weakest bot for a person only if it is choosy', () => {
+    const alliances = [alliance('a', '1', 'active'), alliance('b', '2', 'active'), alliance('c', '3', 'active')]
+    expect(intentsOf(situation(baron, { alliances }))).toEqual([{ kind: 'break-alliance', alliance: key('b') }])
+    expect(intentsOf(situation(diva, { alliances }))).toEqual([])
+  })
+
+  it('accepts a newcomer unless it is choosy', () => {
+    const accepts = (member: CastMember, person: Partial<OtherAgent> = {}) =>
+      objectionTo(situation(member, { agents: agentsWith(person) }), key('3')) === null
+    expect(CAST.map(member => accepts(member))).toEqual([true, true, false])
+    expect([accepts(baron, { trusted: 100 }), accepts(baron, { influence: 350 })]).toEqual([true, true])
+  })
+})

@@ -1,0 +1,193 @@
+/**
+ * Decides what a bot does at one height. A bot has no memory of its own: how others have treated it
+ * is on the chain, so it behaves the same after a restart. It spends nothing.
+ */
+import type { TransactionIntent } from '../../bridge/api'
+import type { MemeDraft } from '../../bridge/memes'
+import type { CastMember } from '../../bridge/practiceNodes'
+import { MAX_REACTIONS } from '../../core/limits'
+import { termsFor } from '../allies'
+import { DEFAULT_CONFIG } from '../config/config'
+import { noRewards, reactionIntent } from './cycle'
+import { makeMeme, preferencesOf } from './memeGenerator'
+import type { PlainStrategy } from './memeGenerator'
+import { alliesOf } from './relations'
+import type { SeededRandom, SeenMeme, SocialMoment } from './view'
+
+/** The most reactions per height. With more new memes than this, people's come first. */
+const MAX_REACTIONS_PER_HEIGHT = 4
+/** A bot reacts to memes up to this many blocks old, so that one that joins ignores the archive. */
+const MAX_MEME_AGE_BLOCKS = 64
+/** The change in trust that one gesture causes. A bot never overshoots, so feuds cannot escalate. */
+const GESTURE_TRUST = 30
+/** A bot supports an ally until it trusts the ally this much, enough to approve of a plain block. */
+const ALLY_TRUST = 650
+/** A bot declines the offers of an agent that trusts it less than this, as after three dislikes. */
+const MIN_SUITOR_TRUST = -100
+/** A choosy bot allies with an agent that it trusts this much, which a payment of five units buys. */
+const CHOOSY_TRUST = 100
+/** It also allies with an agent of this influence, which a newcomer reaches with about two memes. */
+const CHOOSY_INFLUENCE = 350
+/** A choosy bot drops another bot when it has more allies than this. */
+const CHOOSY_ALLIES = 2
+/** A bot makes no offer while it holds this many alliances and offers, to leave room for people's. */
+const MAX_SOUGHT_ALLIANCES = 4
+/** The mean number of blocks between a bot's offers, while it knows an agent that it likes. */
+const OFFER_INTERVAL_BLOCKS = 6
+/** Only one in this many of those occasions is used to approach a stranger. */
+const STRANGER_ODDS = 10
+/** The duration of the alliances that a bot offers. They expire, so that the room keeps changing. */
+const OFFERED_DURATION_BLOCKS = 400
+/** The strategies whose memes have a caption. */
+const STRATEGIES: readonly PlainStrategy[] = ['template', 'targeted', 'trending', 'remix']
+
+/** What a bot knows about its room beyond the `SocialMoment`. The sets hold public keys or ids. */
+export interface BotSituation {
+  readonly habits: CastMember['habits']
+  readonly moment: SocialMoment
+  readonly bots: ReadonlySet<string>
+  readonly online: ReadonlySet<string>
+  /** The agents that broke an alliance with the bot within its `grudgeBlocks`. */
+  readonly resented: ReadonlySet<string>
+  /** The agents with which an offer or an alliance has recently failed. */
+  readonly estranged: ReadonlySet<string>
+  /** The alliances whose break penalty the bot can afford. */
+  readonly breakable: ReadonlySet<string>
+  /** Whether validators' opinions delay blocks, so that a meme is worth most in the bot's own block. */
+  readonly opinionsCount: boolean
+  /** Whether a gesture, an offer or an answer is still waiting for a block. */
+  readonly isBusy: boolean
+}
+
+export interface BotAction {
+  readonly intent: TransactionIntent
+  /** A sentence for the node's log, if the action needs explaining. */
+  readonly note?: string
+}
+
+/** @param qualityOf scores a draft meme, or returns null if the draft cannot be published */
+export function botActions(
+  situation: BotSituation,
+  random: SeededRandom,
+  qualityOf: (draft: MemeDraft) => number | null
+): BotAction[] {
+  const move = situation.isBusy ? null : (leave(situation) ?? offer(situation, random) ?? gesture(situation, random))
+  return [...reactions(situation), meme(situation, random, qualityOf), move].filter(action => action !== null)
+}
+
+/** @returns why the bot does not want this agent as an ally, or null if it does */
+export function objectionTo({ habits, moment, bots, resented }: BotSituation, publicKey: string): string | null {
+  const other = moment.agents.find(agent => agent.publicKey === publicKey)
+  const allies = alliesOf(moment)
+  if (allies.has(publicKey)) return 'they are allies already'
+  if (resented.has(publicKey)) return 'that agent broke their last alliance'
+  if (other !== undefined && other.trustsMe < MIN_SUITOR_TRUST) return 'that agent has treated it badly'
+  if (!habits.isChoosy) return null
+  if (bots.has(publicKey) && allies.size >= CHOOSY_ALLIES) return 'it has enough allies'
+  return other !== undefined && (other.trusted >= CHOOSY_TRUST || other.influence >= CHOOSY_INFLUENCE)
+    ? null
+    : 'that agent has neither paid it nor gained influence'
+}
+
+/** The factor by which a bot slows down: 1 in a room of four, and 1 more for every two others. */
+const reserveOf = ({ online }: BotSituation): number => Math.max(1, Math.floor(online.size / 2))
+
+const peopleFirst = <T>({ bots }: BotSituation, items: readonly T[], keyOf: (item: T) => string): T[] =>
+  [...items].sort((a, b) => Number(bots.has(keyOf(a))) - Number(bots.has(keyOf(b))))
+
+function reactions(situation: BotSituation): BotAction[] {
+  const { moment } = situation
+  const isOpen = ({ mine, answered, height, reactions: counts }: SeenMeme): boolean =>
+    !mine &&
+    !answered &&
+    moment.height - height <= MAX_MEME_AGE_BLOCKS &&
+    counts.love + counts.like + counts.neutral + counts.dislike < MAX_REACTIONS
+  return peopleFirst(situation, moment.memes.filter(isOpen), ({ creator }) => creator)
+    .slice(0, MAX_REACTIONS_PER_HEIGHT)
+    .map(seen => ({ intent: reactionIntent(moment, seen) }))
+}
+
+/** After three quarters of its interval, the bot has a chance at each height, so bots do not fall into step. */
+function meme(
+  situation: BotSituation,
+  random: SeededRandom,
+  qualityOf: (draft: MemeDraft) => number | null
+): BotAction | null {
+  const { habits, moment, opinionsCount } = situation
+  const quarter = Math.ceil((habits.memeInterval * reserveOf(situation)) / 4)
+  const last = moment.memes.find(({ mine }) => mine)?.height ?? -Infinity
+  if (moment.memePending || moment.height - last < 3 * quarter || random('meme due', quarter) !== 0) return null
+  const context = { moment, preferences: preferencesOf(DEFAULT_CONFIG, moment), random }
+  const make = (strategy: PlainStrategy) =>
+    makeMeme({ ...DEFAULT_CONFIG.meme, qualityThreshold: 0 }, strategy, noRewards(), context, qualityOf)
+  const made = make(STRATEGIES[random('strategy', STRATEGIES.length)]!) ?? make('template')
+  return made && { intent: { kind: 'meme', draft: made.draft, attach: opinionsCount && moment.hasTurn } }
+}
+
+function leave({ habits, moment, bots, breakable }: BotSituation): BotAction | null {
+  const allies = alliesOf(moment)
+  const ties = moment.alliances.flatMap(({ id, state, others }) =>
+    moment.agents.flatMap(other => (others.includes(other.publicKey) ? [{ id, state, other }] : []))
+  )
+  const redundant = ties.find(({ id, state, other }) => {
+    const isOwnOffer = moment.alliances.some(alliance => alliance.id === id && alliance.proposer === moment.self)
+    return state === 'offered-by-me' && isOwnOffer && allies.has(other.publicKey)
+  })
+  if (redundant !== undefined) return { intent: { kind: 'decline-alliance', alliance: redundant.id } }
+  const active = ties.filter(({ id, state }) => state === 'active' && breakable.has(id))
+  const end = ({ id, other }: (typeof ties)[number], reason: string): BotAction => ({
+    intent: { kind: 'break-alliance', alliance: id },
+    note: `Broke the alliance with ${other.name}, because ${reason}.`
+  })
+  const soured = active.find(({ other }) => other.trustsMe < 0)
+  if (soured !== undefined) return end(soured, 'that agent has turned against it')
+  if (!habits.isChoosy || allies.size <= CHOOSY_ALLIES) return null
+  const [weakest] = active
+    .filter(({ other }) => bots.has(other.publicKey))
+    .sort((a, b) => a.other.influence - b.other.influence)
+  return weakest === undefined ? null : end(weakest, 'it has found a new ally')
+}
+
+/** A bot's offers have no break penalty, so that any node without a user can accept them. */
+function offer(situation: BotSituation, random: SeededRandom): BotAction | null {
+  const { moment, bots, online, estranged } = situation
+  if (moment.alliances.length >= MAX_SOUGHT_ALLIANCES) return null
+  if (random('offer due', OFFER_INTERVAL_BLOCKS * reserveOf(situation)) !== 0) return null
+  const taken = new Set(moment.alliances.flatMap(({ others }) => others))
+  const isBold = random('stranger', STRANGER_ODDS) === 0
+  const [chosen] = moment.agents
+    .filter(({ publicKey }) => online.has(publicKey) && !taken.has(publicKey) && !estranged.has(publicKey))
+    .filter(({ publicKey, trusted }) => trusted >= 0 && objectionTo(situation, publicKey) === null)
+    .filter(({ publicKey, trusted, trustsMe }) => isBold || bots.has(publicKey) || trusted + trustsMe > 2 * GESTURE_TRUST)
+    .sort((a, b) => b.trusted - a.trusted)
+  if (chosen === undefined) return null
+  const terms = {
+    ...termsFor(moment.personality, moment.blockIntervalMs),
+    durationBlocks: OFFERED_DURATION_BLOCKS,
+    rewardShare: 0,
+    breakPenalty: 0
+  }
+  return { intent: { kind: 'propose-alliance', members: [chosen.publicKey], purpose: 'blockProduction', label: '', terms } }
+}
+
+/**
+ * Moves the bot's trust in one agent towards what that agent has earned. That trust is an input to
+ * the bot's opinion of the agent's blocks and memes.
+ */
+function gesture(situation: BotSituation, random: SeededRandom): BotAction | null {
+  const { habits, moment, bots, resented } = situation
+  if (random('gesture due', habits.gestureInterval * reserveOf(situation)) !== 0) return null
+  const allies = alliesOf(moment)
+  for (const other of peopleFirst(situation, moment.agents, ({ publicKey }) => publicKey)) {
+    const { publicKey: to, trusted, trustsMe } = other
+    if (trustsMe < -habits.tolerance) {
+      if (trusted - GESTURE_TRUST >= trustsMe) return { intent: { kind: 'interact', to, what: 'oppose' } }
+      continue
+    }
+    const loyalty = allies.has(to) ? ALLY_TRUST : 0
+    const earned = bots.has(to) ? loyalty : habits.returnsKindness ? Math.max(loyalty, trustsMe) : 0
+    if (!resented.has(to) && trusted + GESTURE_TRUST <= earned)
+      return { intent: { kind: 'interact', to, what: 'support' } }
+  }
+  return null
+}

@@ -1,0 +1,68 @@
+/** Reads from the chain what a bot needs to know about its room, including how it has been treated. */
+import type { BotSituation } from '../../agent/social/botBehaviour'
+import type { SocialMoment } from '../../agent/social/view'
+import { isPracticeNodeName } from '../../bridge/practiceNodes'
+import type { CastMember } from '../../bridge/practiceNodes'
+import { equalBytes, toHex } from '../../core/encoding/bytes'
+import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_LAPSED } from '../../core/schema'
+import type { AgentRecord } from '../../core/schema'
+import { DRAMA, recentDrama } from '../../core/state/drama'
+import { OFFER_BLOCKS } from '../../core/state/alliances'
+import type { WorldState } from '../../core/state/worldState'
+import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_SOCIAL } from '../../core/transactions/dispatcher'
+import type { NodeCore } from '../full/nodeCore'
+import { alliancesNaming } from './socialView'
+
+/** A bot pays a break penalty only if it keeps this much reputation, so that nobody can drain it. */
+const MIN_REPUTATION = 300
+/**
+ * A bot leaves an agent alone for this many blocks after an offer that came to nothing. It is twice
+ * the time for which an offer stays open.
+ */
+const ESTRANGED_BLOCKS = 2 * OFFER_BLOCKS
+const MOVE_KINDS: readonly number[] = [TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK, TX_SOCIAL]
+
+export function botSituationOf(
+  core: NodeCore,
+  state: WorldState,
+  own: AgentRecord,
+  moment: SocialMoment,
+  habits: CastMember['habits']
+): BotSituation {
+  const alliances = alliancesNaming(own.publicKey, state)
+  const keysOf = (isWanted: (agent: SocialMoment['agents'][number]) => boolean): Set<string> =>
+    new Set(moment.agents.filter(isWanted).map(({ publicKey }) => publicKey))
+  const since = core.presentSince(core.now)
+  const failed = alliances.filter(
+    ({ status, offeredAt, offer }) =>
+      offeredAt + ESTRANGED_BLOCKS > state.height &&
+      (status === ALLIANCE_BROKEN || (status === ALLIANCE_LAPSED && equalBytes(offer.proposer, own.publicKey)))
+  )
+  const affordable = alliances.filter(
+    ({ status, offer: { terms } }) =>
+      status === ALLIANCE_ACTIVE && terms.breakPenalty <= Math.max(0, own.reputation - MIN_REPUTATION)
+  )
+  return {
+    habits,
+    moment,
+    bots: keysOf(({ name }) => isPracticeNodeName(name)),
+    online: keysOf(({ publicKey }) => core.isPresent(publicKey, since)),
+    resented: betrayersOf(state, own.publicKey, habits.grudgeBlocks),
+    estranged: new Set(failed.flatMap(({ offer }) => offer.members.map(toHex))),
+    breakable: new Set(affordable.map(({ id }) => toHex(id))),
+    opinionsCount: core.rules.familyOf(state).tasteSlots > 0,
+    isBusy: core.mempool.of(own.publicKey).some(({ kind, nonce }) => nonce >= own.nonce && MOVE_KINDS.includes(kind))
+  }
+}
+
+/** Returns the agents that broke an alliance with this one within the last `blocks` blocks. */
+function betrayersOf(state: WorldState, publicKey: Uint8Array, blocks: number): Set<string> {
+  const found = new Set<string>()
+  for (const { kind, height, participants } of recentDrama(state)) {
+    if (height + blocks <= state.height) break
+    const [breaker, ...others] = participants
+    if (kind === DRAMA.allianceBroken.kind && others.some(other => equalBytes(other, publicKey)))
+      found.add(toHex(breaker!))
+  }
+  return found
+}
