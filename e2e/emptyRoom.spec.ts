@@ -20,7 +20,7 @@ const LEAVE_MS = 100_000
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true }
 
 const visit = withoutServer()
-const card = (page: Page) => page.getByRole('region', { name: 'Practice nodes' })
+const card = (page: Page) => page.getByRole('region', { name: 'Bots', exact: true })
 
 async function addPracticeNodes(page: Page, label: string): Promise<void> {
   await card(page).getByRole('button', { name: label, exact: true }).click()
@@ -58,7 +58,7 @@ it('gives a phone a vote, and keeps the room running after a crash, for the next
       const { networkId } = await room()
       const phone = await takePart(PHONE)
       await phone.getByRole('button', { name: /^Lighthouse, online.*, the server$/ }).waitFor()
-      await addPracticeNodes(phone, 'Add practice nodes and vote')
+      await addPracticeNodes(phone, 'Add bots and vote')
       expect(await phone.getByRole('button', { name: /, practice node$/ }).count()).toBe(2)
       await phone.reload()
       await keepsVoting(phone)
@@ -116,15 +116,15 @@ it('resumes by itself after the server is interrupted or killed, and offers only
     () => [page],
     () => server.output(),
     async () => {
-      await addPracticeNodes(page, 'Add practice nodes and vote')
+      await addPracticeNodes(page, 'Add bots and vote')
       await keepsVoting(page)
       await restart('SIGINT', [])
-      await addPracticeNodes(page, 'Add practice nodes and vote')
+      await addPracticeNodes(page, 'Add bots and vote')
       await keepsVoting(page)
       // The flag must not stop the server from recalling the nodes that hold half of the votes.
       await restart('SIGKILL', ['--no-practice-nodes'])
-      await card(page).getByText('This server runs no practice nodes. Invite 2 more people').waitFor()
-      expect(await card(page).getByRole('button').count()).toBe(0)
+      await card(page).getByText('This server runs no bots. Invite 2 more people').waitFor()
+      expect(await card(page).getByRole('button').allInnerTexts()).toEqual(['Open a chaos room'])
     }
   )
 })
@@ -136,7 +136,7 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
       const page = await openPage(context, url)
       pages.push(page)
       await page.getByRole('button', { name: 'Take part' }).click()
-      await addPracticeNodes(page, 'Add practice nodes')
+      await addPracticeNodes(page, 'Add bots')
       expect(await page.getByRole('button', { name: /, practice node$/ }).count()).toBe(3)
       await page.reload()
       await keepsVoting(page)
@@ -165,3 +165,45 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
     },
     { ...PHONE, reducedMotion: 'reduce' }
   ))
+
+/** Visits the chaos room, reloads there, and checks that the way back leads to the same agent. */
+async function visitsChaosRoom(page: Page): Promise<void> {
+  const before = await waitForStatus(page, 'the node to start', () => true, VOTE_MS)
+  await card(page).getByRole('button', { name: 'Open a chaos room' }).click()
+  const back = page.getByRole('button', { name: 'Back to your room' })
+  await back.waitFor()
+  await keepsVoting(page)
+  await page.reload()
+  await keepsVoting(page)
+  const inside = await waitForStatus(page, 'the chaos room', () => true, VOTE_MS)
+  expect(inside).toMatchObject({ name: before.name, family: 'chaos', quorum: { validators: 4 } })
+  await back.click()
+  const after = await waitForStatus(page, 'the first room', each => each.networkId === before.networkId, VOTE_MS)
+  expect(after.publicKey).toBe(before.publicKey)
+}
+
+it('takes a phone to a chaos room and back on a static host', () =>
+  visit(
+    'chaos room without a server',
+    async ({ url, context, pages }) => {
+      const page = await openPage(context, url)
+      pages.push(page)
+      await page.getByRole('button', { name: 'Take part' }).click()
+      await visitsChaosRoom(page)
+    },
+    { ...PHONE, reducedMotion: 'reduce' }
+  ))
+
+it('takes a visitor from the server’s room to a chaos room and back', async () => {
+  const server = await startServer()
+  onTestFinished(() => server.stop())
+  const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' })
+  onTestFinished(() => context.close())
+  const page = await joinTab(context, server.url)
+  await withReport(
+    'chaos room with a server',
+    () => [page],
+    () => server.output(),
+    () => visitsChaosRoom(page)
+  )
+})

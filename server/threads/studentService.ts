@@ -10,6 +10,7 @@ import type { FromThread, StudentRoom, StudentUpdate, ToThread } from '../classr
 type StartOrder = Extract<ToThread, { kind: 'add' | 'practise' | 'recall' }>
 
 interface Entry {
+  kind: StartOrder['kind']
   student: SimulatedStudent | null
   dismissed: AbortController
   onReply: ((update: StudentUpdate) => void) | null
@@ -21,14 +22,21 @@ const closing = new AbortController()
 // Every student listens to this signal, and the main thread limits their number.
 setMaxListeners(0, closing.signal)
 const queue = new StartQueue()
+let areStudentsSociable = false
 
 const post = (message: FromThread): void => parentPort?.postMessage(message)
+
+/** A practice node is sociable by its name, and a recalled node only votes. */
+function applySociability({ kind, student }: Entry): void {
+  if (kind !== 'practise') student?.node.agent.setSociable(kind === 'add' && areStudentsSociable)
+}
 
 async function run(order: StartOrder, entry: Entry): Promise<void> {
   const { kind, publicKey } = order
   const fresh = 'identity' in order ? order.identity : null
   const { signal } = entry.dismissed
   const student = (entry.student = await SimulatedStudent.open(room, publicKey, fresh))
+  applySociability(entry)
   const ask = (message: object): Promise<StudentUpdate> =>
     new Promise(resolve => {
       entry.onReply = resolve
@@ -42,7 +50,7 @@ async function run(order: StartOrder, entry: Entry): Promise<void> {
 
 async function start(order: StartOrder): Promise<void> {
   const { kind, publicKey } = order
-  const entry: Entry = { student: null, dismissed: new AbortController(), onReply: null }
+  const entry: Entry = { kind, student: null, dismissed: new AbortController(), onReply: null }
   entries.set(publicKey, entry)
   const failure = await queue
     .run(() => run(order, entry), entry.dismissed.signal, kind === 'recall')
@@ -60,6 +68,9 @@ parentPort?.on('message', (message: ToThread) => {
       return void start(message)
     case 'volunteer':
       return entries.get(message.publicKey)?.student?.volunteer()
+    case 'sociable':
+      areStudentsSociable = message.on
+      return entries.forEach(applySociability)
     case 'leave':
       return entries.get(message.publicKey)?.dismissed.abort()
     case 'reply':

@@ -267,6 +267,8 @@ export interface NodeApi {
    * Reports whether the page is visible. Updates pause while it is hidden, but consensus does not.
    */
   setVisible(visible: boolean): Promise<void>
+  /** Makes a node without a user publish memes, react and seek allies, or stops it. */
+  setSociable(isSociable: boolean): Promise<void>
   /** Injects a fault by dropping all traffic to and from these peers. An empty list restores it. */
   cut(peerIds: string[]): Promise<void>
   /** Handles a classroom request. See `ClassroomRequest` for the operations. */
@@ -343,6 +345,8 @@ export interface NodeApi {
    * no running node and starts none.
    */
   createTestnet(size: number): Promise<Result<CreatedTestnet>>
+  /** Like `createTestnet`, for a chaos room of a visitor with this name and the bots. */
+  createChaosRoom(name: string | null): Promise<Result<CreatedTestnet>>
   /** Deletes all that this browser stores for a testnet, once its nodes have stopped. */
   eraseTestnet(networkId: Hex): Promise<Result<null>>
   /** Returns up to MAX_LOG_LINES recent log lines, oldest first. */

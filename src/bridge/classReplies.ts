@@ -153,7 +153,8 @@ const Simulation = objectOf<SimulationView>({
       'no-recovery': true
     })
   ),
-  failure: v.nullable(Text)
+  failure: v.nullable(Text),
+  isSociable: Flag
 })
 
 const Board = objectOf<Class.ClassBoard>({

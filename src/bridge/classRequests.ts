@@ -92,6 +92,8 @@ const TeacherCommand = v.variant('kind', [
   command('rules', { family: v.optional(v.string()), blockIntervalMs: v.optional(Finite) }),
   // Adds or removes simulated students until there are `count`.
   command('simulate', { count: Finite }),
+  // Lets the simulated students publish memes, react and seek allies, or stops them.
+  command('sociable', { on: v.boolean() }),
   // Makes a simulated student volunteer for the running Byzantine experiment.
   command('volunteer', {}),
   // Chooses one of the server's addresses for the class. Null leaves the choice to the server.

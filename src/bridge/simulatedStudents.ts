@@ -14,4 +14,6 @@ export interface SimulationView {
   obstacle: 'no-server' | 'invited' | 'stake' | 'space' | 'no-recovery' | null
   /** The error that last stopped a simulated student, until the teacher adds another. */
   failure: string | null
+  /** Whether they publish memes, react and seek allies. A host that cannot switch this omits it. */
+  isSociable?: boolean
 }

@@ -54,7 +54,7 @@ import type { KeyedStore, OpenedNode } from './openNode'
 import { removePlots } from './plots/openPlots'
 import { roomHistoryOf } from './roomHistory'
 import { failureOf, LockedKeyError, startFailureOf } from './startFailure'
-import { createTestnet, eraseTestnet } from './testnetStorage'
+import { createChaosRoom, createTestnet, eraseTestnet } from './testnetStorage'
 
 /** How long a node that the user stops tries to reach the authority with its goodbye. */
 const GOODBYE_TIMEOUT_MS = 3000
@@ -310,6 +310,10 @@ export class NodeService implements NodeApi {
     )
   }
 
+  async setSociable(isSociable: boolean): Promise<void> {
+    this.#fullRuntime?.agent.setSociable(isSociable)
+  }
+
   runAgent(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
     return this.#withAgent(agent => agent.run(program))
   }
@@ -421,6 +425,10 @@ export class NodeService implements NodeApi {
 
   createTestnet(size: number): Promise<Result<CreatedTestnet>> {
     return catchAsFailure(async () => ({ ok: true, value: await createTestnet(size) }))
+  }
+
+  createChaosRoom(name: string | null): Promise<Result<CreatedTestnet>> {
+    return catchAsFailure(async () => ({ ok: true, value: await createChaosRoom(name) }))
   }
 
   eraseTestnet(networkId: string): Promise<Result<null>> {

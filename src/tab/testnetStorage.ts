@@ -2,13 +2,16 @@
  * Creates and erases a browser testnet: a network of its own whose validators are all listed in the
  * genesis. It has no authority, so no recovery replaces the validators that a fault cuts off.
  */
+import { CAST, CHAOS_ROOM, isPracticeNodeName } from '../bridge/practiceNodes'
 import { MAX_TESTNET_WORKERS, TESTNET_HEARTBEAT_TTL } from '../bridge/testnet'
 import type { CreatedTestnet, TestnetMember } from '../bridge/testnet'
 import { createGenesis, LEGACY_PARAMETERS } from '../core/chain/genesis'
+import type { NetworkOptions } from '../core/chain/genesis'
 import { publicKeyOf } from '../core/crypto/ed25519'
 import { networkIdOf } from '../core/crypto/signing'
 import { toHex } from '../core/encoding/bytes'
 import { encode } from '../core/encoding/codec'
+import { chaos } from '../core/families/chaos/rules'
 import { Genesis } from '../core/schema'
 import { peerIdOfPublicKey } from '../node/peerIds'
 import type { Identity } from '../node/ports'
@@ -30,9 +33,27 @@ import { openSlotStore } from './storage/openStore'
 export async function createTestnet(size: number): Promise<CreatedTestnet> {
   if (!Number.isInteger(size) || size < 1 || size > MAX_TESTNET_WORKERS + 1)
     throw new StartFailure('bad-size', `A testnet has from 1 to ${MAX_TESTNET_WORKERS + 1} nodes (got ${size}).`)
-  const identities = distinctIdentities(size)
+  return storeTestnet(distinctIdentities(size), { name: 'Testnet' })
+}
+
+/**
+ * Creates a testnet in the chaos family, whose worker nodes are the bots.
+ * @param name the visitor's name, or null to derive one from the key
+ * @throws StoreError, or StartFailure `bad-name`
+ */
+export function createChaosRoom(name: string | null): Promise<CreatedTestnet> {
+  const visitor = createIdentity(name !== null && isPracticeNodeName(name) ? null : name)
+  const config = { ...chaos.defaultConfig(0), ...CHAOS_ROOM }
+  return storeTestnet([visitor, ...CAST.map(bot => createIdentity(bot.name))], { name: 'Chaos room', config })
+}
+
+/** @param identities the validators, of which a tab runs the first */
+async function storeTestnet(
+  identities: readonly Identity[],
+  options: Pick<NetworkOptions, 'name' | 'config'>
+): Promise<CreatedTestnet> {
   const genesis = createGenesis({
-    name: 'Testnet',
+    ...options,
     time: Date.now(),
     salt: crypto.getRandomValues(new Uint8Array(32)),
     founders: identities.map(({ secretKey, name }) => ({ publicKey: publicKeyOf(secretKey), name })),

@@ -184,7 +184,7 @@ async function recordAnimation(browser: Browser, url: string): Promise<void> {
 /** Captures a room whose only peer is the server, before any memes or alliances exist. */
 async function captureEmptyRoom(camera: Camera, page: Page): Promise<void> {
   await page.locator('.strip a[data-status="final"]').nth(2).waitFor({ timeout: TIMEOUT_MS })
-  await page.getByRole('region', { name: 'Practice nodes' }).waitFor({ timeout: TIMEOUT_MS })
+  await page.getByRole('region', { name: 'Bots', exact: true }).waitFor({ timeout: TIMEOUT_MS })
   await camera.take(page, 'alone')
   await goTo(page, '#/memes/gallery')
   await camera.take(page, 'gallery-empty')

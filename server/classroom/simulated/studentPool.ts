@@ -56,6 +56,7 @@ export class ServerStudentPool implements StudentPool {
   readonly #timer: NodeJS.Timeout
   #failure: string | null = null
   #recalledAt = -Infinity
+  #isSociable = false
   #isClosed = false
 
   constructor(readonly init: PoolInit) {
@@ -76,6 +77,15 @@ export class ServerStudentPool implements StudentPool {
 
   get obstacle(): SimulationView['obstacle'] {
     return obstacleOf(this.init.node.status())
+  }
+
+  get isSociable(): boolean {
+    return this.#isSociable
+  }
+
+  set isSociable(on: boolean) {
+    this.#isSociable = on
+    for (const thread of this.#threads) thread.post({ kind: 'sociable', on })
   }
 
   add(): boolean {
@@ -151,6 +161,7 @@ export class ServerStudentPool implements StudentPool {
       { onMessage: message => this.#receive(message), onCrash: reason => this.#onCrash(thread, reason) }
     )
     this.#threads.add(thread)
+    if (this.#isSociable) thread.post({ kind: 'sociable', on: true })
     return thread
   }
 

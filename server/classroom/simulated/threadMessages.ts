@@ -23,6 +23,8 @@ export type ToThread =
   /** Restarts a stored student, who votes until the room works again and then leaves. */
   | { kind: 'recall'; publicKey: Hex }
   | { kind: 'volunteer'; publicKey: Hex }
+  /** Applies to all students of the class, including those who start later. */
+  | { kind: 'sociable'; on: boolean }
   | { kind: 'leave'; publicKey: Hex }
   /** Makes every student say goodbye at once, because the server is closing the room. */
   | { kind: 'close' }

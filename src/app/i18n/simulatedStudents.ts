@@ -18,6 +18,7 @@ export const simulatedText = {
   howMany: 'Number of simulated students to add',
   add: 'Add',
   addCount: (count: number) => `Add ${students(count)}`,
+  sociable: 'Let them publish memes, react and form alliances',
   removeAll: 'Remove all',
   joining: (voting: number, count: number) =>
     `Joining: ${voting} of ${students(count)} ${voting === 1 ? 'votes' : 'vote'}.`,

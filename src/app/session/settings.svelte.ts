@@ -19,6 +19,8 @@ export interface Room {
   checkpoint?: Checkpoint | null
   /** Set for this browser's testnet, which has nothing to do with the page's server. */
   isTestnet?: true
+  /** Set, as well as `isTestnet`, for the testnet in which a visitor plays with the bots. */
+  isChaosRoom?: true
 }
 
 /** Where a tab was before it joined the testnet. */
@@ -155,6 +157,10 @@ export class Settings {
     )
   }
 
+  get isInChaosRoom(): boolean {
+    return this.room?.isChaosRoom === true
+  }
+
   /** Records the tab's room and agent before the tab joins the testnet. */
   rememberRoom(): void {
     const { wasNode, room, name, place } = this
@@ -225,7 +231,8 @@ function parseRoom(raw: unknown): Room | null {
   // The checkpoint is not validated here. The node rejects an invalid checkpoint when it starts.
   const { networkId, relays, checkpoint = null } = room
   const parsed = { networkId, relays: relays.filter(relay => typeof relay === 'string'), checkpoint }
-  return room.isTestnet === true ? { ...parsed, isTestnet: true } : parsed
+  if (room.isTestnet !== true) return parsed
+  return { ...parsed, isTestnet: true, ...(room.isChaosRoom === true && { isChaosRoom: true }) }
 }
 
 /**

@@ -3,7 +3,7 @@
   import StudentPanel from '../features/classroom/StudentPanel.svelte'
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { watchServerLink } from '../features/connection/watchServerLink'
-  import { resumePracticeNodes } from '../features/live/practiceNodes.svelte'
+  import { quietenBotsInClass, resumePracticeNodes } from '../features/live/practiceNodes.svelte'
   import { recallExtraNodesWhenPaused } from '../session/node/recallExtraNodes.svelte'
   import { useApp } from './appContext'
   import ConditionBanner from './ConditionBanner.svelte'
@@ -15,10 +15,11 @@
   let hidesBanner = $state(false)
   const { session, router } = useApp()
   /** The Testnet screen has its own summary, and a banner that comes and goes would move its table. */
-  const hasOwnSummary = $derived(router.route.screen === 'testnet' && session.settings.isInTestnet)
+  const hasOwnSummary = $derived(router.route.screen === 'testnet' && session.settings.isInTestnet && !session.settings.isInChaosRoom)
   onMount(() => watchServerLink(session.tab))
   resumePracticeNodes(session)
   recallExtraNodesWhenPaused(session)
+  quietenBotsInClass(session)
 </script>
 
 <!-- During an experiment, the class panel explains the effects instead of the banner. -->

@@ -11,7 +11,7 @@
     sendCommand
   }: { board: ClassBoard; simulated: SimulationView; sendCommand: (command: TeacherCommand) => Promise<boolean> } =
     $props()
-  const { count, max, obstacle, failure } = $derived(simulated)
+  const { count, max, obstacle, failure, isSociable } = $derived(simulated)
   const isLocked = $derived(board.experiment !== null || board.isOver)
   const isFull = $derived(count >= max)
   let extra = $state(5)
@@ -19,6 +19,10 @@
   function add(event: SubmitEvent) {
     event.preventDefault()
     void sendCommand({ kind: 'simulate', count: count + extra })
+  }
+
+  async function setSociable(box: HTMLInputElement) {
+    if (!(await sendCommand({ kind: 'sociable', on: box.checked }))) box.checked = isSociable === true
   }
 </script>
 
@@ -45,6 +49,17 @@
         onclick={() => sendCommand({ kind: 'simulate', count: 0 })}>{text.removeAll}</button
       >
     </form>
+    {#if isSociable !== undefined}
+      <label class="small">
+        <input
+          type="checkbox"
+          checked={isSociable}
+          disabled={board.isOver}
+          onchange={event => setSociable(event.currentTarget)}
+        />
+        {text.sociable}
+      </label>
+    {/if}
     <div role="status">
       {#if isLocked}<p class="small muted">{board.isOver ? text.over : text.busy}</p>
       {:else}
@@ -61,7 +76,12 @@
     display: grid;
     gap: var(--gap-2);
   }
-  input {
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2);
+  }
+  input[type='number'] {
     width: 4.5rem;
   }
 </style>

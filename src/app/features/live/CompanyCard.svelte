@@ -3,10 +3,11 @@
   import type { Status } from '../../../bridge/views'
   import { companyText as text } from '../../i18n/company'
   import { useApp } from '../../shell/appContext'
+  import CompanyChaosButton from './CompanyChaosButton.svelte'
   import type { CompanyStep, PracticeHost } from './companyStep'
   import { addPracticeNodes, practiceRequest } from './practiceNodes.svelte'
 
-  /** Offers practice nodes in a small room, and then shows the progress until every member votes. */
+  /** Offers bots in a small room, and then shows the progress until every member votes. */
   let { step, host, status }: { step: CompanyStep; host: PracticeHost; status: Status } = $props()
   const { session } = useApp()
 
@@ -20,7 +21,7 @@
     const problem = (quorum.validators === 1 ? alone : text.tooFew)(needed)
     switch (step.kind) {
       case 'offer':
-        return [problem, role === 'light' ? text.dataUse : '']
+        return [problem, role === 'light' ? `${text.pitch} ${text.dataUse}` : text.pitch]
       case 'invite':
         return [problem, `${text.unavailable} ${role === 'light' ? text.inviteOthers : text.invite(step.missing)}`]
       case 'joining':
@@ -54,12 +55,17 @@
 
 <section class={step.kind} aria-label={text.label} tabindex="-1" bind:this={card}>
   <p role="status"><strong>{title}</strong> <span class="muted">{note}</span></p>
-  {#if step.kind === 'offer'}
-    <button class="button primary" type="button" onclick={add}
-      >{host === 'server' && !status.validator ? text.addAndVote : text.add}</button
-    >
+  {#if step.kind === 'offer' || step.kind === 'invite'}
+    <div class="choices">
+      {#if step.kind === 'offer'}
+        <button class="button primary" type="button" onclick={add}
+          >{host === 'server' && !status.validator ? text.addAndVote : text.add}</button
+        >
+      {/if}
+      <CompanyChaosButton />
+    </div>
     {#if practiceRequest.failure !== null}<p class="failure" role="alert">{practiceRequest.failure}</p>{/if}
-  {:else if step.kind !== 'invite'}
+  {:else}
     <progress value={STAGES.indexOf(step.kind)} max={STAGES.length - 1} aria-label={text.progress}></progress>
   {/if}
 </section>
@@ -83,7 +89,13 @@
     display: block;
     font-size: var(--step-small);
   }
-  .button {
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-2);
+  }
+  .choices :global(.button) {
+    flex: 1 1 auto;
     min-height: 48px;
   }
   progress {
@@ -110,8 +122,8 @@
       padding: var(--gap-2) var(--gap-3);
       font-size: 0.875rem;
     }
-    .button {
-      font-size: 1rem;
+    .choices :global(.button) {
+      padding-inline: var(--gap-2);
     }
   }
 </style>

@@ -1,11 +1,12 @@
 <script lang="ts">
   import { useApp } from '../../shell/appContext'
   import CompanyCard from './CompanyCard.svelte'
+  import CompanyChaosCard from './CompanyChaosCard.svelte'
   import { companyOf } from './practiceNodes.svelte'
 
-  /** Shows the card for practice nodes while there is something to offer or report. */
+  /** Shows the card for bots while there is something to offer or report. */
   const { session } = useApp()
   const company = $derived(companyOf(session))
 </script>
 
-{#if company}<CompanyCard {...company} />{/if}
+{#if session.settings.isInChaosRoom}<CompanyChaosCard />{:else if company}<CompanyCard {...company} />{/if}

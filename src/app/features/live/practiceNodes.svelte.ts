@@ -142,3 +142,12 @@ export function resumePracticeNodes(session: Session): void {
       untrack(() => void startInTab(session, Math.min(count, status.seat.membersNeeded - 1), places))
   })
 }
+
+/** Keeps this tab's bots quiet during a class. Call it like `resumePracticeNodes`. */
+export function quietenBotsInClass({ tab }: Session): void {
+  const isSociable = $derived(openClass.board?.isOver !== false)
+  $effect(() => {
+    for (const { phase, isBot, connection } of tab.extras?.list ?? [])
+      if (phase === 'live' && isBot) void connection.api.setSociable(isSociable)
+  })
+}

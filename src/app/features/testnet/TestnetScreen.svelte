@@ -2,11 +2,12 @@
   import { tick } from 'svelte'
   import { testnetText as text } from '../../i18n/testnet'
   import { useApp } from '../../shell/appContext'
+  import ChaosRoomCard from './ChaosRoomCard.svelte'
   import RoomNodesCard from './RoomNodesCard.svelte'
   import RunningTestnet from './RunningTestnet.svelte'
   import StartCard from './StartCard.svelte'
   import RemoveDialog from './RemoveDialog.svelte'
-  import { openTestnet, type Testnet } from './testnet.svelte'
+  import { openChaosRoom, openTestnet, type Testnet } from './testnet.svelte'
   import '../../ui/cards.css'
 
   /** The Testnet screen, which starts and controls a network of real nodes in this browser. */
@@ -58,6 +59,7 @@
         </section>
       {/if}
       <RoomNodesCard />
+      <ChaosRoomCard room={openChaosRoom(session)} />
     </div>
   {/if}
   {#if isConfirming}

@@ -1,13 +1,14 @@
 /**
  * Manages the browser's testnet: creates it, moves this tab in and out of it, changes its plan and
- * removes it. There is one instance per page, and it keeps running while other screens are shown.
+ * removes it. The chaos room, whose other nodes are the bots, is a second testnet. A page has one
+ * instance for each, which keeps running while other screens are shown.
  */
 import { untrack } from 'svelte'
 import type { PresetName } from '../../../agent/config/presets'
 import type { NodeApi, Result } from '../../../bridge/api'
 import { callOnce } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
-import { MAX_TESTNET_WORKERS } from '../../../bridge/testnet'
+import { MAX_TESTNET_WORKERS, type CreatedTestnet } from '../../../bridge/testnet'
 import { testnetText } from '../../i18n/testnet'
 import { browserStorage, loadJson, onStorageChange, saveJson } from '../../session/browserStorage'
 import type { Session } from '../../session/session.svelte'
@@ -18,10 +19,10 @@ import { newWorkerPlan, parsePlan, partitionOf, sideOf } from './testnetPlan'
 import type { TestnetPlan, WorkerPlan } from './testnetPlan'
 import { rowsOf } from './testnetRows'
 
-const loadPlan = () => parsePlan(loadJson(browserStorage(), TESTNET_STORAGE_KEY))
+const CHAOS_ROOM_STORAGE_KEY = 'quorumble.chaosRoom'
 
 export class Testnet {
-  plan = $state.raw(loadPlan())
+  plan = $state.raw<TestnetPlan | null>(null)
   /** The operation that this tab is busy with. */
   task = $state<'creating' | 'moving' | 'removing' | null>(null)
   /** Why the last operation failed, or ''. */
@@ -30,6 +31,8 @@ export class Testnet {
   #isPageHidden = $state(false)
   #membership: Membership | null = null
   readonly #session: Session
+  readonly #isChaosRoom: boolean
+  readonly #storageKey: string
 
   /** Whether this tab is in the testnet. */
   readonly isJoined = $derived.by(
@@ -39,9 +42,12 @@ export class Testnet {
     this.plan === null || this.#reports === null ? [] : rowsOf(this.plan, this.#reports.own, this.#reports.others)
   )
 
-  constructor(session: Session) {
+  constructor(session: Session, isChaosRoom = false) {
     this.#session = session
-    onStorageChange(TESTNET_STORAGE_KEY, () => (this.plan = loadPlan()))
+    this.#isChaosRoom = isChaosRoom
+    this.#storageKey = isChaosRoom ? CHAOS_ROOM_STORAGE_KEY : TESTNET_STORAGE_KEY
+    this.plan = this.#loadPlan()
+    onStorageChange(this.#storageKey, () => (this.plan = this.#loadPlan()))
     // A page in the back/forward cache must hold no lock, channel or database.
     addEventListener('pagehide', () => {
       this.#membership?.terminate()
@@ -49,7 +55,7 @@ export class Testnet {
       this.#isPageHidden = true
     })
     addEventListener('pageshow', () => {
-      this.plan = loadPlan()
+      this.plan = this.#loadPlan()
       this.#isPageHidden = false
     })
     $effect.root(() => {
@@ -62,25 +68,38 @@ export class Testnet {
         if (session.live) untrack(() => this.plan && this.#membership?.follow(this.plan))
       })
       $effect(() => {
-        const isStranded = session.settings.isInTestnet && !this.isJoined
+        const isStranded = this.#isTabHere && !this.isJoined
         if (isStranded && this.task === null) untrack(() => void this.leave())
       })
     })
   }
 
   /** Creates a testnet of `size` validators and makes this tab the first of them. */
-  async create(size: number): Promise<void> {
+  create(size: number): Promise<void> {
+    return this.#createAndEnter(api => api.createTestnet(size))
+  }
+
+  /** Enters the chaos room as a full node, under the user's name. The first visit creates the room. */
+  async open(): Promise<void> {
+    const { settings } = this.#session
+    if (this.plan?.isRemoved === true) await this.remove()
+    if (this.plan?.isRemoved === true) return
+    if (settings.role === 'light') settings.change({ role: null })
+    await this.#createAndEnter(api => api.createChaosRoom(settings.name))
+  }
+
+  async #createAndEnter(create: (api: NodeApi) => Promise<Result<CreatedTestnet>>): Promise<void> {
     await this.#run('creating', async () => {
-      if (loadPlan() === null) {
-        const created = await this.#callWorker(api => api.createTestnet(size))
+      if (this.#loadPlan() === null) {
+        const created = await this.#callWorker(create)
         if (!created.ok) throw new Error(created.message)
         const { networkId, workers } = created.value
         // Another tab may have created a testnet in the meantime.
-        if (loadPlan() === null)
+        if (this.#loadPlan() === null)
           this.#save({ networkId, workers: workers.map(newWorkerPlan), partition: null, isRemoved: false })
-        if (loadPlan()?.networkId !== networkId) await this.#callWorker(api => api.eraseTestnet(networkId))
+        if (this.#loadPlan()?.networkId !== networkId) await this.#callWorker(api => api.eraseTestnet(networkId))
       }
-      this.plan = loadPlan()
+      this.plan = this.#loadPlan()
       if (this.plan === null) throw new Error(testnetText.cannotStore)
       await this.#enter(this.plan)
     })
@@ -104,8 +123,8 @@ export class Testnet {
       await Promise.all([this.#membership?.close(), this.#exit()])
       const erased = await this.#callWorker(api => api.eraseTestnet(networkId))
       if (!erased.ok) throw new Error(erased.message)
-      if (loadPlan()?.networkId === networkId) browserStorage()?.removeItem(TESTNET_STORAGE_KEY)
-      this.plan = loadPlan()
+      if (this.#loadPlan()?.networkId === networkId) browserStorage()?.removeItem(this.#storageKey)
+      this.plan = this.#loadPlan()
     })
   }
 
@@ -150,6 +169,16 @@ export class Testnet {
     this.#change(() => ({ partition: null }))
   }
 
+  /** Whether the tab's settings place it in a testnet of this kind, which may no longer exist. */
+  get #isTabHere(): boolean {
+    const { isInTestnet, isInChaosRoom } = this.#session.settings
+    return isInTestnet && isInChaosRoom === this.#isChaosRoom
+  }
+
+  #loadPlan(): TestnetPlan | null {
+    return parsePlan(loadJson(browserStorage(), this.#storageKey))
+  }
+
   get #peerIds(): string[] {
     return this.rows.flatMap(({ member }) => member?.peerId ?? [])
   }
@@ -165,7 +194,8 @@ export class Testnet {
           onNewMember: (worker, member) => this.#changeWorker(worker, () => ({ member }))
         })
     }
-    this.#session.tab.cutHandler = plan && (peerIds => this.#cutFromThisTab(peerIds))
+    // The chaos room has no table in which to heal a stored partition.
+    if (!this.#isChaosRoom) this.#session.tab.cutHandler = plan && (peerIds => this.#cutFromThisTab(peerIds))
     if (plan !== null) this.#membership?.follow(plan)
   }
 
@@ -180,12 +210,12 @@ export class Testnet {
     settings.rememberRoom()
     await tab.leave()
     await tab.stop()
-    await tab.join({ networkId, relays: [], isTestnet: true })
+    await tab.join({ networkId, relays: [], isTestnet: true, ...(this.#isChaosRoom && { isChaosRoom: true }) })
   }
 
   async #exit(): Promise<void> {
     const { tab, settings } = this.#session
-    if (!settings.isInTestnet) return
+    if (!this.#isTabHere) return
     // The others keep running if another tab takes over, so tell them not to wait for this node.
     if (this.isJoined) await tab.leave()
     await tab.stop()
@@ -212,7 +242,7 @@ export class Testnet {
 
   /** Starts from the stored plan, which another tab may have changed a moment ago. */
   #change(edit: (plan: TestnetPlan) => Partial<TestnetPlan>): void {
-    const plan = loadPlan()
+    const plan = this.#loadPlan()
     if (plan === null) this.plan = null
     else this.#save({ ...plan, ...edit(plan) })
   }
@@ -224,15 +254,20 @@ export class Testnet {
   }
 
   #save(plan: TestnetPlan): void {
-    saveJson(browserStorage(), TESTNET_STORAGE_KEY, plan)
+    saveJson(browserStorage(), this.#storageKey, plan)
     this.plan = plan
   }
 }
 
-let instance: Testnet | null = null
+let instances: { testnet: Testnet; chaosRoom: Testnet } | null = null
+
+/** Either may be the room that the tab is in, so both start together. */
+const openBoth = (session: Session) =>
+  (instances ??= { testnet: new Testnet(session), chaosRoom: new Testnet(session, true) })
 
 /**
- * Returns the page's testnet. Call it outside any component or effect, so that the instance's
- * derived state does not end with its first user.
+ * Returns the page's testnet. Make the first call of this function or the next outside any component
+ * or effect, so that the instance's derived state does not end with its first user.
  */
-export const openTestnet = (session: Session): Testnet => (instance ??= new Testnet(session))
+export const openTestnet = (session: Session): Testnet => openBoth(session).testnet
+export const openChaosRoom = (session: Session): Testnet => openBoth(session).chaosRoom

@@ -3,6 +3,7 @@ import type { PresetName } from '../../../agent/config/presets'
 import type { NodeApi, StartOptions } from '../../../bridge/api'
 import type { Backend, Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
+import { isPracticeNodeName } from '../../../bridge/practiceNodes'
 import type { Hex, Status } from '../../../bridge/views'
 import { testnetText } from '../../i18n/testnet'
 import type { NodeReport } from './nodeReports'
@@ -55,11 +56,11 @@ export class WorkerNode {
   }
 
   /** A node that has failed stays down until the plan restarts it. */
-  follow({ isStopped, restarts, preset }: WorkerPlan, cut: string[]): void {
+  follow({ member, isStopped, restarts, preset }: WorkerPlan, cut: string[]): void {
     if (isStopped) return void this.stop()
     // A node cannot return to its default agent while it runs.
     if (restarts !== this.#restarts || (preset === null && this.#preset !== null))
-      return void this.#start(restarts, cut)
+      return void this.#start(restarts, cut, isPracticeNodeName(member?.name ?? ''))
     if (this.#phase !== 'running' || this.#connection === null) return
     if (cut.join() !== this.#cut.join()) void this.#connection.api.cut((this.#cut = cut))
     if (preset !== null && preset !== this.#preset) void this.#runPreset(this.#connection, preset)
@@ -89,7 +90,7 @@ export class WorkerNode {
     void this.stop()
   }
 
-  async #start(restarts: number, cut: string[]): Promise<void> {
+  async #start(restarts: number, cut: string[], isUnattended: boolean): Promise<void> {
     this.#restarts = restarts
     this.#problem = null
     this.#cut = cut
@@ -99,7 +100,7 @@ export class WorkerNode {
     try {
       connection = this.#connection = this.backend.openNode(null)
       connection.onFailure(message => this.#fail(connection, testnetText.crashed(message)))
-      const started = await connection.api.start(startOptions(this.networkId, this.index, cut))
+      const started = await connection.api.start({ ...startOptions(this.networkId, this.index, cut), isUnattended })
       if (!started.ok) return this.#fail(connection, started.message)
       if (connection !== this.#connection) return
       this.#status = started.value

@@ -6,6 +6,7 @@ import type { AgentProgram } from '../../../agent/config/config'
 import type { NodeApi, Result, StartOptions } from '../../../bridge/api'
 import type { Backend, Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
+import { isPracticeNodeName } from '../../../bridge/practiceNodes'
 import { NodeState } from '../nodeState.svelte'
 
 /**
@@ -21,6 +22,8 @@ export class ExtraNode {
   label = $state('')
   /** The stored identity that the node holds, as in `StartOptions.place`. */
   place: string | null = null
+  /** Whether the node was added as a bot or has a bot's name. A stored identity keeps its own name. */
+  isBot = false
   readonly view = new NodeState()
 
   constructor(
@@ -54,6 +57,7 @@ export class ExtraNodes {
       else {
         node.view.status ??= started.value
         node.place = started.place ?? null
+        node.isBot = [options.name ?? '', started.value.name].some(isPracticeNodeName)
         node.phase = 'live'
       }
     } catch (error) {

@@ -12,6 +12,7 @@ class FakePool {
   volunteers = []
   obstacle = null
   failure = null
+  isSociable = false
   #added = 0
   add = () => this.keys.push(key(1000 + this.#added++)) > 0
   dismiss = gone => void (this.keys = this.keys.filter(other => other !== gone))
@@ -63,6 +64,13 @@ describe('SimulatedClass', () => {
     state.update(snapshot([SERVER, ...people, ...pool.keys]), NOW)
     return [...pool.keys]
   }
+
+  it('makes the students sociable on request, until the class ends', () => {
+    expect(teach({ kind: 'sociable', on: true })).toMatchObject({ ok: true })
+    expect(simulated.view(state).isSociable).toBe(true)
+    simulated.dismissAll()
+    expect(simulated.view(state).isSociable).toBe(false)
+  })
 
   it('treats the count as a target, so a repeated command adds nobody', () => {
     const students = addVoters()

@@ -21,6 +21,8 @@ export const MAX_SIMULATED_STUDENTS = 32
 export interface StudentPool extends Pick<SimulationView, 'failure' | 'obstacle'> {
   /** The students who have been added and not dismissed, oldest first. */
   readonly keys: readonly Hex[]
+  /** Whether the students behave like bots, including those who join later. */
+  isSociable: boolean
   /** Starts a student with a new key. Returns false if too many dismissed nodes are still running. */
   add(): boolean
   /** Makes a student say goodbye and stop. */
@@ -50,15 +52,16 @@ export class SimulatedClass {
   view({ roster }: ClassState): SimulationView {
     const pool = this.pool()
     if (pool === null) return { count: 0, max: 0, obstacle: 'no-server', failure: null }
-    const { failure, keys, obstacle } = pool
+    const { failure, isSociable, keys, obstacle } = pool
     const people = [...roster.members.values()].filter(({ isRemoved, isSimulated }) => !isRemoved && !isSimulated)
     const max = obstacle === null ? Math.min(MAX_SIMULATED_STUDENTS, MAX_STUDENTS - people.length) : 0
-    return { count: keys.length, max, obstacle, failure }
+    return { count: keys.length, max, obstacle, failure, isSociable }
   }
 
   /** Executes a teacher's command, or returns null if it does not concern simulated students. */
   execute(state: ClassState, board: ClassBoard, command: TeacherCommand): Result<null> | null {
     if (command.kind === 'simulate') return this.#resize(state, board, command.count)
+    if (command.kind === 'sociable') return this.#setSociable(command.on)
     if (command.kind === 'volunteer') return this.#volunteer(state, board)
     return command.kind === 'remove' && !command.back && this.#has(command.who)
       ? this.#remove(board, command.who)
@@ -80,6 +83,13 @@ export class SimulatedClass {
     return ok(null)
   }
 
+  #setSociable(on: boolean): Result<null> {
+    const pool = this.pool()
+    if (pool === null) return fail('cannot-simulate', OBSTACLES['no-server'])
+    pool.isSociable = on
+    return ok(null)
+  }
+
   /** Dismisses one student. Cutting it off like a removed person would lose its goodbye. */
   #remove(board: ClassBoard, publicKey: Hex): Result<null> {
     if (board.experiment !== null) return BUSY
@@ -87,8 +97,10 @@ export class SimulatedClass {
     return ok(null)
   }
 
+  /** The next class starts with quiet students again. */
   dismissAll(): void {
     const pool = this.pool()
+    if (pool?.isSociable === true) pool.isSociable = false
     for (const publicKey of pool?.keys ?? []) pool?.dismiss(publicKey)
   }
 

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { messageOf } from '../../../bridge/errorMessage'
+  import { chaosRoomText as text } from '../../i18n/company'
+  import { useApp } from '../../shell/appContext'
+  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
+  import { openClass } from '../classroom/openClass.svelte'
+
+  /** Moves this tab to its chaos room. It is not offered in that room, or during a class. */
+  const { session } = useApp()
+  let isOpening = $state(false)
+  let problem = $state('')
+
+  async function open() {
+    isOpening = true
+    problem = ''
+    try {
+      const room = (await LAZY_COMPONENTS.testnet()).openChaosRoom(session)
+      await room.open()
+      problem = room.problem
+      if (problem === '') location.hash = '#/'
+    } catch (error) {
+      problem = text.failed(messageOf(error))
+    }
+    isOpening = false
+  }
+</script>
+
+{#if !session.settings.isInChaosRoom && openClass.board?.isOver !== false}
+  <button class="button" type="button" title={text.about} disabled={isOpening} onclick={open}
+    >{isOpening ? text.opening : text.open}</button
+  >
+  {#if problem !== ''}<span class="small error" role="alert">{problem}</span>{/if}
+{/if}

@@ -1,0 +1,60 @@
+<script lang="ts">
+  import { CAST } from '../../../bridge/practiceNodes'
+  import { chaosRoomText as text } from '../../i18n/company'
+  import { useApp } from '../../shell/appContext'
+  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
+
+  /** Tells a visitor in the chaos room how to win its bots over, and leads back to the previous room. */
+  const { session } = useApp()
+  const leave = async () => (await LAZY_COMPONENTS.testnet()).openChaosRoom(session).leave()
+</script>
+
+<section aria-label={text.label}>
+  <p><strong>{text.goal}</strong></p>
+  <ul>
+    {#each CAST as { name, likes } (name)}<li><b translate="no">{name}</b> <span class="muted">{likes}</span></li>{/each}
+  </ul>
+  <p class="back">
+    <button class="button" type="button" onclick={leave}
+      >{session.settings.beforeTestnet?.wasNode ? text.back : text.leave}</button
+    >
+    <span class="muted">{text.kept}</span>
+  </p>
+</section>
+
+<style>
+  section {
+    display: grid;
+    max-width: 36.5rem;
+    margin-top: var(--gap-3);
+    gap: var(--gap-2);
+    padding: var(--gap-3) var(--gap-4);
+    border: 1px solid var(--accent);
+    border-radius: var(--radius);
+    background: var(--card);
+    line-height: 1.35;
+  }
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  ul,
+  .back span {
+    font-size: var(--step-small);
+  }
+  .back {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-3);
+  }
+  .button {
+    flex: none;
+  }
+  @media (max-width: 479px) {
+    section {
+      padding: var(--gap-2) var(--gap-3);
+      font-size: 0.875rem;
+    }
+  }
+</style>
