@@ -49,7 +49,14 @@ export const CAST: readonly CastMember[] = [
       chaos: 20,
       traits: { chaos: 500, meme: 1000, alliance: 500, drama: 500, reason: 300 }
     },
-    habits: { memeInterval: 12, gestureInterval: 2, grudgeBlocks: 30, tolerance: 100, returnsKindness: false, isChoosy: false }
+    habits: {
+      memeInterval: 12,
+      gestureInterval: 2,
+      grudgeBlocks: 30,
+      tolerance: 100,
+      returnsKindness: false,
+      isChoosy: false
+    }
   },
   {
     name: 'DivaBot',
@@ -62,7 +69,14 @@ export const CAST: readonly CastMember[] = [
       chaos: 40,
       traits: { chaos: 500, meme: 600, alliance: 700, drama: 600, reason: 100 }
     },
-    habits: { memeInterval: 20, gestureInterval: 2, grudgeBlocks: 120, tolerance: 0, returnsKindness: true, isChoosy: false }
+    habits: {
+      memeInterval: 20,
+      gestureInterval: 2,
+      grudgeBlocks: 120,
+      tolerance: 0,
+      returnsKindness: true,
+      isChoosy: false
+    }
   },
   {
     name: 'BaronBot',
@@ -75,7 +89,14 @@ export const CAST: readonly CastMember[] = [
       chaos: 20,
       traits: { chaos: 200, meme: 300, alliance: 900, drama: 300, reason: 800 }
     },
-    habits: { memeInterval: 32, gestureInterval: 12, grudgeBlocks: 60, tolerance: 100, returnsKindness: false, isChoosy: true }
+    habits: {
+      memeInterval: 32,
+      gestureInterval: 12,
+      grudgeBlocks: 60,
+      tolerance: 100,
+      returnsKindness: false,
+      isChoosy: true
+    }
   }
 ]
 

@@ -37,7 +37,11 @@ function situation(
 
 /** @param due the labels of the random draws that succeed */
 const intentsOf = (given: BotSituation, ...due: string[]) =>
-  botActions(given, (label, bound) => (due.includes(label) ? 0 : bound - 1), () => 600).map(({ intent }) => intent)
+  botActions(
+    given,
+    (label, bound) => (due.includes(label) ? 0 : bound - 1),
+    () => 600
+  ).map(({ intent }) => intent)
 
 describe('a bot', () => {
   it('reacts to a person’s meme before newer memes of bots, and ignores old ones', () => {

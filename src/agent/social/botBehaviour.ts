@@ -158,7 +158,9 @@ function offer(situation: BotSituation, random: SeededRandom): BotAction | null 
   const [chosen] = moment.agents
     .filter(({ publicKey }) => online.has(publicKey) && !taken.has(publicKey) && !estranged.has(publicKey))
     .filter(({ publicKey, trusted }) => trusted >= 0 && objectionTo(situation, publicKey) === null)
-    .filter(({ publicKey, trusted, trustsMe }) => isBold || bots.has(publicKey) || trusted + trustsMe > 2 * GESTURE_TRUST)
+    .filter(
+      ({ publicKey, trusted, trustsMe }) => isBold || bots.has(publicKey) || trusted + trustsMe > 2 * GESTURE_TRUST
+    )
     .sort((a, b) => b.trusted - a.trusted)
   if (chosen === undefined) return null
   const terms = {
@@ -167,7 +169,9 @@ function offer(situation: BotSituation, random: SeededRandom): BotAction | null 
     rewardShare: 0,
     breakPenalty: 0
   }
-  return { intent: { kind: 'propose-alliance', members: [chosen.publicKey], purpose: 'blockProduction', label: '', terms } }
+  return {
+    intent: { kind: 'propose-alliance', members: [chosen.publicKey], purpose: 'blockProduction', label: '', terms }
+  }
 }
 
 /**

@@ -229,7 +229,8 @@ export class SocialCycle {
     const other = byKey(moment, proposer)
     const obstacle = other && obstacleToAccepting(config, moment, other)
     const accepted = other !== null && obstacle === null
-    if (other !== null && obstacle !== null) this.#restrain('offer', { ...obstacle, offer: id, agent: subjectOf(other) })
+    if (other !== null && obstacle !== null)
+      this.#restrain('offer', { ...obstacle, offer: id, agent: subjectOf(other) })
     this.#markAnswered(id)
     this.#log(accepted ? 'Accepted an alliance.' : 'Declined an alliance.')
     return { kind: accepted ? 'accept-alliance' : 'decline-alliance', alliance: id }

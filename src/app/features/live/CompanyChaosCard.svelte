@@ -12,7 +12,9 @@
 <section aria-label={text.label}>
   <p><strong>{text.goal}</strong></p>
   <ul>
-    {#each CAST as { name, likes } (name)}<li><b translate="no">{name}</b> <span class="muted">{likes}</span></li>{/each}
+    {#each CAST as { name, likes } (name)}<li>
+        <b translate="no">{name}</b> <span class="muted">{likes}</span>
+      </li>{/each}
   </ul>
   <p class="back">
     <button class="button" type="button" onclick={leave}

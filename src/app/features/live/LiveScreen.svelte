@@ -39,7 +39,9 @@
         <Headline {nodes} />
       </h1>
       <RecentEventList {nodes} />
-      {#if session.settings.isInTestnet}<p hidden={session.settings.isInChaosRoom}><a href="#/testnet">{t.now.inTestnet}</a></p>
+      {#if session.settings.isInTestnet}<p hidden={session.settings.isInChaosRoom}>
+          <a href="#/testnet">{t.now.inTestnet}</a>
+        </p>
       {:else if session.tab.server && session.tab.server.networkId === null && session.tab.server.relays.length === 0}<p
           class="muted"
         >

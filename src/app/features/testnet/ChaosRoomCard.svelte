@@ -17,7 +17,9 @@
   <div class="actions">
     <CompanyChaosButton />
     {#if session.settings.isInChaosRoom}
-      <button class="button" type="button" disabled={room.task !== null} onclick={() => room.leave()}>{text.leave}</button>
+      <button class="button" type="button" disabled={room.task !== null} onclick={() => room.leave()}
+        >{text.leave}</button
+      >
     {/if}
     {#if room.plan !== null}
       <button

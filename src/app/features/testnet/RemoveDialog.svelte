@@ -4,7 +4,11 @@
   import Dialog from '../../ui/Dialog.svelte'
 
   /** Asks for confirmation before a testnet's keys and chains are deleted. */
-  let { text = testnetText.confirm, onconfirm, onclose }: { text?: typeof testnetText.confirm; onconfirm: () => void; onclose: () => void } = $props()
+  let {
+    text = testnetText.confirm,
+    onconfirm,
+    onclose
+  }: { text?: typeof testnetText.confirm; onconfirm: () => void; onclose: () => void } = $props()
 </script>
 
 <Dialog title={text.heading} {onclose}>

@@ -96,7 +96,14 @@ class Room {
 
   /** Makes an offer with a break penalty, as the suggested terms have, and returns its fate. */
   async offerTo(index: number) {
-    const terms = { durationBlocks: 1800, supportVote: true, exclusive: false, memeBoost: 100, rewardShare: 0, breakPenalty: 90 }
+    const terms = {
+      durationBlocks: 1800,
+      supportVote: true,
+      exclusive: false,
+      memeBoost: 100,
+      rewardShare: 0,
+      breakPenalty: 90
+    }
     await this.act({ kind: 'propose-alliance', members: [hexOf(index)], purpose: 'blockProduction', label: '', terms })
     return (await this.alliances()).find(({ proposer }) => proposer === hexOf(VISITOR))!
   }
@@ -124,17 +131,20 @@ const textMeme = (text: string): TransactionIntent => ({
 })
 
 describe('the bots', { tags: 'slow' }, () => {
-  it.each(['midnight', 'chaos', 'spacetime', 'vision'])('answer a meme and an offer, and publish memes, in %s', async family => {
-    const room = await Room.open(IN_TAB, family)
-    await room.act(textMeme('Two thirds and one more'))
-    expect(room.memesBy(VISITOR)[0]!.reactors.toSorted()).toEqual([GIGGLE, DIVA, BARON])
-    expect((await room.offerTo(GIGGLE)).status).toBe('active')
-    await room.runBlocks(8)
-    expect(room.memesBy(GIGGLE).length).toBeGreaterThan(0)
-    expect([GIGGLE, DIVA, BARON].map(index => personalityOfRecord(room.state.agentAt(index)))).toEqual(
-      CAST.map(({ personality }) => personality)
-    )
-  })
+  it.each(['midnight', 'chaos', 'spacetime', 'vision'])(
+    'answer a meme and an offer, and publish memes, in %s',
+    async family => {
+      const room = await Room.open(IN_TAB, family)
+      await room.act(textMeme('Two thirds and one more'))
+      expect(room.memesBy(VISITOR)[0]!.reactors.toSorted()).toEqual([GIGGLE, DIVA, BARON])
+      expect((await room.offerTo(GIGGLE)).status).toBe('active')
+      await room.runBlocks(8)
+      expect(room.memesBy(GIGGLE).length).toBeGreaterThan(0)
+      expect([GIGGLE, DIVA, BARON].map(index => personalityOfRecord(room.state.agentAt(index)))).toEqual(
+        CAST.map(({ personality }) => personality)
+      )
+    }
+  )
 
   it('answer in character, and remember a broken alliance', async () => {
     const room = await Room.open(IN_TAB)
