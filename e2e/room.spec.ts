@@ -131,12 +131,16 @@ describe('a room with an authority (administrator key)', () => {
       await dialog.getByRole('radio', { name: 'Midnight' }).focus()
       await page.keyboard.press('ArrowLeft')
       await dialog.getByText('Nodes take turns to propose blocks').waitFor()
-      await dialog.getByRole('button', { name: 'Change it' }).click()
-      await dialog.getByText(/Takes effect at block #\d+, in \d+ blocks?\./).waitFor()
-      const { room, height } = await roomOf(page)
+      // The change is scheduled for only a few blocks, so everything that shows it is watched at once.
+      const [{ room, height }, notice] = await Promise.all([
+        waitForRoom(page, 'the scheduled change', each => each.room.scheduled !== null, CHANGE_MS),
+        card.getByText('The room switches to Chaos').textContent(),
+        dialog.getByText(/Takes effect at block #\d+, in \d+ blocks?\./).waitFor(),
+        dialog.getByRole('button', { name: 'Change it' }).click()
+      ])
       expect(room.scheduled!.fromHeight).toBeGreaterThan(height)
+      expect(notice).toContain(`The room switches to Chaos at block #${room.scheduled!.fromHeight},`)
       await dialog.getByRole('button', { name: 'Close' }).last().click()
-      expect(await card.innerText()).toContain(`The room switches to Chaos at block #${room.scheduled!.fromHeight},`)
 
       const after = await waitForRoom(page, 'the new family', each => each.family === 'chaos', CHANGE_MS)
       expect(after.networkId).toBe(before.networkId)
