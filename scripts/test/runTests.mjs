@@ -235,15 +235,16 @@ else {
 finish()
 
 /**
- * Runs the stages that depend on real time, two at once. The browser specs run beside the network
- * suites, which mostly wait for blocks and for outages to end. They go first, because `npm test`
- * covers the least of them.
+ * Runs the stages that depend on real time, with at most two rooms at once. A room uses the CPU even
+ * while its test waits, so a third would starve them all.
  */
 async function runRealTimeStages() {
-  await Promise.all([runVitest('e2e'), runAllSuites('networks', 'scripts/test/testNetworks.mjs')])
+  await runVitest('e2e')
   await Promise.all([
-    runVitest('unit', { filters: UNIT_FILTERS.realTime }),
-    runAllSuites('browsers', 'scripts/test/testBrowsers.mjs')
+    runAllSuites('networks', 'scripts/test/testNetworks.mjs'),
+    runVitest('unit', { filters: [...UNIT_FILTERS.realTime, '--maxWorkers=1'] }).then(() =>
+      runAllSuites('browsers', 'scripts/test/testBrowsers.mjs')
+    )
   ])
 }
 
