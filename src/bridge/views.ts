@@ -13,6 +13,7 @@ import type { StoreUsage } from '../node/ports'
 import type { SocialView } from './alliances'
 import type { ValidatorVotes } from './blockVotes'
 import type { Hex } from './hex'
+import type { PersuasionView } from './persuasion'
 
 export type { Hex } from './hex'
 
@@ -380,6 +381,13 @@ export interface ChainView {
   blocks: BlockView[]
 }
 
+/**
+ * Why a proposer's turn came to nothing, other than a late or missing block.
+ * - `opinions`: validators that dislike its block held back the votes that it needed.
+ * - `interval`, `script`: this node's agent chose not to propose.
+ */
+export type Setback = 'opinions' | 'interval' | 'script'
+
 export interface Candidate {
   proposer: Hex
   name: string
@@ -400,6 +408,7 @@ export interface Candidate {
   opinions: OpinionCount
   disqualified: boolean
   mine: boolean
+  setback?: Setback
 }
 
 /** The round in progress. */
@@ -419,6 +428,8 @@ export interface RoundView {
    */
   blockIntervalMs: number
   candidates: Candidate[]
+  /** How the previous round ended, if its first-ranked proposer did not win. */
+  previous?: { rules: FamilyRules; candidates: Candidate[] }
   totalWeight: number
   neededWeight: number
   /**
@@ -493,6 +504,12 @@ export interface EventView {
   says?: string
   /** Set for a minor event that is shown only as a speech bubble and not as a line in the feed. */
   aside?: true
+  /** What the event adds to the room's story. A routine block has no topic. */
+  topic?: 'meme' | 'reaction' | 'offer' | 'alliance' | 'declined' | 'broken' | 'heldBack' | 'swayed' | 'skipped'
+  /** The id of the meme or alliance that the event is about. */
+  subject?: Hex
+  /** Set if the event has a topic and concerns this node's agent. */
+  mine?: true
 }
 
 /**
@@ -828,6 +845,8 @@ export interface NodeSlices {
    * `NodeApi.watchSocial`. Always null on a light node, which has no state.
    */
   social: SocialView | null
+  /** The opinions of recent blocks. It is requested with `social`, and null in a family without them. */
+  persuasion?: PersuasionView | null
   agent: AgentRunView
 }
 

@@ -47,6 +47,7 @@ import type { FinalityView } from '../views/finalityView'
 import { LogBuffer } from '../views/logBuffer'
 import { miningView } from '../views/miningView'
 import { miningLogLine, Narrator } from '../views/narrator'
+import { persuasionView } from '../views/persuasionView'
 import { agentsView, chainView, nameOf, roundView, statusView } from '../views/nodeViews'
 import { apiFailure } from '../transactions/rejectionMessages'
 import { awaitBodies } from './network/awaitBodies'
@@ -399,6 +400,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       info: this.info({ validation: this.#auditor.view(), light: null }),
       mining: this.mining(),
       social: this.#socialWatched ? (this.#social?.view() ?? null) : null,
+      persuasion: this.#socialWatched ? persuasionView(core) : null,
       agent: this.agent.view()
     }
   }

@@ -193,7 +193,7 @@ describe('memes', () => {
       const [entry, ...more] = feedOf(node)
       expect(more).toEqual([])
       expect(entry).toMatchObject({ kind: 'social', agents: [hexOf(0)] })
-      expect(entry!.text).toMatch(new RegExp(`^#${entry!.height}: .+ publishes a meme \\(text\\): “see #1”\\.$`))
+      expect(entry!.text).toMatch(new RegExp(`^#${entry!.height}: .+ published a meme: “see #1”\\.$`))
     }
     for (let i = 0; i < 20; i++)
       expect(submit(1, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
@@ -271,8 +271,8 @@ describe('alliances', () => {
       expect(alliances[0]).toMatchObject({ id: offer!.id, status: 'active', mine: node === 0 || node === target })
       expect(drama[0]).toMatchObject({ kind: 'alliance-formed', refs: [offer!.id] })
       expect(feedOf(node).map(({ text }) => text)).toEqual([
-        expect.stringContaining(' proposes an alliance to '),
-        expect.stringContaining(' accepts an alliance.')
+        expect.stringMatching(/ offered .+ an alliance\.$/),
+        expect.stringContaining(' formed an alliance with ')
       ])
     }
   })

@@ -5,7 +5,6 @@ import { AlliancePayload, MemePayload, ReactPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { memeId, MEME_FORMATS, REACTIONS } from '../../core/state/memes'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
-import type { FeedEntry } from '../views/eventFeed'
 import { isolate } from '../../core/text/direction'
 
 /** Returns the hex id of the meme that a transaction publishes or reacts to, or null. */
@@ -60,25 +59,6 @@ export function speechBubbleText({ kind, payload }: Transaction): string {
   const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
   const name = reaction?.ok ? REACTIONS.find(({ number }) => number === reaction.value.reaction)?.name : undefined
   return name === undefined ? 'Count me out.' : (REMARKS[name] ?? name)
-}
-
-/**
- * Builds the feed entry for a social transaction. Screens turn a block number such as `#47` into a
- * link. The real one comes first, because the remaining text may be user input and a number in it
- * must not become the link.
- */
-export function socialFeedEntry(
-  height: number,
-  hash: string,
-  transaction: Transaction,
-  plainNameOf: (publicKey: Uint8Array) => string
-): FeedEntry {
-  const nameOf = (publicKey: Uint8Array): string => isolate(plainNameOf(publicKey))
-  const { sender, kind } = transaction
-  const text = `#${height}: ${socialSentence(transaction, nameOf(sender), nameOf)}.`
-  const entry: FeedEntry = { kind: 'social', text, height, hash, agents: [toHex(sender)] }
-  // Reactions appear only as speech bubbles. Otherwise a popular meme would flood the feed.
-  return { ...entry, says: speechBubbleText(transaction), ...(kind === TX_REACT ? { aside: true } : {}) }
 }
 
 export function socialSentence(

@@ -4,7 +4,7 @@ import type { EventView } from '../../bridge/views'
 /** The number of events retained for subscribers that join later. */
 const MAX_EVENTS = 200
 
-export type FeedEntry = Pick<EventView, 'kind' | 'text' | 'says' | 'aside'> & {
+export type FeedEntry = Pick<EventView, 'kind' | 'text' | 'says' | 'aside' | 'topic' | 'subject' | 'mine'> & {
   height?: number
   hash?: string
   agents?: string[]

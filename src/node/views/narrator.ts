@@ -1,16 +1,29 @@
 /** Turns core events into one-sentence feed entries for the user. */
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { reasonName } from '../../core/social/blockEvaluation'
-import type { ReasonName } from '../../core/social/blockEvaluation'
+import type { Objection } from '../../bridge/persuasion'
+import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
+import { memeAt, memePosition } from '../../core/state/memes'
 import { quorumWeight } from '../../core/state/worldState'
 import type { CoreEvent } from '../full/messages'
 import type { NodeCore } from '../full/nodeCore'
 import { medianLead } from '../production/proofOfSync'
-import { socialFeedEntry } from '../social/socialSentences'
+import { allianceView } from '../social/allianceView'
+import { reactionRemark } from '../social/memeReactions'
+import { isSocial, socialTransactionsForFeed } from '../social/socialSentences'
 import { EventFeed } from './eventFeed'
 import type { FeedEntry } from './eventFeed'
 import { nameOf } from './nodeViews'
+import { stancesOn } from './persuasionView'
+import { holdoutsOf, ownSkipOn } from './setbacks'
+import { joinNames, socialFeedEntry } from './socialEvents'
+import type { SocialLookup } from './socialEvents'
 import { isolate } from '../../core/text/direction'
+
+/** How many of the social transactions that a busy block's feed omits are searched for the owner's. */
+const MAX_OMITTED_SEARCHED = 32
+/** How many validators a sentence names before it counts the rest. */
+const MAX_NAMED_VALIDATORS = 3
+
+type FinalEvent = Extract<CoreEvent, { kind: 'final' }>
 
 const nameInSentence = (core: NodeCore, publicKey: Uint8Array): string => isolate(nameOf(core, publicKey))
 
@@ -44,8 +57,39 @@ export class Narrator extends EventFeed {
     if (this.#isStallHidden && (event.kind === 'stalled' || event.kind === 'resumed')) return null
     const entry = describeEvent(core, event, this.audience)
     if (entry !== null) this.add(entry, now)
+    if (event.kind === 'final' && this.audience === 'owner')
+      for (const omitted of omittedOwnEvents(core, event)) this.add(omitted, now)
     return entry?.text ?? null
   }
+}
+
+function socialLookup(core: NodeCore, audience: Audience): SocialLookup {
+  const state = core.tree.final.state!
+  const viewer = { self: core.publicKey, nameOf: (key: Uint8Array) => nameOf(core, key) }
+  return {
+    reader: audience === 'owner' ? toHex(core.publicKey) : null,
+    nameOf: key => nameOf(core, fromHex(key)!),
+    remarkOn: reaction => reactionRemark(state, reaction),
+    creatorOf(id) {
+      const position = memePosition(state, fromHex(id)!)
+      return position === null ? null : toHex(memeAt(state, position).creator)
+    },
+    alliance(id) {
+      const record = state.alliance(fromHex(id)!)
+      return record === null ? null : allianceView(viewer, record)
+    }
+  }
+}
+
+/** The core reports only a few social transactions per block. The owner must not miss its own. */
+function omittedOwnEvents(core: NodeCore, { height, hash }: FinalEvent): FeedEntry[] {
+  const social = core.tree.get(hash)?.transactions?.filter(isSocial) ?? []
+  const reported = socialTransactionsForFeed(social)
+  return social
+    .filter(transaction => !reported.includes(transaction))
+    .slice(0, MAX_OMITTED_SEARCHED)
+    .map(transaction => socialFeedEntry(height, hash, transaction, socialLookup(core, 'owner')))
+    .filter(({ mine }) => mine === true)
 }
 
 /**
@@ -186,7 +230,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
       return { kind: 'left', text, height: event.height, agents: [key] }
     }
     case 'social':
-      return socialFeedEntry(event.height, event.hash, event.transaction, publicKey => nameOf(core, publicKey))
+      return socialFeedEntry(event.height, event.hash, event.transaction, socialLookup(core, audience))
     case 'stalled':
       return {
         kind: 'no-quorum',
@@ -267,20 +311,19 @@ function claimLogLine({ receipt, transactions }: Extract<CoreEvent, { kind: 'cla
   }
 }
 
-/**
- * The reasons why a validator disapproves, each worded to follow "because". A reason from a newer
- * version has no entry and is left out of the sentence.
- */
-const DISAPPROVAL_REASONS: Partial<Record<ReasonName, string>> = {
+/** The reasons why a validator disapproves, each worded to follow "because". */
+const DISAPPROVAL_REASONS: Record<Exclude<Objection, 'other'>, string> = {
   technical: 'it leaves out pending transactions',
-  social: 'they have no close ties to you',
-  meme: 'its meme is weak',
+  lowTrust: 'they do not trust you enough yet',
+  distrust: 'they distrust you',
+  noMeme: 'it has no meme',
+  weakMeme: 'its meme is too weak',
   fees: 'its fees are too low',
   drama: 'it has too little drama',
   whim: 'of a whim',
   equivocation: 'you were caught signing conflicting messages',
   majority: 'most other voters disapprove too',
-  record: 'you have missed turns',
+  record: 'you have no good record of using your turns',
   mood: 'they are in a bad mood',
   slight: 'you disapproved of one of their blocks',
   rival: 'you are rivals'
@@ -292,36 +335,88 @@ const DISAPPROVAL_REASONS: Partial<Record<ReasonName, string>> = {
  */
 function describeOpinion(
   core: NodeCore,
-  { height, hash, judge: validatorKey, opinion }: Extract<CoreEvent, { kind: 'opinion' }>,
+  { height, hash, judge: validatorKey }: Extract<CoreEvent, { kind: 'opinion' }>,
   audience: Audience
 ): FeedEntry | null {
   const block = core.tree.get(hash)
-  if (
-    audience !== 'owner' ||
-    opinion.verdict === 'approve' ||
-    block === undefined ||
-    !equalBytes(block.header.proposer, core.publicKey)
-  )
-    return null
-  const worst = opinion.reasons.find(({ points }) => points < 0)
-  const name = worst === undefined ? null : reasonName(worst.code)
-  const cause = name === null ? undefined : DISAPPROVAL_REASONS[name]
-  const text = `${nameInSentence(core, validatorKey)} disapproves of your block #${height}${cause === undefined ? '' : ` because ${cause}`}.`
-  return { kind: 'opinion', text, height, hash, agents: [toHex(validatorKey)] }
+  if (audience !== 'owner' || block === undefined || !equalBytes(block.header.proposer, core.publicKey)) return null
+  const validator = toHex(validatorKey)
+  const objection = stancesOn(core, block).find(({ judge }) => judge === validator)?.objection ?? null
+  if (objection === null) return null
+  const cause = objection === 'other' ? '' : ` because ${DISAPPROVAL_REASONS[objection]}`
+  const text = `${nameInSentence(core, validatorKey)} disapproves of your block #${height}${cause}.`
+  return { kind: 'opinion', text, height, hash, agents: [validator] }
 }
 
-function describeFinalBlock(
-  core: NodeCore,
-  { height, hash, rank, proposer }: Extract<CoreEvent, { kind: 'final' }>,
-  audience: Audience
-): FeedEntry {
+function validatorNames(core: NodeCore, keys: readonly Uint8Array[], audience: Audience): string {
+  const isReader = (key: Uint8Array): boolean => audience === 'owner' && equalBytes(key, core.publicKey)
+  const names = keys.slice(0, MAX_NAMED_VALIDATORS).map(key => (isReader(key) ? 'you' : nameInSentence(core, key)))
+  return joinNames(keys.length > names.length ? [...names, `${keys.length - names.length} more`] : names)
+}
+
+const SKIP_CAUSES = {
+  interval: 'its block interval had not elapsed',
+  script: 'its script chose not to propose'
+} as const
+
+function describeFinalBlock(core: NodeCore, event: FinalEvent, audience: Audience): FeedEntry {
+  const { height, hash, rank, proposer } = event
   const about = { height, hash, agents: [toHex(proposer)] }
-  const self = toHex(core.publicKey)
   const final = core.tree.get(hash)?.checkpointHeight === undefined ? 'final' : 'final by checkpoint'
-  if (audience === 'owner' && toHex(proposer) === self)
-    return { kind: 'won', text: `Your block #${height} is ${final}: you were ranked ${ordinal(rank)}.`, ...about }
+  if (audience === 'owner' && equalBytes(proposer, core.publicKey)) {
+    const text = `Your block #${height} is ${final}: you were ranked ${ordinal(rank)}.`
+    const sway = describeSway(core, hash)
+    return sway === null
+      ? { kind: 'won', text, ...about }
+      : { kind: 'won', text: `Your block #${height} is ${final}, and ${sway}.`, ...about, topic: 'swayed', mine: true }
+  }
   const text = `Block #${height} is ${final}: ${nameInSentence(core, proposer)} was ranked ${ordinal(rank)}`
-  const own = core.tree.at(height).find(entry => toHex(entry.header.proposer) === self)
-  if (audience === 'onlooker' || own === undefined) return { kind: 'final', text: `${text}.`, ...about }
-  return { kind: 'lost', text: `${text}, you were ranked ${ordinal(own.header.rank)}.`, ...about }
+  const own = core.tree.at(height).find(({ header }) => equalBytes(header.proposer, core.publicKey))
+  const routine: FeedEntry =
+    audience === 'onlooker' || own === undefined
+      ? { kind: 'final', text: `${text}.`, ...about }
+      : { kind: 'lost', text: `${text}, you were ranked ${ordinal(own.header.rank)}.`, ...about }
+  return { ...routine, ...describeSetback(core, event, audience) }
+}
+
+/** Says which validators approved of the owner's block only for its meme, or else as its allies. */
+function describeSway(core: NodeCore, hash: string): string | null {
+  const block = core.tree.get(hash)
+  const approving = block === undefined ? [] : stancesOn(core, block).filter(({ objection }) => objection === null)
+  for (const [sway, what] of [
+    ['meme', 'its meme'],
+    ['ally', 'your alliance']
+  ] as const) {
+    const keys = approving.filter(({ swayedBy }) => swayedBy.includes(sway)).map(({ judge }) => fromHex(judge)!)
+    if (keys.length > 0) return `${what} won ${validatorNames(core, keys, 'owner')} over`
+  }
+  return null
+}
+
+/** Describes why a proposer that ranked above the winner lost, if this node knows. The owner comes first. */
+function describeSetback(
+  core: NodeCore,
+  { height, hash, rank, proposer }: FinalEvent,
+  audience: Audience
+): Pick<FeedEntry, 'text' | 'topic' | 'mine'> | null {
+  const parent = rank === 0 ? undefined : core.tree.get(hash)?.parent
+  if (parent === undefined) return null
+  const winner = nameInSentence(core, proposer)
+  const skip = audience === 'owner' ? ownSkipOn(core, parent) : null
+  if (skip !== null && skip.rank < rank)
+    return {
+      text: `Your agent left block #${height} to ${winner}, because ${SKIP_CAUSES[skip.reason]}.`,
+      topic: 'skipped',
+      mine: true
+    }
+  const losers = core.tree
+    .at(height)
+    .filter(entry => entry.parent === parent && entry.header.rank < rank && holdoutsOf(core, entry).length > 0)
+    .sort((a, b) => a.header.rank - b.header.rank)
+  const own = losers.find(({ header }) => audience === 'owner' && equalBytes(header.proposer, core.publicKey))
+  const loser = own ?? losers[0]
+  if (loser === undefined) return null
+  const who = own === undefined ? nameInSentence(core, loser.header.proposer) : 'You'
+  const text = `${who} lost block #${height} to ${winner}: ${validatorNames(core, holdoutsOf(core, loser), audience)} held back.`
+  return { text, topic: 'heldBack', ...(own === undefined ? {} : { mine: true }) }
 }

@@ -50,6 +50,7 @@ import { acceptanceOf } from './proposalAcceptance'
 import { gateReason, isInPool } from './miningView'
 import { pauseView } from './pauseView'
 import { reasonOf } from './eligibilityReasons'
+import { holdoutsOf, ownSkipOn } from './setbacks'
 import type { NodeCore } from '../full/nodeCore'
 
 /** The number of heights below the latest final block that the chain view shows. */
@@ -437,6 +438,8 @@ export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldSta
   const all = ranked.map(({ publicKey, rank, ticket }): Candidate => {
     const proposer = toHex(publicKey)
     const block = children.find(entry => toHex(entry.header.proposer) === proposer)
+    const skip = block === undefined && proposer === mine ? ownSkipOn(core, parent.hash) : null
+    const setback = block !== undefined && holdoutsOf(core, block).length > 0 ? 'opinions' : skip?.reason
     return {
       proposer,
       name: nameOf(core, publicKey),
@@ -446,7 +449,8 @@ export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldSta
       votes: block === undefined ? 0 : core.rounds.weights(block).notarised,
       opinions: opinionCountOf(core, block),
       disqualified: record?.disqualified.has(`${parent.hash}/${proposer}`) ?? false,
-      mine: proposer === mine
+      mine: proposer === mine,
+      ...(setback === undefined ? {} : { setback })
     }
   })
   const ordered = all.sort((a, b) => a.rank - b.rank)
@@ -456,6 +460,16 @@ export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldSta
 export function rulesAfter(core: NodeCore, parent: WorldState): FamilyRules {
   const { name, config } = core.rules.familyOf(parent)
   return { family: name, mode: modeName(config) }
+}
+
+/**
+ * A round can start and end between two updates, and the page would then take a block that it has
+ * not seen in time for one that was never sent.
+ */
+function previousRound(core: NodeCore, winner: BlockEntry): Pick<RoundView, 'previous'> {
+  const parent = winner.header.rank === 0 ? undefined : core.tree.get(winner.parent)
+  if (parent?.state == null) return {}
+  return { previous: { rules: rulesAfter(core, parent.state), candidates: candidatesOn(core, parent, parent.state) } }
 }
 
 export function roundView(core: NodeCore): RoundView | null {
@@ -470,6 +484,7 @@ export function roundView(core: NodeCore): RoundView | null {
     slotMs: rounds.slotMs,
     blockIntervalMs: rounds.dueAt(parent) - parent.header.timestamp,
     candidates: candidatesOn(core, parent, parent.state),
+    ...previousRound(core, parent),
     totalWeight: total,
     neededWeight: quorumWeight(total),
     tentative: core.stalled

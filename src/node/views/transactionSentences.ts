@@ -33,7 +33,7 @@ function formatAmount(thousandths: bigint): string {
   return fraction === '' ? String(thousandths / 1000n) : `${thousandths / 1000n}.${fraction}`
 }
 
-/** Memes and alliances use the same sentences as the event feed. */
+/** Memes and alliances have their sentences beside the other social code. */
 const feedSentence: Sentence<unknown> = ({ transaction, sender, nameOf }) => socialSentence(transaction, sender, nameOf)
 
 const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<N>> } = {

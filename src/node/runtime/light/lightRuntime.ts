@@ -2,7 +2,7 @@
  * Runs a light node behind the same interface as a full node. Calls for data that a light node
  * lacks (rounds, blocks and vote records) report that it is unavailable.
  */
-import { toHex } from '../../../core/encoding/bytes'
+import { fromHex, toHex } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
 import { createSigner } from '../../../core/crypto/ed25519'
 import { decodeGenesis } from '../../../core/chain/genesis'
@@ -32,7 +32,8 @@ import type { Verdict } from '../../ports'
 import { blockCheck, witnessRequest } from '../../views/blockCheckView'
 import { EventFeed } from '../../views/eventFeed'
 import { LogBuffer } from '../../views/logBuffer'
-import { socialFeedEntry } from '../../social/socialSentences'
+import { socialFeedEntry } from '../../views/socialEvents'
+import type { SocialLookup } from '../../views/socialEvents'
 import { apiFailure } from '../../transactions/rejectionMessages'
 import { parseIntent } from '../../transactions/intents'
 import { formatForkFile } from '../../light/forkFile'
@@ -206,16 +207,25 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
           `The room did not accept your transaction ${event.id.slice(0, 8)}. Another agent may have acted first. Check whether you still need it, then send it again.`
         )
       case 'social':
-        this.kind.events.add(
-          socialFeedEntry(event.height, event.hash, event.transaction, key => lightNameOf(this.#core, key)),
-          now
-        )
+        this.kind.events.add(socialFeedEntry(event.height, event.hash, event.transaction, this.#socialLookup()), now)
         return this.publisher.changed()
       case 'unclear':
         return this.notify(
           'warning',
           `The sequence number of your transaction ${event.id.slice(0, 8)} has been used, but no peer still has the block. Check your balance to see whether this transaction went through.`
         )
+    }
+  }
+
+  #socialLookup(): SocialLookup {
+    return {
+      reader: toHex(this.#core.publicKey),
+      nameOf: key => lightNameOf(this.#core, fromHex(key)!),
+      creatorOf: id => {
+        const meme = this.#social?.meme(id)
+        return meme?.ok === true ? meme.value.creator : null
+      },
+      alliance: id => this.#social?.view().alliances.find(alliance => alliance.id === id) ?? null
     }
   }
 

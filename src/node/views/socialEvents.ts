@@ -1,0 +1,156 @@
+/** Tells what a meme or alliance transaction means for the room, as an entry in the feed. */
+import type { AllianceView } from '../../bridge/alliances'
+import { fromUtf8, toHex } from '../../core/encoding/bytes'
+import { decode } from '../../core/encoding/codec'
+import { AlliancePayload, AllianceReferencePayload, MemePayload, ReactPayload } from '../../core/schema'
+import type { Transaction } from '../../core/schema'
+import { memeId, REACTIONS } from '../../core/state/memes'
+import { isolate } from '../../core/text/direction'
+import { TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
+import { socialSentence, speechBubbleText } from '../social/socialSentences'
+import type { FeedEntry } from './eventFeed'
+
+/** What a full or light node knows about the room. Keys and ids are in hex. */
+export interface SocialLookup {
+  /** The agent that is addressed as "you", or null if there is none. */
+  readonly reader: string | null
+  nameOf(publicKey: string): string
+  creatorOf(meme: string): string | null
+  /** Returns a bot's reason for a reaction, or null. A light node cannot derive it. */
+  remarkOn?(reaction: Transaction): string | null
+  alliance(id: string): Pick<AllianceView, 'status' | 'proposer' | 'members' | 'formedAt'> | null
+}
+
+type Story = Pick<FeedEntry, 'topic' | 'subject' | 'says'> & { sentence: string; others: string[] }
+
+/** Joins names as in `Moth, Fern and Wren`. */
+export const joinNames = (names: readonly string[]): string =>
+  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+
+const quoted = (text: string): string => (text === '' ? '' : `: “${isolate(text)}”`)
+
+/** The verb for each reaction, and the remark of an agent that reacts to the reader's meme. */
+const REACTION_WORDS: Record<string, readonly [verb: string, remark: string]> = {
+  love: ['loved', 'Love your meme!'],
+  like: ['liked', 'Nice meme!'],
+  neutral: ['shrugged at', 'Hm.'],
+  dislike: ['disliked', 'Not for me.']
+}
+
+/**
+ * Builds the feed entry for a social transaction. Screens turn a block number such as `#47` into a
+ * link. The real one comes first, because the remaining text may be user input and a number in it
+ * must not become the link.
+ */
+export function socialFeedEntry(height: number, hash: string, transaction: Transaction, room: SocialLookup): FeedEntry {
+  const sender = toHex(transaction.sender)
+  const nameOf = (key: Uint8Array): string => isolate(room.nameOf(toHex(key)))
+  const { sentence, others, ...story } = new Storyteller(room, sender, height).tell(transaction) ?? {
+    sentence: socialSentence(transaction, nameOf(transaction.sender), nameOf),
+    others: []
+  }
+  const agents = [sender, ...others]
+  const isMine = room.reader !== null && agents.includes(room.reader)
+  return {
+    kind: 'social',
+    text: `#${height}: ${sentence}${/[.!?…]”$/.test(sentence) ? '' : '.'}`,
+    height,
+    hash,
+    agents,
+    says: speechBubbleText(transaction),
+    ...story,
+    ...(isMine ? { mine: true } : {}),
+    // Reactions have no line of their own. Otherwise a popular meme would flood the feed.
+    ...(transaction.kind === TX_REACT ? { aside: true } : {})
+  }
+}
+
+class Storyteller {
+  constructor(
+    readonly room: SocialLookup,
+    readonly sender: string,
+    readonly height: number
+  ) {}
+
+  /** @returns null if the node does not know the meme or alliance that the transaction names */
+  tell(transaction: Transaction): Story | null {
+    const { kind, payload } = transaction
+    if (kind === TX_MEME) return this.#meme(payload)
+    if (kind === TX_REACT) return this.#reaction(transaction)
+    if (kind === TX_ALLIANCE) return this.#offer(payload)
+    return this.#answer(payload, kind === TX_ALLIANCE_SIGN)
+  }
+
+  get #actor(): string {
+    return this.sender === this.room.reader ? 'You' : this.#name(this.sender)
+  }
+
+  #name(key: string): string {
+    return key === this.room.reader ? 'you' : isolate(this.room.nameOf(key))
+  }
+
+  #names(keys: readonly string[]): string {
+    return joinNames(keys.map(key => this.#name(key)))
+  }
+
+  #whose(key: string): string {
+    return key === this.room.reader ? 'your' : `${this.#name(key)}’s`
+  }
+
+  #meme(payload: Uint8Array): Story | null {
+    const meme = decode(MemePayload, payload)
+    if (!meme.ok) return null
+    const caption = fromUtf8(meme.value.caption) ?? ''
+    return {
+      topic: 'meme',
+      subject: toHex(memeId(meme.value.format, meme.value.recipe)),
+      sentence: `${this.#actor} published a meme${quoted(caption)}`,
+      others: []
+    }
+  }
+
+  #reaction(transaction: Transaction): Story | null {
+    const reaction = decode(ReactPayload, transaction.payload)
+    if (!reaction.ok) return null
+    const subject = toHex(reaction.value.meme)
+    const creator = this.room.creatorOf(subject)
+    const words = REACTION_WORDS[REACTIONS.find(({ number }) => number === reaction.value.reaction)?.name ?? '']
+    if (creator === null || words === undefined) return null
+    const remark = this.room.remarkOn?.(transaction) ?? ''
+    return {
+      topic: 'reaction',
+      subject,
+      sentence: `${this.#actor} ${words[0]} ${this.#whose(creator)} meme${quoted(remark)}`,
+      others: [creator],
+      ...(creator === this.room.reader ? { says: words[1] } : {})
+    }
+  }
+
+  #offer(payload: Uint8Array): Story | null {
+    const offer = decode(AlliancePayload, payload)
+    if (!offer.ok) return null
+    const others = offer.value.members.map(toHex).filter(key => key !== this.sender)
+    return { topic: 'offer', sentence: `${this.#actor} offered ${this.#names(others)} an alliance`, others }
+  }
+
+  /** One kind of transaction declines, withdraws and breaks, so only the record tells them apart. */
+  #answer(payload: Uint8Array, isSignature: boolean): Story | null {
+    const reference = decode(AllianceReferencePayload, payload)
+    if (!reference.ok) return null
+    const subject = toHex(reference.value.alliance)
+    const alliance = this.room.alliance(subject)
+    if (alliance === null) return null
+    const others = alliance.members.map(({ publicKey }) => publicKey).filter(key => key !== this.sender)
+    const [actor, names, offer] = [this.#actor, this.#names(others), `${this.#whose(alliance.proposer)} offer`]
+    const about = { subject, others }
+    if (isSignature)
+      return alliance.formedAt === this.height
+        ? { ...about, topic: 'alliance', sentence: `${actor} formed an alliance with ${names}` }
+        : { ...about, topic: 'offer', sentence: `${actor} accepted ${offer}, which needs more signatures` }
+    if (alliance.status === 'broken')
+      return { ...about, topic: 'broken', sentence: `${actor} broke the alliance with ${names}`, says: 'It’s over.' }
+    return alliance.proposer === this.sender
+      ? { ...about, topic: 'declined', sentence: `${actor} withdrew the offer to ${names}` }
+      : { ...about, topic: 'declined', sentence: `${actor} declined ${offer}`, says: 'No, thanks.' }
+  }
+}
