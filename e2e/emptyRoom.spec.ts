@@ -59,7 +59,7 @@ it('gives a phone a vote, and keeps the room running after a crash, for the next
       const phone = await takePart(PHONE)
       await phone.getByRole('button', { name: /^Lighthouse, online.*, the server$/ }).waitFor()
       await addPracticeNodes(phone, 'Add bots and vote')
-      expect(await phone.getByRole('button', { name: /, practice node$/ }).count()).toBe(2)
+      expect(await phone.getByRole('button', { name: /, bot$/ }).count()).toBe(2)
       await phone.reload()
       await keepsVoting(phone)
       await crashTab(phone)
@@ -137,7 +137,7 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
       pages.push(page)
       await page.getByRole('button', { name: 'Take part' }).click()
       await addPracticeNodes(page, 'Add bots')
-      expect(await page.getByRole('button', { name: /, practice node$/ }).count()).toBe(3)
+      expect(await page.getByRole('button', { name: /, bot$/ }).count()).toBe(3)
       await page.reload()
       await keepsVoting(page)
 

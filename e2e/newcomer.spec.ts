@@ -115,9 +115,11 @@ describe('a newcomer', () => {
       const card = page.getByRole('dialog', { name: friendName })
       await card.getByRole('button', { name: 'Propose an alliance' }).click()
       await showTab(friend)
-      await friend.getByRole('link', { name: `Answer ${ownName}` }).click()
+      await friend.getByRole('button', { name: `Answer ${ownName}` }).click()
       await friend.getByRole('button', { name: 'Accept' }).click()
       await card.getByText('You are allies.').waitFor()
+      await friend.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
+      await friend.getByRole('img', { name: `Alliance: you and ${ownName}` }).waitFor()
       await hideTab(friend)
     }))
 

@@ -114,7 +114,7 @@ export const en = {
     forBlock: (h: number) => `for block #${h}`,
     votes: (have: number, all: number) => `${have} of ${plural(all, 'vote')}`,
     needed: (quorum: number) => `${quorum} needed`,
-    kind: { server: 'the server', practice: 'practice node' },
+    kind: { server: 'the server', practice: 'bot' },
     serverTag: 'server',
     messagesDropped: (n: number) => `${n} more messages not shown`,
     column: {
@@ -161,6 +161,12 @@ export const en = {
     unknown: (name: string) => `${isolate(name)}’s block received more than two thirds of the votes.`,
     outvoted: (name: string | null, others: string) =>
       `${name === null ? 'Your' : `${isolate(name)}’s`} block won the vote, although ${others} ranked higher.`,
+    heldBack: (name: string | null, others: string) =>
+      `${name === null ? 'You' : isolate(name)} took over: voters held back, so ${others} lost the turn.`,
+    skipped: {
+      interval: (name: string) => `${isolate(name)} won: your agent’s block interval made it skip its turn.`,
+      script: (name: string) => `${isolate(name)} won: your agent’s script made it skip its turn.`
+    },
     disqualified: (name: string | null, others: string) =>
       `${name === null ? 'You' : isolate(name)} won because ${others} ranked higher but signed two different blocks.`,
     tentative: (name: string | null) =>

@@ -12,6 +12,7 @@ export const liveText = {
   sent: (name: string) => `You proposed a block, but ${possessive(name)} block won.`,
   checked: (name: string) => `You verified that ${possessive(name)} block is final.`,
   saw: (name: string) => `${possessive(name)} block won.`,
+  heldBack: 'Voters held back, and you lost your turn.',
   waits: 'Your block is waiting for votes.',
   waitsFor: (name: string) => `${possessive(name)} block is waiting for votes.`,
   few: (names: string[]) => (names.length === 0 ? 'Only you are here now.' : `You and ${listed(names, 0)} are here.`),
@@ -39,13 +40,14 @@ export const liveText = {
   heal: ['Reconnect', 'Rejoin the others'],
   about: {
     server: 'This node is the server. It runs the same protocol as your tab, and connects the browsers to each other.',
-    practice: 'This is a practice node: a real node without a user, which makes up the numbers in a small room.'
+    practice: 'This is a bot: a real node without a user, which keeps you company in a small room.'
   },
   /** Actions in the dialog for another node. */
   ask: 'Propose an alliance',
-  asked: (name: string) => `Your offer was sent to ${isolate(name)}.`,
   allied: 'You are allies.',
   give: (name: string) => `Send units to ${isolate(name)}`,
+  pay: 'Pay for trust',
+  payNote: 'Sending earns no trust. Paying does, and ten units earn as much as an alliance.',
   owned: (amount: string) => `You have ${amount}.`,
   practiceFailed: (why: string) => `The practice node could not start: ${why}`
 } as const

@@ -3,6 +3,7 @@
  * (slices). Each part is a raw Svelte state that an update replaces as a whole.
  */
 import type { SocialView } from '../../bridge/alliances'
+import type { PersuasionView } from '../../bridge/persuasion'
 import type {
   AgentRunView,
   AgentView,
@@ -39,6 +40,17 @@ export const MAX_CACHED_RANKINGS = 64
 /** The most servers that are remembered. A node connects to far fewer at a time. */
 const MAX_SERVERS = 64
 
+/** How many of the user's own memes, offers and answers are kept, however much else happens. */
+const MAX_PERSONAL_EVENTS = 24
+
+function retainedEvents(events: EventView[]): EventView[] {
+  let excess = events.length - MAX_EVENTS
+  if (excess <= 0) return events
+  const personal = events.filter(({ kind, mine, aside }) => kind === 'social' && mine && !aside)
+  const kept = new Set(personal.slice(-MAX_PERSONAL_EVENTS))
+  return events.filter(event => kept.has(event) || excess-- <= 0)
+}
+
 export type MessageListener = (messages: readonly MessagePulse[], dropped: number) => void
 
 export class NodeState {
@@ -51,8 +63,9 @@ export class NodeState {
   info = $state.raw<NodeInfoView | null>(null)
   mining = $state.raw<MiningStatus | null>(null)
   social = $state.raw<SocialView | null>(null)
+  persuasion = $state.raw<PersuasionView | null>(null)
   agent = $state.raw<AgentRunView | null>(null)
-  /** The latest MAX_EVENTS events, oldest first. */
+  /** At most MAX_EVENTS events, oldest first. */
   events = $state.raw<EventView[]>([])
   /**
    * The proposer ranking by height, as last seen during each round. Holds at most
@@ -106,7 +119,7 @@ export class NodeState {
   }
 
   #applyNow(update: Update): void {
-    const { status, chain, round, agents, peers, storage, info, mining, social, agent } = update.slices
+    const { status, chain, round, agents, peers, storage, info, mining, social, persuasion, agent } = update.slices
     this.updatedAt = Date.now()
     // The previous peers were connected until now, even if this update removes them. The time of
     // the previous update may be much older, because an idle node sends no updates.
@@ -125,8 +138,9 @@ export class NodeState {
     if (info) this.info = info
     if (mining) this.mining = mining
     if (social) this.social = social
+    if (persuasion !== undefined) this.persuasion = persuasion
     if (agent) this.agent = agent
-    if (update.events.length > 0) this.events = [...this.events, ...update.events].slice(-MAX_EVENTS)
+    if (update.events.length > 0) this.events = retainedEvents([...this.events, ...update.events])
     if (update.pulses.length > 0)
       for (const listener of this.#messageListeners) listener(update.pulses, update.droppedPulses)
   }
@@ -142,6 +156,7 @@ export class NodeState {
 
   #setRound(round: RoundView | null): void {
     this.round = round
+    if (round?.previous) this.cacheRanking(round.height - 1, round.previous)
     if (round && round.candidates.length > 0)
       this.cacheRanking(round.height, { rules: round.rules, candidates: round.candidates })
   }

@@ -3,7 +3,7 @@
  */
 export const LAZY_COMPONENTS = {
   blockPicture: () => import('../features/live/BlockPicture.svelte'),
-  liveActions: () => import('../features/live/LiveActions.svelte'),
+  liveParts: () => import('../features/live/liveParts'),
   companyOffer: () => import('../features/live/CompanyOffer.svelte'),
   joinClassForm: () => import('../features/classroom/JoinClassForm.svelte'),
   classCodeForm: () => import('../features/classroom/ClassCodeForm.svelte'),

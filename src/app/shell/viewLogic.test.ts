@@ -152,11 +152,15 @@ describe('speechBubbles', () => {
       event(3000, 'a', 'Nice one!'),
       event(4000, 'c')
     ]
-    expect([...speechBubbles(events, 5000)]).toEqual([
+    expect([...speechBubbles(events, 5000)].map(([agent, { says }]) => [agent, says])).toEqual([
       ['a', 'Nice one!'],
       ['b', 'Hm.']
     ])
     expect([...speechBubbles(events, 12_500).keys()]).toEqual(['a'])
+  })
+  it('prefers a remark to the user to a later one', () => {
+    const events = [{ ...event(1000, 'a', 'Nice meme!'), mine: true as const }, event(2000, 'a', 'Hm.')]
+    expect(speechBubbles(events, 3000).get('a')!.says).toBe('Nice meme!')
   })
 })
 

@@ -60,6 +60,16 @@ describe('explaining why a block won (R1)', () => {
     )
   })
 
+  it('gives the true cause if the user’s agent skipped its turn, or if a block lost to opinions', () => {
+    const sentence = (first: Partial<Candidate>) =>
+      winnerText([{ ...moth, ...first }, fern], proposedBy(fern), rulesFor('chaos'), true)
+    expect(sentence({ mine: true, hash: null, setback: 'interval' })).toBe(
+      'Fern won: your agent’s block interval made it skip its turn.'
+    )
+    expect(sentence({ mine: true, hash: null, setback: 'script' })).toContain('script')
+    expect(sentence({ setback: 'opinions' })).toBe('Fern took over: voters held back, so Moth lost the turn.')
+  })
+
   it('does not say that a proposer sent no block if its block arrived', () => {
     expect(winnerText([moth, silent(fern), ash], proposedBy(ash), MIDNIGHT, false)).toBe(
       'Ash’s block won the vote, although Moth ranked higher.'

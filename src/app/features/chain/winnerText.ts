@@ -30,6 +30,10 @@ export function winnerText(candidates: readonly Candidate[], block: Winner, rule
       const named = skipped.slice(0, MAX_SKIPPED_NAMES).map(c => (live && c.mine ? t.you : c.name))
       return t.listed(named, skipped.length - named.length)
     }
+    const ownSetback = live && places ? story.skipped.find(c => c.mine)?.setback : undefined
+    if (ownSetback === 'interval' || ownSetback === 'script') return t.story.skipped[ownSetback](name)
+    const heldBack = story.skipped.filter(c => c.setback === 'opinions' && !c.disqualified)
+    if (heldBack.length > 0) return t.story.heldBack(mine ? null : name, namesOf(heldBack))
     // A block that this node holds did not go missing: it came late, or validators delayed their votes.
     const outvoted = story.skipped.filter(c => c.hash !== null && !c.disqualified)
     const disqualified = story.skipped.filter(c => c.disqualified)

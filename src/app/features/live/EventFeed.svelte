@@ -1,17 +1,13 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { blockHref } from '../../shell/routes'
-  import { EVENT_ICON, feedRows, linkParts, type FeedFilter } from './feedEvents'
-  import { clockTime } from '../../ui/format'
+  import { feedRows, type FeedFilter } from './feedEvents'
   import type { NodeState } from '../../session/nodeState.svelte'
   import { ElementVisibility } from '../../ui/elementVisibility.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import EventLine from './EventLine.svelte'
 
-  /**
-   * Lists the node's events, with a filter. `wallClock` is false in the simulation, where the clock
-   * is virtual and times of day would be meaningless.
-   */
-  let { view, wallClock }: { view: NodeState; wallClock: boolean } = $props()
+  /** Lists a simulated node's events, with a filter. A live room has `RoomStory` instead. */
+  let { view }: { view: NodeState } = $props()
 
   /**
    * The number of rows that fill the box. Further rows are rendered only while the box is visible,
@@ -41,14 +37,7 @@
   <div class="rows" role="group" aria-label={t.now.feed} tabindex="0" {@attach visibility.watch}>
     <ol>
       {#each rows as event (event.seq)}
-        {@const linked = linkParts(event)}
-        <li class={event.kind}>
-          <span class="sign" aria-hidden="true">{EVENT_ICON[event.kind]}</span>
-          {#if linked}<span class="text"
-              >{linked.before}<a href={blockHref(event.hash!)}>{linked.label}</a>{linked.after}</span
-            >{:else}<span class="text">{event.text}</span>{/if}
-          {#if wallClock}<time class="muted small">{clockTime(event.at)}</time>{/if}
-        </li>
+        <li><EventLine {event} /></li>
       {:else}
         <li class="muted">{t.now.feedEmpty}</li>
       {/each}
@@ -68,43 +57,10 @@
     overscroll-behavior: contain;
   }
   li {
-    display: grid;
-    grid-template-columns: 1.5rem 1fr auto;
-    align-items: baseline;
-    gap: var(--gap-2);
     padding: var(--gap-2) 0;
     border-bottom: 1px solid var(--line);
   }
   li.muted {
-    display: block;
     border: 0;
-  }
-  li a {
-    display: inline-block;
-    min-width: 24px;
-    min-height: 24px;
-    font-variant-numeric: tabular-nums;
-  }
-  .sign {
-    text-align: center;
-    color: var(--muted);
-  }
-  .final .sign,
-  .quorum-back .sign {
-    color: var(--good);
-  }
-  .won .sign,
-  .won .text {
-    color: var(--accent);
-    font-weight: 600;
-  }
-  .evidence .sign,
-  .error .sign {
-    color: var(--bad);
-  }
-  .no-quorum .sign,
-  .warning .sign,
-  .reorg .sign {
-    color: var(--warn);
   }
 </style>

@@ -22,5 +22,5 @@
 </script>
 
 {#if serverLink.isIsolated && view.peers.length === 0}{liveText.notConnected}{:else if view.status}<NoBreakText
-    text={headlineText({ status: view.status, head, nodes, peers: view.peers, hasSent, hasMeme })}
+    text={headlineText({ status: view.status, head, nodes, peers: view.peers, hasSent, hasMeme, events: view.events })}
   />{/if}

@@ -4,15 +4,14 @@
   import { t } from '../../i18n'
   import { isCutOff } from '../../shell/nodeCondition'
   import type { RingNode } from './ringLayout'
-  import { HiddenMemes } from '../memes/gallery/hiddenMemes.svelte'
-  import { browserStorage } from '../../session/browserStorage'
   import { companyOf } from './practiceNodes.svelte'
-  import { blockMemes } from './blockMemes.svelte'
+  import { unansweredOffers } from './ownAlliances'
+  import { watchMemes } from './watchMemes.svelte'
   import { isQuietRoom } from './headlineText'
   import ActionButton from './ActionButton.svelte'
 
-  /** The actions currently available in the live room. */
-  let { nodes }: { nodes: readonly RingNode[] } = $props()
+  /** The actions currently available in the live room. `onpick` opens a node's dialog. */
+  let { nodes, onpick }: { nodes: readonly RingNode[]; onpick: (publicKey: string) => void } = $props()
   const { session, announcer, overlay } = useApp()
 
   const node = $derived(session.node)
@@ -23,20 +22,11 @@
   const hasFinalBlock = $derived(session.live && (node.status?.finalHeight ?? 0) > 0)
   const isCut = $derived(isCutOff(node.peers))
   const companyStep = $derived(companyOf(session)?.step.kind)
-  const offer = $derived(
-    node.social?.alliances.find(({ status, mine, signedByMe }) => status === 'offered' && mine && !signedByMe) ?? null
-  )
+  const offer = $derived(unansweredOffers(node.social)[0])
   const offerer = $derived(offer?.members.find(({ publicKey }) => publicKey === offer.proposer)?.name ?? '')
-  const version = $derived(node.social?.memes.version)
 
   $effect(() => (hasFinalBlock ? session.tab.social.subscribe() : undefined))
-  $effect(() => {
-    if (version === undefined) return
-    const hidden = new HiddenMemes(browserStorage())
-    void session.tab
-      .ask(api => api.memes(null))
-      .then(page => page.ok && blockMemes.update(page.value.memes.filter(meme => !hidden.has(meme))))
-  })
+  watchMemes(session)
 
   async function toggleCut() {
     const healing = isCut
@@ -52,7 +42,7 @@
     primary={companyStep !== 'offer' && companyStep !== 'invite'}
     action="#/memes"
   />
-  {#if offer}<ActionButton icon="ally" labels={text.answer(offerer)} action="#/alliances" />
+  {#if offer}<ActionButton icon="ally" labels={text.answer(offerer)} action={() => onpick(offer.proposer)} />
   {:else if !isQuietRoom(nodes)}<ActionButton icon="ally" labels={text.ally} action="#/alliances" />{/if}
   <ActionButton
     icon="invite"

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
+  import { liveText } from '../../i18n/live'
   import { useApp } from '../../shell/appContext'
   import { liveNodes, simulatedNodes } from './ringLayout'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
@@ -9,15 +10,15 @@
   import JoinPanel from '../room/JoinPanel.svelte'
   import RoomOverview from './RoomOverview.svelte'
   import FirstSteps from './FirstSteps.svelte'
-  import RecentEventList from './RecentEventList.svelte'
   import Headline from './Headline.svelte'
+  import { countReachableNodes } from './headlineText'
   import Poll from './Poll.svelte'
 
   /**
    * The Live screen, which shows this tab's room. Until the tab joins a room, the screen shows a
    * simulation with an empty place that invites the user to join.
    */
-  const { session } = useApp()
+  const { session, router } = useApp()
 
   const view = $derived(session.view)
   const inTab = $derived(session.tab.extras?.list.flatMap(extra => extra.view.status?.publicKey ?? []) ?? [])
@@ -26,10 +27,27 @@
       ? liveNodes(view.agents, view.peers, view.status, { servers: view.servers, inTab })
       : simulatedNodes(session.sim.nodes, view.agents)
   )
+  let picked = $state<string | null>(null)
+  /** An agent that has left the ring has no dialog, but its offers are still on the Alliances screen. */
+  function onpick(publicKey: string) {
+    if (nodes.some(node => node.publicKey === publicKey)) picked = publicKey
+    else router.go('#/alliances')
+  }
+
+  let loaded = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.liveParts>>>()
+  const Live = $derived(session.live ? loaded : undefined)
+  $effect(() => {
+    if (session.live) void LAZY_COMPONENTS.liveParts().then(parts => (loaded = parts))
+  })
 </script>
+
+{#snippet company()}
+  {#await LAZY_COMPONENTS.companyOffer() then { default: CompanyOffer }}<CompanyOffer />{/await}
+{/snippet}
 
 <RoomOverview
   {nodes}
+  bind:picked
   below={session.live}
   onjoin={session.tab.phase === 'simulation' ? () => void session.tab.join() : null}
 >
@@ -38,7 +56,8 @@
       <h1 class="live" tabindex="-1">
         <Headline {nodes} />
       </h1>
-      <RecentEventList {nodes} />
+      <p class="muted">{liveText.lead(view.status.name, countReachableNodes(nodes, view.peers))}</p>
+      {#if Live}<Live.RecentEventList />{/if}
       {#if session.settings.isInTestnet}<p hidden={session.settings.isInChaosRoom}>
           <a href="#/testnet">{t.now.inTestnet}</a>
         </p>
@@ -47,25 +66,32 @@
         >
           {t.start.noServer}
         </p>{/if}
-      {#await LAZY_COMPONENTS.companyOffer() then { default: CompanyOffer }}<CompanyOffer />{/await}
+      {#if !session.settings.isInChaosRoom}{@render company()}{/if}
     {:else}
       <h1 class="first" tabindex="-1">{t.now.heading(session.sim.nodes.length || DEFAULT_SIMULATION.nodes)}</h1>
       <p class="muted note">{t.now.joinNote}</p>
     {/if}
   {/snippet}
   {#snippet actions()}
-    {#if session.live}{#await LAZY_COMPONENTS.liveActions() then { default: LiveActions }}<LiveActions
-          {nodes}
-        />{/await}{:else}<JoinPanel><a class="button" href="#/lab/lessons">{t.now.course}</a></JoinPanel>{/if}
+    {#if session.live}{#if Live}<Live.LiveActions {nodes} {onpick} />{/if}{:else}<JoinPanel
+        ><a class="button" href="#/lab/lessons">{t.now.course}</a></JoinPanel
+      >{/if}
   {/snippet}
+  {#snippet lines(geometry)}{#if Live}<Live.AllianceLines {geometry} />{/if}{/snippet}
+  {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}
+  {#if session.live}
+    {#if Live}<Live.PersuasionCard {onpick} />{/if}
+    <!-- The chaos room's card stays, so above the ring it would push the game out of view. -->
+    {#if session.settings.isInChaosRoom}{@render company()}{/if}
+    <Poll />
+    {#if !serverLink.isIsolated || serverLink.problem === 'connecting'}<FirstSteps {view} />{/if}
+    {#if Live}<Live.RoomStory {onpick} />{/if}
+  {/if}
 </RoomOverview>
 {#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">
     {t.now.simFailed(session.simulation.failure)}
   </p>{/if}
-{#if session.live}
-  <Poll />
-  {#if !serverLink.isIsolated || serverLink.problem === 'connecting'}<FirstSteps {view} />{/if}
-{:else}
+{#if !session.live}
   <div class="ways">
     <a href="#/experiment">{t.now.tryOut}</a>
     <a href="#/testnet">{t.now.testnet}</a>
@@ -74,8 +100,8 @@
       >{/if}
     {#await LAZY_COMPONENTS.classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
   </div>
+  <EventFeed {view} />
 {/if}
-<EventFeed {view} wallClock={session.live} />
 
 <style>
   /*

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { castMemberOf } from '../../../bridge/practiceNodes'
   import { t } from '../../i18n'
   import { liveText } from '../../i18n/live'
   import { practiceText } from '../../i18n/practiceNode'
@@ -6,6 +7,7 @@
   import { shortHash } from '../../ui/format'
   import type { RingNode } from './ringLayout'
   import CopyButton from '../../ui/CopyButton.svelte'
+  import BotProfile from './BotProfile.svelte'
   import PeerActions from './PeerActions.svelte'
   import Dialog from '../../ui/Dialog.svelte'
   import { isolate } from '../../../core/text/direction'
@@ -13,6 +15,8 @@
   /** Shows the identity and status of one node on the ring, and the actions available for it. */
   let { node, onclose }: { node: RingNode; onclose: () => void } = $props()
   const { session, announcer } = useApp()
+
+  const bot = $derived(node.kind === 'practice' ? castMemberOf(node.name) : null)
 
   async function toggleOnline() {
     await session.simulation.fault({ kind: node.online ? 'offline' : 'online', node: node.index! })
@@ -32,7 +36,8 @@
 
 <Dialog title={isolate(node.name)} publicKey={node.publicKey} {onclose}>
   {#if node.kind}<p class="muted">{liveText.about[node.kind]}</p>{/if}
-  {#if session.live && !node.mine && node.index === null}<PeerActions {node} {onclose} />{/if}
+  {#if bot}<BotProfile publicKey={node.publicKey} {bot} />{/if}
+  {#if session.live && !node.mine && node.index === null}<PeerActions {node} />{/if}
   <dl class="stack">
     <div>
       <dt>{t.now.avatar}</dt>

@@ -1,17 +1,14 @@
 <script lang="ts">
   import { useApp } from '../../shell/appContext'
   import { liveText as text } from '../../i18n/live'
-  import { decidedHead } from '../chain/winnerStory'
-  import type { RingNode } from './ringLayout'
-  import { countReachableNodes } from './headlineText'
+  import { memeHref } from '../../shell/routes'
+  import { blockMemes } from './blockMemes.svelte'
   import { recentEvents } from './recentEvents'
 
-  /** Shows the user's name in the room and the recent events, below the headline. */
-  let { nodes }: { nodes: readonly RingNode[] } = $props()
+  /** Shows the recent events below the headline. */
   const { session, clock } = useApp()
 
   const view = $derived(session.node)
-  const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
   /**
    * The resolution of the displayed event ages. The ages normally advance with the node's updates,
    * which cause a repaint anyway. They follow the page's clock only when no update arrives for this
@@ -19,13 +16,16 @@
    */
   const AGE_STEP_MS = 10_000
   const now = $derived(clock.seconds - view.updatedAt < AGE_STEP_MS ? view.updatedAt : clock.seconds)
-  const events = $derived(view.status ? recentEvents(view.events, view.status, head, view.agents, now) : [])
+  const isShown = (meme: string) => blockMemes.latest.some(({ id }) => id === meme)
+  const events = $derived(recentEvents(view.events, view.agents, isShown, now))
 </script>
 
-{#if view.status}<p class="muted">{text.lead(view.status.name, countReachableNodes(nodes, view.peers))}</p>{/if}
 <ul aria-label={text.lately}>
-  {#each events as { seq, at, text: description } (seq)}<li>
-      <span class="muted small">{text.ago(now - at)}</span> <span class="what">{description}</span>
+  {#each events as { seq, at, text: description, mine, meme } (seq)}<li class={{ mine }}>
+      <span class="muted small">{text.ago(now - at)}</span>
+      {#if meme === null}<span class="what">{description}</span>{:else}<a class="what" href={memeHref(meme)}
+          >{description}</a
+        >{/if}
     </li>{/each}
 </ul>
 
@@ -37,6 +37,7 @@
   @media (min-width: 960px) and (min-height: 760px) {
     ul {
       display: block;
+      min-height: 4.8em;
       margin-top: var(--gap-2);
     }
   }
@@ -50,7 +51,14 @@
     align-items: baseline;
     line-height: 1.6;
   }
+  .mine .what {
+    font-weight: 600;
+  }
   .what {
+    justify-self: start;
+    max-width: 100%;
+    color: inherit;
+    text-decoration-color: var(--edge);
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;

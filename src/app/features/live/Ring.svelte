@@ -1,11 +1,17 @@
 <script lang="ts">
-  import { untrack } from 'svelte'
-  import { isPracticeNodeName } from '../../../bridge/practiceNodes'
+  import { untrack, type Snippet } from 'svelte'
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
   import { familyText } from '../../ui/familyText'
   import { countdown } from '../../ui/format'
-  import { RING_CROWD_THRESHOLD, MAX_RING_NODES, ringPositions, type RingPosition, type RingNode } from './ringLayout'
+  import {
+    RING_CROWD_THRESHOLD,
+    MAX_RING_NODES,
+    ringPositions,
+    type RingGeometry,
+    type RingPosition,
+    type RingNode
+  } from './ringLayout'
   import { decidedHead } from '../chain/winnerStory'
   import { speechBubbles } from './feedEvents'
   import { readFollowerDial, RAPID_INTERVAL_MS, readDial } from './dialReading'
@@ -27,6 +33,7 @@
    *   move to the centre.
    * - `firstHalfCount`: the number of nodes in the first half of a partition, or null if there is
    *   no partition.
+   * - `lines` is drawn between the nodes, and `mark` on each of them.
    */
   let {
     view,
@@ -34,7 +41,9 @@
     onpick,
     onjoin = null,
     showsMessages = false,
-    firstHalfCount = null
+    firstHalfCount = null,
+    lines,
+    mark
   }: {
     view: NodeState
     nodes: readonly RingNode[]
@@ -42,6 +51,8 @@
     onjoin?: (() => void) | null
     showsMessages?: boolean
     firstHalfCount?: number | null
+    lines?: Snippet<[RingGeometry]> | undefined
+    mark?: Snippet<[node: RingNode, isCrowd: boolean]> | undefined
   } = $props()
   const { session } = useApp()
 
@@ -141,7 +152,7 @@
    * the block interval) only to be re-evaluated several times per round, so that old bubbles
    * expire.
    */
-  const bubbles = $derived(share >= 0 && !isCrowd ? speechBubbles(view.events, view.now()) : new Map<string, string>())
+  const bubbles = $derived(share >= 0 && !isCrowd ? speechBubbles(view.events, view.now()) : null)
 
   $effect(() => {
     const dialIntervalMs = round?.blockIntervalMs ?? intervalMs
@@ -230,6 +241,7 @@
   <div class="ring" data-measured bind:clientWidth={size} {@attach seen.watch}>
     {#if size > 0}
       <Dial {radius} {size} {share} />
+      {@render lines?.({ positions: positionByKey, radius, size })}
       {#if firstHalfCount !== null}
         <PartitionLine {positions} {radius} {size} {firstHalfCount} fromLeft={isBesideChain} />
       {/if}
@@ -267,14 +279,15 @@
       </div>
       <ul class={{ dense: isCrowd }} style:--face={avatarSize}>
         {#each onRing as node, i (node.publicKey)}
+          {@const bubble = bubbles?.get(node.publicKey)}
           <li
             class={firstHalfCount === null ? undefined : i < firstHalfCount ? 'first' : 'second'}
             style:left="{size / 2 + positions[i]!.x * radius}px"
             style:top="{size / 2 + positions[i]!.y * radius}px"
           >
-            {#if bubbles.get(node.publicKey) ?? celebratingWinner === node.publicKey}<span
-                class="bubble"
-                aria-hidden="true">{bubbles.get(node.publicKey) ?? t.now.mineWon}</span
+            {#if bubble ?? celebratingWinner === node.publicKey}<span
+                class={['bubble', bubble?.mine && 'personal']}
+                aria-hidden="true">{bubble?.says ?? t.now.mineWon}</span
               >{/if}
             <button
               type="button"
@@ -287,10 +300,8 @@
               <Avatar publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} gaze={gazeOf(positions[i]!)} />
             </button>
             <span class="name" aria-hidden="true" translate="no" dir="auto">{node.name}</span>
-            {#if node.kind === 'server' || (node.kind && !isPracticeNodeName(node.name))}<span
-                class={['kind', node.kind]}
-                aria-hidden="true">{t.now.kind[node.kind]}</span
-              >{/if}
+            {#if node.kind}<span class={['kind', node.kind]} aria-hidden="true">{t.now.kind[node.kind]}</span>{/if}
+            {@render mark?.(node, isCrowd)}
           </li>
         {/each}
         {#if onjoin && nodes.length > 0}
@@ -450,6 +461,14 @@
     text-overflow: ellipsis;
     white-space: nowrap;
   }
+  /* The page's colour behind the labels keeps them legible where a line passes. */
+  .name,
+  .kind {
+    text-shadow:
+      0 0 3px var(--ground),
+      0 0 3px var(--ground),
+      0 0 3px var(--ground);
+  }
   .kind {
     margin-top: -0.2em;
     color: var(--muted);
@@ -469,10 +488,19 @@
     font-weight: 650;
     white-space: nowrap;
   }
+  .personal {
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+  /* A node has one bubble: a remark to the user, or else its stance on the block, or else any remark. */
+  li:has(.personal) :global(.stance),
+  li:has(:global(.stance)) .bubble:not(.personal) {
+    display: none;
+  }
   ul.dense li {
     width: 48px;
   }
-  ul.dense :is(.name, .practice) {
+  ul.dense .name {
     display: none;
   }
   @container (max-width: 400px) {

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte'
   import { useApp } from '../../shell/appContext'
   import { t } from '../../i18n'
-  import type { RingNode } from './ringLayout'
+  import type { RingGeometry, RingNode } from './ringLayout'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import BlockStrip from './BlockStrip.svelte'
   import Ring from './Ring.svelte'
@@ -12,8 +12,9 @@
   /**
    * Lays out a room with the heading and the chain on the left and the ring on the right, or
    * stacked on a phone. `actions` renders the buttons, which stay within thumb reach on a phone. In
-   * a wide window they are above the chain, or under it if `below` is set. `onjoin`,
-   * `showsMessages` and `firstHalfCount` are passed to the ring.
+   * a wide window they are above the chain, or under it if `below` is set. `children`
+   * follow the picture. `picked` is the key of the node whose dialog is open. The remaining
+   * properties are passed to the ring.
    */
   let {
     nodes,
@@ -22,7 +23,11 @@
     below = false,
     onjoin = null,
     showsMessages = false,
-    firstHalfCount = null
+    firstHalfCount = null,
+    lines,
+    mark,
+    children,
+    picked = $bindable(null)
   }: {
     nodes: readonly RingNode[]
     heading: Snippet
@@ -31,11 +36,14 @@
     onjoin?: (() => void) | null
     showsMessages?: boolean
     firstHalfCount?: number | null
+    lines?: Snippet<[RingGeometry]>
+    mark?: Snippet<[node: RingNode, isCrowd: boolean]>
+    children?: Snippet
+    picked?: string | null
   } = $props()
   const { session } = useApp()
 
   const view = $derived(session.view)
-  let picked = $state<string | null>(null)
   const pickedNode = $derived(nodes.find(node => node.publicKey === picked) ?? null)
   let isTableOpen = $state(false)
 </script>
@@ -51,9 +59,19 @@
     {#if below}<div class="act">{@render actions()}</div>{/if}
   </div>
   <div class="clock">
-    <Ring {view} {nodes} onpick={node => (picked = node.publicKey)} {onjoin} {showsMessages} {firstHalfCount} />
+    <Ring
+      {view}
+      {nodes}
+      onpick={node => (picked = node.publicKey)}
+      {onjoin}
+      {showsMessages}
+      {firstHalfCount}
+      {lines}
+      {mark}
+    />
   </div>
 </div>
+{@render children?.()}
 <details class="card" bind:open={isTableOpen}>
   <summary>{t.now.table(nodes.length)}</summary>
   {#if isTableOpen}

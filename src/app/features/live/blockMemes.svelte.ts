@@ -1,28 +1,20 @@
-/** A cache of the memes in the latest blocks. The Live screen keeps it up to date. */
+/** The room's latest memes, without the hidden ones. `watchMemes` keeps them up to date. */
 import type { MemeView } from '../../../bridge/memes'
 
-/** The number of heights cached, which is more than the block strip shows. */
-const MAX_CACHED_HEIGHTS = 32
+const prominence = ({ mine, automatic }: MemeView): number => (mine ? 2 : automatic ? 0 : 1)
 
 class BlockMemes {
-  /**
-   * The newest user-made meme at each height of the head's chain. Automatic memes are omitted,
-   * because agents that create one per block would crowd out the others.
-   */
-  byHeight = $state.raw<ReadonlyMap<number, MemeView>>(new Map())
-
-  /**
-   * @param memes the latest memes, newest first; cached entries below their lowest height are
-   *   retained
-   */
-  update(memes: readonly MemeView[]): void {
-    const lowest = memes.at(-1)?.height ?? 0
-    const older = [...this.byHeight].filter(([height]) => height < lowest)
-    const userMade = memes.filter(({ automatic }) => !automatic).toReversed()
-    this.byHeight = new Map(
-      [...older, ...userMade.map(meme => [meme.height, meme] as const)].slice(-MAX_CACHED_HEIGHTS)
+  /** Newest first. */
+  latest = $state.raw<readonly MemeView[]>([])
+  /** The meme that stands for each block: the user's own, or else one that a person made, or else any. */
+  readonly byHeight = $derived(
+    new Map(
+      this.latest
+        .toReversed()
+        .sort((a, b) => prominence(a) - prominence(b))
+        .map(meme => [meme.height, meme])
     )
-  }
+  )
 }
 
 export const blockMemes = new BlockMemes()

@@ -24,7 +24,7 @@ const FILTER_BY_KIND: Record<EventView['kind'], Exclude<FeedFilter, 'all'>> = {
   peer: 'network'
 }
 
-export const EVENT_ICON: Record<EventView['kind'], string> = {
+const EVENT_ICON: Record<EventView['kind'], string> = {
   final: '✓',
   won: '★',
   lost: '·',
@@ -41,6 +41,19 @@ export const EVENT_ICON: Record<EventView['kind'], string> = {
   sync: '⇣',
   peer: '⇄'
 }
+
+const TOPIC_ICON: Partial<Record<NonNullable<EventView['topic']>, string>> = {
+  offer: '?',
+  declined: '–',
+  broken: '✕',
+  heldBack: '⏸',
+  skipped: '⏸'
+}
+
+export const iconOf = ({ kind, topic }: EventView): string => (topic && TOPIC_ICON[topic]) ?? EVENT_ICON[kind]
+
+/** Returns an event's sentence without the block number that leads a social event. */
+export const sentenceOf = ({ text }: EventView): string => text.replace(/^#\d+: /, '')
 
 /**
  * Returns at most MAX_FEED_ROWS matching events, newest first.
@@ -59,16 +72,20 @@ export function feedRows(events: readonly EventView[], filter: FeedFilter): Even
  */
 const RECENT_EVENT_MS = 10_000
 
+/** How long a reaction to another agent's meme is shown. Bots react often, and would never fall silent. */
+const ASIDE_SHOWN_MS = 4000
+
 /**
  * @param now Unix time in milliseconds
- * @returns the latest recent message of each agent, by public key
+ * @returns the event of each agent's speech bubble, by public key. It is the latest that concerns
+ *   the user, or else the latest.
  */
-export const speechBubbles = (events: readonly EventView[], now: number): Map<string, string> =>
-  new Map(
-    events.flatMap(({ at, agents, says: speech }) =>
-      speech !== undefined && now - at < RECENT_EVENT_MS ? [[agents[0]!, speech] as const] : []
-    )
+export function speechBubbles(events: readonly EventView[], now: number): Map<string, EventView> {
+  const recent = events.filter(
+    ({ at, says, aside, mine }) => says !== undefined && now - at < (aside && !mine ? ASIDE_SHOWN_MS : RECENT_EVENT_MS)
   )
+  return new Map([...recent, ...recent.filter(({ mine }) => mine)].map(event => [event.agents[0]!, event]))
+}
 
 /**
  * Whether an event is recent and important enough for a toast and a screen reader announcement. A
@@ -78,7 +95,9 @@ export const speechBubbles = (events: readonly EventView[], now: number): Map<st
 export const shouldAnnounce = (event: EventView, now: number) =>
   now - event.at < RECENT_EVENT_MS &&
   event.kind !== 'reorg' &&
-  (event.kind === 'won' || FILTER_BY_KIND[event.kind] === 'faults')
+  (event.kind === 'won' ||
+    FILTER_BY_KIND[event.kind] === 'faults' ||
+    (event.mine === true && (event.topic === 'alliance' || event.topic === 'broken')))
 
 /** Whether a screen shows a simulated chain, to which the user would attribute the room's events. */
 export const showsOtherChain = (screen: string): boolean => screen === 'experiment' || screen === 'lab'

@@ -15,6 +15,7 @@ const headline = (change: Partial<HeadlineFacts> = {}) =>
     peers,
     hasSent: false,
     hasMeme: false,
+    events: [],
     ...change
   })
 
@@ -37,6 +38,26 @@ describe('Live screen headline', () => {
     expect(headline({ head: { ...head, status: 'tentative', proposer: own.publicKey } })).toBe(
       'Your block is waiting for votes.'
     )
+  })
+  it('gives the headline to an answer to the user for two blocks', () => {
+    const text = '#7: Fern loved your meme: “Superb.”'
+    const answer = (age: number) => [
+      {
+        seq: 1,
+        at: 0,
+        kind: 'social',
+        text,
+        height: head.height - age,
+        hash: '',
+        agents: ['fern'],
+        mine: true
+      } as const
+    ]
+    expect([0, 1, 2].map(age => headline({ events: answer(age) as never }))).toEqual([
+      'Fern loved your meme.',
+      'Fern loved your meme.',
+      'Moth-42’s block won.'
+    ])
   })
   it('reports that a light node verified the block', () =>
     expect(headline({ status: { ...status, role: 'light' } })).toBe('You verified that Moth-42’s block is final.'))

@@ -1,10 +1,11 @@
 /**
  * Builds the Live screen's headline, which describes in one sentence what this tab's node did last.
  */
-import type { BlockView, PeerView, Status } from '../../../bridge/views'
+import type { BlockView, EventView, PeerView, Status } from '../../../bridge/views'
 import { t } from '../../i18n'
 import { liveText } from '../../i18n/live'
 import { isCutOff } from '../../shell/nodeCondition'
+import { sentenceOf } from './feedEvents'
 import type { RingNode } from './ringLayout'
 
 export interface HeadlineFacts {
@@ -17,10 +18,15 @@ export interface HeadlineFacts {
   hasSent: boolean
   /** Whether the head carries one of this node's memes. */
   hasMeme: boolean
+  /** The node's events, oldest first. */
+  events: readonly EventView[]
 }
 
 /** With at most this many other nodes, the headline lists who is present instead of who won. */
 const MAX_OTHERS_IN_QUIET_ROOM = 1
+
+/** For this many blocks, what another agent did to the user takes the headline. */
+const NEWS_BLOCKS = 2
 
 /** Returns the other nodes that are online and not cut off. */
 const otherOnlineNodes = (nodes: readonly RingNode[]): RingNode[] =>
@@ -36,8 +42,22 @@ export const countReachableNodes = (nodes: readonly RingNode[], peers: readonly 
 export const isQuietRoom = (nodes: readonly RingNode[]): boolean =>
   otherOnlineNodes(nodes).length <= MAX_OTHERS_IN_QUIET_ROOM
 
-export function headlineText({ status, head, nodes, peers, hasSent, hasMeme }: HeadlineFacts): string {
+function personalNews(events: readonly EventView[], me: string, head: BlockView): string | null {
+  const news = events.findLast(
+    ({ mine, kind, topic, agents, height }) =>
+      mine &&
+      head.height - height! < NEWS_BLOCKS &&
+      (topic === 'heldBack' || (kind === 'social' && (agents[0] !== me || topic === 'alliance')))
+  )
+  if (news === undefined) return null
+  // A quoted reason would not fit.
+  return news.topic === 'heldBack' ? liveText.heldBack : sentenceOf(news).replace(/: “.*/, '.')
+}
+
+export function headlineText({ status, head, nodes, peers, hasSent, hasMeme, events }: HeadlineFacts): string {
   if (isCutOff(peers)) return liveText.cut
+  const news = head === null || head.status === 'tentative' ? null : personalNews(events, status.publicKey, head)
+  if (news !== null) return news
   if (head === null || head.height === 0 || isQuietRoom(nodes))
     return liveText.few(otherOnlineNodes(nodes).map(({ name, kind }) => (kind === 'server' ? t.now.kind.server : name)))
   const { proposerName: name } = head

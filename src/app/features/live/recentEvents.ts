@@ -1,14 +1,15 @@
-/**
- * Selects the recent events shown near the headline: a win by this node, and what other nodes did.
- */
-import type { AgentView, BlockView, EventView, Hex } from '../../../bridge/views'
+/** Selects the recent events shown near the headline. Those that concern the user come first. */
+import type { AgentView, EventView, Hex } from '../../../bridge/views'
 import { liveText } from '../../i18n/live'
-import { isolate } from '../../../core/text/direction'
+import { sentenceOf } from './feedEvents'
 
 export interface RecentEvent {
   seq: number
   at: number
   text: string
+  mine: boolean
+  /** The meme that the event is about, if any. */
+  meme: Hex | null
 }
 
 /**
@@ -18,55 +19,46 @@ export interface RecentEvent {
 const MAX_RECENT_EVENTS = 3
 /** Older events are no longer news, and remain only in the feed. */
 const MAX_AGE_MS = 60_000
+/** For this long, an event that concerns the user keeps its line against newer ones that do not. */
+const PRIORITY_MS = 30_000
 
 /**
- * Returns the events to show, newest first, with at most one per agent.
+ * Returns the events to show, newest first, with at most one per agent and one about the user's turns.
  * @param events the node's events, oldest first
- * @param head the block that the headline describes, whose events are skipped
+ * @param isShown whether a meme is known and not hidden
  * @param now Unix time in milliseconds
  */
 export function recentEvents(
   events: readonly EventView[],
-  me: { publicKey: Hex; name: string },
-  head: Pick<BlockView, 'hash'> | null,
   agents: readonly Pick<AgentView, 'publicKey' | 'status'>[],
+  isShown: (meme: Hex) => boolean,
   now: number
 ): RecentEvent[] {
-  const listedAgents = new Set<Hex>()
-  const recent: RecentEvent[] = []
-  for (const event of events.toReversed()) {
-    if (recent.length === MAX_RECENT_EVENTS || now - event.at > MAX_AGE_MS) break
-    const agent = event.agents[0]
+  const hasPriority = ({ mine, at }: EventView): boolean => mine === true && now - at <= PRIORITY_MS
+  const isNews = ({ kind, topic, subject, mine, aside, at, agents: [agent] }: EventView): boolean => {
+    if (now - at > MAX_AGE_MS) return false
     // A reload gives up the vote too, and the chain reports no event when the agent takes it back.
-    if (event.kind === 'left' && agents.some(({ publicKey, status }) => publicKey === agent && status === 'active'))
-      continue
-    const text =
-      agent === undefined || listedAgents.has(agent) || event.hash === head?.hash ? null : textOf(event, agent, me)
-    if (text === null) continue
-    listedAgents.add(agent!)
-    recent.push({ seq: event.seq, at: event.at, text })
+    if (kind === 'left') return !agents.some(({ publicKey, status }) => publicKey === agent && status === 'active')
+    if (topic === 'meme') return isShown(subject!)
+    return mine === true || kind === 'joined' || kind === 'won' || (kind === 'social' && aside !== true)
   }
-  return recent
-}
-
-function textOf(
-  { kind, text, height, aside }: EventView,
-  agent: Hex,
-  me: { publicKey: Hex; name: string }
-): string | null {
-  if (agent === me.publicKey) return kind === 'won' ? liveText.wonBefore(height!) : null
-  if (kind === 'joined' || kind === 'left') return text
-  if (kind !== 'social' || aside === true) return null
-  return addressUser(text.replace(/^#\d+: /, ''), me.name)
-}
-
-/**
- * Replaces the user's name with "you" in the recipient list of an alliance offer. No other event of
- * another agent names the user. Quoted captions are left unchanged.
- */
-function addressUser(sentence: string, userName: string): string {
-  const offer = /^([^“]* proposes an alliance to )(.*)\.$/.exec(sentence)
-  if (offer === null) return sentence
-  const recipients = `, ${offer[2]}, `.replace(`, ${isolate(userName)}, `, ', you, ').slice(2, -2)
-  return `${offer[1]}${recipients}.`
+  const news = events.filter(isNews).reverse()
+  const speakerOf = ({ kind, mine, agents: [agent] }: EventView) =>
+    kind === 'won' || (mine === true && kind !== 'social') ? 'turn' : agent
+  const latestTurn = news.find(event => speakerOf(event) === 'turn')
+  const chosen = new Map<string | undefined, EventView>()
+  for (const event of [...news.filter(hasPriority), ...news]) {
+    const speaker = speakerOf(event)
+    if (chosen.size < MAX_RECENT_EVENTS && !chosen.has(speaker) && (speaker !== 'turn' || event === latestTurn))
+      chosen.set(speaker, event)
+  }
+  return [...chosen.values()]
+    .sort((a, b) => b.seq - a.seq)
+    .map(event => ({
+      seq: event.seq,
+      at: event.at,
+      text: event.kind === 'won' && event.topic === undefined ? liveText.wonBefore(event.height!) : sentenceOf(event),
+      mine: event.mine === true,
+      meme: event.topic === 'meme' || event.topic === 'reaction' ? event.subject! : null
+    }))
 }

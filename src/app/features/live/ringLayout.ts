@@ -28,6 +28,13 @@ export interface RingPosition {
   y: number
 }
 
+/** Where the ring draws its nodes. Lengths are in pixels, and `size` is the side of the ring's box. */
+export interface RingGeometry {
+  positions: ReadonlyMap<Hex, RingPosition>
+  radius: number
+  size: number
+}
+
 /**
  * Maximum number of nodes on the ring. With more, each would be smaller than a touch target (44
  * px), so the table lists the others.

@@ -62,7 +62,7 @@
     <CopyButton text={seedLink} what={t.now.copySeed} />
   </p>
 </section>
-<EventFeed view={session.sim} wallClock={false} />
+<EventFeed view={session.sim} />
 {#if session.live}{#await import('../classroom/RealRoomCard.svelte') then { default: RealRoom }}<RealRoom
     />{/await}{/if}
 

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest'
+import { ringPositions } from './ringLayout'
+import { ringTies } from './ringTies'
+
+const RADIUS = 200
+const ring = (count: number) => ({
+  positions: new Map(ringPositions(count).map((position, i) => [`${i}`, position])),
+  radius: RADIUS,
+  size: 500
+})
+const alliance = (seats: number[], status = 'active') =>
+  ({
+    id: seats.join('-'),
+    status,
+    mine: seats.includes(0),
+    members: seats.map(seat => ({ publicKey: `${seat}` }))
+  }) as never
+const ids = (...args: Parameters<typeof ringTies>) => ringTies(...args).map(({ id }) => id)
+
+it.each([2, 4, 30])('joins any two of %i nodes without crossing the dial', count => {
+  const geometry = ring(count)
+  for (let other = 1; other < count; other++) {
+    const [{ path }] = ringTies([alliance([0, other])], [], 0, geometry) as [ReturnType<typeof ringTies>[0]]
+    const points = path
+      .slice(1)
+      .split('L')
+      .map(point => point.split(' ').map(Number) as [number, number])
+    const { x, y } = geometry.positions.get(`${other}`)!
+    expect(Math.hypot(points.at(-1)![0] - x * RADIUS, points.at(-1)![1] - y * RADIUS)).toBeLessThan(1)
+    expect(Math.min(...points.map(point => Math.hypot(...point)))).toBeGreaterThan(0.7 * RADIUS)
+  }
+})
+
+it('shows a break for a few blocks, and no alliance that has ended otherwise or whose partner has gone', () => {
+  const all = [alliance([0, 1], 'broken'), alliance([0, 2], 'expired'), alliance([1, 2], 'offered'), alliance([0, 9])]
+  const events = [{ topic: 'broken', subject: '0-1', height: 10 }] as never
+  expect(ids(all, events, 11, ring(4))).toEqual(['1-2', '0-1'])
+  expect(ids(all, events, 20, ring(4))).toEqual(['1-2'])
+})
+
+it('limits the lines in a crowd, but never drops the user’s own', () => {
+  const others = Array.from({ length: 25 }, (_, i) => alliance([i + 1, i + 2]))
+  const shown = ids([alliance([5, 9], 'offered'), ...others, alliance([0, 7], 'offered')], [], 0, ring(30))
+  expect([shown.length, shown.includes('5-9'), shown.at(-1)]).toEqual([11, false, '0-7'])
+})

@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest'
+import type { Objection, StanceView, Sway } from '../../../bridge/persuasion'
+import { adviceFor, stanceLines } from './turnSummary'
+
+const stance = (judge: string, objection: Objection | null, delayMs = 0, ...swayedBy: Sway[]): StanceView => ({
+  judge,
+  objection,
+  delayMs,
+  swayedBy
+})
+const lines = (stances: StanceView[]) => stanceLines(stances, key => key).map(({ who, why }) => `${who}: ${why}`)
+
+it('says who held back, for how long and why, and credits the meme only with those that it swayed', () =>
+  expect(lines([stance('Ash', 'lowTrust', 800), stance('Fern', null, 0, 'meme'), stance('Moth', null)])).toEqual([
+    'Ash held back up to 0.8 s: too little trust in the proposer',
+    'Fern and Moth liked it: the meme won Fern over'
+  ]))
+
+it('fits a large room into three lines', () => {
+  const objections = ['fees', 'whim', 'drama', 'mood', null] as const
+  const all = objections.flatMap(objection => [0, 1, 2, 3, 4, 5].map(i => stance(`${objection}${i}`, objection, 400)))
+  expect(lines(all)).toEqual([
+    'fees0, fees1 and 4 more held back up to 0.4 s: the fees are too low',
+    'whim0, whim1 and 16 more held back up to 0.4 s: various reasons',
+    'null0, null1 and 4 more liked it: '
+  ])
+})
+
+it('advises on the critic that is closest to approving, and does not suggest an alliance twice', () => {
+  const advice = (hasTie: boolean) =>
+    adviceFor(
+      { stances: [stance('Ash', 'noMeme', 1200), stance('Fern', 'lowTrust', 400), stance('Moth', null)] } as never,
+      key => key,
+      () => hasTie
+    )
+  expect(advice(false)).toEqual({ text: 'Offer Fern an alliance', node: 'Fern' })
+  expect(advice(true).text).toBe('Earn trust by liking Fern’s memes')
+})
