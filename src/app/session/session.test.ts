@@ -338,7 +338,7 @@ describe('NodeState', () => {
     expect(state.rankings.get(11)?.rules).toEqual(workers.live.rules)
   })
 
-  it('retains only the newest MAX_EVENTS events', () => {
+  it('retains only MAX_EVENTS events: the newest, and those that concern the user', () => {
     const state = new NodeState()
     const events = Array.from({ length: MAX_EVENTS + 50 }, (_, i) => ({
       seq: i,
@@ -352,6 +352,10 @@ describe('NodeState', () => {
     state.apply({ ...update, events })
     expect(state.events).toHaveLength(MAX_EVENTS)
     expect(state.events.at(-1)!.seq).toBe(MAX_EVENTS + 49)
+
+    const offer = { ...events[0]!, kind: 'social' as const, mine: true as const }
+    state.apply({ ...update, events: [offer, ...events] })
+    expect([state.events.length, state.events[0]]).toEqual([MAX_EVENTS, offer])
   })
 })
 

@@ -35,7 +35,7 @@
       <g class={[tie.status, tie.mine && 'mine']} role="img" aria-label={describe(tie)}>
         <path class="line" d={tie.path} />
         {#if tie.mine || tie.status === 'broken' || !isCrowd}
-          <g transform="translate({tie.middle.x} {tie.middle.y}) scale({tie.mine ? 1 : 0.8})">
+          <g transform="translate({tie.symbol.x} {tie.symbol.y}) scale({tie.mine ? 1 : 0.8})">
             <circle r="10" /><path class="symbol" d={SYMBOLS[tie.status]} />
           </g>
         {/if}
@@ -69,6 +69,9 @@
   .line {
     stroke: currentColor;
     stroke-width: 1.5;
+  }
+  g:not(.mine, .broken) > .line {
+    stroke-opacity: 0.7;
   }
   .mine.active .line {
     stroke-width: 4;

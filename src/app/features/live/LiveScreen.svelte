@@ -44,6 +44,9 @@
 {#snippet company()}
   {#await LAZY_COMPONENTS.companyOffer() then { default: CompanyOffer }}<CompanyOffer />{/await}
 {/snippet}
+{#snippet firstSteps()}
+  {#if !serverLink.isIsolated || serverLink.problem === 'connecting'}<FirstSteps {view} />{/if}
+{/snippet}
 
 <RoomOverview
   {nodes}
@@ -81,11 +84,13 @@
   {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}
   {#if session.live}
     {#if Live}<Live.PersuasionCard {onpick} />{/if}
+    <Poll />
+    <!-- Once the user votes, the checklist has nothing left to ask for. -->
+    {#if !view.status?.validator}{@render firstSteps()}{/if}
+    {#if Live}<Live.RoomStory {onpick} />{/if}
     <!-- The chaos room's card stays, so above the ring it would push the game out of view. -->
     {#if session.settings.isInChaosRoom}{@render company()}{/if}
-    <Poll />
-    {#if !serverLink.isIsolated || serverLink.problem === 'connecting'}<FirstSteps {view} />{/if}
-    {#if Live}<Live.RoomStory {onpick} />{/if}
+    {#if view.status?.validator}{@render firstSteps()}{/if}
   {/if}
 </RoomOverview>
 {#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">

@@ -54,11 +54,16 @@
   .mine .what {
     font-weight: 600;
   }
+  a.what {
+    color: var(--accent);
+  }
+  a.what:hover {
+    text-decoration: underline;
+  }
   .what {
     justify-self: start;
     max-width: 100%;
-    color: inherit;
-    text-decoration-color: var(--edge);
+    text-decoration: none;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;

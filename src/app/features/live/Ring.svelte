@@ -464,13 +464,12 @@
   /* The page's colour behind the labels keeps them legible where a line passes. */
   .name,
   .kind {
-    text-shadow:
-      0 0 3px var(--ground),
-      0 0 3px var(--ground),
-      0 0 3px var(--ground);
+    border-radius: 99px;
+    background: var(--ground);
   }
   .kind {
     margin-top: -0.2em;
+    padding-inline: 0.3em;
     color: var(--muted);
     font-size: 0.75rem;
     line-height: 1.1;

@@ -25,7 +25,7 @@ export interface HeadlineFacts {
 /** With at most this many other nodes, the headline lists who is present instead of who won. */
 const MAX_OTHERS_IN_QUIET_ROOM = 1
 
-/** For this many blocks, what another agent did to the user takes the headline. */
+/** For this many blocks, an answer to the user or a change in its alliances takes the headline. */
 const NEWS_BLOCKS = 2
 
 /** Returns the other nodes that are online and not cut off. */
@@ -47,7 +47,7 @@ function personalNews(events: readonly EventView[], me: string, head: BlockView)
     ({ mine, kind, topic, agents, height }) =>
       mine &&
       head.height - height! < NEWS_BLOCKS &&
-      (topic === 'heldBack' || (kind === 'social' && (agents[0] !== me || topic === 'alliance')))
+      (topic === 'heldBack' || (kind === 'social' && (agents[0] !== me || topic === 'alliance' || topic === 'broken')))
   )
   if (news === undefined) return null
   // A quoted reason would not fit.

@@ -17,17 +17,14 @@ const alliance = (seats: number[], status = 'active') =>
   }) as never
 const ids = (...args: Parameters<typeof ringTies>) => ringTies(...args).map(({ id }) => id)
 
-it.each([2, 4, 30])('joins any two of %i nodes without crossing the dial', count => {
+it.each([2, 4, 30])('joins any two of %i nodes, and keeps the symbol off the clock and the avatars', count => {
   const geometry = ring(count)
   for (let other = 1; other < count; other++) {
-    const [{ path }] = ringTies([alliance([0, other])], [], 0, geometry) as [ReturnType<typeof ringTies>[0]]
-    const points = path
-      .slice(1)
-      .split('L')
-      .map(point => point.split(' ').map(Number) as [number, number])
+    const { path, symbol } = ringTies([alliance([0, other])], [], 0, geometry)[0]!
     const { x, y } = geometry.positions.get(`${other}`)!
-    expect(Math.hypot(points.at(-1)![0] - x * RADIUS, points.at(-1)![1] - y * RADIUS)).toBeLessThan(1)
-    expect(Math.min(...points.map(point => Math.hypot(...point)))).toBeGreaterThan(0.7 * RADIUS)
+    expect(path.endsWith(`${(x * RADIUS).toFixed(1)} ${(y * RADIUS).toFixed(1)}`)).toBe(true)
+    expect(Math.hypot(symbol.x, symbol.y)).toBeGreaterThan(0.55 * RADIUS)
+    expect(Math.hypot(symbol.x - x * RADIUS, symbol.y - y * RADIUS)).toBeGreaterThan(25)
   }
 })
 

@@ -26,3 +26,9 @@ it('keeps what concerns the user apart, and leaves out routine blocks and all bu
   expect(keys(yours)).toEqual(['own', '0', '4'])
   expect(keys(room)).toEqual(['9', '8', 'theirs', '5'])
 })
+
+it('replaces an offer with its answer, but not a later offer between the same agents', () => {
+  const between = (topic: string, ...agents: string[]) => ({ kind: 'social', topic, agents })
+  const story = [between('offer', 'a', 'b'), between('offer', 'a', 'c'), between('declined', 'b', 'a')]
+  expect(keys(storyRows(events([...story, between('offer', 'b', 'a')]), []).room)).toEqual(['3', '2', '1'])
+})

@@ -13,8 +13,11 @@ const MAX_OTHER_MEMES = 6
 const isAboutBlock = ({ kind }: EventView): boolean =>
   kind === 'final' || kind === 'won' || kind === 'lost' || kind === 'opinion'
 
+const membersOf = ({ agents }: EventView): string => agents.toSorted().join()
+
 /**
- * Routine blocks are left to the strip, and reactions to the row of their meme. Turns come round
+ * Routine blocks are left to the strip, reactions to the row of their meme, and an offer to its
+ * answer. Turns come round
  * every few seconds, so each list has only the latest one that is worth telling.
  * @param events oldest first
  * @param memes newest first
@@ -26,12 +29,17 @@ export function storyRows(
 ): Record<'yours' | 'room', StoryRow[]> {
   let height = 0
   const dated = events.map(event => ({ key: `${event.seq}`, height: (height = event.height ?? height), event }))
+  const answeredAt = new Map(
+    events.filter(({ topic }) => topic === 'alliance' || topic === 'declined').map(event => [membersOf(event), event.seq])
+  )
+  const hasOwnRow = (event: EventView): boolean =>
+    event.topic === 'offer'
+      ? (answeredAt.get(membersOf(event)) ?? 0) <= event.seq
+      : !isAboutBlock(event) && event.aside !== true && event.topic !== 'meme'
   function list(mine: boolean, maxMemes: number): StoryRow[] {
     const rows = dated.filter(({ event }) => (event.mine ?? false) === mine)
     const turn = rows.findLast(({ event }) => isAboutBlock(event) && event.topic !== undefined)
-    const told = rows.filter(
-      row => row === turn || !(isAboutBlock(row.event) || row.event.aside === true || row.event.topic === 'meme')
-    )
+    const told = rows.filter(row => row === turn || hasOwnRow(row.event))
     const pictures = memes
       .filter(meme => meme.mine === mine)
       .slice(0, maxMemes)

@@ -29,7 +29,7 @@ it('fits a large room into three lines', () => {
 it('advises on the critic that is closest to approving, and does not suggest an alliance twice', () => {
   const advice = (hasTie: boolean) =>
     adviceFor(
-      { stances: [stance('Ash', 'noMeme', 1200), stance('Fern', 'lowTrust', 400), stance('Moth', null)] } as never,
+      { stances: [stance('Ash', 'fees', 1200), stance('Fern', 'lowTrust', 400), stance('Moth', null)] } as never,
       key => key,
       () => hasTie
     )

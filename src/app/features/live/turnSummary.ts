@@ -54,7 +54,8 @@ export type Advice = { text: string } & ({ href: string } | { node: Hex })
 const AGENT_SETTINGS = '#/agent?open=editor'
 
 /**
- * Addresses the validator that is easiest to win over, which is the one with the shortest delay.
+ * Addresses the validator that is easiest to win over: one that only misses a meme, or else the one
+ * with the shortest delay.
  * @param hasTie whether the user has an alliance with an agent, or an offer is open
  */
 export function adviceFor(
@@ -62,7 +63,8 @@ export function adviceFor(
   nameOf: (key: Hex) => string,
   hasTie: (key: Hex) => boolean
 ): Advice {
-  const critic = stances.findLast(({ objection }) => objection !== null)
+  const critic =
+    stances.findLast(({ objection }) => objection === 'noMeme') ?? stances.findLast(({ objection }) => objection !== null)
   if (critic === undefined) return { text: text.advice.goal, href: '#/alliances?open=goals' }
   const name = nameOf(critic.judge)
   const praise = { text: text.advice.praise(name), href: GALLERY_HREF }
