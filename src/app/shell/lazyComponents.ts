@@ -3,7 +3,7 @@
  */
 export const LAZY_COMPONENTS = {
   blockPicture: () => import('../features/live/BlockPicture.svelte'),
-  liveParts: () => import('../features/live/liveParts'),
+  liveParts: () => import('../features/live/LiveParts.svelte'),
   companyOffer: () => import('../features/live/CompanyOffer.svelte'),
   joinClassForm: () => import('../features/classroom/JoinClassForm.svelte'),
   classCodeForm: () => import('../features/classroom/ClassCodeForm.svelte'),

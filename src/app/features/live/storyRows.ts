@@ -30,7 +30,9 @@ export function storyRows(
   let height = 0
   const dated = events.map(event => ({ key: `${event.seq}`, height: (height = event.height ?? height), event }))
   const answeredAt = new Map(
-    events.filter(({ topic }) => topic === 'alliance' || topic === 'declined').map(event => [membersOf(event), event.seq])
+    events
+      .filter(({ topic }) => topic === 'alliance' || topic === 'declined')
+      .map(event => [membersOf(event), event.seq])
   )
   const hasOwnRow = (event: EventView): boolean =>
     event.topic === 'offer'

@@ -64,7 +64,8 @@ export function adviceFor(
   hasTie: (key: Hex) => boolean
 ): Advice {
   const critic =
-    stances.findLast(({ objection }) => objection === 'noMeme') ?? stances.findLast(({ objection }) => objection !== null)
+    stances.findLast(({ objection }) => objection === 'noMeme') ??
+    stances.findLast(({ objection }) => objection !== null)
   if (critic === undefined) return { text: text.advice.goal, href: '#/alliances?open=goals' }
   const name = nameOf(critic.judge)
   const praise = { text: text.advice.praise(name), href: GALLERY_HREF }
