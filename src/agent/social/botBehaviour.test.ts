@@ -81,6 +81,12 @@ describe('a bot', () => {
     expect(offers({ isBusy: true })).toEqual([])
   })
 
+  it('approaches another bot only at heights at which that bot does not approach it', () => {
+    const offers = (self: string, height: number) =>
+      intentsOf(situation(diva, { self: key(self), height }), 'offer due').length
+    expect([offers('0', 100), offers('9', 100), offers('0', 101), offers('9', 101)]).toEqual([0, 1, 1, 0])
+  })
+
   it('leaves an ally that has turned against it, if it can afford to', () => {
     const seen = { agents: agentsWith({ trustsMe: -10 }), alliances: [alliance('a', '3', 'active')] }
     expect(intentsOf(situation(giggle, seen))).toEqual([{ kind: 'break-alliance', alliance: key('a') }])

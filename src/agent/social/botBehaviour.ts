@@ -155,7 +155,10 @@ function offer(situation: BotSituation, random: SeededRandom): BotAction | null 
   if (random('offer due', OFFER_INTERVAL_BLOCKS * reserveOf(situation)) !== 0) return null
   const taken = new Set(moment.alliances.flatMap(({ others }) => others))
   const isBold = random('stranger', STRANGER_ODDS) === 0
+  // Two bots approach each other at alternate heights, so that their offers cannot cross.
+  const isOwnMove = (key: string): boolean => !bots.has(key) || moment.height % 2 === Number(moment.self < key)
   const [chosen] = moment.agents
+    .filter(({ publicKey }) => isOwnMove(publicKey))
     .filter(({ publicKey }) => online.has(publicKey) && !taken.has(publicKey) && !estranged.has(publicKey))
     .filter(({ publicKey, trusted }) => trusted >= 0 && objectionTo(situation, publicKey) === null)
     .filter(
