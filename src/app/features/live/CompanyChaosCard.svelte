@@ -6,16 +6,20 @@
 
   /** Tells a visitor in the chaos room how to win its bots over, and leads back to the previous room. */
   const { session } = useApp()
+  /** In a single column the list starts closed, so that the ring stays in view. */
+  const isWide = matchMedia('(min-width: 960px)').matches
   const leave = async () => (await LAZY_COMPONENTS.testnet()).openChaosRoom(session).leave()
 </script>
 
 <section aria-label={text.label}>
-  <p><strong>{text.goal}</strong></p>
-  <ul>
-    {#each CAST as { name, likes } (name)}<li>
-        <b translate="no">{name}</b> <span class="muted">{likes}</span>
-      </li>{/each}
-  </ul>
+  <details open={isWide}>
+    <summary><strong>{text.goal}</strong></summary>
+    <ul>
+      {#each CAST as { name, likes } (name)}<li>
+          <b translate="no">{name}:</b> <span class="muted">{likes}</span>
+        </li>{/each}
+    </ul>
+  </details>
   <p class="back">
     <button class="button" type="button" onclick={leave}
       >{session.settings.beforeTestnet?.wasNode ? text.back : text.leave}</button
@@ -37,7 +41,7 @@
     line-height: 1.35;
   }
   ul {
-    margin: 0;
+    margin: var(--gap-1) 0 0;
     padding: 0;
     list-style: none;
   }
