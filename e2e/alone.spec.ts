@@ -32,12 +32,12 @@ it('forms an alliance with the server', async () => {
   )
 })
 
-it('offers a practice node on a static host, and forms an alliance with it', () =>
+it('offers a bot on a static host, and forms an alliance with it', () =>
   visit('alone on a static host', async ({ url, context, pages }) => {
     const page = await joinTab(context, url)
     pages.push(page)
     await showScreen(page, '#/alliances')
     await page.getByText('No other agent is online.').waitFor()
-    await page.getByRole('button', { name: 'Add a practice node' }).click()
+    await page.getByRole('button', { name: 'Add a bot' }).click()
     expect(await allyWithOnlySuggestion(page)).toContain('Proposing blocks')
   }))

@@ -36,6 +36,8 @@ const MAX_SOUGHT_ALLIANCES = 4
 const OFFER_INTERVAL_BLOCKS = 6
 /** Only one in this many of those occasions is used to approach a stranger. */
 const STRANGER_ODDS = 10
+/** A bot leaves the first move to a stranger until its own first meme is this many blocks old. */
+const SETTLING_BLOCKS = 16
 /** The duration of the alliances that a bot offers. They expire, so that the room keeps changing. */
 const OFFERED_DURATION_BLOCKS = 400
 /** The strategies whose memes have a caption. */
@@ -154,7 +156,8 @@ function offer(situation: BotSituation, random: SeededRandom): BotAction | null 
   if (moment.alliances.length >= MAX_SOUGHT_ALLIANCES) return null
   if (random('offer due', OFFER_INTERVAL_BLOCKS * reserveOf(situation)) !== 0) return null
   const taken = new Set(moment.alliances.flatMap(({ others }) => others))
-  const isBold = random('stranger', STRANGER_ODDS) === 0
+  const isSettled = moment.memes.some(({ mine, height }) => mine && height + SETTLING_BLOCKS <= moment.height)
+  const isBold = isSettled && random('stranger', STRANGER_ODDS) === 0
   // Two bots approach each other at alternate heights, so that their offers cannot cross.
   const isOwnMove = (key: string): boolean => !bots.has(key) || moment.height % 2 === Number(moment.self < key)
   const [chosen] = moment.agents

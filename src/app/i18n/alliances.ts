@@ -31,11 +31,11 @@ export const allianceText = {
     alone: 'No other agent is online.',
     unanswered: 'Your offer has not been answered, and there is no other agent to suggest.',
     noneLeft: 'There is no other agent to suggest.',
-    addOrInvite: 'Add a practice node, which runs in this tab and answers offers by itself, or invite someone.',
+    addOrInvite: 'Add a bot, which runs in this tab and answers offers by itself, or invite someone.',
     inviteOnly: 'Invite someone to the room.',
-    add: 'Add a practice node',
+    add: 'Add a bot',
     invite: 'Invite someone',
-    joining: 'A practice node is joining. It appears here once a block has registered it.'
+    joining: 'A bot is joining. It appears here once a block has registered it.'
   },
   waiting: {
     forBlock: 'Your offer is waiting to be included in a block.',
@@ -47,9 +47,9 @@ export const allianceText = {
   },
   rule: {
     heading: 'Who answers an offer?',
-    summary: 'The server and practice nodes answer by themselves',
+    summary: 'The server and bots answer by themselves',
     paragraphs: [
-      'People answer by hand or through their agent. The server, practice nodes and simulated students answer by themselves within a few blocks, and they accept the suggested terms. A practice node that runs a preset or a script follows that instead.',
+      'People answer by hand or through their agent. The server, bots and simulated students answer by themselves within a few blocks, and they accept the suggested terms. A bot declines if you have treated it badly, and BaronBot until you have paid it or gained influence. A bot that runs a preset or a script follows that instead.',
       'They decline an offer that shares rewards or is exclusive, and a second alliance from the same agent. They hold up to eight alliances, at most four of them with a penalty for breaking. When all eight places are taken, they end the oldest alliance without a penalty to make room.',
       'An alliance with the server does not change how it rates blocks.'
     ]

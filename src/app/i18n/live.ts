@@ -49,5 +49,5 @@ export const liveText = {
   pay: 'Pay for trust',
   payNote: 'Sending earns no trust. Paying does, and ten units earn as much as an alliance.',
   owned: (amount: string) => `You have ${amount}.`,
-  practiceFailed: (why: string) => `The practice node could not start: ${why}`
+  practiceFailed: (why: string) => `The bot could not start: ${why}`
 } as const

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { CAST } from '../../../bridge/practiceNodes'
   import { allianceText } from '../../i18n/alliances'
   import { liveText } from '../../i18n/live'
   import { ExtraNodes } from '../../session/node/extraNodes.svelte'
@@ -19,7 +20,11 @@
     if (options === null) return
     isAdding = true
     progress = text.joining
-    const added = await (session.tab.extras ??= new ExtraNodes(session.backend)).add(options)
+    const bot = CAST.find(({ name }) => !session.node.agents.some(agent => agent.online && agent.name === name))
+    const added = await (session.tab.extras ??= new ExtraNodes(session.backend)).add({
+      ...options,
+      name: bot?.name ?? null
+    })
     if (added?.phase === 'failed') progress = liveText.practiceFailed(added.failure)
     isAdding = false
   }
