@@ -3,6 +3,7 @@
  * field is checked against the user's limits. One invalid field rejects the whole decision. The
  * node still validates every transaction that a valid decision requests.
  */
+import type { ReactionName } from '../../bridge/memes'
 import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
@@ -25,11 +26,14 @@ export const MAX_WEIGHT_SHIFT = 200
  */
 export const MAX_GESTURES = 2
 const MAX_ANSWERS = 4
+/** The maximum number of reactions to memes in one decision. A configured agent makes one. */
+const MAX_SCRIPT_REACTIONS = 2
+const REACTION_NAMES: readonly ReactionName[] = ['love', 'like', 'neutral', 'dislike']
 /** The maximum length of a meme written by a script, in characters. */
 export const MAX_SCRIPT_MEME_LENGTH = 280
 /** The allowed fields. Any other field makes the decision invalid. */
 const DECISION_FIELDS = ['produce', 'maxTransactions', 'order', 'weights', 'transfers', 'social', 'memory', 'note']
-const SOCIAL_FIELDS = ['meme', 'words', 'answers', 'offer']
+const SOCIAL_FIELDS = ['meme', 'words', 'answers', 'offer', 'reactions']
 const MEME_FIELDS = ['text', 'tags', 'references', 'targets']
 
 /** A text meme. Ids and public keys are hex-encoded. */
@@ -49,6 +53,7 @@ export interface SocialDecision {
   readonly answers: readonly { readonly alliance: string; readonly accept: boolean }[]
   /** The public key of an agent to ask for an alliance. The node chooses the terms. */
   readonly offer?: string
+  readonly reactions?: readonly { readonly meme: string; readonly reaction: ReactionName }[]
 }
 
 export interface Decision {
@@ -172,7 +177,7 @@ function readSocial(raw: unknown): Result<SocialDecision | null> {
   if (raw === undefined || raw === null) return ok(null)
   const fields = fieldsOf(raw)
   if (typeof raw !== 'object' || Array.isArray(raw) || findUnknownField(fields, SOCIAL_FIELDS) !== undefined)
-    return invalidField('social', '{ meme, words, answers, offer }')
+    return invalidField('social', '{ meme, words, answers, offer, reactions }')
   const meme = readMeme(fields.meme)
   if (!meme.ok) return meme
   const gestures = readList<SocialDecision['words'][number]>(fields.words, MAX_GESTURES, ({ to, what }) =>
@@ -193,7 +198,22 @@ function readSocial(raw: unknown): Result<SocialDecision | null> {
     )
   const { offer = null } = fields
   if (offer !== null && !isId(offer)) return invalidField('social.offer', 'a public key or null')
-  return ok({ meme: meme.value, words: gestures, answers, ...(offer !== null && { offer }) })
+  const reactions = readList(fields.reactions, MAX_SCRIPT_REACTIONS, ({ meme: id, reaction: given }) => {
+    const reaction = REACTION_NAMES.find(name => name === given)
+    return isId(id) && reaction !== undefined ? { meme: id, reaction } : null
+  })
+  if (reactions === null)
+    return invalidField(
+      'social.reactions',
+      `an array of at most ${MAX_SCRIPT_REACTIONS} entries of the form { meme: id, reaction: one of ${REACTION_NAMES.join(', ')} }`
+    )
+  return ok({
+    meme: meme.value,
+    words: gestures,
+    answers,
+    ...(offer !== null && { offer }),
+    ...(reactions.length > 0 && { reactions })
+  })
 }
 
 /**

@@ -53,6 +53,11 @@ export interface ScriptOpinion {
   readonly score: number
 }
 
+export interface ScriptVerdict extends Pick<ScriptOpinion, 'height' | 'approves' | 'score'> {
+  /** The main reasons, largest first. Negative points count against the block. */
+  readonly reasons: readonly { readonly name: string; readonly points: number }[]
+}
+
 /**
  * The maximum number of other agents in the social data that a script can see. `VIEW_MEMES` limits
  * the number of recent memes.
@@ -74,6 +79,8 @@ export interface ScriptSocial {
     readonly trustsMe: number
     readonly trusted: number
     readonly validator: boolean
+    /** Its opinion of this agent's latest rated block, even one that lost, or null if it has none. */
+    readonly opinion: ScriptVerdict | null
   }[]
   /** Recent memes, newest first. */
   readonly memes: readonly {

@@ -3,7 +3,14 @@
  * plain data and is rebuilt for every call.
  */
 import { VIEW_AGENTS, VIEW_MEMES, VIEW_OPINIONS, VIEW_SOCIAL_AGENTS, VIEW_TRANSACTIONS } from '../../agent/script/view'
-import type { ScriptAgent, ScriptOpinion, ScriptSocial, ScriptTransaction, ScriptView } from '../../agent/script/view'
+import type {
+  ScriptAgent,
+  ScriptOpinion,
+  ScriptSocial,
+  ScriptTransaction,
+  ScriptVerdict,
+  ScriptView
+} from '../../agent/script/view'
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { nameFromBytes } from '../../core/names'
@@ -11,6 +18,7 @@ import { AGENT_ACTIVE, Transaction } from '../../core/schema'
 import type { AgentRecord } from '../../core/schema'
 import { transactionId } from '../../core/crypto/signing'
 import type { WorldState } from '../../core/state/worldState'
+import { reasonName } from '../../core/social/blockEvaluation'
 import { decodeOpinion } from '../../core/social/opinion'
 import type { NodeCore } from '../full/nodeCore'
 import { socialMomentOf } from '../social/socialAgent'
@@ -68,6 +76,7 @@ export function scriptView(
 
 function socialOf(core: NodeCore, parent: BlockEntry, state: WorldState, own: AgentRecord): ScriptSocial {
   const { influence, agents: otherAgents, memes, alliances } = socialMomentOf(core, parent, state, own)
+  const verdicts = verdictsOnOwnBlocks(core, parent.height)
   return {
     influence,
     people: otherAgents
@@ -79,7 +88,8 @@ function socialOf(core: NodeCore, parent: BlockEntry, state: WorldState, own: Ag
         influence: theirInfluence,
         trustsMe,
         trusted,
-        validator
+        validator,
+        opinion: verdicts.get(publicKey) ?? null
       })),
     memes: memes
       .slice(0, VIEW_MEMES)
@@ -97,6 +107,26 @@ function socialOf(core: NodeCore, parent: BlockEntry, state: WorldState, own: Ag
       })),
     alliances: alliances.map(({ id, others, state: standing }) => ({ id, with: others, state: standing }))
   }
+}
+
+/** Returns each validator's newest opinion of a block that this node proposed up to a height. */
+function verdictsOnOwnBlocks(core: NodeCore, upTo: number): Map<string, ScriptVerdict> {
+  const verdicts = new Map<string, ScriptVerdict>()
+  for (const { height, hash } of core.production.attempts()) {
+    if (hash === null || height > upTo) continue
+    for (const opinion of core.opinions.forBlock(height, hash)) {
+      const judge = toHex(opinion.agent)
+      if (verdicts.has(judge)) continue
+      const { verdict, score, reasons } = decodeOpinion(opinion)
+      verdicts.set(judge, {
+        height,
+        approves: verdict === 'approve',
+        score,
+        reasons: reasons.map(({ code, points }) => ({ name: reasonName(code) ?? 'unknown', points }))
+      })
+    }
+  }
+  return verdicts
 }
 
 function scriptTransactionOf(core: NodeCore, transaction: Transaction): ScriptTransaction {

@@ -90,6 +90,11 @@ describe('a script call', () => {
     ).toEqual({ produce: true })
   })
 
+  it('names the line at which a script ran out of fuel', async () => {
+    const source = 'function decide(view) {\n  let n = 0\n  while (view.height > 0) n += Math.abs(1)\n}'
+    expect((await openSandbox()).run(source, VIEW).result).toMatchObject({ code: 'out-of-fuel', line: 3 })
+  })
+
   it('reports the interpreter steps (fuel) and the memory that the script used', async () => {
     const sandbox = await openSandbox()
     const idle = sandbox.run('function decide() { return { produce: true } }', VIEW)

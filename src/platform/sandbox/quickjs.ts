@@ -284,15 +284,6 @@ function failureOf(
   error: QuickJSHandle,
   defaultCode: 'syntax' | 'threw'
 ): ScriptRun['result'] {
-  // Check first whether the script exceeded its execution budget (fuel), because reading the
-  // error's properties can run the script's getters.
-  if (meter.used > FUEL)
-    return {
-      ok: false,
-      code: 'out-of-fuel',
-      message: 'The script ran out of fuel: it took too many steps for one decision.',
-      line: null
-    }
   const name = readStringProperty(context, error, 'name')
   const message = readStringProperty(context, error, 'message')
   const line = scriptLineOf(readStringProperty(context, error, 'stack'))

@@ -259,13 +259,14 @@ export class AgentRunner {
    */
   async #submitSocial(running: RunningScript, { social }: Decision, height: number): Promise<void> {
     if (social === null) return
-    const { meme, words: interactions, answers, offer } = social
+    const { meme, words: interactions, answers, offer, reactions = [] } = social
     const intents: TransactionIntent[] = [
       ...answers.map(({ alliance, accept }): TransactionIntent => ({
         kind: accept ? 'accept-alliance' : 'decline-alliance',
         alliance
       })),
-      ...interactions.map((interaction): TransactionIntent => ({ kind: 'interact', ...interaction }))
+      ...interactions.map((interaction): TransactionIntent => ({ kind: 'interact', ...interaction })),
+      ...reactions.map((reaction): TransactionIntent => ({ kind: 'react', ...reaction }))
     ]
     const terms = offer === undefined ? null : this.#allySearch.termsForScript(offer)
     if (offer !== undefined && terms !== null)
@@ -378,6 +379,7 @@ function checkScriptRun({ result }: ScriptRun, core: NodeCore, spendLeft: number
 const SOCIAL_INTENT_LABELS: Partial<Record<TransactionIntent['kind'], string>> = {
   meme: 'A meme',
   interact: 'An interaction',
+  react: 'A reaction',
   'propose-alliance': 'An alliance offer',
   'accept-alliance': 'A reply to an alliance offer',
   'decline-alliance': 'A reply to an alliance offer'
