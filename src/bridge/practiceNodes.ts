@@ -65,7 +65,7 @@ export const CAST: readonly CastMember[] = [
       type: 'emotional',
       weights: { technical: 100, social: 800, meme: 100, extra: 0 },
       extra: 'none',
-      threshold: 710,
+      threshold: 770,
       chaos: 40,
       traits: { chaos: 500, meme: 600, alliance: 700, drama: 600, reason: 100 }
     },
