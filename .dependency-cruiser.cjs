@@ -45,7 +45,7 @@ const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
 /** The types that the page and the node share: display data, transaction requests and replies. */
 const BRIDGE_TYPES = [
-  '^src/bridge/(views|api|blockVotes|audit|hex|lookups|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission)[.]ts$'
+  '^src/bridge/(views|api|blockVotes|audit|hex|lookups|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|contest)[.]ts$'
 ]
 /** The names and characters of the bots, which the page, the node and the simulator share. */
 const CAST = '^src/bridge/practiceNodes[.]ts$'
@@ -65,9 +65,9 @@ const PORTS = '^src/node/(ports|clock|peerIds|plots/plotStorage)[.]ts$'
  */
 const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
 /**
- * The entry points that start the simulator: its worker and the dispatcher behind `quorumble sim`.
+ * The entry points that start the simulator: its worker, `quorumble try` and the dispatcher of commands.
  */
-const SIM_STARTERS = '^(workers/sim[.]worker|server/cli/command)[.]ts$'
+const SIM_STARTERS = '^(workers/sim[.]worker|server/cli/(command|tryCommand))[.]ts$'
 /** Adapters that depend on Node.js. */
 const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
 /** The only file in the page that connects the WebRTC bridge. */

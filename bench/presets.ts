@@ -1,149 +1,87 @@
 /**
- * `npm run presets [-- --write]` compares the four agent presets in one simulated room. The results
- * are deterministic. `--write` saves them to docs/PRESETS.md and to the JSON file that the agent
- * screen displays.
- * `--tabs` uses four real browser tabs instead, which takes a few minutes. The document has one
- * section for the simulation and one for the tabs, and a run rewrites only its own.
+ * `npm run presets [-- --write]` plays the contest of `quorumble try` with the presets, the attentive
+ * example and an agent that does nothing. The results are deterministic. `--write` saves them to
+ * docs/PRESETS.md, and `--seeds` shortens the run.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
+import { setImmediate } from 'node:timers/promises'
 import { PRESETS } from '../src/agent/config/presets'
-import { parseConfig } from '../src/agent/config/toml'
-import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { MODEL_VRF } from '../src/sim/engine/modelVrf'
-import { PRESET_ROOM, runPresets } from '../src/sim/workloads/presetRoom'
-import type { PresetStats } from '../src/sim/workloads/presetRoom'
-import { runPresetTabs } from './presetTabs'
-import type { TabStats } from './presetTabs'
+import { DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, replayCommand, runContest } from '../src/bridge/contest'
+import type { Entrant } from '../src/bridge/contest'
+import { describeProblem } from '../src/bridge/contestEntrants'
+import { differenceOf, formatEstimate, rankEntrants } from '../src/bridge/contestRanking'
+import type { Measure, Standing } from '../src/bridge/contestRanking'
+import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
+import { openScriptsInProcess } from '../src/platform/sandbox/testing/inProcess'
+import { playContestRoom } from '../src/sim/workloads/contestRoom'
 import { parseFlags } from '../scripts/build/parseFlags.mjs'
 
-const FILE = new URL('../docs/PRESETS.md', import.meta.url)
-const JSON_FILE = new URL('../src/app/features/agent/presetMetrics.json', import.meta.url)
-
-const configs = Object.fromEntries(
-  PRESETS.map(name => {
-    const { config } = parseConfig(readFileSync(new URL(`../public/agents/${name}.toml`, import.meta.url), 'utf8'))
-    if (config === null) throw new Error(`${name}.toml is not a valid agent configuration`)
-    return [name, config]
-  })
-)
-
-const percent = (permille: number): string => `${Math.round(permille / 10)} %`
-
-const ROWS: readonly [string, (stats: PresetStats) => string | number][] = [
-  ['blocks made', ({ made }) => made],
-  ['blocks finalised', ({ final }) => final],
-  ['share of decided blocks accepted', ({ acceptance }) => percent(acceptance)],
-  ['share of approving opinions on final blocks', ({ liked }) => percent(liked)],
-  ['transactions per final block', ({ transactionsPerBlock }) => transactionsPerBlock],
-  ['share of own transaction limit used', ({ fill }) => percent(fill)],
-  ['memes on the chain', ({ memes }) => memes],
-  ['mean meme quality', ({ memeQuality, memes }) => (memes === 0 ? '–' : memeQuality)],
-  ['reactions to memes', ({ reactions }) => reactions],
-  ['alliances proposed', ({ proposed }) => proposed],
-  ['alliances formed, including those proposed by others', ({ alliances }) => alliances],
-  ['messages of support or blame', ({ gestures }) => gestures],
-  ['mean influence at the end', ({ influence }) => influence]
-]
-
-const TAB_ROWS: readonly [string, (stats: TabStats) => string | number][] = [
-  ['blocks made', ({ made }) => made],
-  ['blocks finalised', ({ accepted }) => accepted],
-  [
-    'share of decided blocks accepted',
-    ({ acceptanceMilli }) => (acceptanceMilli === null ? '–' : percent(acceptanceMilli))
-  ],
-  ['share of own transaction limit used', ({ fillPermille }) => (fillPermille === null ? '–' : percent(fillPermille))],
-  ['memes made', ({ memes }) => memes],
-  ['alliances proposed in the last 100 heights', ({ proposed }) => proposed],
-  ['proposed alliances formed', ({ formed }) => formed],
-  ['messages of support or blame', ({ gestures }) => gestures],
-  ['influence at the end', ({ influence }) => influence]
-]
-
-const TABS_HEADING = '## In four real tabs'
-
-function renderTable<T>(
-  names: readonly string[],
-  rows: readonly [string, (stats: T) => string | number][],
-  stats: readonly T[]
-): string {
-  return `| | ${names.join(' | ')} |
-|---|${names.map(() => '---|').join('')}
-${rows.map(([label, of]) => `| ${label} | ${stats.map(of).join(' | ')} |`).join('\n')}
-`
-}
-
-interface Output {
-  text: string
-  /**
-   * The results as JSON for the agent screen, or null if that screen does not show this kind of
-   * run.
-   */
-  json: string | null
-}
-
-function runSimulated(): Output {
-  const room = runPresets(
-    { ...PRESET_ROOM, configs },
-    { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF }
-  )
-  const { seed, nodesPerPreset, blockIntervalMs, transfersPerMinute, heights } = PRESET_ROOM
-  const text = `# The four agent presets compared
-
-This page shows how the four [agent presets](AGENTS.md) behave when they share a room, first in the simulator and then
-in real browser tabs. It is generated by \`npm run presets -- --write\`; do not edit it.
-
-## In the simulator
-
-The room uses the chaos family, where opinions count, with ${nodesPerPreset} nodes per preset, personalities assigned in rotation,
-a block every ${blockIntervalMs / 1000} s, ${transfersPerMinute} transfers a minute and seed ${seed}. It runs until each preset has at least ${heights} final blocks,
-which took ${room.finalHeight} heights in ${Math.round(room.virtualMs / 1000)} virtual seconds. The run is deterministic, and
-[presetRoom.test.ts](../src/sim/workloads/presetRoom.test.ts) checks that the presets differ as intended.
-
-${renderTable(
-  room.stats.map(({ name }) => name),
-  ROWS,
-  room.stats
-)}`
-  return {
-    text,
-    json: `${JSON.stringify({ finalHeight: room.finalHeight, blockIntervalMs, figures: room.stats }, null, 2)}\n`
-  }
-}
-
-async function runInTabs(): Promise<Output> {
-  const { stats, heights, direct } = await runPresetTabs(BLOCKS_IN_TABS, line => console.error(line))
-  const text = `${TABS_HEADING}
-
-This part is generated by \`npm run presets -- --tabs --write\`. Each preset runs in its own Chromium tab, and the server
-is the fifth proposer. The room uses the midnight family, where every node proposes at every height and one block wins,
-with a block every second. It ran until each preset had ${BLOCKS_IN_TABS} final blocks, which took ${heights} heights. The tabs had
-${direct.join(', ')} WebRTC connections. Each run has new keys and therefore a new proposer ranking, but the presets differ in
-the same ways.
-
-${renderTable(
-  stats.map(({ preset }) => preset),
-  TAB_ROWS,
-  stats
-)}`
-  return { text, json: null }
-}
-
-/** The number of final blocks that each preset must reach in the tabs. */
-const BLOCKS_IN_TABS = 20
-
 const { values } = parseFlags({
-  options: { write: { type: 'boolean', default: false }, tabs: { type: 'boolean', default: false } }
+  options: {
+    write: { type: 'boolean', default: false },
+    seeds: { type: 'string', default: '50' },
+    tabs: { type: 'boolean', default: false }
+  }
 })
-const { text, json } = values.tabs ? await runInTabs() : runSimulated()
-console.log(text)
-if (values.write) {
-  const page = readFileSync(FILE, 'utf8')
-  const at = page.indexOf(TABS_HEADING)
-  const [first, second] = at === -1 ? [page, ''] : [page.slice(0, at), page.slice(at)]
-  writeFileSync(
-    FILE,
-    values.tabs ? `${first.trimEnd()}\n\n${text}` : `${text.trimEnd()}\n${second === '' ? '' : `\n${second}`}`
-  )
-  if (json !== null) writeFileSync(JSON_FILE, json)
+if (values.tabs) console.error('--tabs has no effect: the presets are compared in the simulator.')
+if (!/^[1-9]\d*$/.test(values.seeds)) {
+  console.error(`--seeds is "${values.seeds}". Give a whole number, such as 8.`)
+  process.exit(2)
 }
+
+const readAgent = (file: string): string => readFileSync(new URL(`../public/agents/${file}`, import.meta.url), 'utf8')
+const attentive: Entrant = { kind: 'file', name: 'attentive', program: { toml: '', script: readAgent('attentive.js') } }
+const settings = { ...DEFAULT_CONTEST, seeds: Number(values.seeds) }
+const platform = {
+  fastVerify: createNodeFastVerifier(),
+  scripts: await openScriptsInProcess(),
+  nextTask: () => setImmediate()
+}
+console.error(`Playing ${settings.seeds} rooms with each of ${PRESETS.length + 2} agents.`)
+const results = await runContest(
+  [attentive, ...PRESETS.map(name => presetEntrant(name, readAgent(`${name}.toml`))), IDLE_ENTRANT],
+  settings,
+  (program, seed, blocks) => playContestRoom(program, seed, blocks, platform)
+)
+for (const { entrant, problem } of results)
+  if (problem !== null) throw new Error(`${entrant.name} failed. ${describeProblem(entrant, problem)}`)
+
+const standings = rankEntrants(results)
+const idle = standings.find(({ entrant }) => entrant === IDLE_ENTRANT)!
+
+function leadOverIdle(standing: Standing, measure: Measure): string {
+  if (standing === idle) return '–'
+  const lead = differenceOf(standing, idle, measure)
+  return `${lead.mean > 0 ? '+' : ''}${formatEstimate(lead, measure)}${lead.isClear ? '' : ' (noise)'}`
+}
+
+const rows = standings.map(standing => [
+  standing.entrant.name,
+  formatEstimate(standing.blocksWon, 'blocksWon'),
+  leadOverIdle(standing, 'blocksWon'),
+  formatEstimate(standing.influence, 'influence'),
+  leadOverIdle(standing, 'influence'),
+  standing.turnsLost.mean.toFixed(1),
+  standing.memes.mean.toFixed(1)
+])
+
+const text = `# The agent presets compared
+
+This page shows how much an [agent's](AGENTS.md) behaviour matters. It is generated by \`npm run presets -- --write\`; do
+not edit it.
+
+The four presets, the [attentive example](../public/agents/attentive.js) and an idle agent, which only proposes and
+votes, each played the same ${settings.seeds} [simulated chaos rooms](AGENTS.md#try-an-agent) against the three bots. A room runs for
+${settings.blocks} blocks, so an equal share is ${settings.blocks / 4}. An agent wins more by taking the turns that the bots lose.
+
+| Agent | Blocks won | Lead over idle | Influence | Lead over idle | Turns lost | Memes |
+|---|---|---|---|---|---|---|
+${rows.map(cells => `| ${cells.join(' | ')} |`).join('\n')}
+
+The figures are means per room, with their 95 % confidence intervals. A lead is measured seed by seed, and is marked as
+noise if its interval includes zero. Influence, from 0 to 1000, is read after the last block.
+
+\`${replayCommand(['public/agents/attentive.js'], settings)}\` gives the same ranking.
+`
+console.log(text)
+if (values.write) writeFileSync(new URL('../docs/PRESETS.md', import.meta.url), text)

@@ -5,6 +5,7 @@ import { systemClock } from '../src/platform/systemClock'
 import { SimService } from '../src/sim/service/simService'
 import type { SimPlatform } from '../src/sim/engine/simulation'
 import { createTabComputeThread } from '../src/tab/computeThread'
+import { openScripts } from '../src/tab/openScripts'
 
 const platform = async (): Promise<SimPlatform> => ({
   fastVerify: null,
@@ -14,9 +15,21 @@ const platform = async (): Promise<SimPlatform> => ({
 /** Loaded on demand, because the sandbox is half a megabyte and only user-written rules need it. */
 const openSandbox = async () => (await import('../src/platform/sandbox/quickjs')).openSandbox()
 
+/** A message arrives at once, whereas browsers delay nested timers and those of hidden tabs. */
+function nextTask(): Promise<void> {
+  const { port1, port2 } = new MessageChannel()
+  return new Promise(resolve => {
+    port1.onmessage = () => {
+      port1.close()
+      resolve()
+    }
+    port2.postMessage(null)
+  })
+}
+
 // Report unhandled rejections to the page as worker errors. Otherwise a failure between two calls
 // would stop the simulation silently.
 self.addEventListener('unhandledrejection', ({ reason }) => reportError(reason))
 
-expose(new SimService(platform, systemClock, openSandbox))
+expose(new SimService(platform, systemClock, openSandbox, { fastVerify: null, scripts: openScripts(), nextTask }))
 self.postMessage(LISTENING)

@@ -94,6 +94,8 @@ interface Expectation {
    * `expectedOutput`.
    */
   longRunning?: true
+  /** Options that are added to save time. */
+  shortenedBy?: string
   expectedOutput: RegExp
 }
 
@@ -107,6 +109,7 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
     expectedOutput: /data in second/
   },
   'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { longRunning: true, expectedOutput: /is in room/ },
+  'quorumble try my.toml my.js --seeds 20': { shortenedBy: '--seeds 1 --blocks 4', expectedOutput: /\d +my\n/ },
   'npx quorumble testnet --nodes 4': { longRunning: true, expectedOutput: /The testnet is running at/ },
   'npx quorumble testnet --port 0 --json': { longRunning: true, expectedOutput: /^\{"url":"http:.+\}\n$/ },
   'node --test partition.test.mjs': { expectedOutput: /pass 1\n. fail 0/ },
@@ -227,9 +230,12 @@ describe('a user who copies commands from the documentation', () => {
     return { output: () => printed, exited, until: waitForOutput, stop }
   }
 
-  async function runAndCheck(command: string, { longRunning, expectedOutput }: Expectation): Promise<void> {
+  async function runAndCheck(
+    command: string,
+    { longRunning, shortenedBy, expectedOutput }: Expectation
+  ): Promise<void> {
     const port = /--port| testnet/.test(command) ? `--port ${await findFreePort()}` : ''
-    const running = start(command, port)
+    const running = start(command, shortenedBy ?? port)
     if (longRunning) await running.until(expectedOutput)
     expect(await (longRunning ? running.stop() : running.exited), running.output()).toBe(0)
     expect(running.output()).toMatch(expectedOutput)

@@ -99,7 +99,8 @@ const SECTIONS: readonly Section[] = [
       'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES MAX_OUTPUT_LINES MAX_OUTPUT_LINE_LENGTH',
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
       'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
-      'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS'
+      'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS',
+      'src/bridge/contest.ts MAX_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
     ]
   },
   {

@@ -16,6 +16,7 @@ const COMMANDS_HELP = `Quorumble: consensus you can poke.
   quorumble [options]           run the server (options below)
   quorumble testnet [options]   run local validators with funded accounts; see quorumble testnet --help
   quorumble agent [files]       run an agent without a browser; see quorumble agent --help
+  quorumble try [files]         rank agents against the presets in the simulator; see quorumble try --help
   quorumble mine <settings>     run a miner with plots on disk; see quorumble mine --help
   quorumble page <folder>       copy the web page for static hosting; see quorumble page --help
   quorumble sim [options]       run the simulator; see quorumble sim --help
@@ -35,6 +36,13 @@ async function agent(): Promise<void> {
   const options = await readAgentOptions(commandArgs, process.env, userFolder())
   if (options === null) return console.log(AGENT_HELP)
   await runUntilShutdown(() => runAgent(options))
+}
+
+async function tryAgents(): Promise<void> {
+  const { TRY_HELP, readTryOptions, runTry } = await import('./tryCommand')
+  const options = await readTryOptions(commandArgs)
+  if (options === null) return console.log(TRY_HELP)
+  if (!(await runTry(options))) process.exitCode = 1
 }
 
 async function miner(): Promise<void> {
@@ -63,6 +71,6 @@ async function server(): Promise<void> {
   await run(async (store, options) => (await import('../node/openNode')).openNode(store, options), userFolder())
 }
 
-const COMMANDS = new Map(Object.entries({ agent, mine: miner, page, sim: simulator, testnet }))
+const COMMANDS = new Map(Object.entries({ agent, mine: miner, page, sim: simulator, testnet, try: tryAgents }))
 
 await exitOnStartError(COMMANDS.get(command) ?? server)

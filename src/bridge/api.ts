@@ -7,6 +7,7 @@
  */
 import type { IceServer } from './iceServers'
 import type { StudentReport, SignedPayload } from './classroom'
+import type { RoomResult } from './contest'
 import type { TransactionIntent } from './intents'
 import type { LabPiece, LabRoom, LabScript } from './lab'
 import type { ChainScript, ChainTrace } from './longestChain'
@@ -542,6 +543,8 @@ export interface SimApi {
   unsubscribe(id: number): Promise<void>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
   audit(heightOrHash: number | string): Promise<Result<BlockAudit>>
+  /** Plays one room of a contest. Wait for the result before the next call. */
+  playContestRoom(program: AgentProgram, seed: number, blocks: number): Promise<RoomResult>
   stop(): Promise<void>
 }
 

@@ -41,6 +41,8 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     mine: ['keys', 'server/cli/mineCommand.ts', 'MINE_FLAGS'],
     page: ['keys', 'server/cli/pageCommand.ts', 'PAGE_FLAGS'],
     testnet: ['keys', 'server/testnet/command.ts', 'TESTNET_FLAGS'],
+    try: ['keys', 'server/cli/tryCommand.ts', 'TRY_FLAGS'],
+    tryRecord: ['objects', 'src/bridge/contestRanking.ts', 'contestRecords'],
     sim: ['flags', 'src/sim/cli/main.ts']
   },
   api: {

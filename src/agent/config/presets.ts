@@ -7,5 +7,13 @@ export const PRESETS = ['basic', 'meme', 'social', 'performance'] as const
 export type PresetName = (typeof PRESETS)[number]
 
 /** The names of the ready-to-run example scripts, `public/agents/<name>.js`. */
-export const EXAMPLES = ['grinder', 'loyal-ally', 'drama-queen', 'tit-for-tat', 'poet', 'diplomat'] as const
+export const EXAMPLES = [
+  'grinder',
+  'loyal-ally',
+  'drama-queen',
+  'tit-for-tat',
+  'poet',
+  'diplomat',
+  'attentive'
+] as const
 export type ExampleName = (typeof EXAMPLES)[number]

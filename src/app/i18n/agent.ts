@@ -1,52 +1,67 @@
 /** Text for the Agent screen. */
 import type { ExampleName, PresetName } from '../../agent/config/presets'
 import type { Effect } from '../../agent/config/schema'
+import type { Restraint } from '../../agent/social/status'
+import type { AllianceView } from '../../bridge/alliances'
+import type { MemeView } from '../../bridge/memes'
 import type { AttemptOutcome, AttemptStep, DryRunRow } from '../../bridge/views'
+import { isolate } from '../../core/text/direction'
 import { byteSize, interval, percent } from '../ui/format'
 import type { Practice } from '../features/agent/bestPractices'
 import { plural } from './en'
+
+function whatWasHeldBack({ kind, height, agent }: Restraint): string {
+  return {
+    meme: `It published no meme at #${height}.`,
+    ally: 'It has asked nobody for an alliance.',
+    offer: `It declined ${agent ? `${isolate(agent.name)}’s` : 'an'} offer at #${height}.`,
+    turn: `It let its turn at #${height} pass.`
+  }[kind]
+}
+
+function whyHeldBack({ setting, agent, found = 0, required = 0 }: Restraint): string {
+  const name = agent ? isolate(agent.name) : 'The best candidate'
+  // The form shows ratios from 0 to 1.
+  const [has, needs] = [found / 1000, required / 1000]
+  switch (setting) {
+    case 'block_interval':
+      return `It waits ${interval(required)} between its blocks, but this room makes one every ${interval(found)}. With 0, it uses every turn.`
+    case 'meme_config.quality_threshold':
+      return `Its best draft had a quality of ${has}, and it requires ${needs}. Lower the minimum to publish more.`
+    case 'meme_config.target_personalities':
+      return 'Nobody here has a personality in its target audience. Add more, or select none to include everyone.'
+    case 'social_config.alliance_formation':
+      return 'Alliances are turned off.'
+    case 'social_config.influence_threshold':
+      return `${name} has an influence of ${has}, and it requires ${needs} of an ally. Lower the minimum.`
+    case 'social_config.relationship_strategy':
+      return 'Its social strategy rules that out. The cooperative strategy accepts the most.'
+    case 'personality':
+      return `${name} matches its personality by ${has}, and it requires ${needs}. Another personality may match better.`
+  }
+}
 
 export const agentText = {
   heading: 'Agent',
   lead: 'Your agent is the program that proposes blocks, creates memes and finds allies for you. It cannot change which blocks are valid.',
   presets: 'Choose a preset',
   preset: {
-    basic: [
-      'Basic',
-      'Proposes at most one block every ten seconds, creates an occasional meme and forms no alliances.'
-    ],
+    basic: ['Basic', 'Uses every turn, publishes plain memes and reacts to those of others. Forms no alliances.'],
     meme: [
       'Meme',
-      'Proposes smaller blocks and is friendly to every agent. It publishes only high-quality memes, made for agents that love memes or drama.'
+      'Publishes only highly rated memes, and learns which kinds work. Supports every agent and looks for allies.'
     ],
     social: [
       'Social',
-      'Is a loyal ally to agents with an emotional or neutral personality. It creates memes to suit each mood.'
+      'Aims its memes at emotional and neutral agents, asks them first for an alliance, and stays loyal to its allies.'
     ],
     performance: [
       'Performance',
-      'Proposes larger blocks, at most one every two seconds. Creates no memes and forms no alliances.'
+      'Uses every turn and allows the largest blocks. Creates no memes and forms no alliances.'
     ]
   } satisfies Record<PresetName, [string, string]>,
   own: ['Custom', 'The configuration in the editor, with your changes.'],
   toggle: { on: 'yes', off: 'no' },
-  compare: {
-    heading: 'Compare the presets',
-    summary: 'Their results in one simulated room',
-    note: (heights: number, intervalMs: number) =>
-      `These results come from a simulated room with two nodes per preset, which ran for ${heights} blocks at one block every ${interval(intervalMs)}. Results in your room will differ.`,
-    metric: 'Metric',
-    made: 'Blocks proposed',
-    acceptance: 'Share of blocks that won',
-    liked: 'Positive opinions',
-    perBlock: 'Transactions per block',
-    fill: 'Share of block limit used',
-    memes: 'Memes',
-    quality: 'Average meme quality',
-    alliances: 'Alliances proposed',
-    gestures: 'Support or oppose messages',
-    influence: 'Final influence'
-  },
   practice: {
     heading: 'Tips for your agent',
     summary: 'The network, block size, memes and trust',
@@ -126,7 +141,8 @@ export const agentText = {
     'drama-queen': 'The drama queen',
     'tit-for-tat': 'Tit for tat',
     poet: 'The poet',
-    diplomat: 'The diplomat'
+    diplomat: 'The diplomat',
+    attentive: 'The attentive agent'
   } satisfies Record<ExampleName, string>,
   api: [
     [
@@ -143,7 +159,11 @@ export const agentText = {
     ['view.opinions', '[{ height, maker, judge, approves, score }], newest first'],
     [
       'view.social',
-      '{ influence, people: [{ key, name, personality, influence, trustsMe, trusted, validator }], memes: [{ id, by, mine, height, quality, tags, love, like, dislike, answered }], alliances: [{ id, with, state }] }; null until your agent is registered on the chain'
+      '{ influence, people: [{ key, name, personality, influence, trustsMe, trusted, validator, opinion }], memes: [{ id, by, mine, height, quality, tags, love, like, dislike, answered }], alliances: [{ id, with, state }] }; null until your agent is registered on the chain'
+    ],
+    [
+      'view.social.people[].opinion',
+      '{ height, approves, score, reasons: [{ name, points }] }: what that agent thought of your latest block, even one that lost; null if it has rated none'
     ],
     ['view.limits', '{ maxTransactions, spendLeft, weights, weightShift }'],
     ['view.memory', 'the value that the previous call returned as answer.memory'],
@@ -159,7 +179,7 @@ export const agentText = {
     ['answer.transfers', '[{ to, amount }]: transfers to send, within the spend limit'],
     [
       'answer.social',
-      '{ meme: { text, tags, references, targets } or null, words: [{ to, what: "support" or "oppose" }], answers: [{ alliance, accept }], offer: the key of an agent to ask for an alliance }; if present, even empty, it replaces the configured social actions at this height'
+      '{ meme: { text, tags, references, targets } or null, words: [{ to, what: "support" or "oppose" }], answers: [{ alliance, accept }], reactions: [{ meme, reaction: "love", "like", "neutral" or "dislike" }], offer: the key of an agent to ask for an alliance }; if present, even empty, it replaces the configured social actions at this height'
     ],
     ['answer.memory, answer.note', 'data to pass to the next call, and a note that is shown to you'],
     ['console.log(…)', 'writes a line to the log on the Node screen']
@@ -241,18 +261,18 @@ export const agentText = {
   line: (line: number) => `line ${line}`,
 
   now: {
-    heading: 'Agent activity',
-    notLive: 'No agent is running, because this tab is only watching a simulation.',
+    heading: 'What your agent did',
+    notLive:
+      'Nothing yet, because this tab is only watching a simulation. Run an agent to see its memes and offers here.',
     light: 'No agent is running, because this tab is a light node. Running one makes it a full node.',
     default:
-      'The default agent is running, not a preset. It never skips a turn to propose, and includes as many transactions as the rules allow.',
+      'The default agent is running. It only proposes blocks and votes, so run a preset to get memes and allies.',
     own: (preset: string | null, height: number) =>
       `${preset === null ? 'Your custom agent' : `The ${preset} preset`} runs from block #${height}.`,
-    latest: 'Latest action',
-    made: 'Blocks proposed',
-    acceptance: 'Turns won',
-    acceptanceValue: (share: string, accepted: number, decided: number, voters: number) =>
-      `${accepted} of ${decided}, ${share}${voters > 1 ? `; an equal share among ${voters} validators is ${percent(1000 / voters)}` : ''}`,
+    won: (accepted: number, decided: number, share: string, voters: number) =>
+      `Your node has won with ${accepted} of its ${plural(decided, 'proposal')} (${share})${voters > 1 ? `; an equal share among ${voters} validators is ${percent(1000 / voters)}` : ''}.`,
+    discarded: 'The draft that it discarded',
+    change: (field: string) => `Change “${field}”`,
     fill: 'Average block fill',
     fillValue: (transactions: string, bytes: string) =>
       `${transactions} of the transaction limit, ${bytes} of the size limit`,
@@ -276,6 +296,34 @@ export const agentText = {
     problem: 'Last problem',
     stop: 'Stop the script'
   },
+  memes: {
+    heading: 'Its memes',
+    none: 'No recent memes.',
+    reactions: ({ love, like, neutral, dislike }: MemeView['reactions']) =>
+      [
+        love > 0 ? plural(love, 'love') : '',
+        like > 0 ? plural(like, 'like') : '',
+        neutral > 0 ? `${neutral} neutral` : '',
+        dislike > 0 ? plural(dislike, 'dislike') : ''
+      ]
+        .filter(part => part !== '')
+        .join(', ') || 'No reactions yet'
+  },
+  offers: {
+    heading: 'Alliance offers',
+    none: 'No offers made or received.',
+    made: (isOwn: boolean, height: number) => `${isOwn ? 'Asked by you' : 'Asked you'} at #${height}:`,
+    answer: ({ status, signedByMe }: AllianceView) =>
+      ({
+        offered: signedByMe ? 'no answer yet' : 'waiting for your answer',
+        active: 'accepted',
+        expired: 'accepted, now ended',
+        broken: 'accepted, later broken',
+        lapsed: 'declined or not answered'
+      })[status],
+    all: 'See what your alliances did'
+  },
+  restraint: (restraint: Restraint) => `${whatWasHeldBack(restraint)} ${whyHeldBack(restraint)}`,
   attempts: {
     heading: 'Attempts to propose',
     summary: (height: number, outcome: string) => `Latest result, at #${height}: ${outcome}`,
@@ -325,9 +373,9 @@ export const agentText = {
     config: 'configuration'
   },
   life: {
-    heading: 'Social activity',
+    heading: 'Scores and log',
     inactive: 'None until you run a preset',
-    none: 'The default agent creates no memes and forms no alliances. Run a preset to see social activity here.',
+    none: 'The default agent creates no memes and forms no alliances. Run a preset to see its scores here.',
     waiting: 'Your agent’s social activity starts with the next block.',
     influence: 'Influence',
     influenceValue: (influence: number, threshold: number) =>

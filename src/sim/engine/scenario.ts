@@ -9,6 +9,7 @@ import type { Signer } from '../../core/crypto/ed25519'
 import type { FamilyOf } from '../../core/families/registry'
 import type { NetworkOptions } from '../../core/chain/genesis'
 import type { Genesis, Header } from '../../core/schema'
+import type { Personality } from '../../core/social/personalities'
 import type { NodeOptions } from '../../node/full/nodeCore'
 import type { CommitBatch } from '../../node/ports'
 import type { Invariant } from '../checkers/violation'
@@ -288,6 +289,8 @@ export interface Scenario {
   mutant: Mutant | null
   /** Replaces the real consensus families. The lab uses this for flawed rules. */
   familyOf?: (genesis: Genesis) => FamilyOf
+  /** Gives each node its personality, instead of assigning them in rotation. */
+  personalityOf?: (index: number, publicKey: Uint8Array) => Personality
   /** Overrides genesis options, given the nodes' signers. */
   genesis?: (signers: readonly Signer[]) => Partial<NetworkOptions>
 }

@@ -117,7 +117,7 @@ export function reopen(environment: SimEnvironment, node: SimNode, now: number):
 
 function openCore(
   {
-    scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors, servers },
+    scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors, servers, personalityOf = personalityAt },
     rules,
     agentIndex
   }: SimEnvironment,
@@ -143,7 +143,7 @@ function openCore(
             : undefined,
       // In consensus families that use personalities, the personality determines the vote delay
       // instead of the `taste` function above.
-      personality: taste && tasteOf === undefined ? personalityAt(index) : undefined,
+      personality: taste && tasteOf === undefined ? personalityOf(index, signer.publicKey) : undefined,
       // Every run has archive nodes, which keep all blocks, and full nodes, which prune old ones.
       // Visitors are never archive nodes.
       role: (visitors ? index < servers : index % 2 === 0) ? 'archive' : 'full',

@@ -129,6 +129,8 @@ export interface SimPlatform {
    * speeds up long runs and does not change their history. Forged signatures are still verified.
    */
   trustOwn?: boolean
+  /** Skips the checks of the invariants, for a run that studies agents rather than the protocol. */
+  skipsChecks?: boolean
   /** Called once for each distinct signature that `trustOwn` accepts. */
   onTrusted?: (check: SignatureCheck) => void
   /** Lets the lab drop, delay or alter individual messages. */
@@ -556,6 +558,7 @@ export class Simulation {
   }
 
   #check(check: () => void): void {
+    if (this.platform.skipsChecks === true) return
     if (this.observer.violation === undefined) return check()
     try {
       check()
@@ -989,7 +992,7 @@ export class Simulation {
   }
 
   /**
-   * Passes a transaction request (intent), a block producer's configuration or a gossip message
+   * Passes a transaction request (intent), an agent's configuration or decision, or a gossip message
    * directly to a node. If the node rejects a request, the failure is returned instead of thrown.
    */
   give(
@@ -997,7 +1000,7 @@ export class Simulation {
     input:
       | { type: 'configure'; config: ProducerConfig }
       | { type: 'submit'; intent: Intent }
-      | Extract<Input, { type: 'gossip' }>
+      | Extract<Input, { type: 'gossip' | 'decide' }>
   ): Result<{ id: string }> | null {
     const node = this.nodes[index]!
     const effects = this.#input(node, input.type === 'submit' ? { ...input, id: SOCIAL_SUBMIT_ID } : input, node.index)

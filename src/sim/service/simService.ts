@@ -1,4 +1,5 @@
 /** Implements `SimApi`, the simulator interface that a page calls. */
+import type { AgentProgram } from '../../agent/config/config'
 import type { BlockAudit } from '../../bridge/audit'
 import type {
   FlawedRuleReport,
@@ -13,6 +14,7 @@ import type {
   SimStart,
   SimUpdate
 } from '../../bridge/api'
+import type { RoomResult } from '../../bridge/contest'
 import type { LabPiece, LabRoom, LabScript } from '../../bridge/lab'
 import type { ChainScript, ChainTrace } from '../../bridge/longestChain'
 import type { Attack, AttackBatch, AttackRun, Tally } from '../../bridge/longestChainAttacks'
@@ -23,11 +25,14 @@ import type { NodeCore } from '../../node/full/nodeCore'
 import { blockAudit } from '../../node/views/auditView'
 import { blockDetail } from '../../node/views/blockDetail'
 import { parseBlockId } from '../../node/views/nodeViews'
+import { assert } from '../../core/result'
 import { LabRunManager } from '../lab/labRunManager'
 import type { RulesSandbox } from '../lab/customRules'
 import { runAttacks, traceAttack } from '../longestChain/attacks/runAttack'
 import { traceLongestChain } from '../longestChain/traceLongestChain'
 import type { SimPlatform } from '../engine/simulation'
+import { playContestRoom } from '../workloads/contestRoom'
+import type { ContestPlatform } from '../workloads/contestRoom'
 import { compareFlawedRule, runScenario } from './batchRuns'
 import { demoScenario } from './demoScenario'
 import { checkMerkleProof } from './merkleExample'
@@ -45,11 +50,13 @@ export class SimService implements SimApi {
   /**
    * @param platform Creates a new platform for each simulation.
    * @param openSandbox Loads the sandbox for lab runs with custom rules.
+   * @param contestPlatform Needed only to play the rooms of a contest.
    */
   constructor(
     readonly platform: () => Promise<SimPlatform>,
     readonly clock: Clock,
-    openSandbox?: () => Promise<RulesSandbox>
+    openSandbox?: () => Promise<RulesSandbox>,
+    readonly contestPlatform?: ContestPlatform
   ) {
     this.#lab = new LabRunManager(platform, openSandbox)
   }
@@ -160,6 +167,11 @@ export class SimService implements SimApi {
 
   async run(options: SimRun): Promise<Result<SimRunReport>> {
     return runScenario(options, await this.platform(), this.clock)
+  }
+
+  async playContestRoom(program: AgentProgram, seed: number, blocks: number): Promise<RoomResult> {
+    assert(this.contestPlatform !== undefined, 'a simulator that plays contests has a platform for them')
+    return playContestRoom(program, seed, blocks, this.contestPlatform)
   }
 
   async asWritten(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>> {

@@ -1,7 +1,9 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { onMount, tick } from 'svelte'
   import { PRESETS, type ExampleName, type PresetName } from '../../../agent/config/presets'
   import type { AgentProgram } from '../../../agent/config/config'
+  import { MAX_AGENT_FILE_BYTES } from '../../../bridge/contest'
+  import { agentPartOf } from '../../../bridge/contestEntrants'
   import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
   import type { DryRunRow } from '../../../bridge/views'
   import { agentText } from '../../i18n/agent'
@@ -26,23 +28,18 @@
   import DryRunTable from './DryRunTable.svelte'
   import AgentTips from './AgentTips.svelte'
   import PresetCards from './PresetCards.svelte'
-  import PresetTable from './PresetTable.svelte'
+  import ContestCard from './contest/ContestCard.svelte'
   import ScriptPane from './editor/ScriptPane.svelte'
   import SharedAgent from './SharedAgent.svelte'
 
   /**
-   * The Agent screen, where the user chooses a preset and runs it without restarting the node. The
-   * editor changes the draft as a form, as TOML or as a script, and can test it on past blocks.
+   * The Agent screen shows what the agent did, and lets the user choose a preset and run it without
+   * restarting the node. The editor changes the draft as a form, as TOML or as a script. The draft can
+   * be tested on past blocks, and against the presets.
    */
   let { route }: { route: Extract<Route, { screen: 'agent' }> } = $props()
   const { session, announcer, router } = useApp()
   const text = agentText.editor
-
-  /**
-   * The largest file that can be imported. A larger one cannot be an agent's configuration or
-   * script.
-   */
-  const MAX_FILE_BYTES = 100_000
 
   const workbench = new Workbench(browserStorage())
   $effect(workbench.follow)
@@ -175,6 +172,15 @@
     if (line !== null) goTo = { line }
   }
 
+  async function goToSetting(path: string) {
+    isEditorOpen = true
+    view = 'form'
+    await tick()
+    const field = document.querySelector(`[data-setting="${path}"]`)
+    field?.querySelector<HTMLElement>('input, select')?.focus({ preventScroll: true })
+    field?.scrollIntoView({ block: 'center' })
+  }
+
   async function share() {
     const link = packAgent(workbench.program).then(
       packed => `${location.origin}${location.pathname}#/agent/shared/${packed}`
@@ -190,12 +196,12 @@
   async function importFiles(files: readonly File[]) {
     failure = ''
     for (const file of files) {
-      // Accept names such as agent.toml.txt, because Windows adds ".txt" and then hides it.
-      const kind = /\.(toml|js)(?:\.txt)?$/i.exec(file.name)?.[1]!.toLowerCase()
-      const isScript = kind === 'js'
-      const content = kind === undefined || file.size > MAX_FILE_BYTES ? null : decodeTextFile(await file.arrayBuffer())
-      if (kind === undefined) failure = text.noFile(file.name)
-      else if (file.size > MAX_FILE_BYTES) failure = text.tooLong(file.name)
+      const part = agentPartOf(file.name)
+      const isScript = part === 'script'
+      const content =
+        part === null || file.size > MAX_AGENT_FILE_BYTES ? null : decodeTextFile(await file.arrayBuffer())
+      if (part === null) failure = text.noFile(file.name)
+      else if (file.size > MAX_AGENT_FILE_BYTES) failure = text.tooLong(file.name)
       else if (content === null) failure = notUnicodeMessage(file.name)
       else {
         workbench.change(isScript ? { script: content, scripted: true } : { toml: content }, `import ${file.name}`)
@@ -221,6 +227,7 @@
   {#if route.shared !== null}
     <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
   {:else}
+    <AgentActivity preset={runningPreset} onstop={stopScript} onsetting={goToSetting} />
     <div class="grid stack far">
       <section class="card stack wide" aria-label={agentText.presets}>
         <PresetCards chosen={preset} {isCustom} onchoose={choosePreset} />
@@ -353,9 +360,9 @@
         {/if}
       </section>
 
-      <AgentActivity preset={runningPreset} onstop={stopScript} />
+      <ContestCard draft={workbench.program} {isValid} presets={files} ongoto={goToLine} />
     </div>
-    <DisclosureList><ProposalAttempts /><SocialActivity /><PresetTable /><AgentTips /></DisclosureList>
+    <DisclosureList><ProposalAttempts /><SocialActivity /><AgentTips /></DisclosureList>
   {/if}
 </div>
 
@@ -430,7 +437,7 @@
   }
   @media (min-width: 1080px) {
     .grid {
-      grid-template-columns: minmax(0, 1.8fr) minmax(20rem, 1fr);
+      grid-template-columns: minmax(0, 1.5fr) minmax(24rem, 1fr);
     }
   }
   @media (max-width: 719px) {

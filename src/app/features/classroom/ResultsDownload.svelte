@@ -2,7 +2,7 @@
   import { classText as c } from '../../i18n/classroom'
   import { saveFile } from '../../ui/saveFile'
   import type { ClassClient } from './classClient.svelte'
-  import { toCsv } from './csv'
+  import { toCsv } from '../../../bridge/csv'
   import { resultsTable } from './resultsTable'
 
   /** Lets the teacher download every student's answers as a spreadsheet. */

@@ -1,7 +1,7 @@
 /** Lays out the results of a class as a table with one row per student. */
 import type { AnsweredQuestion, ClassResults } from '../../../bridge/classroom'
 import { classText } from '../../i18n/classroom'
-import type { CsvCell } from './csv'
+import type { CsvCell } from '../../../bridge/csv'
 
 const text = classText.download
 

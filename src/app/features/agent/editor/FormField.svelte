@@ -57,7 +57,7 @@
   />
 {/snippet}
 
-<div class="field" onfocusin={() => workbench.beginEdit()}>
+<div class="field" data-setting={configKeyPath(key)} onfocusin={() => workbench.beginEdit()}>
   <div class="head">
     {#if kind.type === 'choices'}
       <span id="{id}-label" class="name">{agentText.field[configKeyPath(key)]}</span>

@@ -1,0 +1,52 @@
+/** Tests “Try my agent” on the static page, with the real simulator worker and script sandbox. */
+import { readFile } from 'node:fs/promises'
+import { expect, it } from 'vitest'
+import { audit } from './support/axe'
+import { openDisclosure } from './support/disclosure'
+import { openPage } from './support/page'
+import { scaleTimeout } from './support/wait'
+import { withoutServer } from './support/withoutServer'
+
+/** The timeout for a few rooms with every entrant. */
+const ROOMS_MS = 60_000
+
+const visit = withoutServer()
+const file = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
+
+it('ranks a scripted draft, keeps the results when stopped, and names the line of a broken file', () =>
+  visit('try my agent', async ({ url, context, pages }) => {
+    const page = await openPage(context, `${url}#/agent`)
+    pages.push(page)
+    const card = page.getByRole('region', { name: 'Try it against the presets' })
+    const rows = card.getByRole('table', { name: 'Ranking' }).getByRole('rowheader')
+    const stopEarly = async (): Promise<void> => {
+      await card.getByText(/Results from [2-7] of 8 rooms/).waitFor({ timeout: scaleTimeout(ROOMS_MS) })
+      await card.getByRole('button', { name: 'Stop' }).click()
+      await card.getByText(/Stopped after \d of 8 rooms/).waitFor()
+    }
+
+    const editor = await openDisclosure(page, 'Settings and script')
+    await editor.getByRole('group', { name: 'Edit as' }).getByText('Script').click()
+    await page.getByRole('button', { name: 'The attentive agent' }).click()
+    await editor.getByText('Custom, with a script').waitFor()
+    await card.getByRole('button', { name: 'Try my agent' }).click()
+    await stopEarly()
+    const names = await rows.allInnerTexts()
+    const placeOf = (name: string) => names.findIndex(each => each.includes(name))
+    expect(names).toHaveLength(6)
+    expect(placeOf('Your agent')).toBeLessThan(placeOf('Idle agent'))
+    await card.getByText(/^quorumble try agent\.toml agent\.js --seeds \d/).waitFor()
+    expect(await audit(page, 'the ranking')).toEqual([])
+
+    await card
+      .getByLabel('Rank agent files…')
+      .setInputFiles([
+        file('=ann.toml', '\ufeffmax_transactions = 5\r\n'),
+        file('endless.js', 'function decide() {\r\n  for (;;) Math.abs(1)\r\n}')
+      ])
+    await card.getByText('endless.js, line 2: The script ran out of fuel').waitFor({ timeout: scaleTimeout(ROOMS_MS) })
+    await stopEarly()
+    const download = page.waitForEvent('download')
+    await card.getByRole('button', { name: 'Download as CSV' }).click()
+    expect(await readFile(await (await download).path(), 'utf8')).toMatch(/\n\d,"'=ann","file",\d,/)
+  }))

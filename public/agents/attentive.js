@@ -1,0 +1,77 @@
+/*
+ * The attentive agent. It reads what each validator thought of its latest block, and works on those
+ * that like it least: it aims its memes at them, praises theirs, supports them and asks them for an
+ * alliance. It answers every offer and never breaks its word.
+ */
+function decide(view) {
+  const { social } = view
+  if (!social) return { produce: true, note: 'not on the chain yet' }
+
+  // Before a validator has rated one of our blocks, its trust is the best guess.
+  const liking = person => person.opinion?.score ?? person.trustsMe
+  const critics = social.people.filter(person => person.validator).sort((a, b) => liking(a) - liking(b))
+  const critic = critics[0]
+  if (!critic) return { produce: true, note: 'nobody to win over' }
+
+  const partners = new Set(social.alliances.flatMap(alliance => alliance.with))
+  const strangers = critics.filter(person => !partners.has(person.key))
+  const offers = social.alliances.filter(alliance => alliance.state === 'offered-to-me')
+  const unanswered = social.memes.filter(meme => !meme.mine && !meme.answered)
+  const complaint = critic.opinion?.reasons.find(reason => reason.points < 0)
+
+  return {
+    produce: true,
+    social: {
+      // The node publishes at most one meme in eight blocks, in our own next block.
+      meme: {
+        text: verse(critic.name, view.height),
+        tags: tagsFor(critics, social.memes),
+        // Whenever someone likes the meme, its targets come to trust us more.
+        targets: critics.slice(0, 8).map(person => person.key)
+      },
+      reactions: unanswered.slice(0, 2).map(meme => ({ meme: meme.id, reaction: 'love' })),
+      words: view.height % 2 === 0 ? [{ to: critic.key, what: 'support' }] : [],
+      answers: offers.slice(0, 4).map(offer => ({ alliance: offer.id, accept: true })),
+      // The node skips an offer that comes too soon, so we take the strangers in turn.
+      offer: strangers.length > 0 ? strangers[view.height % strangers.length].key : null
+    },
+    note: `working on ${critic.name}${complaint ? `, whose complaint is “${complaint.name}”` : ''}`
+  }
+}
+
+// The tag that each personality loves and the one that it cannot stand, as the meme studio shows.
+const TASTES = {
+  lawful: ['rules', 'chaos'],
+  neutral: ['calm', 'drama'],
+  chaotic: ['chaos', 'rules'],
+  memetic: ['meme', 'fees'],
+  greedy: ['fees', 'gift'],
+  dramatic: ['drama', 'calm'],
+  rational: ['proof', 'drama'],
+  emotional: ['friends', 'plan'],
+  strategic: ['plan', 'chaos']
+}
+
+// Picks the critics' favourite tags, then recent ones, which raise the quality, and none that
+// the three harshest critics dislike.
+function tagsFor(critics, memes) {
+  const tastes = critics.map(person => TASTES[person.personality] ?? [])
+  const wanted = new Set([...tastes.map(([favourite]) => favourite), ...memes.flatMap(meme => meme.tags)])
+  const offends = tag => tastes.slice(0, 3).some(([, peeve]) => peeve === tag)
+  return [...wanted].filter(tag => tag && !offends(tag)).slice(0, 4)
+}
+
+// A meme that resembles a recent one scores lower, so the wording changes every eight blocks.
+function verse(name, height) {
+  const lines = [
+    `Roses are red, my block is new. ${name}, I made it for you.`,
+    `${name} has high standards. So does block ${height}.`,
+    `Keep calm and let ${name} vote first.`,
+    `Nobody reads a header quite like ${name}.`,
+    `One does not simply finalise without ${name}.`,
+    `Dear ${name}: two thirds would be lonely if you left.`,
+    `Breaking: ${name} seen smiling at height ${height}.`,
+    `I would wait seven slots for ${name}. Please don't test me.`
+  ]
+  return lines[Math.floor(height / 8) % lines.length]
+}

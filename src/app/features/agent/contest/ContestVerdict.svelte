@@ -1,0 +1,30 @@
+<script lang="ts">
+  import { differenceOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '../../../../bridge/contestRanking'
+  import { contestText as text } from '../../../i18n/contest'
+
+  /** Says in words how the user's agent compares with the best other preset and with doing nothing. */
+  let { standings }: { standings: readonly Standing[] } = $props()
+  const ofKind = (kind: string) => standings.find(({ entrant }) => entrant.kind === kind)
+  const own = $derived(ofKind('own'))
+  const rivals = $derived([ofKind('preset'), ofKind('idle')].filter(rival => rival !== undefined))
+</script>
+
+{#if own !== undefined && own.scores.length >= MIN_SEEDS_FOR_MARGIN}
+  <div class="verdict stack">
+    <h3>{text.place(own.rank, standings.length)}</h3>
+    {#each rivals as rival (rival.entrant.kind)}
+      <p class="small">
+        {text.versus(rival.entrant, differenceOf(own, rival, 'blocksWon'), differenceOf(own, rival, 'influence'))}
+      </p>
+    {/each}
+  </div>
+{/if}
+
+<style>
+  .verdict {
+    gap: var(--gap-1);
+    padding: var(--gap-3);
+    border-radius: var(--radius-small);
+    background: var(--accent-soft);
+  }
+</style>

@@ -1,0 +1,71 @@
+/** Runs a contest in a simulator worker of its own, so that the page and its node stay responsive. */
+import type { AgentProgram } from '../../../../agent/config/config'
+import type { SimApi } from '../../../../bridge/api'
+import type { Connection } from '../../../../bridge/client'
+import { DEFAULT_CONTEST, runContest } from '../../../../bridge/contest'
+import type { ContestSettings, Entrant, EntrantResults } from '../../../../bridge/contest'
+import { messageOf } from '../../../../bridge/errorMessage'
+
+export const isSameProgram = (a: AgentProgram, b: AgentProgram): boolean => a.toml === b.toml && a.script === b.script
+
+export class ContestRun {
+  status = $state<'none' | 'running' | 'stopped' | 'done'>('none')
+  results = $state.raw<readonly EntrantResults[]>([])
+  settings = $state.raw<ContestSettings>(DEFAULT_CONTEST)
+  /** The error with which the worker failed, or null. */
+  failure = $state<string | null>(null)
+  #connection: Connection<SimApi> | null = null
+
+  /**
+   * Replaces the current contest. Rooms that it has played are not played again, so a stopped
+   * contest continues, and after an edit only the edited agent plays.
+   */
+  async start(connection: Connection<SimApi>, entrants: readonly Entrant[], settings: ContestSettings): Promise<void> {
+    this.stop()
+    const known = this.settings.blocks === settings.blocks ? this.results : []
+    this.#connection = connection
+    this.settings = settings
+    this.failure = null
+    this.status = 'running'
+    const isCurrent = (): boolean => this.#connection === connection
+    const fail = (message: string): void => {
+      if (!isCurrent()) return
+      this.failure = message
+      this.stop()
+    }
+    connection.onFailure(fail)
+    try {
+      await runContest(
+        entrants,
+        settings,
+        async (program, seed, blocks) => {
+          const score = known
+            .filter(({ entrant }) => isSameProgram(entrant.program, program))
+            .flatMap(({ scores }) => scores)
+            .find(each => each.seed === seed)
+          return score === undefined ? connection.api.playContestRoom(program, seed, blocks) : { ok: true, score }
+        },
+        results => {
+          if (isCurrent()) this.results = results
+        }
+      )
+      if (isCurrent()) this.#end('done')
+    } catch (error) {
+      fail(messageOf(error))
+    }
+  }
+
+  /** Keeps the results so far. */
+  stop(): void {
+    if (this.#connection !== null) this.#end('stopped')
+  }
+
+  #end(status: 'stopped' | 'done'): void {
+    this.#connection?.close()
+    this.#connection = null
+    this.status = status
+  }
+}
+
+/** The page's contest. Its results are still there when the user returns from another screen. */
+export const contestRun = new ContestRun()

@@ -1,0 +1,64 @@
+/** Text for trying an agent against the presets, on the Agent screen. */
+import type { Entrant } from '../../bridge/contest'
+import type { Difference } from '../../bridge/contestRanking'
+import { agentText } from './agent'
+import { plural } from './en'
+
+const presetTitle = (name: string): string | undefined =>
+  Object.entries(agentText.preset).find(([key]) => key === name)?.[1][0]
+
+function nameOf({ kind, name }: Entrant): string {
+  const title = presetTitle(name)
+  if (kind === 'own') return title === undefined ? 'Your agent' : `${title} (yours)`
+  return kind === 'preset' ? `${title} preset` : kind === 'idle' ? 'Idle agent' : name
+}
+
+const blocksLead = ({ mean, isClear }: Difference): string =>
+  isClear
+    ? `wins ${Math.abs(mean).toFixed(1)} ${mean > 0 ? 'more' : 'fewer'} blocks per room`
+    : 'wins about as many blocks'
+
+const influenceLead = ({ mean, isClear }: Difference): string =>
+  isClear ? `${Math.round(Math.abs(mean))} ${mean > 0 ? 'more' : 'less'} influence` : 'about as much influence'
+
+export const contestText = {
+  heading: 'Try it against the presets',
+  lead: (blocks: number) =>
+    `Your draft, each preset and an idle agent play the same simulated chaos rooms against three bots, for ${blocks} blocks each. Nothing reaches your real room.`,
+  start: 'Try my agent',
+  stop: 'Stop',
+  resume: 'Continue',
+  seedsLabel: 'Number of rooms',
+  rooms: (n: number) => plural(n, 'room'),
+  invalid: 'Fix the problems in your draft first.',
+  progress: 'Rooms played',
+  running: (played: number, all: number) =>
+    played === 0 ? 'Playing the first room.' : `Results from ${played} of ${all} rooms so far.`,
+  stopped: (played: number, all: number) => `Stopped after ${played} of ${all} rooms.`,
+  finished: 'The ranking is ready.',
+  failed: (reason: string) => `The simulator failed (${reason}). Check your connection and try again.`,
+  outdated: 'You have changed your draft since this try.',
+  nameOf,
+  notRanked: 'is not ranked.',
+  hadError: 'is ranked, but had an error.',
+  goTo: (part: 'toml' | 'script', line: number | null) =>
+    line === null ? `Open the ${part === 'toml' ? 'configuration' : 'script'}` : `Go to line ${line}`,
+  place: (rank: number, all: number) => `Your agent is number ${rank} of ${all}`,
+  versus: (rival: Entrant, blocks: Difference, influence: Difference) =>
+    `Compared with the ${rival.kind === 'idle' ? 'idle agent, which only proposes and votes' : nameOf(rival)}, it ${blocksLead(blocks)} and has ${influenceLead(influence)}.`,
+  ranking: 'Ranking',
+  agent: 'Agent',
+  measure: { blocksWon: 'Blocks won', influence: 'Influence' },
+  close: 'close to the next',
+  legend:
+    'Each dot is one room. The line is the mean, and the band its 95 % confidence interval. “Close” means that the lead in blocks is within the noise.',
+  tooFew: (needed: number) => `With fewer than ${needed} rooms, any difference may be chance.`,
+  replay: 'This command gives the same results:',
+  replayDraft: 'After you export your agent, this command gives the same results:',
+  command: 'command',
+  rankFiles: 'Rank agent files…',
+  download: 'Download as CSV',
+  filesNote: (agents: number, kilobytes: number) =>
+    `For a workshop, choose the files of up to ${agents} agents, at most ${kilobytes} kB each. A .toml and a .js file with the same name are one agent.`,
+  tooMany: (found: number, limit: number) => `These are ${found} agents, and the limit is ${limit}. Choose fewer files.`
+}

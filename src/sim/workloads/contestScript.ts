@@ -1,0 +1,54 @@
+/** Watches an entrant's script in one room of a contest, and decides which errors end its entry. */
+import type { ScriptListener } from '../../agent/script/message'
+import type { ScriptFailure, ScriptRun, ScriptView } from '../../agent/script/view'
+import type { EntryProblem } from '../../bridge/contest'
+import type { ScriptRunner } from '../../node/ports'
+
+/**
+ * The number of times that a call may exceed the sandbox's time limit. It is the only limit that
+ * depends on the machine, and a busy machine must not change a result.
+ */
+const MAX_TIMED_ATTEMPTS = 3
+/** After these failures, the script cannot make any decision, or none that is reproducible. */
+const FATAL_FAILURES: readonly ScriptFailure[] = ['syntax', 'no-decide', 'killed', 'unavailable']
+
+export class ContestScript implements ScriptRunner {
+  /** Resolves once the latest call has its result. */
+  answered: Promise<unknown> = Promise.resolve()
+  /** The error that ends the entry, or null. */
+  failure: EntryProblem | null = null
+  /** The first error. A node survives it by following its configuration at that height. */
+  warning: EntryProblem | null = null
+  #lastError: EntryProblem | null = null
+
+  constructor(
+    readonly sandbox: ScriptRunner,
+    readonly onCall: () => void
+  ) {}
+
+  readonly listener: ScriptListener = ({ kind, text, line }) => {
+    if (kind === 'error') this.warning ??= { part: 'script', line, message: text }
+  }
+
+  run(source: string, view: ScriptView): Promise<ScriptRun> {
+    this.onCall()
+    const call = this.#call(source, view)
+    this.answered = call
+    return call
+  }
+
+  async #call(source: string, view: ScriptView, attempt = 1): Promise<ScriptRun> {
+    const run = await this.sandbox.run(source, view)
+    if (run.result.ok) return run
+    const { code, line, message } = run.result
+    if (code === 'killed' && attempt < MAX_TIMED_ATTEMPTS) return this.#call(source, view, attempt + 1)
+    this.#lastError = { part: 'script', line, message }
+    if (FATAL_FAILURES.includes(code)) this.failure = this.#lastError
+    return run
+  }
+
+  /** The node calls this when it disables a script that keeps exceeding its limits. */
+  stop(): void {
+    this.failure ??= this.#lastError
+  }
+}
