@@ -72,7 +72,7 @@ not edit it.
 
 The four presets, the [attentive example](../public/agents/attentive.js) and an idle agent, which only proposes and
 votes, each played the same ${settings.seeds} [simulated chaos rooms](AGENTS.md#try-an-agent) against the three bots. A room runs for
-${settings.blocks} blocks, so an equal share is ${settings.blocks / 4}. An agent wins more by taking the turns that the bots lose.
+${settings.blocks} blocks, so an equal share is ${settings.blocks / 4}. An agent loses a turn if all three bots hold back their votes.
 
 | Agent | Blocks won | Lead over idle | Influence | Lead over idle | Turns lost | Memes |
 |---|---|---|---|---|---|---|

@@ -69,7 +69,7 @@ function rankingLines(results: readonly EntrantResults[], { seeds, blocks }: Con
     ),
     '',
     hasMargins
-      ? '± gives the 95 % confidence interval. ~ marks a lead in blocks over the next agent that is within the noise.'
+      ? '± gives the 95 % confidence interval. ~ marks a lead over the next agent that is within the noise.'
       : `With fewer than ${MIN_SEEDS_FOR_MARGIN} seeds, any difference may be chance.`
   ]
 }

@@ -104,6 +104,11 @@ describe('a contest', () => {
     expect(differenceOf(steady[0]!, steady[1]!, 'blocksWon').margin).toBeCloseTo(0.555, 2)
   })
 
+  it('judges the lead by influence if the blocks are equal', () => {
+    const blocks = [10, 10, 10, 10, 10]
+    expect(hasClearLead(rankEntrants([resultsOf('a', blocks, 700), resultsOf('b', blocks, 500)]), 0)).toBe(true)
+  })
+
   it('calls nothing clear after too few seeds', () => {
     expect(hasClearLead(rankEntrants([resultsOf('a', [9, 9]), resultsOf('b', [1, 1])]), 0)).toBe(false)
   })

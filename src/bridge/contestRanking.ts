@@ -63,10 +63,14 @@ export function differenceOf(one: Standing, other: Standing, measure: Measure): 
   return { mean, margin, isClear: margin !== null && Math.abs(mean) > margin }
 }
 
-/** Whether an entrant wins clearly more blocks than the next one. Null for the last entrant. */
+/**
+ * Whether an entrant is clearly ahead of the next one, in the measure that decided their order. Null
+ * for the last entrant.
+ */
 export function hasClearLead(standings: readonly Standing[], index: number): boolean | null {
-  const next = standings[index + 1]
-  return next === undefined ? null : differenceOf(standings[index]!, next, 'blocksWon').isClear
+  const [one, next] = [standings[index]!, standings[index + 1]]
+  if (next === undefined) return null
+  return differenceOf(one, next, one.blocksWon.mean === next.blocksWon.mean ? 'influence' : 'blocksWon').isClear
 }
 
 function estimate(values: readonly number[]): Estimate {

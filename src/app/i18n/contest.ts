@@ -51,7 +51,7 @@ export const contestText = {
   measure: { blocksWon: 'Blocks won', influence: 'Influence' },
   close: 'close to the next',
   legend:
-    'Each dot is one room. The line is the mean, and the band its 95 % confidence interval. “Close” means that the lead in blocks is within the noise.',
+    'Each dot is one room. The line is the mean, and the band its 95 % confidence interval. Blocks decide the order, then influence. “Close” means that the lead is within the noise.',
   tooFew: (needed: number) => `With fewer than ${needed} rooms, any difference may be chance.`,
   replay: 'This command gives the same results:',
   replayDraft: 'After you export your agent, this command gives the same results:',

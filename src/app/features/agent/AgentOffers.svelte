@@ -9,7 +9,7 @@
   /** The number of offers shown. The Allies screen has all of them. */
   const MAX_SHOWN = 4
 
-  const self = $derived(session.node.status?.agentId)
+  const self = $derived(session.node.status?.publicKey)
   const offers = $derived((session.node.social?.alliances ?? []).filter(({ mine }) => mine).slice(0, MAX_SHOWN))
 </script>
 
