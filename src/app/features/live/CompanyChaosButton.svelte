@@ -2,7 +2,6 @@
   import { messageOf } from '../../../bridge/errorMessage'
   import { chaosRoomText as text } from '../../i18n/company'
   import { useApp } from '../../shell/appContext'
-  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import { openClass } from '../classroom/openClass.svelte'
 
   /** Moves this tab to its chaos room. It is not offered in that room, or during a class. */
@@ -14,7 +13,7 @@
     isOpening = true
     problem = ''
     try {
-      const room = (await LAZY_COMPONENTS.testnet()).openChaosRoom(session)
+      const room = (await import('../testnet/testnet.svelte')).openChaosRoom(session)
       await room.open()
       problem = room.problem
       if (problem === '') location.hash = '#/'

@@ -2,13 +2,12 @@
   import { CAST } from '../../../bridge/practiceNodes'
   import { chaosRoomText as text } from '../../i18n/company'
   import { useApp } from '../../shell/appContext'
-  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
 
   /** Tells a visitor in the chaos room how to win its bots over, and leads back to the previous room. */
   const { session } = useApp()
   /** In a single column the list starts closed, so that the ring stays in view. */
   const isWide = matchMedia('(min-width: 960px)').matches
-  const leave = async () => (await LAZY_COMPONENTS.testnet()).openChaosRoom(session).leave()
+  const leave = async () => (await import('../testnet/testnet.svelte')).openChaosRoom(session).leave()
 </script>
 
 <section aria-label={text.label}>
