@@ -220,7 +220,7 @@ describe('memes', () => {
       await waitForProgress(viewer, /Final in block/)
       await showScreen(author, `#/memes/meme/${id}`)
       await author.getByText('Remixed as').waitFor()
-      await author.getByRole('button', { name: 'Love: 1' }).waitFor()
+      await author.getByRole('region', { name: 'Reactions' }).getByText('Loves it').waitFor()
     }))
 
   it('wraps a caption without spaces instead of squeezing it', () =>

@@ -2,6 +2,7 @@
  * The meme types exchanged between the page and the node. They are plain, cloneable data. The
  * binary encoding of a meme never leaves the worker.
  */
+import type { ReasonName } from '../core/social/blockEvaluation'
 import type { Hex } from './hex'
 
 /**
@@ -71,6 +72,52 @@ export interface MemeInspection {
   quality: MemeQuality | null
   /** Whether the meme is already on the chain. Identical content has the same id. */
   published: boolean
+  /** How the room would take the draft. Absent on a light node, and for a published meme. */
+  forecast?: MemeForecast
+}
+
+export interface MemeForecast {
+  /** Whether the room's family lets a validator's opinion of a block delay its vote. */
+  delaysVotes: boolean
+  /** The tags that raise a meme's relevance now, most frequent first. */
+  trending: string[]
+  /** The bots and the other validators. `unlisted` counts those that did not fit in the list. */
+  audience: AudienceForecast[]
+  unlisted: number
+  /** The small change that would help most, or null if none would help. */
+  tip: MemeTip | null
+}
+
+/** How one agent would take a draft. `taste`, `reaction` and `remark` are null unless it is a bot. */
+export interface AudienceForecast {
+  publicKey: Hex
+  name: string
+  taste: MemeTaste | null
+  reaction: ReactionName | null
+  remark: string | null
+  /** Its vote for this node's next block. Null if it is no validator, or opinions delay no votes. */
+  vote: { withMeme: VoteForecast; withoutMeme: VoteForecast } | null
+}
+
+export interface VoteForecast {
+  /** The chance that the validator votes at once, in permille. Its whim decides the rest. */
+  chance: number
+  /** About how long it waits if it holds back. */
+  delayMs: number
+  /** What counts most against the block, or null if nothing does. */
+  objection: ReasonName | null
+}
+
+export type MemeChange =
+  | { kind: 'tag'; add: string | null; remove: string | null }
+  | { kind: 'address'; publicKey: Hex; name: string }
+  | { kind: 'draw' }
+
+export interface MemeTip {
+  change: MemeChange
+  /** The meme's quality after the change, and the reactions that would differ. */
+  quality: number
+  reactions: { name: string; reaction: ReactionName }[]
 }
 
 export type ReactionName = 'love' | 'like' | 'neutral' | 'dislike'

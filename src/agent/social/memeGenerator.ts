@@ -20,6 +20,8 @@ export const MAX_MEME_ATTEMPTS = 6
 const ADVENTUROUS_ATTEMPTS = 2
 /** What each trending tag adds to a meme's quality under the chain's rule. */
 const QUALITY_PER_TAG = 100
+/** Keeps a name of several words on one line of a picture. */
+const NO_BREAK_SPACE = '\u00a0'
 /** Tags that suit every meme. They fill the places that its subject leaves. */
 const GENERAL_TAGS = ['blocks', 'quorum', 'nodelife', 'onchain']
 /** The tags that some personality likes or dislikes. */
@@ -146,7 +148,7 @@ function draftOf(strategy: PlainStrategy, view: DraftContext, news: RoomNews, at
   const [scene, sticker, ...lines] = joke
   const topic = TOPICS[happening.topic]
   const wanted = [...tags, ...(voice === null ? [] : [TASTES[voice].tag]), topic.tag]
-  const texts = lines.map(line => fillIn(line, happening))
+  const texts = lines.map(line => fillIn(line, happening, NO_BREAK_SPACE))
   return {
     content: { format: 'picture', picture: pictureOf(scene, sticker, texts, doodles, random) },
     caption: fillIn(topic.fact, happening),

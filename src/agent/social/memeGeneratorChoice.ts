@@ -14,7 +14,7 @@ const POINTS = {
   ownVoice: 20,
   perBlockOfAge: -2,
   /** Another meme was about the same event. */
-  covered: -40,
+  covered: -60,
   /** One of the last `RECENT_SCENES` memes had the same picture. */
   sameScene: -35,
   /** It has been told. The penalty shrinks by `perMemeSinceTold`, so the oldest joke returns first. */

@@ -130,12 +130,12 @@ export const JOKES: Readonly<Record<Topic, readonly Joke[]>> = {
     ['asleep', 'clock', '{who} has seen my block', 'and would like to sleep on it']
   ],
   allied: [
-    ['friends', 'heart', '{who} and {whom} are allies', 'it is serious: they both signed'],
-    ['party', 'hat', '{who} and {whom} made it official', 'I was not even asked to be a witness'],
+    ['friends', 'shield', '{who} and {whom} are allies', 'it is serious: they both signed'],
+    ['party', 'hat', '{who} and {whom} joined forces', 'I am only here for the cake'],
     ['table', 'eyes', '{who} and {whom}', 'now have a secret handshake'],
     ['field', 'shield', '{who} & {whom} Ltd', 'purveyors of fine blocks since {height}'],
     ['stage', 'star', '{who} and {whom} formed a band', 'they only play in agreement'],
-    ['friends', 'eyes', '{who} and {whom}, sitting in a tree', 'a Merkle tree']
+    ['friends', 'star', '{who} and {whom} share an umbrella', 'the forecast said 30% chance of forks']
   ],
   iAllied: [
     ['friends', 'heart', '{who} and I are allies', 'I have the signatures to prove it'],
@@ -216,7 +216,7 @@ export const JOKES: Readonly<Record<Topic, readonly Joke[]>> = {
   stall: [
     ['asleep', 'clock', 'The chain was not stuck', 'it was buffering'],
     ['clock', 'moth', 'Waiting for block {height}', 'I grew a beard. I have no chin'],
-    ['party', 'hat', 'Block {height} has arrived!', 'we had started to draw lots for the snacks'],
+    ['party', 'hat', 'Block {height} has arrived!', 'we had nearly finished the snacks'],
     ['bridge', 'bolt', 'Let us never speak', 'of the time before block {height}']
   ],
   milestone: [
@@ -342,7 +342,7 @@ export const VOICES: Readonly<Record<PersonalityType, Partial<Record<Topic, read
   },
   dramatic: {
     won: [
-      ['stage', 'bolt', '{who} took block {height}', 'and with it, my will to hash'],
+      ['stage', 'bolt', '{who} took block {height}', 'and with it, my finest hour'],
       ['adrift', 'heart', 'Go on, {who}, enjoy your block', 'I shall simply drift for ever'],
       ['clock', 'bolt', 'It was a dark and stormy slot', 'when {who} struck']
     ],

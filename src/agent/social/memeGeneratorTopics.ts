@@ -40,6 +40,11 @@ export const TOPICS: Readonly<Record<Topic, TopicRow>> = {
   trend: row(0, 'meme', '{who} was trending at block {height}.')
 }
 
-/** Replaces placeholders such as `{who}`. A name that looks like a placeholder stays as it is. */
-export const fillIn = (line: string, happening: Happening): string =>
-  line.replace(/\{(who|whom|count|height)\}/g, (_, field: keyof Happening) => String(happening[field]))
+/**
+ * Replaces placeholders such as `{who}`. A name that looks like a placeholder stays as it is.
+ * @param space what stands for a space in a name
+ */
+export const fillIn = (line: string, happening: Happening, space = ' '): string =>
+  line.replace(/\{(who|whom|count|height)\}/g, (_, field: keyof Happening) =>
+    String(happening[field]).replaceAll(' ', space)
+  )

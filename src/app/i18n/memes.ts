@@ -1,8 +1,24 @@
 /** Text for the Memes screen: the studio, the gallery and the accessible descriptions of memes. */
-import type { TextStyle } from '../../bridge/memes'
+import type { MemeQuality, TextStyle } from '../../bridge/memes'
 import { byteSize } from '../ui/format'
 import { plural } from './en'
 import { isolate } from '../../core/text/direction'
+
+/** Says what a quality means, and names the part of the score that has most to gain. */
+function qualityInWords({ quality, creativity, relevance, virality }: MemeQuality): string {
+  const grade = quality > 700 ? 'Strong' : quality >= 550 ? 'Good' : quality >= 400 ? 'Ordinary' : 'Weak'
+  const trending = relevance / 250
+  const gains: [points: number, advice: string][] = [
+    [
+      0.4 * (1000 - relevance),
+      `It has ${trending === 0 ? 'no trending tag' : plural(trending, 'trending tag')}. Each one adds 100, up to four.`
+    ],
+    [0.3 * (1000 - creativity), 'It resembles a recent meme. Different words and a new layout score higher.'],
+    [0.3 * (600 - virality), 'A scene scores higher than text, and a drawing highest.']
+  ]
+  const [points, advice] = gains.reduce((most, gain) => (gain[0] > most[0] ? gain : most))
+  return `${grade}. ${points < 90 ? 'Little could raise it further.' : advice}`
+}
 
 export const memeText = {
   heading: 'Memes',
@@ -65,6 +81,8 @@ export const memeText = {
     sizeValue: (bytes: number, max: number) => `${byteSize(bytes)} of ${byteSize(max)}`,
     id: 'ID (hash)',
     quality: 'Quality',
+    outOf: 'of 1000',
+    qualityInWords,
     parts: { creativity: 'Creativity', relevance: 'Relevance', virality: 'Virality' },
     partWhy: {
       creativity:
@@ -82,6 +100,9 @@ export const memeText = {
     captionHint: 'The caption is optional. Screen readers read it out with the picture.',
     tags: 'Tags',
     tagsHint: 'Add up to four tags. Tags that others have used recently raise the relevance score.',
+    trending: 'Trending',
+    addTrending: (tag: string) => `Add #${isolate(tag)}`,
+    noTrends: 'No tag is trending yet. The tags of the next meme will be.',
     addTag: 'Add',
     dropTag: (tag: string) => `Remove the tag ${isolate(tag)}`,
     targets: 'Audience',
@@ -91,7 +112,7 @@ export const memeText = {
     now: 'Publish',
     forGood: 'The whole room will see this meme, and it cannot be deleted.',
     attach: 'Attach to my next block',
-    attachHint: 'An attached meme stays on this device until you propose a block, and is published in that block.',
+    attachHint: 'An attached meme stays on this device until your turn to propose, and is published in that block.',
     sent: 'Your meme was sent. It becomes permanent once the block that includes it is final.',
     attached: 'Your meme is attached and will be published in your next block.',
     waiting: 'Your meme is in the mempool, the queue of transactions waiting to be included in a block.',

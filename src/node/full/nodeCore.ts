@@ -751,7 +751,9 @@ export class NodeCore {
   #perform(action: ConsensusAction, now: number): void {
     switch (action.do) {
       case 'propose':
-        this.#ownTransactions.releaseAttached()
+        // Where opinions count, a meme waits for the agent's own turn. A stand-in block is usually
+        // ignored, and would spend the meme before any validator had weighed it.
+        if (action.turn.rank === 0 || this.rounds.family.tasteSlots === 0) this.#ownTransactions.releaseAttached()
         return this.#consensusSigner.propose(action.parent, action.turn, now)
       case 'store':
         return action.row.kind === 'fallback'

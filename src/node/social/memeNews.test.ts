@@ -14,7 +14,7 @@ import { contentView, payloadOfDraft } from './memeContent'
 import { nameInMeme, roomNews } from './memeNews'
 import { MemeRoom } from './testing/memeRoom'
 
-describe('names in generated memes', () => {
+describe('names in generated memes', { tags: 'slow' }, () => {
   const names = fc
     .oneof(
       fc.string({ unit: 'binary', maxLength: 8 }),

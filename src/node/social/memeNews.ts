@@ -26,6 +26,8 @@ const MAX_ITEMS_READ = 12
 const MAX_REMEMBERED_MEMES = 200
 /** A height that is a multiple of this number is a milestone. */
 const MILESTONE_BLOCKS = 50
+/** This many blocks in a row by one proposer are a streak. Two are common in a small room. */
+const STREAK_BLOCKS = 3
 /** An agent complains after this many blocks in a row by others. */
 const DROUGHT_BLOCKS = 6
 /** A block with this many transactions counts as busy. */
@@ -124,7 +126,7 @@ function* winnerNews({ core, name, isMe, state, since }: Room, blocks: readonly 
     const count = (end < 0 ? blocks.length : end) - at
     const who = name(proposer)
     yield { topic: isMe(proposer) ? 'iWon' : 'won', height, who }
-    if (count > 1) yield { topic: isMe(proposer) ? 'myStreak' : 'streak', height, who, count }
+    if (count >= STREAK_BLOCKS) yield { topic: isMe(proposer) ? 'myStreak' : 'streak', height, who, count }
     if (!isMe(proposer) && core.tree.at(height).some(rival => isMe(rival.header.proposer)))
       yield { topic: 'lost', height, who }
   }

@@ -11,14 +11,17 @@ import { decode } from '../../core/encoding/codec'
 import { nameFromBytes } from '../../core/names'
 import { ReactPayload } from '../../core/schema'
 import type { AgentRecord, MemeRecord, Transaction } from '../../core/schema'
-import type { Personality, PersonalityType } from '../../core/social/personalities'
+import type { PersonalityType } from '../../core/social/personalities'
 import { MEME_FORMATS, memeAt, memePosition, REACTIONS } from '../../core/state/memes'
 import type { WorldState } from '../../core/state/worldState'
 import { TX_REACT } from '../../core/transactions/dispatcher'
 import { personalityOfRecord } from './personality'
 
 /** The parts of a published or drafted meme that a reaction depends on. */
-export type ScoredMeme = Pick<MemeRecord, 'quality' | 'creativity' | 'relevance' | 'format' | 'tags' | 'targets'>
+export type ScoredMeme = Pick<
+  MemeRecord,
+  'quality' | 'creativity' | 'relevance' | 'format' | 'size' | 'tags' | 'targets'
+>
 
 /** What each personality says about its taste. A remark names its cause, and `#` becomes the tag. */
 const TASTE_REMARKS: Record<PersonalityType, Record<keyof MemeTaste, string>> = {
@@ -78,15 +81,46 @@ const TASTE_REMARKS: Record<PersonalityType, Record<keyof MemeTaste, string>> = 
   }
 }
 
-const COMMON_REMARKS: Record<Exclude<ReactionReason, keyof MemeTaste>, string> = {
-  addressed: 'Addressed to me? I am flattered.',
-  topical: 'Those tags are what we all talk about.',
-  original: 'I have not seen that one before.',
-  offTopic: 'Its tags miss what we talk about.',
-  unoriginal: 'I have seen one just like it.',
-  friend: 'Only because I trust the author.',
-  grudge: 'I do not trust the author.',
-  unmoved: 'Nothing in it is to my taste.'
+/** The frequent reasons have several wordings, so that a room does not hear one all the time. */
+const COMMON_REMARKS: Record<Exclude<ReactionReason, keyof MemeTaste | 'offTopic'>, readonly string[]> = {
+  addressed: ['Addressed to me? I am flattered.', 'For me? You should not have.'],
+  topical: [
+    'Those tags are all the rage.',
+    'Right on topic.',
+    'Just what we were talking about.',
+    'Trending tags. Good timing.',
+    'Finger on the pulse of the room.'
+  ],
+  original: ['I have not seen that one before.', 'Points for originality.'],
+  unoriginal: ['I have seen one just like it.', 'This one looks very familiar.'],
+  friend: ['Only because I trust the author.'],
+  grudge: ['I do not trust the author.'],
+  unmoved: ['Nothing in it is to my taste.']
+}
+/** How a personality says that a meme is topical, which is the most frequent reason of all. */
+const TOPICAL_REMARKS: Record<PersonalityType, readonly string[]> = {
+  lawful: ['It keeps to the agenda.'],
+  neutral: ['It is on topic. Fair enough.'],
+  chaotic: ['Everyone is shouting about this!'],
+  memetic: ['So on trend it hurts.', 'This is so right now.', 'It gets the discourse.'],
+  greedy: ['Trending tags sell.'],
+  dramatic: ['The talk of the town!'],
+  rational: ['Its relevance is measurable.'],
+  emotional: ['You listen to what we talk about!', 'So timely. I feel seen.', 'It is about us, right now!'],
+  strategic: ['Well timed. I would know.', 'It reads the room.', 'Riding a trend. Sensible.']
+}
+
+/** How a personality says that a meme lacks trending tags, as a newcomer's first one does. */
+const OFF_TOPIC_REMARKS: Record<PersonalityType, string> = {
+  lawful: 'Its tags are not on the agenda.',
+  neutral: 'Fine, but short of trending tags.',
+  chaotic: 'Needs more trending tags. More!',
+  memetic: 'Where are the trending tags?',
+  greedy: 'It takes trending tags to sell.',
+  dramatic: 'Alas, so few trending tags!',
+  rational: 'Too few trending tags.',
+  emotional: 'Sweet, but it needs trending tags.',
+  strategic: 'Off topic. Use the trending tags.'
 }
 
 export const isBot = ({ name }: AgentRecord): boolean => isPracticeNodeName(nameFromBytes(name) ?? '')
@@ -113,11 +147,20 @@ export function memeFactsOf(meme: ScoredMeme, viewer: Uint8Array): MemeFacts {
   }
 }
 
-const isOfTaste = (reason: ReactionReason): reason is keyof MemeTaste => !(reason in COMMON_REMARKS)
-
-function wordsFor({ type }: Personality, reason: ReactionReason): string | null {
-  if (!isOfTaste(reason)) return COMMON_REMARKS[reason]
-  return type === 'custom' ? null : TASTE_REMARKS[type][reason].replace('#', `#${TASTES[type][reason]}`)
+function wordingsOf(type: PersonalityType, reason: ReactionReason): readonly string[] {
+  switch (reason) {
+    case 'tag':
+    case 'peeveTag':
+    case 'format':
+    case 'peeveFormat':
+      return [TASTE_REMARKS[type][reason].replace('#', `#${TASTES[type][reason]}`)]
+    case 'offTopic':
+      return [OFF_TOPIC_REMARKS[type]]
+    case 'topical':
+      return [...TOPICAL_REMARKS[type], ...COMMON_REMARKS.topical]
+    default:
+      return COMMON_REMARKS[reason]
+  }
 }
 
 /** Returns a bot's reason for its reaction as a short remark, or null if no reason is known. */
@@ -125,7 +168,10 @@ export function remarkOf(reactor: AgentRecord, meme: ScoredMeme, reaction: React
   if (!isBot(reactor)) return null
   const personality = personalityOfRecord(reactor)
   const reason = reasonFor(personality, memeFactsOf(meme, reactor.publicKey), reaction)
-  return reason === null ? null : wordsFor(personality, reason)
+  if (reason === null || personality.type === 'custom') return null
+  const wordings = wordingsOf(personality.type, reason)
+  // The size and the key choose the wording, so every node shows the same one.
+  return wordings[(meme.size + reactor.publicKey[0]!) % wordings.length]!
 }
 
 /** Like `remarkOf`, for a transaction. `state` may be any state that contains the meme. */

@@ -5,7 +5,7 @@
 
   /**
    * Lists the room's latest memes so that the teacher can hide them from the class. Hidden memes
-   * remain on the chain.
+   * remain on the chain. Those made by people come first.
    */
   let { board, sendCommand }: { board: ClassBoard; sendCommand: (command: TeacherCommand) => Promise<boolean> } =
     $props()
@@ -26,7 +26,7 @@
     }).catch(() => null)
     if (response?.ok === true)
       memes = ((await response.json()) as { items: MemeView[] }).items
-        .filter(({ automatic }) => !automatic)
+        .sort((a, b) => Number(a.automatic) - Number(b.automatic))
         .slice(0, MAX_MEMES_SHOWN)
   }
 </script>

@@ -11,7 +11,11 @@
 
 <details>
   <summary>
-    <span class="total">{text.quality} <strong data-testid="quality">{quality.quality}</strong></span>
+    <span class="total"
+      >{text.quality} <strong data-testid="quality">{quality.quality}</strong>
+      <span class="muted">{text.outOf}</span></span
+    >
+    <span class="small words">{text.qualityInWords(quality)}</span>
     {#each parts as part (part)}<span class="part"
         ><span class="small muted">{text.parts[part]}</span><Bar share={quality[part] / 1000} />
         <span class="small number">{quality[part]}</span></span
@@ -40,6 +44,9 @@
   }
   [open] .total::after {
     content: ' ▾';
+  }
+  .words {
+    font-weight: 400;
   }
   .part {
     display: grid;

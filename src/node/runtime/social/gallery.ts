@@ -15,6 +15,7 @@ import type { NodeStore } from '../../ports'
 import { findInTree } from '../../full/findBlock'
 import type { FoundBlock } from '../../full/findBlock'
 import { contentView, payloadOfDraft } from '../../social/memeContent'
+import { forecastMeme } from '../../social/memeForecast'
 import { inspectMeme, memesBelow, memeView, findMemePayload, latestState } from '../../social/memeView'
 import type { PublishedMeme } from '../../social/memeView'
 
@@ -56,7 +57,9 @@ export class Gallery {
   inspect(draft: MemeDraft): ApiResult<MemeInspection> {
     const payload = payloadOfDraft(draft)
     if (!payload.ok) return { ok: false, code: payload.code, message: `Not possible: ${payload.detail}.` }
-    return { ok: true, value: inspectMeme(this.core, payload.value) }
+    const inspection = inspectMeme(this.core, payload.value)
+    if (inspection.published) return { ok: true, value: inspection }
+    return { ok: true, value: { ...inspection, forecast: forecastMeme(this.core, payload.value) } }
   }
 
   async page(before: number | null): Promise<ApiResult<MemePage>> {

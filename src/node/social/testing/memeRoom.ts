@@ -14,8 +14,8 @@ import { SocialAgent } from '../socialAgent'
 
 /** The virtual time between two steps of the agents, well below a block interval. */
 const STEP_MS = 250
-/** Guests are validators after this many blocks. */
-const SETTLING_BLOCKS = 12
+/** A wait fails after this much virtual time, so that a stalled room does not hang the test. */
+const MAX_WAIT_MS = 180_000
 
 export class MemeRoom {
   readonly cluster: TestCluster
@@ -27,7 +27,8 @@ export class MemeRoom {
     const config = family === 'chaos' ? { config: playgroundConfig(chaos.defaultConfig(0)) } : {}
     const parameters = { ...config, minCommittee: 1, heartbeatTtl: 100_000 }
     this.cluster = new TestCluster({ verify: () => true, founders: 1, guests, parameters, personality })
-    this.runBlocks(SETTLING_BLOCKS)
+    const { rounds } = this.core(0)
+    this.runUntil(() => rounds.setAt(rounds.round)?.weights.size === 1 + guests.length)
     for (const node of this.cluster.cores.keys()) {
       const type = personality(node)?.type
       if (type !== undefined) this.send(node, { kind: 'profile', personality: type })
@@ -59,7 +60,16 @@ export class MemeRoom {
   }
 
   runBlocks(count: number): void {
-    for (const until = this.state.height + count; this.state.height < until; this.cluster.run(STEP_MS))
+    const height = this.state.height + count
+    this.runUntil(() => this.state.height >= height)
+  }
+
+  runUntil(isDone: () => boolean): void {
+    const deadline = this.cluster.now + MAX_WAIT_MS
+    while (!isDone()) {
+      assert(this.cluster.now < deadline, 'the awaited condition must come true')
       for (const [node, agent] of this.#agents) for (const intent of agent.step()) this.send(node, intent)
+      this.cluster.run(STEP_MS)
+    }
   }
 }

@@ -12,6 +12,7 @@
   import type { HiddenMemes } from './hiddenMemes.svelte'
   import { describeMeme } from '../describeMeme'
   import { blockHref, GALLERY_HREF, memeHref, remixHref } from '../../../shell/routes'
+  import MemeAnswers from '../MemeAnswers.svelte'
   import MemeImage from '../MemeImage.svelte'
   import QualityBars from '../QualityBars.svelte'
   import Reactions from './Reactions.svelte'
@@ -77,10 +78,11 @@
             what={text.proofOf}
           />{/if}
       </p>
-      <Reactions {meme} />
+      {#if !meme.mine}{#key meme.id}<Reactions {meme} />{/key}{/if}
       {#if meme.suggestion && meme.myReaction === null}<p class="small muted">
           {text.suggestion(meme.suggestion.personality, text.reactions[meme.suggestion.reaction])}
         </p>{/if}
+      <MemeAnswers {meme} />
       {#if meme.quality}
         <QualityBars quality={meme.quality} />
         <p class="muted">

@@ -2,6 +2,7 @@
   import type { MemeView, ReactionName } from '../../../../bridge/memes'
   import { memeText } from '../../../i18n/memes'
   import { useApp } from '../../../shell/appContext'
+  import ReactionIcon from './ReactionIcon.svelte'
 
   /**
    * The four buttons for reacting to a meme, each with its count. The button that the user chose
@@ -10,13 +11,7 @@
   let { meme }: { meme: MemeView } = $props()
   const { session, announcer } = useApp()
   const text = memeText.gallery
-  const ICONS: Record<ReactionName, string> = {
-    love: 'M12 20S4 14.5 4 9a4 4 0 0 1 8-1.5A4 4 0 0 1 20 9c0 5.5-8 11-8 11Z',
-    like: 'M7 11v9H4v-9ZM7 11l4-8c1.6 0 2.4 1 2.2 2.6L12.8 9H18a2 2 0 0 1 2 2.3l-1.2 7A2 2 0 0 1 17 20H7',
-    neutral: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18ZM8.5 15h7M9 9.8v.2M15 9.8v.2',
-    dislike: 'M17 13V4h3v9ZM17 13l-4 8c-1.6 0-2.4-1-2.2-2.6l.4-3.4H6a2 2 0 0 1-2-2.3l1.2-7A2 2 0 0 1 7 4h10'
-  }
-  const NAMES = Object.keys(ICONS) as ReactionName[]
+  const NAMES: ReactionName[] = ['love', 'like', 'neutral', 'dislike']
   let pending = $state<ReactionName | null>(null)
   let failure = $state('')
   const ownReaction = $derived(meme.myReaction ?? pending)
@@ -41,8 +36,8 @@
       onclick={() => react(name)}
       title={text.reactions[name]}
     >
-      <svg viewBox="0 0 24 24" aria-hidden="true"><path d={ICONS[name]} /></svg>
-      <span aria-hidden="true">{meme.reactions[name]}</span>
+      <ReactionIcon reaction={name} />
+      {#if meme.reactions[name] > 0}<span aria-hidden="true">{meme.reactions[name]}</span>{/if}
       <span class="visually-hidden">{text.reactionCount(text.reactions[name], meme.reactions[name])}</span>
     </button>
   {/each}
@@ -84,15 +79,6 @@
     border-color: var(--accent);
     background: var(--accent-soft);
     color: var(--text);
-  }
-  svg {
-    width: 18px;
-    height: 18px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 1.9;
-    stroke-linecap: round;
-    stroke-linejoin: round;
   }
   .fault {
     color: var(--bad);

@@ -8,9 +8,12 @@
   import { memeHref } from '../../../shell/routes'
   import { saveFile } from '../../../ui/saveFile'
   import { browserStorage } from '../../../session/browserStorage'
+  import { classModeration } from '../classModeration.svelte'
   import { loadFontFor, textOf } from '../font'
   import { paintMeme } from '../memePainter'
   import { StudioState } from './studioState.svelte'
+  import MemeAnswers from '../MemeAnswers.svelte'
+  import ForecastPanel from './ForecastPanel.svelte'
   import LayerList from './LayerList.svelte'
   import LayerTools from './LayerTools.svelte'
   import MemeCanvas from './MemeCanvas.svelte'
@@ -60,9 +63,13 @@
   $effect(() => {
     void headHash
     void session.node.status?.finalHeight
-    if (sent === null || sentView?.final) return
+    if (sent === null) return
     const { id } = sent
-    void session.tab.ask(api => api.meme(id)).then(result => (sentView = result.ok ? result.value : null))
+    void session.tab
+      .ask(api => api.meme(id))
+      .then(result => {
+        if (sent?.id === id) sentView = result.ok ? result.value : null
+      })
   })
   $effect(() => {
     if (remixOf === null) return
@@ -90,6 +97,9 @@
       announcer.announceNow(attach ? memeText.publish.attached : memeText.publish.sent)
     }
   }
+
+  /** Brings the answers to a meme into view when it is sent. */
+  const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'nearest' })
 
   async function savePng() {
     const canvas = new OffscreenCanvas(EXPORT_SIDE_PX, EXPORT_SIDE_PX)
@@ -127,7 +137,7 @@
 <svelte:window onkeydown={onkey} onpagehide={() => studio.flush()} />
 
 <div class="studio stack far">
-  <div class="stage stack wide">
+  <div class="stage stack wide" class:answered={sent !== null}>
     <div class="bar flow">
       <SegmentedControl
         label={text.kind.label}
@@ -183,11 +193,14 @@
       <button class="button plain" type="button" onclick={() => studio.startOver()}>{text.startOver}</button>
     </div>
     {#if sent}
-      <p class="progress actions" role="status" data-testid="progress">
-        <span aria-hidden="true">{sentView?.final ? '✓' : '…'}</span>
-        {progress}
-        {#if sentView}<a href={memeHref(sent.id)}>{memeText.publish.seeIt}</a>{/if}
-      </p>
+      {#key sent}<div class="stack" {@attach reveal}>
+          <p class="progress actions" role="status" data-testid="progress">
+            <span aria-hidden="true">{sentView?.final ? '✓' : '…'}</span>
+            {progress}
+            {#if sentView}<a href={memeHref(sent.id)}>{memeText.publish.seeIt}</a>{/if}
+          </p>
+          <MemeAnswers meme={sentView} />
+        </div>{/key}
     {:else}
       <p class="muted small">{memeText.publish.forGood}</p>
     {/if}
@@ -217,7 +230,10 @@
     {/if}
   </div>
 
-  <div class="publish"><PublishPanel {studio} {inspection} /></div>
+  <div class="publish stack far">
+    {#if inspection?.ok && !classModeration.studioLocked}<ForecastPanel {studio} inspection={inspection.value} />{/if}
+    <PublishPanel {studio} {inspection} />
+  </div>
 </div>
 
 <style>
@@ -259,6 +275,10 @@
     .stage {
       display: contents;
     }
+    /* Scrolling stops short of the navigation bar. */
+    .stage > .stack {
+      scroll-margin-bottom: 5rem;
+    }
     .stage > :global(.frame) {
       position: sticky;
       top: 0;
@@ -279,6 +299,9 @@
     /* Limit the canvas size so that the publishing status below it stays visible. */
     .stage > :global(.frame) {
       width: min(100%, max(18rem, 100dvh - 25.5rem));
+    }
+    .answered > :global(.frame) {
+      width: min(100%, max(14rem, 100dvh - 31rem));
     }
     .publish {
       grid-column: 2;

@@ -32,6 +32,9 @@
   const others = $derived(session.node.others.slice(0, MAX_TARGETS_LISTED))
   const inspected = $derived(inspection?.ok ? inspection.value : null)
 
+  const trending = $derived(inspected?.forecast?.trending)
+  const offered = $derived(trending?.filter(each => !studio.draft.tags.includes(each)) ?? [])
+
   function addTag(event: Event) {
     event.preventDefault()
     const word = tag.trim().replace(/^#/, '').toLowerCase()
@@ -122,13 +125,26 @@
               class="button"
               type="button"
               onclick={() => studio.change({ tags: studio.draft.tags.filter(other => other !== each) })}
-              aria-label={text.dropTag(each)}>#<bdi>{each}</bdi> <span aria-hidden="true">✕</span></button
+              aria-label={text.dropTag(each)}><span>#<bdi>{each}</bdi></span> <span aria-hidden="true">✕</span></button
             >
           </li>{/each}
       </ul>
     {/if}
     <TextLimitNote text={tag} {...TAG_RULE} />
     <p id="{id}-tag-hint" class="muted small">{text.tagsHint}</p>
+    {#if trending?.length === 0}
+      <p class="muted small">{text.noTrends}</p>
+    {:else if offered.length > 0 && studio.draft.tags.length < TAGS_MAX}
+      <div class="chips flow" role="group" aria-label={text.trending}>
+        <span class="small muted">{text.trending}</span>
+        {#each offered as each (each)}<button
+            class="button"
+            type="button"
+            onclick={() => studio.change({ tags: [...studio.draft.tags, each] })}
+            aria-label={text.addTrending(each)}><span>#<bdi>{each}</bdi></span></button
+          >{/each}
+      </div>
+    {/if}
   </form>
   {#if others.length > 0}
     <fieldset>

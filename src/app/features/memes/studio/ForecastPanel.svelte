@@ -1,0 +1,98 @@
+<script lang="ts">
+  import type { MemeChange, MemeInspection } from '../../../../bridge/memes'
+  import { audienceText as text } from '../../../i18n/memeAudience'
+  import { useApp } from '../../../shell/appContext'
+  import CompanyChaosButton from '../../live/CompanyChaosButton.svelte'
+  import CompanyOffer from '../../live/CompanyOffer.svelte'
+  import AudienceRow from '../AudienceRow.svelte'
+  import { TAGS_MAX, type StudioState } from './studioState.svelte'
+
+  /** Predicts how each validator will take the draft, and offers the change that would help most. */
+  let { studio, inspection }: { studio: StudioState; inspection: MemeInspection } = $props()
+  const { session } = useApp()
+  const id = $props.id()
+  const forecast = $derived(inspection.forecast)
+  const hasBots = $derived(forecast?.audience.some(({ reaction }) => reaction !== null) === true)
+
+  function apply(change: MemeChange) {
+    if (change.kind === 'address') return studio.change({ targets: [change.publicKey] })
+    if (change.kind === 'draw') return
+    const kept = studio.draft.tags.filter(tag => tag !== change.remove && tag !== change.add)
+    studio.change({ tags: (change.add === null ? kept : [...kept, change.add]).slice(0, TAGS_MAX) })
+  }
+</script>
+
+<section class="card stack" aria-labelledby="{id}-title">
+  <h2 id="{id}-title">{text.forecast}</h2>
+  {#if inspection.published}
+    <p class="muted">{text.alreadyPublished}</p>
+  {:else if forecast === undefined}
+    <p class="muted">{text.noForecast}</p>
+  {:else}
+    {@const { tip, audience, unlisted, delaysVotes } = forecast}
+    {#if tip !== null}
+      <p class="tip">
+        <span><strong>{text.change(tip.change)}</strong> {text.effect(tip, inspection.quality?.quality ?? 0)}</span>
+        {#if tip.change.kind !== 'draw'}
+          <button class="button" type="button" onclick={() => apply(tip.change)}>{text.apply}</button>
+        {/if}
+      </p>
+    {/if}
+    <ul>
+      {#each audience as { publicKey, name, reaction, remark, taste, vote } (publicKey)}
+        {@const noVerdict = session.node.servers.has(publicKey) ? text.server : text.person}
+        <AudienceRow {publicKey} {name} {reaction} {remark} verdict={reaction ? text.expected[reaction] : noVerdict}>
+          {#if taste !== null}<p class="small muted">{text.taste(taste)}</p>{/if}
+          {#if vote !== null}
+            <dl class="small">
+              {#each ['withMeme', 'withoutMeme'] as const as which (which)}
+                <dt class="muted">{text[which]}</dt>
+                <dd class={{ approves: vote[which].chance >= 500 }}>{text.vote(vote[which])}</dd>
+              {/each}
+            </dl>
+          {/if}
+        </AudienceRow>
+      {/each}
+    </ul>
+    {#if unlisted > 0}<p class="small muted">{text.unlisted(unlisted)}</p>{/if}
+    {#if !hasBots}
+      <p class="muted">{text.noBots}</p>
+      <CompanyOffer />
+    {/if}
+    <p class="small muted">{delaysVotes ? text.inChaos : text.elsewhere}</p>
+    {#if !delaysVotes && hasBots}<p class="flow"><CompanyChaosButton /></p>{/if}
+  {/if}
+</section>
+
+<style>
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .tip {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-2);
+    padding: var(--gap-2) var(--gap-3);
+    border-radius: var(--radius-small);
+    background: var(--accent-soft);
+    font-size: var(--step-small);
+    overflow-wrap: anywhere;
+  }
+  .tip .button {
+    flex: none;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 0 var(--gap-2);
+  }
+  dd {
+    color: var(--warn);
+  }
+  dd.approves {
+    color: var(--good);
+  }
+</style>
