@@ -34,6 +34,7 @@ export const audienceText = {
   noReasons: 'A light node cannot work out why a bot reacted as it did.',
 
   forecast: 'How the room will take it',
+  toForecast: 'See how the room will take it',
   noForecast: 'A light node does not hold the scores and the trust that a forecast needs. You can still publish.',
   alreadyPublished: 'This meme is published. Change the draft to get a forecast for the next one.',
   noBots: 'Only bots react predictably, and this room has none.',
@@ -43,8 +44,8 @@ export const audienceText = {
   unlisted: (count: number) => `${plural(count, 'more validator')} not shown.`,
   taste: ({ tag, format, peeveTag, peeveFormat }: MemeTaste) =>
     `Likes #${tag} and ${FORMATS[format]}, not #${peeveTag} or ${FORMATS[peeveFormat]}.`,
-  withMeme: 'With it',
-  withoutMeme: 'No meme',
+  withMeme: 'With meme',
+  withoutMeme: 'Without',
   vote({ chance, delayMs, objection }: VoteForecast): string {
     if (chance === 1000) return 'Votes at once'
     const odds = (permille: number): string => `${Math.min(99, Math.round(permille / 10))}%`

@@ -1,9 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import type { ReactionName } from '../../../bridge/memes'
-  import { isPracticeNodeName } from '../../../bridge/practiceNodes'
-  import { audienceText as text } from '../../i18n/memeAudience'
   import AgentLabel from '../../ui/AgentLabel.svelte'
+  import BotBadge from './BotBadge.svelte'
   import ReactionIcon from './gallery/ReactionIcon.svelte'
 
   /** One agent's real or predicted answer to a meme, as an item of a list. */
@@ -23,7 +22,7 @@
 <li>
   <div class="head">
     <AgentLabel {publicKey} {name} {mine} />
-    {#if isPracticeNodeName(name)}<span class="bot muted">{text.bot}</span>{/if}
+    <BotBadge {name} />
     <span class={['verdict small', reaction]}
       >{#if reaction !== null}<ReactionIcon {reaction} />{/if}{verdict}</span
     >
@@ -45,12 +44,6 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 0 var(--gap-2);
-  }
-  .bot {
-    padding: 0 0.5em;
-    border: 1px solid var(--edge);
-    border-radius: 99px;
-    font-size: 0.75em;
   }
   .verdict {
     display: inline-flex;

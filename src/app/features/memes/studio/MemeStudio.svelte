@@ -2,6 +2,7 @@
   import type { Result } from '../../../../bridge/api'
   import type { Hex } from '../../../../bridge/views'
   import type { MemeInspection, MemeView } from '../../../../bridge/memes'
+  import { audienceText } from '../../../i18n/memeAudience'
   import { memeText } from '../../../i18n/memes'
   import { useApp } from '../../../shell/appContext'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'
@@ -100,6 +101,12 @@
 
   /** Brings the answers to a meme into view when it is sent. */
   const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'nearest' })
+
+  let panels: HTMLElement
+  function showForecast() {
+    panels.focus({ preventScroll: true })
+    panels.scrollIntoView()
+  }
 
   async function savePng() {
     const canvas = new OffscreenCanvas(EXPORT_SIDE_PX, EXPORT_SIDE_PX)
@@ -203,6 +210,9 @@
         </div>{/key}
     {:else}
       <p class="muted small">{memeText.publish.forGood}</p>
+      {#if inspection?.ok && inspection.value.forecast}
+        <button class="button to-forecast" type="button" onclick={showForecast}>{audienceText.toForecast}</button>
+      {/if}
     {/if}
     {#if studio.backdrop}<p class="muted small">{memeText.picture.inUse}</p>{/if}
     {#if failure !== ''}<p role="alert" class="error">{failure}</p>{/if}
@@ -230,7 +240,7 @@
     {/if}
   </div>
 
-  <div class="publish stack far">
+  <div class="publish stack far" tabindex="-1" bind:this={panels}>
     {#if inspection?.ok && !classModeration.studioLocked}<ForecastPanel {studio} inspection={inspection.value} />{/if}
     <PublishPanel {studio} {inspection} />
   </div>
@@ -265,6 +275,9 @@
     line-height: 1.15;
     overflow-wrap: normal;
   }
+  .publish {
+    outline: none;
+  }
   .progress {
     padding: var(--gap-2) var(--gap-3);
     border-radius: var(--radius-small);
@@ -274,6 +287,9 @@
   @media (max-width: 719px) and (min-height: 400px) {
     .stage {
       display: contents;
+    }
+    .publish {
+      scroll-margin-top: 44dvh;
     }
     /* Scrolling stops short of the navigation bar. */
     .stage > .stack {
@@ -313,6 +329,9 @@
     }
     .stage {
       grid-row: auto;
+    }
+    .to-forecast {
+      display: none;
     }
     .publish {
       grid-column: auto;
