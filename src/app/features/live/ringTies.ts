@@ -20,7 +20,7 @@ const BREAK_SHOWN_BLOCKS = 6
 const MAX_OTHER_TIES = 10
 /** No symbol is nearer to the centre than this fraction of the ring's radius, where the dial has text. */
 const DIAL_TEXT_RADIUS = 0.58
-/** How far the line between two neighbours bends inwards, so that their avatars do not cover it. */
+/** How far inside the rim the middle of a line is at least, so that no avatar covers it. */
 const MIN_BEND_PX = 30
 
 /**
@@ -54,14 +54,15 @@ export function ringTies(
   })
 }
 
-/** A line is straight, so that it cannot seem to touch a third node, unless it would be too short to see. */
+/** A line is straight, so that it cannot seem to touch a third node, unless it would run along the rim. */
 function lineBetween(from: RingPosition, to: RingPosition, radius: number): Pick<Tie, 'path' | 'symbol'> {
   const point = ({ x, y }: RingPosition): string => `${x.toFixed(1)} ${y.toFixed(1)}`
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
   const [distance, length] = [Math.hypot(middle.x, middle.y), Math.hypot(to.x - from.x, to.y - from.y)]
-  if (length < 3 * MIN_BEND_PX && distance > 2 * MIN_BEND_PX) {
+  const bend = MIN_BEND_PX - ((Math.hypot(from.x, from.y) + Math.hypot(to.x, to.y)) / 2 - distance)
+  if (bend > 0) {
     const inwards = (px: number) => ({ x: middle.x * (1 - px / distance), y: middle.y * (1 - px / distance) })
-    return { path: `M${point(from)}Q${point(inwards(2 * MIN_BEND_PX))} ${point(to)}`, symbol: inwards(MIN_BEND_PX) }
+    return { path: `M${point(from)}Q${point(inwards(2 * bend))} ${point(to)}`, symbol: inwards(bend) }
   }
   const shift = Math.sqrt(Math.max(0, (DIAL_TEXT_RADIUS * radius) ** 2 - distance ** 2)) / length
   return {
