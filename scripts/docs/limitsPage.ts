@@ -94,6 +94,7 @@ const SECTIONS: readonly Section[] = [
       'src/node/runtime/social/liveAllySearch.ts OFFER_PATIENCE_BLOCKS MAX_OPEN_OFFERS',
       'src/node/runtime/social/offerResponder.ts MAX_PENDING_ANSWERS',
       'src/node/social/offerRule.ts MAX_BINDING_ALLIANCES',
+      'src/node/social/standings/standingsLedger.ts STANDINGS_BLOCKS',
       'src/node/runtime/production/agentRunner.ts MAX_SCRIPT_LENGTH MAX_STRIKES',
       'src/platform/sandbox/scriptHost.ts MIN_TIME_LIMIT_MS MAX_TIME_LIMIT_MS',
       'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES MAX_OUTPUT_LINES MAX_OUTPUT_LINE_LENGTH',

@@ -160,6 +160,7 @@ export const fakeSlices: NodeSlices = {
     poll: null,
     memes: { total: 0, version: '' },
     influence: [],
+    standings: null,
     suggestions: [],
     alliances: [],
     trust: [],

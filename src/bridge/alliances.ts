@@ -4,6 +4,7 @@
  */
 import type { ConflictView, DisputableView } from './conflicts'
 import type { Hex } from './hex'
+import type { StandingsView } from './standings'
 
 export type AlliancePurpose = 'blockProduction' | 'mutualVote' | 'memePromotion' | 'defence' | 'custom'
 export type AllianceStatus = 'offered' | 'active' | 'expired' | 'broken' | 'lapsed'
@@ -117,6 +118,8 @@ export interface SocialView {
    * active agents.
    */
   influence: InfluenceView[]
+  /** The standings as of the newest final block. Null on a light node. */
+  standings: StandingsView | null
   suggestions: AllySuggestion[]
   /** The alliances, newest first. */
   alliances: AllianceView[]

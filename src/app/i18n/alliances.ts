@@ -1,7 +1,10 @@
 /** Text for the Allies screen. */
 import type { AlliancePurpose, AllianceStatus } from '../../bridge/alliances'
+import type { AllianceEffectView, AllianceRecordView, BeforeAndAfter } from '../../bridge/standings'
 import { interval, duration } from '../ui/format'
+import { formatAmount } from '../ui/formatAmount'
 import { listed, plural } from './en'
+import { signed, withMinus } from './standings'
 import { isolate } from '../../core/text/direction'
 
 const formatPermille = (value: number): string => `${value / 10}\u00A0%`
@@ -44,6 +47,44 @@ export const allianceText = {
     offline: (names: string, count: number) => `${names} ${count === 1 ? 'is' : 'are'} offline.`,
     overdue: 'A person may have to answer by hand, so you can ask another agent meanwhile.',
     lapses: (blocks: number, intervalMs: number) => `The offer lapses in ${duration(blocks * intervalMs)}.`
+  },
+  answered: (names: string, isFormed: boolean) =>
+    isFormed ? `You are now allies with ${names}.` : `The alliance with ${names} was not formed.`,
+  record: {
+    heading: (hasEnded: boolean, since: number) =>
+      hasEnded ? `What it did for you from block #${since}` : `What it has done for you since block #${since}`,
+    cost: (height: number) => `What breaking it cost you in block #${height}`,
+    ended: (height: number) => `What its end did in block #${height}`,
+    influence: 'Your influence',
+    reputation: 'Your reputation',
+    trustOf: (name: string) => `${isolate(name)}’s trust in you`,
+    change: (what: string, { before, after }: BeforeAndAfter) =>
+      before === after
+        ? `${what}: unchanged at ${withMinus(after)}`
+        : `${what}: ${signed(after - before)}, from ${withMinus(before)} to ${withMinus(after)}`,
+    started: ({ influence, trust }: AllianceEffectView, nameOf: (key: string) => string) =>
+      `Signing it brought ${signed(influence.after - influence.before)} influence, and ${listed(
+        trust.map(
+          ({ publicKey, before, after }) => `${signed(after - before)} trust from ${isolate(nameOf(publicKey))}`
+        ),
+        0
+      )}.`,
+    trustNow: (name: string, trust: number) => `${isolate(name)}’s trust in you is now ${withMinus(trust)} of 1000.`,
+    backed: ({ approving, all, since }: AllianceRecordView['opinions']) =>
+      `Since block #${since}, your blocks got an ally’s approval ${approving} of ${plural(all, 'time')}.`,
+    decisive: ({ decisive, lastDecisiveAt }: AllianceRecordView['opinions']) =>
+      lastDecisiveAt === null
+        ? 'The alliance itself has not made the difference yet.'
+        : `The alliance made the difference ${decisive === 1 ? 'once' : `${decisive} times`}, last at block #${lastDecisiveAt}.`,
+    notJudged: (since: number) => `This node has seen no ally judge a block of yours since block #${since}.`,
+    noOpinions: 'It wins you no blocks, because validators judge blocks only in a chaos room.',
+    boosted: (fame: number) => `Its boost added ${fame} to the fame from your memes.`,
+    notBoosted: 'Its boost has added no fame yet. Of your alliances, only the largest boost applies to a meme.',
+    shared: (received: number, given: number) =>
+      `You received ${formatAmount(String(received))} in shared rewards, and gave ${formatAmount(String(given))}.`,
+    notShared: 'No rewards have been shared yet. A proposer shares only through its most generous alliance.',
+    noSharing: 'Its terms share no rewards.',
+    light: 'Only a full node can work out what this alliance has done for you.'
   },
   rule: {
     heading: 'Who answers an offer?',
@@ -109,6 +150,8 @@ export const allianceText = {
       `until block #${height}, ${duration(blocks * intervalMs)} left`,
     ended: (height: number) => `ended at block #${height}`,
     declined: 'declined or withdrawn',
+    declinedBy: (name: string, isProposer: boolean) => `${isolate(name)} ${isProposer ? 'withdrew' : 'declined'} it`,
+    aboutBot: (name: string, likes: string) => `About ${isolate(name)}: ${likes}`,
     brokenBy: (name: string) => `${isolate(name)} broke it`,
     accept: 'Accept',
     acceptWhy: 'Accepting adds your signature. The alliance starts when all members have signed.',
@@ -116,8 +159,12 @@ export const allianceText = {
     withdraw: 'Withdraw',
     break: 'Break…',
     breakTitle: 'Break this alliance?',
-    breakWhy: (penalty: number, names: string) =>
-      `You will lose ${penalty} reputation points out of 1000 and 400 points of trust from ${names}. The whole room will see that you broke the alliance, and you cannot undo it.`,
+    breakRules: (penalty: number, names: string) =>
+      `You will lose ${penalty} reputation points out of 1000 and 400 points of trust from ${names}, which lowers your influence.`,
+    breakPenalty: (points: number) =>
+      `${points === 0 ? 'You will lose no reputation.' : `You will lose ${points} reputation points out of 1000, and reputation never grows back.`} If the next block breaks the alliance, it will cost:`,
+    breakIsPublic: 'The whole room will see that you broke the alliance, and you cannot undo it.',
+    botsRemember: 'A bot remembers it, and may turn down your offers for a while.',
     breakDo: 'Break it',
     keep: 'Keep it',
     pool: 'This alliance is a mining pool: when a member earns a reward for a block, all members share an agreed part of that reward. Members that have proved more disk space get a larger share.',
@@ -141,18 +188,6 @@ export const allianceText = {
     more: (n: number) => `${n} more in the table`,
     column: { from: 'From', to: 'To', trust: 'Trust' },
     legend: 'Green lines show trust, and dashed red lines show distrust. A thicker line means a stronger relationship.'
-  },
-  influence: {
-    heading: 'Influence',
-    summary: (own: number | null) =>
-      own === null ? 'Each agent’s social score' : `Your social score is ${own} of 1000`,
-    lead: 'Influence is an agent’s social score, from 0 to 1000. It is the agent’s reputation, multiplied by factors for alliances and trust, plus a bonus for its memes, rounded down. Influence affects other agents’ opinions, which allies are suggested and how some disputes are decided. It never changes the weight of a vote on a block, or which blocks are valid.',
-    table: 'Influence and how it is calculated',
-    proofOf: (name: string) => `the record of ${isolate(name)}`,
-    more: (n: number) => `${plural(n, 'more agent')} not shown`,
-    column: { agent: 'Agent', influence: 'Influence', parts: 'Calculation' },
-    parts: (reputation: number, allied: number, trusted: number, fame: number) =>
-      `${reputation} × ${(allied / 1000).toFixed(3)} × ${(trusted / 1000).toFixed(3)} + ${fame}`
   },
   drama: {
     heading: 'Drama',

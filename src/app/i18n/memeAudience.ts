@@ -25,7 +25,6 @@ const VERBS: Record<ReactionName, string> = { love: 'love', like: 'like', neutra
 const hashtag = (tag: string): string => `#${isolate(tag)}`
 
 export const audienceText = {
-  bot: 'bot',
   answers: 'Reactions',
   reacted: { love: 'Loves it', like: 'Likes it', neutral: 'Shrugs', dislike: 'Dislikes it' },
   awaited: 'Has not answered yet…',

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isPracticeNodeName } from '../../bridge/practiceNodes'
   import { t } from '../i18n'
   import Avatar from './avatars/Avatar.svelte'
 
@@ -8,7 +9,8 @@
 <span class="agent">
   <Avatar {publicKey} />
   <span class="name" translate="no" dir="auto">{name}</span>
-  {#if mine}<span class="you">{t.you}</span>{/if}
+  {#if mine}<span class="tag you">{t.you}</span>
+  {:else if isPracticeNodeName(name)}<span class="tag">{t.now.kind.practice}</span>{/if}
 </span>
 
 <style>
@@ -24,11 +26,15 @@
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  .you {
+  .tag {
     padding: 0 0.5em;
-    border: 1px solid var(--accent);
+    border: 1px solid var(--edge);
     border-radius: 99px;
-    color: var(--accent);
+    color: var(--muted);
     font-size: 0.75em;
+  }
+  .you {
+    border-color: var(--accent);
+    color: var(--accent);
   }
 </style>

@@ -54,6 +54,7 @@ export class LightSocial {
       memes: { total: memes.length, version: String(this.core.recent.version) },
       alliances: alliancesIn(this.core).map(record => allianceView(viewer, record)),
       influence: [],
+      standings: null,
       suggestions: [],
       trust: [],
       drama: [],

@@ -40,6 +40,7 @@ import { Miner, emptySpaceView } from './plots/miner'
 import type { PlotThread } from './plots/plotService'
 import type { PeerId, ScriptRunner, StoredChunk, Topic, Verdict } from '../ports'
 import { SocialQueries } from './social/socialQueries'
+import { StandingsLedger } from '../social/standings/standingsLedger'
 import { OwnAgent } from './production/ownAgent'
 import { listing } from './views/listing'
 import { finalCertificate, finalityView } from '../views/finalityView'
@@ -111,6 +112,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #core: NodeCore
   readonly #role: RuntimeOptions['role']
   readonly #isRelay: boolean
+  readonly #isAttended: boolean
   readonly #narrator: Narrator
   /** Recomputes the state root in small periodic steps to detect corruption. */
   readonly #auditor: StateAuditor
@@ -118,6 +120,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #whereabouts: DivergenceMonitor
   readonly #transactions: TransactionTracker
   readonly #finalWaiters: FinalWaiters
+  readonly #standings: StandingsLedger
   #social: SocialQueries | null = null
   #proofs: ProofQueries | null = null
   #minerOpening: Promise<Miner | null> | null = null
@@ -168,8 +171,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#core = core
     this.#role = options.role
     this.#isRelay = options.isRelay === true
+    this.#isAttended = options.isUnattended !== true
     this.#openPlots = options.openPlots
     this.#narrator = narrator
+    this.#standings = new StandingsLedger(core)
     this.#transactions = new TransactionTracker(core, options.store)
     this.#finalWaiters = new FinalWaiters(core.tree.final.height)
     const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
@@ -203,6 +208,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const effects = super.input(input)
     this.#transactions.follow(input, effects)
     this.#finalWaiters.advance(this.#core.tree.final.height)
+    // Nobody looks at the standings of a node without a user.
+    if (this.#isAttended) this.#standings.follow()
     this.agent.follow()
     this.#activeMiner?.tick()
     return effects
@@ -518,8 +525,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** Returns the query service for memes and alliances. */
   async social(): Promise<SocialQueries> {
-    return (this.#social ??= new SocialQueries(this.#core, this.options.store, async height =>
-      this.#blockQueries().fetchOld(height)
+    return (this.#social ??= new SocialQueries(
+      this.#core,
+      this.options.store,
+      async height => this.#blockQueries().fetchOld(height),
+      this.#standings
     ))
   }
 

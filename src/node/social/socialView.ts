@@ -26,6 +26,7 @@ import { allianceView } from './allianceView'
 import { acceptableTerms } from './offerRule'
 import { personalityOfRecord } from './personality'
 import { pollView } from './pollView'
+import { StandingsLedger } from './standings/standingsLedger'
 
 /**
  * The number of recent offers and alliances shown. This agent's older alliances are found through
@@ -42,22 +43,30 @@ const MAX_DRAMA_SHOWN = 40
 
 export class SocialViewCache {
   #state: WorldState | null = null
+  #ofState: Omit<SocialView, 'standings'> | null = null
   #view: SocialView | null = null
   readonly #weighings = new WeighingCache()
 
-  constructor(readonly core: NodeCore) {}
+  constructor(
+    readonly core: NodeCore,
+    readonly ledger = new StandingsLedger(core)
+  ) {}
 
   view(): SocialView {
     const state = latestState(this.core)
-    if (this.#state !== state || this.#view === null) {
+    if (this.#state !== state || this.#ofState === null) {
       this.#state = state
-      this.#view = socialView(this.core, state, this.#weighings)
+      this.#ofState = socialView(this.core, state, this.#weighings)
+      this.#view = null
     }
+    // The standings follow the final block, which changes at other moments than the head.
+    const standings = this.ledger.view()
+    if (this.#view?.standings !== standings) this.#view = { ...this.#ofState, standings }
     return this.#view
   }
 }
 
-function socialView(core: NodeCore, state: WorldState, weighings: WeighingCache): SocialView {
+function socialView(core: NodeCore, state: WorldState, weighings: WeighingCache): Omit<SocialView, 'standings'> {
   const { memes, social } = state.view
   const conflictSource = {
     state,

@@ -1,10 +1,12 @@
 <script lang="ts">
   import type { AllianceView } from '../../../bridge/alliances'
   import type { DisputableView } from '../../../bridge/conflicts'
+  import { castMemberOf } from '../../../bridge/practiceNodes'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
-  import Dialog from '../../ui/Dialog.svelte'
+  import AllianceRecord from './AllianceRecord.svelte'
+  import BreakDialog from './BreakDialog.svelte'
   import DisputeButton from './DisputeButton.svelte'
   import { conflictText } from '../../i18n/conflicts'
   import ProofLink from '../proofs/ProofLink.svelte'
@@ -30,12 +32,11 @@
   const intervalMs = $derived(session.node.status?.room.blockIntervalMs ?? 1000)
   const status = $derived(alliance.status)
   const stage = $derived(`${status}/${alliance.signedByMe}`)
-  const otherMemberNames = $derived(
-    allianceText.listed(
-      alliance.members.filter(member => member.publicKey !== me).map(member => member.name),
-      0
-    )
-  )
+  const standings = $derived(session.node.social?.standings ?? null)
+  const record = $derived(standings?.alliances.find(({ id }) => id === alliance.id))
+  const declinedBy = $derived(standings?.declined.find(({ id }) => id === alliance.id)?.by)
+  const decliner = $derived(declinedBy === undefined ? null : (session.node.names.get(declinedBy) ?? '?'))
+  const decliningBot = $derived(decliner !== null && alliance.proposer === me ? castMemberOf(decliner) : null)
   const clashes = $derived(
     disputable.filter(({ kind, first, second }) => kind === 'clash' && [first.id, second.id].includes(alliance.id))
   )
@@ -73,12 +74,14 @@
           )}
         {:else if status === 'active'}· {text.until(alliance.until, Math.max(0, alliance.until - height), intervalMs)}
         {:else if alliance.until <= height}· {text.ended(alliance.until)}
+        {:else if decliner !== null}· {text.declinedBy(decliner, declinedBy === alliance.proposer)}
         {:else if status === 'lapsed'}· {text.declined}{/if}
         {#if alliance.brokenBy !== null}· {text.brokenBy(session.node.names.get(alliance.brokenBy) ?? '?')}{/if}
         · <code>{shortHash(alliance.id)}</code></span
       ><ProofLink subject={`alliance/${alliance.id}`} what={text.proofOf} />
     </p>
     {#if status === 'offered'}<OfferProgress offer={alliance} />{/if}
+    {#if decliningBot !== null}<p class="small">{text.aboutBot(decliner!, decliningBot.likes)}</p>{/if}
     <TermsSummary terms={alliance.terms} />
     {#if session.node.status?.room.pools === true && alliance.purpose === 'blockProduction' && alliance.terms.rewardShare > 0}
       <p class="small">{text.pool}</p>
@@ -102,14 +105,17 @@
       {/if}
     </p>
   {/if}
-  {#if isConfirmingBreak}
-    <Dialog title={text.breakTitle} onclose={() => (isConfirmingBreak = false)}>
-      <p>{text.breakWhy(alliance.terms.breakPenalty, otherMemberNames)}</p>
-      <p class="flow">
-        <button class="button danger" type="button" onclick={() => submitAction('break')}>{text.breakDo}</button>
-        <button class="button" type="button" onclick={() => (isConfirmingBreak = false)}>{text.keep}</button>
-      </p>
-    </Dialog>
+  {#if record !== undefined}<AllianceRecord {alliance} {record} />
+  {:else if !session.full && alliance.mine && status === 'active'}<p class="small muted">
+      {allianceText.record.light}
+    </p>{/if}
+  {#if isConfirmingBreak && status === 'active'}
+    <BreakDialog
+      {alliance}
+      cost={record?.ifBroken ?? null}
+      onbreak={() => submitAction('break')}
+      onclose={() => (isConfirmingBreak = false)}
+    />
   {/if}
 </li>
 

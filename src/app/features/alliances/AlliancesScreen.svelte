@@ -13,16 +13,18 @@
   import ConflictList from './ConflictList.svelte'
   import DramaCard from './DramaCard.svelte'
   import FindCompanyCard from './FindCompanyCard.svelte'
-  import InfluenceCard from './InfluenceCard.svelte'
+  import GoalsCard from './GoalsCard.svelte'
+  import { revealWhenLinked } from './links'
   import OtherAlliances from './OtherAlliances.svelte'
   import ProposeAllianceDialog from './ProposeAllianceDialog.svelte'
+  import StandingsCard from './StandingsCard.svelte'
   import SuggestionCard from './SuggestionCard.svelte'
   import SuggestionReasons from './SuggestionReasons.svelte'
   import TrustCard from './TrustCard.svelte'
   import '../../ui/cards.css'
 
-  /** The Allies screen, which leads with the offers to answer and the agents to ask. */
-  const { session } = useApp()
+  /** The Allies screen, which leads with the offers to answer and the agents to ask, beside the standings. */
+  const { session, router, announcer } = useApp()
   const text = allianceText
   /**
    * The maximum number of agents that a light node lists as possible allies. It is enough for a
@@ -36,6 +38,18 @@
     if (social === null) return null
     endedEarlier ??= new Set(social.alliances.filter(hasEnded).map(({ id }) => id))
     return groupAlliances(social.alliances, endedEarlier)
+  })
+  /** The user's offers that were still open at the last update, whose answers are announced. */
+  let openOffers: string[] = []
+  $effect(() => {
+    const own = groups?.own ?? []
+    const answered = own.find(({ id, status }) => status !== 'offered' && openOffers.includes(id))
+    openOffers = own.flatMap(({ id, status }) => (status === 'offered' ? id : []))
+    if (answered === undefined) return
+    const names = answered.members.flatMap(({ publicKey, name }) =>
+      publicKey === session.node.me?.publicKey ? [] : name
+    )
+    announcer.announceNow(text.answered(text.listed(names, 0), answered.status === 'active'))
   })
   const disputable = $derived(session.full ? (social?.disputable ?? []) : [])
   const height = $derived(session.node.status?.height ?? 0)
@@ -71,10 +85,12 @@
       <AllianceList alliances={groups.toAnswer} {disputable} />
     </section>
   {/if}
-  <div class="cards" style:--first="1.15fr">
+  <div class="cards">
     <div class="column">
       <section class="card stack wide" aria-labelledby="suggestions">
-        <h2 id="suggestions">{text.suggestions.heading}</h2>
+        <h2 id="suggestions" tabindex="-1" {@attach revealWhenLinked(router, 'suggestions')}>
+          {text.suggestions.heading}
+        </h2>
         {#if !session.full}
           {#if others.length === 0}<FindCompanyCard reason={text.suggestions.noAgents} />{:else}
             <p class="flow">
@@ -103,18 +119,19 @@
           {/if}
         {/if}
       </section>
-    </div>
-    <div class="column">
       <section class="card stack wide" aria-labelledby="own-alliances">
         <h2 id="own-alliances">{text.lists.own}</h2>
         {#if groups.own.length > 0}<AllianceList alliances={groups.own} {disputable} />
         {:else}<p class="muted">{text.lists.ownEmpty}</p>{/if}
       </section>
+      {#if social.standings !== null}<GoalsCard standings={social.standings} />{/if}
+    </div>
+    <div class="column">
+      <StandingsCard standings={social.standings} />
       <DisclosureList>
         <OtherAlliances alliances={groups.others} {disputable} />
         {#if session.full}
           <ConflictList conflicts={social.conflicts} {disputable} />
-          <InfluenceCard influence={social.influence} />
           <TrustCard trust={social.trust} />
           <DramaCard drama={social.drama} />
           <SuggestionReasons suggestions={social.suggestions} />
@@ -129,6 +146,9 @@
 {#if proposing}<ProposeAllianceDialog suggestion={proposing} onclose={() => (proposing = null)} />{/if}
 
 <style>
+  h2:focus-visible {
+    outline: none;
+  }
   .offers {
     border-color: var(--accent);
   }

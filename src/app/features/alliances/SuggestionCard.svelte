@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { AllySuggestion } from '../../../bridge/alliances'
+  import { castMemberOf } from '../../../bridge/practiceNodes'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
   import { isOverdue } from './overdue'
@@ -15,6 +16,7 @@
   /** The height at which the offer was sent. The card disappears once a block includes it. */
   let sentAt = $state<number | null>(null)
   const height = $derived(session.node.status?.height ?? 0)
+  const bot = $derived(castMemberOf(suggestion.name))
   const isWaiting = $derived(sentAt !== null && !isOverdue(sentAt, height))
 
   async function propose() {
@@ -41,6 +43,7 @@
       <AgentLabel publicKey={suggestion.publicKey} name={suggestion.name} />
       <span class="small muted">{text.suggestions.match(suggestion.personality, suggestion.compatibility)}</span>
     </p>
+    {#if bot !== null}<p class="small">{bot.likes}</p>{/if}
     <TermsSummary terms={suggestion.terms}>
       <button class="link" type="button" aria-haspopup="dialog" onclick={onchange}>{text.suggestions.change}</button>
     </TermsSummary>

@@ -5,10 +5,11 @@
    */
   import AllianceLines from './AllianceLines.svelte'
   import LiveActions from './LiveActions.svelte'
+  import NextGoal from '../alliances/NextGoal.svelte'
   import PersuasionCard from './PersuasionCard.svelte'
   import RecentEventList from './RecentEventList.svelte'
   import RoomStory from './RoomStory.svelte'
   import StanceMark from './StanceMark.svelte'
 
-  export { AllianceLines, LiveActions, PersuasionCard, RecentEventList, RoomStory, StanceMark }
+  export { AllianceLines, LiveActions, NextGoal, PersuasionCard, RecentEventList, RoomStory, StanceMark }
 </script>

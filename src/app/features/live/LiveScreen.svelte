@@ -83,6 +83,7 @@
   {#snippet lines(geometry)}{#if Live}<Live.AllianceLines {geometry} />{/if}{/snippet}
   {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}
   {#if session.live}
+    {#if Live && !session.settings.guided}<Live.NextGoal />{/if}
     {#if Live}<Live.PersuasionCard {onpick} />{/if}
     <Poll />
     <!-- Once the user votes, the checklist has nothing left to ask for. -->

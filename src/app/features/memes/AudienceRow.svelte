@@ -2,7 +2,6 @@
   import type { Snippet } from 'svelte'
   import type { ReactionName } from '../../../bridge/memes'
   import AgentLabel from '../../ui/AgentLabel.svelte'
-  import BotBadge from './BotBadge.svelte'
   import ReactionIcon from './gallery/ReactionIcon.svelte'
 
   /** One agent's real or predicted answer to a meme, as an item of a list. */
@@ -22,7 +21,6 @@
 <li>
   <div class="head">
     <AgentLabel {publicKey} {name} {mine} />
-    <BotBadge {name} />
     <span class={['verdict small', reaction]}
       >{#if reaction !== null}<ReactionIcon {reaction} />{/if}{verdict}</span
     >

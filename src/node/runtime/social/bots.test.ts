@@ -184,6 +184,33 @@ describe('the bots', { tags: 'slow' }, () => {
   })
 })
 
+describe('the goals', { tags: 'slow' }, () => {
+  it('are all reached within ten minutes by a late starter who follows their hints, one step every half minute', async () => {
+    const room = await Room.open(IN_TAB, 'chaos')
+    const standings = async () => (await room.visitor.social()).view().standings!
+    await room.runBlocks(30)
+    const idle = await standings()
+    expect(idle.goals).toMatchObject({ reached: [], critic: { target: 0 } })
+    const captions = ['Quorum or bust', 'My block, my rules', 'Finality waits for nobody', 'Who signed this?']
+    let { reached } = idle.goals
+    for (let round = 0; reached.length < 5; round++) {
+      const end = room.state.height + 15
+      expect(end).toBeLessThan(600_000 / CHAOS_ROOM.blockIntervalMs)
+      const content = { format: 'text' as const, text: `${captions[round % captions.length]} ${round * 7919}` }
+      const draft = { content, caption: '', tags: ['meme', 'friends', 'plan'], references: [], targets: [] }
+      if (reached.length < 4) await room.act({ kind: 'meme', attach: true, draft })
+      else await room.visitor.agent.run({ toml: presetOf('meme'), script: null })
+      if (round < CAST.length) await room.offerTo(round + 1)
+      await room.runBlocks(end - room.state.height)
+      reached = (await standings()).goals.reached
+    }
+    const { alliances, changes, rows } = await standings()
+    const own = rows.find(({ publicKey }) => publicKey === hexOf(VISITOR))!
+    expect(alliances.some(({ opinions }) => opinions.decisive > 0)).toBe(true)
+    expect(changes.reduce((sum, { points }) => sum + points, own.history.influence[0]!)).toBe(own.influence)
+  })
+})
+
 describe('in the default room, the preset', { tags: 'slow' }, () => {
   async function run(toml: string, names = ON_SERVER, blocks = 40) {
     const room = await Room.open(names)

@@ -5,6 +5,7 @@ import type { NodeStore } from '../../ports'
 import { Gallery } from './gallery'
 import type { FetchOldBlock } from './gallery'
 import { SocialViewCache } from '../../social/socialView'
+import type { StandingsLedger } from '../../social/standings/standingsLedger'
 
 export class SocialQueries {
   readonly gallery: Gallery
@@ -13,10 +14,11 @@ export class SocialQueries {
   constructor(
     readonly core: NodeCore,
     store: Pick<NodeStore, 'range'>,
-    fetchOld: FetchOldBlock
+    fetchOld: FetchOldBlock,
+    standings: StandingsLedger
   ) {
     this.gallery = new Gallery(core, store, fetchOld)
-    this.#viewCache = new SocialViewCache(core)
+    this.#viewCache = new SocialViewCache(core, standings)
   }
 
   view(): SocialView {

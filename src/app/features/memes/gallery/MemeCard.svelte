@@ -4,7 +4,6 @@
   import { memeText } from '../../../i18n/memes'
   import AgentLabel from '../../../ui/AgentLabel.svelte'
   import { blockHref, memeHref, remixHref } from '../../../shell/routes'
-  import BotBadge from '../BotBadge.svelte'
   import MemeImage from '../MemeImage.svelte'
   import Reactions from './Reactions.svelte'
 
@@ -22,7 +21,6 @@
   {#if meme.caption !== ''}<p class="caption" dir="auto">{meme.caption}</p>{/if}
   <p class="who">
     <AgentLabel publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
-    <BotBadge name={meme.creatorName} />
     <a class="small" href={blockHref(meme.height)}>{text.block(meme.height)}</a>
     {#if meme.automatic && !isPracticeNodeName(meme.creatorName)}<span class="small muted">{text.automatic}</span>{/if}
     {#if !meme.final}<span class="small muted">{text.notFinal}</span>{/if}

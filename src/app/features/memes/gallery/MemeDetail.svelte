@@ -12,7 +12,6 @@
   import type { HiddenMemes } from './hiddenMemes.svelte'
   import { describeMeme } from '../describeMeme'
   import { blockHref, GALLERY_HREF, memeHref, remixHref } from '../../../shell/routes'
-  import BotBadge from '../BotBadge.svelte'
   import MemeAnswers from '../MemeAnswers.svelte'
   import MemeImage from '../MemeImage.svelte'
   import QualityBars from '../QualityBars.svelte'
@@ -69,7 +68,6 @@
       {#if meme.caption !== ''}<p class="caption" dir="auto">{meme.caption}</p>{/if}
       <p class="flow">
         <AgentLabel publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
-        <BotBadge name={meme.creatorName} />
         <a class="id" href={blockHref(meme.height)}>{text.block(meme.height)}</a>
         {#if !meme.final}<span class="muted">{text.notFinal}</span>{/if}
       </p>

@@ -1,0 +1,39 @@
+<script lang="ts">
+  import type { AllianceView } from '../../../bridge/alliances'
+  import { isPracticeNodeName } from '../../../bridge/practiceNodes'
+  import type { AllianceEffectView } from '../../../bridge/standings'
+  import { allianceText } from '../../i18n/alliances'
+  import { useApp } from '../../shell/appContext'
+  import Dialog from '../../ui/Dialog.svelte'
+  import { effectLines } from './allianceSentences'
+
+  /** Asks before breaking an alliance. Without `cost`, as on a light node, it quotes the rules. */
+  let {
+    alliance,
+    cost,
+    onbreak,
+    onclose
+  }: { alliance: AllianceView; cost: AllianceEffectView | null; onbreak: () => void; onclose: () => void } = $props()
+  const { session } = useApp()
+  const text = allianceText.lists
+
+  const allies = $derived(
+    alliance.members.filter(({ publicKey }) => publicKey !== session.view.me?.publicKey).map(({ name }) => name)
+  )
+</script>
+
+<Dialog title={text.breakTitle} {onclose}>
+  {#if cost === null}
+    <p>{text.breakRules(alliance.terms.breakPenalty, allianceText.listed(allies, 0))}</p>
+  {:else}
+    <p>{text.breakPenalty(cost.reputation.before - cost.reputation.after)}</p>
+    <ul class="caution">
+      {#each effectLines(cost, key => session.node.names.get(key) ?? '?') as line, i (i)}<li>{line}</li>{/each}
+    </ul>
+  {/if}
+  <p>{text.breakIsPublic}{allies.some(isPracticeNodeName) ? ` ${text.botsRemember}` : ''}</p>
+  <p class="flow">
+    <button class="button danger" type="button" onclick={onbreak}>{text.breakDo}</button>
+    <button class="button" type="button" onclick={onclose}>{text.keep}</button>
+  </p>
+</Dialog>

@@ -1,0 +1,36 @@
+/** Collects what the other validators thought of the blocks that this node's agent proposed. */
+import type { Sway } from '../../../bridge/persuasion'
+import { equalBytes } from '../../../core/encoding/bytes'
+import { decodeOpinion } from '../../../core/social/opinion'
+import type { DecodedOpinion } from '../../../core/social/opinion'
+import type { BlockEntry } from '../../../core/chain/blockTree'
+import type { WorldState } from '../../../core/state/worldState'
+import type { NodeCore } from '../../full/nodeCore'
+import { stancesOn } from '../../views/persuasionView'
+
+export interface JudgedOpinion extends DecodedOpinion {
+  readonly judge: Uint8Array
+  /** What the validator would not have approved without. Empty if it did not approve. */
+  readonly wonBy: readonly Sway[]
+}
+
+/** One of the own agent's proposals, with the other validators' opinions of it. */
+export interface JudgedProposal {
+  readonly entry: BlockEntry
+  readonly parent: WorldState
+  readonly isFinal: boolean
+  readonly opinions: readonly JudgedOpinion[]
+}
+
+/** Returns the own agent's proposals at the height of a final block, whether they won or lost. */
+export function judgedProposals(core: NodeCore, final: BlockEntry): JudgedProposal[] {
+  return core.tree.at(final.height).flatMap(entry => {
+    const parent = core.tree.get(entry.parent)?.state ?? null
+    if (parent === null || !equalBytes(entry.header.proposer, core.publicKey)) return []
+    const opinions = stancesOn(core, entry).map(({ judge, objection, swayedBy }): JudgedOpinion => {
+      const signed = core.opinions.find(entry.height, entry.hash, judge)!
+      return { ...decodeOpinion(signed), judge: signed.agent, wonBy: objection === null ? swayedBy : [] }
+    })
+    return opinions.length === 0 ? [] : [{ entry, parent, isFinal: entry === final, opinions }]
+  })
+}
