@@ -50,7 +50,7 @@ export interface InfluenceStep {
   readonly after: Measurement
 }
 
-export function measure(state: StateReader, place: number, height: number): Measurement {
+function measure(state: StateReader, place: number, height: number): Measurement {
   const record = state.agentAt(place)
   const incoming = incomingTrust(state, place, height)
   const alliances = activeAlliances(state, record)
