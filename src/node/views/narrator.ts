@@ -250,7 +250,10 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'state-sync':
       return describeStateSync(event)
     case 'abstained':
-      return describeAbstention(event)
+      // A block can become final while this node's vote for it is being stored. Nothing is lost then.
+      return event.code === 'below-watermark' && event.height <= core.tree.final.height
+        ? null
+        : describeAbstention(event)
     case 'refused-block':
       return {
         kind: 'warning',
