@@ -8,7 +8,7 @@ import type { OtherAgent, SocialMoment } from './view'
 
 const [giggle, diva, baron] = CAST as [CastMember, CastMember, CastMember]
 const key = (digit: string): string => digit.repeat(64)
-const keys = (digits: string): Set<string> => new Set([...digits].map(key))
+const keys = (digits: string): Set<string> => new Set(digits.split('').map(key))
 /** Agents 1 and 2 are bots, and agent 3 is a person. */
 const agentsWith = (person: Partial<OtherAgent>): OtherAgent[] => [
   otherAgent('1', 'memetic', { influence: 500 }),
@@ -45,9 +45,9 @@ const intentsOf = (given: BotSituation, ...due: string[]) =>
 
 describe('a bot', () => {
   it('reacts to a person’s meme before newer memes of bots, and ignores old ones', () => {
-    const memes = [...'abcd'].map(id => seenMeme(id, '1', { height: 100 }))
+    const memes = ['a', 'b', 'c', 'd'].map(id => seenMeme(id, '1', { height: 100 }))
     memes.push(seenMeme('e', '3', { height: 99 }), seenMeme('f', '3', { height: 1 }))
-    expect(intentsOf(situation(diva, { memes }))).toMatchObject([...'eabc'].map(id => ({ meme: key(id) })))
+    expect(intentsOf(situation(diva, { memes }))).toMatchObject(['e', 'a', 'b', 'c'].map(id => ({ meme: key(id) })))
   })
 
   it('pauses between memes, for longer in a crowd, and attaches them only where opinions count', () => {

@@ -14,7 +14,10 @@ export const FIND_ALLY_HREF = '#/alliances?open=suggestions'
 export const revealWhenLinked =
   (router: Router, ...ids: string[]): Attachment<HTMLElement> =>
   heading => {
-    const isLinked = () => ids.includes(new URLSearchParams(repairHash(location.hash).query).get('open') ?? '')
+    // Reading the route makes the attachment run again after each navigation.
+    const isLinked = () =>
+      router.route.screen === 'alliances' &&
+      ids.includes(new URLSearchParams(repairHash(location.hash).query).get('open') ?? '')
     const reveal = () => {
       heading.focus({ preventScroll: true })
       heading.closest('section')?.scrollIntoView({ block: 'start' })
@@ -23,7 +26,6 @@ export const revealWhenLinked =
     const revealAgain = ({ target }: MouseEvent) => {
       if (target instanceof Element && target.closest('a')?.href === location.href && isLinked()) reveal()
     }
-    void router.route
     // Wait until the router has scrolled to the top and focused the screen's heading.
     const frame = isLinked() ? requestAnimationFrame(reveal) : 0
     document.addEventListener('click', revealAgain)

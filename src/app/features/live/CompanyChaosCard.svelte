@@ -5,7 +5,7 @@
 
   /** Tells a visitor in the chaos room how to win its bots over, and leads back to the previous room. */
   const { session } = useApp()
-  /** In a single column the list starts closed, so that the ring stays in view. */
+  /** In a single column the list starts closed, so that the room's story stays near. */
   const isWide = matchMedia('(min-width: 960px)').matches
   const leave = async () => (await import('../testnet/testnet.svelte')).openChaosRoom(session).leave()
 </script>
@@ -29,10 +29,11 @@
 
 <style>
   section {
-    display: grid;
-    max-width: 36.5rem;
-    margin-top: var(--gap-3);
-    gap: var(--gap-2);
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--gap-2) var(--gap-4);
     padding: var(--gap-3) var(--gap-4);
     border: 1px solid var(--accent);
     border-radius: var(--radius);

@@ -85,12 +85,12 @@
   {#if session.live}
     {#if Live && !session.settings.guided}<Live.NextGoal />{/if}
     {#if Live}<Live.PersuasionCard {onpick} />{/if}
+    <!-- The chaos room's card stays, so above the ring it would push the game out of view. -->
+    {#if session.settings.isInChaosRoom}{@render company()}{/if}
     <Poll />
     <!-- Once the user votes, the checklist has nothing left to ask for. -->
     {#if !view.status?.validator}{@render firstSteps()}{/if}
     {#if Live}<Live.RoomStory {onpick} />{/if}
-    <!-- The chaos room's card stays, so above the ring it would push the game out of view. -->
-    {#if session.settings.isInChaosRoom}{@render company()}{/if}
     {#if view.status?.validator}{@render firstSteps()}{/if}
   {/if}
 </RoomOverview>

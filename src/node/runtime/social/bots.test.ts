@@ -56,7 +56,9 @@ class Room {
       founders: names.map((name, index) => ({ publicKey: keyOf(index), name })),
       plots: family === 'spacetime' ? names.map((_, index) => foundersPlot(keyOf(index), RULES_VERSION)) : []
     })
-    onTestFinished(async () => void (await Promise.all(room.nodes.map(node => node.stop()))))
+    onTestFinished(async () => {
+      await Promise.all(room.nodes.map(node => node.stop()))
+    })
     for (const [index, name] of names.entries()) {
       const node = await NodeRuntime.open({
         store: new MemoryStore(),
