@@ -15,6 +15,8 @@ import type { ValidatorVotes } from './blockVotes'
 import type { Hex } from './hex'
 import type { PersuasionView } from './persuasion'
 
+export type { Restraint } from '../agent/social/status'
+
 export type { Hex } from './hex'
 
 /**

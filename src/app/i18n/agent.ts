@@ -1,10 +1,9 @@
 /** Text for the Agent screen. */
 import type { ExampleName, PresetName } from '../../agent/config/presets'
 import type { Effect } from '../../agent/config/schema'
-import type { Restraint } from '../../agent/social/status'
 import type { AllianceView } from '../../bridge/alliances'
 import type { MemeView } from '../../bridge/memes'
-import type { AttemptOutcome, AttemptStep, DryRunRow } from '../../bridge/views'
+import type { AttemptOutcome, AttemptStep, DryRunRow, Restraint } from '../../bridge/views'
 import { isolate } from '../../core/text/direction'
 import { byteSize, interval, percent } from '../ui/format'
 import type { Practice } from '../features/agent/bestPractices'

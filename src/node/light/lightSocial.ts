@@ -166,6 +166,7 @@ export class LightSocial {
   #react(meme: MemeView | undefined, kind: number, sender: Uint8Array, height: number): void {
     const reaction = nameOfReaction(kind)
     if (meme === undefined || reaction === null) return
+    if (meme.reactedBy.some(({ publicKey }) => publicKey === cachedHex(sender))) return
     meme.reactions[reaction]++
     const name = lightNameOf(this.core, sender)
     meme.reactedBy.push({ publicKey: cachedHex(sender), name, reaction, height, remark: null })

@@ -99,9 +99,12 @@ export function memeView(core: NodeCore, record: MemeRecord, published: Publishe
   const counts: Record<ReactionName, number> = { love: 0, like: 0, neutral: 0, dislike: 0 }
   let mine: ReactionName | null = null
   const reactedBy: MemeView['reactedBy'] = []
+  // One block can record several reactions of an agent (see Known weaknesses in PROTOCOL.md).
+  const reactors = new Set<number>()
   for (const { agent, kind, height } of reactions) {
     const reaction = nameOfReaction(kind)
-    if (reaction === null) continue
+    if (reaction === null || reactors.has(agent)) continue
+    reactors.add(agent)
     counts[reaction]++
     if (agent === me) mine = reaction
     const reactor = state.agentAt(agent)

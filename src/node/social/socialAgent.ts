@@ -11,14 +11,15 @@ import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
 import { equalBytes, cachedHex, toHex, utf8 } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
+import { decode } from '../../core/encoding/codec'
 import { taggedHash } from '../../core/crypto/hash'
 import { MAX_MEMES } from '../../core/limits'
 import { nameFromBytes } from '../../core/names'
-import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED, VERDICT_APPROVE } from '../../core/schema'
+import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED, ReactPayload, VERDICT_APPROVE } from '../../core/schema'
 import type { AgentRecord, AllianceRecord } from '../../core/schema'
 import { influenceAt, REACTIONS, recentMemes } from '../../core/state/memes'
 import { incomingTrust, influenceOf, trustIn } from '../../core/state/trust'
-import { TX_MEME } from '../../core/transactions/dispatcher'
+import { TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
 import type { WorldState } from '../../core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 import { payloadOfDraft } from './memeContent'
@@ -180,7 +181,16 @@ function alliancesOf(core: NodeCore, state: WorldState): SeenAlliance[] {
   })
 }
 
+/** Returns the ids of the memes to which this node has sent a reaction that is not final yet. */
+function pendingReactions({ mempool, publicKey }: NodeCore): string[] {
+  return mempool.of(publicKey).flatMap(({ kind, payload }) => {
+    const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
+    return reaction?.ok === true ? [toHex(reaction.value.meme)] : []
+  })
+}
+
 function memesOf(core: NodeCore, state: WorldState, me: number): SeenMeme[] {
+  const pending = pendingReactions(core)
   const seen: SeenMeme[] = []
   for (const record of recentMemes(state)) {
     if (seen.length >= MAX_OBSERVED_MEMES) break
@@ -194,7 +204,7 @@ function memesOf(core: NodeCore, state: WorldState, me: number): SeenMeme[] {
       height: record.height,
       ...memeFactsOf(record, core.publicKey),
       reactions: { love: count('love'), like: count('like'), neutral: count('neutral'), dislike: count('dislike') },
-      answered: reactions.some(({ agent }) => agent === me)
+      answered: reactions.some(({ agent }) => agent === me) || pending.includes(toHex(record.id))
     })
   }
   return seen

@@ -1,6 +1,5 @@
 /** Connects the agent code of a real node to a simulated node. */
-import type { Result } from '../../bridge/api'
-import type { TransactionIntent } from '../../bridge/intents'
+import type { Result, TransactionIntent } from '../../bridge/api'
 import type { ScriptRunner } from '../../node/ports'
 import type { AgentHost } from '../../node/runtime/production/agentRunner'
 import { parseIntent, requesterOf } from '../../node/transactions/intents'

@@ -19,6 +19,8 @@ import { TEST_TIME } from '../../../core/testing/network'
 import { createNodeFastVerifier, nodeFastSign } from '../../../platform/crypto/nodeFast'
 import { MemoryStore } from '../../../platform/memoryStore'
 import { foundersPlot } from '../../production/foundersPlot'
+import { memeView } from '../../social/memeView'
+import { socialMomentOf } from '../../social/socialAgent'
 import { personalityOfRecord } from '../../social/personality'
 import { Hub, TestClock } from '../../testing/inMemoryPorts'
 import { NodeRuntime } from '../nodeRuntime'
@@ -147,6 +149,21 @@ describe('the bots', { tags: 'slow' }, () => {
       )
     }
   )
+
+  it('react once while a reaction is pending, and a repeated one is listed once', async () => {
+    const room = await Room.open(IN_TAB)
+    await room.runBlocks(12)
+    const { core } = room.visitor.agent.host
+    const observe = () => socialMomentOf(core, core.head(), room.state, room.state.agentAt(VISITOR)).memes
+    const { id, answered } = observe()[0]!
+    expect(answered).toBe(false)
+    for (const reaction of ['love', 'like'] as const) await room.visitor.submit({ kind: 'react', meme: id, reaction })
+    expect(observe()[0]).toMatchObject({ id, answered: true })
+    await room.runBlocks(3)
+    const meme = [...recentMemes(room.state)].find(record => toHex(record.id) === id)!
+    const { reactedBy } = memeView(core, meme, { content: null, caption: '' })
+    expect(reactedBy.filter(({ publicKey }) => publicKey === hexOf(VISITOR))).toMatchObject([{ reaction: 'love' }])
+  })
 
   it('answer in character, and remember a broken alliance', async () => {
     const room = await Room.open(IN_TAB)
