@@ -2,12 +2,11 @@
  * Computes a block's audit trail, the state changes made by each step of its execution. The trail
  * is never stored, because it can be derived from the block and its parent state.
  */
-import { assert } from '../result'
 import type { Transaction } from '../schema'
 import { beginBlock } from '../state/blockStart'
 import { changesBetween } from '../state/stateDiff'
 import type { Change } from '../state/stateDiff'
-import { applyTransaction, checkTransaction } from '../transactions/dispatcher'
+import { applyTransaction } from '../transactions/dispatcher'
 import type { WorldState } from '../state/worldState'
 import type { ChainRules } from './execute'
 
@@ -42,8 +41,9 @@ export function auditBlock(
   const edit = beginBlock(parent, parentHash)
   step('start', null, edit.preview())
   const context = { state: edit, height: parent.height + 1, genesis: rules.genesis, networkId: rules.networkId }
+  // The transactions are not checked again. A preview makes a block's own reactions visible to the
+  // check, which would then reject a repeated reaction that execution accepted.
   for (const transaction of transactions) {
-    assert(checkTransaction(context, transaction) === null, 'an executed block must contain only valid transactions')
     applyTransaction(context, transaction)
     step('transaction', transaction, edit.preview())
   }

@@ -105,9 +105,14 @@ export function memeAt(state: StateReader, position: number): MemeRecord {
   return state.view.memes.records.getReadonly(position).toValue()
 }
 
+/** Within a block, the result lacks that block's reactions. The rules of stored chains rely on this. */
 export function influenceAt(state: StateReader, position: number): MemeInfluence {
   return state.view.social.memeInfluence.getReadonly(position).toValue()
 }
+
+/** Whether a meme has the maximum number of reactions, including those of the current block. */
+export const areReactionsClosed = (state: StateReader, position: number): boolean =>
+  state.view.social.memeInfluence.getReadonly(position).reactions.length >= MAX_REACTIONS
 
 /** Yields the memes that are still in the ring buffer, newest first. */
 export function* recentMemes(state: StateReader): Iterable<MemeRecord> {
@@ -232,7 +237,7 @@ function recordReference(edit: StateEdit, creator: Uint8Array, reference: Uint8A
   assert(author !== null, 'the creator of a meme must be registered')
   if (position === null || equalBytes(memeAt(edit, position).creator, creator)) return
   const { reactions } = influenceAt(edit, position)
-  if (reactions.length < MAX_REACTIONS && !reactions.some(({ agent }) => agent === author))
+  if (!areReactionsClosed(edit, position) && !reactions.some(({ agent }) => agent === author))
     react(edit, creator, position, REACTION_REFERENCE, height)
 }
 

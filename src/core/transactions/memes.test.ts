@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { auditBlock } from '../chain/audit'
 import { toHex, utf8 } from '../encoding/bytes'
 import { MAX_DRAMA_EVENTS, MAX_REACTIONS } from '../limits'
 import type { DramaEvent } from '../schema'
@@ -176,6 +177,32 @@ describe('memes', () => {
     for (let who = 1; who <= MAX_REACTIONS; who++) room.submit(room.react(who, idOf('popular'), LIKE))
     room.mine()
     expect(room.rejectionCode(room.react(MAX_REACTIONS + 1, idOf('popular'), LIKE))).toBe('reactions-closed')
+  })
+
+  it('keeps to that limit when the last reactions and a reference share a block', () => {
+    const room = new Room(MAX_REACTIONS + 3)
+    const id = idOf('popular')
+    room.submit(room.meme(0, 'popular')).mine()
+    for (let who = 1; who < MAX_REACTIONS; who++) room.submit(room.react(who, id, LIKE))
+    room.mine()
+    room.submit(
+      room.react(MAX_REACTIONS, id, LIKE),
+      room.react(MAX_REACTIONS + 1, id, LIKE),
+      room.meme(MAX_REACTIONS + 2, 'a reply', { references: [id] })
+    )
+    room.mine()
+    expect(influenceAt(room.state, positionOf(room, 'popular')).reactions).toHaveLength(MAX_REACTIONS)
+    expect(memePosition(room.state, idOf('a reply'))).not.toBeNull()
+  })
+
+  it('accepts and audits a block in which one agent reacts twice, as stored chains may contain one', () => {
+    const room = new Room(4)
+    room.submit(room.meme(0, 'popular')).mine()
+    const { state, hashBytes } = room.tip
+    room.submit(room.react(1, idOf('popular'), LIKE))
+    room.submit(room.react(1, idOf('popular'), LOVE)).mine()
+    expect(influenceAt(room.state, positionOf(room, 'popular')).reactions).toHaveLength(2)
+    expect(auditBlock(room.network.rules, state!, hashBytes, room.tip.transactions!, room.state)).toHaveLength(4)
   })
 })
 

@@ -6,6 +6,7 @@ import { assert } from '../result'
 import { MemePayload, ReactPayload } from '../schema'
 import { isValidText } from '../encoding/text'
 import {
+  areReactionsClosed,
   FORMAT_REMIX,
   influenceAt,
   MEME_FORMATS,
@@ -78,7 +79,7 @@ export const reaction: Rule<PayloadOf<typeof ReactPayload>> = {
     const { reactions } = influenceAt(state, position)
     const senderPosition = state.positionOf(transaction.sender)
     if (reactions.some(({ agent }) => agent === senderPosition)) return reject('already-reacted')
-    return reactions.length >= MAX_REACTIONS
+    return areReactionsClosed(state, position)
       ? reject('reactions-closed', `this meme already has the maximum of ${MAX_REACTIONS} reactions`)
       : null
   },
