@@ -35,7 +35,7 @@ export const storyText = {
 
   bot: {
     personality: 'Character',
-    likes: 'To win it over',
+    likes: 'Its taste',
     feeling: 'About you',
     feelings: {
       hostile: 'It deeply distrusts you.',

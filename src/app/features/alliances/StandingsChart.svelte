@@ -19,8 +19,11 @@
   const text = standingsText.chart
   const id = $props.id()
 
+  /** The room around the plot for the axes and the names, in pixels. */
   const MARGIN = { top: 12, right: 104, bottom: 26, left: 36 }
+  /** The height of the whole chart, in pixels. */
   const HEIGHT = 210
+  /** The least distance between two names, so that they do not overlap. */
   const LABEL_GAP_PX = 19
   /** The least range of the axis, so that a small change does not look like a large one. */
   const MIN_SPAN = { influence: 100, blocks: 4, rewards: 4000 }
@@ -76,7 +79,7 @@
       .join('')
   function colourOf({ publicKey }: StandingView): string {
     const { deep, fill } = session.node.avatarOf(publicKey)
-    return publicKey === me ? 'var(--text)' : `light-dark(${deep}, ${fill})`
+    return publicKey === me ? 'var(--text)' : `color-mix(in srgb, ${deep} 60%, ${fill})`
   }
 </script>
 
