@@ -5,6 +5,7 @@ import { toHex, utf8 } from '../encoding/bytes'
 import { MAX_DRAMA_EVENTS, MAX_REACTIONS } from '../limits'
 import type { DramaEvent } from '../schema'
 import { encodeContent, FORMAT_DRAWN, FORMAT_REMIX, LAYER_STROKE, LAYER_TEXT } from '../social/memeRecipe'
+import { makeBlock } from '../testing/network'
 import { Room } from '../testing/room'
 import { dramaName, foldDrama, recentDrama, recordDrama } from '../state/drama'
 import { impactOf, influenceAt, memeAt, memeId, memePosition } from '../state/memes'
@@ -185,12 +186,10 @@ describe('memes', () => {
     room.submit(room.meme(0, 'popular')).mine()
     for (let who = 1; who < MAX_REACTIONS; who++) room.submit(room.react(who, id, LIKE))
     room.mine()
-    room.submit(
-      room.react(MAX_REACTIONS, id, LIKE),
-      room.react(MAX_REACTIONS + 1, id, LIKE),
-      room.meme(MAX_REACTIONS + 2, 'a reply', { references: [id] })
-    )
-    room.mine()
+    const last = room.react(MAX_REACTIONS, id, LIKE)
+    const transactions = [last, room.react(MAX_REACTIONS + 1, id, LIKE)]
+    expect(makeBlock(room.network, room.tip, { transactions }).transactions).toEqual([last])
+    room.submit(last, room.meme(MAX_REACTIONS + 2, 'a reply', { references: [id] })).mine()
     expect(influenceAt(room.state, positionOf(room, 'popular')).reactions).toHaveLength(MAX_REACTIONS)
     expect(memePosition(room.state, idOf('a reply'))).not.toBeNull()
   })
