@@ -55,7 +55,8 @@ export class KeyIndex {
    */
   forget(key: Uint8Array, position: number): void {
     const hex = toHex(key)
-    const remaining = (this.#positions.get(hex) ?? []).filter(other => other !== position)
+    const remaining = this.#positions.get(hex)?.filter(other => other !== position)
+    if (remaining === undefined) return
     if (remaining.length > 0) {
       this.#positions.set(hex, remaining)
       return
