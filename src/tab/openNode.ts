@@ -180,6 +180,7 @@ export async function openNode(
             role: options.role,
             renewsRules: true,
             isUnattended: options.isUnattended === true,
+            keepsStandings: options.isUnattended !== true,
             onInput: (...args) => arrivals.log?.record(...args),
             openScripts: async () => openScripts(),
             openPlots: async onlyIfStored => openPlots(publicKeyOf(identity.secretKey), onlyIfStored)

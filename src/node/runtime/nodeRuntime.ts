@@ -89,6 +89,8 @@ export interface RuntimeOptions extends LiveOptions, CoreOptions {
   isRelay?: boolean
   /** Set for a node without a user, which then answers alliance offers and may play a bot. */
   isUnattended?: boolean
+  /** Set for a node with a screen, which records the standings of every block as it becomes final. */
+  keepsStandings?: boolean
   /** Opens a sandbox for user scripts. If omitted, this node runs no scripts. */
   openScripts?: () => Promise<ScriptRunner>
   /**
@@ -112,7 +114,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #core: NodeCore
   readonly #role: RuntimeOptions['role']
   readonly #isRelay: boolean
-  readonly #isAttended: boolean
+  readonly #keepsStandings: boolean
   readonly #narrator: Narrator
   /** Recomputes the state root in small periodic steps to detect corruption. */
   readonly #auditor: StateAuditor
@@ -171,7 +173,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#core = core
     this.#role = options.role
     this.#isRelay = options.isRelay === true
-    this.#isAttended = options.isUnattended !== true
+    this.#keepsStandings = options.keepsStandings === true
     this.#openPlots = options.openPlots
     this.#narrator = narrator
     this.#standings = new StandingsLedger(core)
@@ -208,9 +210,13 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const effects = super.input(input)
     this.#transactions.follow(input, effects)
     this.#finalWaiters.advance(this.#core.tree.final.height)
-    // Nobody looks at the standings of a node without a user.
-    if (this.#isAttended) this.#standings.follow()
-    this.agent.follow()
+    try {
+      if (this.#keepsStandings) this.#standings.follow()
+      this.agent.follow()
+    } catch (error) {
+      // Consensus needs neither of them, so a bug there must not stop a validator.
+      this.writeLog('error', 'agent', `The agent or the standings failed at this block: ${String(error)}`)
+    }
     this.#activeMiner?.tick()
     return effects
   }

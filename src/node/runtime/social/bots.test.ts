@@ -69,6 +69,7 @@ class Room {
         genesis: encode(Genesis, genesis),
         role: 'full',
         isUnattended: index !== VISITOR,
+        keepsStandings: index === VISITOR,
         clock: room.clock,
         verifier,
         fastSign: nodeFastSign,

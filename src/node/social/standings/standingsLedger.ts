@@ -51,10 +51,11 @@ export class StandingsLedger {
       path.unshift(parent)
     }
     if (path[0]!.hash !== this.#last?.hash) this.#restart(path[0]!)
-    for (let i = 1; i < path.length; i++) this.#record(path[i - 1]!, path[i]!)
-    this.#entries = this.#entries.slice(-(STANDINGS_BLOCKS + 1))
+    // Advance first, so that a block which cannot be recorded is not tried again at every input.
     this.#last = tree.final
     this.#view = null
+    for (let i = 1; i < path.length; i++) this.#record(path[i - 1]!, path[i]!)
+    this.#entries = this.#entries.slice(-(STANDINGS_BLOCKS + 1))
   }
 
   view(): StandingsView {
