@@ -392,7 +392,6 @@ describe('the first-agent guide', () => {
       const step = (n: number) => guide.getByText(`Step ${n} of 5`).waitFor()
       await page.getByRole('link', { name: 'Step by step: my first agent' }).click()
       await step(1)
-      // This preset has the shortest interval between blocks.
       await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
       await page.getByRole('button', { name: 'Join and run it' }).click()
       await waitForNode(page)

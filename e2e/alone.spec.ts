@@ -11,7 +11,11 @@ import { withoutServer } from './support/withoutServer'
 const visit = withoutServer()
 
 async function allyWithOnlySuggestion(page: Page): Promise<string> {
-  await page.getByRole('button', { name: /^Propose to/ }).click()
+  // A bot may make its own offer first.
+  await page
+    .getByRole('button', { name: /^(Propose to|Accept$)/ })
+    .first()
+    .click()
   return page.locator('[data-alliance][data-status="active"]').innerText()
 }
 

@@ -30,7 +30,9 @@ async function playWithBots(page: Page): Promise<void> {
   await dialog.getByRole('button', { name: 'Close' }).click()
   await page.getByRole('img', { name: 'Alliance: you and GiggleBot' }).waitFor()
 
-  await page.getByRole('link', { name: /^Make a meme/ }).click()
+  await region(page, 'What you can do now')
+    .getByRole('link', { name: /^Make a meme/ })
+    .click()
   await page.getByRole('button', { name: /^Finish line/ }).click()
   await page.getByRole('button', { name: 'Publish' }).click()
   await page.getByTestId('progress').getByText('Final in block').waitFor()

@@ -27,12 +27,12 @@ const refusal = (code: string, message: string): Failure => ({ ok: false, code, 
 
 export const PRACTICE_DISABLED = refusal(
   'practice-disabled',
-  'This server does not run practice nodes. Invite someone, or open more tabs.'
+  'This server does not run bots. Invite someone, or open more tabs.'
 )
-const CLASS_RUNNING = refusal('class-running', 'A class is using this room, so the server adds no practice nodes.')
+const CLASS_RUNNING = refusal('class-running', 'A class is using this room, so the server adds no bots.')
 const UNSUITABLE_ROOM = refusal(
   'unsuitable-room',
-  'Practice nodes need an open room that this server can recover. Invite someone instead.'
+  'Bots need an open room that this server can recover. Invite someone instead.'
 )
 const ROOM_PAUSED = refusal('room-paused', 'The room is paused, so no node can join. Try again when it has resumed.')
 

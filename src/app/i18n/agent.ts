@@ -269,7 +269,7 @@ export const agentText = {
     own: (preset: string | null, height: number) =>
       `${preset === null ? 'Your custom agent' : `The ${preset} preset`} runs from block #${height}.`,
     won: (accepted: number, decided: number, share: string, voters: number) =>
-      `Your node has won with ${accepted} of its ${plural(decided, 'proposal')} (${share})${voters > 1 ? `; an equal share among ${voters} validators is ${percent(1000 / voters)}` : ''}.`,
+      `${accepted} of your node’s ${plural(decided, 'proposal')} won (${share})${voters > 1 ? `; an equal share among ${voters} validators is ${percent(1000 / voters)}` : ''}.`,
     discarded: 'The draft that it discarded',
     change: (field: string) => `Change “${field}”`,
     fill: 'Average block fill',

@@ -30,7 +30,7 @@ export const companyText = {
 export const chaosRoomText = {
   label: 'Chaos room',
   about:
-    'A room in this browser with three bots whose opinions can cost you a block. You keep your place in your own room.',
+    'A room in this browser with three bots whose opinions can cost you a block. You can return to this room as the same agent.',
   open: 'Open a chaos room',
   opening: 'Opening…',
   failed: (reason: string) => `The chaos room could not be opened (${reason}). Reload the page and try again.`,

@@ -37,7 +37,7 @@ export const contestText = {
   stopped: (played: number, all: number) => `Stopped after ${played} of ${all} rooms.`,
   finished: 'The ranking is ready.',
   failed: (reason: string) => `The simulator failed (${reason}). Check your connection and try again.`,
-  outdated: 'You have changed your draft since this try.',
+  outdated: 'You have changed your draft since these results.',
   nameOf,
   notRanked: 'is not ranked.',
   hadError: 'is ranked, but had an error.',

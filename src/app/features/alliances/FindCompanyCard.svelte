@@ -12,19 +12,18 @@
 
   let progress = $state('')
   let isAdding = $state(false)
+  const bot = $derived(CAST.find(({ name }) => !session.node.agents.some(agent => agent.online && agent.name === name)))
   /** One at most, because a tab with most of the votes can pause the room when it closes. */
-  const mayAddNode = $derived(session.full && !session.tab.extras?.list.some(({ phase }) => phase === 'live'))
+  const mayAddNode = $derived(
+    session.full && bot !== undefined && !session.tab.extras?.list.some(({ phase }) => phase === 'live')
+  )
 
   async function addPracticeNode() {
     const options = session.tab.extraNodeOptions
-    if (options === null) return
+    if (options === null || bot === undefined) return
     isAdding = true
     progress = text.joining
-    const bot = CAST.find(({ name }) => !session.node.agents.some(agent => agent.online && agent.name === name))
-    const added = await (session.tab.extras ??= new ExtraNodes(session.backend)).add({
-      ...options,
-      name: bot?.name ?? null
-    })
+    const added = await (session.tab.extras ??= new ExtraNodes(session.backend)).add({ ...options, name: bot.name })
     if (added?.phase === 'failed') progress = liveText.practiceFailed(added.failure)
     isAdding = false
   }

@@ -2,7 +2,6 @@
   import { goalText as text, standingsText } from '../../i18n/standings'
   import { useApp } from '../../shell/appContext'
   import { openClass } from '../classroom/openClass.svelte'
-  import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
   import { GOALS, goalStep, nextGoal } from './goals'
   import { GOALS_HREF, STANDINGS_HREF } from './links'
   import { useReachedGoals } from './reachedGoals.svelte'
@@ -39,7 +38,6 @@
           {#if link !== null}<a href={link.href}>{link.text}</a>{/if}</span
         >
       </p>
-      {#if link === null}<div><CompanyChaosButton /></div>{/if}
     {:else if reached.all.length === GOALS.length}
       <p class="small">{text.allReached} <a href="#/agent">{text.toAgent}</a></p>
     {/if}

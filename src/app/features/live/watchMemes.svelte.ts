@@ -44,6 +44,8 @@ export function watchMemes(session: Session): void {
   }
 
   $effect(hidden.follow)
+  // The tab may be in another room, or a meme may be hidden, by the time the screen returns.
+  $effect(() => () => (blockMemes.latest = []))
   $effect(() => {
     if (source) untrack(() => void loadPage())
   })

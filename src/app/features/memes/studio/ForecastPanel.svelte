@@ -5,6 +5,7 @@
   import CompanyChaosButton from '../../live/CompanyChaosButton.svelte'
   import CompanyOffer from '../../live/CompanyOffer.svelte'
   import AudienceRow from '../AudienceRow.svelte'
+  import { classModeration } from '../classModeration.svelte'
   import { TAGS_MAX, type StudioState } from './studioState.svelte'
 
   /** Predicts how each validator will take the draft, and offers the change that would help most. */
@@ -30,7 +31,8 @@
     <p class="muted">{text.noForecast}</p>
   {:else}
     {@const { tip, audience, unlisted, delaysVotes } = forecast}
-    {#if tip !== null}
+    <!-- A trending tag may come from a meme that the teacher has hidden. -->
+    {#if tip !== null && (tip.change.kind !== 'tag' || classModeration.hidden.length === 0)}
       <p class="tip">
         <span><strong>{text.change(tip.change)}</strong> {text.effect(tip, inspection.quality?.quality ?? 0)}</span>
         {#if tip.change.kind !== 'draw'}

@@ -32,7 +32,8 @@
   const others = $derived(session.node.others.slice(0, MAX_TARGETS_LISTED))
   const inspected = $derived(inspection?.ok ? inspection.value : null)
 
-  const trending = $derived(inspected?.forecast?.trending)
+  /** The tags may come from a meme that the teacher has hidden. */
+  const trending = $derived(classModeration.hidden.length > 0 ? undefined : inspected?.forecast?.trending)
   const offered = $derived(trending?.filter(each => !studio.draft.tags.includes(each)) ?? [])
 
   function addTag(event: Event) {
