@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * A Vitest reporter for long runs. It prints each failure when it happens, and how many tests have
- * finished at most once per interval.
+ * A Vitest reporter for long runs. It prints each failure and each slow file when it happens, and how
+ * many tests have finished at most once per interval.
  */
 
 const INTERVAL_MS = 30_000
@@ -36,6 +36,9 @@ export default class ProgressReporter {
   /** @param {import('vitest/node').TestModule} file */
   onTestModuleEnd(file) {
     this.#finishedFiles++
+    const { duration } = file.diagnostic()
+    if (duration >= INTERVAL_MS)
+      console.log(`  … ${STAGE}: ${file.relativeModuleId} took ${Math.round(duration / 1000)} s`)
     // These errors come from imports and hooks, and belong to no test.
     const errors = [file, ...file.children.allSuites()].flatMap(each => each.errors())
     if (errors.length > 0) printFailure(file.relativeModuleId, errors)
