@@ -3,13 +3,11 @@
    * The parts of the Live screen that only a node needs. They load together, after the first screen,
    * and the size check measures them as a screen because this is a component file.
    */
-  import AllianceLines from './AllianceLines.svelte'
-  import LiveActions from './LiveActions.svelte'
-  import NextGoal from '../alliances/NextGoal.svelte'
-  import PersuasionCard from './PersuasionCard.svelte'
-  import RecentEventList from './RecentEventList.svelte'
-  import RoomStory from './RoomStory.svelte'
-  import StanceMark from './StanceMark.svelte'
-
-  export { AllianceLines, LiveActions, NextGoal, PersuasionCard, RecentEventList, RoomStory, StanceMark }
+  export { default as AllianceLines } from './AllianceLines.svelte'
+  export { default as LiveActions } from './LiveActions.svelte'
+  export { default as NextGoal } from '../alliances/NextGoal.svelte'
+  export { default as PersuasionCard } from './PersuasionCard.svelte'
+  export { default as RecentEventList } from './RecentEventList.svelte'
+  export { default as RoomStory } from './RoomStory.svelte'
+  export { default as StanceMark } from './StanceMark.svelte'
 </script>
