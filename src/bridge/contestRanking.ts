@@ -86,7 +86,7 @@ function estimate(values: readonly number[]): Estimate {
 
 /** Formats an estimate as "14.5 ± 0.4". Influence needs no decimal place. */
 export function formatEstimate({ mean, margin }: Estimate, measure: Measure): string {
-  const format = (value: number): string => value.toFixed(measure === 'influence' ? 0 : 1)
+  const format = (value: number): string => value.toFixed(measure === 'influence' ? 0 : 1).replace(/^-(?=[0.]+$)/, '')
   return margin === null ? format(mean) : `${format(mean)} ± ${format(margin)}`
 }
 
