@@ -3,11 +3,14 @@
    * The parts of the Live screen that only a node needs. They load together, after the first screen,
    * and the size check measures them as a screen because this is a component file.
    */
-  export { default as AllianceLines } from './AllianceLines.svelte'
-  export { default as LiveActions } from './LiveActions.svelte'
-  export { default as NextGoal } from '../alliances/NextGoal.svelte'
-  export { default as PersuasionCard } from './PersuasionCard.svelte'
-  export { default as RecentEventList } from './RecentEventList.svelte'
-  export { default as RoomStory } from './RoomStory.svelte'
-  export { default as StanceMark } from './StanceMark.svelte'
+  import AllianceLines from './AllianceLines.svelte'
+  import LiveActions from './LiveActions.svelte'
+  import NextGoal from '../alliances/NextGoal.svelte'
+  import PersuasionCard from './PersuasionCard.svelte'
+  import RecentEventList from './RecentEventList.svelte'
+  import RoomStory from './RoomStory.svelte'
+  import StanceMark from './StanceMark.svelte'
+
+  // eslint-disable-next-line no-import-assign -- The rule takes an export in a component for an assignment.
+  export { AllianceLines, LiveActions, NextGoal, PersuasionCard, RecentEventList, RoomStory, StanceMark }
 </script>
