@@ -48,6 +48,7 @@ it('docs/AGENTS.md lists every configuration key with its range, default and eff
       `| \`${configKeyPath(key)}\` | ${allowedValuesText(key)} | ${defaultValueText(key)} | ${EFFECT_TEXT[key.effect]} |`
   )
   const text = readFileSync(new URL('../../docs/AGENTS.md', import.meta.url), 'utf8')
-  const found = text.split('\n').filter(line => line.startsWith('| `'))
+  // The rows of command-line flags start with a dash.
+  const found = text.split('\n').filter(line => /^\| `\w/.test(line))
   expect(found).toEqual(rows)
 })
