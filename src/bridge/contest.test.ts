@@ -63,7 +63,7 @@ describe('the files of a workshop', () => {
 })
 
 describe('a contest', () => {
-  it('plays seed by seed, and goes on without an entrant that fails', async () => {
+  it('runs one seed at a time, and continues without an entrant that fails', async () => {
     const played: string[] = []
     const problem = { part: 'script', line: 2, message: 'Broken.' } as const
     const results = await runContest(

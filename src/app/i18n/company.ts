@@ -34,7 +34,7 @@ export const chaosRoomText = {
   open: 'Open a chaos room',
   opening: 'Opening…',
   failed: (reason: string) => `The chaos room could not be opened (${reason}). Reload the page and try again.`,
-  goal: 'Win the bots over, or lose your blocks.',
+  goal: 'Win the bots over, or they may cost you a block.',
   back: 'Back to your room',
   leave: 'Leave the chaos room',
   kept: 'This room stays in your browser.',

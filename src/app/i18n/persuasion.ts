@@ -65,7 +65,7 @@ export const persuasionText = {
     transactions: 'Let your agent include more transactions',
     turns: 'Let your agent use every turn',
     personality: 'Give your agent a personality that is easier to please',
-    goal: 'Everyone liked it, so pick your next goal'
+    goal: 'No voter has objected, so pick your next goal'
   },
 
   noEffect:

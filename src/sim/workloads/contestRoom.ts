@@ -1,7 +1,7 @@
 /**
  * Plays one room of a contest (bridge/contest.ts): an entrant and the bots in the chaos family, as a
  * visitor who is alone meets them. The entrant runs on the agent code and the script sandbox of a
- * real node. Virtual time stands still while its script runs, so the seed determines the whole room.
+ * real node. Virtual time is paused while its script runs, so the seed determines the whole room.
  */
 import type { AgentProgram } from '../../agent/config/config'
 import { parseConfig } from '../../agent/config/toml'
