@@ -7,23 +7,38 @@ import { sampleOf } from '../../scripts/test/tier.mjs'
 const axeSource = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 const WIDTHS = [1280, 390, 320] as const
-const THEMES = ['dark', 'light'] as const
-/** The combinations of theme and width in which axe checks a screen. */
+const COLOUR_RULES = ['color-contrast', 'link-in-text-block']
+const RULES = {
+  all: {},
+  colours: { runOnly: COLOUR_RULES },
+  structure: { rules: Object.fromEntries(COLOUR_RULES.map(rule => [rule, { enabled: false }])) }
+}
+/**
+ * The views in which axe checks a screen. A theme changes only colours, and the narrowest layout has
+ * the colours of the phone layout, so those views need only some of the rules.
+ */
 const VIEWS = sampleOf(
-  WIDTHS.flatMap(width => THEMES.map(theme => ({ name: `${theme}, ${width} px`, width, theme }))),
+  [
+    { width: 1280, theme: 'dark', rules: RULES.all },
+    { width: 1280, theme: 'light', rules: RULES.colours },
+    { width: 390, theme: 'dark', rules: RULES.colours },
+    { width: 390, theme: 'light', rules: RULES.all },
+    { width: 320, theme: 'light', rules: RULES.structure }
+  ] as const,
   1
 )
 
 interface Axe {
-  run(options: {
-    resultTypes: string[]
-  }): Promise<{ violations: { id: string; nodes: { target: unknown[]; failureSummary?: string }[] }[] }>
+  run(
+    options: object
+  ): Promise<{ violations: { id: string; nodes: { target: unknown[]; failureSummary?: string }[] }[] }>
 }
 
-async function violations(page: Page): Promise<string[]> {
+async function violations(page: Page, rules: object = RULES.all): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axeSource)
-  const found = await page.evaluate(() =>
-    (globalThis as unknown as { axe: Axe }).axe.run({ resultTypes: ['violations'] })
+  const found = await page.evaluate(
+    options => (globalThis as unknown as { axe: Axe }).axe.run({ ...options, resultTypes: ['violations'] }),
+    rules
   )
   return found.violations.map(
     ({ id, nodes }) => `${id}: ${nodes.map(node => `${String(node.target)} (${node.failureSummary ?? ''})`).join('; ')}`
@@ -46,7 +61,7 @@ export async function audit(page: Page, name: string): Promise<string[]> {
     for (const view of VIEWS.filter(each => each.width === width)) {
       await page.emulateMedia({ colorScheme: view.theme, reducedMotion: 'reduce' })
       await page.waitForFunction(() => document.getAnimations().every(each => !(each instanceof CSSTransition)))
-      found.push(...(await violations(page)).map(each => `${name}, ${view.name}: ${each}`))
+      found.push(...(await violations(page, view.rules)).map(each => `${name}, ${view.theme}, ${width} px: ${each}`))
     }
   }
   return found
