@@ -122,12 +122,20 @@ async function openIn(
   return openPage(context, url, visibility)
 }
 
-/** Presses the Tab key until `target` has focus. */
+/** Runs in the page. Returns the key that moves the focus towards `target`, or null if it has focus. */
+function keyTowards(target: Element): 'Tab' | 'Shift+Tab' | null {
+  const focused = document.activeElement ?? document.body
+  if (focused === target) return null
+  return focused.compareDocumentPosition(target) & Node.DOCUMENT_POSITION_PRECEDING ? 'Shift+Tab' : 'Tab'
+}
+
+/** Presses Tab, or Shift+Tab for an earlier control, until `target` has focus. */
 export async function tabTo(page: Page, target: ReturnType<Page['locator']>): Promise<void> {
   await target.waitFor()
   for (let tabs = 0; tabs < MAX_TAB_PRESSES; tabs++) {
-    if (await target.evaluate(element => element === document.activeElement)) return
-    await page.keyboard.press('Tab')
+    const key = await target.evaluate(keyTowards)
+    if (key === null) return
+    await page.keyboard.press(key)
   }
   throw new Error(`The Tab key does not reach ${String(target)}.`)
 }
