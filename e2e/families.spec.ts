@@ -33,12 +33,11 @@ const CHAIN_MS = 40_000
 /** How many final blocks are compared across the tabs. */
 const COMPARED_BLOCKS = 20
 /**
- * The rules that each room starts with and then switches to, in the syntax of `--family`. The rooms
- * of all other specs start with midnight.
+ * The rules that each room starts with and then switches to, in the syntax of `--family`. The room
+ * of turns.spec.ts starts with vision, and those of most other specs with midnight.
  */
 const ROOMS = [
-  ['chaos', 'vision'],
-  ['vision', 'midnight:lowestHash', 'midnight:leader', 'midnight:vrf', 'midnight:firstToQuorum', 'spacetime'],
+  ['chaos', 'vision', 'midnight:lowestHash', 'midnight:leader', 'midnight:vrf', 'midnight:firstToQuorum', 'spacetime'],
   ['spacetime', 'chaos']
 ] as const
 /**
