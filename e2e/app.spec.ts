@@ -320,6 +320,7 @@ describe('one visitor', () => {
       await page.getByText('No block here matches “no such proposer”').waitFor()
     }))
 
+  // disclosures.spec.ts audits the Allies, Agent, Node and Proof screens.
   it('finds no accessibility violation or horizontal scrolling on any screen, in both themes at 1280, 390 and 320 px', () =>
     report('axe', async () => {
       const found: string[] = []
@@ -366,21 +367,12 @@ describe('one visitor', () => {
       await page.locator('[data-meme] a.picture').first().click()
       await page.getByRole('link', { name: 'Remix' }).waitFor()
       found.push(...(await audit(page, 'Meme')))
-      await showScreen(page, '#/alliances')
-      await page
-        .getByRole('button', { name: /^Propose to/ })
-        .first()
-        .waitFor()
-      found.push(...(await audit(page, 'Allies')))
       await showScreen(page, '#/learn')
       await page.getByRole('region', { name: 'What a Byzantine node can do' }).waitFor()
       found.push(...(await audit(page, 'Concepts')))
       await showScreen(page, '#/learn/messages/announce')
       await page.getByRole('heading', { name: 'A real example, byte by byte' }).waitFor()
       found.push(...(await audit(page, 'Message')))
-      await showScreen(page, '#/node')
-      await page.getByRole('region', { name: 'Health' }).waitFor()
-      found.push(...(await audit(page, 'Node')))
       expect(found).toEqual([])
     }))
 
@@ -388,6 +380,7 @@ describe('one visitor', () => {
     report('blocked page', async () => {
       const page = main
       await showScreen(page, '#/node')
+      await page.getByRole('region', { name: 'Health' }).waitFor()
       const diagnostics = await openDisclosure(page, 'Diagnostics')
       // Each update carries the time at which the worker read the node's status.
       const readAt = await page.evaluateHandle(() => {
