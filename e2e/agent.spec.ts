@@ -54,7 +54,7 @@ interface AgentSlice {
  * the interpreter checks its step budget only every 10,000 steps.
  */
 const UNSTOPPABLE =
-  'function decide() { let n = 3n; for (let i = 0; i < 17; i++) n *= n; for (let i = 0; i < 5000; i++) n * n; return { produce: true } }'
+  'function decide() { let n = 3n; for (let i = 0; i < 17; i++) n *= n; for (let i = 0; i < 6000; i++) n * n; return { produce: true } }'
 
 /**
  * Scripts that try to exhaust CPU time or memory. The unit tests run such scripts in a Node worker
@@ -68,7 +68,6 @@ const HOSTILE: Record<string, string> = {
   'typed arrays': 'function decide() { const a = []; for (;;) a.push(new Uint8Array(1 << 20)) }',
   regex: 'function decide() { return /^(a+)+$/.test("a".repeat(64) + "b") }',
   recursion: 'function decide() { return decide() }',
-  'big integers': UNSTOPPABLE,
   prototypes: 'Object.prototype.toJSON = () => { for (;;); }; function decide() { return { produce: true } }',
   getters: 'function decide() { return { get produce() { for (;;); } } }',
   microtasks: 'async function spin() { for (;;) await 0 } function decide() { spin(); for (;;); }',
@@ -330,8 +329,14 @@ describe('an agent', () => {
 
   it('terminates an uninterruptible script three times and then disables it, while its node keeps finalising blocks', () =>
     report('unstoppable', async () => {
-      await runScript(page, UNSTOPPABLE.replace('5000', '6000'))
-      const agent = await waitForAgent(page, 'a stopped script', ({ script }) => script?.state === 'stopped')
+      // The previous test's script may have been stopped too.
+      const before = await settledAgent(page)
+      await runScript(page, UNSTOPPABLE)
+      const agent = await waitForAgent(
+        page,
+        'a stopped script',
+        ({ fromHeight, script }) => fromHeight > before.fromHeight && script?.state === 'stopped'
+      )
       expect(agent.script!.failures).toBe(3)
       const { finalHeight } = await status(page)
       await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
@@ -456,6 +461,7 @@ describe('several nodes in one tab', () => {
   let page: Page
 
   beforeAll(async () => {
+    await Promise.all(contexts.splice(0).map(context => context.close()))
     await server.stop()
     server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
     page = await visit('')
