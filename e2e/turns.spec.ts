@@ -206,7 +206,7 @@ describe('a room with a random leader and backup proposers (the vision family)',
     report('killed winner', async () => {
       const [watcher] = pages as [Page]
       let seen: { height: number; dead: string; backup: string } | null = null
-      for (let kills = 0; kills < MAX_KILLS && seen === null; kills++) {
+      for (let kills = 0; kills < MAX_KILLS; kills++) {
         const keys = new Map(
           await Promise.all(pages.map(async page => [(await mining(page)).my_node_id, page] as const))
         )
@@ -239,6 +239,7 @@ describe('a room with a random leader and backup proposers (the vision family)',
         if (made.rank === 1) {
           seen = { height: ranking.next_height, dead: ranking.current_winner!, backup: ranking.backups[0]! }
           expect(made.proposer).toBe(ranking.backups[0])
+          break
         }
         pages.push(await join())
         await waitFor(
@@ -251,13 +252,12 @@ describe('a room with a random leader and backup proposers (the vision family)',
         // would be no quorum.
         const areAllPresent = ({ validators, present }: { validators: number; present: number }) =>
           validators === TABS + 1 && present === validators
-        if (seen === null)
-          await waitForStatus(
-            watcher,
-            'a validator set without the killed node',
-            ({ quorum }) => areAllPresent(quorum),
-            CHAIN_MS
-          )
+        await waitForStatus(
+          watcher,
+          'a validator set without the killed node',
+          ({ quorum }) => areAllPresent(quorum),
+          CHAIN_MS
+        )
       }
       expect(seen, 'the first backup must replace one of the killed leaders').not.toBeNull()
       await waitForAgreement(
