@@ -128,6 +128,7 @@ describe('a classroom lesson', () => {
       const past = await room.visit(`${server.url}/#/class/past`)
       await past.getByLabel('Open a saved class').setInputFiles(await file.path())
       await past.getByText('Replay: the class as it was').waitFor()
+      await past.close()
 
       await press(teacher, 'End the class')
       await at(phone, () => phone.getByRole('heading', { name: 'What I did in class' }).waitFor())

@@ -277,6 +277,7 @@ describe('a tab in a room', () => {
       // blocks and no votes.
       await watcher.getByText('This computer’s clock is 10 minutes behind').waitFor()
       expect(await watcher.locator('.time').first().innerText()).toMatch(/^0:0\d$/)
+      await watcher.close()
     }))
 
   it('opens direct peer connections in a browser from early 2023, and keeps them while the tab is suspended', () =>

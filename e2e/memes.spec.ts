@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { openDisclosure } from './support/disclosure'
 import { status, waitForStatus } from './support/node'
-import { consoleOf, openPage, showScreen, watchRequests } from './support/page'
+import { consoleOf, hideTab, openPage, showScreen, showTab, watchRequests } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -134,11 +134,15 @@ async function newContext(): Promise<BrowserContext> {
 }
 
 async function openAndJoin(context: BrowserContext): Promise<Page> {
-  const page = await openPage(context, `${server.url}/`)
+  const page = await openPage(context, `${server.url}/`, 'unseen')
+  await showTab(page)
   await page.getByRole('button', { name: 'Take part' }).click()
   await waitForStatus(page, 'a live node', each => each !== null && each.agentId !== '', JOIN_MS)
   return page
 }
+
+/** Puts all tabs but these in the background, where they draw nothing. */
+const showOnly = (...shown: Page[]) => Promise.all(pages.map(page => (shown.includes(page) ? showTab : hideTab)(page)))
 
 const report = reporter(
   () => pages,
@@ -191,7 +195,9 @@ describe('memes', () => {
 
   it('publishes a meme in its author’s next block when the author chooses “Attach to my next block”', () =>
     report('attached meme', async () => {
-      const [author] = pages as [Page, Page, Page]
+      const [author, viewer] = pages as [Page, Page, Page]
+      // The next test starts from this viewer's gallery.
+      await showOnly(author, viewer)
       await showScreen(author, '#/memes')
       await author.getByRole('button', { name: /^The line/ }).click()
       await author.getByRole('button', { name: 'Attach to my next block' }).click()
@@ -226,6 +232,7 @@ describe('memes', () => {
   it('wraps a caption without spaces instead of squeezing it', () =>
     report('a Japanese caption', async () => {
       const [page] = pages as [Page, Page, Page]
+      await showOnly(page)
       const caption = '投票が集まらないままネットワークが二つに分かれてしまい次のブロックを待ち続けている'
       const drawn = await page.evaluateHandle(() => {
         const squeezeByLine = new Map<string, number>()
@@ -289,6 +296,7 @@ describe('memes', () => {
   it('delivers every meme to every tab, and logs the latency', () =>
     report('publish to seen', async () => {
       const [author, ...others] = pages as [Page, Page, Page]
+      await showOnly(...pages)
       for (const page of others) {
         await showScreen(page, '#/memes/gallery')
         await page.getByTestId('meme-count').filter({ hasText: 'on this chain' }).waitFor()
@@ -318,6 +326,7 @@ describe('memes', () => {
   it('lets the user draw while the node processes blocks, and logs the longest main-thread task', () =>
     report('drawing', async () => {
       const [page] = pages as [Page, Page, Page]
+      await showOnly(page)
       await showScreen(page, '#/memes')
       await page.getByRole('button', { name: 'Start over' }).click()
       await page.getByText('Draw', { exact: true }).click()
@@ -351,6 +360,7 @@ describe('alliances', () => {
   it('shows an accepted alliance and its proof in a third tab, and warns a member about the penalty for breaking the alliance', () =>
     report('alliance', async () => {
       const [proposer, target, watcher] = pages as [Page, Page, Page]
+      await showOnly(...pages)
       const { name } = await status(target)
       for (const page of pages) {
         await showScreen(page, '#/')
@@ -446,6 +456,7 @@ describe('hostile memes', () => {
   it('runs no code and fetches no URL in the author’s or a viewer’s tab when a meme’s text fields contain injection payloads', () =>
     report('payloads', async () => {
       const [author, viewer] = pages as [Page, Page, Page]
+      await showOnly(author, viewer)
       // A background tab renders only once a second.
       await author.bringToFront()
       // Leave and reopen the meme editor to reset the drawing tool that earlier tests selected.
@@ -537,6 +548,7 @@ describe('hostile memes', () => {
   ] as const)('rejects a hostile picture (%s) with an explanation', (name, buffer, message) =>
     report(`hostile ${name}`, async () => {
       const [page] = pages as [Page, Page, Page]
+      await showOnly(page)
       const path = join(await mkdtemp(join(tmpdir(), 'quorumble-picture-')), name)
       await writeFile(path, buffer)
       await showScreen(page, '#/memes')

@@ -87,13 +87,15 @@ describe('a newcomer', () => {
       // The QR code in the dialog encodes the same link.
       const link = await invitation.getByText(/^http/).innerText()
       await invitation.getByRole('button', { name: 'Close' }).click()
-      const phone = await openPage(await openContext(PHONE), link)
+      const phone = await openPage(await openContext(PHONE), link, 'unseen')
       pages.push(phone)
+      await showTab(phone)
       const join = phone.getByRole('button', { name: /^Join as / })
       const name = (await join.innerText()).replace('Join as ', '')
       await join.tap()
       await phone.getByRole('link', { name: 'Make a meme' }).waitFor()
       await nodeButton(page, name).waitFor()
+      await hideTab(phone)
     }))
 
   it('makes a meme and sees it in a block', () =>

@@ -90,7 +90,7 @@ describe('four tabs and a server', () => {
   beforeAll(async () => {
     server = await startServer({ by: 'npm start', intervalMs: BLOCK_INTERVAL_MS })
     const browser = await sharedBrowser()
-    contexts = await Promise.all(Array.from({ length: 4 }, () => browser.newContext()))
+    contexts = await Promise.all(Array.from({ length: 4 }, () => browser.newContext({ reducedMotion: 'reduce' })))
     const insecure = `http://${INSECURE_HOST}:${server.port}`
     pages = await Promise.all(contexts.map((context, i) => joinTab(context, i < 2 ? insecure : server.url, 'unseen')))
     // This tab will submit a transaction after the server is gone. Make it visible now, because

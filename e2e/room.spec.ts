@@ -101,14 +101,15 @@ describe('a room with an authority (administrator key)', () => {
 
   it('lets the authority change the consensus family in a dialog, and shows the change as scheduled until it takes effect', () =>
     report('change of family', async () => {
-      const page = await openPage(context, host.url)
+      const page = await openPage(context, host.url, 'unseen')
       pages.push(page)
       await join(page)
       const before = await waitForRoom(page, 'the first final block', each => each.finalHeight > 0, JOIN_MS)
       expect(before.family).toBe('midnight')
       expect(before.room.authority).toMatchObject({ name: before.name, mine: true })
       pages.push(...(await Promise.all(Array.from({ length: TABS - 1 }, () => joinTab(context, host.url, 'unseen')))))
-      await page.evaluate(() => void (location.hash = '#/node'))
+      await showScreen(page, '#/node')
+      await showTab(page)
       const card = await openDisclosure(page, 'This room')
       await card.getByRole('button', { name: 'Change the family…' }).click()
       const dialog = page.getByRole('dialog', { name: 'Change the family' })
@@ -172,6 +173,7 @@ describe('a room with an authority (administrator key)', () => {
         text => /Family\s+Chaos/.test(text),
         SOON_MS
       )
+      await hideTab(page)
     }))
 
   /** Counts the distinct proposers of the latest `2 * TABS` final blocks. */
@@ -205,6 +207,7 @@ describe('a room with an authority (administrator key)', () => {
   it('restarts the chain without the unreachable validators after the authority confirms the restart, and lets those validators rejoin with one tap', () =>
     report('re-anchor', async () => {
       await waitForAllValidators()
+      await showTab(founder())
       const cut = (peerIds: string[]) => founder().evaluate(each => window.quorumble!.cut(each), peerIds)
       const { peers } = await roomOf(founder())
       await cut(peers.map(({ peerId }) => peerId))
@@ -225,6 +228,7 @@ describe('a room with an authority (administrator key)', () => {
       await card.getByRole('button', { name: 'Force a restart…' }).click()
       await dialog.getByRole('button', { name: 'Force the restart' }).click()
       await dialog.getByText('Done. The room continues with those present.').waitFor()
+      await hideTab(founder())
       await waitForRoom(
         founder(),
         'blocks finalised by the authority alone',
