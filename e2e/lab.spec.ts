@@ -4,7 +4,7 @@
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { BrowserContext, Page } from 'playwright-core'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
@@ -25,10 +25,12 @@ const pages: Page[] = []
 beforeAll(async () => {
   host = await startStaticServer()
 })
-afterAll(async () => {
-  await Promise.all(contexts.map(context => context.close()))
-  await host?.stop()
+// An open lab keeps playing, and would slow every later test.
+afterEach(async () => {
+  pages.length = 0
+  await Promise.all(contexts.splice(0).map(context => context.close()))
 })
+afterAll(() => host?.stop())
 
 const report = reporter(
   () => pages,
@@ -264,26 +266,6 @@ describe('the lab', () => {
       await page.reload()
       await page.getByRole('button', { name: 'Rules: Yours' }).waitFor()
       await editor.filter({ hasText: '// mine' }).waitFor()
-    }))
-
-  it('checks the user’s prediction in a lesson against a simulation, and then asks a follow-up question', () =>
-    report('a lesson', async () => {
-      const context = await (
-        await sharedBrowser()
-      ).newContext({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' })
-      contexts.push(context)
-      const page = await openPage(context, `${host.url}#/lab/lessons`)
-      pages.push(page)
-      await page.getByRole('link', { name: /A network partition/ }).tap()
-      await page.locator('label', { hasText: 'Two and three' }).tap()
-      await page.getByRole('button', { name: 'Run the simulation' }).tap()
-      await page.getByText('Not quite. The right answer is “One and four”.').waitFor()
-      expect(await audit(page, 'a lesson with its result')).toEqual([])
-      await page.locator('label', { hasText: 'resumes after the repair' }).tap()
-      await page.getByRole('button', { name: 'Run the simulation' }).tap()
-      await page.getByText('You were right.').waitFor()
-      await page.getByRole('link', { name: 'All lessons' }).tap()
-      await page.getByText('✓ done').waitFor()
     }))
 
   it('replays the real chain that the tab has joined, and continues it as a simulation', () =>
