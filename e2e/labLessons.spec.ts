@@ -1,19 +1,29 @@
 /**
- * Plays every lesson of the course by touch on a phone. All lessons have the same controls, so only
- * the first and the last are also played with a keyboard.
+ * Opens every lesson of the course on a phone, and plays enough of them to draw every kind of figure.
+ * The verdicts and links of all lessons are checked on the same simulator in lessons.test.ts.
  */
 import { describe, expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
 import { audit } from './support/axe'
-import { useLab, withBothInputs, type Controls } from './support/labControls'
+import { useLab, type Controls, type Input } from './support/labControls'
 
 const LESSONS_PER_PART = [3, 5, 5, 5, 4, 3]
 const LABELS = LESSONS_PER_PART.flatMap((count, part) =>
   Array.from({ length: count }, (_, i) => `${part + 1}.${i + 1}`)
 )
-const PLAYS = withBothInputs(LABELS).filter(
-  ([label, by]) => by === 'by touch' || label === LABELS[0] || label === LABELS.at(-1)
-)
+/** The lessons to play, and what each adds to those before it. */
+const PLAYS: [label: string, by: Input, shows: string][] = [
+  ['1.1', 'by keyboard', 'every control'],
+  ['1.1', 'by touch', 'payments'],
+  ['1.3', 'by touch', 'a flawed rule'],
+  ['2.3', 'by touch', 'overlapping quorums'],
+  ['4.4', 'by touch', 'a Sybil attack'],
+  ['5.2', 'by touch', 'a block tree and both protocols'],
+  ['5.3', 'by touch', 'a double spend'],
+  ['5.4', 'by touch', 'selfish mining'],
+  ['6.1', 'by touch', 'a Merkle proof'],
+  ['6.3', 'by touch', 'the end of the course']
+]
 
 const questionAt = (page: Page, index: number) => page.locator('section:has(> form)').nth(index)
 
@@ -34,12 +44,25 @@ async function answer(controls: Controls, index: number, isRight: boolean): Prom
 describe('the course', () => {
   const { visit, report } = useLab()
 
-  it.each(PLAYS)('gives the right verdicts in lesson %s (played %s)', (label, by) =>
+  it('opens every lesson from the list, and fits its first question on a phone', () =>
+    report('every lesson', async () => {
+      const controls = await visit('#/lab/lessons', 'by touch')
+      const { page } = controls
+      await page.locator('main li a').first().waitFor()
+      expect(await page.locator('main li a').count()).toBe(LABELS.length)
+      for (const label of LABELS) {
+        await controls.press(new RegExp(`^${label} `), 'link')
+        await questionAt(page, 0).waitFor()
+        expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), label).toBe(true)
+        await controls.press('All lessons', 'link')
+      }
+    }))
+
+  it.each(PLAYS)('gives the right verdicts in lesson %s, played %s, which shows %s', (label, by) =>
     report(`lesson ${label} ${by}`, async () => {
       const controls = await visit('#/lab/lessons', by)
       const { page } = controls
       await page.locator('main li a').first().waitFor()
-      expect(await page.locator('main li a').count()).toBe(LABELS.length)
       await controls.press(new RegExp(`^${label} `), 'link')
       await answer(controls, 0, by === 'by touch')
       await answer(controls, 1, by !== 'by touch')

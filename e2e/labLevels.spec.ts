@@ -1,11 +1,11 @@
 /**
- * Plays every level of the lab with a wrong answer and then the right one, once with only a
- * keyboard and once by touch on a phone.
+ * Plays every level of the lab by touch on a phone, with a wrong answer and then the right one. Levels
+ * that together need every kind of move are also played with only a keyboard.
  */
 import { describe, expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
 import { audit, auditView } from './support/axe'
-import { useLab, withBothInputs } from './support/labControls'
+import { useLab } from './support/labControls'
 import type { Controls, NodeName } from './support/labControls'
 
 /** The most steps that a level needs to reach the moment of its solution. */
@@ -215,21 +215,35 @@ async function playLevel(controls: Controls, number: number, predictsWrongly: bo
   expect(await auditView(page, `level ${number}`)).toEqual([])
 }
 
+/** Plays from the open level `first` to `last`. Every other prediction is wrong. */
+async function playLevels(controls: Controls, first: number, last: number): Promise<void> {
+  for (let number = first; number <= last; number++) {
+    if (number > first) await controls.press(/^Next level/, 'link')
+    await playLevel(controls, number, number % 2 === 0)
+  }
+}
+
 describe('the lab’s levels', () => {
   const { visit, report } = useLab()
 
-  it.each(withBothInputs([1, 6, 11, 16]))('reject wrong answers and accept right ones, from level %i %s', (first, by) =>
-    report(`levels from ${first} ${by}`, async () => {
-      const controls = await visit(`#/lab/level/${first}`, by)
+  it.each([1, 6, 11, 16])('reject wrong answers and accept right ones by touch, from level %i', first =>
+    report(`levels from ${first} by touch`, async () => {
+      const controls = await visit(`#/lab/level/${first}`, 'by touch')
       const { page } = controls
-      for (let number = first; number < first + CHAPTER_LENGTH; number++) {
-        if (number > first) await controls.press(/^Next level/, 'link')
-        // Each prediction is wrong with one input device and right with the other.
-        await playLevel(controls, number, (by === 'by touch') === (number % 2 === 0))
-      }
+      await playLevels(controls, first, first + CHAPTER_LENGTH - 1)
       await controls.press('Close')
       await controls.press('All levels', 'link')
       await page.getByText(`You have solved ${CHAPTER_LENGTH} of 20 levels`).waitFor()
+    })
+  )
+
+  it.each([
+    [1, 3],
+    [11, 12],
+    [19, 20]
+  ])('reject wrong answers and accept right ones by keyboard, from level %i to %i', (first, last) =>
+    report(`levels from ${first} by keyboard`, async () => {
+      await playLevels(await visit(`#/lab/level/${first}`, 'by keyboard'), first, last)
     })
   )
 

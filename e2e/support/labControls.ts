@@ -134,12 +134,7 @@ class TouchControls implements Controls {
   }
 }
 
-const INPUTS = ['by keyboard', 'by touch'] as const
-type Input = (typeof INPUTS)[number]
-
-/** Pairs each case with each input device, for `it.each`. */
-export const withBothInputs = <T>(cases: readonly T[]): [T, Input][] =>
-  cases.flatMap(each => INPUTS.map((input): [T, Input] => [each, input]))
+export type Input = 'by keyboard' | 'by touch'
 
 /**
  * Serves the built page to the enclosing `describe`. `visit` opens an address in a new browser
