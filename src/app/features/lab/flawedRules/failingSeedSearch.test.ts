@@ -6,12 +6,16 @@ import { FailingSeedSearch } from './failingSeedSearch'
 
 const platform = { fastVerify: null, trustOwn: true }
 const MAX_RUNS = 60
+/** Which rules failed in each trial so far, by rule and seed. */
+const trials = new Map()
 const api = {
   asWritten: async ({ asWritten: ruleId, seed }) => {
     const rule = FLAWED_RULES.find(({ id }) => id === ruleId)
     if (rule === undefined) return { ok: false, message: 'There is no such rule.' }
     const written = rule.run(false, seed, platform).failed
-    return { ok: true, value: { failed: { written, sound: written && rule.run(true, seed, platform).failed } } }
+    const failed = { written, sound: written && rule.run(true, seed, platform).failed }
+    trials.set(`${ruleId} ${seed}`, failed)
+    return { ok: true, value: { failed } }
   }
 }
 
@@ -28,7 +32,7 @@ describe('FailingSeedSearch', () => {
         search.isRunning = tried < MAX_RUNS
       })
       expect(seed, `no failing seed in ${runs} runs`).not.toBeNull()
-      expect((await api.asWritten({ asWritten: rule, seed })).value.failed).toEqual({ written: true, sound: false })
+      expect(trials.get(`${rule} ${seed}`)).toEqual({ written: true, sound: false })
     }
   )
 

@@ -3,12 +3,24 @@ import { describe, expect, it } from 'vitest'
 import { FATES } from '../../../../bridge/lab'
 import type { FlawedRule } from '../../../../sim/flawedRules/flawedRule'
 import { FLAWED_RULES } from '../../../../sim/flawedRules/index'
+import { formatOutcome } from '../../../../sim/flawedRules/report'
 import { TrialRecorder } from '../../../../sim/lab/trialRecorder'
 import { flawText } from '../../../i18n/flawedRules'
 import { momentAt, outageAt, partitionAt } from '../moment'
 import { Trace } from '../trace'
 import { FLAWS, QUORUM_CHANGING_FLAWS } from './flaws'
 import { narrateTrial, shownTimeline } from './trialNarration'
+
+/** The invariant that the checkers report, for the rules that violate one. */
+const EXPECTED_VIOLATIONS: Record<string, string> = {
+  'revote-without-lock': 'S1',
+  'tally-all-hashes': 'S3',
+  'received-votes-only': 'S3',
+  'votes-not-persisted': 'S1',
+  'forced-restart': 'S1',
+  'local-pool': 'F3',
+  'personality-approves-invalid': 'S4'
+}
 
 function record(rule: FlawedRule, isSound: boolean) {
   const recorder = new TrialRecorder()
@@ -27,14 +39,22 @@ describe('the flawed rules in the lab', () => {
   it('are exactly those of the simulator', () => {
     const ids = FLAWED_RULES.map(({ id }) => id).sort()
     expect([Object.keys(FLAWS).sort(), Object.keys(flawText.consequences).sort()]).toEqual([ids, ids])
+    expect(ids).toEqual(expect.arrayContaining(Object.keys(EXPECTED_VIOLATIONS)))
   })
 
   it.each(FLAWED_RULES)('$id opens at a failure that its sound replacement does not have', rule => {
     const { faults, findFailure, breaks } = FLAWS[rule.id]!
     const { outcome, trace } = record(rule, false)
+    expect(outcome.failed, formatOutcome(rule, outcome).join('; ')).toBe(true)
+    const invariant = EXPECTED_VIOLATIONS[rule.id]
+    if (invariant !== undefined) expect(outcome.violation).toMatch(new RegExp(`^${invariant}:`))
+    const sound = record(rule, true)
+    expect(sound.outcome.failed, formatOutcome(rule, sound.outcome).join('; ')).toBe(false)
+    expect(sound.outcome.violation).toBeNull()
+
     const failure = findFailure(trace)!
     expect(failure.at).toBeLessThanOrEqual(trace.until)
-    expect(findFailure(record(rule, true).trace)).toBeNull()
+    expect(findFailure(sound.trace)).toBeNull()
     expect(trace.broken !== null).toBe(breaks === 'safety')
     if (breaks === 'validity') expect(outcome.violation).toContain(`height ${failure.height}:`)
 
