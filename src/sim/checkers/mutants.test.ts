@@ -18,6 +18,14 @@ import { Violation } from './violation'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
+/** The results of runs without a bug. Many mutants have the same scenario and seed. */
+const controls = new Map<string, string | null>()
+function violatedWithoutBug(overrides: Parameters<typeof violatedInvariant>[1]): string | null {
+  const key = JSON.stringify(overrides)
+  if (!controls.has(key)) controls.set(key, violatedInvariant(platform, overrides))
+  return controls.get(key) ?? null
+}
+
 describe('invariant checkers', () => {
   it('S1: detect conflicting final blocks when more than a third of the nodes are Byzantine', { tags: 'slow' }, () => {
     expect(
@@ -49,7 +57,7 @@ describe('invariant checkers', () => {
     (_, __, mutant) => {
       const found = findViolatingSeed(platform, mutant.seeds ?? 20, { mutant, ...mutant.scenario }, mutant.seenWith)
       expect(mutant.finds).toContain(found?.invariant)
-      expect(violatedInvariant(platform, { ...mutant.scenario, seed: found!.seed })).toBeNull()
+      expect(violatedWithoutBug({ ...mutant.scenario, seed: found!.seed })).toBeNull()
     }
   )
 

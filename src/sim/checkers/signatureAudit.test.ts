@@ -21,11 +21,13 @@ const VERIFIER_THREADS = [
   ['fails', () => Promise.reject(new Error('verifier thread unavailable'))]
 ]
 
+let inlineRun
+
 it.each(VERIFIER_THREADS)(
   'a run has the same history and skips no signature check when it uses a separate verifier thread that %s',
   async (_how, verifyBatch) => {
     const end = vi.fn()
-    const inline = await runScenario(RUN, platform, systemClock)
+    const inline = await (inlineRun ??= runScenario(RUN, platform, systemClock))
     const audited = await runScenario(
       RUN,
       { ...platform, openVerifierThread: () => ({ verifyBatch, end }) },

@@ -59,8 +59,9 @@ describe('thirty agents with mixed personalities', () => {
       const { stateRoot, logHash, drama } = runSociety({ seed, agents: 9, heights: 10 }, platform)
       return { stateRoot, logHash, drama }
     }
-    expect(outcome(3)).toEqual(outcome(3))
-    expect(outcome(4).stateRoot).not.toBe(outcome(3).stateRoot)
+    const first = outcome(3)
+    expect(outcome(3)).toEqual(first)
+    expect(outcome(4).stateRoot).not.toBe(first.stateRoot)
   })
 })
 

@@ -27,10 +27,15 @@ const api = {
   closeLab: id => manager.close(id)
 }
 
+/** Runs are deterministic, so tests share them. */
+const traces = new Map<string, Run['trace']>()
+
 async function run(acts: LabAction[], settings: Partial<LabScript> = {}, until = 16_000) {
   const script: LabScript = { family: 'midnight', mode: null, seed: 7, nodes: 5, acts, ...settings }
-  const trace = await simulateUntil(api, script, until)
+  const key = JSON.stringify([script, until])
+  const trace = traces.get(key) ?? (await simulateUntil(api, script, until))
   if (typeof trace === 'string') throw new Error(trace)
+  traces.set(key, trace)
   return { script, trace }
 }
 
