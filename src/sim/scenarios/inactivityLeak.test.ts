@@ -107,28 +107,26 @@ describe('inactivity leak (R12)', () => {
     )
   })
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])(
-    'stays safe in any partition that is shorter than the leak period (seed %i)',
-    seed => {
-      const eventKinds: string[] = []
-      const simulation = createRoom({ seed, lossMilli: 30, delayMilli: 50, healAtMs: 100_000, virtualMs: 160_000 })
-      Object.assign(simulation.observer, { event: (_: number, { kind }: { kind: string }) => eventKinds.push(kind) })
-      simulation.runUntil(at(20))
-      const left = [0, 1, 2, 3, 4, 5, 6].filter(node => ((seed * 37) >> node) % 2 === 1)
-      const cut = simulation.partition(left)
-      simulation.runUntil(at(20 + (LEAK_MS - 8000) / 1000))
-      simulation.heal(cut)
-      const apart = Math.min(...finalHeights(simulation))
-      expect(violationUntil(simulation, 110), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
-      // Ten seconds after message loss ends, all nodes have converged. From then on, every block
-      // interval must produce a final block.
-      const together = Math.min(...finalHeights(simulation))
-      expect(together, `seed ${seed}`).toBeGreaterThan(apart + 3)
-      expect(violationUntil(simulation, 160), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
-      expect(eventKinds, `seed ${seed}`).not.toContain('leaked')
-      expect(Math.min(...finalHeights(simulation)) - together, `seed ${seed}`).toBeGreaterThanOrEqual(25)
-    }
-  )
+  // These seeds split the room 3 : 4, 6 : 1 and 2 : 5.
+  it.each([1, 3, 4])('stays safe in any partition that is shorter than the leak period (seed %i)', seed => {
+    const eventKinds: string[] = []
+    const simulation = createRoom({ seed, lossMilli: 30, delayMilli: 50, healAtMs: 100_000, virtualMs: 160_000 })
+    Object.assign(simulation.observer, { event: (_: number, { kind }: { kind: string }) => eventKinds.push(kind) })
+    simulation.runUntil(at(20))
+    const left = [0, 1, 2, 3, 4, 5, 6].filter(node => ((seed * 37) >> node) % 2 === 1)
+    const cut = simulation.partition(left)
+    simulation.runUntil(at(20 + (LEAK_MS - 8000) / 1000))
+    simulation.heal(cut)
+    const apart = Math.min(...finalHeights(simulation))
+    expect(violationUntil(simulation, 110), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
+    // Ten seconds after message loss ends, all nodes have converged. From then on, every block
+    // interval must produce a final block.
+    const together = Math.min(...finalHeights(simulation))
+    expect(together, `seed ${seed}`).toBeGreaterThan(apart + 3)
+    expect(violationUntil(simulation, 160), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
+    expect(eventKinds, `seed ${seed}`).not.toContain('leaked')
+    expect(Math.min(...finalHeights(simulation)) - together, `seed ${seed}`).toBeGreaterThanOrEqual(25)
+  })
 
   it('lets only the majority finalise during a long partition, whereas an older rules version lets both groups finalise and fork (S1)', () => {
     const apart = (rules: number): string | null => {

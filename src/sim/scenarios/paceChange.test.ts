@@ -36,7 +36,10 @@ function openRoom(scenario: Partial<Scenario>) {
   return { simulation, core, ask: (config: ChainConfig) => simulation.submit(0, { kind: 'configure', config }) }
 }
 
-it.each(STANDARD.liars)(
+/** The attacks on which block is proposed, and when. byzantine.test.ts runs all standard attacks. */
+const PROPOSER_ATTACKS = ['equivocate', 'withhold', 'silent', 'replay', 'grind', 'ahead'] as const
+
+it.each(PROPOSER_ATTACKS)(
   'a room switches to one block per day (at 00:00 UTC) and later back to its normal interval, although one node runs the "%s" attack',
   behaviour => {
     // Long slots keep the number of messages low over several idle days.
