@@ -119,10 +119,13 @@ describe.each([
     await waitForSignatures(room)
   })
 
-  it('lets each tab keep its identity when the user leaves the page and returns through the Back button or the URL', async () => {
+  it('lets each tab keep its identity when the user leaves the page and returns', async () => {
     for (const tab of tabs) {
       const { agentId } = await tab.status()
-      for (const goBack of [() => tab.run(() => void setTimeout(() => history.back())), () => tab.open(room.url)]) {
+      const byBackButton = () => tab.run(() => void setTimeout(() => history.back()))
+      const byUrl = () => tab.open(room.url)
+      // leaveAndReturn.suite.ts uses the Back button on a secure origin.
+      for (const goBack of isSecure ? [byUrl] : [byBackButton, byUrl]) {
         const { finalHeight } = await tab.status()
         await tab.driver.goto(`${room.url}favicon.svg`)
         await goBack()

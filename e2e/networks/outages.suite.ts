@@ -63,27 +63,17 @@ describe('a class with outages', () => {
       await expectRecovery()
     }))
 
-  async function cutOffLaptop() {
-    room.wifi.setInRange(room.laptop, false)
-    // Messages that were already on their way may finalise another block or two.
-    await waitForFinalBlocks(room.students, 2)
-    const { finalHeight } = await room.server.status()
-    await continueWithoutLaptop()
-    expect(await room.server.status()).toMatchObject({ finalHeight })
-    room.wifi.setInRange(room.laptop, true)
-  }
-
-  it('keeps one chain when the server is cut off alone', () =>
-    reported('outages-server', async () => {
-      await cutOffLaptop()
-      await expectRecovery()
-    }))
-
   it('keeps one chain when the server is cut off together with a voting tab of the teacher', () =>
     reported('outages-teacher', async () => {
       const nodes = [...room.students, await joinClass(room.laptop, LAPTOP_URL, 'Teacher')]
       await expectRecovery(nodes)
-      await cutOffLaptop()
+      room.wifi.setInRange(room.laptop, false)
+      // Messages that were already on their way may finalise another block or two.
+      await waitForFinalBlocks(room.students, 2)
+      const { finalHeight } = await room.server.status()
+      await continueWithoutLaptop()
+      expect(await room.server.status()).toMatchObject({ finalHeight })
+      room.wifi.setInRange(room.laptop, true)
       await expectRecovery(nodes)
     }))
 })

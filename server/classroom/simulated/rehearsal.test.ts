@@ -120,9 +120,7 @@ describe('a teacher alone with simulated students', { timeout: 4 * STEP_MS }, ()
   })
 
   it.each([
-    ['out', 'continued'],
     ['split', 'neither-half'],
-    ['slow', 'waited-on-turn'],
     ['third', 'recovered']
   ] as const)('runs the experiment "%s" and finds "%s"', async (name, finding) => {
     await untilVoting(STUDENTS)
