@@ -143,9 +143,17 @@ class ModelPool {
       removed = own[0]!
       if (removed.nonce < added.nonce) return 'mempool-sender-full'
     } else if (this.pending.length >= this.capacity) {
-      const candidates = this.pending.filter(other => !this.#isReserved(other, 0))
-      removed = [...candidates, ...(this.#isReserved(added, 1) ? [] : [added])].sort(byPriority).at(-1)
-      if (removed === undefined || removed === added) return 'mempool-full'
+      const count = (transaction: Transaction) => this.#of(transaction).length
+      const cheapestFirst = (a: Transaction, b: Transaction) => Number(rateOf(a) - rateOf(b)) || b.nonce - a.nonce
+      const [worst] = this.pending
+        .filter(other => !this.#isReserved(other, 0) && this.#of(other).sort(cheapestFirst)[0] === other)
+        .sort((a, b) => Number(rateOf(a) - rateOf(b)) || count(b) - count(a) || byPriority(b, a))
+      const evicts =
+        worst !== undefined &&
+        (this.#isReserved(added, 1) || (Number(rateOf(added) - rateOf(worst)) || count(worst) - count(added) - 1) > 0)
+      const blocked = own.filter(other => other.nonce > added.nonce && rateOf(other) <= rateOf(added))
+      removed = evicts ? worst : blocked.sort(cheapestFirst)[0]
+      if (removed === undefined) return 'mempool-full'
     }
     this.pending = [...this.pending.filter(other => other !== removed), added]
     return undefined
@@ -180,13 +188,31 @@ describe('Mempool eviction', () => {
             for (const removed of model.pending.splice(next.remove % capacity, 1)) pool.remove(idOf(removed))
           else {
             const transaction = make(next.from, next.nonce, next.fee)
-            expect(pool.add(transaction)?.code).toBe(model.add(transaction))
+            const [foreseen, code] = [pool.checkSpace(transaction)?.code, model.add(transaction)]
+            expect(pool.add(transaction)?.code).toBe(code)
+            expect(foreseen).toBe(code?.endsWith('-full') === true ? code : undefined)
           }
           expect(pool.inArrivalOrder().map(idOf).join()).toBe(model.pending.map(idOf).join())
         }
       }),
       { numRuns: 60 }
     )
+  })
+
+  it('refuses a flood of equal fees, but admits a newcomer and leaves no nonce gap', () => {
+    const pool = new Mempool({ transactions: 100, perSender: 64 })
+    const removed: number[] = []
+    pool.onRemove = (_id, { nonce }) => removed.push(nonce)
+    for (let i = 0; i < 600; i++) pool.add(make(i % 10, Math.floor(i / 10)))
+    expect([pool.size, removed]).toEqual([100, []])
+    expect(pool.add(make(10, 0))).toBeNull()
+    expect(removed).toEqual([9])
+  })
+
+  it('lets a sender fill a nonce gap in a full pool', () => {
+    const pool = new Mempool({ transactions: 3, perSender: 64 })
+    for (const nonce of [1, 2, 3, 0]) expect(pool.add(make(1, nonce))).toBeNull()
+    expect(pool.nextNonce(sender(1), 0)).toBe(3)
   })
 
   it('applies the larger quotas after its capacity has grown', () => {
@@ -244,6 +270,21 @@ describe('Mempool indexes', () => {
       }),
       { numRuns: 150 }
     )
+  })
+
+  it('finds a pending transaction only by a copy that equals it in every field', () => {
+    const pending = make(1, 4, 2n)
+    const pool = filled([pending])
+    expect(pool.find(make(1, 4, 2n))).toBe(pending)
+    const changes: Partial<Transaction>[] = [
+      { kind: 3 },
+      { sender: sender(2) },
+      { nonce: 5 },
+      { fee: 3n },
+      { payload: new Uint8Array(40).fill(1, 39) },
+      { signature: new Uint8Array(64).fill(1, 63) }
+    ]
+    for (const change of changes) expect(pool.find({ ...pending, ...change })).toBeNull()
   })
 
   it('returns a sender’s first unused nonce as that sender’s next nonce', () => {

@@ -3,7 +3,7 @@
  * are totally ordered (by descending fee per byte, then by id), so nodes with the same transactions
  * build the same list.
  */
-import { cachedHex } from '../encoding/bytes'
+import { cachedHex, equalBytes } from '../encoding/bytes'
 import { IndexedHeap } from '../indexedHeap'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
 import { fail } from '../result'
@@ -22,11 +22,14 @@ interface MempoolEntry {
 /** Caches the sort keys of each transaction object, shared by all mempools in the process. */
 const entryCache = new WeakMap<Transaction, MempoolEntry>()
 
+const feeRateOf = (transaction: Transaction): bigint =>
+  (transaction.fee * 1000n) / BigInt(Transaction.value_serializedSize(transaction))
+
 function entryOf(transaction: Transaction): MempoolEntry {
   let entry = entryCache.get(transaction)
   if (entry !== undefined) return entry
-  const feeRate = (transaction.fee * 1000n) / BigInt(Transaction.value_serializedSize(transaction))
-  entry = { id: cachedHex(transactionId(transaction)), transaction, sender: cachedHex(transaction.sender), feeRate }
+  const id = cachedHex(transactionId(transaction))
+  entry = { id, transaction, sender: cachedHex(transaction.sender), feeRate: feeRateOf(transaction) }
   entryCache.set(transaction, entry)
   return entry
 }
@@ -35,6 +38,23 @@ function compareEntries(a: MempoolEntry, b: MempoolEntry): number {
   if (a.feeRate !== b.feeRate) return a.feeRate > b.feeRate ? -1 : 1
   return a.id < b.id ? -1 : 1
 }
+
+/** The transaction that a sender would lose first, and the number that the sender has pending. */
+interface Evictable {
+  readonly entry: MempoolEntry
+  readonly count: number
+}
+
+/** The lowest fee goes first, and among equal fees the sender that takes the most space. */
+function compareEvictable(a: Evictable, b: Evictable): number {
+  return (a.entry.feeRate === b.entry.feeRate && b.count - a.count) || compareEntries(b.entry, a.entry)
+}
+
+/** Among a sender's lowest-paying entries, the highest nonce is the one that blocks the fewest. */
+const firstToEvict = (entries: readonly MempoolEntry[]): MempoolEntry =>
+  entries.reduce((a, b) =>
+    (a.feeRate === b.feeRate ? a.transaction.nonce > b.transaction.nonce : a.feeRate < b.feeRate) ? a : b
+  )
 
 /**
  * The smallest mempool capacity that a proposer may configure, in transactions. It equals the
@@ -50,11 +70,15 @@ export interface MempoolLimits {
 
 const NO_MEMBERS: ReadonlySet<string> = new Set()
 const NO_ENTRIES: readonly MempoolEntry[] = []
+const FULL = fail('mempool-full')
+const SENDER_FULL = fail('mempool-sender-full')
 
 export class Mempool {
+  /** Called for each transaction that leaves the pool, while the pool may still be changing. */
+  onRemove: ((id: string, transaction: Transaction) => void) | null = null
   readonly #byId = new Map<string, MempoolEntry>()
   /** Each sender's entries, oldest first. */
-  readonly #bySender = new Map<string, readonly MempoolEntry[]>()
+  readonly #bySender = new Map<string, MempoolEntry[]>()
   #ordered: MempoolEntry[] | null = null
   #capacity: number
   /** Cached value of `maxSenderCount`, or null if it must be recomputed. */
@@ -64,7 +88,7 @@ export class Mempool {
    * The lowest-paying entry of each sender outside its quota, with the next to be evicted on top.
    * Quotas depend on the members and the capacity, so a change to either discards this index.
    */
-  #evictable: { members: ReadonlySet<string>; heap: IndexedHeap<string, MempoolEntry> } | null = null
+  #evictable: { members: ReadonlySet<string>; heap: IndexedHeap<string, Evictable> } | null = null
 
   /**
    * @param members Returns the public keys (hex) of the senders for which mempool space is
@@ -90,6 +114,7 @@ export class Mempool {
   resize(capacity: number): void {
     this.#capacity = Math.min(this.limits.transactions, Math.max(MIN_MEMPOOL_TRANSACTIONS, capacity))
     this.#evictable = null
+    if (this.size <= this.#capacity) return
     const members = this.#members()
     for (const sparesMembers of [true, false])
       for (const { id, sender } of [...this.#sorted()].reverse())
@@ -109,28 +134,41 @@ export class Mempool {
     return this.#byId.has(id)
   }
 
+  /** Returns the pending transaction that equals this one in every field, without hashing it. */
+  find({ kind, sender, nonce, fee, payload, signature }: Transaction): Transaction | null {
+    const held = this.#entryAt(cachedHex(sender), nonce)?.transaction
+    return held?.kind === kind &&
+      held.fee === fee &&
+      equalBytes(held.payload, payload) &&
+      equalBytes(held.signature, signature)
+      ? held
+      : null
+  }
+
+  /** Returns the failure with which `add` would refuse a transaction for lack of space, or null. */
+  checkSpace(transaction: Transaction): Failure | null {
+    if (this.#entryAt(cachedHex(transaction.sender), transaction.nonce) !== undefined) return null
+    const displaced = this.#displacedBy(transaction)
+    return displaced !== null && 'code' in displaced ? displaced : null
+  }
+
   /**
    * Adds a transaction. It replaces a pending one with the same sender and nonce only if it pays
-   * more per byte. If its sender is at the limit, it replaces the sender's highest nonce, provided
-   * that its own is lower. Otherwise a sender could never fill the gap that blocks all the others.
+   * more per byte.
    */
   add(transaction: Transaction): Failure | null {
     const entry = entryOf(transaction)
     const { id, sender } = entry
     if (this.#byId.has(id)) return fail('duplicate')
-    const others = this.#entriesOf(sender)
-    const sameNonce = others.find(other => other.transaction.nonce === transaction.nonce)
+    const sameNonce = this.#entryAt(sender, transaction.nonce)
     if (sameNonce !== undefined && sameNonce.feeRate >= entry.feeRate)
       return fail('nonce-taken', 'a pending transaction with this nonce pays at least as much per byte')
-    let replaced = sameNonce
-    if (replaced === undefined && others.length >= this.limits.perSender) {
-      replaced = others.reduce((a, b) => (a.transaction.nonce > b.transaction.nonce ? a : b))
-      if (replaced.transaction.nonce < transaction.nonce) return fail('mempool-sender-full')
-    }
-    if (replaced !== undefined) this.remove(replaced.id)
-    else if (this.#byId.size >= this.#capacity && !this.#evictFor(entry)) return fail('mempool-full')
+    const displaced = sameNonce ?? this.#displacedBy(transaction)
+    if (displaced !== null && 'code' in displaced) return displaced
+    if (displaced !== null) this.remove(displaced.id)
     this.#byId.set(id, entry)
-    const entries = this.#bySender.has(sender) ? [...this.#entriesOf(sender), entry] : [entry]
+    const entries = this.#bySender.get(sender) ?? []
+    entries.push(entry)
     this.#bySender.set(sender, entries)
     if (this.#maxSenderCount !== null) this.#maxSenderCount = Math.max(this.#maxSenderCount, entries.length)
     this.#ordered = null
@@ -142,16 +180,13 @@ export class Mempool {
     const entry = this.#byId.get(id)
     if (entry === undefined) return
     this.#byId.delete(id)
-    const entries = this.#entriesOf(entry.sender)
-    if (entries.length === 1) this.#bySender.delete(entry.sender)
-    else
-      this.#bySender.set(
-        entry.sender,
-        entries.filter(other => other !== entry)
-      )
+    const entries = this.#bySender.get(entry.sender)!
+    entries.splice(entries.indexOf(entry), 1)
+    if (entries.length === 0) this.#bySender.delete(entry.sender)
     this.#maxSenderCount = null
     this.#ordered = null
     this.#indexForEviction(entry.sender)
+    this.onRemove?.(id, entry.transaction)
   }
 
   /** Returns the transactions by descending fee per byte. */
@@ -184,6 +219,10 @@ export class Mempool {
     return this.#bySender.get(sender) ?? NO_ENTRIES
   }
 
+  #entryAt(sender: string, nonce: number): MempoolEntry | undefined {
+    return this.#entriesOf(sender).find(({ transaction }) => transaction.nonce === nonce)
+  }
+
   /**
    * Removes every transaction for which `isDead` returns true, meaning that no block can ever
    * include it.
@@ -206,22 +245,41 @@ export class Mempool {
   }
 
   /**
-   * Makes space for `entry` by evicting the lowest-paying transaction outside the members' reserved
-   * quotas. The eviction happens only if `entry` has a higher priority than that transaction or
-   * falls within a quota itself.
-   * @returns Whether a transaction was evicted.
+   * Returns the entry that must make way for a transaction with a new nonce, null if there is space,
+   * or the reason why the transaction does not fit.
+   *
+   * A sender at its limit may exchange its highest nonce for a lower one. Otherwise it could never
+   * fill the gap that blocks all the others.
    */
-  #evictFor(entry: MempoolEntry): boolean {
+  #displacedBy(transaction: Transaction): MempoolEntry | Failure | null {
+    const own = this.#entriesOf(cachedHex(transaction.sender))
+    if (own.length < this.limits.perSender) return this.size < this.#capacity ? null : this.#evictedBy(transaction)
+    const last = own.reduce((a, b) => (a.transaction.nonce > b.transaction.nonce ? a : b))
+    return last.transaction.nonce < transaction.nonce ? SENDER_FULL : last
+  }
+
+  /**
+   * Chooses what a full pool evicts. The lowest-paying transaction outside the members' quotas gives
+   * way to one that pays more or is within a quota. An equal fee suffices only if the exchange evens
+   * out the senders' shares or fills a nonce gap. A flood of equal transactions is therefore refused,
+   * instead of displacing those that the node has accepted.
+   */
+  #evictedBy(transaction: Transaction): MempoolEntry | Failure {
     const members = this.#members()
     if (this.#evictable?.members !== members) {
-      this.#evictable = { members, heap: new IndexedHeap((a, b) => compareEntries(b, a)) }
+      this.#evictable = { members, heap: new IndexedHeap(compareEvictable) }
       for (const sender of this.#bySender.keys()) this.#indexForEviction(sender)
     }
+    const sender = cachedHex(transaction.sender)
+    const own = this.#entriesOf(sender)
+    const feeRate = feeRateOf(transaction)
     const worst = this.#evictable.heap.top
-    if (worst === undefined || (!this.#isWithinQuota(entry.sender, members, 1) && compareEntries(entry, worst) >= 0))
-      return false
-    this.remove(worst.id)
-    return true
+    if (worst !== undefined) {
+      const isBetter = feeRate === worst.entry.feeRate ? own.length + 1 < worst.count : feeRate > worst.entry.feeRate
+      if (isBetter || this.#isWithinQuota(sender, members, 1)) return worst.entry
+    }
+    const blocked = own.filter(other => other.transaction.nonce > transaction.nonce && other.feeRate <= feeRate)
+    return blocked.length === 0 ? FULL : firstToEvict(blocked)
   }
 
   /** Updates the eviction index after a change to this sender's entries. */
@@ -229,8 +287,7 @@ export class Mempool {
     if (this.#evictable === null) return
     const { members, heap } = this.#evictable
     const entries = this.#entriesOf(sender)
-    if (entries.length === 0 || this.#isWithinQuota(sender, members)) return heap.delete(sender)
-    const worst = entries.reduce((a, b) => (compareEntries(a, b) > 0 ? a : b))
-    heap.set(sender, worst)
+    if (entries.length === 0 || this.#isWithinQuota(sender, members)) heap.delete(sender)
+    else heap.set(sender, { entry: firstToEvict(entries), count: entries.length })
   }
 }
