@@ -5,12 +5,12 @@
 import { cachedHex, toHex } from '../encoding/bytes'
 import { agentsWithWeight } from '../consensus/validatorSet'
 import { MAX_VALIDATORS } from '../limits'
-import { AGENT_ACTIVE, AGENT_INVITED, Transaction } from '../schema'
-import type { Genesis } from '../schema'
+import { AGENT_ACTIVE, AGENT_INVITED } from '../schema'
+import type { Genesis, Transaction } from '../schema'
 import { spaceOf } from '../state/provedSpace'
 import { TX_EVIDENCE, TX_HEARTBEAT, TX_SHARES, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
 import type { WorldState } from '../state/worldState'
-import { CHAIN_LIMITS, OFFSET_BYTES } from './execute'
+import { bodyBytesOf, CHAIN_LIMITS } from './execute'
 import type { BodyLimits } from './execute'
 
 /**
@@ -67,9 +67,8 @@ export function prioritiseDuties(
     bytes: Math.min(limits.maxBytes, CHAIN_LIMITS.maxBytes),
     count: Math.min(limits.maxTransactions, CHAIN_LIMITS.maxTransactions)
   }
-  let bytes = 0
-  for (const transaction of candidates) bytes += sizeOf(transaction)
-  if (candidates.length <= capacity.count && bytes <= capacity.bytes) return candidates
+  const totalBytes = (): number => candidates.reduce((sum, transaction) => sum + bodyBytesOf(transaction), 0)
+  if (candidates.length <= capacity.count && totalBytes() <= capacity.bytes) return candidates
   const members = prioritySenders(state, genesis)
   const share = {
     bytes: Math.floor(capacity.bytes / members.size),
@@ -96,8 +95,6 @@ export function prioritiseDuties(
   return [...first, ...candidates.filter(transaction => !chosen.has(transaction))]
 }
 
-const sizeOf = (transaction: Transaction): number => Transaction.value_serializedSize(transaction) + OFFSET_BYTES
-
 /**
  * Returns one sender's transactions in nonce order, ending with a duty (a membership transaction
  * such as a heartbeat). The list ends at the last duty that fits in the block space reserved for
@@ -109,7 +106,7 @@ function upToDuties(transactions: readonly Transaction[], share: { bytes: number
   let bytes = 0
   let end = 0
   for (const [i, transaction] of byNonce.entries()) {
-    bytes += sizeOf(transaction)
+    bytes += bodyBytesOf(transaction)
     if (i > 0 && bytes > share.bytes) break
     if (DUTY_KINDS.has(transaction.kind)) end = i + 1
   }

@@ -1,25 +1,36 @@
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { encode } from '../encoding/codec'
 import { BLOCK_HEADROOM_BYTES, MAX_BLOCK_BYTES } from '../limits'
 import { Transaction, TransactionList } from '../schema'
 import { compose, createNetwork } from '../testing/network'
+import { applyTransaction, checkTransaction } from '../transactions/dispatcher'
 import { buildBlock, CHAIN_LIMITS } from './execute'
 import type { BodyLimits } from './execute'
 
 const network = createNetwork(5, { membership: 0 })
 const { tree, rules, networkId, signers } = network
 const parent = tree.final
-const build = (candidates: Transaction[], limits?: Partial<BodyLimits>) => {
+const build = (candidates: Transaction[], limits?: Partial<BodyLimits>, check = checkTransaction) => {
   const turns = signers.map(signer => ({
     signer,
     turn: rules.familyOf(parent.state!).turnOf(parent.state!, signer.publicKey, { start: 0, anchor: 0, slotMs: 1 })
   }))
   const { signer, turn } = turns.find(each => each.turn?.rank === 0)!
-  return buildBlock(rules, parent.state!, parent.hashBytes, signer, turn!, parent.state!.timestamp + 2000, candidates, {
-    ...CHAIN_LIMITS,
-    ...limits
-  })
+  const counted = { ...rules, transactions: { check, apply: applyTransaction } }
+  return buildBlock(
+    counted,
+    parent.state!,
+    parent.hashBytes,
+    signer,
+    turn!,
+    parent.state!.timestamp + 2000,
+    candidates,
+    {
+      ...CHAIN_LIMITS,
+      ...limits
+    }
+  )
 }
 /** Four transfers of equal size, each from a different genesis member. */
 const small = signers
@@ -36,6 +47,33 @@ describe('buildBlock transaction selection', () => {
     expect(build(small, { maxBytes: two }).transactions).toEqual(small.slice(0, 2))
     expect(build(small, { maxBytes: two - 1 }).transactions).toEqual(small.slice(0, 1))
     expect(build(small, { maxBytes: two }).skipped).toEqual({ full: 2, rejected: 0 })
+  })
+
+  /** A transfer without a valid signature, which building does not check. */
+  const unsigned = (from: number, nonce: number): Transaction => ({ ...small[from]!, nonce })
+
+  it('selects what repeated passes over the candidates would select', () => {
+    const candidate = fc.tuple(fc.nat(3), fc.nat(5)).map(([from, nonce]) => unsigned(from, nonce))
+    fc.assert(
+      fc.property(fc.array(candidate, { maxLength: 40, size: 'max' }), fc.nat(20), (candidates, maxTransactions) => {
+        const chosen: Transaction[] = []
+        const nextNonce = ({ sender }: Transaction) => chosen.filter(other => other.sender === sender).length
+        for (let pass = 0; pass < candidates.length; pass++)
+          for (const each of candidates)
+            if (chosen.length < maxTransactions && each.nonce === nextNonce(each)) chosen.push(each)
+        const { transactions, skipped } = build(candidates, { maxTransactions })
+        expect(transactions).toEqual(chosen)
+        expect(skipped.full + skipped.rejected).toBe(candidates.length - chosen.length)
+      }),
+      { numRuns: 40 }
+    )
+  })
+
+  it('checks a candidate at most twice, even if the nonces come in reverse', () => {
+    const candidates = Array.from({ length: 64 }, (_, i) => unsigned(0, 63 - i))
+    const check = vi.fn(checkTransaction)
+    expect(build(candidates, {}, check).transactions).toEqual(candidates.toReversed())
+    expect(check.mock.calls.length).toBeLessThan(2 * candidates.length)
   })
 
   it('includes no more transactions than the count limit', () => {

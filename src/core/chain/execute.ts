@@ -3,12 +3,13 @@
  * disagree. The steps apply the transactions in order, pay the fees and the reward, select the next
  * validator set if an epoch ends, and update the state's record of the chain.
  */
-import { equalBytes, u32le } from '../encoding/bytes'
+import { cachedHex, equalBytes, u32le } from '../encoding/bytes'
 import { selectCommittee, epochOf, isLastOfEpoch } from '../consensus/validatorSet'
 import { taggedHash } from '../crypto/hash'
 import type { VrfScheme } from '../crypto/vrfScheme'
 import type { PendingHeader, Turn } from '../families/family'
 import type { FamilyOf } from '../families/registry'
+import { IndexedHeap } from '../indexedHeap'
 import { BLOCK_HEADROOM_BYTES, MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
@@ -255,7 +256,11 @@ export const CHAIN_LIMITS: BodyLimits = {
 }
 
 /** The size of the offset that SSZ stores for each element of a list of variable-size items. */
-export const OFFSET_BYTES = 4
+const OFFSET_BYTES = 4
+
+/** Returns the space that a transaction takes in a block body. */
+export const bodyBytesOf = (transaction: Transaction): number =>
+  Transaction.value_serializedSize(transaction) + OFFSET_BYTES
 
 /**
  * Builds a block on `parent` from the candidate transactions, in the given order. A candidate that
@@ -303,7 +308,8 @@ export function buildBlock(
 
 /**
  * Applies the candidate transactions in order, skipping those that are invalid or exceed the
- * block's limits.
+ * block's limits. The result is that of repeated passes over the candidates. However, a candidate
+ * with a nonce gap is checked again only once its predecessor is in the block.
  */
 function selectTransactions(
   context: TransactionContext,
@@ -314,28 +320,39 @@ function selectTransactions(
   const transactions: Transaction[] = []
   const skipped = { full: 0, rejected: 0 }
   let bytes = 0
-  let waiting = candidates
-  for (let progress = true; progress && waiting.length > 0;) {
-    progress = false
-    const later: Transaction[] = []
-    for (const transaction of waiting) {
-      const size = Transaction.value_serializedSize(transaction) + OFFSET_BYTES
-      if (transactions.length >= maxTransactions || bytes + size > maxBytes) {
-        skipped.full++
-        continue
-      }
-      const failure = check(context, transaction)
-      if (failure === null) {
-        apply(context, transaction)
-        transactions.push(transaction)
-        bytes += size
-        progress = true
-      } else if (failure.code === 'nonce-gap') later.push(transaction)
-      else skipped.rejected++
-    }
-    waiting = later
+  /** The positions of the candidates with a nonce gap, by sender and nonce. */
+  const blocked = new Map<string, Map<number, number[]>>()
+  /** The turns of unblocked candidates. Turn t tries position t mod n, in pass ⌊t / n⌋. */
+  const retries = new IndexedHeap<number, number>((a, b) => a - b)
+  const count = candidates.length
+  const fits = (transaction: Transaction): boolean =>
+    transactions.length < maxTransactions && bytes + bodyBytesOf(transaction) <= maxBytes
+
+  const take = (turn: number): void => {
+    const position = turn % count
+    const transaction = candidates[position]!
+    if (!fits(transaction)) return void skipped.full++
+    const failure = check(context, transaction)
+    const { nonce } = transaction
+    const sender = cachedHex(transaction.sender)
+    const byNonce = blocked.get(sender) ?? new Map<number, number[]>()
+    if (failure?.code === 'nonce-gap')
+      return void blocked.set(sender, byNonce.set(nonce, [...(byNonce.get(nonce) ?? []), position]))
+    if (failure !== null) return void skipped.rejected++
+    apply(context, transaction)
+    transactions.push(transaction)
+    bytes += bodyBytesOf(transaction)
+    for (const next of byNonce.get(nonce + 1) ?? []) retries.set(next, turn + ((next - position + count) % count))
+    byNonce.delete(nonce + 1)
   }
-  skipped.rejected += waiting.length
+
+  for (let turn = 0; turn < count; turn++) take(turn)
+  for (let turn = retries.top; turn !== undefined; turn = retries.top) {
+    retries.delete(turn % count)
+    take(turn)
+  }
+  for (const byNonce of blocked.values())
+    for (const position of [...byNonce.values()].flat()) skipped[fits(candidates[position]!) ? 'rejected' : 'full']++
   return { transactions, bytes, skipped }
 }
 
