@@ -391,13 +391,25 @@ export class WorldState extends StateReader {
   }
 }
 
+interface CachedAgent {
+  readonly place: number
+  record: AgentRecord
+  /** The record as it is in the tree. */
+  written: AgentRecord
+}
+
 /** A state that is being edited. Discarding the edit discards all of its changes. */
 export class StateEdit extends StateReader {
   /**
    * The current agent records, keyed by public key in hex. A block of transfers reads the same few
    * records repeatedly.
    */
-  readonly #recordCache = new Map<string, { place: number; record: AgentRecord }>()
+  readonly #recordCache = new Map<string, CachedAgent>()
+  /**
+   * The changes that are not in the tree yet. A block changes the same records many times, and each
+   * is written to the tree only once.
+   */
+  readonly #unwritten = new Map<CachedAgent, AgentChange>()
   override readonly presenceChanged = new Set<number>()
 
   /** @returns a cached record that all callers share and must not modify */
@@ -405,13 +417,19 @@ export class StateEdit extends StateReader {
     return this.#find(publicKey)?.record ?? null
   }
 
-  #find(publicKey: Uint8Array): { place: number; record: AgentRecord } | null {
+  override agentAt(position: number): AgentRecord {
+    this.#writeAgents()
+    return super.agentAt(position)
+  }
+
+  #find(publicKey: Uint8Array): CachedAgent | null {
     const key = cachedHex(publicKey)
     const cached = this.#recordCache.get(key)
     if (cached !== undefined) return cached
     const place = this.positionOf(publicKey)
     if (place === null) return null
-    const found = { place, record: this.agentAt(place) }
+    const record = super.agentAt(place)
+    const found = { place, record, written: record }
     this.#recordCache.set(key, found)
     return found
   }
@@ -467,6 +485,7 @@ export class StateEdit extends StateReader {
 
   /** Returns all agent records, including pending changes. */
   override agents(): readonly AgentRecord[] {
+    this.#writeAgents()
     // The SSZ library can read a whole list only if it has no uncommitted changes.
     this.view.commit()
     return this.view.agents.records.getAllReadonlyValues()
@@ -476,15 +495,25 @@ export class StateEdit extends StateReader {
   update(publicKey: Uint8Array, change: AgentChange): void {
     const found = this.#find(publicKey)
     assert(found !== null, 'only a registered agent can be updated')
-    const { record, node } = applyAgentChange(found.record, change)
-    found.record = record
+    found.record = { ...found.record, ...change }
+    this.#unwritten.set(found, Object.assign(this.#unwritten.get(found) ?? {}, change))
     if (change.status !== undefined || change.lastHeartbeat !== undefined) this.presenceChanged.add(found.place)
-    this.view.agents.records.set(found.place, AgentRecord.getViewDU(node))
+  }
+
+  #writeAgents(): void {
+    if (this.#unwritten.size === 0) return
+    for (const [agent, change] of this.#unwritten) {
+      const { record, node } = applyAgentChange(agent.written, change)
+      agent.record = agent.written = record
+      this.view.agents.records.set(agent.place, AgentRecord.getViewDU(node))
+    }
+    this.#unwritten.clear()
   }
 
   /** Registers an agent and links it into the key order. */
   append(record: Omit<AgentRecord, 'next'>): void {
     const position = this.agentCount
+    this.#writeAgents()
     // Linking changes the predecessor's `next` pointer, which makes its cached record stale.
     this.#recordCache.clear()
     const next = linkAt(agentOrder(this.view), this.index.agents, record.publicKey, position)
@@ -532,11 +561,13 @@ export class StateEdit extends StateReader {
 
   /** Returns a snapshot of the current contents without ending the edit. */
   preview(): WorldState {
+    this.#writeAgents()
     this.view.commit()
     return new WorldState(this.view.clone(true), this.index)
   }
 
   finish(): WorldState {
+    this.#writeAgents()
     this.view.commit()
     return new WorldState(this.view, this.index)
   }
