@@ -30,6 +30,12 @@ describe('bodyRoot', () => {
     )
   })
 
+  it('computes the right root for a body that shares transactions with an earlier one', () => {
+    const all = fc.sample(transaction, { numRuns: 21, seed: 1 })
+    for (const body of [all.slice(0, 12), all.slice(6, 20).reverse(), all, all.toReversed()])
+      expect(bodyRoot(body)).toEqual(TransactionList.hashTreeRoot(body))
+  })
+
   it.each([0, 1, 7, 8, 9, 63, 64, 65, MAX_BLOCK_TRANSACTIONS - 1, MAX_BLOCK_TRANSACTIONS])(
     'computes the same body root as the SSZ library for %i transactions',
     count => {

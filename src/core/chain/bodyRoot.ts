@@ -104,6 +104,21 @@ function transactionRoots(transactions: readonly Transaction[]): Uint8Array {
   return hashPairs(hashPairs(halves))
 }
 
+/** The competing blocks of a height share most of their transactions, which are never modified. */
+const rootCache = new WeakMap<Transaction, Uint8Array>()
+
+/** Like `transactionRoots`, but hashes only the transactions that it has not seen before. */
+function cachedRoots(transactions: readonly Transaction[]): Uint8Array {
+  const missing = transactions.filter(transaction => !rootCache.has(transaction))
+  if (missing.length > 0) {
+    const fresh = transactionRoots(missing)
+    missing.forEach((transaction, i) => rootCache.set(transaction, fresh.slice(i * CHUNK_BYTES, (i + 1) * CHUNK_BYTES)))
+  }
+  const roots = new Uint8Array(transactions.length * CHUNK_BYTES)
+  transactions.forEach((transaction, i) => roots.set(rootCache.get(transaction)!, i * CHUNK_BYTES))
+  return roots
+}
+
 /**
  * @param transactions at most `MAX_BLOCK_TRANSACTIONS` transactions
  * @returns the same root as `TransactionList.hashTreeRoot`
@@ -111,7 +126,7 @@ function transactionRoots(transactions: readonly Transaction[]): Uint8Array {
 export function bodyRoot(transactions: readonly Transaction[]): Uint8Array {
   if (transactions.length < MIN_BATCH_SIZE || transactions.length > MAX_BLOCK_TRANSACTIONS)
     return TransactionList.hashTreeRoot([...transactions])
-  let nodes = transactionRoots(transactions)
+  let nodes = cachedRoots(transactions)
   for (let level = 0; level < LIST_LEVELS; level++) {
     const padded = new Uint8Array(Math.ceil(nodes.length / PAIR_BYTES) * PAIR_BYTES)
     padded.set(nodes)

@@ -146,6 +146,12 @@ function parseUncached(transaction: Transaction): ParseResult {
   return shape ?? { ok: true, value: { rule, payload: payload.value } }
 }
 
+/** Returns a transfer's payload, which is decoded only once, or null for any other transaction. */
+export function transferPayloadOf(transaction: Transaction): TransactionPayload<'transfer'> | null {
+  const parsed = transaction.kind === TX_TRANSFER ? parse(transaction) : null
+  return parsed?.ok === true ? (parsed.value.payload as TransactionPayload<'transfer'>) : null
+}
+
 /**
  * Runs the stateless checks and returns every signature that must be verified. It is called when a
  * transaction arrives from a peer.

@@ -11,13 +11,13 @@ import {
   MemePayload,
   ReactPayload,
   SocialPayload,
-  TransferPayload,
   VoteEvidencePayload
 } from '../../core/schema'
 import type { Block, Transaction } from '../../core/schema'
 import { agentIdOf } from '../../core/crypto/signing'
 import { memeId } from '../../core/state/memes'
 import {
+  transferPayloadOf,
   TX_ALLIANCE,
   TX_EVIDENCE,
   TX_INVITE,
@@ -51,11 +51,12 @@ export function subjectsOf({ header, transactions }: Block): string[] {
   return [...[...agents.values()].map(key => toHex(agentIdOf(key))), ...memes].sort()
 }
 
-function transactionSubjects({ kind, payload }: Transaction): Subjects {
+function transactionSubjects(transaction: Transaction): Subjects {
+  const { kind, payload } = transaction
   switch (kind) {
     case TX_TRANSFER: {
-      const transfer = decode(TransferPayload, payload)
-      return transfer.ok ? { agents: [transfer.value.to] } : NO_SUBJECTS
+      const transfer = transferPayloadOf(transaction)
+      return transfer === null ? NO_SUBJECTS : { agents: [transfer.to] }
     }
     case TX_INVITE: {
       const invite = decode(InvitePayload, payload)
