@@ -26,9 +26,9 @@ export class MemoryDatabase {
 
   /** @returns a function that restores the current contents, to simulate restoring a backup */
   backup(): () => void {
-    const { tables } = this
+    const tables = new MemoryTables(this.tables)
     return () => {
-      this.tables = tables
+      this.tables = new MemoryTables(tables)
     }
   }
 }
@@ -53,32 +53,30 @@ class MemoryBackend implements StorageBackend {
     return structuredClone(this.#requireOpen().tables.run(step).result)
   }
 
-  /** Applies the changes to a copy and then swaps it in, so a rejected write leaves no trace. */
+  /** Checks the size before it changes anything, so a rejected write leaves no trace. */
   async write<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
-    const database = this.#requireOpen()
-    const { result, changes } = database.tables.run(step)
-    const updated = new MemoryTables(database.tables)
-    updated.apply({ removals: changes.removals, additions: deepCopy(changes.additions) })
+    const { tables, limitBytes } = this.#requireOpen()
+    const { result, changes } = tables.run(step)
     // A write that does not increase the size is always accepted.
-    if (updated.usedBytes > Math.max(database.limitBytes, database.tables.usedBytes))
+    if (tables.growthOf(changes) > Math.max(0, limitBytes - tables.usedBytes))
       throw new StoreError(
         'full',
         'The in-memory block store is full. Allow this site to store data, or close the tab and open it again.'
       )
-    database.tables = updated
+    tables.apply({ removals: changes.removals, additions: deepCopy(changes.additions) })
     return structuredClone(result)
   }
 
   async usage(): Promise<StoreUsage> {
     const { tables, limitBytes } = this.#requireOpen()
-    const blocks = tables.run(tx => tx.range('blocks')).result
+    const [lowest] = tables.run(tx => tx.range('blocks', { limit: 1 })).result
     return {
       kind: 'memory',
       usedBytes: tables.usedBytes,
       quotaBytes: limitBytes,
       persisted: false,
-      blocks: blocks.length,
-      lowestBlock: blocks[0]?.height ?? 0
+      blocks: tables.blockCount,
+      lowestBlock: lowest?.height ?? 0
     }
   }
 
