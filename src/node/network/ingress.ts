@@ -32,7 +32,7 @@ import {
   abstentionBytes,
   voteBytes
 } from '../../core/crypto/signing'
-import { inspectTransaction } from '../../core/transactions/dispatcher'
+import { inspectTransaction, TX_REANCHOR } from '../../core/transactions/dispatcher'
 import { checkOpinion } from '../../core/social/opinion'
 import { decodeMessage, MESSAGES } from '../../core/encoding/wire'
 import type { Message, MessageOf } from '../../core/encoding/wire'
@@ -40,6 +40,7 @@ import { GenerationMap } from '../../core/generationMap'
 import { REQUEST_NAMES, TOPIC_KINDS, replyTo } from '../full/messages'
 import type { GossipName, ReplyName, RequestName, Verified } from '../full/messages'
 import type { PeerId, Topic } from '../ports'
+import type { KnownTransactions } from './knownTransactions'
 
 /**
  * The maximum size of a gossip message. The largest message is a block announcement that includes
@@ -61,6 +62,11 @@ export const PEER_BYTES_PER_SECOND = 1024 * 1024
  * catching up.
  */
 export const PEER_BURST_BYTES = 8 * 1024 * 1024
+/**
+ * The part of a peer's burst that gossiped transactions may not use, so that a flood of them leaves
+ * room for that peer's votes and proposals.
+ */
+export const CONSENSUS_RESERVE_BYTES = 2 * 1024 * 1024
 /**
  * The token bucket cost that is added to the size of every message, because even a small message
  * takes work to process.
@@ -113,6 +119,8 @@ export interface IngressContext {
   /** Returns the validator set of a height, or null if this node does not know it. */
   setAt(height: number): Members | null
   isAgent(publicKey: Uint8Array): boolean
+  /** If omitted, every transaction has its signatures verified. */
+  transactions?: KnownTransactions
 }
 
 /** A validator set that contains every key, for an ingress that is not attached to a node. */
@@ -134,6 +142,13 @@ function reject(verdict: Rejection['verdict'], failure: Failure): Rejection {
   return { ...failure, verdict }
 }
 
+/**
+ * Tells from the first two bytes whether a message is a transaction that yields to consensus
+ * messages. A recovery checkpoint is encoded as a transaction, but belongs to consensus.
+ */
+export const isOrdinaryTransaction = (bytes: Uint8Array): boolean =>
+  bytes[0] === MESSAGES.transaction.id && bytes[1] !== TX_REANCHOR
+
 /** A received message, independent of the node that receives it. */
 export interface ParsableMessage<N extends Message['kind']> {
   readonly bytes: Uint8Array
@@ -153,11 +168,16 @@ export class LazyMessage<N extends Message['kind']> implements ParsableMessage<N
   #decoded: Result<MessageOf<N>> | null = null
   #opened: OpenedMessage<N> | Rejection | null = null
 
-  /** @param allowed the message kinds that are acceptable here */
+  /**
+   * @param allowed the message kinds that are acceptable here
+   * @param known lets the message reuse the receiver's verified transactions. Such an instance must
+   *   not be shared with other nodes.
+   */
   constructor(
     readonly networkId: Uint8Array,
     readonly bytes: Uint8Array,
-    readonly allowed: readonly N[]
+    readonly allowed: readonly N[],
+    readonly known?: KnownTransactions
   ) {}
 
   get size(): number {
@@ -174,7 +194,8 @@ export class LazyMessage<N extends Message['kind']> implements ParsableMessage<N
 
   #open(): OpenedMessage<N> | Rejection {
     if (!this.decoded.ok) return reject('reject', this.decoded)
-    const checks = signatureChecksOf(this.networkId, this.decoded.value)
+    const reused = this.known?.reuseIn(this.decoded.value)
+    const checks = signatureChecksOf(this.networkId, this.decoded.value, part => reused?.has(part) === true)
     return checks.ok ? { message: this.decoded.value, checks: checks.value } : reject('reject', checks)
   }
 }
@@ -182,16 +203,6 @@ export class LazyMessage<N extends Message['kind']> implements ParsableMessage<N
 /** Wraps a gossip message, allowing only the kinds that belong to its topic. */
 export function readGossip(networkId: Uint8Array, topic: Topic, bytes: Uint8Array): LazyMessage<GossipName> {
   return new LazyMessage(networkId, bytes, TOPIC_KINDS[topic])
-}
-
-/** Wraps a request from a peer. */
-function readRequest(networkId: Uint8Array, bytes: Uint8Array): LazyMessage<RequestName> {
-  return new LazyMessage(networkId, bytes, REQUEST_NAMES)
-}
-
-/** Wraps a reply, allowing only the kind that matches the request. */
-function readReply(networkId: Uint8Array, request: RequestName, bytes: Uint8Array): LazyMessage<ReplyName> {
-  return new LazyMessage(networkId, bytes, [replyTo(request)])
 }
 
 /** The ids of gossip messages that have already been processed. */
@@ -227,26 +238,28 @@ export class Ingress<Id = string> {
 
   /**
    * Runs all checks on a gossip message except signature verification.
-   * @param id the content id of the bytes (`messageId`), which the network has already computed
+   * @param from null for a sender in this process, to which no rate limit applies
+   * @param id the content id of the bytes (`messageId`), or null to skip the duplicate filter
    * @param lazyMessage an existing wrapper for the same bytes and topic, if the driver has one
    */
   openGossip(
-    from: PeerId,
+    from: PeerId | null,
     topic: Topic,
     bytes: Uint8Array,
-    id: Id,
+    id: Id | null,
     now: number,
-    lazyMessage: ParsableMessage<GossipName> = readGossip(this.#context.networkId, topic, bytes)
+    lazyMessage: ParsableMessage<GossipName> = this.#read(bytes, TOPIC_KINDS[topic])
   ): OpenedMessage<GossipName> | Rejection {
     if (bytes.length > MAX_GOSSIP_BYTES) return reject('reject', fail('too-large', `${bytes.length} bytes`))
-    if (this.#seen.get(id)) return DUPLICATE
-    if (!this.#spend(from, bytes.length, now)) return reject('ignore', fail('rate-limited'))
+    if (id !== null && this.#seen.get(id)) return DUPLICATE
+    const reserve = isOrdinaryTransaction(bytes) ? CONSENSUS_RESERVE_BYTES : 0
+    if (from !== null && !this.#spend(from, bytes.length, now, reserve)) return RATE_LIMITED
     const { decoded } = lazyMessage
     const irrelevant = decoded.ok ? this.#checkRelevance(decoded.value) : null
     // The message is not marked as seen. It may only be early (its validator set or proposer is not
     // known yet), in which case a later copy is useful.
     if (irrelevant !== null) return irrelevant
-    if (!decoded.ok || !DEDUPLICATED_BY_CORE.has(decoded.value.kind)) this.#seen.set(id, true)
+    if (id !== null && (!decoded.ok || !DEDUPLICATED_BY_CORE.has(decoded.value.kind))) this.#seen.set(id, true)
     return lazyMessage.opened
   }
 
@@ -258,18 +271,20 @@ export class Ingress<Id = string> {
     from: PeerId,
     bytes: Uint8Array,
     now: number,
-    lazyMessage: ParsableMessage<RequestName> = readRequest(this.#context.networkId, bytes)
+    lazyMessage: ParsableMessage<RequestName> = this.#read(bytes, REQUEST_NAMES)
   ): OpenedMessage<RequestName> | Rejection {
     // The first byte is the message kind, so an expensive request is charged before it is decoded.
     const replyCost = ANSWER_COST_BYTES[bytes[0] ?? 0] ?? 0
-    return this.#spend(from, bytes.length + replyCost, now)
-      ? lazyMessage.opened
-      : reject('ignore', fail('rate-limited'))
+    return this.#spend(from, bytes.length + replyCost, now) ? lazyMessage.opened : RATE_LIMITED
   }
 
   /** Opens a reply, which must be well formed and of the kind that matches the request. */
   openReply(request: RequestName, bytes: Uint8Array): OpenedMessage<ReplyName> | Rejection {
-    return this.filterReply(readReply(this.#context.networkId, request, bytes).opened)
+    return this.filterReply(this.#read(bytes, [replyTo(request)]).opened)
+  }
+
+  #read<N extends Message['kind']>(bytes: Uint8Array, allowed: readonly N[]): LazyMessage<N> {
+    return new LazyMessage(this.#context.networkId, bytes, allowed, this.#context.transactions)
   }
 
   /** Like `openReply`, but for a reply that the driver has already opened. */
@@ -320,11 +335,12 @@ export class Ingress<Id = string> {
       : reject('reject', fail('bad-signature', `signature ${bad + 1} of ${opened.checks.length}`))
   }
 
-  #spend(from: PeerId, bytes: number, now: number): boolean {
+  /** @param reserve the part of the bucket that must remain afterwards */
+  #spend(from: PeerId, bytes: number, now: number, reserve = 0): boolean {
     this.#refilledBytes += (Math.max(0, now - this.#refilledAt) * PEER_BYTES_PER_SECOND) / 1000
     this.#refilledAt = now
     const fullAt = Math.max(this.#refilledBytes, this.#buckets.get(from) ?? 0) + bytes + MESSAGE_COST_BYTES
-    if (fullAt - this.#refilledBytes > PEER_BURST_BYTES) return false
+    if (fullAt - this.#refilledBytes > PEER_BURST_BYTES - reserve) return false
     this.#buckets.set(from, fullAt)
     return true
   }
@@ -376,8 +392,10 @@ export class Ingress<Id = string> {
       }
       case 'certificate':
         return this.#checkWindow(message.value.height) ?? this.#checkSigners(message.value)
-      case 'transaction':
-        return null
+      case 'transaction': {
+        const failure = this.#context.transactions?.screen(message.value) ?? null
+        return failure && reject('ignore', failure)
+      }
       case 'presence':
         return this.#context.isAgent(message.value.sender) ? null : UNKNOWN_SENDER
       case 'rest':
@@ -394,6 +412,7 @@ export class Ingress<Id = string> {
 }
 
 // These are allocated once, so that rejecting a flood is cheap.
+const RATE_LIMITED = reject('ignore', fail('rate-limited'))
 const DUPLICATE = reject('ignore', fail('duplicate'))
 const BELOW_FINAL = reject('ignore', fail('below-final'))
 const ABOVE_WINDOW = reject('ignore', fail('above-window'))
@@ -426,9 +445,8 @@ export function signatureChecksOf(
     isProven(header)
       ? NO_CHECKS
       : ok([{ publicKey: header.proposer, message: proposalBytes(networkId, blockHash(networkId, header)), signature }])
-  const transactions = unlessProven((list: readonly Transaction[]) =>
-    all(list.map(transaction => inspectTransaction(networkId, transaction)))
-  )
+  const transaction = unlessProven((value: Transaction) => inspectTransaction(networkId, value))
+  const transactions = unlessProven((list: readonly Transaction[]) => all(list.map(transaction)))
   const block = ({ header, signature, transactions: body }: Block): Result<SignatureCheck[]> =>
     all([proposal(header, signature), transactions(body)])
   const announce = ({ header, signature, parentCertificate, body }: Announce): Result<SignatureCheck[]> =>
@@ -455,7 +473,7 @@ export function signatureChecksOf(
     case 'certificate':
       return certificate(message.value)
     case 'transaction':
-      return transactions([message.value])
+      return transaction(message.value)
     case 'presence':
       return ok([
         {

@@ -3,6 +3,7 @@
  * verdicts.
  */
 import type { AsyncVerifier } from '../../core/crypto/verifier'
+import { equalBytes } from '../../core/encoding/bytes'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import { messageId } from '../../core/crypto/signing'
@@ -11,13 +12,28 @@ import type { NodeInfoView } from '../../bridge/views'
 import type { Clock } from '../clock'
 import type { GossipName, ReplyName, RequestName, Verified } from '../full/messages'
 import { isKeyOf } from '../peerIds'
-import { Ingress, isRejection, readGossip } from '../network/ingress'
-import type { IngressContext, OpenedMessage, Rejection } from '../network/ingress'
+import { Ingress, isOrdinaryTransaction, isRejection, readGossip } from '../network/ingress'
+import type { IngressContext, LazyMessage, OpenedMessage, Rejection } from '../network/ingress'
 import type { PeerId, Topic, Verdict } from '../ports'
+import { TransactionQueue } from './transactionQueue'
+
+/**
+ * The nodes of a testnet receive the same array. They share the decoded transaction, and with it
+ * everything that is cached for that object. Each node still admits and executes it by itself.
+ */
+const transactionsByBytes = new WeakMap<Uint8Array, LazyMessage<GossipName>>()
+
+function readTransaction(networkId: Uint8Array, bytes: Uint8Array): LazyMessage<GossipName> {
+  let message = transactionsByBytes.get(bytes)
+  if (message === undefined || !equalBytes(message.networkId, networkId))
+    transactionsByBytes.set(bytes, (message = readGossip(networkId, 'tx', bytes)))
+  return message
+}
 
 export class InboundVerifier {
   readonly verdicts: NodeInfoView['verdicts'] = { accept: 0, ignore: 0, reject: 0, reasons: {} }
   readonly #ingress: Ingress
+  readonly #transactions: TransactionQueue
 
   constructor(
     readonly context: IngressContext,
@@ -25,15 +41,16 @@ export class InboundVerifier {
     readonly clock: Clock
   ) {
     this.#ingress = new Ingress(context)
+    this.#transactions = new TransactionQueue(verifier, clock)
   }
 
-  gossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verified<MessageOf<GossipName>> | Rejection> {
-    return this.#admit(this.#ingress.openGossip(from, topic, bytes, messageId(bytes), this.clock.now()))
-  }
-
-  /** Verifies a message from this process, to which no rate limit applies. */
-  local(topic: Topic, bytes: Uint8Array): Promise<Verified<MessageOf<GossipName>> | Rejection> {
-    return this.#admit(readGossip(this.context.networkId, topic, bytes).opened)
+  /** @param from null for a sender in this process, to which no rate limit applies */
+  gossip(from: PeerId | null, topic: Topic, bytes: Uint8Array): Promise<Verified<MessageOf<GossipName>> | Rejection> {
+    const now = this.clock.now()
+    if (topic !== 'tx' || !isOrdinaryTransaction(bytes))
+      return this.#admit(this.#ingress.openGossip(from, topic, bytes, messageId(bytes), now))
+    const message = readTransaction(this.context.networkId, bytes)
+    return this.#admit(this.#ingress.openGossip(from, topic, bytes, null, now, message), this.#transactions)
   }
 
   request(from: PeerId, bytes: Uint8Array): Promise<Verified<MessageOf<RequestName>> | Rejection> {
@@ -52,14 +69,26 @@ export class InboundVerifier {
       : ok(message)
   }
 
+  /** @param queue where the signatures wait for their turn; without it, they are verified at once */
   async #admit<N extends Message['kind']>(
-    opened: OpenedMessage<N> | Rejection
+    opened: OpenedMessage<N> | Rejection,
+    queue?: TransactionQueue
   ): Promise<Verified<MessageOf<N>> | Rejection> {
-    const message = isRejection(opened)
-      ? opened
-      : this.#ingress.admit(opened, await this.verifier.verifyAll(opened.checks))
-    if (isRejection(message)) this.count(message.verdict, message.code)
-    return message
+    if (isRejection(opened)) return this.#refuse(opened)
+    const verdicts = await (queue?.verify(opened.checks) ?? this.verifier.verifyAll(opened.checks))
+    if (!Array.isArray(verdicts)) return this.#refuse({ ...verdicts, verdict: 'ignore' })
+    const message = this.#ingress.admit(opened, verdicts)
+    return isRejection(message) ? this.#refuse(message) : message
+  }
+
+  #refuse(rejection: Rejection): Rejection {
+    this.count(rejection.verdict, rejection.code)
+    return rejection
+  }
+
+  /** Refuses the transactions that are still waiting. */
+  end(): void {
+    this.#transactions.end()
   }
 
   count(verdict: Verdict, code: string): Verdict {

@@ -99,7 +99,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     this.networkId = toHex(kind.context.networkId)
     this.genesisBytes = genesis
     this.timers = new Timers(clock)
-    this.inbound = new InboundVerifier(kind.context, verifier, clock)
+    this.inbound = new InboundVerifier(kind.context, verifier, this.timers)
     this.requests = new PeerRequests(network, this.inbound)
     this.storeWriter = new StoreWriter(store, this.timers, kind.keepsAll, {
       notify: (what, text) => this.notify(what, text),
@@ -343,7 +343,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     this.onHalt()
     this.timers.end()
     this.publisher.stop()
-    for (const calls of [this.userCalls, this.answers, this.requests]) calls.end()
+    for (const calls of [this.userCalls, this.answers, this.requests, this.inbound]) calls.end()
     const written = this.storeWriter.end()
     await this.options.network
       .stop()

@@ -33,6 +33,7 @@ import type { CoreEvent, Effect, Input, Intent, SharedEffect, RequestName } from
 import type { NodeCore } from '../full/nodeCore'
 import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../network/historyConflicts'
 import { isRejection } from '../network/ingress'
+import { KnownTransactions } from '../network/knownTransactions'
 import { submitPendingQuestion } from '../network/peerQuestion'
 import { serveRange } from './network/serveRange'
 import { DivergenceMonitor } from './network/divergenceMonitor'
@@ -163,7 +164,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         networkId: core.networkId,
         finalHeight: () => core.tree.final.height,
         setAt: height => core.rounds.setAt(height),
-        isAgent: publicKey => core.agent(publicKey) !== null
+        isAgent: publicKey => core.agent(publicKey) !== null,
+        transactions: new KnownTransactions(core)
       },
       events: narrator,
       log,
@@ -208,7 +210,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   protected override input(input: Parameters<LiveNode<OwnInput, OwnEffect>['input']>[0]): Effect[] {
     const effects = super.input(input)
-    this.#transactions.follow(input, effects)
+    this.#transactions.follow()
     this.#finalWaiters.advance(this.#core.tree.final.height)
     try {
       if (this.#keepsStandings) this.#standings.follow()
@@ -555,15 +557,13 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * @param isLocal whether the sender is in this process, and may therefore send at any rate
    */
   handIn(bytes: Uint8Array, isLocal = false): Promise<ApiResult<{ id: string }>> {
-    return this.runUserCall(async () =>
-      submitSignedTransaction(
-        bytes,
-        isLocal ? { gossip: (_from, topic, message) => this.inbound.local(topic, message) } : this.inbound,
-        input => this.input(input),
-        message => this.publish('tx', message),
-        id => this.#transactions.find(id)
-      )
-    )
+    // Submissions have their own queue, so a flood of them does not use up the user's calls.
+    return submitSignedTransaction(bytes, isLocal, {
+      inbound: this.inbound,
+      input: input => this.input(input),
+      publish: message => this.publish('tx', message),
+      find: id => this.transaction(id)
+    })
   }
 
   ownHistory(): Promise<ApiResult<DiscardedHistory>> {

@@ -1,11 +1,13 @@
 /** Accepts transactions that were signed outside this node. */
 import type { Result as ApiResult } from '../../bridge/api'
 import type { TransactionStatus } from '../../bridge/lookups'
-import { toHex } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
+import { cachedHex, concat, toHex } from '../../core/encoding/bytes'
+import { decodeTrusted } from '../../core/encoding/codec'
+import { assert, fail } from '../../core/result'
+import type { Failure } from '../../core/result'
 import { Transaction } from '../../core/schema'
 import { transactionId } from '../../core/crypto/signing'
-import { messageBytes } from '../../core/encoding/wire'
+import { MESSAGES } from '../../core/encoding/wire'
 import type { InboundVerifier } from './inboundVerifier'
 import type { Effect, Input } from '../full/messages'
 import { isRejection } from '../network/ingress'
@@ -17,34 +19,46 @@ import { apiFailure } from '../transactions/rejectionMessages'
  */
 const EXTERNAL_SENDER_ID = 'visitors'
 
+const MESSAGE_PREFIX = Uint8Array.of(MESSAGES.transaction.id)
+
+interface Receiver {
+  inbound: Pick<InboundVerifier, 'gossip'>
+  /** Passes a message to the node's core. */
+  input(message: Extract<Input, { type: 'gossip' }>): readonly Effect[]
+  /** Gossips a message to peers. */
+  publish(message: Uint8Array): void
+  /** Looks up a transaction by its id. */
+  find(id: string): Promise<ApiResult<TransactionStatus>>
+}
+
 /**
  * Validates an encoded transaction as if a peer had gossiped it, and publishes it if the node
  * accepts it.
- * @param input passes a message to the node's core
- * @param publish gossips a message to peers
- * @param find looks up a transaction by its id
+ * @param isLocal whether the sender is in this process, and may therefore send at any rate
  */
 export async function submitSignedTransaction(
   bytes: Uint8Array,
-  inbound: Pick<InboundVerifier, 'gossip'>,
-  input: (message: Extract<Input, { type: 'gossip' }>) => readonly Effect[],
-  publish: (message: Uint8Array) => void,
-  find: (id: string) => Promise<ApiResult<TransactionStatus>>
+  isLocal: boolean,
+  node: Receiver
 ): Promise<ApiResult<{ id: string }>> {
-  const decoded = decode(Transaction, bytes)
-  if (!decoded.ok) return apiFailure(decoded)
-  const gossip = messageBytes({ kind: 'transaction', value: decoded.value })
-  const message = await inbound.gossip(EXTERNAL_SENDER_ID, 'tx', gossip)
-  if (isRejection(message)) return apiFailure({ ok: false, code: message.code, detail: '' })
-  const verdict = input({ type: 'gossip', from: EXTERNAL_SENDER_ID, message }).find(effect => effect.type === 'verdict')
-  const id = toHex(transactionId(decoded.value))
-  if (verdict?.verdict === 'accept') {
-    publish(gossip)
-    return { ok: true, value: { id } }
-  }
-  // A client that is told `nonce-used` signs again with a new nonce. If this very transaction used
-  // the nonce, that would execute it twice.
-  const known = verdict?.code === 'nonce-used' ? await find(id) : null
-  const isIncluded = known?.ok === true && known.value.status !== 'dropped'
-  return apiFailure({ ok: false, code: isIncluded ? 'duplicate' : (verdict?.code ?? 'stopped'), detail: '' })
+  const gossip = concat(MESSAGE_PREFIX, bytes)
+  const message = await node.inbound.gossip(isLocal ? null : EXTERNAL_SENDER_ID, 'tx', gossip)
+  if (isRejection(message)) return refuse(message, bytes, node)
+  assert(message.kind === 'transaction', 'the message must be the transaction that was submitted')
+  const effects = node.input({ type: 'gossip', from: EXTERNAL_SENDER_ID, message })
+  const verdict = effects.find(effect => effect.type === 'verdict')
+  if (verdict?.verdict !== 'accept') return refuse(fail(verdict?.code ?? 'stopped'), bytes, node)
+  node.publish(gossip)
+  return { ok: true, value: { id: cachedHex(transactionId(message.value)) } }
+}
+
+/**
+ * A client that is told `nonce-used` signs again with a new nonce. If this very transaction used the
+ * nonce, that would execute it twice, so it is reported as a duplicate.
+ */
+async function refuse(failure: Failure, bytes: Uint8Array, node: Receiver): Promise<ApiResult<never>> {
+  if (failure.code !== 'nonce-used') return apiFailure(failure)
+  const known = await node.find(toHex(transactionId(decodeTrusted(Transaction, bytes))))
+  if (!known.ok && known.code !== 'unknown-transaction') return known
+  return apiFailure(known.ok && known.value.status !== 'dropped' ? fail('duplicate') : failure)
 }

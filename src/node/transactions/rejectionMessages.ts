@@ -26,6 +26,7 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'not-active': 'This agent is not an active member, so it cannot leave the room.',
   'mempool-sender-full': 'You have too many pending transactions. Wait for the next blocks.',
   'mempool-full': 'The mempool is full. Send the transaction again after the next blocks, or pay a higher fee.',
+  'rate-limited': 'This node is receiving more than it can check. Send it again in a second.',
   penalised: 'This agent was penalised and can no longer send transactions. Create a new agent on the Node screen.',
   'not-authority': 'Only the room’s authority can do this. Ask the person who opened the room.',
   'already-scheduled': 'Another change to the room’s rules is already scheduled. Wait until it takes effect.',

@@ -1,5 +1,5 @@
 /** Tests look-ups of transactions and agents on real nodes, with a virtual clock and network. */
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Result } from '../../../bridge/api'
 import { createGenesis } from '../../../core/chain/genesis'
 import { MIN_MEMPOOL_TRANSACTIONS } from '../../../core/chain/mempool'
@@ -142,6 +142,13 @@ describe('look-ups on a node', () => {
     await room.transfer(BOB, 1, 1n, 100n)
     const dropped = (await Promise.all(ids.map(room.lookUp))).filter(({ status }) => status === 'dropped')
     expect(dropped).toMatchObject([{ reason: 'evicted', permanent: false }])
+  })
+
+  it('does not look at the other pending transactions when one replaces another', async () => {
+    for (let nonce = 1; nonce <= 20; nonce++) await room.transfer(ALICE, nonce, 1n)
+    const has = vi.spyOn(room.node.chain.mempool, 'has')
+    await room.transfer(ALICE, 20, 1n, 100n)
+    expect(has).toHaveBeenCalledTimes(1)
   })
 
   it('accepts an evicted transaction that is resent unchanged, and finalises it', async () => {

@@ -6,7 +6,6 @@ import type { Result } from '../../../bridge/api'
 import type { PendingTransaction, TransactionStatus } from '../../../bridge/lookups'
 import type { BlockEntry } from '../../../core/chain/blockTree'
 import type { Transaction } from '../../../core/schema'
-import type { Effect, Input } from '../../full/messages'
 import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
 import { dropReason, isNonceUsed, tipOf } from './dropReason'
@@ -23,8 +22,8 @@ const BAD_ID = {
 } as const
 
 export class TransactionTracker {
-  /** A copy of the mempool, against which removals are detected. */
-  readonly #pending = new Map<string, Transaction>()
+  /** The transactions that have left the mempool since the last call of `follow`. */
+  readonly #removed = new Map<string, Transaction>()
   /** The dropped transactions, oldest first. */
   readonly #dropped = new Map<string, Drop & Pick<Transaction, 'sender' | 'nonce'>>()
   /** Null until the first look-up, so that a node that nobody queries spends no memory on it. */
@@ -36,24 +35,32 @@ export class TransactionTracker {
     readonly store: Pick<NodeStore, 'block'>
   ) {
     this.#final = core.tree.final
+    core.mempool.onRemove = (id, transaction) => this.#removed.set(id, transaction)
   }
 
-  /**
-   * Call this after every input. A new transaction costs one map entry. The whole mempool is
-   * compared only after a final block or a removal.
-   */
-  follow(input: Input, effects: readonly Effect[]): void {
-    if (input.type === 'gossip' && input.message.kind === 'transaction') this.#note(input.message.value)
-    for (const effect of effects)
-      if (effect.type === 'publish' && effect.message.kind === 'transaction') this.#note(effect.message.value)
-    if (this.#final !== this.core.tree.final || this.#pending.size !== this.core.mempool.size) this.#reconcile()
+  /** Call this after every input. Its work depends on what the input changed, not on the mempool's size. */
+  follow(): void {
+    if (this.#final === this.core.tree.final && this.#removed.size === 0) return
+    const finals = this.#takeFinals()
+    for (const [id, transaction] of this.#removed) {
+      if (this.core.mempool.has(id)) continue
+      const { sender, nonce } = transaction
+      this.#dropped.delete(id)
+      // The copy keeps the message that contained the key from staying in memory.
+      this.#dropped.set(id, { ...dropReason(this.core, transaction, finals), sender: Uint8Array.from(sender), nonce })
+    }
+    this.#removed.clear()
+    for (const oldest of this.#dropped.keys()) {
+      if (this.#dropped.size <= MAX_REMEMBERED_DROPS) break
+      this.#dropped.delete(oldest)
+    }
   }
 
   async find(text: string): Promise<Result<TransactionStatus>> {
     if (!/^[0-9a-f]{64}$/i.test(text)) return BAD_ID
     const id = text.toLowerCase()
     // A subscriber may call this while an input's effects are performed, before `follow`.
-    if (this.#final !== this.core.tree.final || this.#pending.has(id) !== this.core.mempool.has(id)) this.#reconcile()
+    this.follow()
     let index = this.#openIndex()
     let found = this.#status(id)
     if (found === null) {
@@ -98,33 +105,9 @@ export class TransactionTracker {
     }
   }
 
-  #note(transaction: Transaction): void {
-    const id = idOf(transaction)
-    if (!this.core.mempool.has(id)) return
-    this.#pending.set(id, transaction)
-    this.#dropped.delete(id)
-  }
-
-  #reconcile(): void {
-    const { mempool } = this.core
-    const finals = this.#takeFinals()
-    for (const [id, transaction] of this.#pending) {
-      if (mempool.has(id)) continue
-      this.#pending.delete(id)
-      const { sender, nonce } = transaction
-      // The copy keeps the message that contained the key from staying in memory.
-      this.#dropped.set(id, { ...dropReason(this.core, transaction, finals), sender: Uint8Array.from(sender), nonce })
-    }
-    for (const oldest of this.#dropped.keys()) {
-      if (this.#dropped.size <= MAX_REMEMBERED_DROPS) break
-      this.#dropped.delete(oldest)
-    }
-    if (this.#pending.size !== mempool.size) for (const transaction of mempool.inArrivalOrder()) this.#note(transaction)
-  }
-
   /** Records the blocks that have become final since the last call, and returns them. */
   #takeFinals(): BlockEntry[] {
-    const { tree, mempool } = this.core
+    const { tree } = this.core
     const previous = this.#final
     this.#final = tree.final
     const finals: BlockEntry[] = []
@@ -135,12 +118,12 @@ export class TransactionTracker {
       // mempool may be final in one of them, so none may be reported as dropped.
       this.#index = null
       this.#dropped.clear()
-      for (const id of this.#pending.keys()) if (!mempool.has(id)) this.#pending.delete(id)
+      this.#removed.clear()
     }
     for (const block of finals) {
       this.#index?.append(block)
       for (const id of (block.transactions ?? []).map(idOf)) {
-        this.#pending.delete(id)
+        this.#removed.delete(id)
         this.#dropped.delete(id)
       }
     }

@@ -6,6 +6,7 @@ import type { Result as ApiResult } from '../../../bridge/api'
 import type { ListName, ListPage, NodeSlices } from '../../../bridge/views'
 import { fromHex } from '../../../core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
+import { idOf } from '../lookups/finalIndex'
 import type { SocialQueries } from '../social/socialQueries'
 import { transactionView } from '../../views/blockDetail'
 
@@ -36,10 +37,8 @@ export function listing(
     }
     case 'alliances':
       return page(social.view().alliances, alliance => alliance.id, after)
-    case 'transactions': {
-      const waiting = core.mempool.inArrivalOrder().map(transaction => transactionView(core, transaction))
-      return page(waiting, transaction => transaction.id, after)
-    }
+    case 'transactions':
+      return page(core.mempool.inArrivalOrder(), idOf, after, transaction => transactionView(core, transaction))
     case 'memes': {
       const before = after === null ? null : Number(after)
       if (before !== null && !(Number.isSafeInteger(before) && before >= 0)) return BAD_CURSOR
@@ -59,14 +58,20 @@ const BAD_CURSOR = {
     '"after" must be a non-negative integer when listing memes. Omit it, or pass the "next" value of the previous page.'
 } as const
 
-function page<T>(all: readonly T[], keyOf: (item: T) => string, after: string | null): ApiResult<ListPage> {
+/** @param describe applied only to the items of the page */
+function page<T>(
+  all: readonly T[],
+  keyOf: (item: T) => string,
+  after: string | null,
+  describe: (item: T) => unknown = item => item
+): ApiResult<ListPage> {
   const remaining = all.map(item => ({ item, key: keyOf(item) })).filter(({ key }) => after === null || key > after)
   remaining.sort((a, b) => (a.key < b.key ? -1 : 1))
   const shown = remaining.slice(0, LIST_PAGE_SIZE)
   return {
     ok: true,
     value: {
-      items: shown.map(({ item }) => item),
+      items: shown.map(({ item }) => describe(item)),
       total: all.length,
       next: shown.length < remaining.length ? shown.at(-1)!.key : null
     }
