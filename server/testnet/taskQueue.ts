@@ -23,16 +23,25 @@ const FALL_BACK_RATE = 0.9
 /** The longest delay that a timer supports. */
 const MAX_TIMER_MS = 0x7fff_ffff
 
+/** A task that is due. The tasks form a list, oldest first. */
+interface DueTask {
+  readonly since: number
+  /** Null once the task has run or was cancelled. */
+  callback: (() => void) | null
+  next: DueTask | null
+}
+
 export class TaskQueue implements Clock {
-  /** The tasks that are due or running, oldest first, with the time at which each became due. */
-  readonly #due = new Map<() => void, number>()
+  /** The oldest task that is due or running. */
+  #first: DueTask | null = null
+  #last: DueTask | null = null
   #isRunning = false
   #time = Date.now()
   #readAt = { system: this.#time, monotonic: performance.now() }
 
   now(): number {
     const [system, monotonic] = [Date.now(), performance.now()]
-    const [oldest = Infinity] = this.#due.values()
+    const oldest = this.#first?.since ?? Infinity
     const unhindered =
       this.#time >= system + 1
         ? this.#time + FALL_BACK_RATE * (monotonic - this.#readAt.monotonic)
@@ -44,39 +53,51 @@ export class TaskQueue implements Clock {
 
   /** @returns a function that cancels the call */
   after(ms: number, callback: () => void): () => void {
-    const task = (): void => callback()
-    const at = this.now() + ms
+    const start = this.now()
     let timer: NodeJS.Timeout | undefined
-    const enqueueWhenDue = (): void => {
-      const now = this.now()
-      if (now < at) return void (timer = setTimeout(enqueueWhenDue, Math.min(at - now, MAX_TIMER_MS)))
-      this.#due.set(task, now)
-      if (!this.#isRunning) void this.#run()
+    let task: DueTask | undefined
+    const enqueueIfDue = (now: number): void => {
+      const remaining = start + ms - now
+      if (remaining > 0) timer = setTimeout(() => enqueueIfDue(this.now()), Math.min(remaining, MAX_TIMER_MS))
+      else this.#enqueue((task = { since: now, callback, next: null }))
     }
-    enqueueWhenDue()
+    enqueueIfDue(start)
     return () => {
       clearTimeout(timer)
-      this.#remove(task)
+      if (task !== undefined) this.#remove(task)
     }
   }
 
-  #remove(task: () => void): void {
+  #enqueue(task: DueTask): void {
+    if (this.#first === null) this.#first = task
+    else this.#last!.next = task
+    this.#last = task
+    if (!this.#isRunning) void this.#run()
+  }
+
+  #remove(task: DueTask): void {
     // Read the clock first, so that the time for which this task held it back does not count later.
     this.now()
-    this.#due.delete(task)
+    task.callback = null
+    while (this.#first?.callback === null) {
+      const done: DueTask = this.#first
+      this.#first = done.next
+      // Whoever still holds this task's cancel function must not keep all later tasks in memory.
+      done.next = null
+    }
   }
 
   async #run(): Promise<void> {
     this.#isRunning = true
     try {
       let sliceEnd = 0
-      for (const task of this.#due.keys()) {
+      for (let task = this.#first; task !== null; task = this.#first) {
         if (performance.now() >= sliceEnd) {
           await setImmediate()
           sliceEnd = performance.now() + SLICE_MS
         }
         try {
-          if (this.#due.has(task)) task()
+          task.callback?.()
           // A task does most of its work in promise callbacks, which run before the next tick.
           await new Promise(resolve => process.nextTick(resolve))
         } finally {
