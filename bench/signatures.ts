@@ -13,6 +13,7 @@ import type { SyncFastVerifier } from '../src/core/crypto/verifier'
 import { verifyVrf } from '../src/core/crypto/vrf'
 import { voteBytes } from '../src/core/crypto/signing'
 import { createNetwork, voteFor } from '../src/core/testing/network'
+import { loadFastVrf } from '../server/node/fastVrf'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { cpuTimeOnce, timeInterleaved } from './measure'
 import { formatDuration, formatRatio } from './report'
@@ -61,13 +62,18 @@ function commitWithLibrary({ publicKey, message, signature }: SignatureCheck): v
   )
 }
 
-export function signatures(): Report {
+export async function signatures(): Promise<Report> {
   const checks = createVoteChecks()
   const forged = checks.map((check, i) => ({ ...check, message: checks[(i + 1) % SIGNATURES]!.message }))
   const fast = createNodeFastVerifier()
   const warm = new VerificationCache()
+  const fastVrf = await loadFastVrf()
   const seed = new Uint8Array(32).fill(1)
-  const [tab, server, simulator] = [createSigner(seed), createSigner(seed, nodeFastSign), createInsecureSigner(seed)]
+  const [tab, server, simulator] = [
+    createSigner(seed),
+    createSigner(seed, nodeFastSign, fastVrf),
+    createInsecureSigner(seed)
+  ]
   const messages = checks.map(check => check.message)
   const proofs = messages.map(message => tab.prove(message))
   const cases: [what: string, run: () => void][] = [
@@ -79,7 +85,8 @@ export function signatures(): Report {
     ['sign: @noble/ed25519 (tab)', () => messages.forEach(message => tab.sign(message))],
     ['sign: node:crypto (server)', () => messages.forEach(message => server.sign(message))],
     ['sign: own WebAssembly (simulator)', () => messages.forEach(message => simulator.sign(message))],
-    ['VRF prove: @noble/ed25519 (tab, server)', () => messages.forEach(message => tab.prove(message))],
+    ['VRF prove: @noble/ed25519 (tab)', () => messages.forEach(message => tab.prove(message))],
+    ['VRF prove: libsodium (server)', () => messages.forEach(message => server.prove(message))],
     ['VRF prove: own WebAssembly (simulator)', () => messages.forEach(message => simulator.prove(message))],
     [
       'VRF verify: own WebAssembly',

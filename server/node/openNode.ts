@@ -20,6 +20,7 @@ import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/
 import { systemClock } from '../../src/platform/systemClock'
 import { createRelayNetwork } from '../../src/platform/server/relayNode'
 import { createServerComputeThread } from '../threads/computeThread'
+import { loadFastVrf } from './fastVrf'
 import { firstGenesis } from './firstGenesis'
 import { reopenClosedHeights } from './forcedRestart'
 import { scheduleGovernance } from './governance'
@@ -92,6 +93,7 @@ export async function openNode(
     clock: systemClock,
     ...createNodeVerifier({ verify: async check => fast.verify(check) }, createServerComputeThread()),
     fastSign: nodeFastSign,
+    fastVrf: await loadFastVrf(),
     openPlots: onlyIfExisting =>
       openServerPlots(options.dataDirectory, publicKeyOf(identity.secretKey), onlyIfExisting),
     version,

@@ -23,6 +23,7 @@ import { createTabNetwork } from '../../../src/platform/libp2p/tabNode'
 import { openLevelStore } from '../../../src/platform/server/levelStore'
 import { systemClock } from '../../../src/platform/systemClock'
 import { sayGoodbye } from '../../../src/platform/network/sayGoodbye'
+import { loadFastVrf } from '../../node/fastVrf'
 import { version } from '../../version'
 import type { StudentRoom, StudentUpdate } from './threadMessages'
 
@@ -85,6 +86,7 @@ export class SimulatedStudent {
         clock,
         verifier: { verifyAll: async checks => checks.map(check => verifier.verify(check)) },
         fastSign: nodeFastSign,
+        fastVrf: await loadFastVrf(),
         version
       })
       runtime.setVisible(false)

@@ -1,7 +1,7 @@
 /**
  * Every computation on a real node's secret key: key derivation, signing and VRF proving. The
- * arithmetic is that of `@noble/ed25519`, with its constant-time `multiply`. An import rule keeps
- * this file from reaching our own curve code.
+ * arithmetic is that of `@noble/ed25519`, with its constant-time `multiply`, unless the platform
+ * supplies another audited library. An import rule keeps this file from reaching our own curve code.
  *
  * Each function takes the 32-byte seed of RFC 8032 §5.1.5 and throws a RangeError for another
  * length.
@@ -26,19 +26,28 @@ export const publicKeyOf = (secret: Uint8Array): Uint8Array => getPublicKey(secr
 export const sign = (message: Uint8Array, secret: Uint8Array): Uint8Array => nobleSign(message, secret)
 
 /**
+ * Multiplies a point by a secret scalar in constant time. The point is encoded and of prime order,
+ * and is the base point if omitted. The scalar is little-endian, positive and below the group order.
+ */
+export type Multiply = (scalar: Uint8Array, point?: Uint8Array) => Uint8Array
+
+const nobleMultiply: Multiply = (scalar, point) =>
+  (point === undefined ? Point.BASE : Point.fromBytes(point)).multiply(fromLittleEndian(scalar)).toBytes()
+
+/**
  * Creates a VRF prover as in RFC 9381 §5.1. It uses the deterministic nonce of §5.4.2.2, so the
  * same input always gives the same proof.
  * @returns a function from an input of any length to the 80-byte proof Gamma ‖ c ‖ s
  */
-export function vrfProver(secret: Uint8Array): (alpha: Uint8Array) => Uint8Array {
+export function vrfProver(secret: Uint8Array, multiply = nobleMultiply): (alpha: Uint8Array) => Uint8Array {
   const { scalar, prefix, pointBytes: publicKey } = utils.getExtendedPublicKey(secret)
   return alpha => {
-    const hBytes = hashToCurve(NOBLE_CURVE, publicKey, alpha)
-    if (hBytes === null) throw new Error('The VRF input does not hash to a curve point.')
-    const h = Point.fromBytes(hBytes)
-    const nonce = etc.mod(fromLittleEndian(sha512(etc.concatBytes(prefix, hBytes))), order)
-    const gamma = h.multiply(scalar).toBytes()
-    const c = challengeOf(publicKey, hBytes, gamma, Point.BASE.multiply(nonce).toBytes(), h.multiply(nonce).toBytes())
+    const h = hashToCurve(NOBLE_CURVE, publicKey, alpha)
+    if (h === null) throw new Error('The VRF input does not hash to a curve point.')
+    const nonce = etc.mod(fromLittleEndian(sha512(etc.concatBytes(prefix, h))), order)
+    const k = toLittleEndian(nonce)
+    const gamma = multiply(toLittleEndian(scalar), h)
+    const c = challengeOf(publicKey, h, gamma, multiply(k), multiply(k, h))
     return etc.concatBytes(gamma, c, toLittleEndian(etc.mod(nonce + fromLittleEndian(c) * scalar, order)))
   }
 }

@@ -2,6 +2,7 @@
 import type { RecoveryMode } from '../../core/consensus/recoveryMode'
 import { createSigner } from '../../core/crypto/ed25519'
 import type { FastSign } from '../../core/crypto/ed25519'
+import type { VrfScheme } from '../../core/crypto/vrfScheme'
 import { decodeGenesis } from '../../core/chain/genesis'
 import { defaultPersonality } from '../../core/social/personalities'
 import type { Personality } from '../../core/social/personalities'
@@ -18,6 +19,8 @@ export interface CoreOptions {
   genesis: Uint8Array
   role: 'full' | 'archive'
   fastSign?: FastSign
+  /** A platform's faster VRF prover. Its proofs must be identical to those of `ECVRF`. */
+  fastVrf?: VrfScheme
   /**
    * The traits that decide which blocks this validator dislikes. The validator delays its vote for
    * such blocks if the room's rules allow that (R8). The default is derived from the key.
@@ -64,6 +67,7 @@ export async function openCore(
     genesis,
     role,
     fastSign,
+    fastVrf,
     personality: configuredPersonality,
     anchorAfterMs,
     recovery,
@@ -75,7 +79,7 @@ export async function openCore(
 ): Promise<{ core: NodeCore; opening: Opening }> {
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) throw new Error(`The genesis cannot be used: ${decoded.detail}`)
-  const signer = createSigner(identity.secretKey, fastSign)
+  const signer = createSigner(identity.secretKey, fastSign, fastVrf)
   const { name } = identity
   const personality = configuredPersonality ?? defaultPersonality(signer.publicKey)
   let chain = preloaded ?? (await loadChain(store, warn))

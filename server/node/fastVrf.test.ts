@@ -1,0 +1,14 @@
+import { expect, it } from 'vitest'
+import { taggedHash } from '../../src/core/crypto/hash'
+import { ECVRF } from '../../src/core/crypto/vrfScheme'
+import { loadFastVrf } from './fastVrf'
+
+it('libsodium loads, and gives the same VRF proofs as the JavaScript prover', async () => {
+  const fast = await loadFastVrf()
+  expect(fast).not.toBe(ECVRF)
+  for (let i = 0; i < 12; i++) {
+    const secret = taggedHash('test-key', Uint8Array.of(i))
+    const alpha = secret.subarray(0, 2 * i)
+    expect(fast.prover(secret)(alpha)).toEqual(ECVRF.prover(secret)(alpha))
+  }
+})
