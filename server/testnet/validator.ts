@@ -19,6 +19,7 @@ import { watermarksInFolder } from '../../src/platform/server/watermarkFiles'
 import { nodeHandle } from '../library/nodeHandle'
 import type { RunningNode } from '../library/runningNode'
 import { storeDirectory, WATERMARKS_FOLDER } from '../node/dataDirectory'
+import { loadFastVrf } from '../node/fastVrf'
 import { openServerPlots } from '../threads/plotThread'
 import { version } from '../version'
 import type { ChainPlan } from './chainPlan'
@@ -166,6 +167,7 @@ export class Validator {
         clock: host.clock,
         ...host.verification,
         fastSign: nodeFastSign,
+        fastVrf: await loadFastVrf(),
         version,
         onInput: reportFinal,
         ...(folder !== null && {
