@@ -2,7 +2,7 @@
 import { stoppedError, TestnetError } from './testnetError'
 
 /** The most calls that may wait at once, transactions included. */
-const MAX_TESTNET_CALLS = 20_000
+const MAX_TESTNET_CALLS = 100_000
 
 export class Waiters {
   /** Rejects a waiting call. */
@@ -12,9 +12,10 @@ export class Waiters {
 
   /**
    * Runs `work` and settles as it does, unless the time runs out or the testnet stops first.
+   * @param timeoutMs a function returns the time that remains, for a deadline that may move later
    * @param onTimeout abandons the work, and returns the message of the error
    */
-  limit<T>(timeoutMs: number, onTimeout: () => string, work: () => Promise<T>): Promise<T> {
+  limit<T>(timeoutMs: number | (() => number), onTimeout: () => string, work: () => Promise<T>): Promise<T> {
     if (this.#isStopped) return Promise.reject(stoppedError())
     if (this.#aborts.size >= MAX_TESTNET_CALLS)
       return Promise.reject(
@@ -29,7 +30,12 @@ export class Waiters {
         end()
         reject(error)
       }
-      const timer = setTimeout(() => abort(new TestnetError('timeout', onTimeout())), timeoutMs)
+      const expire = (): void => {
+        const remainingMs = typeof timeoutMs === 'number' ? 0 : timeoutMs()
+        if (remainingMs > 0) timer = setTimeout(expire, remainingMs)
+        else abort(new TestnetError('timeout', onTimeout()))
+      }
+      let timer = setTimeout(expire, typeof timeoutMs === 'number' ? timeoutMs : timeoutMs())
       this.#aborts.add(abort)
       work().then(value => {
         end()
