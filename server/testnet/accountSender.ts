@@ -12,7 +12,7 @@ import type { ChainRules } from '../../src/core/chain/execute'
 import { epochOf } from '../../src/core/consensus/validatorSet'
 import type { Signer } from '../../src/core/crypto/ed25519'
 import { signTransaction, transactionId } from '../../src/core/crypto/signing'
-import { toHex } from '../../src/core/encoding/bytes'
+import { cachedHex } from '../../src/core/encoding/bytes'
 import { encode } from '../../src/core/encoding/codec'
 import { MAX_MEMPOOL_PER_SENDER } from '../../src/core/limits'
 import { Transaction } from '../../src/core/schema'
@@ -29,7 +29,20 @@ import { TestnetError } from './testnetError'
 import type { Receipt } from './types'
 
 /** The refusals that say nothing about the transaction, which is therefore sent again later. */
-const TRANSIENT_CODES = new Set(['mempool-full', 'mempool-sender-full', 'nonce-used', 'nonce-taken', 'stopped', 'busy'])
+const TRANSIENT_CODES = new Set([
+  'mempool-full',
+  'mempool-sender-full',
+  'rate-limited',
+  'nonce-used',
+  'nonce-taken',
+  'stopped',
+  'busy'
+])
+/**
+ * The number of pending transactions that the accounts share equally. It fills four blocks, and
+ * leaves most of a mempool to other senders. Further transactions wait in the library.
+ */
+const MAX_SENT_TRANSACTIONS = 2048
 /**
  * How long gossip has to deliver a transaction before it is resent. The testnet's clock pauses while
  * messages queue, so a burst is not sent twice.
@@ -39,6 +52,8 @@ const GOSSIP_GRACE_MS = 200
 export interface Job {
   readonly intent: TransactionIntent
   readonly via: number | undefined
+  /** The `performance.now()` time at which a node took the transaction, once one has. */
+  sentAt?: number
   resolve(receipt: Receipt): void
   reject(error: TestnetError): void
 }
@@ -56,11 +71,11 @@ interface Slot {
   /** What is sent with this nonce: the original, or the heartbeat that replaces it. */
   current: Signed
   reason: Reason | null
-  /** When the transaction was first sent, on the testnet's clock. */
+  /** When a node first took the transaction, on the testnet's clock. */
   sentAt: number
 }
 
-const withId = (transaction: Transaction): Signed => ({ transaction, id: toHex(transactionId(transaction)) })
+const withId = (transaction: Transaction): Signed => ({ transaction, id: cachedHex(transactionId(transaction)) })
 
 export class AccountSender {
   /** The jobs that have no nonce yet, oldest first. */
@@ -68,20 +83,33 @@ export class AccountSender {
   /** By nonce, in ascending order and without gaps. */
   readonly #slots = new Map<number, Slot>()
   #isSending = false
+  #isResending = false
+  #lastSentAt = -Infinity
 
+  /** @param busy the accounts of this testnet that have queued or pending transactions */
   constructor(
     readonly signer: Signer,
-    readonly cluster: Cluster
+    readonly cluster: Cluster,
+    readonly busy: Set<AccountSender>
   ) {}
 
   enqueue(job: Job): void {
     this.#queue.add(job)
+    this.busy.add(this)
     void this.send()
   }
 
-  /** @returns false if the transaction has already been sent */
+  /**
+   * Returns the `performance.now()` time at which the job was sent. While it is queued, returns the
+   * time at which the queue last moved.
+   */
+  progressOf(job: Job): number {
+    return job.sentAt ?? this.#lastSentAt
+  }
+
+  /** @returns false if the transaction has already been sent, or a node is checking it */
   withdraw(job: Job): boolean {
-    return this.#queue.delete(job)
+    return this.#queue.delete(job) && ![...this.#slots.values()].some(slot => slot.job === job)
   }
 
   /** Sends queued transactions for as long as the mempool has room for them. */
@@ -92,13 +120,14 @@ export class AccountSender {
       for (const job of this.#queue) if (!(await this.#sendOne(job))) break
     } finally {
       this.#isSending = false
+      if (this.#queue.size + this.#slots.size === 0) this.busy.delete(this)
     }
   }
 
   /** @returns false if the job must wait */
   async #sendOne(job: Job): Promise<boolean> {
     const node = this.cluster.entry(job.via)?.runtime
-    if (node == null) return false
+    if (node == null || this.#slots.size >= MAX_SENT_TRANSACTIONS / this.busy.size) return false
     const nonce = this.#nextNonce(node)
     if (this.#slots.size >= MAX_MEMPOOL_PER_SENDER) return false
     const composed = this.#compose(job.intent, node.chain)
@@ -109,11 +138,15 @@ export class AccountSender {
     }
     const signed = this.#sign(composed, nonce, node.chain.rules)
     // A lone validator can finalise the transaction before `handIn` returns.
-    this.#slots.set(nonce, { job, original: signed, current: signed, reason: null, sentAt: this.cluster.now() })
+    const slot = { job, original: signed, current: signed, reason: null, sentAt: Infinity }
+    this.#slots.set(nonce, slot)
     const result = await node.handIn(encode(Transaction, signed.transaction), true)
     // A node that stopped during the call may already have gossiped the transaction.
     const isSent = result.ok || result.code === 'stopped'
-    if (!isSent) this.#slots.delete(nonce)
+    if (isSent) {
+      slot.sentAt = this.cluster.now()
+      job.sentAt = this.#lastSentAt = performance.now()
+    } else this.#slots.delete(nonce)
     if (!isSent && TRANSIENT_CODES.has(result.code)) return false
     this.#queue.delete(job)
     if (!isSent) job.reject(refusedError(job.intent.kind, result))
@@ -185,20 +218,24 @@ export class AccountSender {
 
   /**
    * Sends each pending transaction to the nodes that lack it, as after a restart or a partition.
-   * Nodes resend only their own transactions. A full mempool is skipped until a block has made room,
-   * because offering it every evicted transaction again would leave the nodes no time for that block.
+   * Nodes resend only their own transactions.
    */
   async resend(): Promise<void> {
-    if (this.#isSending) return
-    for (const slot of [...this.#slots.values()]) {
-      if (this.cluster.now() < slot.sentAt + GOSSIP_GRACE_MS) continue
-      const entry = this.cluster.entry(slot.job?.via)
-      for (const node of entry === null ? [] : this.cluster.sideOf(entry.index)) {
-        const { id, transaction } = slot.current
-        const { mempool } = node.chain
-        if (mempool.size < mempool.capacity && !mempool.has(id))
-          await node.handIn(encode(Transaction, transaction), true)
+    if (this.#isResending) return
+    this.#isResending = true
+    try {
+      const sentBefore = this.cluster.now() - GOSSIP_GRACE_MS
+      const due = [...this.#slots.values()].filter(({ sentAt }) => sentAt <= sentBefore)
+      for (const via of new Set(due.map(({ job }) => job?.via))) {
+        const entry = this.cluster.entry(via)
+        const slots = due.filter(({ job }) => job?.via === via)
+        for (const node of entry === null ? [] : this.cluster.sideOf(entry.index))
+          for (const { id, transaction } of slots.map(({ current }) => current))
+            if (this.#slots.has(transaction.nonce) && !node.chain.mempool.has(id))
+              await node.handIn(encode(Transaction, transaction), true)
       }
+    } finally {
+      this.#isResending = false
     }
   }
 }

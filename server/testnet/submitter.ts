@@ -23,6 +23,7 @@ export class Submitter {
   readonly accounts: readonly TestnetAccount[]
   /** By public key. */
   readonly #senders = new Map<string, AccountSender>()
+  readonly #busy = new Set<AccountSender>()
   readonly #timer = setInterval(() => this.#resend(), RESEND_INTERVAL_MS)
 
   constructor(
@@ -34,7 +35,7 @@ export class Submitter {
       const identity = accountIdentity(settings.seed, index)
       const signer = createSigner(identity.secretKey, nodeFastSign)
       const publicKey = toHex(signer.publicKey)
-      this.#senders.set(publicKey, new AccountSender(signer, cluster))
+      this.#senders.set(publicKey, new AccountSender(signer, cluster, this.#busy))
       const key = writeKeyFile(identity, networkId, { height: 0, promises: 0 })
       return { name: identity.name, publicKey, secretKey: toHex(identity.secretKey), key }
     })
@@ -79,10 +80,15 @@ export class Submitter {
     if (intent.kind === 'profile' && intent.status === 'active')
       throw badOption('An account cannot become active, because it has no node that could propose or vote.')
     if (via !== undefined) this.cluster.validators[via]!.requireRuntime()
-    const deadline = performance.now() + timeoutMs
+    const calledAt = performance.now()
     let job: Job | null = null
+    // Time spent behind the account's earlier transactions does not count, as long as they are moving.
+    const remainingMs = (): number => {
+      const since = Math.max(calledAt, job === null ? 0 : sender.progressOf(job))
+      return Math.max(0, timeoutMs - Math.floor(performance.now() - since))
+    }
     const receipt = await this.waiters.limit(
-      timeoutMs,
+      remainingMs,
       () => this.#timeoutMessage(intent, timeoutMs, !sender.withdraw(job!)),
       () => new Promise<Receipt>((resolve, reject) => sender.enqueue((job = { intent, via, resolve, reject })))
     )
@@ -90,8 +96,7 @@ export class Submitter {
     // lets the caller read the result there. The transaction is final even if this wait fails.
     const hasCaughtUp = (): true | null =>
       (this.cluster.entry(via)?.runtime!.chain.tree.final.height ?? Infinity) >= receipt.height || null
-    if (hasCaughtUp() === null)
-      await this.waiters.until(Math.max(0, deadline - performance.now()), () => '', hasCaughtUp).catch(() => undefined)
+    if (hasCaughtUp() === null) await this.waiters.until(remainingMs(), () => '', hasCaughtUp).catch(() => undefined)
     return receipt
   }
 

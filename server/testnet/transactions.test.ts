@@ -18,16 +18,20 @@ describe("a testnet's transactions", TESTNET_TEST, () => {
     expect(await found.json()).toMatchObject({ status: 'final', height, blockHash, index })
   })
 
-  it('finalises a burst that overflows the mempool, including the evicted transfers', async () => {
+  it('makes a burst that would overflow the mempool wait, and finalises all of it', async () => {
     const net = await testnet({ nodes: 1, accounts: 80, timeoutMs: TESTNET_TEST.timeout })
     const count = net.accounts.length * MAX_MEMPOOL_PER_SENDER
     expect(count).toBeGreaterThan(MAX_MEMPOOL_TRANSACTIONS)
+    let fullest = 0
+    net.nodes[0]!.subscribe(() => void (fullest = Math.max(fullest, net.nodes[0]!.status().mempool)))
     const receipts = await Promise.all(
       Array.from({ length: count }, (_, i) =>
         net.transfer({ from: net.accounts[i % 80]!, to: net.accounts[(i + 1) % 80]!, amount: 1n })
       )
     )
     expect(new Set(receipts.map(({ id }) => id)).size).toBe(count)
+    expect(fullest).toBeGreaterThan(0)
+    expect(fullest).toBeLessThan(MAX_MEMPOOL_TRANSACTIONS)
   })
 
   it('gives the reason for a refusal, and accepts the same transfer once it is valid', async () => {
