@@ -146,21 +146,12 @@ export const ENDPOINTS: readonly Endpoint[] = [
     summary: 'Submit a signed transaction',
     status: 202,
     errors: {
-      400: [
-        'bad-hex',
-        'duplicate',
-        'insufficient-balance',
-        'unknown-sender',
-        'nonce-taken',
-        'mempool-full',
-        'mempool-sender-full',
-        'rate-limited',
-        OTHER_CODES
-      ],
-      413: ['body-too-large']
+      400: ['bad-hex', 'duplicate', 'insufficient-balance', 'unknown-sender', 'nonce-taken', OTHER_CODES],
+      413: ['body-too-large'],
+      429: ['mempool-full', 'mempool-sender-full', 'rate-limited']
     },
     description:
-      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](SERVER.md#agents-and-scripts). [`sign.mjs`](examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final.',
+      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](SERVER.md#agents-and-scripts). [`sign.mjs`](examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`.',
     example: '/api/transactions'
   },
   {

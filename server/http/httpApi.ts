@@ -41,6 +41,7 @@ export interface HttpApiInit {
 const API_PATHS = [...new Set(ENDPOINTS.map(({ path }) => path))].filter(path => path.startsWith('/api/'))
 const NO_SUCH_ENDPOINT = { code: 'no-such-endpoint', message: `Unknown endpoint. The API has ${API_PATHS.join(', ')}.` }
 const STARTING = { code: 'starting', message: 'The node is still starting. Try again in a second.' }
+const RETRY_SOON = { 'retry-after': '1' }
 
 /** Creates the handler for /api/…, /metrics and /healthz. */
 export function createHttpApi(init: HttpApiInit): Handler {
@@ -62,7 +63,7 @@ export function createHttpApi(init: HttpApiInit): Handler {
     const node = init.node()
     const isEventSource = wantsEvents(request) && endpoint.produces?.includes('text/event-stream') === true
     if (node === null && isEventSource) return askToReconnect(response, CORS_HEADERS)
-    if (node === null) return sendError(request, response, 503, STARTING, { ...CORS_HEADERS, 'retry-after': '1' })
+    if (node === null) return sendError(request, response, 503, STARTING, { ...CORS_HEADERS, ...RETRY_SOON })
     if (id === 'getClass' || id === 'getClassHistory' || id === 'sendClassMessage') {
       if (init.classroom === undefined) return sendError(request, response, 404, NO_SUCH_ENDPOINT, CORS_HEADERS)
       const refusal = await init.classAccess?.refusalOf(request)
@@ -77,7 +78,8 @@ export function createHttpApi(init: HttpApiInit): Handler {
     if (isEventSource && COMMON_ERRORS[503]!.includes(reply.code)) return askToReconnect(response, CORS_HEADERS)
     const status = reply.status ?? errorStatus(endpoint, reply.code)
     if (status === 500) logServerError(request, `${reply.code}: ${reply.message}`)
-    sendError(request, response, status, reply, { ...CORS_HEADERS, ...reply.headers })
+    const retry = status === 429 && RETRY_SOON
+    sendError(request, response, status, reply, { ...CORS_HEADERS, ...retry, ...reply.headers })
   }
 
   return async (request, response, path) => {
