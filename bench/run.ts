@@ -29,6 +29,7 @@ import { tabCost } from './tabCost'
 import { tabLab } from './tabLab'
 import { tabSimulator } from './tabSimulator'
 import { tabTasks } from './tabTasks'
+import { burst, steady } from './testnet/libraryLoad'
 import { testnet } from './testnet/testnet'
 import { traffic } from './traffic/traffic'
 import { witness } from './witness'
@@ -37,6 +38,8 @@ import { parseFlags } from '../scripts/build/parseFlags.mjs'
 const { values } = parseFlags({
   options: {
     only: { type: 'string' },
+    // The duration of the steady benchmark.
+    minutes: { type: 'string' },
     // The remaining options are those of the testnet benchmark.
     tools: { type: 'string' },
     'install-tools': { type: 'boolean' },
@@ -69,7 +72,9 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   traffic,
   finality,
   leaving,
-  testnet: () => testnet(values)
+  testnet: () => testnet(values),
+  burst,
+  steady: () => steady(values)
 }
 
 /** Benchmarks for which the page is built first. */

@@ -21,7 +21,8 @@ export async function requestJson<Answer>(port: number, path: string, body?: str
         response.statusCode! < 300 ? resolve(received) : reject(new Error(`${method} ${path} failed: ${received}`))
       )
     })
-    sent.on('timeout', () => sent.destroy(new Error(`${method} ${path} timed out.`)))
+    // A reused socket would otherwise keep the few seconds of the server's keep-alive timeout.
+    sent.setTimeout(REQUEST_TIMEOUT_MS, () => sent.destroy(new Error(`${method} ${path} timed out.`)))
     sent.on('error', reject).end(body)
   })
   return JSON.parse(text) as Answer
