@@ -20,13 +20,21 @@ const isSame = (a: AgentChange, b: AgentChange): boolean => {
  * a record in the same way, for example by paying the same reward. The new record's root, which
  * takes about thirty hashes, is then computed only once.
  */
-const lastChange = new WeakMap<AgentRecord, ChangedAgent>()
+let lastChange = new WeakMap<AgentRecord, ChangedAgent>()
+let cachedChanges = 0
+
+/**
+ * The cache is emptied after this many changes. Each entry keeps the next version of its record
+ * alive, so one old record, such as a founder's at genesis, would otherwise retain all later ones.
+ */
+export const MAX_CACHED_CHANGES = 16_384
 
 export function applyAgentChange(before: AgentRecord, change: AgentChange): ChangedAgent {
   const cached = lastChange.get(before)
   if (cached !== undefined && isSame(cached.change, change)) return cached
   const record = { ...before, ...change }
   const next = { change, record, node: AgentRecord.toViewDU(record).node }
+  if (++cachedChanges % MAX_CACHED_CHANGES === 0) lastChange = new WeakMap()
   lastChange.set(before, next)
   return next
 }
