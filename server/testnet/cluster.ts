@@ -4,6 +4,7 @@ import type { Network } from '../../src/node/ports'
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import { createNodeVerifier } from '../../src/node/runtime/signatureVerifier'
 import { createNodeFastVerifier } from '../../src/platform/crypto/nodeFast'
+import { createServerComputeThread } from '../threads/computeThread'
 import type { ChainPlan } from './chainPlan'
 import { FinalChain } from './finalChain'
 import type { Gateway } from './gateway'
@@ -16,6 +17,8 @@ import type { ValidatorHost } from './validator'
 export class Cluster {
   readonly validators: readonly Validator[]
   readonly chain = new FinalChain()
+  /** Verifies batches of signatures for all nodes. It starts only under load. */
+  readonly computeThread = createServerComputeThread()
   /**
    * Called after a node has started or finalised a block, outside that node's own work.
    * `fresh` lists the blocks that no node had finalised before.
@@ -36,7 +39,7 @@ export class Cluster {
       plan,
       data,
       clock: this.#hub.tasks,
-      verification: createNodeVerifier({ verify: async check => fast.verify(check) }, null),
+      verification: createNodeVerifier({ verify: async check => fast.verify(check) }, this.computeThread),
       openNetwork: validator => this.#openNetwork(validator),
       onFinal: ({ index }, { tree }) => {
         const fresh = this.chain.observe(index, tree)

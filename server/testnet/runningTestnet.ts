@@ -206,6 +206,7 @@ export class RunningTestnet implements Testnet {
     try {
       await Promise.all(this.#cluster.validators.map(validator => validator.crash()))
     } finally {
+      this.#cluster.computeThread?.end()
       await this.#cluster.gateway.close()
     }
   }
