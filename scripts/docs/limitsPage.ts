@@ -54,6 +54,7 @@ const SECTIONS: readonly Section[] = [
       'server/testnet/settings.ts MAX_TESTNET_NODES MAX_TESTNET_ACCOUNTS',
       'server/testnet/attachedNodes.ts MAX_ATTACHED_NODES',
       'server/testnet/waiters.ts MAX_TESTNET_CALLS',
+      'server/testnet/accountSender.ts MAX_SENT_TRANSACTIONS',
       'server/testnet/runningTestnet.ts MAX_LATENCY_MS',
       'server/testnet/validator.ts TESTNET_MEMORY_BLOCKS'
     ]
@@ -62,7 +63,8 @@ const SECTIONS: readonly Section[] = [
     heading: 'What a peer may send',
     text: 'Each message type also has its own size limit, which is checked before decoding. See [MESSAGES](MESSAGES.md).',
     limits: [
-      'src/node/network/ingress.ts MAX_GOSSIP_BYTES PEER_BYTES_PER_SECOND PEER_BURST_BYTES MESSAGE_COST_BYTES',
+      'src/node/network/ingress.ts MAX_GOSSIP_BYTES PEER_BYTES_PER_SECOND PEER_BURST_BYTES CONSENSUS_RESERVE_BYTES MESSAGE_COST_BYTES',
+      'src/node/runtime/transactionQueue.ts MAX_QUEUED_TRANSACTIONS',
       'src/platform/libp2p/limits.ts MAX_REQUEST_BYTES MAX_RESPONSE_BYTES MAX_INBOUND_REQUESTS_PER_PEER MAX_INBOUND_REQUESTS INBOUND_REQUEST_TIMEOUT_MS',
       'src/node/runtime/peerRequests.ts MIN_TIMEOUT_MS',
       'src/core/limits.ts HEIGHT_WINDOW MAX_ORPHANS MAX_EQUIVOCATING_BLOCKS MAX_PROPOSALS_PER_PROPOSER MAX_KNOWN_PEERS',
