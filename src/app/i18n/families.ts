@@ -74,6 +74,7 @@ const byTicket: FamilyText['first'] = (name, mine, height) =>
 
 const AT_ONCE =
   'Nodes normally propose at the same time. New members wait for a turn, and in a room of more than seven validators all take turns while blocks are not becoming final.'
+const BEST_TWO = 'Such a room also sends only the two best blocks unless the round is late.'
 
 const LEADER: Partial<FamilyText> = {
   first: (name, mine) =>
@@ -107,13 +108,13 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     willPropose: 'Your node proposes a block in every round once it has been a member for a few blocks.',
     waitsForTurn: false,
     first: byTicket,
-    why: `Each node’s lottery ticket is the hash of its key and a shared random value (the beacon). The smallest ticket ranks first. Neither depends on what a block contains, so a node cannot get a better ticket by changing its block. ${AT_ONCE}`,
+    why: `Each node’s lottery ticket is the hash of its key and a shared random value (the beacon). The smallest ticket ranks first. Neither depends on what a block contains, so a node cannot get a better ticket by changing its block. ${AT_ONCE} ${BEST_TWO}`,
     modes: {
       lowestHash: { mode: 'lowest ticket' },
       vrf: {
         mode: 'leader first',
         rule: 'All nodes propose a block; a randomly chosen leader ranks first, and a lottery ranks the others.',
-        why: `A leader is chosen at random from the list of members. The list is fixed before the leader is chosen, so no node can change the list in order to win. The leader’s block ranks first, and the others follow in the order of their lottery tickets, which are random numbers. ${AT_ONCE}`,
+        why: `A leader is chosen at random from the list of members. The list is fixed before the leader is chosen, so no node can change the list in order to win. The leader’s block ranks first, and the others follow in the order of their lottery tickets, which are random numbers. ${AT_ONCE} ${BEST_TWO}`,
         ...LEADER
       },
       firstToQuorum: {

@@ -15,7 +15,8 @@ import { assert } from '../../core/result'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
 import type { Vote } from '../../core/schema'
 import { blockHash, proposalBytes, signVote } from '../../core/crypto/signing'
-import { announceOf, storedBlock } from '../network/replies'
+import type { ProposalAnnouncer } from '../network/proposalAnnouncer'
+import { storedBlock } from '../network/replies'
 import type { Anchors } from './anchors'
 import type { BlockIntake } from './blockIntake'
 import type { NodeContext } from './nodeContext'
@@ -34,7 +35,8 @@ export class ConsensusSigner {
     readonly intake: BlockIntake,
     readonly finality: Finality,
     readonly turns: TurnTracker,
-    readonly production: Production
+    readonly production: Production,
+    readonly announcer: ProposalAnnouncer
   ) {}
 
   /** Restores a vote or proposal record that was loaded from the store at start-up. */
@@ -123,7 +125,7 @@ export class ConsensusSigner {
     const { value: entry } = added
     context.tree.adoptState(entry, proposal.state!)
     this.intake.onAdded(entry, '', now)
-    context.publish('announce', 'announce', announceOf(context.tree, context.rounds, entry, false))
+    this.announcer.add(entry)
     this.production.announced({ height: entry.height, tip: entry.parent }, now)
     context.event({
       kind: 'proposed',

@@ -127,6 +127,8 @@ export type Input =
    * the script gave no usable result.
    */
   | { type: 'decide'; height: number; decision: Decision | null }
+  /** Makes the node announce every proposal at once even in a large room, or ends that. */
+  | { type: 'announceAll'; isOn: boolean }
   /** The result of scanning this agent's on-disk plots for a proof-of-space challenge. */
   | { type: 'proved'; challenge: Uint8Array; answer: ExternalAnswer }
 

@@ -43,6 +43,7 @@ import type { OrphanLimits } from './blockIntake'
 import { CatchUp, maxRangeLength } from '../network/catchUp'
 import type { ClaimLedger } from '../production/claimLedger'
 import { PeerContact } from '../network/peerContact'
+import { ProposalAnnouncer } from '../network/proposalAnnouncer'
 import { BlockEvaluator } from './blockEvaluator'
 import { NodeContext } from './nodeContext'
 import { FallbackSigner } from './fallbackSigner'
@@ -108,6 +109,8 @@ export interface NodeOptions extends RecoveryOptions {
    * oldest snapshot onwards.
    */
   role?: 'full' | 'archive'
+  /** Whether the node starts as after an `announceAll` input. Only the simulator sets it. */
+  announcesAll?: boolean
   /** Encoded state headers from the store, in ascending order, to serve to light nodes. */
   stateHeaders?: readonly Uint8Array[]
   /** The store's watermark: the height up to which it refuses every vote and proposal (R6). */
@@ -148,6 +151,7 @@ export class NodeCore {
   readonly light: LightService
   readonly #ownTransactions: OwnTransactions
   readonly #space: ShareSubmitter
+  readonly #announcer: ProposalAnnouncer
   readonly #consensusSigner: ConsensusSigner
   readonly #fallbackSigner: FallbackSigner
   readonly #abstention: OwnAbstention
@@ -224,13 +228,15 @@ export class NodeCore {
     this.#stateSync = new StateSync(context, options.role === 'archive')
     this.#catchUp = new CatchUp(context, this.#contact, this.#intake, this.#anchors, this.#stateSync)
     this.#finality = new Finality(context, this.#anchors, stored)
+    this.#announcer = new ProposalAnnouncer(context, options.announcesAll === true)
     this.#consensusSigner = new ConsensusSigner(
       context,
       this.#anchors,
       this.#intake,
       this.#finality,
       this.#turns,
-      this.production
+      this.production,
+      this.#announcer
     )
     this.#fallbackSigner = new FallbackSigner(context, this.#finality)
     const rows = stored?.votes ?? []
@@ -482,6 +488,10 @@ export class NodeCore {
       case 'decide':
         this.production.decide(input.height, input.decision)
         return this.rounds.markDirty()
+      case 'announceAll':
+        this.#announcer.announcesAll = input.isOn
+        context.upkeepAt = 0
+        return
       case 'proved':
         this.#proofs.add(input.challenge, input.answer)
         return this.rounds.noteSpaceProof()
@@ -833,8 +843,8 @@ export class NodeCore {
 
   /**
    * Runs the tasks that repeat until they succeed: maintaining membership, fetching bodies and
-   * missing heights, querying peers about late rounds, resubmitting own transactions and announcing
-   * presence.
+   * missing heights, querying peers about late rounds, resubmitting own transactions, and announcing
+   * presence and held proposals.
    */
   #runUpkeep(now: number, rulesAt: number): void {
     if (this.#name !== null) maintainMembership(this.#context, this.#ownTransactions, this.#name, now)
@@ -845,6 +855,7 @@ export class NodeCore {
     const hasNext = !this.#stateSync.active && this.#catchUp.synchronise()
     this.#context.upkeepAt = Math.min(
       syncAt,
+      this.#announcer.announceDue(now),
       this.#contact.retryHellos(now),
       this.#contact.pollRounds(now),
       this.#ownTransactions.resubmit(now, this.#anchors.published),

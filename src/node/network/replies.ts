@@ -22,10 +22,11 @@ import type { StoredBlock } from '../ports'
 import { subjectsOf } from '../storage/blockSubjects'
 
 /**
- * The number of best-ranked proposals that carry the certificate in a large room. By the time a
- * worse proposal may get votes, a node that lacks the certificate has asked its peers for it (R7).
+ * The number of best-ranked proposals that a large room announces at once and with the certificate.
+ * By the time a worse proposal may get votes, a node that lacks the certificate has asked its peers
+ * for it (R7).
  */
-const RANKS_WITH_CERTIFICATE = 2
+const LEADING_RANKS = 2
 
 /**
  * The size at which a reply stops taking more state chunks. A slow link can deliver this much
@@ -137,22 +138,30 @@ export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEn
   const parent = tree.get(entry.parent)
   const proof = parent === undefined ? null : rounds.parentProof(parent)
   const body = entry.transactions
-  // A tentative block (one built without a quorum) is always announced with its body. The nodes on
-  // its proposer's side of a partition have no other block to build on.
-  const compact =
-    !isRequested &&
-    entry.height <= rounds.round &&
-    entry.header.rank > 0 &&
-    parent?.state != null &&
-    tree.rules.familyOf(parent.state).compact
+  const compact = !isRequested && entry.header.rank > 0 && isSimultaneous(tree, rounds, entry)
   const inline = body !== null && !compact && TransactionList.value_serializedSize(body) <= INLINE_BODY_BYTES
-  const omitsProof = compact && entry.header.rank >= RANKS_WITH_CERTIFICATE && rounds.isLargeRoom(entry.height)
+  const omitsProof = !isRequested && isReserveProposal(tree, rounds, entry)
   return {
     header: entry.header,
     signature: entry.signature,
     parentCertificate: proof === null || omitsProof ? [] : [proof],
     body: inline ? [body] : []
   }
+}
+
+/**
+ * Whether all proposers of the block's height propose at the same time. That does not apply to a
+ * tentative block (one built without a quorum), because the nodes on its proposer's side of a
+ * partition have no other block to build on.
+ */
+function isSimultaneous(tree: BlockTree, rounds: RankedRounds, entry: BlockEntry): boolean {
+  const state = tree.get(entry.parent)?.state
+  return entry.height <= rounds.round && state != null && tree.rules.familyOf(state).compact
+}
+
+/** Whether a large room needs this proposal only if its leading proposals fail. */
+export function isReserveProposal(tree: BlockTree, rounds: RankedRounds, entry: BlockEntry): boolean {
+  return entry.header.rank >= LEADING_RANKS && rounds.isLargeRoom(entry.height) && isSimultaneous(tree, rounds, entry)
 }
 
 /** Returns as many complete blocks as fit into one reply. */

@@ -63,6 +63,7 @@ export interface SimEnvironment {
   seen?: SeenTable
   buckets: BucketTable
   agentIndex: AgentIndex
+  announcesAll?: (node: number) => boolean
 }
 
 /**
@@ -119,7 +120,8 @@ function openCore(
   {
     scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors, servers, personalityOf = personalityAt },
     rules,
-    agentIndex
+    agentIndex,
+    announcesAll
   }: SimEnvironment,
   index: number,
   signer: Signer,
@@ -147,6 +149,7 @@ function openCore(
       // Every run has archive nodes, which keep all blocks, and full nodes, which prune old ones.
       // Visitors are never archive nodes.
       role: (visitors ? index < servers : index % 2 === 0) ? 'archive' : 'full',
+      announcesAll: announcesAll?.(index),
       rounds: mutant?.rounds,
       coordinator: mutant?.coordinator,
       rules: { ...rules, ...mutant?.rules?.(rules) },

@@ -85,7 +85,8 @@ const inputCodes: Record<Input['type'], number> = {
   chunksKept: 9,
   configure: 10,
   decide: 11,
-  proved: 12
+  proved: 12,
+  announceAll: 13
 }
 
 type SimEvent =
@@ -135,6 +136,8 @@ export interface SimPlatform {
   onTrusted?: (check: SignatureCheck) => void
   /** Lets the lab drop, delay or alter individual messages. */
   interceptor?: MessageInterceptor
+  /** Selects the nodes that announce every proposal at once, even in a large room. */
+  announcesAll?: (node: number) => boolean
   /**
    * If false, each receiver decodes its own copy. A test uses this to show that sharing affects
    * only speed.
@@ -290,6 +293,7 @@ export class Simulation {
       seen: platform.shareMessages === false || scenario.visitors ? undefined : new SeenTable(nodes),
       buckets: new BucketTable(nodes),
       agentIndex: new AgentIndex(),
+      announcesAll: platform.announcesAll,
       adversaryRandom: new Random(seed, streams.adversaries),
       coalition: {
         signers: signers.filter((signer, i) => behaviours.has(i) && signers.indexOf(signer) === i),
@@ -1000,7 +1004,7 @@ export class Simulation {
     input:
       | { type: 'configure'; config: ProducerConfig }
       | { type: 'submit'; intent: Intent }
-      | Extract<Input, { type: 'gossip' | 'decide' }>
+      | Extract<Input, { type: 'gossip' | 'decide' | 'announceAll' }>
   ): Result<{ id: string }> | null {
     const node = this.nodes[index]!
     const effects = this.#input(node, input.type === 'submit' ? { ...input, id: SOCIAL_SUBMIT_ID } : input, node.index)

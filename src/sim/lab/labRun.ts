@@ -225,7 +225,8 @@ export class LabRun {
     }
     this.simulation = new Simulation(
       customRules === null ? scenario : withCustomRules(scenario, customRules, script.own?.names ?? []),
-      { ...platform, interceptor },
+      // The lab shows and counts every proposal, whatever the number of nodes.
+      { ...platform, interceptor, announcesAll: () => true },
       this.#observer(),
       script.acts.flatMap(action => faultsOf(action, script.acts))
     )

@@ -55,8 +55,8 @@ class LiveClass {
   readonly #cuts = new Map<PeerId, readonly PeerId[]>()
   readonly #injectors = new Map<number, NetworkFaultInjector>()
 
-  async open(rules: Partial<NetworkOptions>): Promise<void> {
-    const founders = [0, ...STUDENTS].map(i => ({ publicKey: signerOf(i).publicKey, name: `Agent ${i}` }))
+  async open(rules: Partial<NetworkOptions>, students = STUDENTS): Promise<void> {
+    const founders = [0, ...students].map(i => ({ publicKey: signerOf(i).publicKey, name: `Agent ${i}` }))
     const options = { name: 'class', time: TEST_TIME, salt: new Uint8Array(32), founders }
     const genesis = encode(Genesis, createGenesis({ ...options, authority: founders[0]!.publicKey, ...rules }))
     for (const [i, { name }] of founders.entries()) {
@@ -79,7 +79,7 @@ class LiveClass {
         this.#injectors.set(i, new NetworkFaultInjector({ network, runtime, clock, signer: async () => signerOf(i) }))
     }
     await this.teach({ kind: 'clear' })
-    for (const i of STUDENTS) {
+    for (const i of students) {
       const text = JSON.stringify({ at: this.clock.now() })
       const signature = toHex(signerOf(i).sign(classMessageHash(this.board.networkId, text)))
       this.tokens.set(i, (await this.post({ text, publicKey: keyOf(i), signature })).token!)
@@ -352,6 +352,20 @@ describe('a Byzantine node', () => {
     expect(room.board.tally).toMatchObject({ votes: 5, total: 5 })
     expect(room.board.tally!.excluded).toBeUndefined()
     expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'caught', answer: 1 })
+  })
+
+  it('equivocates in the next round of a large room, although its block ranks too low to be announced', async () => {
+    room = new LiveClass()
+    await room.open({}, [...STUDENTS, 6, 7])
+    await room.teach({ kind: 'begin', name: 'lie', who: [] })
+    await room.run(1)
+    const { candidates, height } = room.nodes[0]!.slices().round!
+    const ranked = candidates.map(({ proposer }) => proposer)
+    const last = [...room.tokens.keys()].toSorted((a, b) => ranked.indexOf(keyOf(a)) - ranked.indexOf(keyOf(b))).at(-1)!
+    await room.follow(last, true)
+    await room.run(10, hasResult)
+    expect(room.board.experiment).toMatchObject({ convicted: 1 })
+    expect(room.nodes[0]!.status().finalHeight).toBeLessThanOrEqual(height + 2)
   })
 
   it('is inconclusive if the volunteer never signs two blocks', async () => {

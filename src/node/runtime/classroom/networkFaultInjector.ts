@@ -1,6 +1,6 @@
 /**
- * Applies the teacher's signed commands to a student's node, in a tab or on a server. They act only
- * at the node's network interface, so the node still decides what it votes for and stores. Every
+ * Applies the teacher's signed commands to a student's node, in a tab or on a server. They affect
+ * only what the node sends and receives, so it still decides what it votes for and stores. Every
  * command expires by itself, even if its sender disappears.
  */
 import { NetworkCommand } from '../../../bridge/classRequests'
@@ -35,6 +35,8 @@ export interface StudentNode {
     readonly networkId: string
     status(): Pick<Status, 'publicKey'>
     slices(): { peers: readonly Pick<PeerView, 'cut' | 'peerId'>[] }
+    /** A light node has no agent, and proposes no blocks. */
+    readonly agent?: { announceAll(isOn: boolean): void }
   }
   /** The clock that drives the node. A pause holds back its timers. */
   clock: Clock
@@ -45,6 +47,7 @@ export interface StudentNode {
 export class NetworkFaultInjector {
   #command: NetworkCommand | null = null
   #expiresAt = 0
+  #isByzantine = false
   #lastReceivedAt = 0
   #cancelTimer: (() => void) | null = null
   #resume: (() => void) | null = null
@@ -100,7 +103,8 @@ export class NetworkFaultInjector {
     const now = this.#clock.now()
     const command =
       now < this.#expiresAt && Math.abs(now - this.#lastReceivedAt) < HOST_TIMEOUT_MS ? this.#command : null
-    const { network } = this.node
+    const { network, runtime } = this.node
+    const isByzantine = command?.liars.includes(this.#ownKey) === true
     this.#cancelTimer?.()
     this.#cancelTimer = command === null ? null : this.#clock.after(REAPPLY_INTERVAL_MS, () => this.#apply())
     if (command === null) {
@@ -109,13 +113,15 @@ export class NetworkFaultInjector {
       network.cut(peersCutByOwner(this.node))
     } else {
       network.cut(this.#peersToCut(command))
-      const [isSlow, isByzantine] = [command.slow.includes(this.#ownKey), command.liars.includes(this.#ownKey)]
-      network.publish = isSlow
+      network.publish = command.slow.includes(this.#ownKey)
         ? this.#delayedPublish(command.slowMs)
         : isByzantine
           ? this.#equivocatingPublish
           : this.#publish
     }
+    // In a large room, a student would otherwise have no proposal to duplicate for many rounds.
+    if (isByzantine !== this.#isByzantine) runtime.agent?.announceAll(isByzantine)
+    this.#isByzantine = isByzantine
     if ((command?.pause === true) === (this.#resume !== null)) return
     this.#resume?.()
     this.#resume = command?.pause === true ? suspendTimers(this.node.clock) : null

@@ -41,6 +41,11 @@ export class OwnAgent {
     if (this.#bot !== null) this.#bot.isSociable = isSociable
   }
 
+  /** Makes the node announce every proposal at once even in a large room, or ends that. */
+  announceAll(isOn: boolean): void {
+    this.host.input({ type: 'announceAll', isOn })
+  }
+
   /** Applies a program from the next block, without restarting the node. */
   async run(program: AgentProgram, listener?: ScriptListener): Promise<Result<{ fromHeight: number }>> {
     return this.#ensureRunner()?.run(program, listener) ?? STOPPED
