@@ -1,4 +1,4 @@
-import type { Connection, Stream } from '@libp2p/interface'
+import type { Stream } from '@libp2p/interface'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { GossipBatcher } from './gossipBatcher'
 import { GOSSIP_BATCH_MS, MAX_GOSSIP_BATCH_MS } from './limits'
@@ -8,7 +8,7 @@ describe('GossipBatcher', () => {
   let batcher: GossipBatcher
   let stream: Stream
 
-  const open = async (): Promise<Stream> => {
+  const open = (): Stream => {
     const fake = {
       writeStatus: 'writable',
       send(data: Uint8Array) {
@@ -18,14 +18,14 @@ describe('GossipBatcher', () => {
       },
       close: async () => void (fake.writeStatus = 'closed')
     }
-    return batcher.wrap({ newStream: async () => fake } as unknown as Connection).newStream('/meshsub/1.2.0')
+    return batcher.wrap(fake as unknown as Stream)
   }
 
-  beforeEach(async () => {
+  beforeEach(() => {
     vi.useFakeTimers()
     sent = []
     batcher = new GossipBatcher()
-    stream = await open()
+    stream = open()
     return () => void vi.useRealTimers()
   })
 
@@ -46,7 +46,7 @@ describe('GossipBatcher', () => {
   })
 
   it('waits longer after a batch that went to a whole class', async () => {
-    for (let peer = 0; peer < 30; peer++) (await open()).send(Uint8Array.of(0))
+    for (let peer = 0; peer < 30; peer++) open().send(Uint8Array.of(0))
     await vi.advanceTimersByTimeAsync(GOSSIP_BATCH_MS)
     sendBytes(1)
     await vi.advanceTimersByTimeAsync(MAX_GOSSIP_BATCH_MS - 1)
@@ -56,7 +56,7 @@ describe('GossipBatcher', () => {
   })
 
   it('sends the buffered writes of all streams without the batching delay when flushSoon is called', async () => {
-    const other = await open()
+    const other = open()
     sendBytes(1)
     other.send(Uint8Array.of(7))
     await vi.advanceTimersByTimeAsync(1)

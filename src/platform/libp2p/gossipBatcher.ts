@@ -1,4 +1,4 @@
-import type { Connection, Stream } from '@libp2p/interface'
+import type { Stream } from '@libp2p/interface'
 import { concat } from '../../core/encoding/bytes'
 import { GOSSIP_BATCH_MS, GOSSIP_BATCH_MS_PER_PEER, MAX_GOSSIP_BATCH_MS } from './limits'
 
@@ -15,12 +15,6 @@ export class GossipBatcher {
   readonly #pendingFlushes = new Set<() => void>()
   #timer: ReturnType<typeof setTimeout> | undefined
   #windowMs = GOSSIP_BATCH_MS
-
-  /** Returns a view of the connection whose new streams batch their writes. */
-  wrap(connection: Connection): Connection {
-    const newStream: Connection['newStream'] = async (...args) => this.#batchWrites(await connection.newStream(...args))
-    return Object.create(connection, { newStream: { value: newStream } }) as Connection
-  }
 
   /**
    * Flushes all streams right after the current task, so that the writes still being made in this
@@ -40,7 +34,8 @@ export class GossipBatcher {
     }, ms)
   }
 
-  #batchWrites(stream: Stream): Stream {
+  /** Makes the stream batch its writes, and returns it. */
+  wrap(stream: Stream): Stream {
     const send = stream.send.bind(stream)
     const close = stream.close.bind(stream)
     let chunks: Uint8Array[] = []

@@ -1,7 +1,9 @@
 import type { Connection, Stream, Topology } from '@libp2p/interface'
 import type { GossipSub, GossipSubComponents } from '@libp2p/gossipsub'
+import { decompressed, openGossipStream } from './compressedGossip'
 import { GossipBatcher } from './gossipBatcher'
 import { GOSSIP_ATTACH_INTERVAL_MS } from './limits'
+import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from './protocols'
 
 type Registrar = GossipSubComponents['registrar']
 
@@ -14,6 +16,8 @@ type Registrar = GossipSubComponents['registrar']
  *   gives it streams that are already open.
  * - Gossipsub cannot be made to exclude a peer. `block` aborts the gossip streams with that peer
  *   and prevents new ones in both directions, while the connections stay open.
+ *
+ * The gate also batches and compresses the streams that pass through it.
  */
 export class GossipGate {
   readonly #blocked = new Set<string>()
@@ -51,10 +55,10 @@ export class GossipGate {
     const peer = connection.remotePeer.toString()
     if (this.#blocked.has(peer) || this.#opening.has(connection)) return
     this.#opening.add(connection)
-    const stream = await this.#batcher
-      .wrap(connection)
-      .newStream(this.#protocols, { runOnLimitedConnection: true })
-      .catch(() => null)
+    const stream = await openGossipStream(connection, this.#protocols).then(
+      opened => this.#batcher.wrap(opened),
+      () => null
+    )
     this.#opening.delete(connection)
     if (stream === null) return
     const abortUnused = (): void => stream.abort(new Error('gossip does not need this stream'))
@@ -93,18 +97,18 @@ export class GossipGate {
   }
 
   #wrapRegistrar(registrar: Registrar): Registrar {
-    const handle: Registrar['handle'] = (protocol, handler, options) =>
-      registrar.handle(
-        protocol,
-        (stream, connection) => {
-          if (this.#blocked.has(connection.remotePeer.toString()))
-            return stream.abort(new Error('gossip with this peer is blocked'))
-          const handled = handler(stream, withNewStream(connection, rejectNewStream))
-          this.onStream()
-          return handled
-        },
-        options
-      )
+    const handle: Registrar['handle'] = async (protocol, handler, options) => {
+      const accept: typeof handler = (stream, connection) => {
+        if (this.#blocked.has(connection.remotePeer.toString()))
+          return stream.abort(new Error('gossip with this peer is blocked'))
+        const content = stream.protocol === COMPRESSED_GOSSIP_PROTOCOL ? decompressed(stream) : stream
+        const handled = handler(content, withNewStream(connection, rejectNewStream))
+        this.onStream()
+        return handled
+      }
+      if (protocol === GOSSIPSUB_PROTOCOL) await registrar.handle(COMPRESSED_GOSSIP_PROTOCOL, accept, options)
+      await registrar.handle(protocol, accept, options)
+    }
     const register: Registrar['register'] = (protocol, topology, options) => {
       this.#topology = topology
       return registrar.register(protocol, { ...topology, onConnect: undefined }, options)
@@ -134,5 +138,6 @@ export function hasGossipStream(connections: readonly Connection[]): boolean {
   )
 }
 
-/** Matches every version of the gossipsub protocol. */
-const isGossipProtocol = (protocol: string) => protocol.startsWith('/meshsub/')
+/** Matches every version of the gossipsub protocol, compressed or not. */
+const isGossipProtocol = (protocol: string) =>
+  protocol === COMPRESSED_GOSSIP_PROTOCOL || protocol.startsWith('/meshsub/')

@@ -55,7 +55,8 @@ let lastId = 0
 
 /** Publishes one message, waits for its delivery, and returns how many copies crossed a socket. */
 async function copiesSent(author, receivers, topic = 'vote') {
-  const [id, message] = [++lastId, new Uint8Array(MESSAGE_BYTES)]
+  // Random bytes keep their size on a compressed stream.
+  const [id, message] = [++lastId, crypto.getRandomValues(new Uint8Array(MESSAGE_BYTES))]
   new DataView(message.buffer).setUint32(0, id)
   // From Node 22 on, tabs use the built-in class, while the server always uses `ws`.
   const spies = [...new Set([WebSocket.prototype, ServerWebSocket.prototype])].map(each => vi.spyOn(each, 'send'))

@@ -8,6 +8,10 @@ const base = (networkId: string) => `/quorumble/${networkId}`
 
 /** Returns the gossipsub topic name for a `Topic`. */
 export const topicName = (networkId: string, topic: Topic) => `${base(networkId)}/${topic}`
+/** The newest version of gossipsub, which rooms share because their topics differ. */
+export const GOSSIPSUB_PROTOCOL = '/meshsub/1.2.0'
+/** That version inside compressed frames (see gossipCodec.ts). */
+export const COMPRESSED_GOSSIP_PROTOCOL = '/quorumble/gossip/1.0.0'
 /** The request-response protocol (see requests.ts). */
 export const requestProtocol = (networkId: string) => `${base(networkId)}/req/1.0.0`
 /** The protocol by which a relay lists its peers (see peerDirectory.ts). */

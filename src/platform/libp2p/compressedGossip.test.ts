@@ -1,0 +1,75 @@
+/** Tests compressed gossip between two libp2p nodes, with real sockets. */
+import { randomBytes } from 'node:crypto'
+import { webSockets } from '@libp2p/websockets'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import '../server/polyfills'
+import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
+import { createNode } from './createNode'
+import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL, topicName } from './protocols'
+
+const NETWORK_ID = 'compression'
+const TOPIC = topicName(NETWORK_ID, 'vote')
+const eventually = () => ({ timeout: scaledTimeout(10_000), interval: 20 })
+
+async function startNode(listen = []) {
+  const init = { networkId: NETWORK_ID, announce: [], gater: {}, connectionManager: {}, services: {} }
+  const parts = await createNode({ ...init, secretKey: randomBytes(32), listen, transports: [webSockets()] })
+  await parts.libp2p.start()
+  onTestFinished(() => parts.libp2p.stop())
+  const { pubsub } = parts.libp2p.services
+  const received = []
+  pubsub.subscribe(TOPIC)
+  pubsub.addEventListener('message', ({ detail }) => received.push(Buffer.from(detail.data).toString('hex')))
+  return { ...parts, pubsub, received, connection: () => parts.libp2p.getConnections()[0] }
+}
+
+async function connectedPair() {
+  const pair = [await startNode(['/ip4/127.0.0.1/tcp/0/ws']), await startNode()]
+  await pair[1].libp2p.dial(pair[0].libp2p.getMultiaddrs())
+  await vi.waitFor(() => expect(pair[0].connection()).toBeDefined(), eventually())
+  return pair
+}
+
+async function expectGossipBothWays(pair) {
+  for (const node of pair) await node.gate.attach(node.connection())
+  await vi.waitFor(
+    () => expect(pair.map(({ pubsub }) => pubsub.getMeshPeers(TOPIC).length)).toEqual([1, 1]),
+    eventually()
+  )
+  for (const [from, to] of [pair, pair.toReversed()]) {
+    const messages = [100, 100_000, 100].map(length => randomBytes(length))
+    for (const message of messages) await from.pubsub.publish(TOPIC, message)
+    await vi.waitFor(() => expect(to.received).toEqual(messages.map(each => each.toString('hex'))), eventually())
+  }
+}
+
+const inboundGossip = node =>
+  node
+    .connection()
+    .streams.filter(({ direction, protocol }) => direction === 'inbound' && /gossip|meshsub/.test(protocol))
+    .map(({ protocol }) => protocol)
+
+describe('compressed gossip', { tags: 'slow', timeout: scaledTimeout(30_000) }, () => {
+  it('is used in both directions, and ends when the peer is blocked', async () => {
+    const pair = await connectedPair()
+    await expectGossipBothWays(pair)
+    expect(pair.map(inboundGossip)).toEqual([[COMPRESSED_GOSSIP_PROTOCOL], [COMPRESSED_GOSSIP_PROTOCOL]])
+    pair[0].gate.block(new Set([pair[1].libp2p.peerId.toString()]), pair[0].libp2p.getConnections())
+    await vi.waitFor(() => expect(pair.map(inboundGossip)).toEqual([[], []]), eventually())
+  })
+
+  it('gives way to plain gossipsub for a peer of an earlier release', async () => {
+    const pair = await connectedPair()
+    await pair[0].libp2p.unhandle(COMPRESSED_GOSSIP_PROTOCOL)
+    await expectGossipBothWays(pair)
+    expect(inboundGossip(pair[0])).toEqual([GOSSIPSUB_PROTOCOL])
+  })
+
+  it('resets a stream with a malformed frame, and accepts a new one', async () => {
+    const pair = await connectedPair()
+    const stream = await pair[1].connection().newStream(COMPRESSED_GOSSIP_PROTOCOL)
+    stream.send(Uint8Array.of(0xff, 0xff, 0xff, 0xff))
+    await vi.waitFor(() => expect(stream.status).toBe('reset'), eventually())
+    await expectGossipBothWays(pair)
+  })
+})

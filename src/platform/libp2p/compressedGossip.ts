@@ -1,0 +1,36 @@
+/** Lets gossipsub use compressed streams as if they were its own. */
+import type { Connection, Stream } from '@libp2p/interface'
+import { asError } from './frames'
+import { GossipCompressor, GossipDecompressor } from './gossipCodec'
+import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from './protocols'
+
+/** Opens a gossip stream, which is compressed unless the peer runs an earlier release. */
+export async function openGossipStream(connection: Connection, gossipsubProtocols: string[]): Promise<Stream> {
+  const protocols = [COMPRESSED_GOSSIP_PROTOCOL, ...gossipsubProtocols]
+  const stream = await connection.newStream(protocols, { runOnLimitedConnection: true })
+  if (stream.protocol !== COMPRESSED_GOSSIP_PROTOCOL) return stream
+  const compressor = new GossipCompressor()
+  const send = stream.send.bind(stream)
+  stream.send = data => send(compressor.compress(data.subarray()))
+  // Gossipsub derives the features of a peer from the protocol of its outbound stream.
+  stream.protocol = GOSSIPSUB_PROTOCOL
+  return stream
+}
+
+/** Returns the part of a stream that gossipsub uses for reading, with the content decompressed. */
+export function decompressed(stream: Stream): Stream {
+  const view: Pick<Stream, 'abort' | 'close' | typeof Symbol.asyncIterator> = {
+    abort: error => stream.abort(error),
+    close: options => stream.close(options),
+    async *[Symbol.asyncIterator]() {
+      const decompressor = new GossipDecompressor()
+      try {
+        for await (const chunk of stream) yield* decompressor.decompress(chunk.subarray())
+      } catch (error) {
+        stream.abort(asError(error))
+        throw error
+      }
+    }
+  }
+  return view as Stream
+}
