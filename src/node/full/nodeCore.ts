@@ -596,6 +596,7 @@ export class NodeCore {
     if (this.agent(presence.sender) === null) return fail('unknown-sender')
     const { clock, lastSeen } = this.#context
     const sender = cachedHex(presence.sender)
+    if (lastSeen.get(sender) < this.presentSince(now)) this.#contact.noteReturn(sender)
     lastSeen.set(sender, now)
     if (this.#context.hasRecoveryRules) clock.addSample(sender, presence, clock.toLocal(now))
     this.#adjustClock(now)

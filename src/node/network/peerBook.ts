@@ -179,6 +179,11 @@ export class PeerBook {
     if (note !== undefined) Object.assign(note, { failures: 0, skip: 0 })
   }
 
+  /** Lets the peers with this public key (hex) take their next turn, despite earlier failures. */
+  stopSkipping(publicKey: string): void {
+    for (let note = this.#byKey.get(publicKey) ?? null; note !== null; note = note.nextWithSameKey) note.skip = 0
+  }
+
   /** Records whether a peer that claimed to be ahead supplied the blocks to prove it. */
   noteClaim(peer: PeerId, isConfirmed: boolean): void {
     const note = this.#peers.get(peer)

@@ -17,6 +17,11 @@ import type { PeerId } from '../ports'
  */
 export const POLL_INTERVAL_SLOTS = 2
 /**
+ * The number of slots between polls in a large room that lacks a quorum. Each reply repeats the
+ * whole tentative chain, so at the usual rate the replies would be most of the room's traffic.
+ */
+const IDLE_POLL_INTERVAL_SLOTS = 8
+/**
  * After reconnecting or catching up, a node first waits only this fraction of the polling interval,
  * and doubles the wait after each poll.
  */
@@ -52,6 +57,10 @@ export class PeerContact {
   #pollAt = 0
   /** The delay between the last poll and the next. */
   #pollBackoffMs = 0
+  /** The round of the last poll, and the number of its votes that this node had then. */
+  #polled = { round: 0, votes: 0 }
+  /** Whether a poll is being put off until more validators are present. */
+  #isAwaitingQuorum = false
   #presenceAt = 0
   #helloAt = 0
   /** The delay before hello is sent again to peers that have not answered. */
@@ -203,7 +212,12 @@ export class PeerContact {
     const entered = this.#pollBackoffMs < maxBackoffMs ? 0 : (rounds.record(rounds.round).enteredAt ?? now)
     const late = Math.max(entered, tree.final.header.timestamp) + rounds.intervalMs + 2 * slotMs
     const due = Math.max(late, this.#pollAt)
+    this.#isAwaitingQuorum = false
     if (due > now) return due
+    const idleUntil = this.#pollAt + (IDLE_POLL_INTERVAL_SLOTS - POLL_INTERVAL_SLOTS) * slotMs
+    this.#isAwaitingQuorum = now < idleUntil && this.#pollBackoffMs === maxBackoffMs && this.#isPollFutile(now)
+    if (this.#isAwaitingQuorum) return idleUntil
+    this.#polled = { round: rounds.round, votes: this.#votesInRound() }
     this.#pollBackoffMs = Math.min(
       maxBackoffMs,
       Math.max(2 * this.#pollBackoffMs, Math.ceil(maxBackoffMs * INITIAL_BACKOFF_FRACTION))
@@ -218,6 +232,33 @@ export class PeerContact {
       this.context.requestOnce(peer, 'helloRequest', this.hello())
     }
     return this.#pollAt
+  }
+
+  /**
+   * Reacts to a message from an agent (hex key) that was absent. In a large room, the requests that
+   * failed during a partition would otherwise keep polls away from the other side for long.
+   */
+  noteReturn(agent: string): void {
+    const { context } = this
+    if (context.rounds.isLargeRoom(context.rounds.round)) context.peers.stopSkipping(agent)
+    if (this.#isAwaitingQuorum) context.upkeepAt = 0
+  }
+
+  /**
+   * Whether a large room has too few validators present to end its round, and the last poll brought
+   * no vote. Polls that bring votes continue, because they are all that a node has if gossip fails.
+   */
+  #isPollFutile(now: number): boolean {
+    const { rounds } = this.context
+    const { round, votes } = this.#polled
+    if (!rounds.isLargeRoom(round) || round !== rounds.round || votes !== this.#votesInRound()) return false
+    const { present, weight } = this.present(now)
+    return !isQuorum(present, weight)
+  }
+
+  #votesInRound(): number {
+    const { rounds } = this.context
+    return [...rounds.record(rounds.round).notarise.values()].reduce((sum, { size }) => sum + size, 0)
   }
 
   /**
