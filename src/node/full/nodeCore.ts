@@ -43,6 +43,7 @@ import type { OrphanLimits } from './blockIntake'
 import { CatchUp, maxRangeLength } from '../network/catchUp'
 import type { ClaimLedger } from '../production/claimLedger'
 import { PeerContact } from '../network/peerContact'
+import { PresenceFilter } from '../network/presenceFilter'
 import { ProposalAnnouncer } from '../network/proposalAnnouncer'
 import { BlockEvaluator } from './blockEvaluator'
 import { NodeContext } from './nodeContext'
@@ -145,6 +146,8 @@ export class NodeCore {
   readonly #intake: BlockIntake
   readonly #catchUp: CatchUp
   readonly #contact: PeerContact
+  /** Null unless this node is the room's authority. */
+  readonly #presenceFilter: PresenceFilter | null
   readonly #finality: Finality
   readonly #headWatch: HeadTracker
   /** Serves light nodes. */
@@ -245,6 +248,7 @@ export class NodeCore {
     this.#recovery = isAuthority(genesis, signer.publicKey)
       ? new Coordinator(context, this.#anchors, this.#abstention, options, rows)
       : null
+    this.#presenceFilter = this.#recovery === null ? null : new PresenceFilter(context)
     this.#snapshots = new SnapshotManager(context, options.role === 'full', stored)
     this.#evaluator = new BlockEvaluator({
       tree: this.tree,
@@ -602,7 +606,7 @@ export class NodeCore {
     this.#adjustClock(now)
     this.peers.notePresence(presence, this.tree.final.height)
     if (presence.finalHeight > this.tree.final.height + 1) this.#context.upkeepAt = 0
-    return null
+    return this.#presenceFilter?.passes(sender, now) === false ? fail('recently-forwarded') : null
   }
 
   /**

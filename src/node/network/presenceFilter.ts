@@ -1,0 +1,40 @@
+/**
+ * Selects the presence messages that the authority of a large room forwards.
+ *
+ * Every node sends one each second slot however slow the blocks are, so their copies would limit the
+ * size of a room at any pace. Only the authority needs them all, to detect silence (R14), and it is
+ * normally the relay. The other nodes count an agent as present for more than a block interval, so
+ * one message per interval is enough for them while blocks are punctual.
+ */
+import type { NodeContext } from '../full/nodeContext'
+import { AgentTimes } from './agentIndex'
+
+/** The longest wait for the next message to forward. `RoomClock` uses a sample for 30 s. */
+const MAX_SPACING_MS = 12_000
+/**
+ * Every message is forwarded once the next block is this many slots late. Nodes have then heard from
+ * everyone by the time that the round stalls, and can name the missing validators.
+ */
+const LATE_SLOTS = 4
+
+export class PresenceFilter {
+  readonly #forwardedAt: AgentTimes
+
+  constructor(readonly context: NodeContext) {
+    this.#forwardedAt = new AgentTimes(context.lastSeen.agentIndex)
+  }
+
+  /** Decides whether to forward a presence message of this agent (hex key), and remembers it if so. */
+  passes(sender: string, now: number): boolean {
+    const { rounds, tree } = this.context
+    if (!rounds.isLargeRoom(rounds.round)) return true
+    const { slotMs } = tree.final.state!.config
+    const { intervalMs } = rounds
+    const isLate = now >= tree.final.header.timestamp + intervalMs + LATE_SLOTS * slotMs
+    // Room time may have stepped back since the last message.
+    const ageMs = Math.abs(now - this.#forwardedAt.get(sender))
+    if (!isLate && ageMs < Math.min(intervalMs - slotMs, MAX_SPACING_MS)) return false
+    this.#forwardedAt.set(sender, now)
+    return true
+  }
+}
