@@ -9,7 +9,7 @@
  */
 import type { Connection } from '@libp2p/interface'
 import type { GossipSub } from '@libp2p/gossipsub'
-import type { PeerId } from '../../node/ports'
+import type { PeerId, Topic } from '../../node/ports'
 import { TOPICS } from '../../node/ports'
 import type { NodeParts } from './createNode'
 import { hasGossipStream } from './gossipGate'
@@ -17,6 +17,15 @@ import { GOSSIP_ATTACH_INTERVAL_MS, GOSSIP_LINGER_MS, GOSSIP_TOPICS_WAIT_MS, GOS
 import { byPreference, transportOf } from './linkManager'
 import type { PeerDirectory } from './peerDirectory'
 import { topicName } from './protocols'
+import { RelayWatch } from './relayWatch'
+
+/**
+ * Topics on which a missed message is resent or can be requested again. The list excludes
+ * transactions and the messages in which validators announce that they are leaving. The sender of
+ * those may go offline right after sending them. A tab does not forward messages on these topics
+ * while a server does.
+ */
+const RECOVERABLE_TOPICS: ReadonlySet<Topic> = new Set(['announce', 'vote', 'presence'])
 
 export interface GossipRouterInit {
   networkId: string
@@ -45,16 +54,24 @@ export class GossipRouter {
   readonly #neededAt = new Map<PeerId, number>()
   /** The tables of the relays that currently forward gossip for this node. */
   #forwarders = new Map<PeerId, ReadonlyMap<PeerId, boolean>>()
+  /** Whether a working server already delivers every message to all of this tab's peers. */
   #isForwardingRedundant = false
+  readonly #relayWatch = new RelayWatch()
 
   constructor(parts: NodeParts, init: GossipRouterInit) {
     this.#parts = parts
     this.#init = init
   }
 
-  /** Whether a working server already delivers every message to all of this tab's peers. */
-  get isForwardingRedundant(): boolean {
-    return this.#isForwardingRedundant
+  /** Records that gossip has arrived from a peer. */
+  noteGossip(from: PeerId): void {
+    if (this.#forwarders.has(from)) this.#relayWatch.noteGossip()
+  }
+
+  /** Decides whether this node forwards a valid message, or leaves that to a server. */
+  async shouldForward(from: PeerId, topic: Topic): Promise<boolean> {
+    if (!this.#isForwardingRedundant || !RECOVERABLE_TOPICS.has(topic)) return true
+    return topic !== 'presence' && !this.#forwarders.has(from) && this.#relayWatch.staysSilent()
   }
 
   /** Whether a message sent to `recipients` reaches `peer`, either itself or through a server. */

@@ -41,14 +41,6 @@ const VERDICTS: Record<Verdict, TopicValidatorResult> = {
   reject: TopicValidatorResult.Reject
 }
 
-/**
- * Topics on which a missed message is resent or can be requested again. The list excludes
- * transactions and the messages in which validators announce that they are leaving. The sender of
- * those may go offline right after sending them. A tab does not forward messages on these topics
- * while a server does.
- */
-const RECOVERABLE_TOPICS: ReadonlySet<Topic> = new Set(['announce', 'vote', 'presence'])
-
 export interface Libp2pNetworkInit {
   networkId: string
   /** Multiaddrs of the relays to stay connected to. Empty for a standalone relay. */
@@ -241,12 +233,13 @@ export class Libp2pNetwork implements Network {
     // Gossipsub does not apply its graylist to direct peers.
     if (this.#cut.has(from) || this.#isGraylisted(from)) return TopicValidatorResult.Ignore
     this.#liveness.recordMessage(from, Date.now())
+    this.#router.noteGossip(from)
     const size = message.data.length - NONCE_BYTES
     if (size < 0 || size > MAX_GOSSIP_BYTES) return TopicValidatorResult.Reject
     const verdict = await this.#handlers!.onGossip(from, topic, message.data.slice(NONCE_BYTES))
     if (verdict === 'accept' && topic === 'presence' && this.#init.directory) await this.#nextPresenceBatch()
-    const isRedundant = this.#router.isForwardingRedundant && RECOVERABLE_TOPICS.has(topic)
-    return VERDICTS[verdict === 'accept' && isRedundant ? 'ignore' : verdict]
+    const isRedundant = verdict === 'accept' && !(await this.#router.shouldForward(from, topic))
+    return VERDICTS[isRedundant ? 'ignore' : verdict]
   }
 
   /** Resolves for all waiting messages at once, so that gossipsub forwards them in one write. */

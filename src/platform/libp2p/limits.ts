@@ -38,6 +38,11 @@ export const MAX_GOSSIP_BATCH_MS = 100
  * tolerates.
  */
 export const PRESENCE_BATCH_MS = 200
+/**
+ * How long a tab waits for gossip from its server during a round before it forwards messages itself.
+ * It is half of the default slot, so that a silent server costs no proposer its turn.
+ */
+export const RELAY_SILENCE_MS = 600
 
 /** Maximum request size: a request contains only hashes and heights, never block bodies. */
 export const MAX_REQUEST_BYTES = 64 * 1024
