@@ -20,6 +20,8 @@ export interface RoomPlan {
   links: 'direct' | 'relayed'
   blockIntervalMs: number
   seconds: number
+  /** For how long the room is split in halves afterwards, or 0. */
+  splitSeconds: number
 }
 
 export interface RoomResult {
@@ -32,16 +34,24 @@ export interface RoomResult {
   minValidators: number
   /** The fraction of the links between voters that use WebRTC. */
   directShare: number
+  /** The cost of the split, and the time from its end until the server has a new final block. */
+  split: { bytesPerSecond: number; cores: number; resumedMs: number } | null
 }
 
 const PORT = 8400
 const SERVER_URL = `http://127.0.0.1:${PORT}`
-/** The time allowed for all nodes to become validators. */
-const JOIN_TIMEOUT_MS = 300_000
+/** The time allowed for all nodes to start and link, and for the blocks that make them validators. */
+const JOIN_TIMEOUT_MS = 180_000
+const JOIN_TIMEOUT_MS_PER_VOTER = 4000
+const JOIN_TIMEOUT_BLOCKS = 16
+/** The time allowed for timing finality and for resuming after a split. */
+const FINISH_TIMEOUT_MS = 300_000
 /** The delay before the measurement, in which the last links are set up. */
 const SETTLING_MS = 10_000
 /** The interval between status requests. It is long, because their bytes are counted too. */
 const POLL_INTERVAL_MS = 4000
+/** The resolution of the time that a room needs to resume. */
+const RESUME_POLL_MS = 250
 
 const plan = JSON.parse(process.argv[2]!) as RoomPlan
 const data = mkdtempSync(join(tmpdir(), 'quorumble-traffic-'))
@@ -52,10 +62,25 @@ process.on('exit', () => {
 })
 for (const event of ['disconnect', 'SIGINT', 'SIGTERM']) process.on(event, () => process.exit(1))
 
+function giveUp(reason: string): never {
+  console.error(reason)
+  process.exit(1)
+}
+
+function adopt(child: ChildProcess): ChildProcess {
+  children.push(child)
+  return child.on('exit', (code, signal) => giveUp(`A process of the room ended early (${code ?? signal}).`))
+}
+
 const status = async (): Promise<Status> => (await (await fetch(`${SERVER_URL}/api/status`)).json()) as Status
 
+const joinTimeoutMs =
+  JOIN_TIMEOUT_MS + JOIN_TIMEOUT_MS_PER_VOTER * plan.voters + JOIN_TIMEOUT_BLOCKS * plan.blockIntervalMs
+const limitMs = joinTimeoutMs + 1000 * (plan.seconds + plan.splitSeconds) + FINISH_TIMEOUT_MS
+setTimeout(() => giveUp(`The room did not finish within ${limitMs / 1000} s.`), limitMs)
+
 async function untilValidators(count: number): Promise<void> {
-  const deadline = Date.now() + JOIN_TIMEOUT_MS
+  const deadline = Date.now() + joinTimeoutMs
   const validators = () =>
     status()
       .then(({ quorum }) => quorum.validators)
@@ -67,18 +92,21 @@ async function untilValidators(count: number): Promise<void> {
 }
 
 const options = ['--port', String(PORT), '--data', data, '--block-interval', String(plan.blockIntervalMs)]
-children.push(spawn(process.execPath, [plan.serverProgram, ...options], { stdio: ['ignore', 'ignore', 'inherit'] }))
+// Without recovery, a split ends in votes and not in a checkpoint.
+if (plan.splitSeconds > 0) options.push('--recovery', 'none')
+adopt(spawn(process.execPath, [plan.serverProgram, ...options], { stdio: ['ignore', 'ignore', 'inherit'] }))
 await untilValidators(1)
 const hosts = [Math.floor((plan.voters - 1) / 2), Math.ceil((plan.voters - 1) / 2)].map(count =>
-  fork(new URL('../../scripts/test/fixtures/voters.ts', import.meta.url), [SERVER_URL, plan.links, String(count)])
+  adopt(
+    fork(new URL('../../scripts/test/fixtures/voters.ts', import.meta.url), [SERVER_URL, plan.links, String(count)])
+  )
 )
-children.push(...hosts)
 await untilValidators(plan.voters)
 await pause(SETTLING_MS)
 
-const ask = <K extends keyof VoterAnswers>(question: K): Promise<VoterAnswers[K][]> =>
+const ask = <K extends keyof VoterAnswers>(question: K, asked = hosts): Promise<VoterAnswers[K][]> =>
   Promise.all(
-    hosts.map(async host => {
+    asked.map(async host => {
       host.send(question)
       return (await once(host, 'message'))[0] as VoterAnswers[K]
     })
@@ -88,6 +116,23 @@ async function cpuMs(): Promise<{ server: number; voters: number }> {
   const metrics = await (await fetch(`${SERVER_URL}/metrics`)).text()
   const server = 1000 * Number(/^process_cpu_seconds_total (\S+)$/m.exec(metrics)![1])
   return { server, voters: (await ask('cpuMs')).reduce((sum, ms) => sum + ms) }
+}
+
+/** Cuts off the larger process, which holds half of the room. */
+async function measureSplit(): Promise<RoomResult['split']> {
+  const sample = async () => ({ ...(await cpuMs()), bytes: loopbackBytes(), at: Date.now() })
+  await ask('split', hosts.slice(1))
+  const start = await sample()
+  await pause(1000 * plan.splitSeconds)
+  const end = await sample()
+  const { finalHeight } = await status()
+  await ask('heal', hosts.slice(1))
+  while ((await status()).finalHeight === finalHeight) await pause(RESUME_POLL_MS)
+  return {
+    bytesPerSecond: (1000 * (end.bytes - start.bytes)) / (end.at - start.at),
+    cores: (end.server + end.voters - start.server - start.voters) / (end.at - start.at),
+    resumedMs: Date.now() - end.at
+  }
 }
 
 const before = { cpu: await cpuMs(), height: (await status()).finalHeight, bytes: loopbackBytes() }
@@ -107,6 +152,7 @@ const result: RoomResult = {
   voterMsPerBlock: (after.cpu.voters - before.cpu.voters) / blocks / (plan.voters - 1),
   finalityMs: median((await ask('finalityMs')).flat()),
   minValidators,
-  directShare: transports.filter(transport => transport === 'webrtc').length / transports.length
+  directShare: transports.filter(transport => transport === 'webrtc').length / transports.length,
+  split: plan.splitSeconds > 0 ? await measureSplit() : null
 }
 process.send!(result, () => process.exit(0))

@@ -3,7 +3,8 @@
  * the minimum: every message of the protocol delivered once to every other node, without framing.
  * The bytes include TCP, UDP and IP headers.
  *
- * `QUORUMBLE_ROOMS=30:relayed:600` selects rooms as voters:links:seconds[:block interval in ms].
+ * `QUORUMBLE_ROOMS=30:relayed:600` selects rooms as voters:links:seconds, optionally followed by
+ * :block interval in ms, and by :seconds for which the room is then split in halves.
  */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -49,10 +50,12 @@ async function measureRoom(plan: RoomPlan): Promise<RoomResult> {
 }
 
 async function rowsOf(room: string): Promise<Row[]> {
-  const [size, links, seconds, interval] = room.split(':')
+  const [size, links, seconds, interval, split = '0'] = room.split(':')
   const [voters, blockIntervalMs] = [Number(size), Number(interval ?? DEFAULT_BLOCK_INTERVAL_MS)]
   if (!(voters >= 4 && (links === 'simulated' || ((links === 'direct' || links === 'relayed') && Number(seconds) > 0))))
     throw new Error(`"${room}" in QUORUMBLE_ROOMS must have the form 10:relayed:40, 10:direct:40 or 100:simulated.`)
+  if (!(blockIntervalMs > 0 && Number(split) >= 0))
+    throw new Error(`The block interval and the split of "${room}" must be numbers, as in 30:relayed:60:2000:45.`)
   const title = `${voters} voters, ${links}, a block every ${blockIntervalMs / 1000} s`
   console.error(`Measuring ${title} …`)
   const minimum = simulateTraffic(voters, blockIntervalMs)
@@ -64,7 +67,8 @@ async function rowsOf(room: string): Promise<Row[]> {
       detail('CPU per node, with shared signature checks', formatDuration(minimum.msPerBlock))
     ]
   const serverProgram = await programFile('server')
-  const result = await measureRoom({ serverProgram, voters, links, blockIntervalMs, seconds: Number(seconds) })
+  const durations = { seconds: Number(seconds), splitSeconds: Number(split) }
+  const result = await measureRoom({ serverProgram, voters, links, blockIntervalMs, ...durations })
   return [
     {
       what: title,
@@ -78,7 +82,16 @@ async function rowsOf(room: string): Promise<Row[]> {
     ),
     detail('time to finality, median', formatDuration(result.finalityMs)),
     detail(`smallest validator set in ${result.blocks} blocks`, String(result.minValidators)),
-    detail('links between voters that use WebRTC', `${Math.round(100 * result.directShare)} %`)
+    detail('links between voters that use WebRTC', `${Math.round(100 * result.directShare)} %`),
+    ...(result.split === null
+      ? []
+      : [
+          detail(
+            `split for ${split} s: traffic, and CPU of all nodes`,
+            `${kB(result.split.bytesPerSecond)}/s, ${formatNumber(result.split.cores)} cores`
+          ),
+          detail('from healing to the next final block', formatDuration(result.split.resumedMs))
+        ])
   ]
 }
 
