@@ -130,7 +130,9 @@ export class RunningTestnet implements Testnet {
   }
 
   async equivocate(node: number, on = true): Promise<void> {
-    this.#validator(node).isEquivocating = on
+    const validator = this.#validator(node)
+    validator.isEquivocating = on
+    validator.runtime?.agent.announceAll(on)
   }
 
   async attach(options: AttachOptions = {}): Promise<RunningNode> {

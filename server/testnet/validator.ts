@@ -174,6 +174,7 @@ export class Validator {
           openPlots: onlyIfExisting => openServerPlots(folder, this.#signer.publicKey, onlyIfExisting)
         })
       })
+      if (this.isEquivocating) node.agent.announceAll(true)
     } catch (error) {
       await store.close()
       throw error
