@@ -60,6 +60,8 @@ export interface PeerOptions {
   onScriptMessage?: ScriptListener
   /** The text of the key file to use. Defaults to the identity in the data folder. */
   key?: string
+  /** Whether a second thread verifies large batches of signatures. Defaults to true. */
+  hasComputeThread?: boolean
   /** The folder for plots. Defaults to the data folder. */
   plots?: string
   /** A WebRTC transport for direct links to other nodes. By default, all links are relayed. */
@@ -86,6 +88,7 @@ export async function openPeer({
   program,
   scriptFile = 'Agent script',
   onScriptMessage = printScriptMessages(scriptFile),
+  hasComputeThread = true,
   key,
   webrtc = null,
   plots = dataDirectory ?? undefined
@@ -97,7 +100,7 @@ export async function openPeer({
     key === undefined
       ? await openStore(dataDirectory, room.networkId)
       : await openStoreWithKey(key, dataDirectory, room.networkId)
-  const computeThread = createServerComputeThread()
+  const computeThread = hasComputeThread ? createServerComputeThread() : null
   let node: NodeRuntime | null = null
   try {
     const identity = await store.identity(() => fresh)
