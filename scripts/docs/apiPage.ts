@@ -197,6 +197,7 @@ The server provides this API on the same port as the web page (see [SERVER](SERV
 - **Errors** are \`{"code","message"}\` with an appropriate HTTP status. The code is stable, and the message explains what went wrong and what to do. After a 503, try again.
 - **Lists** are \`{"items","total","next"}\`, with at most 100 items per page. If \`next\` is not null, request \`?after=<next>\` to get the next page.
 - **Amounts** are in thousandths of a unit.
+- **Transactions** have a \`kind\`, a sentence in \`text\`, and the \`fields\` of that kind, such as a transfer's \`to\` and \`amount\`. \`TransactionView\` in \`openapi.json\` lists the fields of every kind. A look-up has the same object in \`transaction\`, unless it was dropped or its block is no longer stored. To post one as JSON, send \`{"transaction":"<hex digits>"}\`.
 
 The examples come from a real server. Long values are shortened, and only the first item of each list is shown. Run \`npm run api -- --write\` to regenerate this page and \`openapi.json\`.
 

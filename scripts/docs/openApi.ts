@@ -23,7 +23,17 @@ const REQUEST_BODIES: Partial<Record<Endpoint['id'], object>> = {
   submitTransaction: {
     required: true,
     description: 'A signed transaction in hex digits.',
-    content: { 'text/plain': { schema: { type: 'string', pattern: '^\\s*([0-9a-f]{2})+\\s*$' } } }
+    // JSON comes first, because generators choose the first media type.
+    content: {
+      'application/json': {
+        schema: {
+          type: 'object',
+          properties: { transaction: { type: 'string', pattern: '^([0-9a-f]{2})+$' } },
+          required: ['transaction']
+        }
+      },
+      'text/plain': { schema: { type: 'string', pattern: '^\\s*([0-9a-f]{2})+\\s*$' } }
+    }
   },
   sendClassMessage: { required: true, content: { 'application/json': { schema: { type: 'object' } } } }
 }

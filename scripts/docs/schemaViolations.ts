@@ -15,7 +15,13 @@ export function schemaViolations(
   const check = (part: unknown, against: Schema, path = at) => schemaViolations(part, against, components, path)
   if (schema.$ref !== undefined) return check(value, components[schema.$ref.split('/').at(-1)!]!)
   if (schema.anyOf !== undefined) {
-    const results = schema.anyOf.map(option => check(value, option))
+    const { properties, required = [] } = schema
+    const withShared = (option: Schema): Schema => ({
+      ...option,
+      properties: { ...properties, ...option.properties },
+      required: [...required, ...(option.required ?? [])]
+    })
+    const results = schema.anyOf.map(option => check(value, withShared(option)))
     return results.some(({ length }) => length === 0) ? [] : results.flat()
   }
   if (schema.type === undefined) return []

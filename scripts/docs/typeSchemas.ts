@@ -72,7 +72,8 @@ export class TypeSchemas {
     if (type.isStringLiteral() || type.isNumberLiteral()) return { type: typeof type.value, const: type.value }
     if (type.flags & TypeFlags.StringLike) return { type: 'string' }
     if (type.flags & TypeFlags.Number) return { type: 'number' }
-    if (type.isUnion()) return this.#union(type)
+    if (type.flags & TypeFlags.NonPrimitive) return { type: 'object' }
+    if (type.isUnion()) return this.#variants(type) ?? this.#union(type)
     if (checker.isArrayLikeType(type)) {
       const items = checker.getTypeArguments(type as ts.TypeReference).map(item => this.#convert(item))
       return checker.isTupleType(type)
@@ -82,6 +83,18 @@ export class TypeSchemas {
     const isData = type.getCallSignatures().length === 0
     if (isData && type.flags & (TypeFlags.Object | TypeFlags.Intersection)) return this.#object(type)
     throw new Error(`The type ${checker.typeToString(type)} has no JSON form, so it cannot be part of a response.`)
+  }
+
+  /**
+   * The compiler expands `Shared & (A | B)` into a union. If `Shared` declares the `kind` that
+   * tells the variants apart, this lists its properties once.
+   * @returns null for a union of any other form
+   */
+  #variants({ types }: ts.UnionType): Schema | null {
+    const pairs = types.map(member => (member.isIntersection() && member.types.length === 2 ? member.types : []))
+    const shared = pairs[0]![0]
+    if (shared?.getProperty('kind') === undefined || pairs.some(([first]) => first !== shared)) return null
+    return { ...this.#object(shared), anyOf: pairs.map(([, variant]) => this.#convert(variant!)).sort(byJson) }
   }
 
   #union(type: ts.UnionType): Schema {

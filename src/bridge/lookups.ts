@@ -1,5 +1,5 @@
 /** The results of looking up one transaction or one agent on a full node. */
-import type { AgentView, Hex } from './views'
+import type { AgentView, Hex, TransactionView } from './views'
 
 /** A transaction that is in this node's mempool or in a block that is not final yet. */
 export interface PendingTransaction {
@@ -10,6 +10,8 @@ export interface PendingTransaction {
    * not final and may still be abandoned.
    */
   tentative: { height: number; blockHash: Hex } | null
+  /** Omitted only if the transaction has left the mempool during the look-up. */
+  transaction?: TransactionView
 }
 
 /** A transaction in a final block. Blocks contain only transactions that succeed. */
@@ -20,6 +22,8 @@ export interface FinalTransaction {
   blockHash: Hex
   /** The position in the block's `transactionList`, from 0. */
   index: number
+  /** Omitted if the node no longer stores the block. */
+  transaction?: TransactionView
 }
 
 /**

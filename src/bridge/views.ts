@@ -14,6 +14,7 @@ import type { SocialView } from './alliances'
 import type { ValidatorVotes } from './blockVotes'
 import type { Hex } from './hex'
 import type { PersuasionView } from './persuasion'
+import type { TransactionContent } from './transactionFields'
 
 export type { Restraint } from '../agent/social/status'
 
@@ -941,7 +942,8 @@ export interface MiningStatus {
   winning_slots: number[]
 }
 
-export interface TransactionView {
+/** The properties that all kinds of transaction have. */
+interface TransactionSummary {
   id: Hex
   kind: TransactionLabel
   /** The id of the meme that the transaction publishes or reacts to. */
@@ -954,6 +956,9 @@ export interface TransactionView {
   text: string
   signature: Hex
 }
+
+/** A transaction. Its `kind` determines which `fields` it has. */
+export type TransactionView = TransactionSummary & TransactionContent
 
 export interface SignatureView {
   voter: Hex

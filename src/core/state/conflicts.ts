@@ -156,10 +156,9 @@ export function evidenceSignatures(evidence: Evidence, networkId: Uint8Array): S
 /** Checks the evidence against the state, and returns the dispute that it proves or a rejection. */
 export function disputeOf(state: StateReader, evidence: Evidence): Dispute | Rejection {
   if (evidence.kind === CONFLICT_DIVERGENT) {
-    const { first, second } = evidence.value
-    if (state.agent(first.sender) === null)
+    if (state.agent(evidence.value.first.sender) === null)
       return reject('bad-conflict', 'the sender of the transactions is not registered')
-    return { subject: first.sender, first: transactionId(first), second: transactionId(second) }
+    return disputeIn(evidence)
   }
   if (evidence.kind === CONFLICT_INCONSISTENT) {
     const { claim, place: position, record, branch } = evidence.value
@@ -171,7 +170,7 @@ export function disputeOf(state: StateReader, evidence: Evidence): Dispute | Rej
     const root = rootOfBranch(record, gindex, branch)
     if (root === null || !equalBytes(root, block.stateRoot))
       return reject('bad-conflict', 'the proof does not match the state root at the height of the claim')
-    return { subject: claim.agent, first: claim.record, second: record }
+    return disputeIn(evidence)
   }
   const { member, first, second } = evidence.value
   for (const id of [first, second]) {
@@ -181,7 +180,16 @@ export function disputeOf(state: StateReader, evidence: Evidence): Dispute | Rej
     if (!alliance.offer.members.some(other => equalBytes(other, member)))
       return reject('bad-conflict', 'the agent is not a member of both alliances')
   }
-  return { subject: member, first, second }
+  return disputeIn(evidence)
+}
+
+/** Returns what the evidence alleges, without checking it. */
+export function disputeIn({ kind, value }: Evidence): Dispute {
+  if (kind === CONFLICT_DIVERGENT)
+    return { subject: value.first.sender, first: transactionId(value.first), second: transactionId(value.second) }
+  if (kind === CONFLICT_INCONSISTENT)
+    return { subject: value.claim.agent, first: value.claim.record, second: value.record }
+  return { subject: value.member, first: value.first, second: value.second }
 }
 
 export function conflictId(kind: number, { first, second }: Dispute): Uint8Array {

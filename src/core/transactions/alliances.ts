@@ -41,7 +41,7 @@ const MAX_POOL_SHARE = 1000
 const MAX_BREAK_PENALTY = 500
 const CUSTOM_PURPOSE = ALLIANCE_PURPOSES.length
 
-function offerOf(transaction: Transaction, payload: AlliancePayload): AllianceOffer {
+export function offerOf(transaction: Transaction, payload: AlliancePayload): AllianceOffer {
   return { proposer: transaction.sender, nonce: transaction.nonce, ...payload }
 }
 

@@ -37,7 +37,7 @@ import type { WorldState } from '../../core/state/worldState'
 /** The maximum number of contradictions offered to the user for dispute. */
 const MAX_DISPUTABLE_SHOWN = 16
 
-const KINDS: Record<number, ConflictKind> = {
+export const CONFLICT_KIND_NAMES: Record<number, ConflictKind> = {
   [CONFLICT_DIVERGENT]: 'divergent',
   [CONFLICT_INCONSISTENT]: 'inconsistent',
   [CONFLICT_CLASH]: 'clash'
@@ -154,7 +154,7 @@ function conflictView(
   return {
     id: toHex(record.id),
     place,
-    kind: KINDS[record.kind] ?? 'divergent',
+    kind: CONFLICT_KIND_NAMES[record.kind] ?? 'divergent',
     strategy: STRATEGIES[record.strategy] ?? 'majority',
     subject: named(record.subject),
     openedBy: named(record.openedBy),

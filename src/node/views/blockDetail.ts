@@ -6,7 +6,6 @@ import { toHex } from '../../core/encoding/bytes'
 import { Block } from '../../core/schema'
 import type { Certificate, Header, Transaction } from '../../core/schema'
 import { blockHash, transactionId } from '../../core/crypto/signing'
-import { transactionKindOf } from '../../core/transactions/dispatcher'
 import { reasonName } from '../../core/social/blockEvaluation'
 import { decodeOpinion } from '../../core/social/opinion'
 import type { BlockDetail, BlockView, OpinionView, SignatureView, TransactionView } from '../../bridge/views'
@@ -14,13 +13,14 @@ import type { NodeCore } from '../full/nodeCore'
 import { memeIdOf } from '../social/socialSentences'
 import { signingSet, validatorVotes } from './blockVotes'
 import { blockView, candidatesOn, finalChain, nameOf, rulesAfter } from './nodeViews'
+import { transactionContent } from './transactionContent'
 import { describeTransaction } from './transactionSentences'
 import type { FoundBlock } from '../full/findBlock'
 
 export function transactionView(core: NodeCore, transaction: Transaction): TransactionView {
   return {
     id: toHex(transactionId(transaction)),
-    kind: transactionKindOf(transaction.kind)?.label ?? 'heartbeat',
+    ...transactionContent(transaction, core.networkId),
     sender: toHex(transaction.sender),
     senderName: nameOf(core, transaction.sender),
     nonce: transaction.nonce,
