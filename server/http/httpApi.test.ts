@@ -186,7 +186,11 @@ describe('GET /api', () => {
     ['01ff07\n', 202, { id: 'e'.repeat(64) }],
     ['01ff', 400, { code: 'insufficient-balance', message: 'The balance is too small.' }],
     ['', 400, { code: 'bad-hex' }],
+    ['{"transaction":"01ff07"}', 202, { id: 'e'.repeat(64) }],
+    ['"01ff07"', 202, { id: 'e'.repeat(64) }],
     ['{"a":1}', 400, { code: 'bad-hex' }],
+    ['{"transaction":7}', 400, { code: 'bad-hex' }],
+    ['"01ff07', 400, { code: 'bad-hex' }],
     ['ab'.repeat(20_000), 413, { code: 'body-too-large' }]
   ])(
     'answers a posted transaction with the body %.12s by accepting it or giving the reason for rejection',

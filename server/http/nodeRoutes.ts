@@ -3,7 +3,6 @@ import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:
 import type { Failure } from '../../src/bridge/api'
 import type { IceServer } from '../../src/bridge/iceServers'
 import type { ListName } from '../../src/bridge/views'
-import { fromHex } from '../../src/core/encoding/bytes'
 import { PRACTICE_DISABLED } from '../node/practiceNodes'
 import type { PracticeNodes } from '../node/practiceNodes'
 import type { ServerNode } from '../node/serverNode'
@@ -15,6 +14,7 @@ import { relayMultiaddr, requestedAddress } from './requestAddress'
 import { readRequestBody } from './requestBody'
 import { send } from './responses'
 import { streamSpace } from './spaceStream'
+import { parseTransactionBody } from './transactionBody'
 
 /**
  * The length of the cooldown after a block witness request, as a multiple of that request's
@@ -26,10 +26,10 @@ const WITNESS_COOLDOWN_FACTOR = 4
 const MIN_COOLDOWN_WORK_MS = 10
 
 /**
- * Maximum body length: the largest transaction that peers accept, in hex digits, plus a line
- * ending.
+ * Maximum body length: the largest transaction that peers accept, in hex digits, plus room for
+ * the JSON around it.
  */
-const MAX_TRANSACTION_DIGITS = 2 * 17 * 1024 + 2
+const MAX_TRANSACTION_DIGITS = 2 * 17 * 1024 + 64
 
 interface RouteContext {
   request: IncomingMessage
@@ -107,9 +107,9 @@ const submitTransaction: Route<'submitTransaction'> = async ({ request, node }) 
       ...refuse('body-too-large', 'The request body is larger than any valid transaction.'),
       headers: { connection: 'close' }
     }
-  const bytes = fromHex(text.trim())
-  if (bytes === null || bytes.length === 0)
-    return refuse('bad-hex', 'The body must contain only a signed transaction, encoded as hex digits.')
+  const bytes = parseTransactionBody(text)
+  if (bytes === null)
+    return refuse('bad-hex', 'The body must be a signed transaction in hex digits, alone or as {"transaction":"…"}.')
   return node.handIn(bytes)
 }
 

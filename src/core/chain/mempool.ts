@@ -130,6 +130,10 @@ export class Mempool {
     return this.#byId.size
   }
 
+  get(id: string): Transaction | undefined {
+    return this.#byId.get(id)?.transaction
+  }
+
   has(id: string): boolean {
     return this.#byId.has(id)
   }

@@ -17,6 +17,7 @@ import type { AgentAccount, TransactionStatus } from '../../bridge/lookups'
 import { agentAccount } from './lookups/agentAccount'
 import { FinalWaiters } from './lookups/finalWaiters'
 import type { Abortable } from './lookups/finalWaiters'
+import { TransactionReader } from './lookups/transactionReader'
 import { TransactionTracker } from './lookups/transactionTracker'
 import { BlockQueries } from './blocks/blockQueries'
 import type { StoredChain } from '../storage/storedChain'
@@ -122,6 +123,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** Detects when this node's chain or rules have diverged from the room's. */
   readonly #whereabouts: DivergenceMonitor
   readonly #transactions: TransactionTracker
+  readonly #transactionReader: TransactionReader
   readonly #finalWaiters: FinalWaiters
   readonly #standings: StandingsLedger
   #social: SocialQueries | null = null
@@ -180,6 +182,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#narrator = narrator
     this.#standings = new StandingsLedger(core)
     this.#transactions = new TransactionTracker(core, options.store)
+    this.#transactionReader = new TransactionReader(core, options.store)
     this.#finalWaiters = new FinalWaiters(core.tree.final.height)
     const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
     this.#whereabouts = new DivergenceMonitor(core, options.store, ask, parted =>
@@ -484,7 +487,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** Reports whether a transaction is pending, final or dropped, as far as this node knows. */
   transaction(id: string): Promise<ApiResult<TransactionStatus>> {
-    return this.runUserCall(() => this.#transactions.find(id))
+    return this.runUserCall(async () => {
+      const found = await this.#transactions.find(id)
+      return found.ok ? { ok: true, value: await this.#transactionReader.complete(found.value) } : found
+    })
   }
 
   /** Returns an agent's account at the newest final block, by public key or agent id. */

@@ -108,13 +108,16 @@ describe('look-ups on a node', () => {
 
   it('reports a transaction as pending, and then as final with its position', async () => {
     const id = await room.transfer(ALICE, 1, 5n)
-    expect(await room.lookUp(id.toUpperCase())).toEqual({ id, status: 'pending', tentative: null })
+    const pending = valueOf(await room.node.list('transactions', null)).items
+    expect(pending).toMatchObject([{ id, kind: 'transfer', fields: { to: keyOf(FOUNDER), amount: '5' } }])
+    const [transaction] = pending
+    expect(await room.lookUp(id.toUpperCase())).toEqual({ id, status: 'pending', tentative: null, transaction })
     await room.finalise(2)
     const found = await room.lookUp(id)
     if (found.status !== 'final') throw new Error(`the transaction is ${found.status}`)
     const block = valueOf(await room.node.block(found.height))
     expect(block).toMatchObject({ hash: found.blockHash, status: 'final' })
-    expect(block.transactionList[found.index]!.id).toBe(id)
+    expect([block.transactionList[found.index], found.transaction]).toEqual([transaction, transaction])
   })
 
   it('reports a replacement, which is permanent only once the other transaction is final', async () => {
@@ -190,7 +193,7 @@ describe('look-ups on a node', () => {
     const before = await room.lookUp(id)
     await room.node.stop()
     await room.open()
-    expect(before.status).toBe('final')
+    expect(before).toMatchObject({ status: 'final', transaction: { id, fields: { amount: '5' } } })
     expect(await room.lookUp(id)).toEqual(before)
   })
 
