@@ -192,7 +192,8 @@ export class AccountSender {
     const slot = this.#slots.get(transaction.nonce)
     this.#slots.delete(transaction.nonce)
     if (slot?.job == null) return
-    const receipt = receiptOf(transaction, { height: block.height, blockHash: block.hash, index })
+    const position = { height: block.height, blockHash: block.hash, index }
+    const receipt = receiptOf(transaction, position, this.cluster.plan.networkId)
     if (receipt.id === slot.original.id) slot.job.resolve(receipt)
     else slot.job.reject(droppedError(slot.job.intent.kind, slot.reason ?? { code: 'nonce-used' }))
   }

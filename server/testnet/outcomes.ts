@@ -1,7 +1,8 @@
 /** Describes what became of a transaction. */
 import { transactionId } from '../../src/core/crypto/signing'
-import { toHex } from '../../src/core/encoding/bytes'
+import { fromHex, toHex } from '../../src/core/encoding/bytes'
 import type { Transaction } from '../../src/core/schema'
+import { transactionContent } from '../../src/node/views/transactionContent'
 import { TestnetError } from './testnetError'
 import type { Receipt } from './types'
 
@@ -34,8 +35,18 @@ export function droppedError(kind: string, reason: Reason): TestnetError {
 
 export function receiptOf(
   transaction: Transaction,
-  { height, blockHash, index }: Pick<Receipt, 'height' | 'blockHash' | 'index'>
+  { height, blockHash, index }: Pick<Receipt, 'height' | 'blockHash' | 'index'>,
+  networkId: string
 ): Receipt {
-  const { nonce, fee } = transaction
-  return { id: toHex(transactionId(transaction)), height, blockHash, index, nonce, fee: String(fee) }
+  const { sender, nonce, fee } = transaction
+  return {
+    id: toHex(transactionId(transaction)),
+    height,
+    blockHash,
+    index,
+    sender: toHex(sender),
+    nonce,
+    fee: String(fee),
+    ...transactionContent(transaction, fromHex(networkId)!)
+  }
 }

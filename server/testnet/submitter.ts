@@ -116,7 +116,7 @@ export class Submitter {
       const status = found?.ok === true ? found.value : null
       if (status?.status === 'final') {
         const included = transaction ?? entry!.chain.tree.get(status.blockHash)!.transactions![status.index]!
-        return receiptOf(included, status)
+        return receiptOf(included, status, this.cluster.plan.networkId)
       }
       if (status?.status === 'dropped' && status.permanent)
         throw droppedError(intent.kind, { code: status.reason, message: status.message })

@@ -4,6 +4,7 @@
  * and hashes are hex-encoded, as in the HTTP API.
  */
 import type { TransactionIntent } from '../../src/bridge/api'
+import type { TransactionContent } from '../../src/bridge/transactionFields'
 import type { RunningNode } from '../library/runningNode'
 
 export interface TestnetOptions {
@@ -84,13 +85,17 @@ export interface Transfer extends SubmitOptions {
   fee?: Amount
 }
 
-/** Identifies the final block that includes a transaction. */
-export interface Receipt {
+/** A final transaction: its place in the chain, its kind, and the fields of that kind. */
+export type Receipt<Kind extends TransactionContent['kind'] = TransactionContent['kind']> = Inclusion &
+  Extract<TransactionContent, { kind: Kind }>
+
+interface Inclusion {
   id: string
   height: number
   blockHash: string
   /** The transaction's position in the block. */
   index: number
+  sender: string
   nonce: number
   fee: string
 }
