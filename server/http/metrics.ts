@@ -64,11 +64,16 @@ function cachePerScrape(node: () => ServerNode | null): () => MetricsSource | nu
   }
 }
 
+/**
+ * The process's own metrics exist once. Their monitors cannot be stopped, and keep the registry that
+ * they were created for in memory, with any node that it reads.
+ */
+let processMetrics: Registry | undefined
+
 /** @param relaySockets returns the number of WebSockets that are open through the relay gate */
 export function createMetrics(running: () => ServerNode | null, relaySockets: () => number): Registry {
   const node = cachePerScrape(running)
-  const registry = new Registry()
-  registerProcessMetrics(registry)
+  const registry = Registry.merge([(processMetrics ??= createProcessMetrics())])
   const register = (kind: typeof Gauge | typeof Counter, { name, help, label, read }: Definition): void => {
     new kind({
       name: `quorumble_${name}`,
@@ -227,13 +232,15 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
   return registry
 }
 
-/** Registers prom-client's default metrics, three of which are gauges with a counter's suffix. */
-function registerProcessMetrics(registry: Registry): void {
+/** Creates prom-client's default metrics, three of which are gauges with a counter's suffix. */
+function createProcessMetrics(): Registry {
+  const registry = new Registry()
   collectDefaultMetrics({ register: registry })
   for (const metric of registry.getMetricsAsArray()) {
     const byType = /^(nodejs_active_\w+)_total$/.exec(metric.name)?.[1]
     if (byType !== undefined) metric.help = deprecatedFor(`sum(${byType})`)
   }
+  return registry
 }
 
 /**
