@@ -1,6 +1,5 @@
-import { getEventListeners } from 'node:events'
 import { afterEach, expect, it, vi } from 'vitest'
-import { startNode } from './library'
+import { newKey, signTransaction, startNode } from './library'
 
 const peer = vi.hoisted(() => ({ height: 0, listeners: new Set<() => void>() }))
 
@@ -31,16 +30,37 @@ it('until() rejects if the node has already stopped, or stops before the awaited
   expect(peer.listeners.size).toBe(0)
 })
 
-it('until() leaves no listener behind, whether it resolves at once or later', async () => {
+it('until() leaves no listener behind, whether it resolves at once, resolves later or its condition throws', async () => {
   const node = await startNode({ join: 'unused' })
-  const listen = vi.spyOn(AbortSignal.prototype, 'addEventListener')
   expect(await node.until(() => true)).toEqual({ finalHeight: 0 })
   const later = node.until(({ finalHeight }) => finalHeight === 1)
-  const signal = listen.mock.contexts[0]
-  expect(getEventListeners(signal, 'abort')).toHaveLength(1)
+  expect(peer.listeners.size).toBe(1)
   peer.height = 1
   for (const listener of peer.listeners) listener()
   expect(await later).toEqual({ finalHeight: 1 })
-  expect(getEventListeners(signal, 'abort')).toEqual([])
+  await expect(node.until(({ room }) => room.rules > 0)).rejects.toThrow(TypeError)
   expect(peer.listeners.size).toBe(0)
+})
+
+it('reports the error of a listener, and keeps the listener', async () => {
+  const printed = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  const node = await startNode({ join: 'unused' })
+  node.subscribe(() => {
+    throw new Error('a typo')
+  })
+  for (const listener of peer.listeners) await listener()
+  expect(printed.mock.calls).toEqual(Array(2).fill([expect.stringContaining('a typo')]))
+  await node.stop()
+})
+
+it('refuses unknown options and fields', async () => {
+  await expect(startNode({ join: 'unused', dataDir: '.' } as never)).rejects.toThrow("Unknown option 'dataDir'.")
+  await expect(startNode({ join: 'unused', agent: { js: '' } } as never)).rejects.toThrow("Unknown option 'js'.")
+  const unsigned = { key: '', networkId: '', nonce: 0, intent: { kind: 'leave' } }
+  const results = await Promise.all([
+    newKey({ name: 'Ada', networkId: '', seed: 1 } as never),
+    signTransaction({ ...unsigned, fee: '1' } as never),
+    signTransaction({ ...unsigned, intent: { kind: 'leave', fee: '1' } } as never)
+  ])
+  expect(results).toMatchObject([{ code: 'bad-option' }, { code: 'bad-option' }, { code: 'bad-intent' }])
 })

@@ -6,12 +6,15 @@ import type { ScriptMessage } from '../../src/agent/script/message'
 import type { Result, TransactionIntent } from '../../src/bridge/api'
 import type { AgentAccount, DropReason, TransactionStatus } from '../../src/bridge/lookups'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
-import type { BlockDetail, Status, Update } from '../../src/bridge/views'
+import type { TransactionFields } from '../../src/bridge/transactionFields'
+import type { BlockDetail, Status, TransactionView, Update } from '../../src/bridge/views'
 import type { Testnet, TestnetOptions } from '../testnet/types'
 import { expandHome } from '../../src/platform/server/homePath'
-import { nodeHandle } from './nodeHandle'
+import { StartError } from '../cli/startError'
 import type { RunningNode } from './runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
+import { domObstacle, fakeTimersObstacle } from './testEnvironment'
+import { unknownOption } from './unknownOption'
 
 export type {
   AgentAccount,
@@ -25,8 +28,10 @@ export type {
   SpaceCommand,
   SpaceCommand as SpaceWish,
   Status,
+  TransactionFields,
   TransactionIntent,
   TransactionStatus,
+  TransactionView,
   Unsigned,
   Update
 }
@@ -76,8 +81,15 @@ export interface NodeOptions {
  * Starts a node and joins the room. Rejects with a message that gives the cause and the remedy if
  * the server is unreachable, the data folder is unusable or the agent's script cannot be loaded.
  */
-export async function startNode({ join, name, data, agent }: NodeOptions): Promise<RunningNode> {
+export async function startNode(options: NodeOptions): Promise<RunningNode> {
+  const { join, name, data, agent } = options
+  const refusal =
+    unknownOption(options, ['join', 'name', 'data', 'agent']) ??
+    unknownOption(agent ?? {}, ['toml', 'script', 'onMessage']) ??
+    (fakeTimersObstacle() ?? domObstacle('startNode'))?.message
+  if (refusal !== undefined) throw new StartError(refusal)
   const { openPeer } = await import('../node/peer')
+  const { nodeHandle } = await import('./nodeHandle')
   const program = agent === undefined ? null : { toml: agent.toml ?? '', script: agent.script ?? null }
   const dataDirectory = data == null ? null : expandHome(data)
   return nodeHandle(

@@ -1,53 +1,40 @@
-import type { BlockDetail, Update } from '../../src/bridge/views'
-import { finalBlocks } from '../node/finalBlocks'
+/** Wraps a node in the library's public interface. */
+import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import { unknownIntentField } from '../../src/node/transactions/intents'
 import type { Peer } from '../node/peer'
+import { NodeListeners } from './nodeListeners'
 import type { RunningNode } from './runningNode'
 
-/** Wraps a node in the library's public interface. */
 export function nodeHandle({ node, stop }: Peer): RunningNode {
-  const stopped = new AbortController()
-  const subscribe = (listener: (update: Update) => void): (() => void) => {
-    const id = node.subscribe(listener)
-    return () => node.unsubscribe(id)
-  }
+  const listeners = new NodeListeners()
+  listeners.follow(node)
   return {
-    status: () => node.status(),
-    until: condition =>
-      new Promise((resolve, reject) => {
-        const onStop = (): void => reject(new Error('The node has stopped.'))
-        if (stopped.signal.aborted) return onStop()
-        // Add the stop listener before subscribing, because the first status update may already
-        // meet the condition.
-        stopped.signal.addEventListener('abort', onStop, { once: true })
-        const unsubscribe = subscribe(() => {
-          const status = node.status()
-          if (!condition(status)) return
-          stopped.signal.removeEventListener('abort', onStop)
-          // Defer the call, because the first update may arrive before `subscribe` has returned.
-          queueMicrotask(() => unsubscribe())
-          resolve(status)
-        })
-      }),
-    block: heightOrHash => node.block(heightOrHash),
-    transaction: id => node.transaction(id),
-    account: publicKeyOrId => node.account(publicKeyOrId),
-    finalBlocks: (from = node.status().finalHeight + 1) => {
-      if (!Number.isSafeInteger(from) || from < 0) throw new RangeError(`"from" must be a block height (got ${from}).`)
-      return blocksOrThrow(node, Math.max(1, from))
-    },
-    submit: intent => node.submit(intent),
-    space: command => node.space(command ?? null),
-    subscribe,
+    ...nodeMethods(() => node, listeners),
     stop: async () => {
-      stopped.abort()
+      listeners.follow(null)
       await stop()
     }
   }
 }
 
-async function* blocksOrThrow(node: Peer['node'], from: number): AsyncGenerator<BlockDetail, void> {
-  for await (const found of finalBlocks(node, from)) {
-    if (!found.ok) throw new Error(found.message)
-    yield found.value
+/** @param current returns the node's current run, or throws if it has none */
+export function nodeMethods(current: () => NodeRuntime, listeners: NodeListeners): Omit<RunningNode, 'stop'> {
+  const whileRunning = (): NodeListeners => {
+    current()
+    return listeners
+  }
+  return {
+    status: () => current().status(),
+    subscribe: listener => whileRunning().subscribe(listener),
+    until: async condition => whileRunning().until(condition),
+    finalBlocks: (from = current().status().finalHeight + 1) => {
+      if (!Number.isSafeInteger(from) || from < 0) throw new RangeError(`"from" must be a block height (got ${from}).`)
+      return whileRunning().finalBlocks(Math.max(1, from))
+    },
+    block: async heightOrHash => current().block(heightOrHash),
+    transaction: async id => current().transaction(id),
+    account: async publicKeyOrId => current().account(publicKeyOrId),
+    submit: async intent => unknownIntentField(intent) ?? current().submit(intent),
+    space: async command => current().space(command ?? null)
   }
 }

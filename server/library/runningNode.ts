@@ -9,14 +9,15 @@ export interface RunningNode {
   /** Returns the same data as a server's `GET /api/status`. */
   status(): Status
   /**
-   * Resolves as soon as the status meets the condition. Rejects if the node stops first or has
-   * already stopped.
+   * Resolves as soon as the status meets the condition. Rejects if the condition throws, or if the
+   * node stops first or has already stopped.
    */
   until(condition: (status: Status) => boolean): Promise<Status>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
   /**
-   * Reports whether a transaction is pending, final or dropped, as `GET /api/transactions/<id>`
-   * does. It fails with `unknown-transaction` if this node has no record of the id.
+   * Reports whether a transaction is pending, final or dropped, and shows its fields, as
+   * `GET /api/transactions/<id>` does. It fails with `unknown-transaction` if this node has no
+   * record of the id.
    */
   transaction(id: string): Promise<Result<TransactionStatus>>
   /** Returns an agent's balance, nonce and status at the latest final block. */

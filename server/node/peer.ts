@@ -12,6 +12,7 @@ import { parseConfig } from '../../src/agent/config/toml'
 import { publicKeyOf } from '../../src/core/crypto/ed25519'
 import { checkDisplayName } from '../../src/core/text/displayName'
 import { abbreviate } from '../../src/core/text/graphemes'
+import type { Clock } from '../../src/node/clock'
 import { loadChain } from '../../src/node/storage/storedChain'
 import { readKeyFile, importWatermark } from '../../src/node/storage/keyFile'
 import { agentIdText, watermarkFileName } from '../../src/node/storage/watermarkFileName'
@@ -66,6 +67,8 @@ export interface PeerOptions {
   plots?: string
   /** A WebRTC transport for direct links to other nodes. By default, all links are relayed. */
   webrtc?: TabNodeInit['webrtc']
+  /** Defaults to the system's clock. */
+  clock?: Clock
 }
 
 export interface Peer {
@@ -91,6 +94,7 @@ export async function openPeer({
   hasComputeThread = true,
   key,
   webrtc = null,
+  clock = systemClock,
   plots = dataDirectory ?? undefined
 }: PeerOptions): Promise<Peer> {
   const fresh = freshIdentity(name)
@@ -115,7 +119,7 @@ export async function openPeer({
         genesis: room.genesis,
         role: 'full',
         renewsRules: true,
-        clock: systemClock,
+        clock,
         ...createNodeVerifier({ verify: async check => fast.verify(check) }, computeThread),
         fastSign: nodeFastSign,
         version,

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { LARGEST_PLOT_BYTES, PLOT_BYTES } from '../../src/core/limits'
+import type { Clock } from '../../src/node/clock'
 import { nodeHandle } from '../library/nodeHandle'
 import type { RunningNode } from '../library/runningNode'
 import { openPeer } from '../node/peer'
@@ -18,7 +19,14 @@ export class AttachedNodes {
   readonly #nodes = new Set<Promise<RunningNode>>()
   #isStopped = false
 
-  constructor(readonly url: string) {}
+  /**
+   * @param clock the validators' clock. It falls behind on a busy machine, and a node on the system's
+   *   clock would then think that it had missed all its turns.
+   */
+  constructor(
+    readonly url: string,
+    readonly clock: Clock
+  ) {}
 
   async attach(options: AttachOptions): Promise<RunningNode> {
     if (this.#isStopped) throw stoppedError()
@@ -45,6 +53,7 @@ export class AttachedNodes {
         join: this.url,
         name: name ?? null,
         dataDirectory: null,
+        clock: this.clock,
         program: agent === undefined ? null : { toml: agent.toml ?? '', script: agent.script ?? null },
         ...(plots !== null && { plots })
       })

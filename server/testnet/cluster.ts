@@ -1,5 +1,6 @@
 /** The validators of a testnet, the links between them and the chain that they finalise. */
 import type { BlockEntry } from '../../src/core/chain/blockTree'
+import type { Clock } from '../../src/node/clock'
 import type { Network } from '../../src/node/ports'
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import { createNodeVerifier } from '../../src/node/runtime/signatureVerifier'
@@ -25,6 +26,8 @@ export class Cluster {
    */
   onFinal: (fresh: readonly BlockEntry[]) => void = () => undefined
   readonly #hub = new InProcessHub()
+  /** The clock of all nodes in this testnet. */
+  readonly clock: Clock = this.#hub.tasks
   /** The side of the partition on which each node is. It is empty if there is no partition. */
   #sides: readonly number[] = []
   #relayFailure: Error | null = null
@@ -38,7 +41,7 @@ export class Cluster {
     const host: ValidatorHost = {
       plan,
       data,
-      clock: this.#hub.tasks,
+      clock: this.clock,
       verification: createNodeVerifier({ verify: async check => fast.verify(check) }, this.computeThread),
       openNetwork: validator => this.#openNetwork(validator),
       onFinal: ({ index }, { tree }) => {
@@ -86,7 +89,7 @@ export class Cluster {
 
   /** The time on the testnet's clock, which pauses while messages wait for the processor. */
   now(): number {
-    return this.#hub.tasks.now()
+    return this.clock.now()
   }
 
   /**

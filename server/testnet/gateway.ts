@@ -53,6 +53,10 @@ export async function openGateway(host: string, wantedPort: number, node: () => 
       accept = relay.accept
       return relay.network
     },
-    close: () => front.close()
+    close: () => {
+      // The relay refers to node 0, which would otherwise stay in memory.
+      accept = null
+      return front.close()
+    }
   }
 }

@@ -1,13 +1,26 @@
 /** Implements the public `Testnet`: it checks each call's arguments and delegates the work. */
 import type { TransactionIntent } from '../../src/bridge/api'
 import { fromHex } from '../../src/core/encoding/bytes'
+import { unknownIntentField } from '../../src/node/transactions/intents'
 import type { RunningNode } from '../library/runningNode'
+import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
 import { AttachedNodes } from './attachedNodes'
 import type { Cluster } from './cluster'
 import { describeBlock } from './finalChain'
-import { readAddress, readAmount, readIndices, readInteger, readObject, readPartition, readTimeout } from './settings'
+import {
+  readAddress,
+  readAmount,
+  readBoolean,
+  readIndices,
+  readInteger,
+  readKnown,
+  readObject,
+  readPartition,
+  readTimeout,
+  refuseExtra
+} from './settings'
 import { Submitter } from './submitter'
-import { badOption, stoppedError, TestnetError } from './testnetError'
+import { badOption, failOn, stoppedError, TestnetError } from './testnetError'
 import type {
   Address,
   AttachOptions,
@@ -49,7 +62,7 @@ export class RunningTestnet implements Testnet {
     this.#cluster = cluster
     this.#timeoutMs = timeoutMs
     this.#submitter = new Submitter(cluster, this.#waiters)
-    this.#attached = new AttachedNodes(gateway.url)
+    this.#attached = new AttachedNodes(gateway.url, cluster.clock)
     this.url = gateway.url
     this.port = gateway.port
     this.pageIsBuilt = gateway.pageIsBuilt
@@ -71,30 +84,31 @@ export class RunningTestnet implements Testnet {
     await this.checkAgreement({ timeoutMs })
   }
 
-  async transfer(transfer: Transfer): Promise<Receipt> {
-    readObject(transfer, 'The transfer')
-    const { from, to, amount, fee = 0 } = transfer
-    return this.submit(
-      from,
-      {
-        kind: 'transfer',
-        to: readAddress(to, 'to'),
-        amount: readAmount(amount, 'amount'),
-        fee: readAmount(fee, 'fee')
-      },
-      transfer
-    )
+  async transfer(transfer: Transfer, ...extra: unknown[]): Promise<Receipt<'transfer'>> {
+    refuseExtra(extra, 'transfer({ from, to, amount, … })')
+    readKnown(transfer, 'The transfer', ['from', 'to', 'amount', 'fee', 'via', 'timeoutMs'])
+    const { from, to, amount, fee = 0, via, timeoutMs } = transfer
+    const intent: TransactionIntent = {
+      kind: 'transfer',
+      to: readAddress(to, 'to'),
+      amount: readAmount(amount, 'amount'),
+      fee: readAmount(fee, 'fee')
+    }
+    return this.submit(from, intent, { via, timeoutMs }) as Promise<Receipt<'transfer'>>
   }
 
   async submit(from: Address, intent: TransactionIntent, options: SubmitOptions = {}): Promise<Receipt> {
-    const timeoutMs = this.#timeoutOf(options)
+    const timeoutMs = this.#timeoutOf(options, 'via')
     const via = options.via === undefined ? undefined : this.#validator(options.via, 'via').index
     // The copy keeps a queued transaction from changing when the caller reuses the object.
     const copy = structuredClone(readObject(intent, 'The transaction')) as TransactionIntent
+    const refusal = unknownIntentField(copy)
+    if (refusal !== null) throw badOption(refusal.message)
     return this.#submitter.submit(readAddress(from, 'from'), copy, via, timeoutMs)
   }
 
-  async balance(of: Address): Promise<string> {
+  async balance(of: Address, ...extra: unknown[]): Promise<string> {
+    refuseExtra(extra, 'balance(account)')
     this.#requireRunning()
     const publicKey = readAddress(of, 'The owner')
     const record = this.#cluster.chain.tip.state!.agent(fromHex(publicKey)!)
@@ -108,22 +122,30 @@ export class RunningTestnet implements Testnet {
     this.#waiters.check()
   }
 
-  async heal(): Promise<void> {
+  async heal(...extra: unknown[]): Promise<void> {
+    refuseExtra(extra, 'heal()')
     this.#requireRunning()
     this.#cluster.partition([])
     this.#waiters.check()
   }
 
-  async crash(node: number): Promise<void> {
+  async crash(node: number, ...extra: unknown[]): Promise<void> {
+    refuseExtra(extra, 'crash(node)')
     await this.#validator(node).crash()
     this.#waiters.check()
   }
 
-  async restart(node: number): Promise<void> {
+  async restart(node: number, ...extra: unknown[]): Promise<void> {
+    refuseExtra(extra, 'restart(node)')
     await this.#cluster.start(this.#validator(node))
   }
 
-  async setLatency(ms: number, nodes: readonly number[] = this.nodes.map(({ index }) => index)): Promise<void> {
+  async setLatency(
+    ms: number,
+    nodes: readonly number[] = this.nodes.map(({ index }) => index),
+    ...extra: unknown[]
+  ): Promise<void> {
+    refuseExtra(extra, 'setLatency(ms, nodes)')
     this.#requireRunning()
     readInteger(ms, 'The latency', 0, MAX_LATENCY_MS)
     for (const index of readIndices(nodes, 'The nodes', this.nodes.length)) this.#cluster.setLatency(index, ms)
@@ -131,12 +153,14 @@ export class RunningTestnet implements Testnet {
 
   async equivocate(node: number, on = true): Promise<void> {
     const validator = this.#validator(node)
-    validator.isEquivocating = on
+    validator.isEquivocating = readBoolean(on, 'on')
     validator.runtime?.agent.announceAll(on)
   }
 
   async attach(options: AttachOptions = {}): Promise<RunningNode> {
-    const timeoutMs = this.#timeoutOf(options)
+    const timeoutMs = this.#timeoutOf(options, 'name', 'agent', 'plotBytes')
+    if (options.agent !== undefined) readKnown(options.agent, 'agent', ['toml', 'script'])
+    failOn(domObstacle('attach'))
     const { chain, plan, validators } = this.#cluster
     validators[0]!.requireRuntime()
     if (options.plotBytes !== undefined && plan.settings.family !== 'spacetime')
@@ -159,7 +183,7 @@ export class RunningTestnet implements Testnet {
   }
 
   async waitForHeight(height: number, options: WaitOptions & { node?: number } = {}): Promise<FinalBlock> {
-    const timeoutMs = this.#timeoutOf(options)
+    const timeoutMs = this.#timeoutOf(options, 'node')
     readInteger(height, 'The height', 1, Number.MAX_SAFE_INTEGER)
     const chosen = options.node === undefined ? null : this.#validator(options.node)
     const node = await this.#waiters.until(
@@ -193,7 +217,8 @@ export class RunningTestnet implements Testnet {
     )
   }
 
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
+    if (this.#stopping === null) failOn(fakeTimersObstacle())
     return (this.#stopping ??= this.#stop())
   }
 
@@ -206,7 +231,7 @@ export class RunningTestnet implements Testnet {
     this.#submitter.stop()
     await this.#attached.stop()
     try {
-      await Promise.all(this.#cluster.validators.map(validator => validator.crash()))
+      await Promise.all(this.#cluster.validators.map(validator => validator.stop()))
     } finally {
       this.#cluster.computeThread?.end()
       await this.#cluster.gateway.close()
@@ -215,6 +240,7 @@ export class RunningTestnet implements Testnet {
 
   #requireRunning(): void {
     if (this.#stopping !== null) throw stoppedError()
+    failOn(fakeTimersObstacle())
   }
 
   #validator(index: unknown, name = 'The node index'): Validator {
@@ -222,9 +248,10 @@ export class RunningTestnet implements Testnet {
     return this.#cluster.validators[readInteger(index, name, 0, this.nodes.length - 1)]!
   }
 
-  #timeoutOf(options: WaitOptions): number {
+  /** @param others the names of the call's other options; any further one is refused */
+  #timeoutOf<Options extends WaitOptions>(options: Options, ...others: (keyof Options & string)[]): number {
     this.#requireRunning()
-    readObject(options, 'The options')
+    readKnown(options, 'The options', [...others, 'timeoutMs'])
     return options.timeoutMs === undefined ? this.#timeoutMs : readTimeout(options.timeoutMs)
   }
 }

@@ -1,6 +1,7 @@
 /** Validates the options and arguments that a script passes to a testnet. */
 import { inspect } from 'node:util'
 import { expandHome } from '../../src/platform/server/homePath'
+import { unknownOption } from '../library/unknownOption'
 import { badOption } from './testnetError'
 import type { TestnetOptions } from './types'
 
@@ -58,7 +59,7 @@ const READERS: { [K in keyof TestnetOptions]-?: (value: unknown, name: string) =
   family: readText,
   mode: readText,
   parameters: (value, name) => ({ ...(readObject(value, name) as Record<string, number>) }),
-  recovery: (value, name) => (typeof value === 'boolean' ? value : refuse(name, 'true or false', value)),
+  recovery: readBoolean,
   data: (value, name) => expandHome(readText(value, name)),
   host: readText,
   port: (value, name) => readInteger(value, name, 0, MAX_PORT),
@@ -70,14 +71,25 @@ const READERS: { [K in keyof TestnetOptions]-?: (value: unknown, name: string) =
  * @throws TestnetError if one is unknown or invalid
  */
 export function readOptions(options: unknown): CheckedOptions {
-  const given = Object.entries(readObject(options, 'The options')).filter(([, value]) => value !== undefined)
   return Object.fromEntries(
-    given.map(([name, value]) => {
-      if (!Object.hasOwn(READERS, name))
-        throw badOption(`Unknown option ${show(name)}. The options are ${Object.keys(READERS).join(', ')}.`)
-      return [name, READERS[name as keyof typeof READERS](value, name)]
-    })
+    Object.entries(readKnown(options, 'The options', Object.keys(READERS)))
+      .filter(([, value]) => value !== undefined)
+      .map(([name, value]) => [name, READERS[name as keyof typeof READERS](value, name)])
   )
+}
+
+/** Reads an object that has no options other than those in the list. */
+export function readKnown(options: unknown, name: string, known: readonly string[]): object {
+  const given = readObject(options, name)
+  const refusal = unknownOption(given, known)
+  if (refusal !== null) throw badOption(refusal)
+  return given
+}
+
+/** @param extra the arguments after the last one that the call takes */
+export function refuseExtra(extra: readonly unknown[], call: string): void {
+  const found = extra.find(value => value !== undefined)
+  if (found !== undefined) throw badOption(`${call} takes no further argument (got ${show(found)}).`)
 }
 
 export const show = (value: unknown): string =>
@@ -89,6 +101,10 @@ function refuse(name: string, expected: string, value: unknown): never {
 
 export function readObject(value: unknown, name: string): object {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : refuse(name, 'an object', value)
+}
+
+export function readBoolean(value: unknown, name: string): boolean {
+  return typeof value === 'boolean' ? value : refuse(name, 'true or false', value)
 }
 
 function readText(value: unknown, name: string, expected = 'a non-empty string'): string {

@@ -71,12 +71,26 @@ describe('startTestnet', TESTNET_TEST, () => {
     expect(await node.block(later.height)).toMatchObject({ value: { hash: later.hash } })
   })
 
-  it('attaches a miner that wins blocks, and stops it with the testnet', async () => {
+  it('attaches a miner that wins its share although the clock has fallen behind, and stops it with the testnet', async () => {
     const net = await testnet({ family: 'spacetime' })
     await expect(net.attach({ agent: { toml: '[' } })).rejects.toMatchObject({ code: 'cannot-attach' })
+    const validator = net.nodes[0]!
+    // The testnet's clock pauses while a listener blocks the thread, as it does on a busy machine.
+    await validator.until(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3000) === 'timed-out')
     const miner = await net.attach({ name: 'Miner', plotBytes: 1 << 20 })
-    const { publicKey } = miner.status()
-    await expect.poll(async () => Number(await net.balance(publicKey)), TESTNET_TEST).toBeGreaterThan(1000)
+    const times = [validator, miner, validator].map(node => node.status().at)
+    expect(times).toEqual(times.toSorted((a, b) => a - b))
+
+    const countsFrom = async () => {
+      const space = await miner.space()
+      return space.ok ? space.value.plots[0]!.countsFrom : null
+    }
+    await expect.poll(countsFrom, TESTNET_TEST).not.toBeNull()
+    const proposers: string[] = []
+    for await (const { proposer } of validator.finalBlocks((await countsFrom())!))
+      if (proposers.push(proposer) === 20) break
+    // The miner has 97 % of the space, but loses a block whenever its scan is late.
+    expect(proposers.filter(proposer => proposer === miner.status().publicKey).length).toBeGreaterThan(10)
     await net.stop()
     await expect(miner.until(() => false)).rejects.toThrow('stopped')
   })

@@ -1,11 +1,12 @@
 /** Starts the parts of a testnet in order, and stops them again if any fails. */
 import { StartError } from '../cli/startError'
+import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
 import { planChain, writeManifest } from './chainPlan'
 import { Cluster } from './cluster'
 import { openGateway } from './gateway'
 import { RunningTestnet } from './runningTestnet'
 import { readOptions } from './settings'
-import { TestnetError } from './testnetError'
+import { failOn, TestnetError } from './testnetError'
 import type { Testnet, TestnetOptions } from './types'
 
 /** The shortest default timeout, in ms. A healthy testnet on a busy machine needs far less. */
@@ -15,6 +16,7 @@ const DEFAULT_TIMEOUT_INTERVALS = 20
 
 export async function startTestnet(options: TestnetOptions): Promise<Testnet> {
   const { data, host = '127.0.0.1', port = 0, timeoutMs, ...given } = readOptions(options)
+  failOn(fakeTimersObstacle() ?? (data === undefined ? null : domObstacle('A data folder')))
   const plan = await planChain(given, data)
   const defaultTimeoutMs = Math.max(MIN_DEFAULT_TIMEOUT_MS, DEFAULT_TIMEOUT_INTERVALS * plan.settings.blockIntervalMs)
   let cluster: Cluster | null = null

@@ -1,4 +1,5 @@
 import { StartError } from '../cli/startError'
+import type { Obstacle } from '../library/testEnvironment'
 import type { TestnetFailure } from './types'
 
 /** An expected failure. It is a `StartError`, so the command prints it without a stack trace. */
@@ -15,3 +16,7 @@ export class TestnetError extends StartError implements TestnetFailure {
 
 export const badOption = (message: string): TestnetError => new TestnetError('bad-option', message)
 export const stoppedError = (): TestnetError => new TestnetError('stopped', 'The testnet has stopped.')
+
+export function failOn(obstacle: Obstacle | null): void {
+  if (obstacle !== null) throw new TestnetError(obstacle.code, obstacle.message)
+}

@@ -54,7 +54,10 @@ export interface TestnetAccount {
   readonly key: string
 }
 
-/** A validator. While it is crashed, every method of `RunningNode` throws or rejects. */
+/**
+ * A validator. While it is crashed, every method of `RunningNode` throws or rejects. Earlier calls
+ * of `subscribe`, `until` and `finalBlocks` continue when it restarts, and end with the testnet.
+ */
 export interface TestnetNode extends Omit<RunningNode, 'stop'> {
   readonly index: number
   readonly name: string
@@ -118,8 +121,8 @@ export interface AttachOptions extends WaitOptions {
 /**
  * The error with which a testnet's calls fail. `code` is `bad-option`, `bad-data`,
  * `data-mismatch`, `cannot-listen`, `cannot-attach`, `timeout`, `stopped`, `crashed`,
- * `disagreement`, `busy`, or the chain's reason for refusing a transaction, such as
- * `insufficient-balance`.
+ * `disagreement`, `busy`, `fake-timers`, `dom-environment`, or the chain's reason for refusing a
+ * transaction, such as `insufficient-balance`.
  */
 export interface TestnetFailure extends Error {
   readonly code: string
@@ -138,7 +141,7 @@ export interface Testnet {
   readonly accounts: readonly TestnetAccount[]
 
   /** Resolves when the transfer is final. Rejects if it is refused or dropped, or on timeout. */
-  transfer(transfer: Transfer): Promise<Receipt>
+  transfer(transfer: Transfer): Promise<Receipt<'transfer'>>
   /** Signs any transaction as an account or a node, and settles as `transfer` does. */
   submit(from: Address, intent: TransactionIntent, options?: SubmitOptions): Promise<Receipt>
   /** Returns the balance after the latest final block. */
@@ -173,7 +176,10 @@ export interface Testnet {
    */
   checkAgreement(options?: WaitOptions): Promise<FinalBlock>
 
-  /** Stops every node, closes the port and rejects pending calls. It may be called repeatedly. */
+  /**
+   * Stops every node, frees its store, closes the port and rejects pending calls. It may be called
+   * repeatedly.
+   */
   stop(): Promise<void>
   /** Calls `stop`, for `await using`. */
   [Symbol.asyncDispose](): Promise<void>

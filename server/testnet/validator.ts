@@ -16,8 +16,8 @@ import { nodeFastSign } from '../../src/platform/crypto/nodeFast'
 import { MemoryDatabase, MemoryStore } from '../../src/platform/memoryStore'
 import { openLevelStore } from '../../src/platform/server/levelStore'
 import { watermarksInFolder } from '../../src/platform/server/watermarkFiles'
-import { nodeHandle } from '../library/nodeHandle'
-import type { RunningNode } from '../library/runningNode'
+import { nodeMethods } from '../library/nodeHandle'
+import { NodeListeners } from '../library/nodeListeners'
 import { storeDirectory, WATERMARKS_FOLDER } from '../node/dataDirectory'
 import { loadFastVrf } from '../node/fastVrf'
 import { openServerPlots } from '../threads/plotThread'
@@ -66,8 +66,8 @@ export class Validator {
   runtime: NodeRuntime | null = null
   isEquivocating = false
   readonly #signer: Signer
-  readonly #memory = new MemoryDatabase(MEMORY_BYTES)
-  #handle: RunningNode | null = null
+  #memory: MemoryDatabase | null = null
+  readonly #listeners = new NodeListeners()
   /** Serialises starts and crashes. It never rejects. */
   #changing: Promise<void> = Promise.resolve()
 
@@ -93,6 +93,15 @@ export class Validator {
     return this.#inTurn(() => this.#close())
   }
 
+  /** Stops the node for good. Its in-memory store is freed, even if the caller keeps the testnet. */
+  stop(): Promise<void> {
+    return this.#inTurn(() => {
+      this.#listeners.follow(null)
+      this.#memory = null
+      return this.#close()
+    })
+  }
+
   /** @throws TestnetError if the node is crashed */
   requireRuntime(): NodeRuntime {
     if (this.runtime !== null) return this.runtime
@@ -101,10 +110,6 @@ export class Validator {
 
   /** Returns the node's public interface, which follows it across restarts. */
   createHandle(): TestnetNode {
-    const current = (): RunningNode => {
-      this.requireRuntime()
-      return this.#handle!
-    }
     const isRunning = (): boolean => this.runtime !== null
     return {
       index: this.index,
@@ -113,15 +118,7 @@ export class Validator {
       get running() {
         return isRunning()
       },
-      status: () => current().status(),
-      subscribe: listener => current().subscribe(listener),
-      until: async condition => current().until(condition),
-      block: async heightOrHash => current().block(heightOrHash),
-      transaction: async id => current().transaction(id),
-      account: async publicKeyOrId => current().account(publicKeyOrId),
-      finalBlocks: from => current().finalBlocks(from),
-      submit: async intent => current().submit(intent),
-      space: async command => current().space(command)
+      ...nodeMethods(() => this.requireRuntime(), this.#listeners)
     }
   }
 
@@ -179,15 +176,14 @@ export class Validator {
       await store.close()
       throw error
     }
-    const opened = node
-    this.runtime = opened
-    this.#handle = nodeHandle({ node: opened, stop: () => opened.stop() })
+    this.runtime = node
+    this.#listeners.follow(node)
     reportFinal()
   }
 
   async #openStore(): Promise<NodeStore> {
     const folder = this.#folder
-    if (folder === null) return new YieldingStore(this.#memory)
+    if (folder === null) return new YieldingStore((this.#memory ??= new MemoryDatabase(MEMORY_BYTES)))
     try {
       return await openLevelStore(
         storeDirectory(folder),
@@ -199,8 +195,8 @@ export class Validator {
   }
 
   async #close(): Promise<void> {
-    const handle = this.#handle
-    this.runtime = this.#handle = null
-    await handle?.stop()
+    const { runtime } = this
+    this.runtime = null
+    await runtime?.stop()
   }
 }

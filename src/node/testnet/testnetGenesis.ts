@@ -27,6 +27,8 @@ const MIN_SLOT_MS = 200
 const FUNDED_AGENTS = 1000n
 /** The smallest validator set that tolerates a fault. */
 const FAULT_TOLERANT_SET = 4
+/** The blocks until a new plot counts. A test should not have to wait for the usual 32. */
+const PLOT_MATURITY = 4
 
 /**
  * A chain without an authority halts permanently if it outruns its decided validator sets (R9). These
@@ -87,7 +89,11 @@ function testnetConfig(rules: TestnetRules, validators: number): Result<ChainCon
   const mode = rules.mode === null ? 0 : module.modes.indexOf(rules.mode)
   if (mode < 0)
     return fail('bad-config', `the mode of ${family} must be one of ${module.modes.join(', ')} (got "${rules.mode}")`)
-  const base = configWith(module, mode, { ...(family === 'vision' && fastVision(validators)), ...rules.parameters })
+  const base = configWith(module, mode, {
+    ...(family === 'vision' && fastVision(validators)),
+    ...(family === 'spacetime' && { maturity: PLOT_MATURITY }),
+    ...rules.parameters
+  })
   if (!base.ok) return base
   const slotMs = Math.min(base.value.slotMs, Math.max(MIN_SLOT_MS, blockIntervalMs))
   const config = { ...base.value, blockIntervalMs, slotMs }

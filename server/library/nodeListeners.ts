@@ -1,0 +1,93 @@
+/** The subscriptions, waits and block streams of one node. They continue when the node restarts. */
+import type { BlockDetail, Status, Update } from '../../src/bridge/views'
+import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import { printError } from '../../src/platform/server/output'
+import { finalBlocks } from '../node/finalBlocks'
+
+type Run = Pick<NodeRuntime, 'status' | 'subscribe' | 'unsubscribe' | 'block' | 'finalAbove'>
+
+export class NodeListeners {
+  /** The node's latest run, which may have crashed. It is null before the first and after the last. */
+  #run: Run | null = null
+  readonly #onChange = new Set<() => void>()
+
+  /** @param run the node's new run, or null if it has stopped for good */
+  follow(run: Run | null): void {
+    this.#run = run
+    for (const notify of [...this.#onChange]) notify()
+  }
+
+  subscribe(listener: (update: Update) => unknown): () => void {
+    return this.#listen(async update => {
+      try {
+        await listener(update)
+      } catch (error) {
+        // The node would silently drop a listener that throws.
+        printError(`A listener that was passed to subscribe() failed: ${String(error)}`)
+      }
+    })
+  }
+
+  async until(condition: (status: Status) => boolean): Promise<Status> {
+    let unsubscribe = (): void => undefined
+    try {
+      return await new Promise((resolve, reject: (error: Error) => void) => {
+        const check = (_: Update, run: Run): void => {
+          try {
+            const status = run.status()
+            if (condition(status)) resolve(status)
+          } catch (error) {
+            reject(error as Error)
+          }
+        }
+        unsubscribe = this.#listen(check, () =>
+          reject(Object.assign(new Error('The node has stopped.'), { code: 'stopped' }))
+        )
+      })
+    } finally {
+      unsubscribe()
+    }
+  }
+
+  async *finalBlocks(from: number): AsyncGenerator<BlockDetail, void> {
+    let height = from
+    for (let run = this.#run; run !== null; run = await this.#runAfter(run))
+      for await (const found of finalBlocks(run, height)) {
+        if (!found.ok) throw Object.assign(new Error(found.message), { code: found.code })
+        height++
+        yield found.value
+      }
+  }
+
+  /** @returns a function that unsubscribes */
+  #listen(onUpdate: (update: Update, run: Run) => void | Promise<void>, onEnd?: () => void): () => void {
+    let leaveRun: (() => void) | null = null
+    const unsubscribe = (): void => {
+      this.#onChange.delete(joinRun)
+      leaveRun?.()
+      leaveRun = null
+    }
+    const joinRun = (): void => {
+      unsubscribe()
+      const run = this.#run
+      if (run === null) return onEnd?.()
+      const id = run.subscribe(update => onUpdate(update, run))
+      leaveRun = () => run.unsubscribe(id)
+      this.#onChange.add(joinRun)
+    }
+    joinRun()
+    return unsubscribe
+  }
+
+  #runAfter(previous: Run): Promise<Run | null> {
+    return new Promise(resolve => {
+      const check = (): void => {
+        if (this.#run === previous) return
+        this.#onChange.delete(check)
+        resolve(this.#run)
+      }
+      this.#onChange.add(check)
+      check()
+    })
+  }
+}

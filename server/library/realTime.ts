@@ -1,0 +1,13 @@
+/**
+ * The timers and clocks as they were when the library was loaded. The package's build substitutes
+ * them for the globals of the same names, so nodes keep running while a test fakes time.
+ */
+import { runInNewContext } from 'node:vm'
+
+export { performance } from 'node:perf_hooks'
+export { nextTick } from 'node:process'
+export { clearImmediate, clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } from 'node:timers'
+
+export const { queueMicrotask } = globalThis
+/** A test may replace `Date.now` on the global class itself, so this is a separate class. */
+export const Date = runInNewContext('Date') as DateConstructor
