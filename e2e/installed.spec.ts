@@ -20,7 +20,7 @@ describe('the installed package', () => {
     const installed = await install('npm pack')
     let server: Awaited<ReturnType<typeof installed.serve>> | null = null
     try {
-      for (const resolution of ['nodenext', 'bundler'] as const)
+      for (const resolution of ['node16', 'bundler'] as const)
         expect(await strictTypeErrors(installed.folder, resolution), resolution).toBe('')
       const shipped = await installed.node('-p', "JSON.stringify(require('quorumble/openapi.json'))")
       server = await installed.serve()

@@ -1,18 +1,38 @@
-/** Runs the testnet example as a developer would, against the installed package. */
+/** Uses the testnet as a developer would, from the installed package. */
 import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { install } from './support/installed'
+import type { Installed } from './support/installed'
+import { installRunners, runnerFailure, SET_UPS } from './support/testRunners'
 
 describe('startTestnet in the installed package', () => {
+  let installed: Installed
+  beforeAll(async () => {
+    installed = await install('npm pack')
+  })
+  afterAll(() => installed.remove())
+
   it('runs the example, prints nothing of its own and lets the process exit', async () => {
-    const installed = await install('npm pack')
-    onTestFinished(() => installed.remove())
     const example = 'testnet.mjs'
     await copyFile(new URL(`../docs/examples/${example}`, import.meta.url), join(installed.folder, example))
     expect(await installed.node(example)).toEqual({
       code: 0,
       output: expect.stringMatching(/^\d+ 1000005000\nhttp:\/\/127\.0\.0\.1:\d+ \d+\n$/) as string
+    })
+  })
+
+  it('says so if it was loaded while timers were faked', async () => {
+    const script =
+      "require('node:test').mock.timers.enable(); require('quorumble').startTestnet().catch(error => console.log(error.code))"
+    expect(await installed.node('--no-warnings', '-e', script)).toEqual({ code: 0, output: 'fake-timers\n' })
+  })
+
+  describe('in a test runner', () => {
+    beforeAll(() => installRunners(installed.folder))
+
+    it.each(SET_UPS)('works with fake timers under $name', async setUp => {
+      expect(await runnerFailure(installed.folder, setUp)).toBe('')
     })
   })
 })

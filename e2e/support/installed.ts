@@ -32,13 +32,13 @@ const UNPRIVILEGED_UID = 65_534
  * The environment for child processes, without the variables that npm and the test runner set for
  * this process.
  */
-const environment = Object.fromEntries(
+export const environment = Object.fromEntries(
   Object.entries(process.env).filter(
     ([name]) => !/^(npm_|NODE_ENV$|NODE_OPTIONS$|VITEST|QUORUMBLE_|PORT$|HOST$)/i.test(name)
   )
 )
 
-async function npm(cwd: string, ...args: string[]): Promise<void> {
+export async function npm(cwd: string, ...args: string[]): Promise<void> {
   const quick = ['--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error']
   await promisify(execFile)('npm', [...args, ...quick], {
     cwd,

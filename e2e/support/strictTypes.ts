@@ -27,7 +27,11 @@ if (found.ok) {
   if (receipt.status === 'final') receipt.height.toFixed()
 }
 for await (const { transactionList } of node.finalBlocks()) {
-  transactionList.filter(({ kind }) => kind === 'transfer')
+  for (const { kind, fields } of transactionList) {
+    if (kind === 'transfer') BigInt(fields.amount)
+    // @ts-expect-error a deposit has no recipient
+    if (kind === 'deposit') fields.to
+  }
   // @ts-expect-error there is no such kind
   transactionList.filter(({ kind }) => kind === 'refund')
 }
@@ -38,8 +42,20 @@ await startTestnet({ nodes: 'four' })
 await net.stop()
 `
 
+const COMMONJS_PROGRAM = `
+import { startTestnet } from 'quorumble'
+import type { Testnet } from 'quorumble'
+
+export async function pay(to: string): Promise<string> {
+  const net: Testnet = await startTestnet()
+  // @ts-expect-error there is no such option
+  await net.transfer({ from: to, to, amount: 1, fees: 1 })
+  return (await net.transfer({ from: to, to, amount: 1 })).fields.amount
+}
+`
+
 /** Returns the compiler's errors, or an empty string if there are none. */
-export async function strictTypeErrors(folder: string, resolution: 'nodenext' | 'bundler'): Promise<string> {
+export async function strictTypeErrors(folder: string, resolution: 'node16' | 'bundler'): Promise<string> {
   const compilerOptions = {
     strict: true,
     skipLibCheck: false,
@@ -51,7 +67,9 @@ export async function strictTypeErrors(folder: string, resolution: 'nodenext' | 
     moduleResolution: resolution
   }
   await writeFile(join(folder, 'program.mts'), PROGRAM)
-  await writeFile(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['program.mts'] }))
+  await writeFile(join(folder, 'commonjs.cts'), COMMONJS_PROGRAM)
+  const files = ['program.mts', 'commonjs.cts']
+  await writeFile(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }))
   return new Promise(resolve => {
     execFile(process.execPath, [TSC, '-p', folder], (error, output) => resolve(output || (error?.message ?? '')))
   })

@@ -4,12 +4,12 @@
  * threads. Every dependency is bundled except the database, which contains native code, so users
  * install a few packages instead of hundreds.
  */
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { writeDeclarations } from './declarations.mjs'
 import { isStale } from './freshness.mjs'
-import { bundleForNode } from './nodeBundle.mjs'
+import { bundleForNode, bundleInBothFormats } from './nodeBundle.mjs'
 import { licenceNoticePlugins } from './licenceNotices.mjs'
 import { ensurePageBuilt } from './buildPage.mjs'
 import { root } from './runCommand.mjs'
@@ -17,12 +17,19 @@ import { root } from './runCommand.mjs'
 /** The programs locate each other by file name, so each entry has a fixed name. */
 const ENTRIES = {
   quorumble: 'server/cli/command.ts',
-  library: 'server/library/library.ts',
+  libraryMain: 'server/library/library.ts',
   agentEntry: 'server/threads/agentService.ts',
   computeEntry: 'server/threads/computeService.ts',
   plotEntry: 'server/threads/plotService.ts',
   studentEntry: 'server/threads/studentService.ts'
 }
+
+/** The globals that fake timers replace. The programs use the real ones from `realTime.ts` instead. */
+const TIME_GLOBALS = [
+  ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate'],
+  ...['Date', 'performance', 'queueMicrotask', 'process.nextTick']
+]
+const REAL_TIME = join(root, 'server/library/realTime.ts')
 
 /** The script interpreter loads its WebAssembly from a file in the same folder. */
 const INTERPRETER_WASM = 'emscripten-module.wasm'
@@ -64,9 +71,20 @@ async function buildPackage() {
   await bundleForNode(folder, ENTRIES, {
     plugins: [installedCommandsPlugin, emitInterpreterPlugin, licenceNoticePlugins().write],
     external: ['classic-level'],
-    chunks
+    chunks,
+    inject: Object.fromEntries(TIME_GLOBALS.map(name => [name, [REAL_TIME, name.replace('process.', '')]]))
   })
-  writeDeclarations(join(root, ENTRIES.library), root, join(folder, 'types'))
+  await bundleInBothFormats(folder, 'library', 'server/library/entry.ts')
+  writeTypes()
+}
+
+/** The declarations count as CommonJS, because an ES module can import those, but not the reverse. */
+function writeTypes() {
+  const types = join(folder, 'types')
+  writeDeclarations(join(root, ENTRIES.libraryMain), root, types)
+  writeFileSync(join(types, 'package.json'), '{ "type": "commonjs" }\n')
+  for (const file of ['library.d.mts', 'library.d.cts'])
+    writeFileSync(join(folder, file), "export * from './types/server/library/library.js'\n")
 }
 
 /** Builds the page and the programs if they are older than their sources. */

@@ -5,11 +5,13 @@ import { root } from './runCommand.mjs'
 /**
  * @param {string} folder the output folder, which is emptied first
  * @param {Record<string, string>} input maps each program's name to its source file
- * @param {{plugins: import('vite').PluginOption[], external: string[], chunks: string}} options
- *   `external` lists the packages to leave unbundled, and `chunks` is the name pattern for shared
- *   chunks
+ * @param {object} options
+ * @param {import('vite').PluginOption[]} options.plugins
+ * @param {string[]} options.external the packages to leave unbundled
+ * @param {string} options.chunks the name pattern for shared chunks
+ * @param {Record<string, [file: string, name: string]>} [options.inject] exports that replace globals
  */
-export async function bundleForNode(folder, input, { plugins, external, chunks }) {
+export async function bundleForNode(folder, input, { plugins, external, chunks, inject = {} }) {
   const { build } = await import('vite')
   await build({
     configFile: false,
@@ -26,7 +28,37 @@ export async function bundleForNode(folder, input, { plugins, external, chunks }
       // Polyfills must run before the libraries that need them.
       rolldownOptions: {
         input,
+        transform: { inject },
         output: { entryFileNames: '[name].mjs', chunkFileNames: chunks, strictExecutionOrder: true }
+      }
+    }
+  })
+}
+
+/**
+ * Adds one small module to a folder, as both `<name>.mjs` and `<name>.cjs`.
+ * @param {string} folder
+ * @param {string} name
+ * @param {string} source
+ */
+export async function bundleInBothFormats(folder, name, source) {
+  const { build } = await import('vite')
+  await build({
+    configFile: false,
+    root,
+    publicDir: false,
+    logLevel: 'warn',
+    build: {
+      ssr: true,
+      target: 'node20',
+      outDir: folder,
+      emptyOutDir: false,
+      rolldownOptions: {
+        input: source,
+        output: [
+          { format: 'es', entryFileNames: `${name}.mjs` },
+          { format: 'cjs', entryFileNames: `${name}.cjs` }
+        ]
       }
     }
   })

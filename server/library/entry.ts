@@ -1,0 +1,18 @@
+/**
+ * The package's entry point, which is built for both `import` and `require`.
+ *
+ * Jest and Vitest's `vm` pools run a test file in a sandbox with its own globals and module loader,
+ * in which libp2p and the database do not work. So Node itself loads the library, outside any
+ * sandbox. The sandbox's fake timers and jsdom then have no effect on it either.
+ */
+import { runInThisContext } from 'node:vm'
+import type * as Library from './library'
+import { copyIntoSandbox } from './sandboxCopy'
+
+// "This context" is Node's own, even when it is called from a sandbox.
+const outside = runInThisContext('({ process, Object })') as Pick<typeof globalThis, 'process' | 'Object'>
+const load = outside.process.getBuiltinModule('node:module').createRequire(import.meta.url)
+const library = load('./libraryMain.mjs') as typeof Library
+
+export const { startNode, startTestnet, signTransaction, newKey } =
+  outside.Object === Object ? library : (copyIntoSandbox(library) as typeof Library)
