@@ -14,14 +14,15 @@ export function schemaViolations(
 ): string[] {
   const check = (part: unknown, against: Schema, path = at) => schemaViolations(part, against, components, path)
   if (schema.$ref !== undefined) return check(value, components[schema.$ref.split('/').at(-1)!]!)
-  if (schema.anyOf !== undefined) {
-    const { properties, required = [] } = schema
-    const withShared = (option: Schema): Schema => ({
+  const options =
+    schema.anyOf ??
+    schema.oneOf?.map(option => ({
       ...option,
-      properties: { ...properties, ...option.properties },
-      required: [...required, ...(option.required ?? [])]
-    })
-    const results = schema.anyOf.map(option => check(value, withShared(option)))
+      properties: { ...schema.properties, ...option.properties },
+      required: [...(schema.required ?? []), ...(option.required ?? [])]
+    }))
+  if (options !== undefined) {
+    const results = options.map(option => check(value, option))
     return results.some(({ length }) => length === 0) ? [] : results.flat()
   }
   if (schema.type === undefined) return []

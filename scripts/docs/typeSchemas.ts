@@ -9,6 +9,7 @@ export interface Schema {
   enum?: unknown[]
   pattern?: string
   anyOf?: Schema[]
+  oneOf?: Schema[]
   properties?: Record<string, Schema>
   required?: string[]
   additionalProperties?: Schema
@@ -94,7 +95,8 @@ export class TypeSchemas {
     const pairs = types.map(member => (member.isIntersection() && member.types.length === 2 ? member.types : []))
     const shared = pairs[0]![0]
     if (shared?.getProperty('kind') === undefined || pairs.some(([first]) => first !== shared)) return null
-    return { ...this.#object(shared), anyOf: pairs.map(([, variant]) => this.#convert(variant!)).sort(byJson) }
+    // With `anyOf`, openapi-typescript would treat the shared properties as one more variant.
+    return { ...this.#object(shared), oneOf: pairs.map(([, variant]) => this.#convert(variant!)).sort(byJson) }
   }
 
   #union(type: ts.UnionType): Schema {
