@@ -48,7 +48,7 @@ it('reports the error of a listener, and keeps the listener', async () => {
   node.subscribe(() => {
     throw new Error('a typo')
   })
-  for (const listener of peer.listeners) await listener()
+  for (const listener of peer.listeners) listener()
   expect(printed.mock.calls).toEqual(Array(2).fill([expect.stringContaining('a typo')]))
   await node.stop()
 })
