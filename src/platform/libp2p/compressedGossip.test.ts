@@ -58,6 +58,17 @@ describe('compressed gossip', { tags: 'slow', timeout: scaledTimeout(30_000) }, 
     await vi.waitFor(() => expect(pair.map(inboundGossip)).toEqual([[], []]), eventually())
   })
 
+  it('reports a peer whose messages are all duplicates, so that a tab still hears its server', async () => {
+    const pair = await connectedPair()
+    await expectGossipBothWays(pair)
+    const [server, tab] = pair
+    const heard = vi.spyOn(tab.gate, 'onData')
+    const data = Buffer.from(tab.received[0], 'hex')
+    server.pubsub.sendRpc(tab.libp2p.peerId.toString(), { subscriptions: [], messages: [{ topic: TOPIC, data }] })
+    await vi.waitFor(() => expect(heard).toHaveBeenCalledWith(server.libp2p.peerId.toString()), eventually())
+    expect(tab.received).toHaveLength(3)
+  })
+
   it('gives way to plain gossipsub for a peer of an earlier release', async () => {
     const pair = await connectedPair()
     await pair[0].libp2p.unhandle(COMPRESSED_GOSSIP_PROTOCOL)

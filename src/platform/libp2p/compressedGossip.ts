@@ -17,15 +17,21 @@ export async function openGossipStream(connection: Connection, gossipsubProtocol
   return stream
 }
 
-/** Returns the part of a stream that gossipsub uses for reading, with the content decompressed. */
-export function decompressed(stream: Stream): Stream {
+/**
+ * Returns the part of a stream that gossipsub uses for reading, with the content decompressed.
+ * @param onData called whenever bytes arrive
+ */
+export function decompressed(stream: Stream, onData: () => void): Stream {
   const view: Pick<Stream, 'abort' | 'close' | typeof Symbol.asyncIterator> = {
     abort: error => stream.abort(error),
     close: options => stream.close(options),
     async *[Symbol.asyncIterator]() {
       const decompressor = new GossipDecompressor()
       try {
-        for await (const chunk of stream) yield* decompressor.decompress(chunk.subarray())
+        for await (const chunk of stream) {
+          onData()
+          yield* decompressor.decompress(chunk.subarray())
+        }
       } catch (error) {
         stream.abort(asError(error))
         throw error

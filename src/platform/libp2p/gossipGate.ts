@@ -28,6 +28,8 @@ export class GossipGate {
   #protocols: string[] = []
   /** Called when a peer has opened its gossip stream, so that this node can open its own. */
   onStream = (): void => undefined
+  /** Called when compressed gossip arrives from a peer, even if gossipsub drops it as a duplicate. */
+  onData: (peer: string) => void = () => undefined
 
   /** Wraps the gossipsub factory so that gossipsub uses the gate's registrar. */
   wrapFactory(create: (components: GossipSubComponents) => GossipSub): (components: GossipSubComponents) => GossipSub {
@@ -99,9 +101,10 @@ export class GossipGate {
   #wrapRegistrar(registrar: Registrar): Registrar {
     const handle: Registrar['handle'] = async (protocol, handler, options) => {
       const accept: typeof handler = (stream, connection) => {
-        if (this.#blocked.has(connection.remotePeer.toString()))
-          return stream.abort(new Error('gossip with this peer is blocked'))
-        const content = stream.protocol === COMPRESSED_GOSSIP_PROTOCOL ? decompressed(stream) : stream
+        const peer = connection.remotePeer.toString()
+        if (this.#blocked.has(peer)) return stream.abort(new Error('gossip with this peer is blocked'))
+        const content =
+          stream.protocol === COMPRESSED_GOSSIP_PROTOCOL ? decompressed(stream, () => this.onData(peer)) : stream
         const handled = handler(content, withNewStream(connection, rejectNewStream))
         this.onStream()
         return handled

@@ -233,12 +233,15 @@ export class Libp2pNetwork implements Network {
     // Gossipsub does not apply its graylist to direct peers.
     if (this.#cut.has(from) || this.#isGraylisted(from)) return TopicValidatorResult.Ignore
     this.#liveness.recordMessage(from, Date.now())
+    // A server of an earlier release does not compress, so the gate does not report its gossip.
     this.#router.noteGossip(from)
     const size = message.data.length - NONCE_BYTES
     if (size < 0 || size > MAX_GOSSIP_BYTES) return TopicValidatorResult.Reject
+    // Ask before verifying, because the server's copy may arrive in the meantime.
+    const shouldForward = this.#router.shouldForward(from, topic)
     const verdict = await this.#handlers!.onGossip(from, topic, message.data.slice(NONCE_BYTES))
     if (verdict === 'accept' && topic === 'presence' && this.#init.directory) await this.#nextPresenceBatch()
-    const isRedundant = verdict === 'accept' && !(await this.#router.shouldForward(from, topic))
+    const isRedundant = verdict === 'accept' && !(await shouldForward)
     return VERDICTS[isRedundant ? 'ignore' : verdict]
   }
 
@@ -257,6 +260,7 @@ export class Libp2pNetwork implements Network {
     const { signal } = this.#stopped
     const changed = () => this.#upkeep()
     gate.onStream = changed
+    gate.onData = peer => this.#router.noteGossip(peer)
     const onIdentify = ({ detail }: CustomEvent<IdentifyResult>) => {
       this.#established.recordIdentify(detail.connection)
       if (detail.protocols.includes(requestProtocol(this.#init.networkId))) this.#members.add(detail.peerId.toString())
