@@ -470,6 +470,7 @@ export class NodeCore {
       case 'links':
         context.upkeepAt = 0
         context.peers.local = input.local ?? []
+        if (input.peers.length > context.peers.size) this.#presenceFilter?.reset()
         this.#contact.takeLinks(input.peers, now)
         return this.#ownTransactions.resubmitSoon()
       case 'stored':

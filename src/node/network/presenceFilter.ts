@@ -18,10 +18,15 @@ const MAX_SPACING_MS = 12_000
 const LATE_SLOTS = 4
 
 export class PresenceFilter {
-  readonly #forwardedAt: AgentTimes
+  #forwardedAt: AgentTimes
 
   constructor(readonly context: NodeContext) {
     this.#forwardedAt = new AgentTimes(context.lastSeen.agentIndex)
+  }
+
+  /** Lets each agent's next message pass, so that a new peer soon knows who is present. */
+  reset(): void {
+    this.#forwardedAt = new AgentTimes(this.context.lastSeen.agentIndex)
   }
 
   /** Decides whether to forward a presence message of this agent (hex key), and remembers it if so. */

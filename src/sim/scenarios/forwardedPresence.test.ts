@@ -47,6 +47,15 @@ describe('the authority', () => {
     expect(core.isPresent(toHex(room.sim.nodes[1].core.publicKey), core.now - 2 * SLOT_MS - 100)).toBe(true)
   })
 
+  it('forwards the next presence message of each agent when a peer joins', () => {
+    const { room, presence } = watchedRoom(8, 30_000)
+    room.sim.crash(7, 5000, 'kept')
+    room.run(4.9)
+    const before = presence.forwardedAt.length
+    room.run(3)
+    expect(presence.forwardedAt).toHaveLength(before + 1)
+  })
+
   it('forwards every presence message by the time that a round stalls', () => {
     const { room, presence, core } = watchedRoom(8, 10_000)
     room.run(12)

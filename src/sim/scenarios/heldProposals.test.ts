@@ -55,7 +55,7 @@ describe('a large room in which everyone proposes', () => {
 
   it.each([1, 2, 4])('loses one slot for each of the best %i proposals if the relay drops them', dropped => {
     const room = settled(new CountedRoom(NODES))
-    const height = room.height + 1
+    const height = Number(room.height) + 1
     room.isDropped = ({ kind, value }) =>
       kind === 'announce' && value.header.height === height && value.header.rank < dropped
     const [delay] = room.run(10).delays
