@@ -178,6 +178,7 @@ export const en = {
     won: 'won',
     waiting: 'not chosen',
     missing: 'no block received',
+    unneeded: 'not needed',
     disqualified: 'disqualified: signed twice'
   },
   blockStatus: {

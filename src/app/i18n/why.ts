@@ -43,6 +43,7 @@ export const whyText = {
     lost: (name: string, mine: boolean) => `Why did ${possessive(name, mine)} block lose?`,
     sent: (count: number, name: string, mine: boolean) =>
       count > 1 ? `${count} blocks were proposed.` : `${mine ? 'You' : isolate(name)} proposed a block.`,
+    received: (count: number) => `Your node has ${count} of the proposed blocks.`,
     offer: 'These blocks compete for the same position in the chain, and only one can win.',
     place: (name: string, mine: boolean, rank: number) =>
       `${mine ? 'You were' : `${isolate(name)} was`} ranked ${NTH[rank] ?? `number ${rank + 1}`} among the proposers.`,

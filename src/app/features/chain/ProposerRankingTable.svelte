@@ -21,10 +21,14 @@
   const text = $derived(familyText(rules, candidates))
   const showsTickets = $derived(isKnownInAdvance(candidates))
 
+  const winningRank = $derived(candidates.find(({ proposer }) => proposer === winner)?.rank ?? Infinity)
+
   function outcome(candidate: Candidate): string {
     if (candidate.proposer === winner) return t.outcome.won
     if (candidate.disqualified) return t.outcome.disqualified
     if (candidate.hash !== null) return decided ? t.outcome.waiting : ''
+    // A proposer that ranks below the winner often has no reason to send its block.
+    if (candidate.rank > winningRank) return decided ? t.outcome.unneeded : ''
     return decided ? t.outcome.missing : ''
   }
 </script>

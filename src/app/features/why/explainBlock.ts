@@ -103,7 +103,11 @@ function proposalSteps(facts: BlockFacts, mine: boolean): Step[] {
   return [
     {
       state: 'done',
-      title: text.sent(sent.length, block.proposerName, mine),
+      // In a large room, most proposers do not send their blocks.
+      title:
+        sent.length > 1 && sent.length < line.length
+          ? text.received(sent.length)
+          : text.sent(sent.length, block.proposerName, mine),
       ...(sent.length > 1 ? { text: text.offer, faces } : {})
     },
     {
