@@ -29,7 +29,7 @@ const MIN_COOLDOWN_WORK_MS = 10
  * Maximum body length: the largest transaction that peers accept, in hex digits, plus room for
  * the JSON around it.
  */
-const MAX_TRANSACTION_DIGITS = 2 * 17 * 1024 + 64
+const MAX_TRANSACTION_BODY_BYTES = 2 * 17 * 1024 + 64
 
 interface RouteContext {
   request: IncomingMessage
@@ -101,7 +101,7 @@ function listRoute<Page>(name: ListName): (context: RouteContext) => Promise<Rep
 }
 
 const submitTransaction: Route<'submitTransaction'> = async ({ request, node }) => {
-  const text = await readRequestBody(request, MAX_TRANSACTION_DIGITS)
+  const text = await readRequestBody(request, MAX_TRANSACTION_BODY_BYTES)
   if (text === null)
     return {
       ...refuse('body-too-large', 'The request body is larger than any valid transaction.'),

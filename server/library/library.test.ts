@@ -57,10 +57,13 @@ it('refuses unknown options and fields', async () => {
   await expect(startNode({ join: 'unused', dataDir: '.' } as never)).rejects.toThrow("Unknown option 'dataDir'.")
   await expect(startNode({ join: 'unused', agent: { js: '' } } as never)).rejects.toThrow("Unknown option 'js'.")
   const unsigned = { key: '', networkId: '', nonce: 0, intent: { kind: 'leave' } }
-  const results = await Promise.all([
-    newKey({ name: 'Ada', networkId: '', seed: 1 } as never),
-    signTransaction({ ...unsigned, fee: '1' } as never),
-    signTransaction({ ...unsigned, intent: { kind: 'leave', fee: '1' } } as never)
-  ])
-  expect(results).toMatchObject([{ code: 'bad-option' }, { code: 'bad-option' }, { code: 'bad-intent' }])
+  expect(await signTransaction({ ...unsigned, intent: { kind: 'leave', fee: '1' } } as never)).toMatchObject({
+    code: 'bad-intent'
+  })
+})
+
+it('signs for a spread account, as earlier releases did', async () => {
+  const account = { name: 'Ada', publicKey: 'unused', networkId: '00'.repeat(32) }
+  const { value: key } = await newKey(account)
+  expect(await signTransaction({ ...account, key, nonce: 0, intent: { kind: 'leave' } })).toMatchObject({ ok: true })
 })

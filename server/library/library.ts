@@ -41,6 +41,7 @@ export type {
   Amount,
   AttachOptions,
   FinalBlock,
+  FullReceipt,
   Receipt,
   SubmitOptions,
   Testnet,

@@ -3,7 +3,7 @@
  * network connection.
  */
 import { getRandomValues } from 'node:crypto'
-import type { Failure, Result as ApiResult, TransactionIntent } from '../../src/bridge/api'
+import type { Result as ApiResult, TransactionIntent } from '../../src/bridge/api'
 import { fromHex, toHex } from '../../src/core/encoding/bytes'
 import type { BlockEntry } from '../../src/core/chain/blockTree'
 import { encode } from '../../src/core/encoding/codec'
@@ -14,7 +14,6 @@ import { checkDisplayName } from '../../src/core/text/displayName'
 import { readKeyFile, writeKeyFile } from '../../src/node/storage/keyFile'
 import { payloadOf } from '../../src/node/transactions/payloads'
 import { parseIntent, unknownIntentField } from '../../src/node/transactions/intents'
-import { unknownOption } from './unknownOption'
 
 /**
  * The error returned for a transaction that only a running node can build, because it refers to
@@ -32,21 +31,13 @@ const BAD_NETWORK: ApiResult<never> = {
   message: 'The network id must have 64 hex digits. You can get it from /api/status.'
 }
 
-function checkOptions(options: object, known: readonly string[]): Failure | null {
-  const message = unknownOption(options, known)
-  return message === null ? null : { ok: false, code: 'bad-option', message }
-}
-
 export interface Newcomer {
   name: string
   networkId: string
 }
 
 /** @returns the text of a key file for a new key that has not signed anything */
-export function newKey(newcomer: Newcomer): ApiResult<string> {
-  const { name, networkId } = newcomer
-  const refusal = checkOptions(newcomer, ['name', 'networkId'])
-  if (refusal !== null) return refusal
+export function newKey({ name, networkId }: Newcomer): ApiResult<string> {
   const checked = checkDisplayName(name)
   if (!checked.ok) return { ok: false, code: 'bad-name', message: `This name cannot be used: ${checked.detail}.` }
   if (fromHex(networkId)?.length !== 32) return BAD_NETWORK
@@ -67,9 +58,8 @@ export interface Unsigned {
 }
 
 /** @returns the signed transaction, hex-encoded */
-export function signTransaction(unsigned: Unsigned): ApiResult<string> {
-  const { key, networkId, nonce, intent } = unsigned
-  const refusal = checkOptions(unsigned, ['key', 'networkId', 'nonce', 'intent']) ?? unknownIntentField(intent)
+export function signTransaction({ key, networkId, nonce, intent }: Unsigned): ApiResult<string> {
+  const refusal = unknownIntentField(intent)
   if (refusal !== null) return refusal
   const file = readKeyFile(key)
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }

@@ -26,7 +26,7 @@ import type { Cluster } from './cluster'
 import { droppedError, receiptOf, refusedError } from './outcomes'
 import type { Reason } from './outcomes'
 import { TestnetError } from './testnetError'
-import type { Receipt } from './types'
+import type { FullReceipt } from './types'
 
 /** The refusals that say nothing about the transaction, which is therefore sent again later. */
 const TRANSIENT_CODES = new Set([
@@ -54,7 +54,7 @@ export interface Job {
   readonly via: number | undefined
   /** The `performance.now()` time at which a node took the transaction, once one has. */
   sentAt?: number
-  resolve(receipt: Receipt): void
+  resolve(receipt: FullReceipt): void
   reject(error: TestnetError): void
 }
 
@@ -192,6 +192,8 @@ export class AccountSender {
     const slot = this.#slots.get(transaction.nonce)
     this.#slots.delete(transaction.nonce)
     if (slot?.job == null) return
+    // A job stays queued while a node checks it, and must not be signed again once it has settled.
+    this.#queue.delete(slot.job)
     const position = { height: block.height, blockHash: block.hash, index }
     const receipt = receiptOf(transaction, position, this.cluster.plan.networkId)
     if (receipt.id === slot.original.id) slot.job.resolve(receipt)

@@ -4,7 +4,7 @@ import { fromHex, toHex } from '../../src/core/encoding/bytes'
 import type { Transaction } from '../../src/core/schema'
 import { transactionContent } from '../../src/node/views/transactionContent'
 import { TestnetError } from './testnetError'
-import type { Receipt } from './types'
+import type { FullReceipt } from './types'
 
 /** Why the chain or a node refuses a transaction. */
 export interface Reason {
@@ -35,9 +35,9 @@ export function droppedError(kind: string, reason: Reason): TestnetError {
 
 export function receiptOf(
   transaction: Transaction,
-  { height, blockHash, index }: Pick<Receipt, 'height' | 'blockHash' | 'index'>,
+  { height, blockHash, index }: Pick<FullReceipt, 'height' | 'blockHash' | 'index'>,
   networkId: string
-): Receipt {
+): FullReceipt {
   const { sender, nonce, fee } = transaction
   return {
     id: toHex(transactionId(transaction)),

@@ -25,7 +25,7 @@ import type {
   Address,
   AttachOptions,
   FinalBlock,
-  Receipt,
+  FullReceipt,
   SubmitOptions,
   Testnet,
   TestnetAccount,
@@ -84,7 +84,7 @@ export class RunningTestnet implements Testnet {
     await this.checkAgreement({ timeoutMs })
   }
 
-  async transfer(transfer: Transfer, ...extra: unknown[]): Promise<Receipt<'transfer'>> {
+  async transfer(transfer: Transfer, ...extra: unknown[]): Promise<FullReceipt<'transfer'>> {
     refuseExtra(extra, 'transfer({ from, to, amount, … })')
     readKnown(transfer, 'The transfer', ['from', 'to', 'amount', 'fee', 'via', 'timeoutMs'])
     const { from, to, amount, fee = 0, via, timeoutMs } = transfer
@@ -94,17 +94,20 @@ export class RunningTestnet implements Testnet {
       amount: readAmount(amount, 'amount'),
       fee: readAmount(fee, 'fee')
     }
-    return this.submit(from, intent, { via, timeoutMs }) as Promise<Receipt<'transfer'>>
+    return this.submit(from, intent, { via, timeoutMs }) as Promise<FullReceipt<'transfer'>>
   }
 
-  async submit(from: Address, intent: TransactionIntent, options: SubmitOptions = {}): Promise<Receipt> {
+  async submit(from: Address, intent: TransactionIntent, options: SubmitOptions = {}): Promise<FullReceipt> {
     const timeoutMs = this.#timeoutOf(options, 'via')
     const via = options.via === undefined ? undefined : this.#validator(options.via, 'via').index
     // The copy keeps a queued transaction from changing when the caller reuses the object.
     const copy = structuredClone(readObject(intent, 'The transaction')) as TransactionIntent
     const refusal = unknownIntentField(copy)
     if (refusal !== null) throw badOption(refusal.message)
-    return this.#submitter.submit(readAddress(from, 'from'), copy, via, timeoutMs)
+    return this.#submitter.submit(readAddress(from, 'from'), copy, via, {
+      timeoutMs,
+      countsQueue: options.timeoutMs !== undefined
+    })
   }
 
   async balance(of: Address, ...extra: unknown[]): Promise<string> {
@@ -218,8 +221,13 @@ export class RunningTestnet implements Testnet {
   }
 
   async stop(): Promise<void> {
-    if (this.#stopping === null) failOn(fakeTimersObstacle())
-    return (this.#stopping ??= this.#stop())
+    if (this.#stopping !== null) return this.#stopping
+    this.#stopping = this.#stop()
+    const obstacle = fakeTimersObstacle()
+    // The testnet then finishes stopping when the timers are restored, and nobody waits for that.
+    if (obstacle !== null) this.#stopping.catch(() => undefined)
+    failOn(obstacle)
+    return this.#stopping
   }
 
   [Symbol.asyncDispose](): Promise<void> {

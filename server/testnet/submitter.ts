@@ -2,7 +2,6 @@
 import type { TransactionIntent } from '../../src/bridge/api'
 import type { BlockEntry } from '../../src/core/chain/blockTree'
 import { createSigner } from '../../src/core/crypto/ed25519'
-import { transactionId } from '../../src/core/crypto/signing'
 import { cachedHex, toHex } from '../../src/core/encoding/bytes'
 import { writeKeyFile } from '../../src/node/storage/keyFile'
 import { accountIdentity } from '../../src/node/testnet/testnetKeys'
@@ -12,12 +11,18 @@ import type { Job } from './accountSender'
 import type { Cluster } from './cluster'
 import { droppedError, receiptOf, refusedError } from './outcomes'
 import { badOption } from './testnetError'
-import type { Receipt, TestnetAccount } from './types'
+import type { FullReceipt, TestnetAccount } from './types'
 import type { Validator } from './validator'
 import type { Waiters } from './waiters'
 
 /** How often pending transactions are sent to the nodes that lack them. */
 const RESEND_INTERVAL_MS = 200
+
+interface Timeout {
+  timeoutMs: number
+  /** Whether time behind the account's earlier transactions counts even while they are moving. */
+  countsQueue: boolean
+}
 
 export class Submitter {
   readonly accounts: readonly TestnetAccount[]
@@ -55,42 +60,48 @@ export class Submitter {
         ]
         // A chain that resumes has some or all of them already.
         const done = state!.agent(this.#senders.get(publicKey)!.signer.publicKey)?.nonce ?? 0
-        return intents.slice(done).map(intent => this.submit(publicKey, intent, undefined, timeoutMs))
+        return intents
+          .slice(done)
+          .map(intent => this.submit(publicKey, intent, undefined, { timeoutMs, countsQueue: false }))
       })
     )
   }
 
-  async submit(from: string, intent: TransactionIntent, via: number | undefined, timeoutMs: number): Promise<Receipt> {
+  async submit(
+    from: string,
+    intent: TransactionIntent,
+    via: number | undefined,
+    timeout: Timeout
+  ): Promise<FullReceipt> {
     const sender = this.#senders.get(from)
-    if (sender !== undefined) return this.#submitAsAccount(sender, intent, via, timeoutMs)
+    if (sender !== undefined) return this.#submitAsAccount(sender, intent, via, timeout)
     const validator = this.cluster.validators.find(({ publicKey }) => publicKey === from)
     if (validator === undefined)
       throw badOption(`This testnet has no key for ${from}. Send from one of its accounts or nodes.`)
     if (via !== undefined && via !== validator.index)
       throw badOption(`Node ${validator.index} sends its own transactions. Omit via, or send from an account.`)
-    return this.#submitAsNode(validator, intent, timeoutMs)
+    return this.#submitAsNode(validator, intent, timeout.timeoutMs)
   }
 
   async #submitAsAccount(
     sender: AccountSender,
     intent: TransactionIntent,
     via: number | undefined,
-    timeoutMs: number
-  ): Promise<Receipt> {
+    { timeoutMs, countsQueue }: Timeout
+  ): Promise<FullReceipt> {
     if (intent.kind === 'profile' && intent.status === 'active')
       throw badOption('An account cannot become active, because it has no node that could propose or vote.')
     if (via !== undefined) this.cluster.validators[via]!.requireRuntime()
     const calledAt = performance.now()
     let job: Job | null = null
-    // Time spent behind the account's earlier transactions does not count, as long as they are moving.
     const remainingMs = (): number => {
-      const since = Math.max(calledAt, job === null ? 0 : sender.progressOf(job))
+      const since = Math.max(calledAt, job === null || countsQueue ? 0 : sender.progressOf(job))
       return Math.max(0, timeoutMs - Math.floor(performance.now() - since))
     }
     const receipt = await this.waiters.limit(
       remainingMs,
       () => this.#timeoutMessage(intent, timeoutMs, !sender.withdraw(job!)),
-      () => new Promise<Receipt>((resolve, reject) => sender.enqueue((job = { intent, via, resolve, reject })))
+      () => new Promise<FullReceipt>((resolve, reject) => sender.enqueue((job = { intent, via, resolve, reject })))
     )
     // The receiving node may finalise the block a moment later than the first one. Waiting for it
     // lets the caller read the result there. The transaction is final even if this wait fails.
@@ -100,7 +111,7 @@ export class Submitter {
     return receipt
   }
 
-  async #submitAsNode(validator: Validator, intent: TransactionIntent, timeoutMs: number): Promise<Receipt> {
+  async #submitAsNode(validator: Validator, intent: TransactionIntent, timeoutMs: number): Promise<FullReceipt> {
     if (intent.kind === 'reanchor' || (intent.kind === 'meme' && intent.attach))
       throw badOption(`This transaction bypasses the mempool and has no receipt. Use nodes[${validator.index}].submit.`)
     const deadline = performance.now() + timeoutMs
@@ -108,7 +119,7 @@ export class Submitter {
     const sent = await node.submit(intent)
     if (!sent.ok) throw refusedError(intent.kind, sent)
     const { id } = sent.value
-    const transaction = node.chain.mempool.inArrivalOrder().find(each => toHex(transactionId(each)) === id)
+    const transaction = node.chain.mempool.get(id)
     for (;;) {
       const entry = this.cluster.entry(validator.index)?.runtime
       const height = entry?.chain.tree.final.height ?? 0

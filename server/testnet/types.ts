@@ -88,17 +88,18 @@ export interface Transfer extends SubmitOptions {
   fee?: Amount
 }
 
-/** A final transaction: its place in the chain, its kind, and the fields of that kind. */
-export type Receipt<Kind extends TransactionContent['kind'] = TransactionContent['kind']> = Inclusion &
-  Extract<TransactionContent, { kind: Kind }>
+/** A receipt with the transaction's sender, its kind, and the fields of that kind. */
+export type FullReceipt<Kind extends TransactionContent['kind'] = TransactionContent['kind']> = Receipt & {
+  sender: string
+} & Extract<TransactionContent, { kind: Kind }>
 
-interface Inclusion {
+/** The place of a final transaction in the chain. */
+export interface Receipt {
   id: string
   height: number
   blockHash: string
   /** The transaction's position in the block. */
   index: number
-  sender: string
   nonce: number
   fee: string
 }
@@ -141,9 +142,9 @@ export interface Testnet {
   readonly accounts: readonly TestnetAccount[]
 
   /** Resolves when the transfer is final. Rejects if it is refused or dropped, or on timeout. */
-  transfer(transfer: Transfer): Promise<Receipt<'transfer'>>
+  transfer(transfer: Transfer): Promise<FullReceipt<'transfer'>>
   /** Signs any transaction as an account or a node, and settles as `transfer` does. */
-  submit(from: Address, intent: TransactionIntent, options?: SubmitOptions): Promise<Receipt>
+  submit(from: Address, intent: TransactionIntent, options?: SubmitOptions): Promise<FullReceipt>
   /** Returns the balance after the latest final block. */
   balance(of: Address): Promise<string>
 

@@ -568,7 +568,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       inbound: this.inbound,
       input: input => this.input(input),
       publish: message => this.publish('tx', message),
-      find: id => this.transaction(id)
+      find: id => this.#transactions.find(id)
     })
   }
 
