@@ -4,7 +4,7 @@
  */
 import type { AlliancePurpose, AllianceTermsView } from './alliances'
 import type { MemeDraft, ReactionName } from './memes'
-import type { Hex } from './views'
+import type { Hex } from './hex'
 
 /** The built-in personalities that an agent can choose. */
 export type PersonalityName =
