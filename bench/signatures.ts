@@ -7,14 +7,15 @@ import type { SignatureCheck } from '../src/core/crypto/ed25519'
 import { createInsecureSigner } from '../src/core/crypto/insecureSigner'
 import { NOBLE_CURVE } from '../src/core/crypto/publicCurve'
 import { hashToScalar, bigIntToBytes } from '../src/core/crypto/scalars'
+import { vrfProver } from '../src/core/crypto/secretKey'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
 import type { SyncFastVerifier } from '../src/core/crypto/verifier'
 import { verifyVrf } from '../src/core/crypto/vrf'
 import { voteBytes } from '../src/core/crypto/signing'
 import { createNetwork, voteFor } from '../src/core/testing/network'
-import { loadFastVrf } from '../server/node/fastVrf'
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { loadSodiumMultiply } from '../src/platform/server/sodiumMultiply'
 import { cpuTimeOnce, timeInterleaved } from './measure'
 import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'
@@ -67,13 +68,9 @@ export async function signatures(): Promise<Report> {
   const forged = checks.map((check, i) => ({ ...check, message: checks[(i + 1) % SIGNATURES]!.message }))
   const fast = createNodeFastVerifier()
   const warm = new VerificationCache()
-  const fastVrf = await loadFastVrf()
   const seed = new Uint8Array(32).fill(1)
-  const [tab, server, simulator] = [
-    createSigner(seed),
-    createSigner(seed, nodeFastSign, fastVrf),
-    createInsecureSigner(seed)
-  ]
+  const [tab, server, simulator] = [createSigner(seed), createSigner(seed, nodeFastSign), createInsecureSigner(seed)]
+  const proveWithSodium = vrfProver(seed, await loadSodiumMultiply())
   const messages = checks.map(check => check.message)
   const proofs = messages.map(message => tab.prove(message))
   const cases: [what: string, run: () => void][] = [
@@ -86,7 +83,7 @@ export async function signatures(): Promise<Report> {
     ['sign: node:crypto (server)', () => messages.forEach(message => server.sign(message))],
     ['sign: own WebAssembly (simulator)', () => messages.forEach(message => simulator.sign(message))],
     ['VRF prove: @noble/ed25519 (tab)', () => messages.forEach(message => tab.prove(message))],
-    ['VRF prove: libsodium (server)', () => messages.forEach(message => server.prove(message))],
+    ['VRF prove: libsodium (server)', () => messages.forEach(message => proveWithSodium(message))],
     ['VRF prove: own WebAssembly (simulator)', () => messages.forEach(message => simulator.prove(message))],
     [
       'VRF verify: own WebAssembly',
