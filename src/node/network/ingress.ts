@@ -66,7 +66,7 @@ export const PEER_BURST_BYTES = 8 * 1024 * 1024
  * The part of a peer's burst that gossiped transactions may not use, so that a flood of them leaves
  * room for that peer's votes and proposals.
  */
-export const CONSENSUS_RESERVE_BYTES = 2 * 1024 * 1024
+const CONSENSUS_RESERVE_BYTES = 2 * 1024 * 1024
 /**
  * The token bucket cost that is added to the size of every message, because even a small message
  * takes work to process.
