@@ -331,14 +331,20 @@ function selectTransactions(
   const take = (turn: number): void => {
     const position = turn % count
     const transaction = candidates[position]!
-    if (!fits(transaction)) return void skipped.full++
+    if (!fits(transaction)) {
+      skipped.full++
+      return
+    }
     const failure = check(context, transaction)
     const { nonce } = transaction
     const sender = cachedHex(transaction.sender)
     const byNonce = blocked.get(sender) ?? new Map<number, number[]>()
     if (failure?.code === 'nonce-gap')
       return void blocked.set(sender, byNonce.set(nonce, [...(byNonce.get(nonce) ?? []), position]))
-    if (failure !== null) return void skipped.rejected++
+    if (failure !== null) {
+      skipped.rejected++
+      return
+    }
     apply(context, transaction)
     transactions.push(transaction)
     bytes += bodyBytesOf(transaction)

@@ -26,7 +26,7 @@ const STOPPED = fail('stopped', 'this node has stopped')
 
 interface Waiting {
   readonly checks: readonly SignatureCheck[]
-  resolve(outcome: boolean[] | Failure): void
+  readonly resolve: (outcome: boolean[] | Failure) => void
 }
 
 export class TransactionQueue {
