@@ -29,6 +29,7 @@ import type { TabNodeInit } from '../../src/platform/libp2p/tabNode'
 import { MemoryDatabase, MemoryStore } from '../../src/platform/memoryStore'
 import { systemClock } from '../../src/platform/systemClock'
 import { createServerComputeThread } from '../threads/computeThread'
+import { loadFastVrf } from './fastVrf'
 import { WATERMARKS_FOLDER } from './dataDirectory'
 import { StartError } from '../cli/startError'
 import { openServerPlots } from '../threads/plotThread'
@@ -122,6 +123,7 @@ export async function openPeer({
         clock,
         ...createNodeVerifier({ verify: async check => fast.verify(check) }, computeThread),
         fastSign: nodeFastSign,
+        fastVrf: await loadFastVrf(),
         version,
         openScripts: async () => (await import('../threads/scriptThread')).openScripts(),
         ...(plots === undefined
