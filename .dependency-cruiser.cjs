@@ -201,7 +201,7 @@ module.exports = {
     ),
     ...layer(
       'platform-server',
-      'Server adapters may import only the ports, store logic, core types, libp2p, the embedded database and Node.js modules.',
+      'Server adapters may import only the ports, store logic, core types, libp2p, libsodium, the embedded database and Node.js modules.',
       { path: SERVER_ADAPTERS },
       {
         to: [
@@ -210,7 +210,7 @@ module.exports = {
           STORE,
           ...CORE_FOR_ADAPTERS,
           ...P2P_LIBRARIES,
-          ...npm('classic-level/', 'prom-client/', 'ws/')
+          ...npm('classic-level/', 'libsodium-wrappers-sumo/', 'prom-client/', 'ws/')
         ],
         types: ['^src/core/'],
         node: true
