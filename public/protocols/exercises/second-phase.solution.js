@@ -1,0 +1,59 @@
+export const model = 'byzantine'
+export const nodes = 4
+export const goal = 'value'
+
+// All clocks agree, so node.now tells every node which round it is.
+const ROUND_MS = 300
+const leader = node => node.state.round % node.n
+const quorum = node => node.n - node.f
+const roundOf = lock => lock?.round ?? -1
+
+export function start(node) {
+  node.state.lock = null
+  enterRound(node)
+}
+
+// A node keeps taking part after it has decided, because the others may need its votes.
+function enterRound(node) {
+  const round = Math.floor(node.now / ROUND_MS)
+  node.state.round = round
+  node.state.inbox = {}
+  node.setTimer('round', (round + 1) * ROUND_MS - node.now)
+  node.send(leader(node), { type: 'report', round, lock: node.state.lock })
+}
+
+// Keeps one item per sender under a key. Returns the items once, when a quorum is reached.
+function collect(node, key, from, item) {
+  const items = (node.state.inbox[key] ??= new Map())
+  if (items.has(from)) return null
+  items.set(from, item)
+  return items.size === quorum(node) ? [...items.values()] : null
+}
+
+export function receive(node, from, message) {
+  const { type, round, value } = message
+  // A late commit would make this node's report untrue.
+  if (round !== node.state.round) return
+
+  if (type === 'report') {
+    const reports = collect(node, 'report', from, message.lock)
+    if (!reports) return
+    // If a value has been decided, the latest lock in any quorum is on that value.
+    const [latest] = reports.sort((a, b) => roundOf(b) - roundOf(a))
+    node.broadcast({ type: 'propose', round, value: latest?.value ?? node.nextValue() })
+  }
+  if (type === 'propose' && from === leader(node) && node.state.votedIn !== round) {
+    node.state.votedIn = round
+    node.broadcast({ type: 'vote', round, value })
+  }
+  // At most one value per round gets a quorum of votes, so the locks of a round never conflict.
+  if (type === 'vote' && collect(node, `vote ${value}`, from, value)) {
+    node.state.lock = { round, value }
+    node.broadcast({ type: 'commit', round, value })
+  }
+  if (type === 'commit' && collect(node, `commit ${value}`, from, value)) node.decide(0, value)
+}
+
+export function timeout(node, name) {
+  enterRound(node)
+}
