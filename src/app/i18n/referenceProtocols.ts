@@ -1,0 +1,76 @@
+/** The names and explanations of the workbench's reference protocols and their planted bugs. */
+
+interface ReferenceText {
+  name: string
+  summary: string
+  bugs: Record<string, { name: string; explanation: string }>
+}
+
+export const referenceText: Record<string, ReferenceText> = {
+  paxos: {
+    name: 'Paxos',
+    summary:
+      'Three nodes agree on one value despite lost messages and restarts. A proposer first asks a majority what it has accepted, and then proposes the latest of those values.',
+    bugs: {
+      'broken-promise': {
+        name: 'An acceptor breaks its promise',
+        explanation:
+          'The acceptor accepts a ballot lower than the one it promised. What it reported to the higher ballot is then no longer true, and each ballot can choose its own value.'
+      },
+      'forgets-on-restart': {
+        name: 'An acceptor forgets on restart',
+        explanation:
+          'A restart erases what the acceptor promised and accepted. If it is the only node that two majorities share, the second never hears of the value that the first chose.'
+      },
+      'oldest-report': {
+        name: 'The proposer takes the oldest value',
+        explanation:
+          'Of the values that acceptors report, the proposer takes the one from the lowest ballot. That ballot may have failed, while a higher one has already chosen another value.'
+      }
+    }
+  },
+  raft: {
+    name: 'Raft',
+    summary:
+      'Three nodes keep one log despite lost messages and restarts. A majority elects a leader, which copies its entries to the others and commits them once a majority has them.',
+    bugs: {
+      'figure-8': {
+        name: 'Figure 8: commits entries of earlier terms',
+        explanation:
+          'The leader commits an entry of an earlier term as soon as a majority has it. A node whose last entry has a later term can still win an election and overwrite it, as in Figure 8 of the paper.'
+      },
+      'vote-not-stored': {
+        name: 'The vote is not stored',
+        explanation:
+          'A node that restarts forgets its vote and can vote again in the same term. That term then has two leaders, which commit different entries at the same index.'
+      },
+      'votes-for-any-log': {
+        name: 'Votes for a log that is behind',
+        explanation:
+          'A node votes without comparing the candidate’s log with its own. A candidate that missed a committed entry can become the leader and replace that entry.'
+      }
+    }
+  },
+  tendermint: {
+    name: 'Tendermint',
+    summary:
+      'Four nodes agree on one value although one of them is Byzantine. Each round has a new proposer and two votes, and a lock carries a possible decision into later rounds.',
+    bugs: {
+      'no-lock': {
+        name: 'No lock',
+        explanation:
+          'A node that precommitted one value prevotes any other in a later round. If one node has already decided from those precommits, the others can decide differently.'
+      },
+      'one-phase': {
+        name: 'One voting phase',
+        explanation:
+          'A node decides as soon as it sees a quorum of prevotes. It may be the only one that saw them, so the others are not locked and can decide another value in a later round.'
+      },
+      'stale-unlock': {
+        name: 'Unlocks on a quorum older than its lock',
+        explanation:
+          'A locked node gives way to any value that once had a quorum of prevotes. A proposer can then bring back a value from an early round, after a later round has decided another.'
+      }
+    }
+  }
+}
