@@ -1,19 +1,25 @@
-<script lang="ts">
+<script lang="ts" generics="By extends string">
   import type { Snippet } from 'svelte'
   import { labText } from '../../i18n/lab'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
-  import type { Playback, StepBy } from './playback.svelte'
 
   /**
    * The play, pause and step buttons for a run, with a choice of step size. `children` adds further
-   * buttons to the same row.
+   * buttons to the same row, and `steps` names the step sizes if they differ from the lab's.
    */
   let {
     playback,
     stepBy = $bindable(),
+    steps,
     inert = false,
     children
-  }: { playback: Pick<Playback, 'isPlaying' | 'step'>; stepBy: StepBy; inert?: boolean; children: Snippet } = $props()
+  }: {
+    playback: { isPlaying: boolean; step(by: By, forward: boolean): void }
+    stepBy: By
+    steps?: Partial<Record<By, string>>
+    inert?: boolean
+    children?: Snippet
+  } = $props()
 
   const PLAY_ICON = 'M7 5l12 7-12 7Z'
   const PAUSE_ICON = 'M7 5h2v14H7ZM15 5h2v14h-2Z'
@@ -35,9 +41,9 @@
     <span class="muted small" aria-hidden="true">{labText.stepBy}</span>
     <SegmentedControl
       label={labText.stepBy}
-      options={Object.entries(labText.steps) as [StepBy, string][]}
+      options={Object.entries(steps ?? labText.steps) as [By, string][]}
       bind:value={stepBy}
     />
   </div>
-  {@render children()}
+  {@render children?.()}
 </div>

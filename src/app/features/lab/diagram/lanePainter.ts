@@ -5,7 +5,7 @@ import type { HeightTimeline } from '../trace'
 import { COMPACT_NODE_COUNT, dividerOf, pointOf, type Point } from './layout'
 import type { Palette } from './palette'
 import { isSampled, travelledFraction, type Scene } from './scene'
-import { bead, cross, FULL_TURN, line, zigzag } from './shapes'
+import { bead, cross, FULL_TURN, line, tick, zigzag } from './shapes'
 
 /**
  * Message lines end in dots (beads) only while at most this many messages are visible. More dots
@@ -243,27 +243,15 @@ function paintQuorumBar(
 /** Marks the point at which a node finalised a block. */
 function paintFinalTick(
   context: CanvasRenderingContext2D,
-  { x, y }: Point,
-  { good, card }: Palette,
+  point: Point,
+  palette: Palette,
   isPast: boolean,
   isSmall: boolean
 ): void {
   context.globalAlpha = isPast ? 1 : 0.9
+  if (!isSmall) return tick(context, point, palette)
   context.beginPath()
-  context.arc(x, y, isSmall ? 2.6 : 8.5, 0, FULL_TURN)
-  if (isSmall) {
-    context.fillStyle = good
-    context.fill()
-    return
-  }
-  context.fillStyle = card
+  context.arc(point.x, point.y, 2.6, 0, FULL_TURN)
+  context.fillStyle = palette.good
   context.fill()
-  context.strokeStyle = good
-  context.lineWidth = 2
-  context.stroke()
-  context.beginPath()
-  context.moveTo(x - 3.6, y + 0.2)
-  context.lineTo(x - 0.8, y + 3)
-  context.lineTo(x + 3.8, y - 2.8)
-  context.stroke()
 }

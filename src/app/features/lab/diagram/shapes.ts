@@ -29,6 +29,22 @@ export function cross(context: CanvasRenderingContext2D, { x, y }: Point, { bad,
   }
 }
 
+/** Draws a tick in a circle, the mark of a final decision. */
+export function tick(context: CanvasRenderingContext2D, { x, y }: Point, { good, card }: Palette): void {
+  context.beginPath()
+  context.arc(x, y, 8.5, 0, FULL_TURN)
+  context.fillStyle = card
+  context.fill()
+  context.strokeStyle = good
+  context.lineWidth = 2
+  context.stroke()
+  context.beginPath()
+  context.moveTo(x - 3.6, y + 0.2)
+  context.lineTo(x - 0.8, y + 3)
+  context.lineTo(x + 3.8, y - 2.8)
+  context.stroke()
+}
+
 /**
  * Draws a message as a bead in its sender's colour: a square for a block, a disc for a vote and a
  * disc with a dot for a commit vote.
@@ -59,7 +75,7 @@ export function bead(
 /** The length of one segment of the zigzag line. */
 const TOOTH_PX = 18
 
-export function zigzag(context: CanvasRenderingContext2D, a: Point, b: Point, colour: string): void {
+export function zigzag(context: CanvasRenderingContext2D, a: Point, b: Point, colour: string, width = 6): void {
   const length = Math.hypot(b.x - a.x, b.y - a.y)
   if (length < 1) return
   const teeth = Math.max(2, Math.round(length / TOOTH_PX))
@@ -73,6 +89,6 @@ export function zigzag(context: CanvasRenderingContext2D, a: Point, b: Point, co
   }
   context.lineTo(b.x, b.y)
   context.strokeStyle = colour
-  context.lineWidth = 6
+  context.lineWidth = width
   context.stroke()
 }

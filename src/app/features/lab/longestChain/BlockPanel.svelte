@@ -4,7 +4,7 @@
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import type { ChainLab } from './chainLab.svelte'
   import { confirmationHistory } from './chainStats'
-  import Panel from './Panel.svelte'
+  import Panel from '../Panel.svelte'
 
   /** Shows how many confirmations each node counts for a block, and how that number has changed. */
   let { lab, block }: { lab: ChainLab; block: number } = $props()

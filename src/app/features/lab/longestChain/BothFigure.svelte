@@ -2,9 +2,9 @@
   import { chainText } from '../../../i18n/longestChain'
   import { partitionAt } from '../moment'
   import { bftStats, hasQuorum, narrateBoth, type BothRuns } from './bothRuns'
-  import { chainMomentAt, chainStats } from './chainStats'
+  import { chainMomentAt, chainStats, partitionsOf } from './chainStats'
   import ProtocolLane, { type LaneBlock } from './ProtocolLane.svelte'
-  import TimeTrack from './TimeTrack.svelte'
+  import TimeTrack from '../TimeTrack.svelte'
   import './blockLegend.css'
 
   /**
@@ -46,7 +46,13 @@
 </script>
 
 <figure class="stack">
-  <TimeTrack trace={chain} {at} valueText={narrateBoth(runs, at)} onseek={time => (at = time)}>
+  <TimeTrack
+    until={chain.until}
+    partitions={partitionsOf(chain.script)}
+    {at}
+    valueText={narrateBoth(runs, at)}
+    onseek={time => (at = time)}
+  >
     {#snippet children(x)}
       <ProtocolLane
         title={text.bft}

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ChainTrace } from '../../../../bridge/longestChain'
   import { useAvatars } from '../../../shell/appContext'
-  import { reorganisations } from './chainStats'
-  import TimeTrack from './TimeTrack.svelte'
+  import { partitionsOf, reorganisations } from './chainStats'
+  import TimeTrack from '../TimeTrack.svelte'
 
   /**
    * The time slider of a longest-chain run. Each node has a lane with the blocks that it mines and
@@ -26,7 +26,7 @@
   const switches = $derived(reorganisations(trace))
 </script>
 
-<TimeTrack {trace} {at} {valueText} {onseek}>
+<TimeTrack until={trace.until} partitions={partitionsOf(trace.script)} {at} {valueText} {onseek}>
   {#snippet children(x)}
     <svg aria-hidden="true" height={LANES.height}>
       {#each trace.names.keys() as node (node)}<path class="lane" d="M{x(0)} {lane(node)}H{x(trace.until)}" />{/each}

@@ -6,7 +6,7 @@
   import { partitionAt } from '../moment'
   import type { ChainLab } from './chainLab.svelte'
   import { displayedStatus, isSilentAt } from './chainStats'
-  import Panel from './Panel.svelte'
+  import Panel from '../Panel.svelte'
 
   /** Shows what the chosen node is mining on, and offers the faults that apply to it. */
   let { lab, node }: { lab: ChainLab; node: number } = $props()

@@ -3,7 +3,7 @@
   import { chainText } from '../../../i18n/longestChain'
   import type { ChainLab } from './chainLab.svelte'
   import { chainStats, reorganisations } from './chainStats'
-  import Panel from './Panel.svelte'
+  import Panel from '../Panel.svelte'
 
   /** The run's totals up to the current time, and a shortcut to its next reorganisation. */
   let { lab }: { lab: ChainLab } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { t } from '../../../i18n'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { t } from '../../i18n'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
 
   /** The card beside the diagram. Children put their buttons in an element of class `deeds`. */
   let { title, node, onclose, children }: { title: string; node?: number; onclose?: () => void; children: Snippet } =

@@ -1,23 +1,26 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import type { ChainTrace } from '../../../../bridge/longestChain'
-  import { labText } from '../../../i18n/lab'
-  import { chainText } from '../../../i18n/longestChain'
-  import { partitionsOf } from './chainStats'
+  import { labText } from '../../i18n/lab'
+  import { chainText } from '../../i18n/longestChain'
+  import type { TimeScale } from './timeScale'
 
   /**
-   * A linear time axis over a whole run, with its partitions shaded and a cursor at `at`. A native
+   * A time axis over a whole run, with its partitions shaded and a cursor at `at`. A native
    * range input covers it and handles touch and keyboard input. `children` draws on it, using a
-   * function from time to px.
+   * function from time to px. The axis is linear and has ticks, unless a `scale` is given.
    */
   let {
-    trace,
+    until,
+    partitions,
+    scale,
     at,
     valueText,
     onseek,
     children
   }: {
-    trace: ChainTrace
+    until: number
+    partitions: readonly { at: number; until?: number | null }[]
+    scale?: Pick<TimeScale, 'position' | 'time'>
     at: number
     valueText: string
     onseek: (at: number) => void
@@ -34,18 +37,20 @@
   const MIN_LABELLED_PX = 70
 
   let width = $state(0)
-  const x = (time: number) => MARGIN_PX + (time / trace.until) * (width - 2 * MARGIN_PX)
+  const position = (time: number) => scale?.position(time) ?? time
+  const x = (time: number) => MARGIN_PX + (position(time) / position(until)) * (width - 2 * MARGIN_PX)
   const ticks = $derived.by(() => {
-    const step = 1000 * (TICK_SECONDS.find(seconds => x(1000 * seconds) - x(0) >= MIN_TICK_PX) ?? trace.until / 1000)
-    return Array.from({ length: Math.floor(trace.until / step) + 1 }, (_, i) => i * step)
+    if (scale !== undefined) return []
+    const step = 1000 * (TICK_SECONDS.find(seconds => x(1000 * seconds) - x(0) >= MIN_TICK_PX) ?? until / 1000)
+    return Array.from({ length: Math.floor(until / step) + 1 }, (_, i) => i * step)
   })
 </script>
 
 <div class="track" bind:clientWidth={width}>
   <div class="frame">
     {#if width > 0}
-      {#each partitionsOf(trace.script).filter(({ at: from }) => from < trace.until) as partition, i (i)}
-        {@const span = x(Math.min(partition.until ?? Infinity, trace.until)) - x(partition.at)}
+      {#each partitions.filter(({ at: from }) => from < until) as partition, i (i)}
+        {@const span = x(Math.min(partition.until ?? Infinity, until)) - x(partition.at)}
         <div class="partition" aria-hidden="true" style:left="{x(partition.at)}px" style:width="{span}px">
           {#if span >= MIN_LABELLED_PX}{chainText.timeline.partition}{/if}
         </div>
@@ -64,12 +69,12 @@
   <input
     type="range"
     min="0"
-    max={trace.until}
+    max={position(until)}
     step="any"
-    value={at}
+    value={position(at)}
     aria-label={labText.slider}
     aria-valuetext="{labText.time(at)}: {valueText}"
-    oninput={event => onseek(Math.round(Number(event.currentTarget.value)))}
+    oninput={({ currentTarget: { valueAsNumber } }) => onseek(Math.round(scale?.time(valueAsNumber) ?? valueAsNumber))}
   />
 </div>
 

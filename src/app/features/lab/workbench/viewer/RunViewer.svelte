@@ -1,0 +1,191 @@
+<script lang="ts">
+  import type { RunTrace } from '../../../../../bridge/workbench'
+  import { capital, labText } from '../../../../i18n/lab'
+  import { viewerText as text } from '../../../../i18n/workbenchViewer'
+  import { isDiagramKey } from '../../keyboard'
+  import { startPlaybackLoop } from '../../playback.svelte'
+  import PlaybackControls from '../../PlaybackControls.svelte'
+  import TimeTrack from '../../TimeTrack.svelte'
+  import '../../workspace.css'
+  import FaultPanel from './FaultPanel.svelte'
+  import MessagePanel from './MessagePanel.svelte'
+  import { describeStep } from './narration'
+  import { RunModel } from './runModel'
+  import { RunPlayback } from './runPlayback.svelte'
+  import SpaceTimeDiagram from './SpaceTimeDiagram.svelte'
+  import StateTable from './StateTable.svelte'
+  import StepPanel from './StepPanel.svelte'
+
+  /** Shows one run of a protocol: what went wrong, the diagram, the faults and the current step. */
+  let { trace }: { trace: RunTrace } = $props()
+
+  const run = $derived(new RunModel(trace))
+  const playback = $derived(new RunPlayback(run))
+  const { violation, error, steps, messages } = $derived(trace)
+  const { cause: _cause, ...stepsWithoutCause } = text.steps
+  const description = $derived(describeStep(run, playback.current))
+  let viewer: HTMLElement
+  let details = $state<HTMLElement>()
+  $effect(() => startPlaybackLoop(playback))
+
+  /** The pressed button disappears with its panel, so the focus moves to the panel's place. */
+  function show(step: number, message?: number) {
+    playback.goTo(step, message === undefined ? {} : { message })
+    details?.focus({ preventScroll: true })
+  }
+
+  /** The arrow keys work anywhere outside the editor, and the other keys only inside the viewer. */
+  function handleKey(event: KeyboardEvent) {
+    const target = event.target as Element
+    if (steps.length === 0 || !isDiagramKey(event, true) || target.closest('.scroll-x, [role=tablist]')) return
+    if (!event.key.startsWith('Arrow') && !viewer.contains(target)) return
+    const handler = new Map<string, () => unknown>([
+      ['ArrowLeft', () => playback.step(playback.stepBy, false)],
+      ['ArrowRight', () => playback.step(playback.stepBy, true)],
+      [' ', () => (playback.isPlaying = !playback.isPlaying)],
+      ['Home', () => playback.goTo(0)],
+      ['End', () => playback.goTo(steps.length - 1)],
+      ['+', () => playback.zoom(2)],
+      ['-', () => playback.zoom(0.5)],
+      ['Escape', () => show(playback.current)]
+    ]).get(event.key)
+    if (handler === undefined) return
+    event.preventDefault()
+    handler()
+  }
+</script>
+
+<svelte:window onkeydown={handleKey} />
+
+<section class="viewer stack" aria-label={text.label} tabindex="-1" bind:this={viewer}>
+  <header>
+    <p class="flow small">
+      <b class={violation || error ? 'error' : 'muted'}
+        >{text.verdicts[violation?.kind ?? (error ? 'error' : 'none')]}</b
+      >
+      {#each run.keySteps as step (step)}
+        <button class="link" type="button" onclick={() => playback.goTo(step)}
+          >{text.goTo(capital(run.nameOf(steps[step]!.instance)), labText.time(steps[step]!.at))}</button
+        >
+      {/each}
+    </p>
+    <h2>
+      {violation?.summary ??
+        (error ? text.error(error.message, error.line) : text.clean(steps.length, messages.length))}
+    </h2>
+  </header>
+  {#if trace.isTruncated}<p class="caution small">{text.truncated(steps.length)}</p>{/if}
+  {#if steps.length > 0}
+    <SpaceTimeDiagram {playback} />
+    <div class="tools small">
+      <TimeTrack
+        until={run.axis.time(run.axis.length)}
+        partitions={[]}
+        scale={run.axis}
+        at={steps[playback.current]!.at}
+        valueText={description}
+        onseek={time => playback.seek(time)}
+      >
+        {#snippet children(x)}
+          {@const [from, to] = [playback.left, playback.left + playback.span].map(end => x(run.axis.time(end))) as [
+            number,
+            number
+          ]}
+          <svg aria-hidden="true" width="100%" height="26">
+            <rect class="window" x={from} y="2" width={to - from} height="22" rx="5" />
+            {#each trace.scenario.faults as { at, until }, i (i)}<path d="M{x(at)} 7H{x(until ?? Infinity)}" />{/each}
+            {#each run.decisions as { step }, i (i)}<circle cx={x(steps[step]!.at)} cy="16" r="2.5" />{/each}
+            {#each run.keySteps as step (step)}<circle class="wrong" cx={x(steps[step]!.at)} cy="16" r="5" />{/each}
+          </svg>
+        {/snippet}
+      </TimeTrack>
+      <button class="button icon" type="button" aria-label={text.zoomOut} onclick={() => playback.zoom(0.5)}>−</button>
+      <button class="button icon" type="button" aria-label={text.zoomIn} onclick={() => playback.zoom(2)}>+</button>
+    </div>
+    <PlaybackControls {playback} steps={run.hasCauses ? text.steps : stepsWithoutCause} bind:stepBy={playback.stepBy}>
+      <label class="muted small">
+        {text.field}
+        <select bind:value={playback.field}>
+          <option value={null}>{text.noField}</option>
+          {#each run.fields as field (field)}<option value={field}>{field}</option>{/each}
+        </select>
+      </label>
+    </PlaybackControls>
+    <p class="visually-hidden" role="status">{playback.isPlaying ? '' : description}</p>
+    <div class="panels">
+      <div tabindex="-1" bind:this={details}>
+        {#if playback.chosen.message === undefined}
+          <StepPanel {playback} onmessage={message => show(playback.current, message)} />
+        {:else}
+          <MessagePanel {playback} index={playback.chosen.message} onleave={show} />
+        {/if}
+      </div>
+      <FaultPanel {playback} />
+      <div class="all"><StateTable {playback} /></div>
+    </div>
+  {/if}
+</section>
+
+<style>
+  .viewer {
+    container-type: inline-size;
+    align-content: start;
+    overflow-wrap: anywhere;
+  }
+  [tabindex='-1'] {
+    outline: none;
+  }
+  header h2 {
+    text-wrap: pretty;
+  }
+  .tools {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto auto;
+    align-items: start;
+    gap: var(--gap-1);
+  }
+  .tools > button {
+    font-size: var(--step-1);
+  }
+  svg {
+    display: block;
+  }
+  .window {
+    fill: var(--accent);
+    opacity: 0.14;
+  }
+  path {
+    stroke: var(--warn);
+    stroke-width: 3;
+    stroke-linecap: round;
+  }
+  circle {
+    fill: var(--good);
+  }
+  .wrong {
+    fill: var(--bad);
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-2);
+    white-space: nowrap;
+  }
+  /* The lab hides the step sizes on a phone, where it has no room for them. */
+  .viewer :global(.lab-deck > .by) {
+    display: flex;
+  }
+  .panels {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 19rem), 1fr));
+    align-items: start;
+    gap: var(--gap-2);
+    font-size: 0.875rem;
+  }
+  .panels :global(h2) {
+    font-size: var(--step-0);
+  }
+  .all {
+    grid-column: 1 / -1;
+  }
+</style>

@@ -1,0 +1,178 @@
+<script lang="ts">
+  import { labText } from '../../../../i18n/lab'
+  import { viewerText as text } from '../../../../i18n/workbenchViewer'
+  import Avatar from '../../../../ui/avatars/Avatar.svelte'
+  import { readPalette, watchPalette, type Palette } from '../../diagram/palette'
+  import { drawing } from './canvas'
+  import { AXIS_PX, Geometry, INSET_PX } from './geometry'
+  import { MARKS, typeMark } from './marks'
+  import { paintRun } from './painter'
+  import type { RunPlayback } from './runPlayback.svelte'
+
+  /** The lanes of a run with their legend. A tap selects a step, message or fault, and a drag pans. */
+  let { playback }: { playback: RunPlayback } = $props()
+
+  /** A pointer that moves less than this counts as a tap. */
+  const MIN_DRAG_PX = 6
+  /** The most message types in the legend. A protocol may invent a type for every message. */
+  const MAX_LEGEND_TYPES = 12
+
+  const { run } = $derived(playback)
+  const { instances, messages, steps, scenario, settings } = $derived(run.trace)
+  let width = $state(0)
+  let palette = $state.raw<Palette | null>(null)
+  $effect(() => void (playback.width = Math.max(1, width - 2 * INSET_PX)))
+  const geometry = $derived(new Geometry(run, { left: playback.left, span: playback.span, width: playback.width }))
+  const states = $derived(run.stateAfter(playback.current))
+  const legend = $derived.by(() => {
+    const isUsed: Record<keyof typeof MARKS, boolean> = {
+      timeout: steps.some(({ event }) => event.kind === 'timeout'),
+      decision: run.decisions.some(({ isWrong }) => !isWrong),
+      held: messages.some(message => run.isHeld(message)),
+      lost: messages.some(message => ['lost', 'missed'].includes(run.fateOf(message))),
+      altered: messages.some(({ original }) => original !== null),
+      cutOff: scenario.faults.some(({ kind }) => kind === 'partition'),
+      output: steps.some(({ output }) => output.length > 0)
+    }
+    const marks = (Object.keys(MARKS) as (keyof typeof MARKS)[]).filter(mark => isUsed[mark])
+    return [
+      ...run.types.slice(0, MAX_LEGEND_TYPES).map((name, type) => ({ name, mark: typeMark(type), isType: true })),
+      ...marks.map(mark => ({ name: text.legend[mark], mark: MARKS[mark], isType: false }))
+    ]
+  })
+
+  function trackTheme(element: HTMLElement) {
+    const read = () => (palette = readPalette(element))
+    read()
+    void document.fonts.ready.then(() => element.isConnected && read())
+    return watchPalette(read)
+  }
+
+  let drag: { x: number; hasMoved: boolean } | null = null
+  function press(event: PointerEvent & { currentTarget: HTMLElement }) {
+    if (event.button !== 0) return
+    event.currentTarget.setPointerCapture(event.pointerId)
+    drag = { x: event.clientX, hasMoved: false }
+  }
+  function move({ clientX }: PointerEvent) {
+    if (drag === null || (!drag.hasMoved && Math.abs(clientX - drag.x) < MIN_DRAG_PX)) return
+    playback.pan(drag.x - clientX)
+    drag = { x: clientX, hasMoved: true }
+  }
+  function release({ offsetX: x, offsetY: y }: PointerEvent) {
+    const target = drag?.hasMoved === false ? geometry.targetAt({ x, y }) : null
+    drag = null
+    if (target === null) return
+    if ('step' in target) playback.goTo(target.step)
+    else playback.goTo('fault' in target ? run.stepOfFault(target.fault) : playback.current, target)
+  }
+  function scroll(event: WheelEvent) {
+    if (!event.ctrlKey && Math.abs(event.deltaX) <= Math.abs(event.deltaY)) return
+    event.preventDefault()
+    if (event.ctrlKey) playback.zoom(event.deltaY < 0 ? 1.15 : 1 / 1.15)
+    else playback.pan(event.deltaX)
+  }
+</script>
+
+<figure class="card" {@attach trackTheme}>
+  <div class="names" aria-hidden="true" style:padding-top="{geometry.top}px">
+    {#each run.lanes as instance (instance)}
+      {@const { id, name, isByzantine } = instances[instance]!}
+      <div class={{ byzantine: isByzantine, twin: instance >= settings.nodes }} style:height="{geometry.laneHeight}px">
+        <Avatar publicKey={String(id)} size="28px" eyes={states[instance]!.isDown ? 'crossed' : 'open'} />
+        <b
+          >{name}{#if isByzantine}<small>{instance < settings.nodes ? text.byzantine : text.twin}</small>{/if}</b
+        >
+      </div>
+    {/each}
+  </div>
+  <div
+    class="lanes"
+    role="img"
+    aria-label={text.diagram(instances.length)}
+    bind:clientWidth={width}
+    style:height="{geometry.bottom + AXIS_PX}px"
+    onpointerdown={press}
+    onpointermove={move}
+    onpointerup={release}
+    onpointercancel={() => (drag = null)}
+    onwheel={scroll}
+  >
+    {#if palette !== null && width > 0}
+      <canvas
+        {@attach drawing(width, geometry.bottom + AXIS_PX, context => paintRun(context, geometry, palette!, playback))}
+      ></canvas>
+    {/if}
+  </div>
+  <ul aria-label={labText.legend.label}>
+    {#each palette === null ? [] : legend as { name, mark, isType }, i (i)}
+      <li class={{ type: isType }}>
+        <canvas aria-hidden="true" {@attach drawing(20, 20, context => mark(context, { x: 10, y: 10 }, palette!, 5.5))}
+        ></canvas>{name}
+      </li>
+    {/each}
+    {#if run.types.length > MAX_LEGEND_TYPES}<li>{text.moreTypes(run.types.length - MAX_LEGEND_TYPES)}</li>{/if}
+    {#if run.hasCauses}<li>{text.legend.faint}</li>{/if}
+  </ul>
+</figure>
+
+<style>
+  figure {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    padding: var(--gap-2);
+  }
+  .names > div {
+    display: flex;
+    align-items: center;
+    gap: 0 6px;
+    padding-inline: var(--gap-1);
+    font-size: var(--step-small);
+    line-height: 1.15;
+  }
+  .byzantine {
+    border-radius: var(--radius-small) var(--radius-small) 0 0;
+    background: var(--bad-soft);
+  }
+  .twin {
+    border-radius: 0 0 var(--radius-small) var(--radius-small);
+  }
+  small {
+    display: block;
+    color: var(--bad);
+    font-size: 0.85em;
+  }
+  .lanes {
+    overflow: hidden;
+    cursor: pointer;
+    touch-action: pan-y pinch-zoom;
+    user-select: none;
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    grid-column: 1 / -1;
+    gap: 0 0.8em;
+    color: var(--muted);
+    font-size: 0.75rem;
+    font-weight: 600;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    overflow-wrap: anywhere;
+  }
+  .type {
+    color: var(--text);
+  }
+  @container (max-width: 30rem) {
+    .names > div {
+      flex-direction: column;
+      justify-content: center;
+      padding-inline: 2px;
+      font-size: 0.6875rem;
+      text-align: center;
+    }
+  }
+</style>

@@ -1,0 +1,69 @@
+<script lang="ts">
+  import { viewerText as text } from '../../../../i18n/workbenchViewer'
+  import Avatar from '../../../../ui/avatars/Avatar.svelte'
+  import Panel from '../../Panel.svelte'
+  import type { RunPlayback } from './runPlayback.svelte'
+
+  /** Every instance's disk and state side by side, with the current step's changes marked. */
+  let { playback }: { playback: RunPlayback } = $props()
+
+  const { run, current } = $derived(playback)
+  const step = $derived(run.trace.steps[current]!)
+  const states = $derived(run.stateAfter(current))
+</script>
+
+<Panel title={text.state.title}>
+  {#if run.fields.length === 0}
+    <p class="muted">{text.state.empty}</p>
+  {:else}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="scroll-x" role="group" aria-label={text.state.title} tabindex="0">
+      <table style:min-width="{(run.lanes.length + 1) * 6}rem">
+        <thead>
+          <tr>
+            <th scope="col">{text.state.field}</th>
+            {#each run.lanes as instance (instance)}
+              <th scope="col">
+                <Avatar publicKey={String(run.trace.instances[instance]!.id)} />
+                {run.nameOf(instance)}
+                {#if states[instance]!.isDown}<span class="error below">{text.crashed}</span>{/if}
+              </th>
+            {/each}
+          </tr>
+        </thead>
+        <tbody>
+          {#each run.fields as field (field)}
+            <tr>
+              <th scope="row">{field}</th>
+              {#each run.lanes as instance (instance)}
+                <td class={{ changed: instance === step.instance && field in step.changes }}>
+                  <div class="mono">{states[instance]!.fields.get(field)}</div>
+                </td>
+              {/each}
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </div>
+  {/if}
+</Panel>
+
+<style>
+  table {
+    table-layout: fixed;
+  }
+  th,
+  td {
+    padding: var(--gap-1);
+    vertical-align: top;
+    white-space: normal;
+  }
+  .mono {
+    max-height: 6lh;
+    overflow-y: auto;
+  }
+  .changed {
+    background: var(--accent-soft);
+    font-weight: 700;
+  }
+</style>

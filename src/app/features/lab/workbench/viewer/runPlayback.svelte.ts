@@ -1,0 +1,105 @@
+/** The viewer's position in a run: the current step, the selection and the visible part of the axis. */
+import type { RunModel, StepSize } from './runModel'
+
+/** A run opens whole if that leaves each step at least this width. */
+const MIN_WHOLE_PX = 2.5
+/** The width of a step otherwise. */
+const OPENING_PX = 8
+/** The width of a step at the highest zoom. */
+const MAX_STEP_PX = 40
+/** The view moves when the cursor comes this close to its edge, as a fraction of its width. */
+const EDGE_FRACTION = 0.08
+/** How long playback stays on each step. */
+const STEP_MS = 450
+
+const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
+
+export class RunPlayback {
+  current = $state(0)
+  stepBy = $state<StepSize>('event')
+  chosen = $state.raw<{ message?: number; fault?: number }>({})
+  /** The field whose values label the lanes. */
+  field = $state<string | null>(null)
+  /** The width of the lanes in px. */
+  width = $state(1)
+  #isPlaying = $state(false)
+  #centre = $state(0)
+  #span = $state<number | null>(null)
+  #waitedMs = 0
+
+  constructor(readonly run: RunModel) {
+    const { positions } = run.axis
+    this.current = run.openingStep
+    this.stepBy = run.hasCauses ? 'cause' : 'event'
+    this.field = run.roundField
+    this.#centre = (positions[run.keySteps[0] ?? this.current]! + positions[this.current]!) / 2
+  }
+
+  get isPlaying(): boolean {
+    return this.#isPlaying
+  }
+
+  /** Playing from the end starts again. */
+  set isPlaying(isPlaying: boolean) {
+    if (isPlaying && this.current === this.run.trace.steps.length - 1) this.goTo(0)
+    this.#isPlaying = isPlaying
+  }
+
+  /** The length of the visible part of the axis. At first it includes all the steps that show a failure. */
+  get span(): number {
+    const { axis, keySteps } = this.run
+    const keys = keySteps.map(step => axis.positions[step]!)
+    const failure = (Math.max(...keys) - Math.min(...keys)) / (1 - 2 * EDGE_FRACTION)
+    const opening = axis.length * MIN_WHOLE_PX <= this.width ? Infinity : Math.max(this.width / OPENING_PX, failure)
+    return clamp(this.#span ?? opening, Math.min(axis.length, this.width / MAX_STEP_PX), axis.length)
+  }
+
+  /** The position at which the visible part starts. */
+  get left(): number {
+    return clamp(this.#centre - this.span / 2, 0, this.run.axis.length - this.span)
+  }
+
+  pan(px: number): void {
+    this.#centre = this.left + this.span / 2 + (px / this.width) * this.span
+  }
+
+  /** Zooms around the current step. */
+  zoom(factor: number): void {
+    this.#span = this.span / factor
+    this.#centre = this.run.axis.positions[this.current]!
+  }
+
+  goTo(step: number, chosen: RunPlayback['chosen'] = {}): void {
+    this.current = step
+    this.chosen = chosen
+    this.#isPlaying = false
+    const position = this.run.axis.positions[step]!
+    const reach = this.span * (0.5 - EDGE_FRACTION)
+    const centre = this.left + this.span / 2
+    if (Math.abs(position - centre) > reach) this.#centre = position
+  }
+
+  /** Goes to the last step at or before a time. */
+  seek(time: number): void {
+    this.goTo(
+      Math.max(
+        0,
+        this.run.trace.steps.findLastIndex(({ at }) => at <= time)
+      )
+    )
+  }
+
+  step(by: StepSize, forward: boolean): void {
+    this.goTo(this.run.stepFrom(this.current, by, forward))
+  }
+
+  /** @param ms the real time that has elapsed */
+  advance(ms: number): void {
+    this.#waitedMs += ms
+    if (this.#waitedMs < STEP_MS) return
+    this.#waitedMs = 0
+    const from = this.current
+    this.step(this.stepBy, true)
+    this.#isPlaying = this.current !== from && this.current < this.run.trace.steps.length - 1
+  }
+}
