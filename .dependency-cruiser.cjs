@@ -43,6 +43,8 @@ const AGENT_CONFIG_RULES = '^src/core/(limits|result|text/displayName|encoding/b
 const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
 const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
+/** The protocol workbench and the data that it exchanges. */
+const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench(Scenario)?[.]ts$']
 /** The types that the page and the node share: display data, transaction requests and replies. */
 const BRIDGE_TYPES = [
   '^src/bridge/(views|api|blockVotes|audit|hex|lookups|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|persuasion|contest|standings|transactionFields)[.]ts$'
@@ -166,8 +168,14 @@ module.exports = {
       }
     ),
     ...layer(
+      'workbench',
+      'The workbench is separate from the node. It may import only its bridge files, and the event queue and random numbers of the simulator.',
+      { path: '^src/workbench/' },
+      { to: [...WORKBENCH, '^src/sim/engine/(eventQueue|random)[.]ts$'] }
+    ),
+    ...layer(
       'platform-browser',
-      'Browser adapters may import only the ports, store logic, core types, libp2p, idb, Valibot and the script interpreter.',
+      'Browser adapters may import only the ports, store logic, core types, libp2p, idb, Valibot, the script interpreter and the workbench.',
       { path: '^src/platform/', pathNot: [SERVER_ADAPTERS, '^src/platform/contract/', '/testing/'] },
       {
         to: [
@@ -178,6 +186,7 @@ module.exports = {
           ...CORE_FOR_ADAPTERS,
           ...P2P_LIBRARIES,
           ...SANDBOX_LIBRARIES,
+          ...WORKBENCH,
           ...npm('idb/', 'valibot/')
         ],
         types: ['^src/core/']

@@ -219,3 +219,13 @@ export interface PlantedBug {
   replace: string
   violation: ViolationKind
 }
+
+export type WorkbenchJob =
+  | { type: 'check'; source: string; options: CheckOptions }
+  | { type: 'trace'; source: string; scenario: Scenario }
+
+/** A message from the workbench's worker. After `failed`, the worker is unusable. */
+export type WorkbenchNote =
+  | { type: 'progress'; progress: CheckProgress }
+  | { type: 'done'; result: CheckResult | TraceResult }
+  | { type: 'failed'; error: ProtocolError }

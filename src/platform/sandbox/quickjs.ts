@@ -22,7 +22,7 @@ import type { BoundedMemory } from './boundedMemory'
  */
 export const FUEL = 200
 /** Stack size of a script, enough for a few thousand simple nested calls. */
-const STACK_BYTES = 256 * 1024
+export const STACK_BYTES = 256 * 1024
 /**
  * Maximum length of a script's JSON result, in characters. A result contains the script's saved
  * state, a note and its transfers, and this limit is several times what they need.
@@ -46,6 +46,12 @@ export interface Sandbox {
 }
 
 export async function openSandbox(): Promise<Sandbox> {
+  const { module, memory } = await openQuickJs()
+  return { run: (source, view) => runOnce(module, memory, source, view) }
+}
+
+/** Loads the interpreter. Restoring its memory returns it to this state, with no runtime for scripts. */
+export async function openQuickJs(): Promise<{ module: QuickJSWASMModule; memory: BoundedMemory }> {
   const memory = createBoundedMemory()
   // The cast converts our memory type, which also compiles for the server, to the DOM type.
   const module = await newQuickJSWASMModuleFromVariant(
@@ -56,7 +62,7 @@ export async function openSandbox(): Promise<Sandbox> {
   const holder = module.newContext({ intrinsics: INTRINSICS })
   holder.unwrapResult(holder.evalCode(BALLAST, 'ballast.js')).dispose()
   memory.save()
-  return { run: (source, view) => runOnce(module, memory, source, view) }
+  return { module, memory }
 }
 
 /**
@@ -78,7 +84,7 @@ const OUT_OF_MEMORY = `The script needed more than its ${SCRIPT_MEMORY_BYTES / 1
  * The built-ins available to scripts. `Date` is disabled, because a script receives the time as
  * part of its input. The interpreter needs `Eval` to load a script.
  */
-const INTRINSICS = {
+export const INTRINSICS = {
   BaseObjects: true,
   Date: false,
   Eval: true,

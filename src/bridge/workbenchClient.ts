@@ -1,0 +1,103 @@
+/**
+ * Runs the workbench in a worker. Stopping terminates the worker, which needs no cooperation from
+ * the protocol, and the next call starts a new one.
+ */
+import type {
+  CheckOptions,
+  CheckProgress,
+  CheckResult,
+  ProtocolError,
+  Scenario,
+  TraceResult,
+  WorkbenchJob,
+  WorkbenchNote
+} from './workbench'
+import { failedCheck } from './workbenchScenario'
+
+/**
+ * How many seconds a worker may stay silent, although it reports progress between runs. This stops
+ * built-ins that use no fuel, such as regular expressions. Seconds are counted one by one, so a
+ * device that sleeps loses only one.
+ */
+const MAX_SILENT_SECONDS = 30
+
+export interface WorkbenchWorker {
+  post(job: WorkbenchJob): void
+  onNote(handler: (note: WorkbenchNote) => void): void
+  onError(handler: (message: string) => void): void
+  terminate(): void
+}
+
+export class WorkbenchClient {
+  #worker: WorkbenchWorker | null = null
+  /** Handles the notes for the call in progress. Null ends the call as stopped. */
+  #listener: ((note: WorkbenchNote | null) => void) | null = null
+
+  constructor(readonly spawn: () => WorkbenchWorker) {}
+
+  /** @returns null if the search was stopped, by `stop` or by another call */
+  check(
+    source: string,
+    options: CheckOptions = {},
+    onProgress?: (progress: CheckProgress) => void
+  ): Promise<CheckResult | null> {
+    return this.#request({ type: 'check', source, options }, error => failedCheck(error, options), onProgress)
+  }
+
+  /** @returns null if the run was stopped */
+  trace(source: string, scenario: Scenario): Promise<TraceResult | null> {
+    return this.#request<TraceResult>({ type: 'trace', source, scenario }, error => ({ trace: null, error }))
+  }
+
+  stop(): void {
+    this.#worker?.terminate()
+    this.#worker = null
+    this.#listener?.(null)
+  }
+
+  #request<Result>(
+    job: WorkbenchJob,
+    failure: (error: ProtocolError) => Result,
+    onProgress?: (progress: CheckProgress) => void
+  ): Promise<Result | null> {
+    if (this.#listener !== null) this.stop()
+    return new Promise(resolve => {
+      let silentSeconds = 0
+      const watchdog = setInterval(() => {
+        if (++silentSeconds < MAX_SILENT_SECONDS) return
+        const message = `One run took more than ${MAX_SILENT_SECONDS} s and was stopped. Look for a slow regular expression, huge numbers, or heavy work in every step.`
+        this.#fail('timeout', message)
+      }, 1000)
+      this.#listener = note => {
+        silentSeconds = 0
+        if (note?.type === 'progress') return onProgress?.(note.progress)
+        clearInterval(watchdog)
+        this.#listener = null
+        if (note?.type === 'failed') this.stop()
+        resolve(note && (note.type === 'done' ? (note.result as Result) : failure(note.error)))
+      }
+      try {
+        // The copy through JSON lets callers pass reactive proxies, which cannot be posted.
+        ;(this.#worker ??= this.#start()).post(JSON.parse(JSON.stringify(job)) as WorkbenchJob)
+      } catch (error) {
+        this.#failToStart(error instanceof Error ? error.message : String(error))
+      }
+    })
+  }
+
+  #start(): WorkbenchWorker {
+    const worker = this.spawn()
+    worker.onNote(note => this.#worker === worker && this.#listener?.(note))
+    worker.onError(message => this.#worker === worker && this.#failToStart(message))
+    return worker
+  }
+
+  #failToStart(reason: string): void {
+    this.#fail('unavailable', `The sandbox could not be started (${reason}). Try again.`)
+    this.stop()
+  }
+
+  #fail(code: ProtocolError['code'], message: string): void {
+    this.#listener?.({ type: 'failed', error: { code, message, line: null, step: null } })
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Runs a workbench protocol in QuickJS, under the limits of agent scripts. One runtime serves a
+ * whole search, and its built-ins are frozen so that nothing passes between nodes or between runs.
+ */
+import type { QuickJSHandle } from 'quickjs-emscripten-core'
+import { SCRIPT_MEMORY_BYTES } from '../../agent/script/view'
+import { lineIn, moduleFunctionOf, type Interpreter, type LoadError } from '../../workbench/protocol'
+import { FUEL, INTRINSICS, openQuickJs, STACK_BYTES } from './quickjs'
+
+const OUT_OF_MEMORY: LoadError = {
+  code: 'out-of-memory',
+  message: `The nodes needed more than their ${SCRIPT_MEMORY_BYTES / 1024 / 1024} MiB of memory. Look for a list or a string that keeps growing.`,
+  line: null
+}
+
+/**
+ * Freezes everything that a script can reach without creating it. JSON would silently turn a set or
+ * a map in a message into `{}`, so they refuse instead.
+ */
+const FREEZE_BUILT_INS = `(() => {
+  for (const { name, prototype } of [Set, Map])
+    Object.defineProperty(prototype, 'toJSON', { value() {
+      throw new TypeError('JSON data cannot contain a ' + name + '. Convert it to an array with [...' + name.toLowerCase() + '].')
+    } })
+  const syntaxOnly = [function* () {}, async function () {}, async function* () {}, [].values(), new Map().values(),
+    new Set().values(), ''[Symbol.iterator](), 'a'.matchAll(/a/g), [].values().map?.(x => x)]
+  const reached = new Set([globalThis, ...syntaxOnly])
+  for (const value of reached) {
+    if (Object(value) !== value) continue
+    reached.add(Object.getPrototypeOf(value))
+    for (const key of Reflect.ownKeys(value)) {
+      const found = Object.getOwnPropertyDescriptor(value, key)
+      reached.add(found.value).add(found.get).add(found.set)
+    }
+    Object.freeze(value)
+  }
+})()`
+
+export async function openProtocolSandbox(): Promise<Interpreter> {
+  const { module, memory } = await openQuickJs()
+  return {
+    load(guest, body, exported) {
+      // This discards the previous runtime and all its handles, even if it ran out of memory.
+      memory.restore()
+      const runtime = module.newRuntime()
+      let fuel = 0
+      runtime.setMaxStackSize(STACK_BYTES)
+      runtime.setInterruptHandler(() => ++fuel > FUEL || memory.isExhausted())
+      const context = runtime.newContext({ intrinsics: INTRINSICS })
+      const call = (callee: QuickJSHandle, argument: QuickJSHandle): QuickJSHandle =>
+        context.unwrapResult(context.callFunction(callee, context.undefined, argument))
+
+      /** Describes an error that the guest could not catch. */
+      const failureOf = (error: QuickJSHandle): LoadError => {
+        if (memory.isExhausted()) return OUT_OF_MEMORY
+        const isOutOfFuel = fuel > FUEL
+        fuel = 0
+        const read = (key: string): string => context.getProp(error, key).consume(text => context.getString(text))
+        const line = lineIn(read('stack'))
+        if (isOutOfFuel)
+          return { code: 'endless-loop', message: 'The code did not finish. Look for a loop that never ends.', line }
+        const name = read('name')
+        return { code: name === 'SyntaxError' ? 'syntax' : 'exception', message: `${name}: ${read('message')}.`, line }
+      }
+
+      const connect = call(context.unwrapResult(context.evalCode(guest, 'guest.js')), context.global)
+      context.unwrapResult(context.evalCode(FREEZE_BUILT_INS, 'guest.js'))
+      // Compiling the file alone shows that its brackets match, so it cannot leave the function below.
+      const alone = context.evalCode(body, 'protocol.js', { type: 'global', strict: true, compileOnly: true })
+      const evaluate = alone.error
+        ? alone
+        : context.evalCode(moduleFunctionOf(body, exported), 'protocol.js', { type: 'global' })
+      if (evaluate.error) return failureOf(evaluate.error)
+      const handler = call(connect, evaluate.value)
+
+      return (request, text) => {
+        if (memory.isExhausted()) return OUT_OF_MEMORY
+        fuel = 0
+        const values = [context.newNumber(request), context.newString(text)]
+        const result = context.callFunction(handler, context.undefined, values)
+        if (memory.isExhausted()) return OUT_OF_MEMORY
+        const answer = result.error ? failureOf(result.error) : context.getString(result.value)
+        result.dispose()
+        for (const value of values) value.dispose()
+        return memory.isExhausted() ? OUT_OF_MEMORY : answer
+      }
+    }
+  }
+}

@@ -1,0 +1,8 @@
+/** The worker that runs and attacks the protocols that users write. */
+import { LISTENING } from '../src/bridge/retryingWorker'
+import type { WorkbenchJob } from '../src/bridge/workbench'
+import { serveWorkbench } from '../src/platform/sandbox/serveWorkbench'
+
+const serving = serveWorkbench(note => self.postMessage(note))
+self.addEventListener('message', (event: MessageEvent<WorkbenchJob>) => void serving.then(serve => serve(event.data)))
+self.postMessage(LISTENING)
