@@ -1,9 +1,11 @@
 /**
  * Generates faults while a run is under way. It knows nothing about the protocol, but it can see
  * when a node does something new, such as sending another type of message or deciding. Bugs hide
- * just there, so it times its faults by those moments and not by the clock alone.
+ * just there, so it times its faults by those moments and not by the clock.
  *
- * Each run draws its own mix of faults and rates (swarm testing: Groce and others, ISSTA 2012).
+ * Faults everywhere would only stop a protocol. Each run therefore picks a few kinds of fault and a
+ * few moments for each, and leaves the rest alone (swarm testing: Groce and others, ISSTA 2012).
+ * All chances are in permille.
  */
 import type { Attack, Fault, ProtocolSettings, Scenario, Step } from '../bridge/workbench'
 import { Random } from '../sim/engine/random'
@@ -12,13 +14,20 @@ import { faultsAllowed } from './protocol'
 import type { Nemesis } from './run'
 
 /** The times for which a run may be attacked. Most bugs need little, and short runs are cheaper. */
-const ATTACK_TIMES_MS = [2000, 4000, 6000]
+const ATTACK_TIMES_MS = [1500, 3000, 5000]
+/** The typical lengths of a fault, from less than a usual timeout to several. */
+const FAULT_TIMES_MS = [300, 1000, 3000]
 /** How long after the attack the last held messages may still be released. */
 const LATE_RELEASE_MS = 2000
 /** The most faults that one run gets. More would only slow the shrinking down. */
 const MAX_FAULTS = 60
+/** The chances that a run may give to one kind of fault at one kind of moment. */
+const REACTION_CHANCES = [0, 0, 500, 900]
+/** The moment at which a slot is first decided. Other moments are named after a message type. */
+const DECISION = ''
 
 type NetworkFault = Exclude<Fault, { kind: 'crash' }>
+type Reaction = 'partition' | 'link' | 'hold' | 'alter' | 'restart' | 'crash'
 
 export class RandomNemesis implements Nemesis {
   readonly scenario: Scenario
@@ -26,17 +35,18 @@ export class RandomNemesis implements Nemesis {
   readonly #startsAt: number
   readonly #random: Random
   readonly #instances: number[]
-  /** The chances, in permille, of each reaction in this run. */
-  readonly #rates: Record<'partition' | 'hold' | 'restart' | 'crash' | 'alter' | 'loss' | 'late', number>
-  /** The typical length of a fault in this run. */
-  readonly #scaleMs: number
+  readonly #reactions = new Set<Reaction>()
+  /** The chance of each reaction at each kind of moment, drawn when it is first needed. */
+  readonly #chances = new Map<string, number>()
+  readonly #style: Record<'faultMs' | 'loses' | 'releasesLate' | 'isolates' | 'waits', number>
   /** The last type of message that each instance sent. */
   readonly #lastSent = new Map<number, string>()
-  /** The waves seen so far. A wave is the messages with one type and the same numbers, as in one round. */
+  /** A wave is the messages that share a type and their first number, which is usually a round. */
   readonly #waves = new Set<string>()
   readonly #decidedSlots = new Set<number>()
   #partition: NetworkFault | null = null
-  readonly #holds = new Map<string, NetworkFault[]>()
+  /** The faults on the latest wave of each type. */
+  readonly #waveFaults = new Map<string, NetworkFault[]>()
 
   /** @param firstDecisionAt when the protocol first decides on a good network, so that it cannot outwait the faults */
   constructor(
@@ -46,122 +56,134 @@ export class RandomNemesis implements Nemesis {
     firstDecisionAt: number
   ) {
     const random = (this.#random = new Random(seed))
-    const rate = (attack: Attack, choices: number[]): number => (attacks.includes(attack) ? random.pick(choices) : 0)
-    const network = attacks.includes('delay') ? 'delay' : 'loss'
-    const style = random.pick(['partition', 'hold', 'both'])
-    this.#rates = {
-      partition: style === 'hold' ? 0 : rate(network, [100, 300, 600]),
-      hold: style === 'partition' ? 0 : rate(network, [300, 600, 900]),
-      restart: rate('restart', [0, 0, 50, 200]),
-      crash: rate('crash', attacks.length === 1 ? [100, 200] : [0, 0, 0, 100]),
-      alter: rate('alter', [0, 0, 200, 600]),
-      loss: network === 'loss' ? 1000 : rate('loss', [0, 500, 1000, 1000]),
-      late: random.pick([100, 500, 900])
+    const [delays, loses] = [attacks.includes('delay'), attacks.includes('loss')]
+    const offer = (reaction: Reaction, isAllowed: boolean, chance: number): void => {
+      if (isAllowed && random.chance(chance)) this.#reactions.add(reaction)
     }
-    this.#scaleMs = random.pick([300, 700, 1500])
-    this.#startsAt = random.chance(500) ? Math.max(0, firstDecisionAt - this.#scaleMs) : 0
+    for (let tries = 0; tries < 10 && this.#reactions.size === 0; tries++) {
+      offer('partition', delays || loses, 500)
+      offer('link', delays || loses, 250)
+      offer('hold', delays || loses, settings.model === 'crash' ? 300 : 700)
+      offer('alter', attacks.includes('alter'), 500)
+      offer('restart', attacks.includes('restart'), 400)
+      offer('crash', attacks.includes('crash'), 100)
+    }
+    this.#style = {
+      faultMs: random.pick(FAULT_TIMES_MS),
+      loses: loses ? (delays ? random.pick([0, 500, 1000, 1000]) : 1000) : 0,
+      releasesLate: random.pick([100, 500, 900]),
+      isolates: random.pick(settings.model === 'crash' ? [300, 1000, 1000] : [0, 300, 1000]),
+      waits: random.pick([0, 500])
+    }
+    this.#startsAt = random.chance(300) ? Math.max(0, firstDecisionAt - this.#style.faultMs) : 0
     this.stopsAt = firstDecisionAt + random.pick(ATTACK_TIMES_MS)
+
     const ids = Array.from({ length: settings.nodes }, (_, id) => id)
     const hasTwins = attacks.includes('twins') || attacks.includes('alter')
-    const twins = hasTwins ? this.#sample(ids, faultsAllowed(settings)).sort((a, b) => a - b) : []
+    const twins = hasTwins ? this.#sample(ids, faultsAllowed(settings)) : []
     this.scenario = { seed, twins, faults: [] }
-    this.#instances = [...ids, ...this.scenario.twins].map((_, index) => index)
-    const silent = random.pick(twins.length > 0 ? twins : ids)
-    if (random.chance(3 * this.#rates.crash) && this.#mayCrash(silent))
-      this.scenario.faults.push({ kind: 'crash', node: silent, at: 0, until: null })
+    this.#instances = [...ids, ...twins].map((_, index) => index)
+    if (this.#reactions.has('crash') && random.chance(400)) this.#crash(random.pick(twins.length > 0 ? twins : ids), 0)
   }
 
   observe({ at, instance }: Step, actions: readonly Action[]): void {
-    let isNew = false
     const isActive = at >= this.#startsAt && at < this.stopsAt && this.scenario.faults.length < MAX_FAULTS
     for (const action of actions) {
       if (action[0] === 'decide' && !this.#decidedSlots.has(action[1])) {
         this.#decidedSlots.add(action[1])
-        isNew = true
+        if (isActive) this.#attackNode(DECISION, at, instance)
       }
       if (action[0] !== 'send') continue
-      const message = action[2]
-      isNew ||= this.#lastSent.get(instance) !== message.type
-      this.#lastSent.set(instance, message.type)
-      const wave = `${message.type} ${Object.values(message).find(value => typeof value === 'number')}`
-      if (isActive && !this.#waves.has(wave)) this.#attackWave(at, message.type)
+      const { type } = action[2]
+      const wave = `${type} ${firstNumberIn(action[2])}`
+      if (isActive && this.#lastSent.get(instance) !== type) this.#attackNode(type, at, instance)
+      if (isActive && !this.#waves.has(wave)) this.#attackWave(type, at)
+      this.#lastSent.set(instance, type)
       this.#waves.add(wave)
-      if (isActive && this.#isByzantine(instance) && this.#random.chance(this.#rates.alter))
-        this.#alter(at, instance, message.type)
     }
-    if (isActive && isNew) this.#attackNode(at, instance)
   }
 
-  #attackNode(at: number, instance: number): void {
+  #reacts(reaction: Reaction, moment: string): boolean {
+    if (!this.#reactions.has(reaction)) return false
+    const key = `${reaction} ${moment}`
+    if (!this.#chances.has(key))
+      this.#chances.set(key, this.#random.pick(REACTION_CHANCES.slice(moment === DECISION ? 1 : 0)))
+    return this.#random.chance(this.#chances.get(key)!)
+  }
+
+  #attackNode(moment: string, now: number, instance: number): void {
     const random = this.#random
-    const isOpen = this.#partition !== null && at < this.#partition.until
-    if (random.chance(isOpen ? this.#rates.partition / 2 : this.#rates.partition)) this.#repartition(at, instance)
     const node = this.#idOf(instance)
-    if (random.chance(this.#rates.restart)) {
-      const downMs = random.chance(500) ? random.between(1, 20) : random.between(1, this.#scaleMs)
-      this.scenario.faults.push({ kind: 'crash', node, at: at + 1, until: at + 1 + downMs })
-    } else if (random.chance(this.#rates.crash) && this.#mayCrash(node)) {
-      this.scenario.faults.push({ kind: 'crash', node, at: at + 1, until: null })
-      // Its last broadcast may reach only some nodes. A Byzantine model loses no message.
-      if (random.chance(700) && (this.attacks.includes('loss') || this.attacks.includes('delay'))) {
-        const to = random.chance(500) ? this.#instances : this.#subset()
-        this.#add({ kind: 'hold', type: null, from: [instance], to, ...this.#period(at, at + 1) })
-      }
+    // Waiting a moment lets the node's latest messages out first.
+    const at = random.chance(this.#style.waits) ? now + 1 : now
+    if (this.#reacts('partition', moment)) {
+      if (this.#partition !== null) this.#partition.until = Math.min(this.#partition.until, at)
+      this.#partition = this.#add({ kind: 'partition', side: this.#sideFor(instance), ...this.#period(at) })
+    }
+    if (this.#reacts('link', moment) && random.chance(500)) {
+      const to = [random.pick(this.#instances)]
+      this.#add({ kind: 'hold', type: null, from: [instance], to, ...this.#period(at) })
+    }
+    if (this.#reacts('restart', moment)) {
+      const downMs = random.between(1, random.chance(700) ? 10 : this.#style.faultMs)
+      this.scenario.faults.push({ kind: 'crash', node, at: now + 1, until: now + 1 + downMs })
+    }
+    // The last broadcast of a node that crashes may reach only some of the others.
+    if (this.#reacts('crash', moment) && this.#crash(node, now + 1) && this.#canHold && random.chance(700)) {
+      const to = random.chance(500) ? this.#instances : this.#subset()
+      this.#add({ kind: 'hold', type: null, from: [instance], to, ...this.#period(now), until: now + 1 })
     }
   }
 
-  /** Replaces the partition, most often by one that cuts off the node that has just acted. */
-  #repartition(now: number, actor: number): void {
+  /** Ends the faults on a type of message when its next wave begins, and may start others. */
+  #attackWave(type: string, at: number): void {
     const random = this.#random
-    // Starting a moment later lets the node's latest messages out first.
-    const at = random.chance(600) ? now : now + 1
-    if (this.#partition !== null) this.#partition.until = Math.min(this.#partition.until, at)
+    for (const fault of this.#waveFaults.get(type) ?? []) fault.until = Math.min(fault.until, at)
+    const faults: NetworkFault[] = []
+    const goesOn = (reaction: Reaction, count: number): boolean =>
+      count < 2 && this.#reacts(reaction, type) && (count === 0 || random.chance(400))
+    for (let count = 0; goesOn('hold', count); count++) {
+      const from = random.chance(600) ? this.#instances : this.#subset()
+      const spared = random.pick(this.#instances)
+      const to = random.chance(400) ? this.#instances.filter(each => each !== spared) : this.#subset()
+      faults.push(this.#add({ kind: 'hold', type, from, to, ...this.#period(at) }))
+    }
+    const from = this.#instances.filter(this.#isByzantine)
+    for (let count = 0; from.length > 0 && goesOn('alter', count); count++) {
+      const to = (random.chance(700) ? this.#instances : this.#subset()).filter(each => !from.includes(each))
+      const variant = random.below(1_000_000)
+      faults.push(this.#add({ kind: 'alter', type, from, to, at, until: this.#period(at).until, variant }))
+    }
+    this.#waveFaults.set(type, faults)
+  }
+
+  /** Cuts off the instance that has just acted, or a random group. Twins usually end up apart. */
+  #sideFor(actor: number): number[] {
+    const random = this.#random
+    if (random.chance(this.#style.isolates)) return [actor]
     const { twins } = this.scenario
-    const { nodes } = this.settings
-    let side = random.chance(twins.length > 0 ? 200 : 600) ? [actor] : this.#subset()
-    if (twins.length > 0 && random.chance(700))
-      side = [
-        ...side.filter(each => !this.#isByzantine(each)),
-        ...twins.map((id, index) => (random.chance(500) ? id : nodes + index))
-      ].sort((a, b) => a - b)
-    this.#partition = this.#add({ kind: 'partition', side, ...this.#period(at) })
+    if (twins.length === 0 || random.chance(300)) return this.#subset()
+    const halves = twins.map((id, index) => (random.chance(500) ? id : this.settings.nodes + index))
+    return [...this.#subset().filter(each => !this.#isByzantine(each)), ...halves].sort((a, b) => a - b)
   }
 
-  /** Ends the holds on a type of message when its next wave begins, and may start others. */
-  #attackWave(at: number, type: string): void {
+  #period(at: number): { at: number; until: number; releaseAt: number | null } {
     const random = this.#random
-    for (const hold of this.#holds.get(type) ?? []) hold.until = Math.min(hold.until, at)
-    const holds: NetworkFault[] = []
-    while (holds.length < 2 && random.chance(this.#rates.hold >> holds.length)) {
-      const from = random.chance(400) ? this.#instances : this.#subset()
-      holds.push(this.#add({ kind: 'hold', type, from, to: this.#subset(), ...this.#period(at) }))
-    }
-    this.#holds.set(type, holds)
-  }
-
-  #alter(at: number, instance: number, type: string): void {
-    const receivers = this.#random.chance(500) ? this.#instances : this.#subset()
-    const to = receivers.filter(each => !this.#isByzantine(each))
-    const variant = this.#random.below(1_000_000)
-    if (to.length > 0) this.#add({ kind: 'alter', type, from: [instance], to, at, until: at + 1, variant })
-  }
-
-  #period(
-    at: number,
-    until = at + this.#random.between(this.#scaleMs >> 2, 2 * this.#scaleMs)
-  ): { at: number; until: number; releaseAt: number | null } {
-    const random = this.#random
-    const end = Math.max(at + 1, Math.min(until, this.stopsAt))
-    if (random.chance(this.#rates.loss)) return { at, until: end, releaseAt: null }
+    const { faultMs, loses, releasesLate } = this.#style
+    const until = Math.max(at + 1, Math.min(at + random.between(faultMs >> 2, 2 * faultMs), this.stopsAt))
+    if (random.chance(loses)) return { at, until, releaseAt: null }
     const latest = this.stopsAt + LATE_RELEASE_MS
-    return { at, until: end, releaseAt: random.chance(this.#rates.late) ? random.between(end, latest) : end }
+    return { at, until, releaseAt: random.chance(releasesLate) ? random.between(until, latest) : until }
   }
 
-  /** Byzantine nodes use up the model's allowance of faulty nodes, so only they can crash then. */
-  #mayCrash(node: number): boolean {
+  /** Crashes a node permanently, unless that would make more than `f` nodes faulty. */
+  #crash(node: number, at: number): boolean {
     const { twins, faults } = this.scenario
     const crashed = faults.flatMap(fault => (fault.kind === 'crash' && fault.until === null ? [fault.node] : []))
-    return !crashed.includes(node) && new Set([...twins, ...crashed, node]).size <= faultsAllowed(this.settings)
+    if (crashed.includes(node) || new Set([...twins, ...crashed, node]).size > faultsAllowed(this.settings))
+      return false
+    faults.push({ kind: 'crash', node, at, until: null })
+    return true
   }
 
   #add(fault: NetworkFault): NetworkFault {
@@ -169,17 +191,32 @@ export class RandomNemesis implements Nemesis {
     return fault
   }
 
+  get #canHold(): boolean {
+    return this.attacks.includes('delay') || this.attacks.includes('loss')
+  }
+
   #idOf = (instance: number): number => this.scenario.twins[instance - this.settings.nodes] ?? instance
   #isByzantine = (instance: number): boolean => this.scenario.twins.includes(this.#idOf(instance))
 
   /** Returns some instances, but not all. */
   #subset(): number[] {
-    const all = this.#instances
-    return this.#sample(all, this.#random.between(1, Math.max(1, all.length - 1))).sort((a, b) => a - b)
+    return this.#sample(this.#instances, this.#random.between(1, Math.max(1, this.#instances.length - 1)))
   }
 
   #sample(items: number[], count: number): number[] {
     const rest = [...items]
-    return Array.from({ length: count }, () => rest.splice(this.#random.below(rest.length), 1)[0]!)
+    const chosen = Array.from({ length: count }, () => rest.splice(this.#random.below(rest.length), 1)[0]!)
+    return chosen.sort((a, b) => a - b)
   }
+}
+
+/** Prefers a number near the top of the message. The signer of signed data is not a round. */
+function firstNumberIn(message: object): number | null {
+  const holders = [message]
+  for (const holder of holders)
+    for (const [name, value] of Object.entries(holder) as [string, unknown][]) {
+      if (typeof value === 'number' && name !== 'signer') return value
+      if (typeof value === 'object' && value !== null) holders.push(value)
+    }
+  return null
 }
