@@ -32,6 +32,26 @@ describe('the installed package', () => {
     }
   })
 
+  it('checks a protocol with its command, and with its library from both module formats', async () => {
+    const installed = await install('npm pack')
+    try {
+      await copyFile(
+        new URL('../public/protocols/exercises/leader.js', import.meta.url),
+        path(installed.folder, 'p.js')
+      )
+      const { code, output } = await installed.command('check', 'p.js', '--json')
+      expect([code, JSON.parse(output)]).toMatchObject([1, { violation: 'agreement', runs: 1, seed: 1, faults: [] }])
+      const use = "checkProtocol(fs.readFileSync('p.js', 'utf8')).then(result => console.log(JSON.stringify(result)))"
+      for (const [type, load] of Object.entries({
+        module: "import { checkProtocol } from 'quorumble'",
+        commonjs: "const { checkProtocol } = require('quorumble')"
+      }))
+        expect(await installed.node(`--input-type=${type}`, '-e', `${load}; ${use}`)).toEqual({ code: 0, output })
+    } finally {
+      await installed.remove()
+    }
+  })
+
   it.each(sources)(
     'serves a room that finalises blocks and survives a restart, when installed via %s',
     async source => {

@@ -8,7 +8,7 @@ const TSC = fileURLToPath(new URL('../../node_modules/typescript/bin/tsc', impor
 
 /** Each expected error shows that a type has not silently become `any`. */
 const PROGRAM = `
-import { newKey, signTransaction, startNode, startTestnet } from 'quorumble'
+import { checkProtocol, newKey, signTransaction, startNode, startTestnet } from 'quorumble'
 import type { Status, TransactionIntent, TransactionStatus } from 'quorumble'
 
 const node = await startNode({ join: 'http://127.0.0.1:8080' })
@@ -40,11 +40,18 @@ const net = await startTestnet({ nodes: 4 })
 // @ts-expect-error the number of nodes is a number
 await startTestnet({ nodes: 'four' })
 await net.stop()
+
+const { violation, faults } = await checkProtocol('', { runs: 10, attacks: ['delay'], onProgress: ({ runs }) => runs })
+if (violation === 'agreement') faults.map(fault => fault.description.length)
+// @ts-expect-error there is no such attack
+await checkProtocol('', { attacks: ['flood'] })
 `
 
 const COMMONJS_PROGRAM = `
-import { startTestnet } from 'quorumble'
-import type { Testnet } from 'quorumble'
+import { checkProtocol, startTestnet } from 'quorumble'
+import type { CheckResult, Testnet } from 'quorumble'
+
+export const grade = (source: string): Promise<CheckResult> => checkProtocol(source, { exercise: 'lock' })
 
 export async function pay(to: string): Promise<string> {
   const net: Testnet = await startTestnet()

@@ -21,7 +21,8 @@ const ENTRIES = {
   agentEntry: 'server/threads/agentService.ts',
   computeEntry: 'server/threads/computeService.ts',
   plotEntry: 'server/threads/plotService.ts',
-  studentEntry: 'server/threads/studentService.ts'
+  studentEntry: 'server/threads/studentService.ts',
+  workbenchEntry: 'server/threads/workbenchService.ts'
 }
 
 /** The globals that fake timers replace. The programs use the real ones from `realTime.ts` instead. */

@@ -1,9 +1,11 @@
 // @ts-check
 /**
  * `npm start` installs missing packages, rebuilds the page if it is stale, and runs the server in
- * the foreground. `npm start -- testnet` runs a local testnet instead.
+ * the foreground. `npm start -- testnet` runs a local testnet instead, and `npm start -- check`
+ * checks a protocol.
  */
 import { spawn } from 'node:child_process'
+import { join } from 'node:path'
 import { onNpmExit } from './npmExit.mjs'
 import { ensurePageBuilt } from './buildPage.mjs'
 import { ensureInstalled } from './setup.mjs'
@@ -14,12 +16,14 @@ await ensureInstalled()
 
 const args = process.argv.slice(2)
 const onlyPrintsInfo = ['--help', '-h', '--version', '--teacher-url'].some(flag => args.includes(flag))
-if (!onlyPrintsInfo) ensurePageBuilt('npm start')
+const isCheck = args[0] === 'check'
+if (!onlyPrintsInfo && !isCheck) ensurePageBuilt('npm start')
 
-const entryPoint = args[0] === 'testnet' ? 'server/cli/command.ts' : 'server/main.ts'
+const entryPoint = join(root, isCheck || args[0] === 'testnet' ? 'server/cli/command.ts' : 'server/main.ts')
 // The server shuts down when the IPC channel closes, so also if this process is killed.
-const server = spawn(process.execPath, ['--import', 'tsx', entryPoint, ...args], {
-  cwd: root,
+const server = spawn(process.execPath, ['--import', import.meta.resolve('tsx'), entryPoint, ...args], {
+  // The paths of protocols are relative to the folder in which the user ran npm.
+  cwd: isCheck ? process.env.INIT_CWD : root,
   stdio: ['inherit', 'inherit', 'inherit', 'ipc']
 })
 surviveClosedTerminal()

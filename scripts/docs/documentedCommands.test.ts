@@ -96,6 +96,7 @@ interface Expectation {
   longRunning?: true
   /** Options that are added to save time. */
   shortenedBy?: string
+  exitCode?: number
   expectedOutput: RegExp
 }
 
@@ -113,6 +114,16 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
   'npx quorumble testnet --nodes 4': { longRunning: true, expectedOutput: /The testnet is running at/ },
   'npx quorumble testnet --port 0 --json': { longRunning: true, expectedOutput: /^\{"url":"http:.+\}\n$/ },
   'node --test partition.test.mjs': { expectedOutput: /pass 1\n. fail 0/ },
+  'quorumble check protocol.js --attacks delay,loss,restart': {
+    shortenedBy: '--runs 50',
+    expectedOutput: /No violation in 50 runs/
+  },
+  'quorumble check protocol.js --save counterexample.js': { exitCode: 1, expectedOutput: /Saved counterexample.js/ },
+  'quorumble check submissions --exercise leader --out grades.csv': {
+    shortenedBy: '--runs 50',
+    expectedOutput: /1 without a violation.* The table is in grades.csv/
+  },
+  'node grade.mjs': { expectedOutput: /^No violation in 500 runs/ },
   'quorumble page site --room https://class.example': { expectedOutput: /join the room at https:..class.example/ },
   'quorumble page site': { expectedOutput: /The page is in site/ },
   'npm run sim -- --replay run.jsonl': { expectedOutput: /the log is the same/ },
@@ -179,7 +190,10 @@ describe('JavaScript examples in the documentation', () => {
   it('appear only in documents whose examples are run by a test (e2e/console.spec.ts runs those in docs/CONSOLE.md)', () => {
     expect(
       scripts.filter(
-        ({ page }) => !['docs/CONSOLE.md', 'docs/AGENTS.md', 'docs/TESTNET.md', 'CONTRIBUTING.md'].includes(page)
+        ({ page }) =>
+          !['docs/CONSOLE.md', 'docs/AGENTS.md', 'docs/TESTNET.md', 'docs/WORKBENCH.md', 'CONTRIBUTING.md'].includes(
+            page
+          )
       )
     ).toEqual([])
   })
@@ -232,12 +246,12 @@ describe('a user who copies commands from the documentation', () => {
 
   async function runAndCheck(
     command: string,
-    { longRunning, shortenedBy, expectedOutput }: Expectation
+    { longRunning, shortenedBy, exitCode = 0, expectedOutput }: Expectation
   ): Promise<void> {
     const port = /--port| testnet/.test(command) ? `--port ${await findFreePort()}` : ''
     const running = start(command, shortenedBy ?? port)
     if (longRunning) await running.until(expectedOutput)
-    expect(await (longRunning ? running.stop() : running.exited), running.output()).toBe(0)
+    expect(await (longRunning ? running.stop() : running.exited), running.output()).toBe(exitCode)
     expect(running.output()).toMatch(expectedOutput)
   }
 
@@ -252,6 +266,11 @@ describe('a user who copies commands from the documentation', () => {
       'sign.mjs': 'docs/examples/sign.mjs'
     }))
       copyFileSync(join(root, source), join(folder, name))
+    const [protocol, grader, ...others] = scripts.filter(({ page }) => page === 'docs/WORKBENCH.md')
+    expect(others).toEqual([])
+    mkdirSync(join(folder, 'submissions'))
+    for (const name of ['protocol.js', 'submissions/ada.js']) writeFileSync(join(folder, name), protocol!.text)
+    writeFileSync(join(folder, 'grade.mjs'), grader!.text)
     const library = join(folder, 'node_modules', 'quorumble')
     mkdirSync(library, { recursive: true })
     writeFileSync(join(library, 'index.mjs'), `export * from ${JSON.stringify(await programFile('library'))}`)

@@ -126,6 +126,15 @@ const SECTIONS: readonly Section[] = [
       'src/app/features/lab/customRules/rulesDraft.svelte.ts MAX_DRAFTS',
       'src/bridge/longestChain.ts MIN_CHAIN_PACE_MS MAX_HASH_POWER MAX_CHAIN_INTERVALS'
     ]
+  },
+  {
+    heading: 'Protocol workbench',
+    limits: [
+      'src/bridge/workbench.ts WORKBENCH_LIMITS.sourceLength WORKBENCH_LIMITS.nodes WORKBENCH_LIMITS.runs WORKBENCH_LIMITS.terminationMs',
+      'src/bridge/workbench.ts WORKBENCH_LIMITS.steps WORKBENCH_LIMITS.actionsPerStep WORKBENCH_LIMITS.messageLength',
+      'server/library/protocolOptions.ts CHECK_SECONDS',
+      'server/cli/submissions.ts MAX_FILE_BYTES MAX_FOLDER_DEPTH'
+    ]
   }
 ]
 

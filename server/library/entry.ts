@@ -14,5 +14,5 @@ const outside = runInThisContext('({ process, Object })') as Pick<typeof globalT
 const load = outside.process.getBuiltinModule('node:module').createRequire(import.meta.url)
 const library = load('./libraryMain.mjs') as typeof Library
 
-export const { startNode, startTestnet, signTransaction, newKey } =
+export const { startNode, startTestnet, signTransaction, newKey, checkProtocol } =
   outside.Object === Object ? library : (copyIntoSandbox(library) as typeof Library)

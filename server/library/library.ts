@@ -1,6 +1,6 @@
 /**
  * The public library (`import { startNode } from 'quorumble'`), with which a Node.js script can
- * join a room as a peer or run a testnet.
+ * join a room as a peer, run a testnet or check a protocol.
  */
 import type { ScriptMessage } from '../../src/agent/script/message'
 import type { Result, TransactionIntent } from '../../src/bridge/api'
@@ -8,9 +8,11 @@ import type { AgentAccount, DropReason, TransactionStatus } from '../../src/brid
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { TransactionFields } from '../../src/bridge/transactionFields'
 import type { BlockDetail, Status, TransactionView, Update } from '../../src/bridge/views'
+import type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '../../src/bridge/workbench'
 import type { Testnet, TestnetOptions } from '../testnet/types'
 import { expandHome } from '../../src/platform/server/homePath'
 import { StartError } from '../cli/startError'
+import type { ProtocolOptions } from './protocolOptions'
 import type { RunningNode } from './runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
 import { domObstacle, fakeTimersObstacle } from './testEnvironment'
@@ -18,11 +20,17 @@ import { unknownOption } from './unknownOption'
 
 export type {
   AgentAccount,
+  Attack,
   BlockDetail,
+  CheckProgress,
+  CheckResult,
   DropReason,
+  Fault,
   Newcomer,
+  ProtocolOptions,
   Result,
   RunningNode,
+  Scenario,
   ScriptMessage,
   SpaceView,
   SpaceCommand,
@@ -120,4 +128,13 @@ export async function signTransaction(unsigned: Unsigned): Promise<Result<string
  */
 export async function newKey(newcomer: Newcomer): Promise<Result<string>> {
   return (await import('./signTransaction')).newKey(newcomer)
+}
+
+/**
+ * Searches for faults that break a consensus protocol, as `quorumble check` does. A protocol has
+ * passed only if both `violation` and `error` are null. Rejects if an option is unknown or invalid.
+ * @param source the text of a protocol file, which runs in a sandbox
+ */
+export async function checkProtocol(source: string, options: ProtocolOptions = {}): Promise<CheckResult> {
+  return (await import('./checkProtocol')).checkProtocol(source, options)
 }

@@ -115,7 +115,7 @@ export function replayCommand(paths: readonly string[], { firstSeed, seeds, bloc
 }
 
 /** Double quotes work in every shell, including those of Windows, but do not stop expansions. */
-function shellArgument(path: string): string {
+export function shellArgument(path: string): string {
   const text = path.startsWith('-') ? `./${path}` : path
   if (/^[\p{L}\p{N}_./:-]+$/u.test(text)) return text
   return /["$`!]|\\(?:\\|$)/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`

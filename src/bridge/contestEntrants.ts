@@ -41,7 +41,8 @@ export async function readEntrants(files: readonly AgentFile[]): Promise<Entrant
 /** Compares code units, so that the order is the same in every locale. */
 export const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-function sharedFolder([first = '', ...others]: readonly string[]): string {
+/** Returns the folder that contains all of the paths, with its trailing slash, or an empty string. */
+export function sharedFolder([first = '', ...others]: readonly string[]): string {
   let folder = first.slice(0, first.lastIndexOf('/') + 1)
   while (!others.every(path => path.startsWith(folder))) folder = folder.replace(/[^/]*\/$/, '')
   return folder

@@ -20,8 +20,11 @@ const NOT_KEPT_AS_TEXT = [
  * apostrophe. Numbers are written as numbers.
  */
 export function toCsv(rows: readonly (readonly CsvCell[])[]): string {
-  return BYTE_ORDER_MARK + rows.map(row => `${row.map(formatCell).join(',')}\r\n`).join('')
+  return BYTE_ORDER_MARK + rows.map(toCsvLine).join('')
 }
+
+/** Formats a further row for a table that `toCsv` began. */
+export const toCsvLine = (row: readonly CsvCell[]): string => `${row.map(formatCell).join(',')}\r\n`
 
 function formatCell(cell: CsvCell): string {
   if (typeof cell !== 'string') return cell === null ? '' : String(cell)

@@ -5,7 +5,7 @@
 /* oxlint-disable no-console -- This file is the commands’ output. */
 
 /** Line breaks and tabs become a space, direction controls are dropped, other controls are escaped. */
-const asOneLine = (text: string): string =>
+export const asOneLine = (text: string): string =>
   text
     .replaceAll(/[\t\n\v\f\r\u0085\p{Zl}\p{Zp}]+/gu, ' ')
     .replaceAll(/\p{Bidi_Control}/gu, '')

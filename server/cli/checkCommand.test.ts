@@ -1,0 +1,265 @@
+import { execFileSync } from 'node:child_process'
+import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { parseProtocolFile } from '../../src/bridge/protocolFile'
+import type { CheckResult } from '../../src/bridge/workbench'
+import { checkProtocol } from '../library/library'
+import { runCheckCommand } from './checkCommand'
+import { findSubmissions, readSubmission } from './submissions'
+
+const manual = await readFile(new URL('../../docs/WORKBENCH.md', import.meta.url), 'utf8')
+/** The manual's example. It survives restarts, and its forgetful version does not. */
+const SOUND = /^```js\n([^]*?)^```$/m.exec(manual)![1]!
+const FORGETFUL = SOUND.replaceAll('node.disk', 'node.state')
+const RESTARTS = ['--attacks', 'restart', '--runs', '200']
+const startingWith = (code: string): string => SOUND.replace('start(node) {', `start(node) { ${code};`)
+const CONTROLS = /(?![\r\n])[\p{Cc}\p{Bidi_Control}]/u
+
+async function folderWith(files: Record<string, string | Uint8Array>): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorumble-check-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  for (const [name, contents] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, name)), { recursive: true })
+    await writeFile(join(folder, name), contents)
+  }
+  return folder
+}
+const fileWith = async (contents: string | Uint8Array): Promise<string> =>
+  join(await folderWith({ 'protocol.js': contents }), 'protocol.js')
+
+async function check(...args: string[]) {
+  const printed = { out: '', err: '' }
+  const spies = [
+    vi.spyOn(console, 'log').mockImplementation(line => (printed.out += `${line}\n`)),
+    vi.spyOn(console, 'error').mockImplementation(line => (printed.err += `${line}\n`)),
+    vi.spyOn(process.stdout, 'write').mockImplementation(text => Boolean((printed.out += String(text))))
+  ]
+  const code = await runCheckCommand(args).finally(() => spies.forEach(spy => spy.mockRestore()))
+  return { code, ...printed }
+}
+
+describe('the options of quorumble check', () => {
+  it.each([
+    ['', 'Name a protocol file or a folder.'],
+    ['p.js --runs 0', '--runs is 0. Give a whole number from 1 to 1000000.'],
+    ['p.js --runs 1e3', "--runs is '1e3'"],
+    ['p.js --seed 4294967296', '--seed is 4294967296'],
+    ['p.js --time-limit 0.5', "--time-limit is '0.5'"],
+    ['p.js --attacks delay,flood', 'one or more of delay, loss, crash, restart, twins, alter'],
+    ['p.js --exercise lok', 'Did you mean lock?'],
+    ['p.js --require nodes=11', 'nodes to at most 10'],
+    ['p.js --rnus 5', 'Did you mean --runs?'],
+    ['p.js --json --csv', 'either --json or --csv'],
+    ['a.js b.js --save c.js', '--save applies to one protocol'],
+    ['--out a.js b.js', 'ends in .csv'],
+    ['p.js --out no/such/folder.csv', 'cannot be written (ENOENT)']
+  ])('refuse "%s" with a code that does not mean a violation', async (args, message) => {
+    expect(await check(...args.split(' ').filter(Boolean))).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringContaining(message)
+    })
+  })
+
+  it('are all in the manual', async () => {
+    const { code, out } = await check('--help')
+    const flags = out.match(/(?<=^ {2})--(?!help)[\w-]+/gm)!
+    expect([code, flags.length]).toEqual([0, 10])
+    expect(flags.filter(flag => !manual.includes(flag))).toEqual([])
+  })
+})
+
+describe('submissions', () => {
+  it('are found in the folder of each student, once, and without clutter', async () => {
+    const folder = await folderWith({
+      '__MACOSX/export/Ada_1_file/raft.js': '',
+      'export/Ada_1_file/raft.js': '',
+      'export/Ada_1_file/._raft.js': '',
+      'export/Ada_1_file/report.pdf': '',
+      'export/Bo_2_file/project/src/RAFT.JS.txt': '',
+      'export/Bo_2_file/project/node_modules/a/index.js': '',
+      'export/Cy_3_file/raft.zip': '',
+      'export/di.mjs': '',
+      'export/ed.pdf': '',
+      'export/.git/hook.js': ''
+    })
+    const ignored: string[] = []
+    const found = await findSubmissions([folder, join(folder, 'export/di.mjs')], path => ignored.push(path))
+    expect(found.map(({ student }) => student)).toEqual(['Ada_1_file', 'Bo_2_file', 'Cy_3_file', 'di'])
+    expect(await readSubmission(found[2]!.path)).toContain('has no .js file')
+    expect(ignored).toEqual([join(folder, 'export/ed.pdf')])
+    expect(await check(join(folder, 'export/Cy_3_file'))).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('has no .js files')
+    })
+  })
+
+  const text = `// Zoë\n${SOUND}`
+  it.each(
+    Object.entries({
+      CRLF: Buffer.from(text.replaceAll('\n', '\r\n')),
+      'a byte order mark': Buffer.from(`\ufeff${text}`),
+      'UTF-16LE': Buffer.from(`\ufeff${text}`, 'utf16le'),
+      'UTF-16BE without a mark': Buffer.from(text, 'utf16le').swap16(),
+      'a legacy code page': Buffer.from(text, 'latin1')
+    })
+  )('can be saved with %s', async (_, bytes) => {
+    expect(await readSubmission(await fileWith(bytes))).toMatchObject({ source: text })
+  })
+
+  it.skipIf(process.platform === 'win32')('are not read from a pipe or a broken link', async () => {
+    const folder = await folderWith({})
+    execFileSync('mkfifo', [join(folder, 'pipe.js')])
+    await symlink('gone', join(folder, 'link.js'))
+    const { code, out } = await check(folder)
+    expect(code).toBe(2)
+    expect(out).toMatch(/\n"link",.*cannot be read \(ENOENT\).*\r\n"pipe",.*not a regular file/)
+  })
+
+  it('that are missing still get a line of JSON', async () => {
+    const { code, out } = await check('no-such-protocol.js', '--json', '--seed', '0')
+    expect([code, JSON.parse(out)]).toMatchObject([
+      2,
+      { violation: null, error: { code: 'invalid' }, runs: 0, seed: 0 }
+    ])
+  })
+})
+
+describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
+  it('exits with 0 if it finds no violation', async () => {
+    expect(await check(await fileWith(SOUND), ...RESTARTS)).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('No violation in 200 runs.')
+    })
+  })
+
+  it('explains a violation, and prints a command that repeats it', async () => {
+    const { code, out } = await check(await fileWith(FORGETFUL), '--attacks', 'restart')
+    expect(code).toBe(1)
+    expect(out).toMatch(
+      /agreement is violated\. Node \d decided[^]*Faults:\n.*node 0 crashes[^]*node 0 restarts[^]*decides "a2"/
+    )
+    const replay = /^Replay: quorumble check (.*)$/m.exec(out)![1]!
+    expect((await check(...replay.replaceAll('"', '').split(' '))).out).toBe(out)
+  })
+
+  it('prints the result of the library as JSON, and saves a counterexample that it replays first', async () => {
+    const path = await fileWith(FORGETFUL)
+    const saved = join(dirname(path), 'saved.js')
+    const { code, out } = await check(path, ...RESTARTS, '--seed', '5', '--json', '--save', saved)
+    const result = JSON.parse(out) as CheckResult
+    expect([code, result]).toMatchObject([1, { violation: 'agreement', seed: 5, faults: [{ kind: 'crash' }] }])
+    expect(await checkProtocol(FORGETFUL, { attacks: ['restart'], runs: 200, seed: 5 })).toEqual(result)
+
+    const text = await readFile(saved, 'utf8')
+    expect(parseProtocolFile(text)).toMatchObject({ source: FORGETFUL, scenario: result.scenario })
+    expect(await check(saved, '--runs', '1', '--save', path)).toMatchObject({
+      out: expect.stringContaining('in the file still fails'),
+      err: expect.stringContaining('is not a saved counterexample')
+    })
+    expect(await readFile(path, 'utf8')).toBe(FORGETFUL)
+    await writeFile(saved, text.replaceAll('node.state', 'node.disk'))
+    expect(await check(saved, ...RESTARTS)).toMatchObject({ code: 0, out: expect.stringContaining('no longer fails') })
+  })
+
+  it('takes the settings, attacks and runs of an exercise, or required settings', async () => {
+    const path = await fileWith(SOUND)
+    expect(JSON.parse((await check(path, '--exercise', 'leader', '--json')).out)).toMatchObject({
+      violation: null,
+      attacks: ['delay'],
+      runs: 500
+    })
+    for (const args of [
+      ['--exercise', 'lock'],
+      ['--require', 'nodes=3,model=byzantine']
+    ])
+      expect(await check(path, ...args)).toMatchObject({
+        code: 2,
+        out: expect.stringContaining("needs model = 'byzantine'")
+      })
+  })
+
+  it.each([[[]], [['--json']], [['--csv']]])('keeps control sequences off the terminal with %j', async format => {
+    const text = String.raw`'\x1b[2J\x9b2J\u202e\x07'`
+    const source = startingWith(`console.log(${text}); /* \u001b[2J */ throw new Error(${text})`)
+    const { code, out, err } = await check(await fileWith(source), ...format)
+    expect(code).toBe(2)
+    expect(out).toContain('[2J')
+    expect(out + err).not.toMatch(CONTROLS)
+  })
+
+  it('grades every submission of a class, whatever the others contain', async () => {
+    const folder = await folderWith({
+      '=SUM(1)/p.js': startingWith('throw "=1+1"'),
+      'binary/p.js': new Uint8Array([0x50, 0x4b, 3, 4, 0, 0, 0xff]),
+      'endless/p.js': startingWith('for (;;);'),
+      'forgetful/p.js': FORGETFUL,
+      'huge/p.js': ' '.repeat(2 ** 20 + 1),
+      'Zoë, "Z"/p.js': Buffer.from(`\ufeff${SOUND}`, 'utf16le')
+    })
+    const table = join(folder, 'grades.csv')
+    const { code, err } = await check(folder, ...RESTARTS, '--out', table)
+    expect([code, err]).toEqual([
+      2,
+      expect.stringContaining('1 without a violation, 1 with a violation, 4 that could not run')
+    ])
+    expect((await readFile(table, 'utf8')).split('\r\n')).toEqual([
+      '\ufeff"student","file","result","model","nodes","goal","attacks","runs","seed","line","summary"',
+      expect.stringMatching(/^"'=SUM\(1\)",.*,"error",/),
+      expect.stringMatching(
+        /^"Zoë, ""Z""",.*,"no violation","crash",3,"value","restart",200,1,,"No violation in 200 runs."$/
+      ),
+      expect.stringMatching(/^"binary",.*,"error",.*not text/),
+      expect.stringMatching(/^"endless",.*,"error",.*,6,.*never ends/),
+      expect.stringMatching(/^"forgetful",.*,"agreement",.*decided/),
+      expect.stringMatching(/^"huge",.*,"error",.*larger than 1 MiB/),
+      ''
+    ])
+  })
+
+  it('stops a submission at the time limit, even inside a built-in, and goes on to the next', async () => {
+    const folder = await folderWith({ 'a.js': startingWith("/(a+)+b/.test('a'.repeat(60))"), 'b.js': '\0' })
+    const { out } = await check(folder, '--time-limit', '1', '--json')
+    expect(
+      out
+        .trim()
+        .split('\n')
+        .map(line => JSON.parse(line) as unknown)
+    ).toMatchObject([
+      { student: 'a', error: { code: 'timeout' }, summary: expect.stringContaining('time limit of 1 s') },
+      { student: 'b', error: { code: 'invalid' } }
+    ])
+  })
+})
+
+describe('checkProtocol', () => {
+  it.each([
+    [{ run: 5 }, "Unknown option 'run'"],
+    [{ runs: 1.5 }, 'The option runs is 1.5'],
+    [{ runs: '5' }, "The option runs is '5'"],
+    [{ seed: -1 }, 'The option seed is -1'],
+    [{ attacks: 'delay' }, 'Give a list'],
+    [{ attacks: [] }, 'Give a list'],
+    [{ require: { node: 3 } }, 'The option require'],
+    [{ replay: {} }, 'The option replay'],
+    [{ onProgress: true }, 'Give a function'],
+    [null, 'must be an object']
+  ])('refuses the options %j', async (options, message) => {
+    await expect(checkProtocol(SOUND, options as object)).rejects.toThrow(message)
+  })
+
+  it('refuses a source that was read without an encoding', async () => {
+    await expect(checkProtocol(Buffer.from(SOUND) as never)).rejects.toThrow("readFile(path, 'utf8')")
+  })
+
+  it('reports progress, and rejects if the listener throws', { tags: 'slow' }, async () => {
+    const onProgress = vi.fn(() => {
+      throw new Error('Enough')
+    })
+    await expect(checkProtocol(SOUND, { runs: 1_000_000, attacks: ['delay'], onProgress })).rejects.toThrow('Enough')
+    expect(onProgress.mock.calls).toEqual([[{ phase: 'search', runs: 1, of: 1_000_000 }]])
+  })
+})

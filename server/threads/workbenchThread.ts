@@ -1,0 +1,22 @@
+/** Runs the protocol workbench outside the browser, in a sandbox on a worker thread. */
+import { Worker } from 'node:worker_threads'
+import { WorkbenchClient } from '../../src/bridge/workbenchClient'
+
+/** Gives `work` a client with a thread of its own, and ends the thread afterwards. */
+export async function withWorkbench<T>(work: (client: WorkbenchClient) => Promise<T>): Promise<T> {
+  const client = new WorkbenchClient(() => {
+    // A thread fails to start with some of the options that it would inherit, such as --input-type.
+    const worker = new Worker(new URL('./workbenchEntry.mjs', import.meta.url), { execArgv: [] })
+    return {
+      post: job => worker.postMessage(job),
+      onNote: handler => void worker.on('message', handler),
+      onError: handler => void worker.on('error', error => handler(error.message)),
+      terminate: () => void worker.terminate()
+    }
+  })
+  try {
+    return await work(client)
+  } finally {
+    client.stop()
+  }
+}
