@@ -22,7 +22,7 @@ const PLAYS: [label: string, by: Input, shows: string][] = [
   ['5.3', 'by touch', 'a double spend'],
   ['5.4', 'by touch', 'selfish mining'],
   ['6.1', 'by touch', 'a Merkle proof'],
-  ['6.3', 'by touch', 'the end of the course']
+  ['6.3', 'by touch', 'the last lesson']
 ]
 
 const questionAt = (page: Page, index: number) => page.locator('section:has(> form)').nth(index)
@@ -49,7 +49,7 @@ describe('the course', () => {
       const controls = await visit('#/lab/lessons', 'by touch')
       const { page } = controls
       await page.locator('main li a').first().waitFor()
-      expect(await page.locator('main li a').count()).toBe(LABELS.length)
+      expect(await page.locator('main li a[href^="#/lab/lesson/"]').count()).toBe(LABELS.length)
       for (const label of LABELS) {
         await controls.press(new RegExp(`^${label} `), 'link')
         await questionAt(page, 0).waitFor()

@@ -43,22 +43,3 @@ export const exerciseOptions = ({ settings, attacks, runs }: Exercise): CheckOpt
   attacks,
   runs
 })
-
-/**
- * A starter that is an earlier solution gets this exercise's settings.
- * @param read returns the text of `public/protocols/<name>.js`
- */
-export async function loadExerciseCode(
-  { id, settings, startsFrom }: Exercise,
-  read: (name: string) => Promise<string>
-): Promise<{ starter: string; solution: string }> {
-  const [base, solution] = await Promise.all([
-    read(startsFrom === null ? `exercises/${id}` : `exercises/${startsFrom}.solution`),
-    read(`exercises/${id}.solution`)
-  ])
-  const starter = base
-    .replace(/^(export const model = ).*/m, `$1'${settings.model}'`)
-    .replace(/^(export const nodes = ).*/m, `$1${settings.nodes}`)
-    .replace(/^(export const goal = ).*/m, `$1'${settings.goal}'`)
-  return { starter, solution }
-}

@@ -36,7 +36,8 @@ function collect(node, key, from, item) {
   return items.size === quorum(node) ? [...items.values()] : null
 }
 
-const isVote = (node, signed, round, value) => node.verify(signed) && signed.data === voteText(round, value)
+const isVote = (node, signed, round, value) =>
+  node.verify(signed) && signed.data === voteText(round, value)
 
 // A lock is proved by the signed votes of a quorum. Having no lock needs no proof.
 function isProved(node, lock) {

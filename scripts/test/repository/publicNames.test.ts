@@ -10,7 +10,7 @@ import { ENDPOINTS } from '../../../server/http/endpoints'
 import { createMetrics } from '../../../server/http/metrics'
 import { EXAMPLES, PRESETS } from '../../../src/agent/config/presets'
 import { CONFIG_KEYS, configKeyPath } from '../../../src/agent/config/schema'
-import { LESSONS } from '../../../src/app/features/lab/lessons/outline'
+import { EXERCISE_PART, LESSONS } from '../../../src/app/features/lab/lessons/outline'
 import { LEVELS } from '../../../src/app/features/lab/levels/levels'
 import { parseLabPath } from '../../../src/app/features/lab/labRoutes'
 import { parseRoute } from '../../../src/app/shell/routes'
@@ -51,7 +51,7 @@ function collectFromTables(add) {
     visitors: HABIT_NAMES,
     // A user's progress through the lab levels is stored in localStorage under these names.
     levels: LEVELS.map(({ name }) => name),
-    lessons: LESSONS.map(({ storedName }) => storedName)
+    lessons: [...LESSONS, ...EXERCISE_PART.exercises].map(({ storedName }) => storedName)
   }
   for (const [group, names] of Object.entries(tables)) for (const name of names) add('tables', group, name)
 }

@@ -5,16 +5,17 @@ export const syllabusText = {
   intro: (lessons: number, minutes: number) =>
     `Find a topic of your syllabus, and set the lessons beside it. The ${lessons} lessons take an estimated ${minutes} minutes in all for a student who works alone, without discussion.`,
   kinds:
-    'Lessons and levels (short puzzles) run in each student’s browser and need no server. Class experiments run on the students’ own devices, and you start them from the teacher’s screen.',
+    'Lessons, levels (short puzzles) and programming exercises run in each student’s browser and need no server. Class experiments run on the students’ own devices, and you start them from the teacher’s screen.',
   print: 'Print this table',
   columns: {
     topic: 'Topic',
     lessons: 'Lessons',
     minutes: 'Minutes',
-    levels: 'Levels',
+    levels: 'Levels and exercises',
     experiments: 'Class experiments'
   },
   level: (number: number, title: string) => `Level ${number}: ${title}`,
+  exercise: (label: string, title: string) => `Exercise ${label}: ${title}`,
   topics: {
     consensus: 'Consensus, state machine replication and double spending',
     validity: 'Validity',

@@ -1,11 +1,15 @@
 <script lang="ts">
   import { learnText } from '../../i18n/learn'
   import { useApp } from '../../shell/appContext'
-  import { COURSE, LESSONS, lessonHref } from '../lab/lessons/outline'
+  import { COURSE, EXERCISE_PART, LESSONS, lessonHref } from '../lab/lessons/outline'
 
   /** Leads a newcomer from the Learn screen to the course. */
   const { session } = useApp()
   const text = learnText.course
+  const parts = [
+    ...COURSE.map(part => ({ ...part, href: lessonHref(part.lessons[0]!.slug) })),
+    { ...EXERCISE_PART, href: EXERCISE_PART.exercises[0]!.href }
+  ]
 </script>
 
 <section class="card course" aria-labelledby="learn-course">
@@ -22,11 +26,11 @@
     </p>
   </div>
   <ol>
-    {#each COURSE as { name, title, summary, lessons }, index (name)}
+    {#each parts as { title, summary, href }, index (href)}
       <li>
         <span class="mark" aria-hidden="true">{index + 1}</span>
         <span>
-          <a href={lessonHref(lessons[0]!.slug)}>{title}</a>
+          <a {href}>{title}</a>
           <span class="below small muted">{summary}</span>
         </span>
       </li>

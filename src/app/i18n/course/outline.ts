@@ -1,4 +1,4 @@
-/** The titles of the course's parts and lessons. Each lesson's own text loads with its part. */
+/** The titles of the course's parts, lessons and exercises. Each lesson's own text loads with its part. */
 
 export const outlineText = {
   parts: {
@@ -35,5 +35,19 @@ export const outlineText = {
     'light-clients': { title: 'Checking without the whole chain', topic: 'Merkle proofs, light clients' },
     'forced-recovery': { title: 'Carrying on without the missing', topic: 'Reconfiguration, checkpoints' },
     'real-protocols': { title: 'How real protocols differ', topic: 'PBFT, Tendermint, HotStuff, Raft, Gasper' }
+  },
+  exercisePart: {
+    title: 'Write a protocol',
+    summary: 'Build consensus in JavaScript, one attack at a time.'
+  },
+  exercises: {
+    leader: { title: 'Trust a leader', topic: 'Agreement, validity, termination' },
+    backup: { title: 'Replace a crashed leader', topic: 'Timeouts, rounds' },
+    majority: { title: 'Take a majority', topic: 'Quorum intersection, Paxos' },
+    restart: { title: 'Survive a restart', topic: 'Stable storage, lost messages' },
+    equivocation: { title: 'Survive equivocation', topic: 'Byzantine faults, larger quorums' },
+    'second-phase': { title: 'Add a second phase', topic: 'Prepare and commit, n ≥ 3f + 1' },
+    lock: { title: 'Carry a lock into the next round', topic: 'Locking, certificates' },
+    log: { title: 'Order a log', topic: 'State machine replication' }
   }
 }

@@ -1,4 +1,5 @@
-/** Text for the list of lessons and for the parts that every lesson has. */
+/** Text for the list of lessons and for the parts that every lesson or exercise has. */
+import type { Attack } from '../../../bridge/workbench'
 import { plural } from '../en'
 
 const duration = (minutes: number) => (minutes < 90 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} hours`)
@@ -6,10 +7,11 @@ const duration = (minutes: number) => (minutes < 90 ? `${minutes} min` : `${Math
 export const courseText = {
   heading: 'A course in consensus',
   lead: (lessons: number, minutes: number) =>
-    `How do computers agree when none of them is in charge? In each of ${lessons} lessons, you predict what will happen and then run it. The course needs no prior knowledge and takes about ${duration(minutes)}.`,
+    `How do computers agree when none of them is in charge? In each of ${lessons} lessons, you predict what will happen and then run it. The lessons need no prior knowledge and take about ${duration(minutes)}. If you know some JavaScript, you can then write a protocol of your own.`,
   start: 'Start the course',
   resume: (label: string, title: string) => `Continue: ${label} ${title}`,
-  progress: (done: number, all: number) => `${done} of ${plural(all, 'lesson')} done`,
+  progress: (lessons: number, allLessons: number, exercises: number, allExercises: number) =>
+    `${lessons} of ${plural(allLessons, 'lesson')} and ${exercises} of ${plural(allExercises, 'exercise')} done`,
   syllabus: 'For teachers',
   glossary: 'Glossary',
   protocols: 'Compare real protocols',
@@ -42,6 +44,36 @@ export const courseText = {
   forPapers: 'For reading the papers',
   sources: 'Sources',
   next: (title: string) => `Next lesson: ${title}`,
+
+  exercise: {
+    count: (exercises: number) => plural(exercises, 'exercise'),
+    place: (label: string, part: string) => `Exercise ${label} · ${part}`,
+    next: (title: string) => `Next exercise: ${title}`,
+    skip: 'Skip',
+    unknown: 'There is no exercise at this address',
+    task: 'Your task',
+    rules: (nodes: number, attacks: string[], runs: number) =>
+      `${nodes} nodes. To pass, survive ${runs.toLocaleString('en')} runs with ${attacks.join(', ')}.`,
+    attacks: {
+      delay: 'late messages',
+      loss: 'lost messages',
+      crash: 'a node that stops',
+      restart: 'restarts',
+      twins: 'twins',
+      alter: 'altered messages'
+    } satisfies Record<Attack, string>,
+    hint: (number: number) => `Hint ${number}.`,
+    showHint: (number: number, all: number) => `Show hint ${number} of ${all}`,
+    hideHints: 'Hide the hints',
+    showSolution: 'Show the solution',
+    hideSolution: 'Hide the solution',
+    solution: 'Solution',
+    solutionNote: 'Your own code stays as it is.',
+    copySolution: 'Copy the solution',
+    passed: 'Exercise passed.',
+    passedEarlier: 'You have passed this exercise.',
+    workbench: 'Open the workbench'
+  },
 
   teacher: {
     heading: 'Notes for teachers, with the answers',

@@ -3,20 +3,42 @@
   import Bar from '../../../ui/Bar.svelte'
   import { GLOSSARY_HREF, PROTOCOLS_HREF, SYLLABUS_HREF } from '../../learn/learnLinks'
   import { loadCourseProgress } from './lessonState.svelte'
-  import { COURSE, LESSONS, lessonHref, type LessonEntry } from './outline'
+  import { COURSE, EXERCISE_PART, LESSONS, lessonHref, type LessonEntry } from './outline'
   import PartEmblem from './PartEmblem.svelte'
 
-  /** Lists the course's parts and lessons, with the student's progress. */
+  /** Lists the course's parts, lessons and exercises, with the student's progress. */
   const done = loadCourseProgress()
-  const next = LESSONS.find(({ storedName }) => !done.has(storedName))
   const minutesOf = (lessons: readonly LessonEntry[]) => lessons.reduce((sum, { minutes }) => sum + minutes, 0)
+  const countDone = (entries: readonly { storedName: string }[]) =>
+    entries.filter(({ storedName }) => done.has(storedName)).length
+
+  const { exercises } = EXERCISE_PART
+  const parts = [
+    ...COURSE.map(({ lessons, ...part }) => ({
+      ...part,
+      extent: text.minutes(minutesOf(lessons)),
+      entries: lessons.map(lesson => ({
+        ...lesson,
+        href: lessonHref(lesson.slug),
+        extent: text.minutes(lesson.minutes)
+      }))
+    })),
+    {
+      ...EXERCISE_PART,
+      name: 'exercises' as const,
+      extent: text.exercise.count(exercises.length),
+      entries: exercises.map(exercise => ({ ...exercise, extent: '' }))
+    }
+  ]
+  const all = parts.flatMap<(typeof parts)[number]['entries'][number]>(({ entries }) => entries)
+  const next = all.find(({ storedName }) => !done.has(storedName))
 </script>
 
 <header class="stack wide">
   <h1 tabindex="-1">{text.heading}</h1>
   <p class="lead">{text.lead(LESSONS.length, minutesOf(LESSONS))}</p>
   <div class="flow">
-    {#if next !== undefined}<a class="button primary" href={lessonHref(next.slug)}
+    {#if next !== undefined}<a class="button primary" href={next.href}
         >{done.size === 0 ? text.start : text.resume(next.label, next.title)}</a
       >{/if}
     <a class="button" href={GLOSSARY_HREF}>{text.glossary}</a>
@@ -25,31 +47,36 @@
   </div>
   {#if done.size > 0}
     <p class="progress small muted">
-      <Bar share={done.size / LESSONS.length} tone="good" />{text.progress(done.size, LESSONS.length)}
+      <Bar share={done.size / all.length} tone="good" />{text.progress(
+        countDone(LESSONS),
+        LESSONS.length,
+        countDone(exercises),
+        exercises.length
+      )}
     </p>
   {/if}
 </header>
 
 <div class="parts">
-  {#each COURSE as { name, title, summary, lessons }, index (name)}
-    <section class="card stack" aria-labelledby="part-{name}">
+  {#each parts as { name, title, summary, extent, entries }, index (name)}
+    <section class="card stack" class:exercises={name === 'exercises'} aria-labelledby="part-{name}">
       <header class="part">
         <PartEmblem part={name} />
         <div>
-          <p class="muted small">{text.part(index + 1)} · {text.minutes(minutesOf(lessons))}</p>
+          <p class="muted small">{text.part(index + 1)} · {extent}</p>
           <h2 id="part-{name}">{title}</h2>
         </div>
       </header>
       <p class="muted">{summary}</p>
       <ol>
-        {#each lessons as lesson (lesson.slug)}
-          {@const isDone = done.has(lesson.storedName)}
+        {#each entries as entry (entry.href)}
+          {@const isDone = done.has(entry.storedName)}
           <li>
-            <a href={lessonHref(lesson.slug)}>
-              <span class={['label', isDone && 'is-done']}>{lesson.label}</span>
-              <span><b>{lesson.title}</b><span class="below muted small">{lesson.topic}</span></span>
+            <a href={entry.href}>
+              <span class={['label', isDone && 'is-done']}>{entry.label}</span>
+              <span><b>{entry.title}</b><span class="below muted small">{entry.topic}</span></span>
               {#if isDone}<span class="state is-done small">✓ {text.done}</span>
-              {:else}<span class="state muted small">{text.minutes(lesson.minutes)}</span>{/if}
+              {:else}<span class="state muted small">{entry.extent}</span>{/if}
             </a>
           </li>
         {/each}
@@ -78,6 +105,16 @@
   }
   section {
     align-content: start;
+  }
+  .exercises {
+    grid-column: 1 / -1;
+  }
+  .exercises ol {
+    columns: 21rem;
+    column-gap: var(--gap-6);
+  }
+  li {
+    break-inside: avoid;
   }
   .part {
     display: flex;

@@ -7,7 +7,7 @@
   import type { Lesson } from './lesson'
   import { attemptsAt, loadCourseProgress } from './lessonState.svelte'
   import { nonBreaking } from './nonBreaking'
-  import { LESSONS, lessonHref, type LessonEntry } from './outline'
+  import { EXERCISE_PART, LESSONS, lessonHref, type LessonEntry } from './outline'
   import Question from './Question.svelte'
   import SourceList from './SourceList.svelte'
   import TeacherNotes from './TeacherNotes.svelte'
@@ -69,7 +69,10 @@
     <SourceList ids={lesson.text.sources} />
   </section>
   <div class="actions">
-    {#if next === undefined}<a class="button primary" href={PROTOCOLS_HREF}>{text.protocols}</a>
+    {#if next === undefined}
+      {@const { href, title } = EXERCISE_PART.exercises[0]!}
+      <a class="button primary" {href}>{text.exercise.next(title)}</a>
+      <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
     {:else}<a class="button primary" href={lessonHref(next.slug)}>{text.next(next.title)}</a>{/if}
     <button class="button" type="button" onclick={restart}>{text.restart}</button>
   </div>

@@ -2,7 +2,7 @@
   import type { PartName } from './outline'
 
   /** A small drawing of the main idea of one part of the course. */
-  let { part }: { part: PartName } = $props()
+  let { part }: { part: PartName | 'exercises' } = $props()
 
   const square = (x: number, y: number, size = 9) => `M${x} ${y}h${size}v${size}h-${size}z`
   const circle = (x: number, y: number, r: number) =>
@@ -10,7 +10,7 @@
   const ledger = (y: number) => `${square(9, y, 7)}m7 3.5h5${square(21, y, 7)}m7 3.5h5`
 
   /** Each drawing has outlines, and one filled shape that marks its subject. */
-  const DRAWINGS: Record<PartName, { outline: string; filled: string }> = {
+  const DRAWINGS: Record<typeof part, { outline: string; filled: string }> = {
     agreement: {
       outline: [9, 20.5, 32].map(ledger).join(''),
       filled: [9, 20.5, 32].map(y => square(33, y, 7)).join('')
@@ -31,7 +31,8 @@
     realSystems: {
       outline: `M24 15L15 23M24 15l9 8M15 28l-5 6M15 28l5 6M33 28l-5 6M33 28l5 6${circle(15, 25.5, 2.5)}${circle(33, 25.5, 2.5)}`,
       filled: square(20, 7, 8) + [10, 20, 28, 38].map(x => circle(x, 36.5, 2)).join('')
-    }
+    },
+    exercises: { outline: 'M16 14L7 24l9 10M32 14l9 10l-9 10', filled: square(20, 20, 8) }
   }
 </script>
 

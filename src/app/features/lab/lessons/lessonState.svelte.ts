@@ -5,12 +5,12 @@ import type { QuestionText } from '../../../i18n/course/lessonText'
 import { courseText } from '../../../i18n/course/screen'
 import { Progress } from '../progress.svelte'
 import type { Experiment, Lesson, Outcome, Step } from './lesson'
-import { LESSONS } from './outline'
+import { EXERCISE_PART, LESSONS } from './outline'
 
 export const loadCourseProgress = (): Progress =>
   new Progress(
     'quorumble.lessons',
-    LESSONS.map(({ storedName }) => storedName)
+    [...LESSONS, ...EXERCISE_PART.exercises].map(({ storedName }) => storedName)
   )
 
 export class Attempt {

@@ -1,4 +1,5 @@
-/** The order of the course, and the addresses and stored names of its lessons. */
+/** The order of the course, and the addresses and stored names of its lessons and exercises. */
+import { EXERCISES, type ExerciseId } from '../../../../bridge/exercises'
 import { outlineText } from '../../../i18n/course/outline'
 
 export type LessonSlug = keyof typeof outlineText.lessons
@@ -64,6 +65,24 @@ export const COURSE: readonly { name: PartName; title: string; summary: string; 
 }))
 
 export const LESSONS: readonly LessonEntry[] = COURSE.flatMap(({ lessons }) => lessons)
+
+export interface ExerciseEntry extends Pick<LessonEntry, 'label' | 'title' | 'topic' | 'storedName'> {
+  id: ExerciseId
+  href: string
+}
+
+/** The last part of the course, which has workbench exercises instead of lessons. */
+export const EXERCISE_PART = {
+  ...outlineText.exercisePart,
+  number: COURSE.length + 1,
+  exercises: EXERCISES.map(({ id }, index): ExerciseEntry => ({
+    id,
+    href: `#/lab/exercise/${id}`,
+    label: `${COURSE.length + 1}.${index + 1}`,
+    ...outlineText.exercises[id],
+    storedName: `exercise-${id}`
+  }))
+}
 
 export const lessonHref = (slug: LessonSlug): string => `#/lab/lesson/${slug}`
 

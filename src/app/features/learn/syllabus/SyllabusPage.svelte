@@ -2,7 +2,7 @@
   import { classText } from '../../../i18n/classroom'
   import { levelText } from '../../../i18n/levels'
   import { syllabusText as text } from '../../../i18n/syllabus'
-  import { LESSONS, lessonEntry } from '../../lab/lessons/outline'
+  import { EXERCISE_PART, LESSONS, lessonEntry } from '../../lab/lessons/outline'
   import type { LessonEntry } from '../../lab/lessons/outline'
   import { LEVELS } from '../../lab/levels/levels'
   import LessonLink from '../LessonLink.svelte'
@@ -29,7 +29,7 @@
       </tr>
     </thead>
     <tbody>
-      {#each SYLLABUS as { topic, lessons, levels = [], experiments = [] } (topic)}
+      {#each SYLLABUS as { topic, lessons, exercises = [], levels = [], experiments = [] } (topic)}
         <tr>
           <th scope="row">{text.topics[topic]}</th>
           <td>
@@ -38,10 +38,13 @@
             </ul>
           </td>
           <td data-label={columns.minutes}>{minutesOf(lessons.map(lessonEntry))}</td>
-          <td class={['small', { none: levels.length === 0 }]}>
+          <td class={['small', { none: levels.length + exercises.length === 0 }]}>
             <ul>
               {#each LEVELS.filter(({ name }) => levels.includes(name)) as { name, number } (name)}
                 <li><a href="#/lab/level/{number}">{text.level(number, levelText.levels[name].title)}</a></li>
+              {/each}
+              {#each EXERCISE_PART.exercises.filter( ({ id }) => exercises.includes(id) ) as { href, label, title } (href)}
+                <li><a {href}>{text.exercise(label, title)}</a></li>
               {/each}
             </ul>
           </td>
