@@ -16,6 +16,8 @@ export const goal = 'value'
 const quorum = node => node.n - node.f
 const proposer = (node, round) => round % node.n
 const countSigners = messages => new Set(messages.map(({ signer }) => signer)).size
+const FIELDS = ['type', 'value', 'validRound'] // what tells apart one node's messages of a round
+const isSame = (a, b) => a.signer === b.signer && FIELDS.every(key => a.data[key] === b.data[key])
 
 export function start(node) {
   const { state } = node
@@ -77,7 +79,8 @@ function record(node, signed) {
   const { state } = node
   const { round, value } = signed.data
   const messages = state.received.get(round) ?? []
-  if (messages.some(({ signature }) => signature === signed.signature)) return
+  // Skip only exact copies. A faulty node may sign two votes, and a quorum may need either one.
+  if (messages.some(other => isSame(other, signed))) return
   state.received.set(round, [...messages, signed])
 
   // Line 49. A quorum of precommits decides, whichever round this node has reached.
