@@ -1,8 +1,8 @@
 /**
  * `npm run compare [-- --write]` compares the consensus families (the rules that rank proposers) on
- * one seed, workload and fault plan. `--write` saves the result to docs/COMPARISON.md. All rows of
- * a table use the same nodes, keys, network and transfers; only the family and its variant (mode)
- * differ.
+ * one seed, workload and fault plan. `--write` saves the result to docs/reference/COMPARISON.md.
+ * All rows of a table use the same nodes, keys, network and transfers; only the family and its
+ * variant (mode) differ.
  */
 import { writeFileSync } from 'node:fs'
 import { toHex } from '../src/core/encoding/bytes'
@@ -15,7 +15,7 @@ import type { Scenario } from '../src/sim/engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
 import { parseFlags } from '../scripts/build/parseFlags.mjs'
 
-const FILE = new URL('../docs/COMPARISON.md', import.meta.url)
+const FILE = new URL('../docs/reference/COMPARISON.md', import.meta.url)
 const NODES = 7
 const SEED = 7
 const MINUTES = 10

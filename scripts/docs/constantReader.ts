@@ -1,6 +1,6 @@
 /**
- * Reads named numeric constants and their comments for docs/LIMITS.md. It uses the syntax tree and
- * never runs the source.
+ * Reads named numeric constants and their comments for docs/reference/LIMITS.md. It uses the syntax
+ * tree and never runs the source.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize } from 'node:path'

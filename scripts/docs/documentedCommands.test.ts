@@ -27,7 +27,9 @@ const { scripts: npmScripts } = JSON.parse(read('package.json')) as { scripts: R
 const pages = [
   'README.md',
   'CONTRIBUTING.md',
-  ...readdirSync(join(root, 'docs')).flatMap(name => (name.endsWith('.md') ? [`docs/${name}`] : []))
+  ...['docs', 'docs/reference'].flatMap(folder =>
+    readdirSync(join(root, folder)).flatMap(name => (name.endsWith('.md') ? [`${folder}/${name}`] : []))
+  )
 ]
 
 /** Code blocks in these languages show output or configure other programs, so they are not run. */

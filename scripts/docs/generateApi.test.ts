@@ -1,6 +1,6 @@
 /**
- * Repeats every example request in docs/API.md against a real server, and checks that the response
- * has the documented fields and conforms to docs/openapi.json.
+ * Repeats every example request in docs/reference/API.md against a real server, and checks that the
+ * response has the documented fields and conforms to docs/openapi.json.
  */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -11,7 +11,7 @@ import { buildOpenApi, templateOf } from './openApi'
 import type { OpenApi } from './openApi'
 import { schemaViolations } from './schemaViolations'
 
-const page = readFileSync(new URL('../../docs/API.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../docs/reference/API.md', import.meta.url), 'utf8')
 
 /** Returns the field names of a response body and of the first item in its list, if it has one. */
 function fieldNames(body: unknown): string[] {
@@ -85,7 +85,7 @@ describe('docs/openapi.json', () => {
   })
 })
 
-describe('docs/API.md', () => {
+describe('docs/reference/API.md', () => {
   it.each(ENDPOINTS.map(endpoint => [`${endpoint.method} ${endpoint.path}`, endpoint] as const))(
     'shows the same fields as a real server returns for %s',
     (_, endpoint) => {

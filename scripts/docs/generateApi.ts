@@ -1,6 +1,6 @@
 /**
  * `npm run api [-- --write]` documents the HTTP API with the responses of a real server. It prints
- * the page, or with `--write` writes it to docs/API.md and the OpenAPI description to
+ * the page, or with `--write` writes it to docs/reference/API.md and the OpenAPI description to
  * docs/openapi.json.
  */
 import { writeFileSync } from 'node:fs'
@@ -13,6 +13,6 @@ const { values } = parseFlags({ options: { write: { type: 'boolean', default: fa
 if (values.write)
   writeFileSync(new URL('../../docs/openapi.json', import.meta.url), `${JSON.stringify(buildOpenApi(), null, 2)}\n`)
 const page = await renderApiPage(await collectApiExamples())
-if (values.write) writeFileSync(new URL('../../docs/API.md', import.meta.url), page)
+if (values.write) writeFileSync(new URL('../../docs/reference/API.md', import.meta.url), page)
 else console.log(page)
 process.exit(0)

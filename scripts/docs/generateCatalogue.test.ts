@@ -59,8 +59,8 @@ const drawArbitrary = fc.gen().map(
 describe('message catalogue', () => {
   it('matches the committed files that `npm run catalogue -- --write` generates', () => {
     expect(
-      read('docs/MESSAGES.md') === renderMessagesPage(catalogue),
-      'docs/MESSAGES.md is out of date: run "npm run catalogue -- --write"'
+      read('docs/reference/MESSAGES.md') === renderMessagesPage(catalogue),
+      'docs/reference/MESSAGES.md is out of date: run "npm run catalogue -- --write"'
     ).toBe(true)
     expect(
       read('src/app/features/learn/catalogue.json') === renderCatalogueJson(catalogue),

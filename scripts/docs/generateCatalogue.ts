@@ -2,9 +2,9 @@
  * `npm run catalogue [-- --write]` lists the fields and sizes of every message, transaction, block
  * and state record, as defined by the schemas.
  *
- * With `--write` it updates docs/MESSAGES.md, docs/LIMITS.md and the JSON file that the app
- * displays, which also contains a real example of each entry. Run it after changing a schema; a
- * test fails until you do.
+ * With `--write` it updates docs/reference/MESSAGES.md, docs/reference/LIMITS.md and the JSON file
+ * that the app displays, which also contains a real example of each entry. Run it after changing a
+ * schema; a test fails until you do.
  */
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -18,7 +18,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })
 const catalogue = buildCatalogue(buildExamples())
 if (values.write) {
-  writeFileSync(`${root}docs/MESSAGES.md`, renderMessagesPage(catalogue))
+  writeFileSync(`${root}docs/reference/MESSAGES.md`, renderMessagesPage(catalogue))
   writeFileSync(`${root}src/app/features/learn/catalogue.json`, renderCatalogueJson(catalogue))
-  writeFileSync(`${root}docs/LIMITS.md`, renderLimitsPage(root))
+  writeFileSync(`${root}docs/reference/LIMITS.md`, renderLimitsPage(root))
 } else console.log(renderMessagesPage(catalogue))

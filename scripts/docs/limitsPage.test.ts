@@ -1,5 +1,6 @@
 /**
- * Checks that every named numeric constant has a comment, and that docs/LIMITS.md is up to date.
+ * Checks that every named numeric constant has a comment, and that docs/reference/LIMITS.md is up
+ * to date.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -30,6 +31,6 @@ it('every named numeric constant has an explanatory comment above it or its grou
   expect(numbers.length).toBeGreaterThan(1000)
 })
 
-it('docs/LIMITS.md matches the output of `npm run catalogue -- --write`', () => {
-  expect(readFileSync(join(root, 'docs/LIMITS.md'), 'utf8')).toBe(renderLimitsPage(root))
+it('docs/reference/LIMITS.md matches the output of `npm run catalogue -- --write`', () => {
+  expect(readFileSync(join(root, 'docs/reference/LIMITS.md'), 'utf8')).toBe(renderLimitsPage(root))
 })

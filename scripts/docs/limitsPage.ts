@@ -1,6 +1,6 @@
 /**
- * Generates docs/LIMITS.md, which lists the limits that users and peers can reach. The values and
- * descriptions come from the source.
+ * Generates docs/reference/LIMITS.md, which lists the limits that users and peers can reach. The
+ * values and descriptions come from the source.
  */
 import { ConstantReader } from './constantReader'
 
@@ -174,7 +174,7 @@ export function renderLimitsPage(root: string): string {
       const number = numbers.get(name)
       if (!number?.comment) throw new Error(`${file} must define ${name} with a comment that explains the limit.`)
       const description = number.comment.replaceAll('|', '\\|')
-      return `| [\`${name}\`](../${file}) | ${formatValue(name, number.value)} | ${description} |`
+      return `| [\`${name}\`](../../${file}) | ${formatValue(name, number.value)} | ${description} |`
     })
   }
   const sections = SECTIONS.map(({ heading, text, limits }) =>

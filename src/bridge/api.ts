@@ -424,7 +424,7 @@ export interface SimRunReport {
  * network.
  */
 export interface FlawedRuleRun {
-  /** The id of the flawed rule. docs/FLAWED-RULES.md lists them all. */
+  /** The id of the flawed rule. docs/reference/FLAWED-RULES.md lists them all. */
   asWritten: string
   /**
    * The consensus family to apply the flawed rule to. The family's other rules stay in force.

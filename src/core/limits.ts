@@ -1,6 +1,7 @@
 /**
- * The size and count limits of the core, each with its reason. docs/LIMITS.md lists the limits that
- * users can run into and is generated from these comments, so keep their form "what: why".
+ * The size and count limits of the core, each with its reason. docs/reference/LIMITS.md lists the
+ * limits that users can run into and is generated from these comments, so keep their form "what:
+ * why".
  */
 
 /**

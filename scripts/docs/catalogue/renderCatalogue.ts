@@ -1,4 +1,6 @@
-/** Renders the catalogue as docs/MESSAGES.md and as the JSON file that the app displays. */
+/**
+ * Renders the catalogue as docs/reference/MESSAGES.md and as the JSON file that the app displays.
+ */
 import { CATALOGUE_GROUPS } from '../../../src/bridge/catalogue'
 import type { Catalogue, CatalogueEntry, CatalogueField, CatalogueGroup } from '../../../src/bridge/catalogue'
 
@@ -82,7 +84,7 @@ The app shows the same entries at \`#/learn/messages\`, each with a real example
 
 ## Wire format
 
-A message consists of one byte that identifies its kind, followed by one value encoded in [SSZ](PROTOCOL.md#wire). A message that exceeds its maximum size is rejected before it is decoded.
+A message consists of one byte that identifies its kind, followed by one value encoded in [SSZ](../PROTOCOL.md#wire). A message that exceeds its maximum size is rejected before it is decoded.
 
 ${wireTable(entries)}
 

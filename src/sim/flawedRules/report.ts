@@ -1,4 +1,4 @@
-/** Formats the results of flawed rules for the terminal and for docs/FLAWED-RULES.md. */
+/** Formats the results of flawed rules for the terminal and for docs/reference/FLAWED-RULES.md. */
 import type { FlawedRule, Measure, Outcome } from './flawedRule'
 
 /**
@@ -76,8 +76,8 @@ Over ${trials.seeds} seeds the failure occurred in ${trials.flawedFailed} runs w
 }
 
 /**
- * Renders the generated part of docs/FLAWED-RULES.md: a summary table and one section per rule. The
- * generator script finds this part by the table's first heading.
+ * Renders the generated part of docs/reference/FLAWED-RULES.md: a summary table and one section per
+ * rule. The generator script finds this part by the table's first heading.
  */
 export function renderMarkdown(measured: readonly RuleResults[]): string {
   const rows = measured.map(

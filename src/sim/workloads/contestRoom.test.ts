@@ -76,7 +76,8 @@ it('the attentive example wins more blocks than an idle agent, and over twice it
   )
   const [first, second] = rankEntrants(results)
   expect(first).toMatchObject({ entrant: { name: 'attentive' }, warning: null })
-  // The lead in blocks needs more seeds to stand out from the noise; docs/PRESETS.md has fifty.
+  // The lead in blocks needs more seeds to stand out from the noise; docs/reference/PRESETS.md has
+  // fifty.
   expect(differenceOf(first!, second!, 'blocksWon').mean).toBeGreaterThan(0)
   expect(differenceOf(first!, second!, 'influence').isClear).toBe(true)
   expect(first!.influence.mean).toBeGreaterThan(2 * second!.influence.mean)

@@ -1,4 +1,6 @@
-/** Experiments that run a flawed rule (docs/FLAWED-RULES.md) beside its sound replacement. */
+/**
+ * Experiments that run a flawed rule (docs/reference/FLAWED-RULES.md) beside its sound replacement.
+ */
 import type { LabScript } from '../../../../bridge/lab'
 import { runNames } from '../../../i18n/course/results'
 import { finalBlocks } from '../finalBlocks'
