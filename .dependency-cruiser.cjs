@@ -47,7 +47,7 @@ const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfil
 const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench(Scenario)?[.]ts$']
 /** The types that the page and the node share: display data, transaction requests and replies. */
 const BRIDGE_TYPES = [
-  '^src/bridge/(views|api|blockVotes|audit|hex|lookups|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|persuasion|contest|standings|transactionFields)[.]ts$'
+  '^src/bridge/(views/[a-z]+|api|blockVotes|audit|hex|lookups|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|persuasion|contest|standings|transactionFields)[.]ts$'
 ]
 /** The names and characters of the bots, which the page, the node and the simulator share. */
 const CAST = '^src/bridge/practiceNodes[.]ts$'

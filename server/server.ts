@@ -2,7 +2,7 @@
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Status } from '../src/bridge/views'
+import type { Status } from '../src/bridge/views/status'
 import { openLevelStore } from '../src/platform/server/levelStore'
 import { watermarksInFolder } from '../src/platform/server/watermarkFiles'
 import type { HostControls } from '../src/node/runtime/classroom/classHost'

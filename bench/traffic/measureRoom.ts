@@ -9,7 +9,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Status } from '../../src/bridge/views'
+import type { Status } from '../../src/bridge/views/status'
 import { median } from '../measure'
 import type { VoterAnswers } from '../../scripts/test/fixtures/voters'
 

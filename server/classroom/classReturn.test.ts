@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { ClassUpdate, TeacherCommand } from '../../src/bridge/classroom'
-import type { AgentView, PeerView } from '../../src/bridge/views'
+import type { AgentView } from '../../src/bridge/views/agents'
+import type { PeerView } from '../../src/bridge/views/network'
 import { classMessageHash } from '../../src/core/classroom/classSigning'
 import { toHex } from '../../src/core/encoding/bytes'
 import { signerAt } from '../../src/core/testing/network'

@@ -1,5 +1,5 @@
 /** Reports to the operator when the room pauses or resumes, and explains the available remedies. */
-import type { PauseView, Status } from '../../src/bridge/views'
+import type { PauseView, Status } from '../../src/bridge/views/status'
 import { NEW_ROOM_AFTER_MS } from '../../src/node/recovery/newRoomPolicy'
 
 /**

@@ -7,18 +7,13 @@ import type { AgentAccount, TransactionStatus } from '../../src/bridge/lookups'
 import type { MemeView } from '../../src/bridge/memes'
 import type { PracticeNodesView } from '../../src/bridge/practiceNodes'
 import type { SpaceView } from '../../src/bridge/space'
-import type {
-  AgentView,
-  BlockDetail,
-  Candidate,
-  Hex,
-  ListPage,
-  MiningStatus,
-  PeerView,
-  ReasonCode,
-  Status,
-  TransactionView
-} from '../../src/bridge/views'
+import type { Hex } from '../../src/bridge/hex'
+import type { AgentView } from '../../src/bridge/views/agents'
+import type { BlockDetail, Candidate, TransactionView } from '../../src/bridge/views/chain'
+import type { ListPage } from '../../src/bridge/views/lists'
+import type { PeerView } from '../../src/bridge/views/network'
+import type { MiningStatus } from '../../src/bridge/views/production'
+import type { ReasonCode, Status } from '../../src/bridge/views/status'
 import type { ProofFile } from '../../src/core/proofs/proofFile'
 
 /** An API error, with a stable code and a message that gives the cause and the remedy. */

@@ -2,7 +2,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { Failure } from '../../src/bridge/api'
 import type { IceServer } from '../../src/bridge/iceServers'
-import type { ListName } from '../../src/bridge/views'
+import type { ListName } from '../../src/bridge/views/lists'
 import { PRACTICE_DISABLED } from '../node/practiceNodes'
 import type { PracticeNodes } from '../node/practiceNodes'
 import type { ServerNode } from '../node/serverNode'

@@ -1,5 +1,7 @@
 /** The subscriptions, waits and block streams of one node. They continue when the node restarts. */
-import type { BlockDetail, Status, Update } from '../../src/bridge/views'
+import type { BlockDetail } from '../../src/bridge/views/chain'
+import type { Status } from '../../src/bridge/views/status'
+import type { Update } from '../../src/bridge/views/update'
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import { printError } from '../../src/platform/server/output'
 import { finalBlocks } from '../node/finalBlocks'

@@ -2,7 +2,9 @@
 import type { Result, TransactionIntent } from '../../src/bridge/api'
 import type { AgentAccount, TransactionStatus } from '../../src/bridge/lookups'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
-import type { BlockDetail, Status, Update } from '../../src/bridge/views'
+import type { BlockDetail } from '../../src/bridge/views/chain'
+import type { Status } from '../../src/bridge/views/status'
+import type { Update } from '../../src/bridge/views/update'
 
 /** A full node that verifies every block, votes, and proposes a block when it is the proposer. */
 export interface RunningNode {

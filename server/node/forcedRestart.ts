@@ -3,7 +3,7 @@
  * reports whether the chain continues.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Status } from '../../src/bridge/views'
+import type { Status } from '../../src/bridge/views/status'
 import { AwakeClock } from '../../src/node/awakeClock'
 import type { HostControls } from '../../src/node/runtime/classroom/classHost'
 import type { NodeStore } from '../../src/node/ports'

@@ -1,7 +1,7 @@
 /** Decides whether a server may replace its room, and prepares the options for the new one. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Status } from '../../src/bridge/views'
+import type { Status } from '../../src/bridge/views/status'
 import { fromHex } from '../../src/core/encoding/bytes'
 import { plotFolderName } from '../../src/node/plots/plotStorage'
 import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms, setRoomAside } from './dataDirectory'

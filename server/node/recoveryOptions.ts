@@ -1,5 +1,5 @@
 /** Checks the recovery options against the room, and warns about those that weaken finality. */
-import type { RoomRules } from '../../src/bridge/views'
+import type { RoomRules } from '../../src/bridge/views/room'
 import { recoveryModeOf } from '../../src/core/consensus/recoveryMode'
 import type { Genesis } from '../../src/core/schema'
 import { LEAVING_RULES } from '../../src/core/state/version'

@@ -6,7 +6,11 @@ import type { Result } from '../../src/bridge/api'
 import type { BlockCheck } from '../../src/bridge/audit'
 import type { AgentAccount, TransactionStatus } from '../../src/bridge/lookups'
 import type { SpaceView } from '../../src/bridge/space'
-import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../../src/bridge/views'
+import type { BlockDetail } from '../../src/bridge/views/chain'
+import type { ListName, ListPage } from '../../src/bridge/views/lists'
+import type { MiningStatus } from '../../src/bridge/views/production'
+import type { Status } from '../../src/bridge/views/status'
+import type { NodeSlices } from '../../src/bridge/views/update'
 import type { FinalityView } from '../../src/node/views/finalityView'
 
 export interface ServerNode {

@@ -3,7 +3,7 @@
  * `--re-anchor` was given, and asks the server for a new room when one is needed.
  */
 import type { HostControls } from '../../src/node/runtime/classroom/classHost'
-import type { Status } from '../../src/bridge/views'
+import type { Status } from '../../src/bridge/views/status'
 import { shouldStartNewRoom } from '../../src/node/recovery/newRoomPolicy'
 import { forceRestart } from './forcedRestart'
 import { mayReplaceRoom } from './newRoom'

@@ -1,6 +1,9 @@
 /** A fake node with fixed data, for testing the server without running consensus. */
 import type { BlockCheck } from '../../src/bridge/audit'
-import type { BlockDetail, Candidate, MiningStatus, NodeSlices, Status } from '../../src/bridge/views'
+import type { BlockDetail, Candidate } from '../../src/bridge/views/chain'
+import type { MiningStatus } from '../../src/bridge/views/production'
+import type { Status } from '../../src/bridge/views/status'
+import type { NodeSlices } from '../../src/bridge/views/update'
 import { FinalWaiters } from '../../src/node/runtime/lookups/finalWaiters'
 import type { ServerNode } from '../node/serverNode'
 

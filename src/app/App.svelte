@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte'
-  import type { EventView } from '../bridge/views'
+  import type { EventView } from '../bridge/views/events'
   import { LOAD_FAILURE_EVENT } from '../bridge/client'
   import { webAssemblyProblem } from '../bridge/webAssembly'
   import { t } from './i18n'

@@ -21,7 +21,13 @@ import type { ArrivalHistory } from './arrivalHistory'
 import type { DiscardedHistory, ResubmissionReport } from './resubmission'
 import type { SpaceView, SpaceCommand } from './space'
 import type { CreatedTestnet } from './testnet'
-import type { BlockDetail, Checkpoint, DryRunRow, Hex, MiningStatus, Status, Update } from './views'
+import type { Hex } from './hex'
+import type { DryRunRow } from './views/agents'
+import type { BlockDetail } from './views/chain'
+import type { Checkpoint } from './views/light'
+import type { MiningStatus } from './views/production'
+import type { Status } from './views/status'
+import type { Update } from './views/update'
 
 /**
  * An expected failure, with a stable code and a message that gives the user the cause and the

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { decodeChainDeltas, encodeChainDeltas } from './changedBlocks'
-import type { BlockView, Update } from './views'
+import type { BlockView } from './views/chain'
+import type { Update } from './views/update'
 
 const block = (hash: string, more: Partial<BlockView> = {}) =>
   ({ hash, status: 'tentative', notarisedWeight: 0, ...more }) as BlockView

@@ -4,7 +4,8 @@
  * sends only the changed ones and the page rebuilds the full list, so listeners never see the
  * encoding.
  */
-import type { BlockView, Update } from './views'
+import type { BlockView } from './views/chain'
+import type { Update } from './views/update'
 
 type Listener = (update: Update) => void | Promise<void>
 

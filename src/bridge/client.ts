@@ -5,7 +5,7 @@
 import { proxy, wrap } from 'comlink'
 import type { Failure, NodeApi, ProofApi, Result, SimApi, SimUpdate } from './api'
 import { RTC_PORT_MESSAGE } from './api'
-import type { Update } from './views'
+import type { Update } from './views/update'
 import { decodeChainDeltas } from './changedBlocks'
 import { RetryingWorker } from './retryingWorker'
 import { TrustedWorker as Worker } from './trustedWorker'

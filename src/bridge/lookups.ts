@@ -1,5 +1,7 @@
 /** The results of looking up one transaction or one agent on a full node. */
-import type { AgentView, Hex, TransactionView } from './views'
+import type { Hex } from './hex'
+import type { AgentView } from './views/agents'
+import type { TransactionView } from './views/chain'
 
 /** A transaction that is in this node's mempool or in a block that is not final yet. */
 export interface PendingTransaction {

@@ -3,7 +3,7 @@
  * reports progress at each step.
  */
 import type { StartOptions } from '../bridge/api'
-import type { Limitation } from '../bridge/views'
+import type { Limitation } from '../bridge/views/diagnostics'
 import { fromHex } from '../core/encoding/bytes'
 import { publicKeyOf } from '../core/crypto/ed25519'
 import { decodeGenesis, isZeroKey } from '../core/chain/genesis'

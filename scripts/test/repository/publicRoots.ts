@@ -59,8 +59,8 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     httpHealth: ['objects', 'server/http/httpApi.ts', 'health'],
     httpTransaction: ['data', 'src/bridge/lookups.ts', 'TransactionStatus'],
     httpAccount: ['data', 'src/bridge/lookups.ts', 'AgentAccount'],
-    httpList: ['data', 'src/bridge/views.ts', 'ListPage'],
-    httpListName: ['values', 'src/bridge/views.ts', 'ListName'],
+    httpList: ['data', 'src/bridge/views/lists.ts', 'ListPage'],
+    httpListName: ['values', 'src/bridge/views/lists.ts', 'ListName'],
     httpError: ['objects', 'server/http/responses.ts', 'sendError'],
     httpSpaceStream: ['json', 'server/http/spaceStream.ts'],
     httpAgents: ['data', 'src/node/runtime/views/listing.ts', 'agents']

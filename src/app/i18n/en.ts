@@ -2,7 +2,7 @@
  * The English text of the app shell and the Live screen, and helpers shared by all text files.
  * Messages that contain a value are functions. A translation must have the type `Messages`.
  */
-import type { Transport } from '../../bridge/views'
+import type { Transport } from '../../bridge/views/network'
 import type { StartStep } from '../session/node/tabNode.svelte'
 import { duration } from '../ui/format'
 import { ANY_FAMILY, FAMILIES } from './families'

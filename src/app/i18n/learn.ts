@@ -3,7 +3,7 @@
  * catalogue.
  */
 import type { CatalogueGroup } from '../../bridge/catalogue'
-import type { Status } from '../../bridge/views'
+import type { Status } from '../../bridge/views/status'
 import { interval, percent } from '../ui/format'
 import { formatAmount } from '../ui/formatAmount'
 import type { RoomNumbers } from '../features/learn/roomNumbers'

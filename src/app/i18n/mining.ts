@@ -1,5 +1,5 @@
 /** Text for the Turns screen. */
-import type { ClaimView, MiningStatus } from '../../bridge/views'
+import type { ClaimView, MiningStatus } from '../../bridge/views/production'
 import type { CheckName, DeliveryProblem } from '../features/mining/miningStats'
 import { duration } from '../ui/format'
 import { plural } from './en'

@@ -1,5 +1,6 @@
 /** Text for the Node screen. */
-import type { LightSyncView, SignatureCountView } from '../../bridge/views'
+import type { SignatureCountView } from '../../bridge/views/diagnostics'
+import type { LightSyncView } from '../../bridge/views/light'
 import { byteSize, percent } from '../ui/format'
 import { isolate } from '../../core/text/direction'
 import { plural } from './en'

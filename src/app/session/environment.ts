@@ -1,6 +1,6 @@
 import type { StartOptions } from '../../bridge/api'
 import type { Backend } from '../../bridge/client'
-import type { FamilyRules } from '../../bridge/views'
+import type { FamilyRules } from '../../bridge/views/room'
 import type { Bootstrap, KeepWaiting } from './bootstrap'
 import type { RtcWire } from './rtcWire'
 import type { AgentPrograms } from './node/agentPrograms'

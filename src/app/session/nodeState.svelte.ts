@@ -4,23 +4,16 @@
  */
 import type { SocialView } from '../../bridge/alliances'
 import type { PersuasionView } from '../../bridge/persuasion'
-import type {
-  AgentRunView,
-  AgentView,
-  BlockView,
-  ChainView,
-  EventView,
-  FamilyRules,
-  Hex,
-  MiningStatus,
-  NodeInfoView,
-  PeerView,
-  MessagePulse,
-  RoundView,
-  Status,
-  StorageView,
-  Update
-} from '../../bridge/views'
+import type { Hex } from '../../bridge/hex'
+import type { AgentRunView, AgentView } from '../../bridge/views/agents'
+import type { BlockView, ChainView, RoundView } from '../../bridge/views/chain'
+import type { NodeInfoView, StorageView } from '../../bridge/views/diagnostics'
+import type { EventView } from '../../bridge/views/events'
+import type { PeerView, MessagePulse } from '../../bridge/views/network'
+import type { MiningStatus } from '../../bridge/views/production'
+import type { FamilyRules } from '../../bridge/views/room'
+import type { Status } from '../../bridge/views/status'
+import type { Update } from '../../bridge/views/update'
 import type { ProposerRanking } from '../features/chain/proposerRanking'
 import { reuseUnchangedRows } from './reuseRows'
 import { avatarAt, fallbackAvatar } from '../ui/avatars/avatars'

@@ -2,7 +2,7 @@
 import type { Result } from '../../bridge/api'
 import type { BlockAudit } from '../../bridge/audit'
 import type { Backend } from '../../bridge/client'
-import type { BlockDetail } from '../../bridge/views'
+import type { BlockDetail } from '../../bridge/views/chain'
 import { NOT_A_NODE } from './node/nodeClient'
 import { TabNode } from './node/tabNode.svelte'
 import type { NodeState } from './nodeState.svelte'

@@ -2,7 +2,8 @@
  * Parses and builds the app's URLs. Routes live in the URL hash, so the app works on any static
  * host.
  */
-import type { Checkpoint, Hex } from '../../bridge/views'
+import type { Hex } from '../../bridge/hex'
+import type { Checkpoint } from '../../bridge/views/light'
 import { repairHash } from './repairHash'
 
 export type Route =

@@ -5,7 +5,10 @@
  */
 import type { LockedFailure, NodeApi, Result, SimApi, SimStart, SimUpdate, StartOptions } from '../../bridge/api'
 import type { Backend, Connection } from '../../bridge/client'
-import type { BlockDetail, BlockView, FamilyRules, NodeSlices, RoundView, Status, Update } from '../../bridge/views'
+import type { BlockDetail, BlockView, RoundView } from '../../bridge/views/chain'
+import type { FamilyRules } from '../../bridge/views/room'
+import type { Status } from '../../bridge/views/status'
+import type { NodeSlices, Update } from '../../bridge/views/update'
 
 const NAMES = ['Moth-42', 'Fern-07', 'Ash-19', 'Wren-88', 'Quill-3', 'Otter-61', 'Sable-12']
 const INTERVAL_MS = 4000

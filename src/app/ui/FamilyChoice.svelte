@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FamilyRules, RoomRules } from '../../bridge/views'
+  import type { FamilyRules, RoomRules } from '../../bridge/views/room'
   import { t } from '../i18n'
   import { familyName, modeName } from './familyText'
   import SegmentedControl from './SegmentedControl.svelte'

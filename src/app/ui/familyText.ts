@@ -2,7 +2,9 @@
  * Looks up the UI text for a consensus family and its mode. Unknown names get generic text instead
  * of causing an error.
  */
-import type { Candidate, FamilyRules, Status } from '../../bridge/views'
+import type { Candidate } from '../../bridge/views/chain'
+import type { FamilyRules } from '../../bridge/views/room'
+import type { Status } from '../../bridge/views/status'
 import { t } from '../i18n'
 import type { FamilyText } from '../i18n/families'
 import { isKnownInAdvance } from '../features/chain/proposerRanking'

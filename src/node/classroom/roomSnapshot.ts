@@ -1,6 +1,7 @@
 /** The room as the host's own node sees it. No field comes from a student's report. */
 import type { Hex } from '../../bridge/hex'
-import type { NodeSlices, Status } from '../../bridge/views'
+import type { Status } from '../../bridge/views/status'
+import type { NodeSlices } from '../../bridge/views/update'
 import { blocksQuorum } from '../../core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../core/consensus/recoveryMode'
 import type { FinalityView, Weights } from '../views/finalityView'

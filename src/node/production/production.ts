@@ -14,7 +14,7 @@ import {
 } from '../../agent/producer'
 import type { Selection } from '../../agent/producer'
 import type { Decision } from '../../agent/script/decision'
-import type { AttemptOutcome, AttemptStep, AttemptView, ProducerMetrics } from '../../bridge/views'
+import type { AttemptOutcome, AttemptStep, AttemptView, ProducerMetrics } from '../../bridge/views/production'
 import { equalBytes } from '../../core/encoding/bytes'
 import type { BuiltBlock } from '../../core/chain/execute'
 import type { Mempool } from '../../core/chain/mempool'

@@ -1,5 +1,5 @@
 /** Tracks the best link to each connected peer, for display to the user. */
-import type { PeerView } from '../../bridge/views'
+import type { PeerView } from '../../bridge/views/network'
 import type { PeerBook } from '../network/peerBook'
 import type { LinkTransport, PeerId, PeerLink } from '../ports'
 

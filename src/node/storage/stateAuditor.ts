@@ -8,7 +8,7 @@
 import { toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { recomputeRoot } from '../../core/state/recomputeRoot'
-import type { ValidationView } from '../../bridge/views'
+import type { ValidationView } from '../../bridge/views/diagnostics'
 
 /** The number of final blocks between audits, which is about a minute in a playground room. */
 const VALIDATE_EVERY_BLOCKS = 32

@@ -29,23 +29,18 @@ import { mayRegister } from '../../core/transactions/rule'
 import { PACE_RULES, SHARE_RULES } from '../../core/state/version'
 import { isAlive, quorumWeight } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
+import type { AgentView } from '../../bridge/views/agents'
 import type {
   Acceptance,
-  AgentView,
   BlockStatus,
   BlockView,
   Candidate,
   ChainView,
-  FamilyRules,
   OpinionCount,
-  PayoutView,
-  RoomRules,
-  RoomTerms,
-  RoundView,
-  ValidatorSlotView,
-  Status,
-  SyncingView
-} from '../../bridge/views'
+  RoundView
+} from '../../bridge/views/chain'
+import type { FamilyRules, PayoutView, RoomRules, RoomTerms } from '../../bridge/views/room'
+import type { ValidatorSlotView, Status, SyncingView } from '../../bridge/views/status'
 import { acceptanceOf } from './proposalAcceptance'
 import { gateReason, isInPool } from './miningView'
 import { pauseView } from './pauseView'

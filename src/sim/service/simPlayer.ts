@@ -3,7 +3,7 @@
  * applies the faults that the user injects.
  */
 import type { SimFault, SimStart, SimUpdate } from '../../bridge/api'
-import type { Update } from '../../bridge/views'
+import type { Update } from '../../bridge/views/update'
 import { findInTree } from '../../node/full/findBlock'
 import type { FoundBlock } from '../../node/full/findBlock'
 import type { Clock } from '../../node/clock'

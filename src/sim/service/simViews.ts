@@ -3,7 +3,8 @@
  * wall-clock time, so that the page's countdowns work.
  */
 import type { SimNodeView } from '../../bridge/api'
-import type { NodeSlices, MessagePulse } from '../../bridge/views'
+import type { MessagePulse } from '../../bridge/views/network'
+import type { NodeSlices } from '../../bridge/views/update'
 import { toHex } from '../../core/encoding/bytes'
 import { decodeMessage } from '../../core/encoding/wire'
 import { agentsView, chainView, roundView, statusView } from '../../node/views/nodeViews'

@@ -3,7 +3,7 @@
  * origin's own network, which the first tab creates.
  */
 import type { StartOptions } from '../../bridge/api'
-import type { Limitation } from '../../bridge/views'
+import type { Limitation } from '../../bridge/views/diagnostics'
 import { fromHex, toHex } from '../../core/encoding/bytes'
 import { decodeGenesis } from '../../core/chain/genesis'
 import { networkIdOf } from '../../core/crypto/signing'

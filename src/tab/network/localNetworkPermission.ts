@@ -3,7 +3,7 @@
  * the user's local network only if the user accepts the browser's prompt. A user who misses the
  * prompt sees an empty room.
  */
-import type { Limitation } from '../../bridge/views'
+import type { Limitation } from '../../bridge/views/diagnostics'
 
 /**
  * The two names of the local network permission: the one in Chrome 142, and the one used since

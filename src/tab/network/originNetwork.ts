@@ -3,7 +3,7 @@
  * one.
  */
 import type { StartOptions } from '../../bridge/api'
-import type { Limitation } from '../../bridge/views'
+import type { Limitation } from '../../bridge/views/diagnostics'
 import { toHex } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
 import { publicKeyOf } from '../../core/crypto/ed25519'

@@ -3,7 +3,7 @@
  * identities (an identity slot) or an in-memory store.
  */
 import type { StartOptions } from '../../bridge/api'
-import type { Limitation } from '../../bridge/views'
+import type { Limitation } from '../../bridge/views/diagnostics'
 import { unlockStore } from '../../node/storage/keyLock'
 import { agentIdText, watermarkFileName } from '../../node/storage/watermarkFileName'
 import type { NodeStore } from '../../node/ports'

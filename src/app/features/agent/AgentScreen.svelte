@@ -5,7 +5,7 @@
   import { MAX_AGENT_FILE_BYTES } from '../../../bridge/contest'
   import { agentPartOf } from '../../../bridge/contestEntrants'
   import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
-  import type { DryRunRow } from '../../../bridge/views'
+  import type { DryRunRow } from '../../../bridge/views/agents'
   import { agentText } from '../../i18n/agent'
   import { copyText } from '../../ui/clipboard'
   import { useApp } from '../../shell/appContext'

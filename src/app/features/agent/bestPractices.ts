@@ -1,5 +1,7 @@
 /** Measures how well this node follows four best practices that help its blocks get accepted. */
-import type { AgentRunView, MiningStatus, Status } from '../../../bridge/views'
+import type { AgentRunView } from '../../../bridge/views/agents'
+import type { MiningStatus } from '../../../bridge/views/production'
+import type { Status } from '../../../bridge/views/status'
 
 export const PRACTICES = ['network', 'selection', 'memes', 'relations'] as const
 export type Practice = (typeof PRACTICES)[number]

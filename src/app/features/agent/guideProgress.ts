@@ -5,7 +5,8 @@
  */
 import type { AllianceView } from '../../../bridge/alliances'
 import type { TransactionIntent } from '../../../bridge/api'
-import type { AttemptView, Hex } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
+import type { AttemptView } from '../../../bridge/views/production'
 
 export const GUIDE_STEPS = ['start', 'block', 'votes', 'meme', 'ally'] as const
 export type GuideStep = (typeof GUIDE_STEPS)[number]

@@ -1,6 +1,6 @@
 /** Holds the progress of the first-agent guide and persists it across reloads. */
 import type { TransactionIntent } from '../../../bridge/api'
-import type { Hex } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
 import { advance, currentStep, INITIAL_PROGRESS, trackIntent, parseProgress, skip } from './guideProgress'
 import type { GuideFacts, GuideProgress, GuideStep } from './guideProgress'
 import { loadJson, saveJson, onStorageChange } from '../../session/browserStorage'

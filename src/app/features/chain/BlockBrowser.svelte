@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Result } from '../../../bridge/api'
-  import type { BlockDetail, ChainView } from '../../../bridge/views'
+  import type { BlockDetail, ChainView } from '../../../bridge/views/chain'
   import { votesText as text } from '../../i18n/blockVotes'
   import { blockText } from '../../i18n/chain'
   import { useApp } from '../../shell/appContext'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BlockDetail } from '../../../bridge/views'
+  import type { BlockDetail } from '../../../bridge/views/chain'
   import type { Result } from '../../../bridge/api'
   import { t } from '../../i18n'
   import { blockText, chainText } from '../../i18n/chain'

@@ -2,7 +2,7 @@
   import { tick } from 'svelte'
   import type { Result } from '../../../bridge/api'
   import type { CertificateCheck } from '../../../bridge/blockVotes'
-  import type { BlockDetail } from '../../../bridge/views'
+  import type { BlockDetail } from '../../../bridge/views/chain'
   import { certificateText as text } from '../../i18n/blockVotes'
   import { useApp } from '../../shell/appContext'
   import { proofHref } from '../../shell/routes'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SignatureView } from '../../../bridge/views'
+  import type { SignatureView } from '../../../bridge/views/chain'
   import { blockText } from '../../i18n/chain'
   import { shortHash } from '../../ui/format'
   import AgentLabel from '../../ui/AgentLabel.svelte'

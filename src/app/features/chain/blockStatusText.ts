@@ -1,4 +1,4 @@
-import type { BlockView } from '../../../bridge/views'
+import type { BlockView } from '../../../bridge/views/chain'
 import { t } from '../../i18n'
 import { byCheckpointText } from '../../i18n/finalisedBy'
 import type { DisplayStatus } from './blockStatus'

@@ -2,7 +2,8 @@
  * Explains in one sentence why a block won, using the wording of the family that ranked the
  * proposers.
  */
-import type { Candidate, FamilyRules } from '../../../bridge/views'
+import type { Candidate } from '../../../bridge/views/chain'
+import type { FamilyRules } from '../../../bridge/views/room'
 import { t } from '../../i18n'
 import { familyText } from '../../ui/familyText'
 import { winnerStory, type Winner } from './winnerStory'

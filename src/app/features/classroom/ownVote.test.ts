@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Status } from '../../../bridge/views'
+import type { Status } from '../../../bridge/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { firstSteps } from '../live/newcomerProgress'
 import { explainOwnVote } from '../why/explainOwnVote'

@@ -13,7 +13,7 @@ import type {
   SignedPayload
 } from '../../../bridge/classroom'
 import type { Hex } from '../../../bridge/hex'
-import type { Status } from '../../../bridge/views'
+import type { Status } from '../../../bridge/views/status'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 import { reportedBlock } from '../connection/serverLink.svelte'
 import { askClass, onTabClassEvent, setHasServer } from './classTransport'

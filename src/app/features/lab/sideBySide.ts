@@ -5,7 +5,7 @@ import type { SimApi } from '../../../bridge/api'
 import { DEFAULT_PACE_MS } from '../../../bridge/lab'
 import type { LabScript } from '../../../bridge/lab'
 import { scriptWithCastNames } from '../../../bridge/labLink'
-import type { RoomRules } from '../../../bridge/views'
+import type { RoomRules } from '../../../bridge/views/room'
 import type { Lab } from './labState.svelte'
 import { Trace } from './trace'
 

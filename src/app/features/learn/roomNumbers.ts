@@ -1,5 +1,7 @@
 /** Collects the current room's numbers for the concept chapters of the Learn screen. */
-import type { FamilyRules, RoundView, Status } from '../../../bridge/views'
+import type { RoundView } from '../../../bridge/views/chain'
+import type { FamilyRules } from '../../../bridge/views/room'
+import type { Status } from '../../../bridge/views/status'
 
 export interface RoomNumbers {
   /** The size and weight of the next height's validator set, and the weight needed for a quorum. */

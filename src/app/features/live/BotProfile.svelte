@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { CastMember } from '../../../bridge/practiceNodes'
-  import type { Hex } from '../../../bridge/views'
+  import type { Hex } from '../../../bridge/hex'
   import { persuasionText } from '../../i18n/persuasion'
   import { storyText } from '../../i18n/roomStory'
   import { useApp } from '../../shell/appContext'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { Status } from '../../../bridge/views'
+  import type { Status } from '../../../bridge/views/status'
   import { companyText as text } from '../../i18n/company'
   import { useApp } from '../../shell/appContext'
   import CompanyChaosButton from './CompanyChaosButton.svelte'

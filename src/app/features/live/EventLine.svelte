@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import type { EventView } from '../../../bridge/views'
+  import type { EventView } from '../../../bridge/views/events'
   import { blockHref } from '../../shell/routes'
   import { iconOf, linkParts, sentenceOf } from './feedEvents'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { JudgedBlockView } from '../../../bridge/persuasion'
-  import type { Hex } from '../../../bridge/views'
+  import type { Hex } from '../../../bridge/hex'
   import { t } from '../../i18n'
   import { persuasionText as text } from '../../i18n/persuasion'
   import { useApp } from '../../shell/appContext'

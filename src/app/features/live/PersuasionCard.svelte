@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Hex } from '../../../bridge/views'
+  import type { Hex } from '../../../bridge/hex'
   import { persuasionText as text } from '../../i18n/persuasion'
   import { useApp } from '../../shell/appContext'
   import CompanyChaosButton from './CompanyChaosButton.svelte'

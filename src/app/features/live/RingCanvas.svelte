@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { Hex, MessagePulse } from '../../../bridge/views'
+  import type { Hex } from '../../../bridge/hex'
+  import type { MessagePulse } from '../../../bridge/views/network'
   import type { NodeState } from '../../session/nodeState.svelte'
   import type { RingPosition } from './ringLayout'
   import { MessageAnimator, STATIC_REFRESH_MS } from './messageAnimator'

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { EventView, Hex } from '../../../bridge/views'
+  import type { Hex } from '../../../bridge/hex'
+  import type { EventView } from '../../../bridge/views/events'
   import { t } from '../../i18n'
   import { storyText as text } from '../../i18n/roomStory'
   import { useApp } from '../../shell/appContext'

@@ -1,5 +1,5 @@
 /** Selects the events that the feed shows and assigns their icons. */
-import type { EventView } from '../../../bridge/views'
+import type { EventView } from '../../../bridge/views/events'
 
 export type FeedFilter = 'all' | 'blocks' | 'social' | 'network' | 'faults'
 

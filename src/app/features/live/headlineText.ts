@@ -1,7 +1,10 @@
 /**
  * Builds the Live screen's headline, which describes in one sentence what this tab's node did last.
  */
-import type { BlockView, EventView, PeerView, Status } from '../../../bridge/views'
+import type { BlockView } from '../../../bridge/views/chain'
+import type { EventView } from '../../../bridge/views/events'
+import type { PeerView } from '../../../bridge/views/network'
+import type { Status } from '../../../bridge/views/status'
 import { t } from '../../i18n'
 import { liveText } from '../../i18n/live'
 import { isCutOff } from '../../shell/nodeCondition'

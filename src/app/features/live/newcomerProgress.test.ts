@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { AgentView, ChainView, EventView, ValidatorSlotView, Status } from '../../../bridge/views'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { ChainView } from '../../../bridge/views/chain'
+import type { EventView } from '../../../bridge/views/events'
+import type { ValidatorSlotView, Status } from '../../../bridge/views/status'
 import { firstSteps, voteOutlook } from './newcomerProgress'
 
 const SELF = 'ab'.repeat(32)

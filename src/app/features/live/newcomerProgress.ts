@@ -1,5 +1,8 @@
 /** Tracks a newcomer's progress from a fresh key to becoming a validator. */
-import type { AgentView, ChainView, EventView, ValidatorSlotView, Status } from '../../../bridge/views'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { ChainView } from '../../../bridge/views/chain'
+import type { EventView } from '../../../bridge/views/events'
+import type { ValidatorSlotView, Status } from '../../../bridge/views/status'
 
 export interface FirstSteps extends ValidatorSlotView {
   /** The height of this node's newest undecided block, or null if there is none. */

@@ -1,7 +1,7 @@
 /** Starts practice nodes on the server or, in a room without a server, in this tab. */
 import { untrack } from 'svelte'
 import { practiceNodeName, type PracticeNodesView } from '../../../bridge/practiceNodes'
-import type { Status } from '../../../bridge/views'
+import type { Status } from '../../../bridge/views/status'
 import { companyText } from '../../i18n/company'
 import { liveText } from '../../i18n/live'
 import { browserStorage, loadFields, saveJson } from '../../session/browserStorage'

@@ -1,5 +1,7 @@
 /** Selects the recent events shown near the headline. Those that concern the user come first. */
-import type { AgentView, EventView, Hex } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { EventView } from '../../../bridge/views/events'
 import { liveText } from '../../i18n/live'
 import { sentenceOf } from './feedEvents'
 

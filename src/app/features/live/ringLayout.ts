@@ -1,5 +1,8 @@
 /** Lays out the nodes on the ring around the dial, leaving a gap where the chain enters. */
-import type { AgentView, Hex, PeerView, Status, Transport } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { PeerView, Transport } from '../../../bridge/views/network'
+import type { Status } from '../../../bridge/views/status'
 import type { SimNodeView } from '../../../bridge/api'
 import { isPracticeNodeName } from '../../../bridge/practiceNodes'
 

@@ -2,7 +2,7 @@
  * Paints one frame of the messages that travel between the nodes on the ring. This module deals
  * only with canvas drawing.
  */
-import type { MessagePulse } from '../../../bridge/views'
+import type { MessagePulse } from '../../../bridge/views/network'
 import type { RingPosition } from './ringLayout'
 
 /**

@@ -1,6 +1,7 @@
 /** Chooses the alliances that the ring shows, and lays out their lines. */
 import type { AllianceView } from '../../../bridge/alliances'
-import type { EventView, Hex } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
+import type { EventView } from '../../../bridge/views/events'
 import { RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from './ringLayout'
 
 export interface Tie {

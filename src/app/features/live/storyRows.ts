@@ -1,6 +1,6 @@
 /** Sorts the room's events and memes into what concerns the user and what else has happened. */
 import type { MemeView } from '../../../bridge/memes'
-import type { EventView } from '../../../bridge/views'
+import type { EventView } from '../../../bridge/views/events'
 
 export type StoryRow = { key: string; height: number } & ({ meme: MemeView } | { event: EventView })
 

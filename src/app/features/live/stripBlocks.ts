@@ -1,5 +1,5 @@
 /** Selects the blocks for the block strip on the Live screen. */
-import type { BlockView, ChainView } from '../../../bridge/views'
+import type { BlockView, ChainView } from '../../../bridge/views/chain'
 
 /**
  * Returns one block for each of the latest heights, newest first, by following the head's

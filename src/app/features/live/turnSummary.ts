@@ -1,6 +1,6 @@
 /** Condenses the stances on a block into a few lines, and picks one thing for its proposer to try. */
 import type { JudgedBlockView, Objection, StanceView } from '../../../bridge/persuasion'
-import type { Hex } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
 import { t } from '../../i18n'
 import { persuasionText as text } from '../../i18n/persuasion'
 import { GALLERY_HREF } from '../../shell/routes'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MiningStatus } from '../../../bridge/views'
+  import type { MiningStatus } from '../../../bridge/views/production'
   import { miningText as m } from '../../i18n/mining'
   import { useApp } from '../../shell/appContext'
   import { eligibilityChecks } from './miningStats'

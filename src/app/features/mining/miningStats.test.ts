@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { AgentView, BlockView, MiningStatus } from '../../../bridge/views'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { BlockView } from '../../../bridge/views/chain'
+import type { MiningStatus } from '../../../bridge/views/production'
 import { miningText } from '../../i18n/mining'
 import { eligibilityChecks, oddsOf, winShares, diagnoseDelivery, winnersOf } from './miningStats'
 

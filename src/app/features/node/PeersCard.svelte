@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PeerView } from '../../../bridge/views'
+  import type { PeerView } from '../../../bridge/views/network'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'

@@ -1,5 +1,8 @@
 /** Answers "is my node healthy?" with four checks: connection, chain, voting and storage. */
-import type { AgentView, NodeInfoView, PeerView, Status, StorageView } from '../../../bridge/views'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { NodeInfoView, StorageView } from '../../../bridge/views/diagnostics'
+import type { PeerView } from '../../../bridge/views/network'
+import type { Status } from '../../../bridge/views/status'
 import { healthText } from '../../i18n/nodeHealth'
 import { isStorageNearlyFull } from '../../shell/nodeCondition'
 import type { ServerLink } from '../connection/serverLink.svelte'

@@ -1,5 +1,6 @@
 /** Describes in one sentence whether an agent votes and, if not, what it still needs. */
-import type { AgentView, Status } from '../../../bridge/views'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { Status } from '../../../bridge/views/status'
 import { stepsText } from '../../i18n/firstSteps'
 import { voteOutlook } from '../live/newcomerProgress'
 

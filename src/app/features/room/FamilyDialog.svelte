@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FamilyRules } from '../../../bridge/views'
+  import type { FamilyRules } from '../../../bridge/views/room'
   import { t } from '../../i18n'
   import { roomText } from '../../i18n/roomRules'
   import { useApp } from '../../shell/appContext'

@@ -1,5 +1,6 @@
 /** Detects whether the room is paused, from this node's point of view. */
-import type { AgentView, Status } from '../../../bridge/views'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { Status } from '../../../bridge/views/status'
 import { presentAndMissing } from './governance'
 
 /**

@@ -4,7 +4,8 @@
  */
 import type { NodeApi } from '../../../bridge/api'
 import type { TestnetMember } from '../../../bridge/testnet'
-import type { Hex, Status } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
+import type { Status } from '../../../bridge/views/status'
 import type { Session } from '../../session/session.svelte'
 import { standForHost } from './hostElection'
 import { ReportChannel, type NodeReport } from './nodeReports'

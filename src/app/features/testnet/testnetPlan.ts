@@ -4,7 +4,7 @@
  */
 import { PRESETS, type PresetName } from '../../../agent/config/presets'
 import { MAX_TESTNET_WORKERS, type TestnetMember } from '../../../bridge/testnet'
-import type { Hex } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
 
 export interface WorkerPlan {
   /** Null for a node that was added later and has not started yet. */

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { AgentView, BlockDetail, Candidate, Status } from '../../../bridge/views'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { BlockDetail, Candidate } from '../../../bridge/views/chain'
+import type { Status } from '../../../bridge/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { whyText } from '../../i18n/why'
 import { explainBlock, type BlockFacts } from './explainBlock'

@@ -1,5 +1,6 @@
 /** Explains why this tab's agent votes, or what it still needs before it can. */
-import type { AgentView, Status } from '../../../bridge/views'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { Status } from '../../../bridge/views/status'
 import { whyText } from '../../i18n/why'
 import { voteText } from '../node/voteText'
 import type { Answer, Step } from './answer'

@@ -1,5 +1,6 @@
 /** Explains why no blocks are becoming final, and who can fix that. */
-import type { AgentView, Status } from '../../../bridge/views'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { Status } from '../../../bridge/views/status'
 import { pauseText } from '../../i18n/pausedRoom'
 import { whyText } from '../../i18n/why'
 import { absentAuthority, isQuorumLost, whoCanRecover } from '../room/governance'

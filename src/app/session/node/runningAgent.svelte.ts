@@ -2,7 +2,7 @@
  * Switches the agent program of this tab's running node and stores the choice for the next start.
  */
 import type { Result } from '../../../bridge/api'
-import type { Status } from '../../../bridge/views'
+import type { Status } from '../../../bridge/views/status'
 import type { AgentPrograms, RememberedProgram } from './agentPrograms'
 import { NOT_A_NODE, type NodeClient } from './nodeClient'
 

@@ -3,7 +3,7 @@
  * settings.
  */
 import type { StartOptions } from '../../../bridge/api'
-import type { Hex } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
 import type { Bootstrap } from '../bootstrap'
 import type { Settings } from '../settings.svelte'
 

@@ -3,7 +3,7 @@
  * others and a virtual clock.
  */
 import type { SimNodeView, SimStart, SimUpdate } from '../../../bridge/api'
-import type { FamilyRules } from '../../../bridge/views'
+import type { FamilyRules } from '../../../bridge/views/room'
 import { simulatedAvatarAt, type Avatar } from '../../ui/avatars/avatars'
 import { NodeState } from '../nodeState.svelte'
 

@@ -4,7 +4,7 @@
  */
 import type { Failure, SimApi, SimFault } from '../../../bridge/api'
 import type { Connection } from '../../../bridge/client'
-import type { FamilyRules } from '../../../bridge/views'
+import type { FamilyRules } from '../../../bridge/views/room'
 import { messageOf } from '../../../bridge/errorMessage'
 import type { SessionEnvironment } from '../environment'
 import { DEFAULT_RULES, DEFAULT_SIMULATION, SimState } from './simState.svelte'

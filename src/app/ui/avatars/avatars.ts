@@ -3,7 +3,7 @@
  * join order, so a class of thirty has no duplicates. The outline and the name identify a node, and
  * the colour is only an additional cue.
  */
-import type { Hex } from '../../../bridge/views'
+import type { Hex } from '../../../bridge/hex'
 import { OUTLINES } from './outlines'
 import type { Outline } from './outlines'
 

@@ -19,7 +19,11 @@ import type {
   SharedCheckpoint,
   TransactionIntent
 } from '../../../bridge/api'
-import type { BlockDetail, CheckpointTrustView, MiningStatus, NodeSlices, Status } from '../../../bridge/views'
+import type { BlockDetail } from '../../../bridge/views/chain'
+import type { CheckpointTrustView } from '../../../bridge/views/light'
+import type { MiningStatus } from '../../../bridge/views/production'
+import type { Status } from '../../../bridge/views/status'
+import type { NodeSlices } from '../../../bridge/views/update'
 import { badBlockId } from '../../full/findBlock'
 import { loadChain } from '../../storage/storedChain'
 import type { StoredChain } from '../../storage/storedChain'

@@ -3,7 +3,7 @@
  * link never overwrites an existing chain.
  */
 import type { Result } from '../../../bridge/api'
-import type { Checkpoint as NamedCheckpoint } from '../../../bridge/views'
+import type { Checkpoint as NamedCheckpoint } from '../../../bridge/views/light'
 import { equalBytes, fromHex, toHex } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
 import { StateHeader } from '../../../core/light/schema'

@@ -16,7 +16,7 @@ import type { ScriptFailure, ScriptRun, ScriptView } from '../../../agent/script
 import type { Failure as ApiFailure, Result as ApiResult, TransactionIntent } from '../../../bridge/api'
 import { formatScriptMessage } from '../../../agent/script/message'
 import type { ScriptListener } from '../../../agent/script/message'
-import type { AgentRunView, DryRunRow, ScriptStatus } from '../../../bridge/views'
+import type { AgentRunView, DryRunRow, ScriptStatus } from '../../../bridge/views/agents'
 import { equalBytes, toHex } from '../../../core/encoding/bytes'
 import type { BlockEntry } from '../../../core/chain/blockTree'
 import { PERSONALITIES } from '../../../core/social/personalities'

@@ -3,7 +3,8 @@
  * scripts.
  */
 import type { Result as ApiResult } from '../../../bridge/api'
-import type { ListName, ListPage, NodeSlices } from '../../../bridge/views'
+import type { ListName, ListPage } from '../../../bridge/views/lists'
+import type { NodeSlices } from '../../../bridge/views/update'
 import { fromHex } from '../../../core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
 import { idOf } from '../lookups/finalIndex'

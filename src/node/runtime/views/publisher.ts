@@ -4,7 +4,9 @@
  * one, and never while the page is hidden. Ten thousand separate callbacks would block the page for
  * 200 ms, whereas ten coalesced updates are unnoticeable.
  */
-import type { EventView, NodeSlices, MessagePulse, SliceName, Update } from '../../../bridge/views'
+import type { EventView } from '../../../bridge/views/events'
+import type { MessagePulse } from '../../../bridge/views/network'
+import type { NodeSlices, SliceName, Update } from '../../../bridge/views/update'
 import type { Clock } from '../../clock'
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseLabLink, formatLabLink } from '../../../../bridge/labLink'
 import type { ReceivedBlock } from '../../../../bridge/arrivalHistory'
-import type { AgentView } from '../../../../bridge/views'
+import type { AgentView } from '../../../../bridge/views/agents'
 import { VerificationCache } from '../../../../core/crypto/verificationCache'
 import { LabRunManager } from '../../../../sim/lab/labRunManager'
 import { MODEL_VRF } from '../../../../sim/engine/modelVrf'

@@ -4,7 +4,8 @@
  */
 import type { Result } from '../../../../bridge/api'
 import type { ReceivedBlock, ArrivalHistory } from '../../../../bridge/arrivalHistory'
-import type { AgentView, Hex } from '../../../../bridge/views'
+import type { Hex } from '../../../../bridge/hex'
+import type { AgentView } from '../../../../bridge/views/agents'
 import type { Moment } from '../moment'
 import type { Narration } from '../narration'
 import { Playback } from '../playback.svelte'

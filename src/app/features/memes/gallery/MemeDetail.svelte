@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Result } from '../../../../bridge/api'
-  import type { Hex } from '../../../../bridge/views'
+  import type { Hex } from '../../../../bridge/hex'
   import type { MemeView } from '../../../../bridge/memes'
   import { memeText } from '../../../i18n/memes'
   import { useApp } from '../../../shell/appContext'

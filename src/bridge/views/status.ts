@@ -1,0 +1,162 @@
+/**
+ * The status of a node: its place in the chain, the quorum, and its progress in joining and syncing.
+ */
+
+import type { Hex } from '../hex'
+import type { Transport } from './network'
+import type { RoomRules } from './room'
+
+/**
+ * A stable code for the reason why the node can or cannot propose or vote at the next height.
+ * `Status.reason` gives the same reason as a sentence.
+ */
+export type ReasonCode =
+  | 'eligible'
+  | 'not-registered'
+  | 'left'
+  | 'resting'
+  | 'penalised'
+  | 'syncing'
+  | 'no-quorum'
+  | 'called'
+  | 'not-synced'
+  | 'alone'
+  | 'store-doubtful'
+  | 'light'
+  | 'fork'
+  | 'no-turn'
+  | 'below-watermark'
+
+/** The shape of `quorumble.status()` and of `GET /api/status`. */
+export interface Status {
+  networkId: Hex
+  family: string
+  mode: string
+  room: RoomRules
+  publicKey: Hex
+  agentId: Hex
+  peerId: string
+  name: string
+  /**
+   * A `light` node stores no blocks, verifies data by signatures and does not vote. Its height is
+   * that of the latest final block that it has verified.
+   */
+  role: 'light' | 'full' | 'archive'
+  height: number
+  headHash: Hex
+  finalHeight: number
+  finalHash: Hex
+  /** The state root after the latest final block. */
+  stateRoot: Hex
+  peers: { peerId: string; transport: Transport }[]
+  /** Whether this node may propose at the next height. */
+  eligible: boolean
+  reason: string
+  reasonCode: ReasonCode
+  /** Whether this node is in the validator set of the next height. */
+  validator: boolean
+  /** This node's progress towards joining the validator set. */
+  seat: ValidatorSlotView
+  /**
+   * The quorum status at the next height. `weight` is the total weight of the validator set.
+   * `present` is the weight of the validators seen in recent rounds. A light node counts the
+   * signers of the latest final block as present. While a light node waits for the next final
+   * block, it counts its connected peers instead.
+   */
+  quorum: { validators: number; weight: number; present: number; needed: number }
+  /**
+   * While finality is stalled, the time of the latest final block, in Unix ms by this device's
+   * clock. Null if blocks are being finalised, as far as this node knows.
+   */
+  stalledSince: number | null
+  /**
+   * Details of the pause if the room has lost its quorum and has not recovered automatically.
+   * Otherwise null.
+   */
+  paused: PauseView | null
+  mempool: number
+  /**
+   * The progress of state sync, which fetches a recent state instead of the blocks that led to it.
+   * Null if no state sync is running.
+   */
+  syncing: SyncingView | null
+  /**
+   * Set if this node has diverged from the room and cannot rejoin by itself. `chain` means that the
+   * room finalised different blocks. `rules` means that the room uses rules that this build does
+   * not support. Null if no divergence is known.
+   */
+  parted: 'chain' | 'rules' | null
+  /**
+   * The number of connected peers whose final blocks conflict with this node's. Simulated nodes
+   * omit it.
+   */
+  conflictingPeers?: number
+  version: string
+  /** When this status was taken, in Unix ms by the node's clock. */
+  at: number
+  /**
+   * The offset of the room's shared clock from this node's clock, in ms. It is positive if the
+   * shared clock is ahead. Proposals are scheduled by the shared clock. A light node has only a
+   * rough estimate, and only for offsets of a minute or more.
+   */
+  roomAheadMs: number
+}
+
+/**
+ * Describes a room that has paused for lack of a quorum. It resumes when enough validators return,
+ * or when its operator intervenes.
+ */
+export interface PauseView {
+  /**
+   * When the round stalled, by this device's clock, in milliseconds since 1970. After sleep or a
+   * change of the clock, it is the time at which the node noticed the stall again.
+   */
+  since: number
+  /** Validators from which this node has received nothing recently. */
+  missing: { publicKey: Hex; name: string }[]
+  /** The number of connected peers whose registration is not yet in a final block. */
+  newcomers: number
+}
+
+/** The progress of a state sync. */
+export interface SyncingView {
+  /**
+   * `checking` verifies a peer's latest snapshot against what this node trusts. `fetching`
+   * downloads the snapshot's chunks.
+   */
+  phase: 'checking' | 'fetching'
+  /** The height of the snapshot, or null while it is being checked. */
+  height: number | null
+  /**
+   * `done` is the number of snapshot chunks received and verified so far. `total` is the number of
+   * chunks in the snapshot.
+   */
+  done: number
+  total: number
+  /** The size of the chunks received so far. */
+  bytes: number
+  /** The number of peers that the node is fetching from. */
+  peers: number
+  /** The estimated time remaining at the rate so far, or null until a rate is known. */
+  etaMs: number | null
+}
+
+/**
+ * A new member's progress towards becoming a validator (R9). Validator sets are fixed an epoch in
+ * advance. In a very small network, only the longest-registered member votes.
+ */
+export interface ValidatorSlotView {
+  /** The height of the block that contains the registration, or null if there is none yet. */
+  registeredAt: number | null
+  /**
+   * The first height at which this node votes. It is a prediction until that height's validator set
+   * is decided. Null while the room has too few members.
+   */
+  votesFrom: number | null
+  /**
+   * The number of live members. All of them become validators once this number reaches
+   * `membersNeeded`.
+   */
+  members: number
+  membersNeeded: number
+}

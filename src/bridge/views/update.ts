@@ -1,0 +1,56 @@
+/**
+ * What a worker publishes to the page. The view types in this folder describe a live or simulated
+ * node to the screens. They are plain, cloneable data such as hex strings, integers and arrays.
+ *
+ * The publisher in a worker derives them from `NodeCore`, and the page only reads them. The
+ * simulator publishes the same types, so every component works with both. None of this is consensus
+ * data, and none of it flows back into the core.
+ */
+
+import type { SocialView } from '../alliances'
+import type { PersuasionView } from '../persuasion'
+import type { AgentRunView, AgentView } from './agents'
+import type { ChainView, RoundView } from './chain'
+import type { NodeInfoView, StorageView } from './diagnostics'
+import type { EventView } from './events'
+import type { MessagePulse, PeerView } from './network'
+import type { MiningStatus } from './production'
+import type { Status } from './status'
+
+/**
+ * A node's display data, split into parts (slices). The worker sends only the slices that changed.
+ */
+export interface NodeSlices {
+  status: Status
+  chain: ChainView
+  round: RoundView | null
+  agents: AgentView[]
+  peers: PeerView[]
+  storage: StorageView
+  info: NodeInfoView
+  /** The node's block production status. Null on a light node, which never proposes. */
+  mining: MiningStatus | null
+  /**
+   * The data on the agents' social activity. Null unless the page has requested it with
+   * `NodeApi.watchSocial`. Always null on a light node, which has no state.
+   */
+  social: SocialView | null
+  /** The opinions of recent blocks. It is requested with `social`, and null in a family without them. */
+  persuasion?: PersuasionView | null
+  agent: AgentRunView
+}
+
+export type SliceName = keyof NodeSlices
+
+/**
+ * One update from a worker to the page. It holds the changed display data, the new events (oldest
+ * first) and the network messages to animate. It also counts the messages that were left out of the
+ * animation.
+ */
+export interface Update {
+  version: number
+  slices: Partial<NodeSlices>
+  events: EventView[]
+  pulses: MessagePulse[]
+  droppedPulses: number
+}
