@@ -38,25 +38,17 @@ export function timeOnce(run: () => void): number {
   return nowMs() - started
 }
 
-/** @returns the CPU time of one call in ms, which other processes do not inflate */
-export function cpuTimeOnce(run: () => void): number {
-  const before = process.cpuUsage()
-  run()
-  const { user, system } = process.cpuUsage(before)
-  return (user + system) / 1000
-}
-
 /**
  * Runs each candidate once per round until the time budget is spent.
  * @param budgetMs The wall-clock time for all candidates together.
  * @returns each candidate's lower-quartile time per call in ms, in input order
  */
-export function timeInterleaved(candidates: readonly (() => void)[], budgetMs: number, time = timeOnce): number[] {
+export function timeInterleaved(candidates: readonly (() => void)[], budgetMs: number): number[] {
   for (let round = 0; round < WARM_UP_ROUNDS; round++) for (const candidate of candidates) candidate()
   const times = candidates.map((): number[] => [])
   const until = nowMs() + budgetMs
   for (let round = 0; round < MAX_ROUNDS && (round < MIN_ROUNDS || nowMs() < until); round++) {
-    candidates.forEach((candidate, i) => times[i]!.push(time(candidate)))
+    candidates.forEach((candidate, i) => times[i]!.push(timeOnce(candidate)))
   }
   return times.map(lowerQuartile)
 }

@@ -6,29 +6,19 @@
 import { availableParallelism, cpus } from 'node:os'
 import { ensurePageBuilt } from '../scripts/build/buildPage.mjs'
 import { block } from './block'
-import { gpu } from './gpu'
 import { classroom } from './classroom'
-import { codec } from './codec'
 import { finality } from './finality'
 import { growth } from './growth'
 import { idleServer } from './idle'
-import { lab } from './lab'
 import { leaving } from './leaving'
 import { light } from './light'
-import { memes } from './memes'
 import { plots } from './plots'
 import { formatReport } from './report'
 import type { Report } from './report'
-import { votingWeight } from './votingWeight'
-import { signatures } from './signatures'
 import { simulator } from './simulator'
-import { state } from './state'
 import { sync } from './sync'
 import { tab } from './tab'
 import { tabCost } from './tabCost'
-import { tabLab } from './tabLab'
-import { tabSimulator } from './tabSimulator'
-import { tabTasks } from './tabTasks'
 import { burst, steady } from './testnet/libraryLoad'
 import { testnet } from './testnet/testnet'
 import { traffic } from './traffic/traffic'
@@ -48,26 +38,16 @@ const { values } = parseFlags({
 })
 
 const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
-  signatures,
   block,
-  state,
   sync,
   growth,
   idle: idleServer,
-  codec,
-  memes,
   plots,
-  card: gpu,
-  seats: votingWeight,
   simulator,
-  lab,
-  'tab-lab': tabLab,
-  'tab-simulator': tabSimulator,
   light,
   witness,
   tab,
   'tab-cost': tabCost,
-  'tab-tasks': tabTasks,
   class: classroom,
   traffic,
   finality,
@@ -78,7 +58,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
 }
 
 /** Benchmarks for which the page is built first. */
-const NEEDS_BUILT_PAGE = ['tab-lab', 'tab-simulator', 'light', 'tab', 'tab-cost', 'tab-tasks', 'class', 'finality']
+const NEEDS_BUILT_PAGE = ['light', 'tab', 'tab-cost', 'class', 'finality']
 
 const names = values.only === undefined ? Object.keys(BENCHMARKS) : [values.only]
 const unknown = names.find(name => !(name in BENCHMARKS))

@@ -13,7 +13,6 @@ import { formatDuration, formatNumber } from './report'
 import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'
 import type { ThreadTime } from './threads'
-import { recordTrace } from './trace'
 import { Windows } from './windows'
 
 const TABS = 4
@@ -26,7 +25,6 @@ const JOIN_TIMEOUT_MS = 180_000
  */
 const SETTLE_MS = 45_000
 const MEASURED_MS = 60_000
-const TRACED_MS = 6000
 
 type Part = 'the page' | 'the node and its workers' | 'painting' | 'browser and network'
 const PARTS: readonly Part[] = ['the page', 'the node and its workers', 'painting', 'browser and network']
@@ -74,11 +72,7 @@ async function openRoom(windows: Windows, url: string): Promise<Page[]> {
   return pages
 }
 
-/**
- * @param trace The folder for one performance trace per condition. If omitted, no trace is
- *   recorded.
- */
-export async function tabCost(trace?: string): Promise<Report> {
+export async function tabCost(): Promise<Report> {
   const server = await startServer({ env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS) } })
   const windows = await Windows.open()
   try {
@@ -100,7 +94,6 @@ export async function tabCost(trace?: string): Promise<Report> {
           absolute: formatDuration(parts.get(part) ?? 0),
           ratio: cores(parts.get(part) ?? 0)
         })
-      if (trace !== undefined) await recordTrace(windows.cdp, `${trace}/${condition}.json`, () => sleep(TRACED_MS))
     }
     return {
       title: `CPU per tab: ${TABS} tabs and a server, a block every ${BLOCK_INTERVAL_MS / 1000} s, ${MEASURED_MS / 1000} s per condition`,

@@ -1,10 +1,8 @@
 /**
- * Reads the CPU time of a browser's threads from /proc, and lowers process priorities. On systems
- * without /proc, no thread times are reported.
+ * Reads the CPU time of a browser's threads from /proc. On systems without /proc, no thread times
+ * are reported.
  */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { constants, setPriority } from 'node:os'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { readdirSync, readFileSync } from 'node:fs'
 import type { Browser } from 'playwright-core'
 
 /** A browser process and its Chromium type, such as `browser`, `renderer` or `GPU`. */
@@ -46,22 +44,6 @@ export function threadTimes(processes: readonly BrowserProcess[]): Map<string, T
     }
   }
   return times
-}
-
-/** Linux allows a non-root user only one change of a session's priority every 100 ms. */
-const AUTOGROUP_DELAY_MS = 150
-
-/**
- * Makes a child process run only when a CPU is otherwise idle, so that it affects the measurement
- * as little as a separate machine would. The process must be a session leader.
- */
-export async function lowerPriority(pid: number): Promise<void> {
-  const lowest = constants.priority.PRIORITY_LOW
-  for (const thread of [pid, ...threadsOf(pid).map(Number)]) setPriority(thread, lowest)
-  // Linux divides CPU time among sessions (autogroups) before it considers thread priorities.
-  const session = `/proc/${pid}/autogroup`
-  if (existsSync(session)) writeFileSync(session, String(lowest))
-  await sleep(AUTOGROUP_DELAY_MS)
 }
 
 function threadsOf(pid: number): string[] {

@@ -7,6 +7,10 @@
  * The challenge for height h is known once block h − 2 exists, and its shares count in blocks h − 1
  * and h. The parent state therefore has everything that a check needs. An agent that computes its
  * plot instead of storing it has two block intervals to do so.
+ *
+ * The estimate is noisy, so an owner just below a third of the space can briefly hold a third of the
+ * weight. In 500 rooms of 400 blocks with random shares, an owner of 25 % never did. An owner of
+ * 30 % did in 5 rooms, and in 257 if it censored the others' shares.
  */
 import { toHex } from '../encoding/bytes'
 import { decodeTrusted, encode } from '../encoding/codec'

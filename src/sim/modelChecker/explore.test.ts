@@ -25,7 +25,7 @@ describe('model checker', () => {
     expect(report.progressChecked).toBeGreaterThan(100)
   })
 
-  it('reports an incomplete search when it reaches a limit or is stopped', () => {
+  it('reports an incomplete search when it reaches a limit', () => {
     expect(explore({ ...ONE_HEIGHT, progress: 'none', maxSteps: 4 })).toMatchObject({
       exhausted: false,
       depth: 4,
@@ -34,10 +34,6 @@ describe('model checker', () => {
     expect(explore({ ...ONE_HEIGHT, progress: 'none', maxStates: 500 })).toMatchObject({
       exhausted: false,
       states: 500
-    })
-    expect(explore({ ...ONE_HEIGHT, progress: 'none', stop: () => true })).toMatchObject({
-      exhausted: false,
-      states: 1
     })
   })
 

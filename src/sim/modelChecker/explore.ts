@@ -54,8 +54,6 @@ export interface ExploreOptions {
    * certificate (S2, S3, S5), to find out whether they lead to a fork.
    */
   onlyForks?: boolean
-  /** Polled periodically. Returning true ends the search. */
-  stop?: () => boolean
 }
 
 export type CheckedInvariant = 'S1' | 'S2' | 'S3' | 'S5' | 'L1'
@@ -118,11 +116,6 @@ const HONEST = REPLICA_COUNT - 1
 const AUDIT_EVERY = 4
 /** Number of steps that are reported for a stall. The later steps are only timers. */
 const MAX_REPORTED_STEPS = 24
-/**
- * Number of states that the search visits between calls to `stop`. Visiting them takes a few
- * milliseconds.
- */
-const STOP_POLL_INTERVAL = 256
 
 const STEP_CODES: readonly Step['do'][] = ['block', 'votes', 'timer', 'crash']
 
@@ -459,7 +452,7 @@ class Explorer {
       const stalled = this.#findStall(room)
       if (stalled !== null) return { ...stalled.problem, schedule: [...this.#scheduleTo(at), ...stalled.trace] }
     }
-    return this.#graph.full || (at % STOP_POLL_INTERVAL === 0 && this.options.stop?.() === true) ? 'stopped' : null
+    return this.#graph.full ? 'stopped' : null
   }
 
   /** Returns the next step of the fair schedule, or null if none remains within the bounds. */

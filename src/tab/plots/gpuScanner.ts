@@ -2,7 +2,8 @@
  * Searches a proof-of-space plot with WebGPU, which scores about a thousand of the plot's entries
  * (leaves) in parallel. Only the first word of each score is read back. The CPU recomputes the
  * score of every candidate (scan.ts), so a faulty GPU can miss a proof but never produce a false
- * one.
+ * one. Reading the plot and copying it to the GPU remain, so even an infinitely fast GPU would make a
+ * scan only about three times as fast.
  */
 import { HASH_BYTES } from '../../core/crypto/hash'
 import { leafOf, scoreOf } from '../../core/plots/challenge'
