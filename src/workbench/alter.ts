@@ -8,8 +8,6 @@ import { Random } from '../sim/engine/random'
 const VALUES_PER_KEY = 8
 /** Fields nested more deeply are left alone, which bounds the work for chains of certificates. */
 const MAX_DEPTH = 5
-/** How often the changed field is a top-level one, in permille, however many nested ones exist. */
-const TOP_LEVEL_CHANCE = 500
 
 /** A value that the Byzantine node has from a client, and can put in the place of any other. */
 const OWN_VALUE = 'x0'
@@ -20,17 +18,26 @@ interface Field {
   /** The name under which its values are remembered. The elements of an array share one. */
   key: string
   depth: number
+  /** The signed objects that contain it, outermost first. */
+  envelopes: Record<string, unknown>[]
 }
 
-function fieldsOf(value: unknown, key = '', depth = 0): Field[] {
+function fieldsOf(value: unknown, key = '', depth = 0, outer: Field['envelopes'] = []): Field[] {
   if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return []
   const holder = value as Record<string, unknown>
+  const envelopes = typeof holder.signature === 'string' ? [...outer, holder] : outer
   return Object.keys(holder)
     .filter(name => name !== 'signature' && (name !== 'type' || depth > 0))
     .flatMap(name => {
-      const field = { holder, name, key: Array.isArray(value) ? `${key}[]` : name, depth }
-      return [field, ...fieldsOf(holder[name], field.key, depth + 1)]
+      const field = { holder, name, key: Array.isArray(value) ? `${key}[]` : name, depth, envelopes }
+      return [field, ...fieldsOf(holder[name], field.key, depth + 1, envelopes)]
     })
+}
+
+/** The outer fields say what a message claims. They would otherwise drown among those of its certificates. */
+function outermost(fields: Field[]): Field[] {
+  const least = fields.reduce((depth, field) => Math.min(depth, field.depth), Infinity)
+  return fields.filter(field => field.depth === least)
 }
 
 export class Alterer {
@@ -50,13 +57,18 @@ export class Alterer {
     const random = new Random(variant)
     const message = JSON.parse(text) as { type: string }
     const all = fieldsOf(message)
-    const fields = random.chance(TOP_LEVEL_CHANCE) ? all.filter(field => field.depth === 0) : all
+    const values = all.filter(({ holder, name }) => this.proposed.has(holder[name] as string))
+    const evidence = all.filter(({ holder, name }) => typeof holder[name] === 'object')
+    const groups = [all, outermost(all), outermost(values), outermost(evidence)].filter(group => group.length > 0)
+    const fields = groups.length === 0 ? all : random.pick(groups)
     const first = random.below(fields.length)
     for (const field of [...fields.slice(first), ...fields.slice(0, first)]) {
       const options = this.#replacements(message.type, field)
       if (options.length === 0) continue
       field.holder[field.name] = options[random.below(options.length)]
       if (field.holder[field.name] === OWN_VALUE) this.proposed.add(OWN_VALUE)
+      // Other data has another signature. It verifies only if the signer is Byzantine.
+      for (const signed of field.envelopes) signed.signature = `${String(signed.signature)}${variant.toString(36)}`
       return JSON.stringify(message)
     }
     return text

@@ -1,7 +1,6 @@
 /** Searches for a run that breaks a protocol, and shrinks the first that it finds. */
 import { DEFAULT_RUNS, MODEL_ATTACKS } from '../bridge/workbench'
 import type {
-  Attack,
   CheckOptions,
   CheckProgress,
   CheckResult,
@@ -10,10 +9,9 @@ import type {
   TraceResult
 } from '../bridge/workbench'
 import { failedCheck, fitsProtocol } from '../bridge/workbenchScenario'
-import { RandomNemesis } from './nemesis'
-import { mix } from './network'
 import { faultsAllowed, invalid, loadProtocol, Protocol, type Interpreter, type LoadError } from './protocol'
 import { runScenario, type RunResult } from './run'
+import { Search } from './search'
 import { failureOf, shrink } from './shrink'
 import { describeRun, recordRun } from './trace'
 import { countOf, describeError } from './words'
@@ -64,33 +62,14 @@ export function check(
     if (failureOf(run) !== null) return report(run, 1, 'failed')
   }
   const replayed = isReplayed ? 'passed' : null
-  let count = 0
-  for (const run of search(protocol, attacks, seed)) {
-    if (count++ >= runs) break
-    const failing = run()
+  const search = new Search(protocol, attacks, seed)
+  for (let count = 1; count <= runs; count++) {
+    const failing = search.next()
     if (failing !== null) return report(failing, count, replayed)
     onProgress({ phase: 'search', runs: count, of: runs })
   }
   const summary = `No violation in ${countOf(runs, 'run')}.`
   return { ...common, violation: null, error: null, summary, runs, faults: [], scenario: null, replayed }
-}
-
-/** Yields the runs of a search without end. Each returns its result if it failed. */
-function* search(protocol: Protocol, attacks: Attack[], seed: number): Generator<() => RunResult | null> {
-  const failing = (run: RunResult): RunResult | null => (failureOf(run) === null ? null : run)
-  let firstDecisionAt = 0
-  yield () => {
-    const run = runScenario(protocol, { seed, twins: [], faults: [] })
-    firstDecisionAt = run.steps.find(step => step.decisions.length > 0)?.at ?? 0
-    return failing(run)
-  }
-  for (let index = 1; ; index++)
-    yield () => {
-      const nemesis = new RandomNemesis(protocol.settings, attacks, mix(seed, index), firstDecisionAt)
-      const run = failing(runScenario(protocol, nemesis.scenario, { nemesis }))
-      // A replay can differ, because it applies each fault from the start of its millisecond.
-      return run === null || run.error?.code === 'out-of-memory' ? run : failing(runScenario(protocol, run.scenario))
-    }
 }
 
 function describeFailure(

@@ -10,6 +10,7 @@
 import type { Attack, Fault, ProtocolSettings, Scenario, Step } from '../bridge/workbench'
 import { Random } from '../sim/engine/random'
 import type { Action } from './guest'
+import { waveOf, type Opening } from './opening'
 import { faultsAllowed } from './protocol'
 import type { Nemesis } from './run'
 
@@ -19,12 +20,22 @@ const ATTACK_TIMES_MS = [1500, 3000, 5000]
 const FAULT_TIMES_MS = [300, 1000, 3000]
 /** How long after the attack the last held messages may still be released. */
 const LATE_RELEASE_MS = 2000
+/** How long after a decision the slower nodes may still send the messages that caused it. */
+const WAVE_MS = 100
 /** The most faults that one run gets. More would only slow the shrinking down. */
 const MAX_FAULTS = 60
 /** The chances that a run may give to one kind of fault at one kind of moment. */
 const REACTION_CHANCES = [0, 0, 500, 900]
 /** The moment at which a slot is first decided. Other moments are named after a message type. */
 const DECISION = ''
+
+/** What the earlier runs of a search have shown. */
+export interface Observations {
+  /** When the protocol first decides on a good network. Faults last longer, so it cannot outwait them. */
+  firstDecisionAt: number
+  /** The types of message that it sends. */
+  types: Set<string>
+}
 
 type NetworkFault = Exclude<Fault, { kind: 'crash' }>
 type Reaction = 'partition' | 'link' | 'hold' | 'alter' | 'restart' | 'crash'
@@ -38,52 +49,107 @@ export class RandomNemesis implements Nemesis {
   readonly #reactions = new Set<Reaction>()
   /** The chance of each reaction at each kind of moment, drawn when it is first needed. */
   readonly #chances = new Map<string, number>()
+  /** A focused run gives each kind of fault one or two moments in advance, and no others. */
+  readonly #isFocused: boolean
   readonly #style: Record<'faultMs' | 'loses' | 'releasesLate' | 'isolates' | 'waits', number>
   /** The last type of message that each instance sent. */
   readonly #lastSent = new Map<number, string>()
-  /** A wave is the messages that share a type and their first number, which is usually a round. */
   readonly #waves = new Set<string>()
   readonly #decidedSlots = new Set<number>()
+  /** After a decision, the twins may send this many types of message as they are, and alter the next. */
+  #typesBeforeLie: number | null = null
+  readonly #typesFromTwins = new Set<string>()
   #partition: NetworkFault | null = null
   /** The faults on the latest wave of each type. */
   readonly #waveFaults = new Map<string, NetworkFault[]>()
 
-  /** @param firstDecisionAt when the protocol first decides on a good network, so that it cannot outwait the faults */
   constructor(
     readonly settings: ProtocolSettings,
     readonly attacks: readonly Attack[],
     seed: number,
-    firstDecisionAt: number
+    { firstDecisionAt, types }: Observations,
+    opening: Opening | null
   ) {
     const random = (this.#random = new Random(seed))
     const [delays, loses] = [attacks.includes('delay'), attacks.includes('loss')]
-    const offer = (reaction: Reaction, isAllowed: boolean, chance: number): void => {
-      if (isAllowed && random.chance(chance)) this.#reactions.add(reaction)
-    }
-    for (let tries = 0; tries < 10 && this.#reactions.size === 0; tries++) {
-      offer('partition', delays || loses, 500)
-      offer('link', delays || loses, 250)
-      offer('hold', delays || loses, settings.model === 'crash' ? 300 : 700)
-      offer('alter', attacks.includes('alter'), 500)
-      offer('restart', attacks.includes('restart'), 400)
-      offer('crash', attacks.includes('crash'), 100)
-    }
+    const isCrashModel = settings.model === 'crash'
+    const silencesTwins =
+      opening !== null &&
+      settings.goal === 'value' &&
+      (!opening.isDecision || random.chance(opening.isContested ? 600 : 300))
+    const offers: [Reaction, isAllowed: boolean, chance: number][] = [
+      ['partition', delays || loses, isCrashModel || opening === null ? 500 : 200],
+      ['link', delays || loses, isCrashModel ? 250 : 100],
+      ['hold', delays || loses, isCrashModel || opening !== null ? 300 : 700],
+      ['alter', attacks.includes('alter'), opening === null ? 300 : 800],
+      ['restart', attacks.includes('restart'), 400],
+      ['crash', attacks.includes('crash'), 100]
+    ]
+    // Hiding a decision is often attack enough.
+    const tries = opening === null ? 10 : silencesTwins ? random.below(2) : 1
+    for (let count = 0; count < tries && this.#reactions.size === 0; count++)
+      for (const [reaction, isAllowed, chance] of offers)
+        if (isAllowed && random.chance(chance)) this.#reactions.add(reaction)
+    this.#isFocused = types.size > 0 && random.chance(opening === null ? 500 : 800)
+    if (this.#isFocused)
+      for (const reaction of this.#reactions)
+        if (reaction === 'alter' && opening !== null) this.#typesBeforeLie = random.pick([0, 1, 1, 1, 2, 3])
+        else
+          do this.#chances.set(`${reaction} ${random.pick([...types])}`, random.pick([700, 1000]))
+          while (random.chance(reaction === 'hold' ? 500 : 100))
     this.#style = {
       faultMs: random.pick(FAULT_TIMES_MS),
       loses: loses ? (delays ? random.pick([0, 500, 1000, 1000]) : 1000) : 0,
       releasesLate: random.pick([100, 500, 900]),
-      isolates: random.pick(settings.model === 'crash' ? [300, 1000, 1000] : [0, 300, 1000]),
+      isolates: random.pick(isCrashModel ? [300, 1000, 1000] : [0, 300, 1000]),
       waits: random.pick([0, 500])
     }
-    this.#startsAt = random.chance(300) ? Math.max(0, firstDecisionAt - this.#style.faultMs) : 0
-    this.stopsAt = firstDecisionAt + random.pick(ATTACK_TIMES_MS)
+    const lateStart = random.chance(300) ? Math.max(0, firstDecisionAt - this.#style.faultMs) : 0
+    this.#startsAt = opening === null ? lateStart : opening.at + 1
+    this.stopsAt = (opening?.at ?? firstDecisionAt) + random.pick(ATTACK_TIMES_MS)
 
     const ids = Array.from({ length: settings.nodes }, (_, id) => id)
     const hasTwins = attacks.includes('twins') || attacks.includes('alter')
-    const twins = hasTwins ? this.#sample(ids, faultsAllowed(settings)) : []
-    this.scenario = { seed, twins, faults: [] }
+    this.scenario =
+      opening === null
+        ? { seed, twins: hasTwins ? this.#sample(ids, faultsAllowed(settings)) : [], faults: [] }
+        : { ...opening.scenario, faults: [...opening.scenario.faults] }
+    const { twins } = this.scenario
     this.#instances = [...ids, ...twins].map((_, index) => index)
-    if (this.#reactions.has('crash') && random.chance(400)) this.#crash(random.pick(twins.length > 0 ? twins : ids), 0)
+    if (opening !== null) this.#hide(opening, silencesTwins)
+    else if (this.#reactions.has('crash') && random.chance(400))
+      this.#crash(random.pick(twins.length > 0 ? twins : ids), 0)
+  }
+
+  /** Keeps the others from hearing of an opening's last step, and from taking it themselves, while the attack lasts. */
+  #hide({ instance, at, wave, causes }: Opening, silencesTwins: boolean): void {
+    const random = this.#random
+    const { faults } = this.scenario
+    if (random.chance(700))
+      faults.forEach((fault, index) => {
+        if ('releaseAt' in fault && fault.releaseAt !== null && fault.releaseAt > at)
+          faults[index] = { ...fault, releaseAt: at + 1 }
+      })
+    const until = this.stopsAt
+    const releaseAt = this.attacks.includes('loss') ? null : until
+    if (silencesTwins) {
+      // The others get only those messages of this node and of the twins that the step depends on.
+      const halves = this.scenario.twins.map(id => causes.find(({ from }) => this.#idOf(from) === id)?.from ?? id)
+      const silenced = [instance, ...halves.filter(half => this.#idOf(half) !== this.#idOf(instance))]
+      for (const from of silenced)
+        for (const to of this.#instances.filter(each => !silenced.includes(each))) {
+          const since = (causes.find(cause => cause.from === from && cause.to === to)?.sentAt ?? -1) + 1
+          this.#add({ kind: 'hold', type: null, from: [from], to: [to], at: since, until, releaseAt })
+        }
+      return
+    }
+    const to = this.#instances.filter(each => each !== instance)
+    if (wave !== null && (this.settings.goal === 'value' || random.chance(500))) {
+      const from = random.chance(800) ? this.#instances : this.#subset()
+      this.#add({ kind: 'hold', type: wave.type, from, to, at: wave.sentAt, until: at + WAVE_MS, releaseAt })
+    }
+    if (random.chance(500)) this.#add({ kind: 'partition', side: [instance], at: at, until, releaseAt })
+    else this.#add({ kind: 'hold', type: null, from: [instance], to, at: at, until: at + 1, releaseAt })
   }
 
   observe({ at, instance }: Step, actions: readonly Action[]): void {
@@ -95,8 +161,12 @@ export class RandomNemesis implements Nemesis {
       }
       if (action[0] !== 'send') continue
       const { type } = action[2]
-      const wave = `${type} ${firstNumberIn(action[2])}`
+      const wave = waveOf(action[2])
       if (isActive && this.#lastSent.get(instance) !== type) this.#attackNode(type, at, instance)
+      if (isActive && this.#isByzantine(instance) && !this.#typesFromTwins.has(type)) {
+        if (this.#typesFromTwins.size === this.#typesBeforeLie) this.#lie(type, at, instance)
+        this.#typesFromTwins.add(type)
+      }
       if (isActive && !this.#waves.has(wave)) this.#attackWave(type, at)
       this.#lastSent.set(instance, type)
       this.#waves.add(wave)
@@ -106,6 +176,7 @@ export class RandomNemesis implements Nemesis {
   #reacts(reaction: Reaction, moment: string): boolean {
     if (!this.#reactions.has(reaction)) return false
     const key = `${reaction} ${moment}`
+    if (!this.#chances.has(key) && this.#isFocused && moment !== DECISION) return false
     if (!this.#chances.has(key))
       this.#chances.set(key, this.#random.pick(REACTION_CHANCES.slice(moment === DECISION ? 1 : 0)))
     return this.#random.chance(this.#chances.get(key)!)
@@ -148,13 +219,26 @@ export class RandomNemesis implements Nemesis {
       const to = random.chance(400) ? this.#instances.filter(each => each !== spared) : this.#subset()
       faults.push(this.#add({ kind: 'hold', type, from, to, ...this.#period(at) }))
     }
-    const from = this.#instances.filter(this.#isByzantine)
-    for (let count = 0; from.length > 0 && goesOn('alter', count); count++) {
-      const to = (random.chance(700) ? this.#instances : this.#subset()).filter(each => !from.includes(each))
-      const variant = random.below(1_000_000)
-      faults.push(this.#add({ kind: 'alter', type, from, to, at, until: this.#period(at).until, variant }))
-    }
+    for (let count = 0; this.scenario.twins.length > 0 && goesOn('alter', count); count++)
+      faults.push(this.#alter(type, at))
     this.#waveFaults.set(type, faults)
+  }
+
+  /** Alters what one twin sends, and keeps the other from contradicting it. */
+  #lie(type: string, at: number, instance: number): void {
+    const { until, from, to } = this.#alter(type, at)
+    const others = from.filter(each => each !== instance)
+    if (this.#canHold && this.#random.chance(700))
+      this.#add({ kind: 'hold', type, from: others, to, at, until, releaseAt: this.stopsAt })
+  }
+
+  #alter(type: string, at: number): Extract<Fault, { kind: 'alter' }> {
+    const random = this.#random
+    const from = this.#instances.filter(this.#isByzantine)
+    // A twin that receives its own altered message goes on to act as if it had meant it.
+    const to = random.chance(700) ? this.#instances : this.#subset().filter(each => !from.includes(each))
+    const variant = random.below(1_000_000)
+    return this.#add({ kind: 'alter', type, from, to, at, until: this.#period(at).until, variant })
   }
 
   /** Cuts off the instance that has just acted, or a random group. Twins usually end up apart. */
@@ -186,7 +270,7 @@ export class RandomNemesis implements Nemesis {
     return true
   }
 
-  #add(fault: NetworkFault): NetworkFault {
+  #add<Added extends NetworkFault>(fault: Added): Added {
     this.scenario.faults.push(fault)
     return fault
   }
@@ -208,15 +292,4 @@ export class RandomNemesis implements Nemesis {
     const chosen = Array.from({ length: count }, () => rest.splice(this.#random.below(rest.length), 1)[0]!)
     return chosen.sort((a, b) => a - b)
   }
-}
-
-/** Prefers a number near the top of the message. The signer of signed data is not a round. */
-function firstNumberIn(message: object): number | null {
-  const holders = [message]
-  for (const holder of holders)
-    for (const [name, value] of Object.entries(holder) as [string, unknown][]) {
-      if (typeof value === 'number' && name !== 'signer') return value
-      if (typeof value === 'object' && value !== null) holders.push(value)
-    }
-  return null
 }

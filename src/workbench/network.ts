@@ -21,7 +21,9 @@ export const stableTimeOf = (faults: readonly Fault[]): number =>
   Math.max(0, ...faults.map(fault => Math.max(fault.until ?? fault.at, ('releaseAt' in fault && fault.releaseAt) || 0)))
 
 export function affects(fault: Fault, { from, to, type, sentAt }: TracedMessage): boolean {
-  if (fault.kind === 'crash' || sentAt < fault.at || sentAt >= fault.until || from === to) return false
+  if (fault.kind === 'crash' || sentAt < fault.at || sentAt >= fault.until) return false
+  // The network does not carry a node's messages to itself, but a Byzantine node can believe its own lie.
+  if (from === to && fault.kind !== 'alter') return false
   if (fault.kind === 'partition') return fault.side.includes(from) !== fault.side.includes(to)
   return (fault.type === null || fault.type === type) && fault.from.includes(from) && fault.to.includes(to)
 }

@@ -1,0 +1,100 @@
+/**
+ * Most safety bugs need one node to get ahead of the others: it alone sees a quorum, or it alone
+ * decides. Random faults seldom arrange that, but it is easy with hindsight. An opening repeats an
+ * earlier run up to such a step, and the nemesis then withholds what led to it from everybody else.
+ */
+import type { Fault, ProtocolSettings, Scenario, TracedMessage } from '../bridge/workbench'
+import type { Random } from '../sim/engine/random'
+import type { RunResult } from './run'
+
+export interface Opening {
+  /** The faults up to the step. */
+  scenario: Scenario
+  instance: number
+  at: number
+  isDecision: boolean
+  /** The type of the message that caused the step, and when the first of its wave was sent. */
+  wave: { type: string; sentAt: number } | null
+  /** The messages that the step depends on, latest first. */
+  causes: TracedMessage[]
+  /** Whether it depends on messages with different values, which makes a conflict likelier. */
+  isContested: boolean
+}
+
+/** Values from `nextValue()`, as they appear in JSON. */
+const VALUE = /"[a-z]\d+"/g
+
+/** A wave is the messages that share a type and their first number, which is usually a round. */
+export const waveOf = (message: { type: string }): string => `${message.type} ${firstNumberIn(message)}`
+
+const waveIn = ({ text }: TracedMessage): string => waveOf(JSON.parse(text) as { type: string })
+
+/** Prefers a number near the top of the message. The signer of signed data is not a round. */
+function firstNumberIn(message: object): number | null {
+  const holders = [message]
+  for (const holder of holders)
+    for (const [name, value] of Object.entries(holder) as [string, unknown][]) {
+      if (typeof value === 'number' && name !== 'signer') return value
+      if (typeof value === 'object' && value !== null) holders.push(value)
+    }
+  return null
+}
+
+/** Ends with the first honest decision. In a log, that is the first new slot after the last fault began. */
+export function openingAtDecision(run: RunResult, { nodes, goal }: ProtocolSettings): Opening | null {
+  const { twins, faults } = run.scenario
+  const since = goal === 'log' ? (faults.at(-1)?.at ?? 0) : 0
+  const decided = new Set<number>()
+  const index = run.steps.findIndex(({ instance, decisions, at }) => {
+    const known = decided.size
+    if (instance < nodes && !twins.includes(instance)) for (const { slot } of decisions) decided.add(slot)
+    return decided.size > known && at >= since
+  })
+  return index === -1 ? null : openingAt(index, run)
+}
+
+/** Ends with a step before any decision in which a message made a node send a type that nobody had sent yet. */
+export function openingAtNewType(run: RunResult, random: Random): Opening | null {
+  const firstSteps = new Map<string, number>()
+  for (const { type, sentInStep } of run.messages) if (!firstSteps.has(type)) firstSteps.set(type, sentInStep)
+  const decision = run.steps.findIndex(step => step.decisions.length > 0)
+  const options = [...firstSteps.values()].filter(
+    index => index < decision && run.steps[index]!.event.kind === 'receive'
+  )
+  // The later of two picks, because later phases say more about a value.
+  return options.length === 0 ? null : openingAt(Math.max(random.pick(options), random.pick(options)), run)
+}
+
+function openingAt(index: number, run: RunResult): Opening {
+  const { instance, at, event, decisions } = run.steps[index]!
+  const faults = run.scenario.faults.flatMap((fault): Fault[] => {
+    if (fault.at > at) return []
+    return [fault.kind === 'crash' ? fault : { ...fault, until: Math.min(fault.until, at + 1) }]
+  })
+  let wave: Opening['wave'] = null
+  if (event.kind === 'receive') {
+    const trigger = run.messages[event.message]!
+    const name = waveIn(trigger)
+    const first = run.messages.find(each => each.type === trigger.type && waveIn(each) === name)!
+    wave = { type: first.type, sentAt: first.sentAt }
+  }
+  const causes = causesOf(index, run)
+  const values = new Set([...new Set(causes.map(cause => cause.text))].flatMap(text => text.match(VALUE) ?? []))
+  const scenario = { ...run.scenario, faults }
+  return { scenario, instance, at, isDecision: decisions.length > 0, wave, causes, isContested: values.size > 1 }
+}
+
+/** Returns the messages from which a chain of steps leads to the given step, latest first. */
+function causesOf(last: number, { steps, messages }: RunResult): TracedMessage[] {
+  const causes: TracedMessage[] = []
+  const sendingSteps = new Set([last])
+  const involved = new Set<number>()
+  for (let index = last; index >= 0; index--) {
+    const { instance, event } = steps[index]!
+    if (sendingSteps.has(index)) involved.add(instance)
+    if (!involved.has(instance) || event.kind !== 'receive') continue
+    causes.push(messages[event.message]!)
+    sendingSteps.add(causes.at(-1)!.sentInStep)
+  }
+  return causes
+}
