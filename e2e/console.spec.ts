@@ -1,4 +1,4 @@
-/** Runs the examples of docs/CONSOLE.md verbatim. */
+/** Runs the console examples of docs/USING.md verbatim. */
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
@@ -6,8 +6,10 @@ import { openPage } from './support/page'
 import { waitForStatus } from './support/node'
 import { withoutServer } from './support/withoutServer'
 
-const markdown = readFileSync(new URL('../docs/CONSOLE.md', import.meta.url), 'utf8')
-const examples = [...markdown.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(match => match[1]!)
+const markdown = readFileSync(new URL('../docs/USING.md', import.meta.url), 'utf8')
+const examples = [...markdown.matchAll(/^```js\n([\s\S]*?)^```$/gm)]
+  .map(match => match[1]!)
+  .filter(code => code.includes('quorumble.'))
 /** The timeout for a tab to create a network and finalise its first blocks. */
 const FIRST_BLOCKS_MS = 30_000
 
@@ -34,7 +36,7 @@ function failuresOf(tab: Page, example: string): Promise<unknown[]> {
   }, example)
 }
 
-it('runs every example in docs/CONSOLE.md on a first and a second visit', () =>
+it('runs every console example in docs/USING.md on a first and a second visit', () =>
   visit('console', async ({ url, context, pages }) => {
     const tab = await openPage(context, url)
     pages.push(tab)

@@ -23,8 +23,8 @@ const SOON_MS = 30_000
 /** The number of memes whose delivery to the other tabs is timed. */
 const TIMED_MEMES = 12
 /**
- * Three tabs are enough for these tests. `QUORUMBLE_MEME_TABS=9` times delivery to eight other tabs
- * (see docs/FIGURES.md).
+ * Three tabs are enough for these tests. `QUORUMBLE_MEME_TABS=9` times delivery to eight other
+ * tabs.
  */
 const TABS = Number(process.env['QUORUMBLE_MEME_TABS'] ?? 3)
 

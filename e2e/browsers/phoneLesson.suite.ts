@@ -1,7 +1,7 @@
 /**
- * Runs the lesson of docs/CLASS.md with phones only, and checks every revealed answer against the
- * theory. Three phones and the server are four validators, so a quorum is three votes and the room
- * tolerates one fault. Each test continues from the previous one.
+ * Runs the lesson of docs/TEACHING.md with phones only, and checks every revealed answer against
+ * the theory. Three phones and the server are four validators, so a quorum is three votes and the
+ * room tolerates one fault. Each test continues from the previous one.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { press } from '../support/classroom'

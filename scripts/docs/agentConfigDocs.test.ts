@@ -1,6 +1,6 @@
 /**
- * Checks that the table in docs/AGENTS.md lists every configuration key with the range, default and
- * effect that the schema defines.
+ * Checks that the table in docs/reference/AGENTS.md lists every configuration key with the range,
+ * default and effect that the schema defines.
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
@@ -42,13 +42,13 @@ function defaultValueText(key: ConfigKey): string {
   return key.kind.type === 'milli' ? String(Number(value) / 1000) : String(value)
 }
 
-it('docs/AGENTS.md lists every configuration key with its range, default and effect', () => {
+it('docs/reference/AGENTS.md lists every configuration key with its range, default and effect', () => {
   const rows = CONFIG_KEYS.map(
     key =>
       `| \`${configKeyPath(key)}\` | ${allowedValuesText(key)} | ${defaultValueText(key)} | ${EFFECT_TEXT[key.effect]} |`
   )
-  const text = readFileSync(new URL('../../docs/AGENTS.md', import.meta.url), 'utf8')
-  // The rows of command-line flags start with a dash.
-  const found = text.split('\n').filter(line => /^\| `\w/.test(line))
+  const text = readFileSync(new URL('../../docs/reference/AGENTS.md', import.meta.url), 'utf8')
+  const [firstSection = ''] = text.split('\n## ')
+  const found = firstSection.split('\n').filter(line => line.startsWith('| `'))
   expect(found).toEqual(rows)
 })

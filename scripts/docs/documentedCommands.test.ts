@@ -26,6 +26,7 @@ const read = (path: string) => readFileSync(join(root, path), 'utf8')
 const { scripts: npmScripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
 const pages = [
   'README.md',
+  'CHANGELOG.md',
   'CONTRIBUTING.md',
   ...['docs', 'docs/reference'].flatMap(folder =>
     readdirSync(join(root, folder)).flatMap(name => (name.endsWith('.md') ? [`${folder}/${name}`] : []))
@@ -60,8 +61,8 @@ const RUN_ELSEWHERE: Record<string, string> = {
   'npm run test:all': '.github/workflows/ci.yml',
   'npm run build': 'scripts/test/runTests.mjs',
   'npm pack': 'e2e/support/installed.ts',
-  'npm install ./quorumble-0.1.0.tgz': 'e2e/support/installed.ts',
-  'npm install --global --prefix /usr/local ./quorumble-0.1.0.tgz': 'Containerfile',
+  'npm install ./quorumble-0.4.0.tgz': 'e2e/support/installed.ts',
+  'npm install --global --prefix /usr/local ./quorumble-0.4.0.tgz': 'Containerfile',
   'npm run sim:long -- --minutes 60': '.github/workflows/ci.yml'
 }
 
@@ -176,7 +177,7 @@ it('the server accepts every command-line option that the documentation’s pros
 
 describe('JavaScript examples in the documentation', () => {
   it('return the expected decision when run as an agent script', async () => {
-    const shown = scripts.filter(({ page }) => page === 'docs/AGENTS.md')
+    const shown = scripts.filter(({ page, text }) => page === 'docs/USING.md' && !text.includes('quorumble.'))
     const { run } = await openSandbox()
     const view = { head: { hash: 'ab' }, mempool: { count: 2 } } as ScriptView
     expect(shown.map(({ text }) => run(text, view).result)).toEqual([
@@ -189,13 +190,10 @@ describe('JavaScript examples in the documentation', () => {
     expect(shown.map(({ text }) => text)).toEqual([read('docs/examples/partition.test.mjs')])
   })
 
-  it('appear only in documents whose examples are run by a test (e2e/console.spec.ts runs those in docs/CONSOLE.md)', () => {
+  it('appear only in documents whose examples are run by a test (e2e/console.spec.ts runs those for the console)', () => {
     expect(
       scripts.filter(
-        ({ page }) =>
-          !['docs/CONSOLE.md', 'docs/AGENTS.md', 'docs/TESTNET.md', 'docs/WORKBENCH.md', 'CONTRIBUTING.md'].includes(
-            page
-          )
+        ({ page }) => !['docs/USING.md', 'docs/TESTNET.md', 'docs/WORKBENCH.md', 'CONTRIBUTING.md'].includes(page)
       )
     ).toEqual([])
   })

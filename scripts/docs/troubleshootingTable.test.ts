@@ -1,4 +1,7 @@
-/** Checks that the troubleshooting table in docs/CLASS.md quotes only text that the product shows. */
+/**
+ * Checks that the troubleshooting table in docs/TEACHING.md quotes only text that the product
+ * shows.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -34,7 +37,7 @@ function isShown(quotation: string): boolean {
   return productText.some(line => pattern.test(line))
 }
 
-const section = read('docs/CLASS.md').split('\n## Troubleshooting\n')[1]!.split('\n## ')[0]!
+const section = read('docs/TEACHING.md').split('\n## Troubleshooting\n')[1]!.split('\n## ')[0]!
 const quotations = quotationsIn(section)
 
 describe('the troubleshooting table', () => {

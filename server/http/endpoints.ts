@@ -151,7 +151,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
       429: ['mempool-full', 'mempool-sender-full', 'rate-limited']
     },
     description:
-      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../SERVER.md#agents-and-scripts). [`sign.mjs`](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`.',
+      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../HOSTING.md#agents-and-scripts). [`sign.mjs`](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`.',
     example: '/api/transactions'
   },
   {
@@ -274,7 +274,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Get what a node needs to join',
     errors: { 400: ['bad-host'] },
     description:
-      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../SERVER.md#stun-and-turn), and `practiceNodes` if the server can run [practice nodes](../SERVER.md#practice-nodes).',
+      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../HOSTING.md#stun-and-turn), and `practiceNodes` if the server can run [practice nodes](../HOSTING.md#practice-nodes).',
     example: '/api/bootstrap'
   },
   {
@@ -284,7 +284,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Start the practice nodes',
     errors: { 409: ['practice-disabled', 'class-running', 'unsuitable-room', 'room-paused'] },
     description:
-      'Starts the server’s two [practice nodes](../SERVER.md#practice-nodes), so that a visitor in a small room can vote. The request has no body. It starts none if no other node is connected or the room has enough validators. Unless a browser is connected, they leave a minute after the last request.',
+      'Starts the server’s two [practice nodes](../HOSTING.md#practice-nodes), so that a visitor in a small room can vote. The request has no body. It starts none if no other node is connected or the room has enough validators. Unless a browser is connected, they leave a minute after the last request.',
     example: PRACTICE_PATH
   },
   {
@@ -303,7 +303,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     ],
     errors: { 403: CLASS_REFUSALS },
     description:
-      'Returns the board of the [class](../CLASS.md), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. Pages of [other sites](../SECURITY.md#other-web-sites) are refused.',
+      'Returns the board of the [class](../TEACHING.md#host-a-class), which the projector view shows: who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. Pages of [other sites](../SECURITY.md#other-web-sites) are refused.',
     example: '/api/class?wall'
   },
   {
@@ -356,7 +356,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Check that the node works',
     errors: { 503: ['starting', 'stalled'] },
     description:
-      'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](../SERVER.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it.',
+      'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](../HOSTING.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it.',
     example: '/healthz'
   },
   {

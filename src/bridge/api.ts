@@ -225,8 +225,8 @@ export interface NodeApi {
   past(since: number): Promise<Result<ArrivalHistory>>
   submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
   /**
-   * Builds a proof of a value and returns it as the text of a proof file (docs/LIGHT.md). The proof
-   * refers to the latest state that has its own certificate.
+   * Builds a proof of a value and returns it as the text of a proof file (docs/PROTOCOL.md). The
+   * proof refers to the latest state that has its own certificate.
    * @param subject `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `transaction/<block
    *   hash>/<index>`, `block/<height>` or `state/<path>`. A light node that has seen a fork also
    *   accepts `fork`, which returns both certificates.

@@ -4,7 +4,7 @@
  * blocks.
  *
  * The screenshots and an `index.html` overview go to `.cache/screenshots/`. Those that
- * docs/SCREENS.md uses, and the README's animation, are also updated in docs/screenshots/.
+ * the manual shows, and the README's animation, are also updated in docs/screenshots/.
  * - `--moving` records only the animation.
  * - `--only room,poll` captures only the named states.
  * - `--drawings <folder>` adds the design drawings in that folder to the overview, each next to the
@@ -28,6 +28,7 @@ import { parseFlags } from '../../build/parseFlags.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const docsFolder = join(root, 'docs', 'screenshots')
+const ILLUSTRATED_PAGES = ['README.md', 'docs/USING.md', 'docs/TEACHING.md', 'docs/WORKBENCH.md']
 
 /** Four tabs and the server make five validators, which tolerates one failure. */
 const TABS = 4
@@ -394,10 +395,10 @@ async function captureAll(camera: Camera, browser: Browser, server: RunningServe
   await captureFailures(camera, server, tabs)
 }
 
-/** Copies the screenshots that docs/SCREENS.md uses into the repository. */
+/** Copies the screenshots that the manual shows into the repository. */
 async function updateDocumentedScreenshots(camera: Camera): Promise<void> {
-  const shown = (await readFile(join(root, 'docs', 'SCREENS.md'), 'utf8')).matchAll(/screenshots\/([\w-]+\.png)/g)
-  for (const [, name] of shown) {
+  const pages = await Promise.all(ILLUSTRATED_PAGES.map(page => readFile(join(root, page), 'utf8')))
+  for (const [, name] of pages.join('\n').matchAll(/screenshots\/([\w-]+\.png)/g)) {
     if (!camera.taken.includes(name!)) continue
     const { size } = await stat(join(camera.folder, name!))
     if (size > MAX_SCREENSHOT_BYTES)

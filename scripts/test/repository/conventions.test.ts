@@ -82,9 +82,12 @@ describe('the per-runtime tsconfig files', () => {
 })
 
 describe('documentation', () => {
-  const documents = ['README.md', 'CONTRIBUTING.md', ...filesUnder('docs').filter(path => path.endsWith('.md'))].filter(
-    path => existsSync(join(root, path))
-  )
+  const documents = [
+    'README.md',
+    'CHANGELOG.md',
+    'CONTRIBUTING.md',
+    ...filesUnder('docs').filter(path => path.endsWith('.md'))
+  ].filter(path => existsSync(join(root, path)))
   const withoutCode = (text: string) => text.replaceAll(/^(```|~~~)[\s\S]*?^\1/gm, '').replaceAll(/`[^`\n]*`/g, '')
   /**
    * Returns the heading ids of a file as code hosts generate them: lower case, without punctuation,

@@ -38,8 +38,9 @@ import { WorldState } from './worldState'
 import type { StateIndex } from './worldState'
 
 /**
- * Target chunk size. A chunk holds as many maximum-size elements as fit into this many bytes. See
- * "Snapshot chunks" in docs/FIGURES.md for measurements.
+ * Target chunk size. A chunk holds as many maximum-size elements as fit into this many bytes.
+ * Smaller chunks would mean less to write for each snapshot, but the manifest of a million agents
+ * must fit in one message, and every database row has a cost.
  */
 const CHUNK_BYTES = 8 * 1024
 /**

@@ -1,10 +1,10 @@
 /**
  * The light node's state machine. Like a full node, it turns `handle(input, now)` into effects, but
  * it stores no blocks and no state. It follows the newest final block through state headers
- * (docs/LIGHT.md). It reads state values, including its own nonce, through Merkle proofs. It never
- * votes, so it sends a leave transaction right after registering, and no node waits for its votes.
- * `TrustTracker` owns the header chain. `LookupQueue` owns the proof requests to peers. `Account`
- * owns the node's own agent and transactions. All three share a `LightContext`.
+ * (docs/PROTOCOL.md). It reads state values, including its own nonce, through Merkle proofs. It
+ * never votes, so it sends a leave transaction right after registering, and no node waits for its
+ * votes. `TrustTracker` owns the header chain. `LookupQueue` owns the proof requests to peers.
+ * `Account` owns the node's own agent and transactions. All three share a `LightContext`.
  */
 import { equalBytes } from '../../core/encoding/bytes'
 import { verifyZip215 } from '../../core/crypto/ed25519'

@@ -1,7 +1,7 @@
 /**
  * Holds the state headers that a full node serves to light nodes. It retains one for each change of
  * the validator sets, so that each header can be verified from the previous one (it "links", see
- * docs/LIGHT.md). Each header is built when its block is finalised, while the state is still in
+ * docs/PROTOCOL.md). Each header is built when its block is finalised, while the state is still in
  * memory.
  */
 import { isLastOfEpoch } from '../../core/consensus/validatorSet'

@@ -1,7 +1,6 @@
 /** @module-tag slow */
 /**
- * A short run of a room with mixed personalities. For the long run, use `npm run sim -- --society`
- * (docs/FIGURES.md).
+ * A short run of a room with mixed personalities. For the long run, use `npm run sim -- --society`.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { cachedHex } from '../../core/encoding/bytes'

@@ -1,7 +1,7 @@
 /**
  * Hosts a classroom lesson in a room, independently of the transport. It is used by a server's
- * `/api/class` endpoint, and by the tab that founded a room without a server. See docs/CLASS.md for
- * the user guide.
+ * `/api/class` endpoint, and by the tab that founded a room without a server. See docs/TEACHING.md
+ * for the user guide.
  */
 import type { Result as ApiResult, TransactionIntent } from '../../../bridge/api'
 import { SignedGreeting, StudentMessage, TeacherMessage } from '../../../bridge/classRequests'

@@ -1,6 +1,7 @@
 /**
- * Reads and writes a plot file (docs/PLOTS.md). The file holds a header, the roots of the plot's
- * parts, and the leaves in eight columns, so that answering a challenge reads only one column.
+ * Reads and writes a plot file (docs/reference/PLOTS.md). The file holds a header, the roots of the
+ * plot's parts, and the leaves in eight columns, so that answering a challenge reads only one
+ * column.
  *
  * Parts are independent, and a part is complete once its root has been written after its leaves. An
  * interrupted plot therefore resumes where it stopped, and a damaged part can be regenerated alone.

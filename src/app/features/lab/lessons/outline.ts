@@ -13,7 +13,7 @@ export interface LessonEntry {
   title: string
   /** The standard topics that the lesson covers. */
   topic: string
-  /** The estimated time for a student who works alone. docs/COURSE.md gives the method. */
+  /** The estimated time for a student who works alone. docs/TEACHING.md gives the method. */
   minutes: number
   /** The name under which the browser stores that the lesson is complete. */
   storedName: string
