@@ -76,6 +76,97 @@ const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
 const RTC_WIRE = '^src/app/[^.]*rtcWire[.]ts$'
 
 /**
+ * The folders of src/node, from the lowest layer to the highest. A file may import only its own
+ * folder and the folders listed before it. '.' stands for the files directly in src/node.
+ */
+const NODE_FOLDERS = [
+  // The ports, and what the components of a core share.
+  '.',
+  'storage/store',
+  'base',
+  // The components of the two cores.
+  'storage',
+  'network',
+  'transactions',
+  'chain',
+  'sync',
+  'production',
+  'voting',
+  'recovery',
+  'lightServer',
+  // The cores, which assemble those components.
+  'light',
+  'full',
+  // Synchronous code that reads a core or prepares its inputs.
+  'queries',
+  'social/persuasion',
+  'social/standings',
+  'social',
+  'intents',
+  'views',
+  'plots',
+  'classroom',
+  'testnet',
+  // The driver that both kinds of node share, and the asynchronous part of each feature.
+  'runtime/driver',
+  'runtime/storage',
+  'runtime/network',
+  'runtime/blocks',
+  'runtime/social',
+  'runtime/lookups',
+  'runtime/plots',
+  'runtime/agent',
+  'runtime/classroom',
+  // The runtimes, which assemble those parts.
+  'runtime/light',
+  'runtime',
+  'testing'
+]
+/** The folders of src/agent, in the same kind of order. */
+const AGENT_FOLDERS = ['config', 'script', '.', 'social', 'social/testing']
+/** The folders of src/platform, in the same kind of order. */
+const PLATFORM_FOLDERS = [
+  '.',
+  'crypto',
+  'network',
+  'libp2p',
+  'sandbox',
+  'sandbox/testing',
+  'offline',
+  'browser',
+  'server',
+  'contract',
+  'contract/harness'
+]
+
+/**
+ * Builds the rules that keep the folders under `root` in order, so that no two of them can import
+ * each other, even for types. A folder does not include its subfolders, which are listed separately.
+ * @param {string} root
+ * @param {string[]} folders from the lowest to the highest
+ */
+const folderOrder = (root, folders) => {
+  const paths = folders.map(folder => (folder === '.' ? root : `${root}/${folder}`))
+  const filesIn = paths.map(path => `^${path}/[^/]+$`)
+  return [
+    ...paths.map((path, index) => ({
+      name: 'folder-order',
+      severity: 'error',
+      comment: `${path} may import only the folders of ${root} that are listed before it in .dependency-cruiser.cjs. Move what they share into the lower folder.`,
+      from: { path: filesIn[index], pathNot: TESTS },
+      to: { path: `^${root}/`, pathNot: filesIn.slice(0, index + 1) }
+    })),
+    {
+      name: 'folder-not-in-order',
+      severity: 'error',
+      comment: `Add this folder to the order of ${root} in .dependency-cruiser.cjs.`,
+      from: { path: `^${root}/`, pathNot: [TESTS, ...filesIn] },
+      to: {}
+    }
+  ]
+}
+
+/**
  * Builds the rules for one layer. The layer may import `to` (values and types), `types` (types
  * only) and, if `node` is set, Node's built-in modules.
  * @param {string} name
@@ -136,6 +227,9 @@ module.exports = {
       { path: '^src/node/' },
       { to: ['^src/node/', '^src/core/', '^src/agent/', CAST, ...CLASS_SCHEMAS], types: BRIDGE_TYPES }
     ),
+    ...folderOrder('src/node', NODE_FOLDERS),
+    ...folderOrder('src/agent', AGENT_FOLDERS),
+    ...folderOrder('src/platform', PLATFORM_FOLDERS),
     ...layer(
       'store',
       'Store logic is shared by all backends, so it may import only the ports, the byte helpers and the vote guard.',

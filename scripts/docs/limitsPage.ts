@@ -64,11 +64,11 @@ const SECTIONS: readonly Section[] = [
     text: 'Each message type also has its own size limit, which is checked before decoding. See [MESSAGES](MESSAGES.md).',
     limits: [
       'src/node/network/ingress.ts MAX_GOSSIP_BYTES PEER_BYTES_PER_SECOND PEER_BURST_BYTES CONSENSUS_RESERVE_BYTES MESSAGE_COST_BYTES',
-      'src/node/runtime/transactionQueue.ts MAX_QUEUED_TRANSACTIONS',
+      'src/node/runtime/driver/transactionQueue.ts MAX_QUEUED_TRANSACTIONS',
       'src/platform/libp2p/limits.ts MAX_REQUEST_BYTES MAX_RESPONSE_BYTES MAX_INBOUND_REQUESTS_PER_PEER MAX_INBOUND_REQUESTS INBOUND_REQUEST_TIMEOUT_MS',
-      'src/node/runtime/peerRequests.ts MIN_TIMEOUT_MS',
+      'src/node/runtime/driver/peerRequests.ts MIN_TIMEOUT_MS',
       'src/core/limits.ts HEIGHT_WINDOW MAX_ORPHANS MAX_EQUIVOCATING_BLOCKS MAX_PROPOSALS_PER_PROPOSER MAX_KNOWN_PEERS',
-      'src/node/network/peerBook.ts DISTRUST_AFTER',
+      'src/node/base/peerBook.ts DISTRUST_AFTER',
       'src/platform/libp2p/gossip.ts PENALTY_SCORE',
       'src/platform/libp2p/limits.ts PENALTY_HALF_LIFE_MS MAX_GOSSIP_BACKLOG_BYTES PING_TIMEOUT_MS'
     ]
@@ -80,9 +80,9 @@ const SECTIONS: readonly Section[] = [
       'src/platform/memoryStore.ts MEMORY_STORE_BYTES',
       'src/node/storage/snapshotManager.ts SNAPSHOT_EVERY',
       'src/node/ports.ts RETAINED_SNAPSHOTS',
-      'src/node/network/stateSync.ts STATE_SYNC_FROM',
+      'src/node/sync/stateSync.ts STATE_SYNC_FROM',
       'src/node/storage/storeWriter.ts MAX_WAITING_VOTES',
-      'src/node/storage/nodeFile.ts MAX_NODE_FILE_BYTES',
+      'src/node/runtime/storage/nodeFile.ts MAX_NODE_FILE_BYTES',
       'src/core/proofs/proofFile.ts MAX_FILE_CHARS',
       'src/platform/browser/originDb.ts MAX_KNOWN_NETWORKS',
       'src/core/crypto/seal.ts MIN_PASSPHRASE_LENGTH'
@@ -93,11 +93,11 @@ const SECTIONS: readonly Section[] = [
     limits: [
       'src/agent/config/toml.ts MAX_TOML_LENGTH',
       'src/agent/social/cycle.ts MAX_INTENTS_PER_HEIGHT',
-      'src/node/runtime/social/liveAllySearch.ts OFFER_PATIENCE_BLOCKS MAX_OPEN_OFFERS',
-      'src/node/runtime/social/offerResponder.ts MAX_PENDING_ANSWERS',
+      'src/node/runtime/agent/liveAllySearch.ts OFFER_PATIENCE_BLOCKS MAX_OPEN_OFFERS',
+      'src/node/runtime/agent/offerResponder.ts MAX_PENDING_ANSWERS',
       'src/node/social/offerRule.ts MAX_BINDING_ALLIANCES',
       'src/node/social/standings/standingsLedger.ts STANDINGS_BLOCKS',
-      'src/node/runtime/production/agentRunner.ts MAX_SCRIPT_LENGTH MAX_STRIKES',
+      'src/node/runtime/agent/agentRunner.ts MAX_SCRIPT_LENGTH MAX_STRIKES',
       'src/platform/sandbox/scriptHost.ts MIN_TIME_LIMIT_MS MAX_TIME_LIMIT_MS',
       'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES MAX_OUTPUT_LINES MAX_OUTPUT_LINE_LENGTH',
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',

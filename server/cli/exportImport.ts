@@ -7,8 +7,13 @@ import { VerificationCache } from '../../src/core/crypto/verificationCache'
 import { createAsyncVerifier } from '../../src/core/crypto/verifier'
 import { sealKey } from '../../src/node/storage/keyLock'
 import { agentIdText } from '../../src/node/storage/watermarkFileName'
-import { exportNode, storeNodeContents, MAX_NODE_FILE_BYTES, readNodeFile } from '../../src/node/storage/nodeFile'
-import type { KeyChoice, NodeContents } from '../../src/node/storage/nodeFile'
+import {
+  exportNode,
+  storeNodeContents,
+  MAX_NODE_FILE_BYTES,
+  readNodeFile
+} from '../../src/node/runtime/storage/nodeFile'
+import type { KeyChoice, NodeContents } from '../../src/node/runtime/storage/nodeFile'
 import { StoreError } from '../../src/node/ports'
 import type { NodeStore } from '../../src/node/ports'
 import { createNodeFastVerifier } from '../../src/platform/crypto/nodeFast'

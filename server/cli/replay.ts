@@ -12,7 +12,7 @@ import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/
 import { readLines } from '../../src/platform/server/fileLines'
 import { playBack } from '../../src/sim/engine/recording'
 import type { Playback } from '../../src/sim/engine/recording'
-import type { Effect } from '../../src/node/full/messages'
+import type { Effect } from '../../src/node/base/messages'
 import { StartError } from './startError'
 import type { ServerOptions } from './options'
 import { storeDirectory } from '../node/dataDirectory'

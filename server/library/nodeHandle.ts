@@ -1,6 +1,6 @@
 /** Wraps a node in the library's public interface. */
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
-import { unknownIntentField } from '../../src/node/transactions/intents'
+import { unknownIntentField } from '../../src/node/intents/intents'
 import type { Peer } from '../node/peer'
 import { NodeListeners } from './nodeListeners'
 import type { RunningNode } from './runningNode'

@@ -13,7 +13,7 @@ import { signTransaction as sign } from '../../src/core/crypto/signing'
 import { checkDisplayName } from '../../src/core/text/displayName'
 import { readKeyFile, writeKeyFile } from '../../src/node/storage/keyFile'
 import { payloadOf } from '../../src/node/transactions/payloads'
-import { parseIntent, unknownIntentField } from '../../src/node/transactions/intents'
+import { parseIntent, unknownIntentField } from '../../src/node/intents/intents'
 
 /**
  * The error returned for a transaction that only a running node can build, because it refers to

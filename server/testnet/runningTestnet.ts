@@ -1,7 +1,7 @@
 /** Implements the public `Testnet`: it checks each call's arguments and delegates the work. */
 import type { TransactionIntent } from '../../src/bridge/api'
 import { fromHex } from '../../src/core/encoding/bytes'
-import { unknownIntentField } from '../../src/node/transactions/intents'
+import { unknownIntentField } from '../../src/node/intents/intents'
 import type { RunningNode } from '../library/runningNode'
 import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
 import { AttachedNodes } from './attachedNodes'

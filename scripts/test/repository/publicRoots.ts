@@ -63,7 +63,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     httpListName: ['values', 'src/bridge/views/lists.ts', 'ListName'],
     httpError: ['objects', 'server/http/responses.ts', 'sendError'],
     httpSpaceStream: ['json', 'server/http/spaceStream.ts'],
-    httpAgents: ['data', 'src/node/runtime/views/listing.ts', 'agents']
+    httpAgents: ['data', 'src/node/runtime/lookups/listing.ts', 'agents']
   },
   classroom: {
     call: ['data', 'src/bridge/classRequests.ts', 'ClassCall'],
@@ -103,11 +103,11 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     line: ['json', 'src/sim/engine/recording.ts'],
     encoding: ['objects', 'src/sim/engine/recording.ts', 'toPlain'],
     message: ['objects', 'src/sim/engine/recording.ts', 'encodeMessages'],
-    opening: ['data', 'src/node/storage/openCore.ts', 'Opening'],
-    input: ['data', 'src/node/full/messages.ts', 'Input'],
+    opening: ['data', 'src/node/full/opening.ts', 'Opening'],
+    input: ['data', 'src/node/base/messages.ts', 'Input'],
     // A node's recording stores a hash of the JSON of each output (effect). The order of an
     // effect's keys must therefore not change.
-    effect: ['data', 'src/node/full/messages.ts', 'Effect']
+    effect: ['data', 'src/node/base/messages.ts', 'Effect']
   },
   simulator: {
     runFile: ['json', 'src/sim/engine/runFile.ts'],
@@ -179,7 +179,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     stateWitness: ['ssz', 'src/core/state/witnessSchema.ts'],
     sync: ['ssz', 'src/core/sync/messages.ts'],
     meme: ['ssz', 'src/core/social/memeRecipe.ts'],
-    nodeFile: ['ssz', 'src/node/storage/nodeFile.ts'],
+    nodeFile: ['ssz', 'src/node/runtime/storage/nodeFile.ts'],
     chaos: ['ssz', 'src/core/families/chaos/parameters.ts'],
     midnight: ['ssz', 'src/core/families/midnight/parameters.ts'],
     spacetime: ['ssz', 'src/core/families/spacetime/rules.ts'],

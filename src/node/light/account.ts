@@ -24,7 +24,7 @@ import {
   TX_SOCIAL,
   TX_TRANSFER
 } from '../../core/transactions/dispatcher'
-import type { Intent } from '../full/messages'
+import type { Intent } from '../base/messages'
 import type { PeerId } from '../ports'
 import { blocksLeadTo } from './blockLinks'
 import type { LightContext } from './lightContext'

@@ -5,7 +5,7 @@ import { makeStateHeader } from '../../core/light/stateHeader'
 import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '../../core/testing/network'
 import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
-import type { ReplyName, Verified } from '../full/messages'
+import type { ReplyName, Verified } from '../base/messages'
 import { LightCore } from './lightCore'
 import type { LightEffect } from './messages'
 

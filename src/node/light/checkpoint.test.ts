@@ -16,10 +16,10 @@ import type { NodeCore } from '../full/nodeCore'
 import { EMPTY_BATCH } from '../ports'
 import { TestLightNode } from '../testing/testLightNode'
 import { TestCluster } from '../testing/testCluster'
-import { CHECKPOINT_INTERVAL } from './checkpointHeaders'
+import { CHECKPOINT_INTERVAL } from '../lightServer/checkpointHeaders'
 import { startingCheckpoint, compareWithStore } from '../runtime/light/startingCheckpoint'
 import { toStoredHeaders } from '../storage/storedHeaders'
-import { sharedCheckpoint } from './sharedCheckpoint'
+import { sharedCheckpoint } from '../views/sharedCheckpoint'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const LIGHT = 50

@@ -10,7 +10,7 @@ import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '..
 import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
-import type { ReplyName, Verified } from '../full/messages'
+import type { ReplyName, Verified } from '../base/messages'
 import { formatForkFile } from './forkFile'
 import { LightCore } from './lightCore'
 import type { LightEffect } from './messages'

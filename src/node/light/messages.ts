@@ -9,7 +9,7 @@ import type { BlockVerdict } from '../../core/proofs/blockWitness'
 import type { BlockWitness, WitnessRequest } from '../../core/proofs/blockWitnessSchema'
 import type { Transaction } from '../../core/schema'
 import type { StateProof } from '../../core/proofs/proofSchema'
-import type { Input, SharedEffect } from '../full/messages'
+import type { Input, SharedEffect } from '../base/messages'
 
 export type LightInput =
   | Extract<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>

@@ -16,8 +16,8 @@ import { SocialViewCache } from '../social/socialView'
 import { TestLightNode } from '../testing/testLightNode'
 import type { Tamper } from '../testing/testLightNode'
 import { TestCluster } from '../testing/testCluster'
-import { requesterOf, parseIntent } from '../transactions/intents'
-import { LightSocial } from './lightSocial'
+import { requesterOf, parseIntent } from '../intents/intents'
+import { LightSocial } from '../views/lightSocial'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const LIGHT = 50

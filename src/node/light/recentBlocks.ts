@@ -9,7 +9,7 @@ import { blockHash } from '../../core/crypto/signing'
 import { OFFER_BLOCKS } from '../../core/state/alliances'
 import { TX_CUSTOM } from '../../core/transactions/dispatcher'
 import type { PeerId } from '../ports'
-import { isSocial, socialTransactionsForFeed } from '../social/socialSentences'
+import { isSocial, socialTransactionsForFeed } from '../base/socialTransactions'
 import type { LightContext } from './lightContext'
 import { blocksLeadTo } from './blockLinks'
 

@@ -27,7 +27,7 @@ import { encodeMessage, PROTOCOL_MAJOR } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { Ingress, isRejection } from './ingress'
-import type { Effect, GossipName, Input, ReplyName, Verified } from '../full/messages'
+import type { Effect, GossipName, Input, ReplyName, Verified } from '../base/messages'
 import { NodeCore } from '../full/nodeCore'
 import { TestCluster } from '../testing/testCluster'
 

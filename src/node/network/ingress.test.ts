@@ -41,8 +41,8 @@ import {
 import type { OpenedMessage, Rejection } from './ingress'
 import { Fallback } from '../../core/consensus/fallback'
 import { signFallbackStatus } from '../../core/consensus/fallbackMessages'
-import { REQUEST_NAMES, TOPIC_KINDS } from '../full/messages'
-import type { GossipName } from '../full/messages'
+import { REQUEST_NAMES, TOPIC_KINDS } from '../base/messages'
+import type { GossipName } from '../base/messages'
 import { TOPICS } from '../ports'
 import type { Topic } from '../ports'
 

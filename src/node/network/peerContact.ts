@@ -8,7 +8,7 @@ import type { Hello } from '../../core/schema'
 import { presenceBytes } from '../../core/crypto/signing'
 import { isAlive, isQuorum } from '../../core/state/worldState'
 import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
-import type { NodeContext } from '../full/nodeContext'
+import type { NodeContext } from '../base/nodeContext'
 import type { PeerId } from '../ports'
 
 /**

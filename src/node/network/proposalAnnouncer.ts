@@ -7,7 +7,7 @@
  * peers that ask about the round get it at any time (R7).
  */
 import type { BlockEntry } from '../../core/chain/blockTree'
-import type { NodeContext } from '../full/nodeContext'
+import type { NodeContext } from '../base/nodeContext'
 import { announceOf, isReserveProposal } from './replies'
 
 /**

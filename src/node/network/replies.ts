@@ -4,7 +4,6 @@
  */
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
 import { toHex } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
 import type { Ballot } from '../../core/consensus/ballot'
 import type { RankedRounds } from '../../core/consensus/rankedRounds'
 import {
@@ -15,11 +14,9 @@ import {
   MAX_ROUND_CERTIFICATES,
   MAX_ROUND_VOTES
 } from '../../core/limits'
-import { assert } from '../../core/result'
 import { Block, TransactionList } from '../../core/schema'
-import type { Announce, Certificate, Header, RoundsReply, Vote } from '../../core/schema'
-import type { StoredBlock } from '../ports'
-import { subjectsOf } from '../storage/blockSubjects'
+import type { Announce, Certificate, RoundsReply, Vote } from '../../core/schema'
+import { wholeBlock } from '../storage/storedBlock'
 
 /**
  * The number of best-ranked proposals that a large room announces at once and with the certificate.
@@ -173,11 +170,6 @@ export function blocksForReply(entries: readonly (BlockEntry | undefined)[]): Bl
     .filter(block => (budget -= Block.value_serializedSize(block) + 4) > 0)
 }
 
-export function wholeBlock(entry: BlockEntry): Block {
-  assert(entry.transactions !== null, 'the block body is available')
-  return { header: entry.header, signature: entry.signature, transactions: entry.transactions }
-}
-
 /**
  * Returns as many state chunks as fit into one reply. A chunk that is unknown or does not fit is
  * returned as empty bytes.
@@ -192,19 +184,4 @@ export function chunksForReply(
     budget -= bytes?.length ?? 0
     return bytes ?? NO_BYTES
   })
-}
-
-/**
- * Caches stored rows by header object, so that nodes in one process share the row of the same
- * block. The header commits to the body, so it is a sufficient key.
- */
-const rowCache = new WeakMap<Header, { signature: Uint8Array; row: StoredBlock }>()
-
-export function storedBlock(entry: BlockEntry): StoredBlock {
-  const block = wholeBlock(entry)
-  const known = rowCache.get(block.header)
-  if (known?.signature === block.signature) return known.row
-  const row = { hash: entry.hash, height: entry.height, bytes: encode(Block, block), subjects: subjectsOf(block) }
-  rowCache.set(block.header, { signature: block.signature, row })
-  return row
 }

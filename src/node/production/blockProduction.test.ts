@@ -34,7 +34,7 @@ import { decodeMessage, encodeMessage, messageBytes } from '../../core/encoding/
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { announceOf } from '../network/replies'
 import { ANY_MEMBER, Ingress } from '../network/ingress'
-import { missingBodyQuestion } from '../full/findBlock'
+import { missingBodyQuestion } from '../queries/findBlock'
 import { miningLogLine } from '../views/narrator'
 import { TestCluster } from '../testing/testCluster'
 import { transferOf } from '../transactions/payloads'

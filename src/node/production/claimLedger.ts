@@ -4,6 +4,7 @@
  * Receipts exist only in memory. Equivocation is prevented by the vote record in the store (R6),
  * not by this ledger.
  */
+import type { ClaimReceipt } from '../base/turnReports'
 
 /**
  * The number of proposer turn records (receipts) retained, which covers a few minutes in a small
@@ -17,33 +18,6 @@ const CLAIMS_SHOWN = 10
  * for backups, and one for all later ranks.
  */
 const SLOT_BUCKETS = 8
-
-/**
- * The status of a proposer turn that this node has claimed. It moves from `claimed` to `produced`
- * (published), and then to `accepted` (final) or `lost` (another block became final at its height).
- * It is `failed` if the block was never published or its parent did not become final.
- */
-export type ClaimStatus = 'claimed' | 'produced' | 'accepted' | 'lost' | 'failed'
-
-export interface ClaimReceipt {
-  /** This node's public key, in hex. */
-  readonly winnerId: string
-  readonly height: number
-  /** The hash of the parent block, in hex. */
-  readonly tipHash: string
-  /** Milliseconds since the Unix epoch, by this node's clock. */
-  readonly claimedAt: number
-  /**
-   * This node's proposer rank: 0 for the primary proposer and k for the k-th backup. It has no
-   * fixed upper limit, because further agents get a turn if all the drawn backups miss theirs.
-   */
-  readonly slotIndex: number
-  readonly status: ClaimStatus
-  /** The hash of the block in hex, or null until it is published. */
-  readonly hash: string | null
-  /** The error code, if the status is `failed`. */
-  readonly reason: string | null
-}
 
 /** The fields of a final block that the ledger needs. */
 export interface FinalBlock {

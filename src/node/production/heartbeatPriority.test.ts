@@ -14,7 +14,7 @@ import { TX_HEARTBEAT } from '../../core/transactions/dispatcher'
 import { addBlock, compose, createNetwork, makeBlock, signerAt } from '../../core/testing/network'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { MessageOf } from '../../core/encoding/wire'
-import type { GossipName, Verified } from '../full/messages'
+import type { GossipName, Verified } from '../base/messages'
 import { TestCluster } from '../testing/testCluster'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })

@@ -9,7 +9,7 @@ import { equalBytes } from '../../core/encoding/bytes'
 import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
 import { plotRoot } from '../../core/families/spacetime/plot'
 import { TX_HEARTBEAT, TX_PLOT, TX_PRODUCER, TX_REGISTER } from '../../core/transactions/dispatcher'
-import type { NodeContext } from '../full/nodeContext'
+import type { NodeContext } from '../base/nodeContext'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 import { leafFunctionFor, PAGE_FUNCTION } from '../../core/plots/leafFunctions'
 

@@ -20,7 +20,7 @@ import type { BuiltBlock } from '../../core/chain/execute'
 import type { Mempool } from '../../core/chain/mempool'
 import { Transaction } from '../../core/schema'
 import type { Personality } from '../../core/social/personalities'
-import type { ClaimReceipt } from './claimLedger'
+import type { ClaimReceipt } from '../base/turnReports'
 
 /**
  * The number of block production attempts retained. It matches the number of proposer turns that

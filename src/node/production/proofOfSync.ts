@@ -12,39 +12,8 @@
  * - A node without peers is `Isolated` rather than `AtTip`.
  */
 import type { GateRules } from '../../core/families/family'
-
-/**
- * A node's position relative to its peers. `Isolated` means that there is no responsive peer to
- * compare with.
- */
-export type SyncState = 'AtTip' | 'CatchingUp' | 'Behind' | 'TooFarAhead' | 'Isolated'
-
-/** A check that can stop a node from proposing a block. */
-export type SyncCheck = 'lag' | 'peers' | 'streak'
-
-/** One observation of the network. It is immutable, so readers never see a partial update. */
-export interface NetworkSnapshot {
-  /** The time of the snapshot in ms, by this node's clock. */
-  readonly at: number
-  /** The height of the head. */
-  readonly localHeight: number
-  /** The hash of the head, in hex. */
-  readonly tipHash: string
-  readonly readyPeers: number
-  /** The network's height, computed as `localHeight + lag`. Null if there is no responsive peer. */
-  readonly networkHeight: number | null
-  /**
-   * The number of blocks by which this node is behind the network: negative if it is ahead, and 0
-   * if there is no ready peer. It compares final heights, which a fork cannot revert.
-   */
-  readonly lag: number
-  readonly state: SyncState
-  /** The number of consecutive snapshots in which the lag was within the tolerance. */
-  readonly eligibleStreak: number
-  /** The failing checks, in the order in which a user should investigate them. */
-  readonly failing: readonly SyncCheck[]
-  readonly eligible: boolean
-}
+import { medianLead } from '../base/peerBook'
+import type { NetworkSnapshot, SyncCheck, SyncState } from '../base/turnReports'
 
 /** The inputs to a snapshot. */
 export interface SyncFacts {
@@ -69,18 +38,6 @@ const MAX_GAP_SNAPSHOTS = 3
  * that has changed.
  */
 const IDLE_POLL_MS = 1000
-
-/**
- * Returns the median number of blocks by which the peers are ahead, or null if there are no peers.
- * Of two middle values, it picks the one closer to zero.
- */
-export function medianLead(leads: readonly number[]): number | null {
-  const sorted = [...leads].sort((a, b) => a - b)
-  const low = sorted[(sorted.length - 1) >> 1]
-  const high = sorted[sorted.length >> 1]
-  if (low === undefined || high === undefined) return null
-  return Math.abs(low) <= Math.abs(high) ? low : high
-}
 
 /** @param lag positive if the node is behind, and negative if it is ahead */
 export function syncStateOf(readyPeers: number, lag: number, maxDesyncBlocks: number): SyncState {

@@ -9,7 +9,7 @@ import { MAX_SHARES } from '../../core/limits'
 import { challengeOf } from '../../core/plots/challenge'
 import { AGENT_ACTIVE } from '../../core/schema'
 import { ledgerOf } from '../../core/state/provedSpace'
-import type { NodeContext } from '../full/nodeContext'
+import type { NodeContext } from '../base/nodeContext'
 import { usesProofOfSpace } from './maintainMembership'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 

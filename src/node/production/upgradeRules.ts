@@ -5,7 +5,7 @@ import { UpgradePayload } from '../../core/schema'
 import { isAuthority } from '../../core/transactions/rule'
 import { TX_UPGRADE } from '../../core/transactions/dispatcher'
 import { RULES_VERSION } from '../../core/state/version'
-import type { NodeContext } from '../full/nodeContext'
+import type { NodeContext } from '../base/nodeContext'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 
 /**

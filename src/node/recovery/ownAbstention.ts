@@ -12,7 +12,7 @@ import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEA
 import type { AbstentionMessage as RestMessage } from '../../core/schema'
 import { signAbstention } from '../../core/crypto/signing'
 import { isAuthority } from '../../core/transactions/rule'
-import type { NodeContext } from '../full/nodeContext'
+import type { NodeContext } from '../base/nodeContext'
 
 /**
  * A leaving node abstains only if it has seen the authority within this many slots (two presence

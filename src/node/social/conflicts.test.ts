@@ -21,8 +21,8 @@ import { compose } from '../../core/testing/network'
 import { Room, TERMS } from '../../core/testing/room'
 import { conflictViews, findDisputable, WeighingCache } from './conflictView'
 import type { ConflictSource } from './conflictView'
-import { parseIntent } from '../transactions/intents'
-import type { Requester } from '../transactions/intents'
+import { parseIntent } from '../intents/intents'
+import type { Requester } from '../intents/intents'
 
 const ADVERSARY = 3
 

@@ -12,7 +12,7 @@ import { recentMemes } from '../../core/state/memes'
 import { payloadOfDraft } from './memeContent'
 import { forecastMeme } from './memeForecast'
 import { memeView } from './memeView'
-import { MemeRoom } from './testing/memeRoom'
+import { MemeRoom } from '../testing/memeRoom'
 
 const BOTS = CAST.map(({ name }) => name)
 const REACTING = { ...DEFAULT_CONFIG, meme: { ...DEFAULT_CONFIG.meme, enabled: false } }

@@ -16,13 +16,13 @@ import type { Personality } from '../../core/social/personalities'
 import { scoreMeme } from '../../core/state/memes'
 import { trustIn } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
-import { acceptanceOf, bestMemeQuality, moodOf, relationFacts, slightAgeOf } from '../full/blockEvaluator'
+import { acceptanceOf, bestMemeQuality, moodOf, relationFacts, slightAgeOf } from '../voting/blockEvaluator'
 import type { NodeCore } from '../full/nodeCore'
-import { nameOf } from '../views/nodeViews'
+import { nameOf } from '../queries/agentName'
 import { isBot, memeFactsOf, remarkOf } from './memeReactions'
 import type { ScoredMeme } from './memeReactions'
 import { latestState, recentTagsOf } from './memeView'
-import { personalityOfRecord } from './personality'
+import { personalityOfRecord } from '../queries/personality'
 
 /** The most agents in a forecast. It is computed again after every edit and every block. */
 const MAX_AUDIENCE = 12

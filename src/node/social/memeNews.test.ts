@@ -12,7 +12,7 @@ import { recentMemes } from '../../core/state/memes'
 import { directionOf } from '../../core/text/direction'
 import { contentView, payloadOfDraft } from './memeContent'
 import { nameInMeme, roomNews } from './memeNews'
-import { MemeRoom } from './testing/memeRoom'
+import { MemeRoom } from '../testing/memeRoom'
 
 describe('names in generated memes', { tags: 'slow' }, () => {
   const names = fc

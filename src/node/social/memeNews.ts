@@ -14,7 +14,7 @@ import { directionOf } from '../../core/text/direction'
 import { abbreviate } from '../../core/text/graphemes'
 import { TX_MEME } from '../../core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
-import { nameOf } from '../views/nodeViews'
+import { nameOf } from '../queries/agentName'
 import { contentView } from './memeContent'
 import { nameOfReaction } from './memeReactions'
 

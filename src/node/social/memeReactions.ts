@@ -15,7 +15,7 @@ import type { PersonalityType } from '../../core/social/personalities'
 import { MEME_FORMATS, memeAt, memePosition, REACTIONS } from '../../core/state/memes'
 import type { WorldState } from '../../core/state/worldState'
 import { TX_REACT } from '../../core/transactions/dispatcher'
-import { personalityOfRecord } from './personality'
+import { personalityOfRecord } from '../queries/personality'
 
 /** The parts of a published or drafted meme that a reaction depends on. */
 export type ScoredMeme = Pick<

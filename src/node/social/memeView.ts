@@ -13,9 +13,9 @@ import type { WorldState } from '../../core/state/worldState'
 import { isAutomatic } from '../../agent/social/memeGeneratorMark'
 import { reactionTo } from '../../agent/memeReaction'
 import type { NodeCore } from '../full/nodeCore'
-import { nameOf } from '../views/nodeViews'
+import { nameOf } from '../queries/agentName'
 import { memeFactsOf, nameOfReaction, remarkOf } from './memeReactions'
-import { personalityOfRecord } from './personality'
+import { personalityOfRecord } from '../queries/personality'
 
 /** The number of memes on one gallery page. */
 const MEME_PAGE_SIZE = 24

@@ -17,7 +17,7 @@ import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { Narrator } from '../views/narrator'
 import { TestCluster } from '../testing/testCluster'
 import { Gallery } from '../runtime/social/gallery'
-import { requesterOf, parseIntent } from '../transactions/intents'
+import { requesterOf, parseIntent } from '../intents/intents'
 import { SocialViewCache } from './socialView'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })

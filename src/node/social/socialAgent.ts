@@ -26,7 +26,7 @@ import { payloadOfDraft } from './memeContent'
 import { roomNews } from './memeNews'
 import { memeFactsOf } from './memeReactions'
 import { inspectMeme, recentTagsOf } from './memeView'
-import { personalityOfRecord } from './personality'
+import { personalityOfRecord } from '../queries/personality'
 import { alliancesNaming } from './socialView'
 
 /** An agent observes this many of the most recently active agents, enough for two classes. */

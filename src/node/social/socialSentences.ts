@@ -4,7 +4,7 @@ import { decode } from '../../core/encoding/codec'
 import { AlliancePayload, MemePayload, ReactPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { memeId, MEME_FORMATS, REACTIONS } from '../../core/state/memes'
-import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
+import { TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
 import { isolate } from '../../core/text/direction'
 
 /** Returns the hex id of the meme that a transaction publishes or reacts to, or null. */
@@ -15,32 +15,6 @@ export function memeIdOf({ kind, payload }: Transaction): string | null {
   }
   const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
   return reaction?.ok ? toHex(reaction.value.meme) : null
-}
-
-/**
- * Limits the feed entries per block, so that a block full of memes does not crowd out other events.
- */
-const MAX_SOCIAL_EVENTS_PER_BLOCK = 4
-const SOCIAL_TX_KINDS: ReadonlySet<number> = new Set([
-  TX_MEME,
-  TX_REACT,
-  TX_ALLIANCE,
-  TX_ALLIANCE_SIGN,
-  TX_ALLIANCE_BREAK
-])
-
-export const isSocial = ({ kind }: Transaction): boolean => SOCIAL_TX_KINDS.has(kind)
-
-/**
- * Selects the social transactions of a block to show in the feed. Reactions have the lowest
- * priority.
- */
-export function socialTransactionsForFeed(transactions: readonly Transaction[]): Transaction[] {
-  const social = transactions.filter(isSocial)
-  return [...social.filter(({ kind }) => kind !== TX_REACT), ...social.filter(({ kind }) => kind === TX_REACT)].slice(
-    0,
-    MAX_SOCIAL_EVENTS_PER_BLOCK
-  )
 }
 
 const REMARKS: Record<string, string> = {

@@ -3,7 +3,7 @@ import { toHex, utf8 } from '../../core/encoding/bytes'
 import { agentIdOf } from '../../core/crypto/signing'
 import { memeId } from '../../core/state/memes'
 import { Room } from '../../core/testing/room'
-import { wholeBlock } from '../network/replies'
+import { wholeBlock } from './storedBlock'
 import { subjectsOf } from './blockSubjects'
 
 describe('subjectsOf', () => {

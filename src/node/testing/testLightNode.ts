@@ -9,9 +9,9 @@ import { Ingress, isRejection } from '../network/ingress'
 import { LightCore } from '../light/lightCore'
 import type { LightOptions } from '../light/lightCore'
 import type { LightEffect, LightEvent, LightInput } from '../light/messages'
-import { answerProof } from '../light/proofService'
-import { witnessReply } from '../light/witnessService'
-import type { Effect, RequestName } from '../full/messages'
+import { answerProof } from '../queries/proofService'
+import { witnessReply } from '../queries/witnessService'
+import type { Effect, RequestName } from '../base/messages'
 import type { TestCluster } from './testCluster'
 
 /**

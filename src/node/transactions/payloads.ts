@@ -29,7 +29,7 @@ import {
   TX_SHARES,
   TX_TRANSFER
 } from '../../core/transactions/dispatcher'
-import type { Intent } from '../full/messages'
+import type { Intent } from '../base/messages'
 
 export type ComposedIntent = Extract<Intent, { kind: 'compose' }>
 

@@ -8,8 +8,8 @@ import type { Vote } from '../../core/schema'
 import { blockHash } from '../../core/crypto/signing'
 import type { MessageOf } from '../../core/encoding/wire'
 import type { ReceivedBlock, ReceivedVote, ArrivalHistory } from '../../bridge/arrivalHistory'
-import type { Opening } from '../storage/openCore'
-import type { CoreEvent, Effect, GossipName, Input } from '../full/messages'
+import type { Opening } from '../full/opening'
+import type { CoreEvent, Effect, GossipName, Input } from '../base/messages'
 
 /** How far back the log reaches. Ten minutes covers the events that a class is still discussing. */
 const RETENTION_MS = 600_000

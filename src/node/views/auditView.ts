@@ -2,10 +2,9 @@
  * Builds a human-readable audit trail of a block: which records changed, with their old and new
  * values.
  */
-import { toHex } from '../../core/encoding/bytes'
+import { toHex, equalBytes } from '../../core/encoding/bytes'
 import { auditBlock } from '../../core/chain/audit'
 import { nameFromBytes } from '../../core/names'
-import { equalBytes } from '../../core/encoding/bytes'
 import { transactionId } from '../../core/crypto/signing'
 import type { Change } from '../../core/state/stateDiff'
 import { TRUST_OFFSET } from '../../core/schema'
@@ -14,8 +13,8 @@ import type { AuditChange, AuditStep, AuditSubject, BlockAudit } from '../../bri
 import type { Result as ApiResult } from '../../bridge/api'
 import type { NodeCore } from '../full/nodeCore'
 import { describeTransaction } from './transactionSentences'
-import { nameOf } from './nodeViews'
-import type { FoundBlock } from '../full/findBlock'
+import { nameOf } from '../queries/agentName'
+import type { FoundBlock } from '../queries/findBlock'
 import { abbreviate } from '../../core/text/graphemes'
 
 /** Longer values are truncated so that they fit on one line on a phone. */

@@ -11,7 +11,7 @@ import type { Result } from '../../core/result'
 import { StateWitness } from '../../core/state/witnessSchema'
 import type { BlockCheck } from '../../bridge/audit'
 import type { CheckedBlock } from '../light/messages'
-import { toBlockId } from '../full/blockId'
+import { toBlockId } from '../queries/blockId'
 
 /** @returns null if the argument is neither a valid height nor a valid hash */
 export function witnessRequest(heightOrHash: number | string): WitnessRequest | null {

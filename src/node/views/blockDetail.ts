@@ -12,10 +12,12 @@ import type { BlockDetail, BlockView, OpinionView, SignatureView, TransactionVie
 import type { NodeCore } from '../full/nodeCore'
 import { memeIdOf } from '../social/socialSentences'
 import { signingSet, validatorVotes } from './blockVotes'
-import { blockView, candidatesOn, finalChain, nameOf, rulesAfter } from './nodeViews'
+import { blockView, candidatesOn, rulesAfter } from './nodeViews'
+import { finalChain } from '../queries/findBlock'
+import { nameOf } from '../queries/agentName'
 import { transactionContent } from './transactionContent'
 import { describeTransaction } from './transactionSentences'
-import type { FoundBlock } from '../full/findBlock'
+import type { FoundBlock } from '../queries/findBlock'
 
 export function transactionView(core: NodeCore, transaction: Transaction): TransactionView {
   return {

@@ -9,10 +9,10 @@ import { quorumWeight } from '../../core/state/worldState'
 import type { ValidatorSet } from '../../core/state/worldState'
 import type { Result } from '../../bridge/api'
 import type { CertificateCheck, ValidatorVotes } from '../../bridge/blockVotes'
-import { stateAt } from '../full/findBlock'
-import type { FoundBlock } from '../full/findBlock'
+import { stateAt } from '../queries/findBlock'
+import type { FoundBlock } from '../queries/findBlock'
 import type { NodeCore } from '../full/nodeCore'
-import { nameOf } from './nodeViews'
+import { nameOf } from '../queries/agentName'
 
 /**
  * Returns the validator set that a certificate was counted against, or null if this node no longer

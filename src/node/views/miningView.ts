@@ -9,10 +9,9 @@ import { eligibleAgents } from '../../core/families/common'
 import type { Family } from '../../core/families/family'
 import type { WorldState } from '../../core/state/worldState'
 import type { ClaimView, MiningStatus } from '../../bridge/views/production'
-import type { ClaimReceipt } from '../production/claimLedger'
+import type { ClaimReceipt, NetworkSnapshot } from '../base/turnReports'
 import type { NodeCore } from '../full/nodeCore'
 import { takeSnapshot } from '../production/proofOfSync'
-import type { NetworkSnapshot } from '../production/proofOfSync'
 
 /** The number of backup proposers listed, in every family. */
 const MAX_BACKUPS_SHOWN = 6

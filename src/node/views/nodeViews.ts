@@ -2,7 +2,7 @@
  * Derives a node's status, chain, round and agent views. They are recomputed from the core on each
  * call, so they cannot go stale. The same functions serve live and simulated cores.
  */
-import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
+import { equalBytes, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { recoveryModeOf } from '../../core/consensus/recoveryMode'
 import {
@@ -45,8 +45,10 @@ import { acceptanceOf } from './proposalAcceptance'
 import { gateReason, isInPool } from './miningView'
 import { pauseView } from './pauseView'
 import { reasonOf } from './eligibilityReasons'
-import { holdoutsOf, ownSkipOn } from './setbacks'
+import { holdoutsOf, ownSkipOn } from '../queries/setbacks'
 import type { NodeCore } from '../full/nodeCore'
+import { nameOf } from '../queries/agentName'
+import { finalChain } from '../queries/findBlock'
 
 /** The number of heights below the latest final block that the chain view shows. */
 const CHAIN_VIEW_DEPTH = 40
@@ -57,23 +59,6 @@ const CHAIN_VIEW_DEPTH = 40
 const MAX_CHAIN_VIEW_BLOCKS = 400
 /** The maximum number of a round's candidates that are listed. */
 const MAX_CANDIDATES_SHOWN = 40
-
-const nameCache = new WeakMap<AgentRecord, string | null>()
-
-/**
- * Caches decoded names by record. Views request the same names repeatedly, and a state returns the
- * same record object until the record changes.
- */
-function cachedName(record: AgentRecord): string | null {
-  let name = nameCache.get(record)
-  if (name === undefined) nameCache.set(record, (name = nameFromBytes(record.name)))
-  return name
-}
-
-export function nameOf(core: NodeCore, publicKey: Uint8Array): string {
-  const record = core.agent(publicKey)
-  return (record === null ? null : cachedName(record)) ?? `agent ${toHex(agentIdOf(publicKey)).slice(0, 6)}`
-}
 
 // ------------------------------------------------------------------------------------------ status
 
@@ -331,14 +316,6 @@ function validatorSlotView(core: NodeCore): ValidatorSlotView {
 
 // ------------------------------------------------------------------------------------------ blocks
 
-/** Returns the hashes of the final chain, as far back as the tree holds it. */
-export function finalChain(core: NodeCore): Set<string> {
-  const hashes = new Set<string>()
-  for (let entry: BlockEntry | undefined = core.tree.final; entry !== undefined; entry = core.tree.get(entry.parent))
-    hashes.add(entry.hash)
-  return hashes
-}
-
 function blockStatus(core: NodeCore, entry: BlockEntry, finals: ReadonlySet<string>): BlockStatus {
   if (entry.height <= core.tree.final.height) return finals.has(entry.hash) ? 'final' : 'stale'
   if (core.rounds.isNotarised(entry)) return 'notarised'
@@ -525,16 +502,4 @@ export function agentView(agent: AgentRecord, seen: Pick<AgentView, 'validator' 
     blocksFinal: agent.blocksMade,
     ...seen
   }
-}
-
-// --------------------------------------------------------------------------------------- block ids
-
-/**
- * Parses a block id as a height or a 32-byte hex hash.
- * @returns null if it is neither
- */
-export function parseBlockId(id: number | string): number | string | null {
-  if (typeof id === 'number') return Number.isInteger(id) && id >= 0 && id < 2 ** 32 ? id : null
-  if (/^\d{1,10}$/.test(id)) return parseBlockId(Number(id))
-  return fromHex(id)?.length === 32 ? id.toLowerCase() : null
 }

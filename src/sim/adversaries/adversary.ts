@@ -18,7 +18,7 @@ import { TX_HEARTBEAT, TX_LEAVE, TX_REGISTER } from '../../core/transactions/dis
 import { decodeMessage, encodeMessage } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
 import type { NodeCore } from '../../node/full/nodeCore'
-import type { Intent, ReplyName } from '../../node/full/messages'
+import type { Intent, ReplyName } from '../../node/base/messages'
 import type { Topic } from '../../node/ports'
 import type { Random } from '../engine/random'
 import type { AdversaryKind } from '../engine/scenario'

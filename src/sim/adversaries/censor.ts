@@ -16,7 +16,7 @@ import { MAX_COMPUTED_PAGE_LEAVES } from '../../core/families/spacetime/proofSou
 import { DepositPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { TX_DEPOSIT, TX_PLOT } from '../../core/transactions/dispatcher'
-import type { Intent } from '../../node/full/messages'
+import type { Intent } from '../../node/base/messages'
 import type { Topic } from '../../node/ports'
 import { composeIntent } from '../../node/transactions/payloads'
 import { Adversary } from './adversary'

@@ -6,8 +6,8 @@
  */
 import { cachedHex } from '../../core/encoding/bytes'
 import { decodeMessage } from '../../core/encoding/wire'
-import type { GossipName } from '../../node/full/messages'
-import { TOPIC_KINDS } from '../../node/full/messages'
+import type { GossipName } from '../../node/base/messages'
+import { TOPIC_KINDS } from '../../node/base/messages'
 import type { MessageOf } from '../../core/encoding/wire'
 import type { Topic } from '../../node/ports'
 import { Adversary } from './adversary'

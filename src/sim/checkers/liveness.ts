@@ -8,7 +8,7 @@
 import { toHex } from '../../core/encoding/bytes'
 import type { Transaction } from '../../core/schema'
 import { transactionId } from '../../core/crypto/signing'
-import type { Effect } from '../../node/full/messages'
+import type { Effect } from '../../node/base/messages'
 import type { NodeCore } from '../../node/full/nodeCore'
 import { Violation } from './violation'
 

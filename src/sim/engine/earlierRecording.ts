@@ -4,8 +4,8 @@
  */
 import { toHex } from '../../core/encoding/bytes'
 import type { VoteRow } from '../../core/consensus/voteGuard'
-import { replyTo } from '../../node/full/messages'
-import type { Effect, Input } from '../../node/full/messages'
+import { replyTo } from '../../node/base/messages'
+import type { Effect, Input } from '../../node/base/messages'
 import type { NodeCore } from '../../node/full/nodeCore'
 
 /** Maximum requests that await a recorded reply. A node has far fewer pending at one time. */

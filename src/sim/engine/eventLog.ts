@@ -4,7 +4,7 @@
  * in Node.js and in browsers alike. Exporting does not affect the run.
  */
 import { toHex } from '../../core/encoding/bytes'
-import type { Input } from '../../node/full/messages'
+import type { Input } from '../../node/base/messages'
 
 /**
  * One line of an exported log. `t` is the virtual time in milliseconds since the start, `n` is the

@@ -6,7 +6,7 @@
 import { LAB_MESSAGE_KINDS } from '../../bridge/lab'
 import type { LabAction, LabMessageKind, LabMessageId } from '../../bridge/lab'
 import { VOTE_FINALISE } from '../../core/schema'
-import type { ReplyName } from '../../node/full/messages'
+import type { ReplyName } from '../../node/base/messages'
 import type { MessageInterceptor, Interception } from '../engine/simTransport'
 import { Random, streams } from '../engine/random'
 import type { SharedMessage } from '../engine/messagePool'

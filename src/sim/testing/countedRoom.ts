@@ -1,7 +1,7 @@
 /** A simulated midnight room that counts its traffic, and whose links can pass through a relay. */
 import { messageBytes } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
-import type { GossipName } from '../../node/full/messages'
+import type { GossipName } from '../../node/base/messages'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'

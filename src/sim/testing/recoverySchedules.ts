@@ -5,7 +5,7 @@
 import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
 import { VOTE_FINALISE } from '../../core/schema'
 import type { MessageOf } from '../../core/encoding/wire'
-import type { GossipName, Input } from '../../node/full/messages'
+import type { GossipName, Input } from '../../node/base/messages'
 import { EMPTY_BATCH } from '../../node/ports'
 import type { Scenario } from '../engine/scenario'
 import type { SimStore } from '../engine/simStore'

@@ -1,9 +1,9 @@
 /** Connects the agent code of a real node to a simulated node. */
 import type { Result, TransactionIntent } from '../../bridge/api'
 import type { ScriptRunner } from '../../node/ports'
-import type { AgentHost } from '../../node/runtime/production/agentRunner'
-import { parseIntent, requesterOf } from '../../node/transactions/intents'
-import { apiFailure } from '../../node/transactions/rejectionMessages'
+import type { AgentHost } from '../../node/runtime/agent/agentRunner'
+import { parseIntent, requesterOf } from '../../node/intents/intents'
+import { apiFailure } from '../../node/intents/rejectionMessages'
 import type { SimNode, Simulation } from '../engine/simulation'
 
 /**

@@ -38,7 +38,7 @@ import {
   TX_SOCIAL
 } from '../../core/transactions/dispatcher'
 import type { WorldState } from '../../core/state/worldState'
-import type { Intent } from '../../node/full/messages'
+import type { Intent } from '../../node/base/messages'
 import { composeIntent } from '../../node/transactions/payloads'
 import type { Random } from '../engine/random'
 

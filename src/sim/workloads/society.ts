@@ -28,7 +28,7 @@ import {
 import { influenceOf, trustIn } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 import type { Personality } from '../../core/social/personalities'
-import type { Intent } from '../../node/full/messages'
+import type { Intent } from '../../node/base/messages'
 import { memeFactsOf } from '../../node/social/memeReactions'
 import { composeIntent } from '../../node/transactions/payloads'
 import type { Random } from '../engine/random'

@@ -15,7 +15,7 @@ import {
 import { dramaName, recentDrama } from '../../core/state/drama'
 import { influenceOf } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
-import type { CoreEvent } from '../../node/full/messages'
+import type { CoreEvent } from '../../node/base/messages'
 import { STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'

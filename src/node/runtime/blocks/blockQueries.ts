@@ -12,17 +12,17 @@ import type { BlockAudit, BlockCheck } from '../../../bridge/audit'
 import type { CertificateCheck } from '../../../bridge/blockVotes'
 import type { Result } from '../../../bridge/api'
 import type { BlockDetail } from '../../../bridge/views/chain'
-import { witnessOf } from '../../light/witnessService'
+import { witnessOf } from '../../queries/witnessService'
 import type { NodeCore } from '../../full/nodeCore'
-import type { PeerQuestion } from '../../network/peerQuestion'
+import type { PeerQuestion } from '../../queries/peerQuestion'
 import { finalBlockAt } from '../network/serveRange'
 import type { NodeStore } from '../../ports'
 import { blockAudit } from '../../views/auditView'
 import { blockDetail } from '../../views/blockDetail'
 import { blockCheck, checkLocalWitness, witnessRequest } from '../../views/blockCheckView'
 import { checkFinalisation } from '../../views/blockVotes'
-import { apiFailure } from '../../transactions/rejectionMessages'
-import { hashesWithPrefix, toBlockId } from '../../full/blockId'
+import { apiFailure } from '../../intents/rejectionMessages'
+import { hashesWithPrefix, toBlockId } from '../../queries/blockId'
 import { storedCheckpointHeight } from './storedCheckpoint'
 import {
   badBlockId,
@@ -32,8 +32,8 @@ import {
   missingBodyQuestion,
   ambiguousBlockId,
   unknownBlock
-} from '../../full/findBlock'
-import type { StoredBlockData, FoundBlock } from '../../full/findBlock'
+} from '../../queries/findBlock'
+import type { StoredBlockData, FoundBlock } from '../../queries/findBlock'
 import { fetchOldBlock } from './fetchOldBlock'
 
 export class BlockQueries {

@@ -7,10 +7,10 @@ import { MAX_RANGE_BLOCKS } from '../../../core/limits'
 import type { BlockRecord } from '../../../core/schema'
 import { blockHash, transactionRoot } from '../../../core/crypto/signing'
 import { messageBytes } from '../../../core/encoding/wire'
-import { openProofOnOwnChain } from '../light/proofQueries'
+import { openProofOnOwnChain } from './proofQueries'
 import type { NodeCore } from '../../full/nodeCore'
-import type { PeerQuestion } from '../../network/peerQuestion'
-import type { FoundBlock } from '../../full/findBlock'
+import type { PeerQuestion } from '../../queries/peerQuestion'
+import type { FoundBlock } from '../../queries/findBlock'
 
 type AskPeers = <T>(question: PeerQuestion<T>) => Promise<T | null>
 

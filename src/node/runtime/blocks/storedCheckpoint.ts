@@ -2,7 +2,7 @@
 import { decode } from '../../../core/encoding/codec'
 import { MAX_RANGE_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../../../core/limits'
 import { Block } from '../../../core/schema'
-import { checkpointHeightsIn } from '../../full/checkpointLabels'
+import { checkpointHeightsIn } from '../../chain/checkpointLabels'
 import type { NodeStore } from '../../ports'
 
 /**

@@ -24,7 +24,7 @@ import { RequestError } from '../../ports'
 import type { Network, PeerId } from '../../ports'
 import { Hub, TestClock } from '../../testing/inMemoryPorts'
 import { NodeRuntime } from '../nodeRuntime'
-import { createSuspendSwitch } from '../suspendNode'
+import { createSuspendSwitch } from '../driver/suspendNode'
 import { ClassHost } from './classHost'
 import { NetworkFaultInjector } from './networkFaultInjector'
 

@@ -17,8 +17,8 @@ import { decodeMessage, encodeMessage } from '../../../core/encoding/wire'
 import type { Clock } from '../../clock'
 import { publicKeyOfPeerId } from '../../peerIds'
 import type { Network, PeerId } from '../../ports'
-import { peersCutByOwner } from '../suspendNode'
-import { suspendTimers } from '../suspendTimers'
+import { peersCutByOwner } from '../driver/suspendNode'
+import { suspendTimers } from '../driver/suspendTimers'
 
 /** How often an active command is reapplied, because links open and close while it is in force. */
 const REAPPLY_INTERVAL_MS = 500

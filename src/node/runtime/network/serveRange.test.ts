@@ -6,7 +6,7 @@ import { Certificate, VOTE_FINALISE } from '../../../core/schema'
 import { addBlock, certificateFor, createNetwork, makeBlock } from '../../../core/testing/network'
 import { decodeMessage } from '../../../core/encoding/wire'
 import { MemoryStore } from '../../../platform/memoryStore'
-import { storedBlock } from '../../network/replies'
+import { storedBlock } from '../../storage/storedBlock'
 import { EMPTY_BATCH } from '../../ports'
 import { finalBlockAt, serveRange } from './serveRange'
 

@@ -13,7 +13,7 @@ import { activeAlliances, trustIn } from '../../../core/state/trust'
 import type { InfluenceParts } from '../../../core/state/trust'
 import type { WorldState } from '../../../core/state/worldState'
 import { TX_MEME, TX_REACT, TX_SOCIAL } from '../../../core/transactions/dispatcher'
-import { personalityOfRecord } from '../personality'
+import { personalityOfRecord } from '../../queries/personality'
 import type { ExecutedBlock } from './influenceSteps'
 import type { JudgedProposal } from './judgedProposals'
 

@@ -6,7 +6,7 @@ import type { DecodedOpinion } from '../../../core/social/opinion'
 import type { BlockEntry } from '../../../core/chain/blockTree'
 import type { WorldState } from '../../../core/state/worldState'
 import type { NodeCore } from '../../full/nodeCore'
-import { stancesOn } from '../../views/persuasionView'
+import { stancesOn } from '../persuasion/persuasionView'
 
 export interface JudgedOpinion extends DecodedOpinion {
   readonly judge: Uint8Array

@@ -10,7 +10,7 @@ import { influenceOf, trustIn } from '../../../core/state/trust'
 import { addBlock, compose, signerAt } from '../../../core/testing/network'
 import { Room, TERMS } from '../../../core/testing/room'
 import type { NodeCore } from '../../full/nodeCore'
-import { OpinionIndex } from '../../full/opinionIndex'
+import { OpinionIndex } from '../../voting/opinionIndex'
 import { LEAD_BLOCKS } from './goalTracker'
 import { STANDINGS_BLOCKS, StandingsLedger } from './standingsLedger'
 

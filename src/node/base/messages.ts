@@ -1,0 +1,230 @@
+/**
+ * The inputs, effects and events of a node. They are plain data, so the same node runs in a tab, in
+ * a server and in the simulator. Only the checks on incoming messages (ingress) create `Verified`
+ * values. The core accepts nothing else from a peer.
+ */
+import type { ExternalAnswer } from '../../core/families/spacetime/proofCache'
+import type { ProducerConfig } from '../../agent/config/config'
+import type { Decision } from '../../agent/script/decision'
+import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import type { WitnessRequest } from '../../core/proofs/blockWitnessSchema'
+import type { Failure, Result } from '../../core/result'
+import type { ChainConfig, SharesPayload, Transaction } from '../../core/schema'
+import type { DecodedOpinion } from '../../core/social/opinion'
+import type { MessageOf } from '../../core/encoding/wire'
+import type { ClaimReceipt, NetworkSnapshot } from './turnReports'
+import type { CommitBatch, PeerId, StoredBlock, StoredChunk, Topic } from '../ports'
+
+declare const verified: unique symbol
+/** A message that has been decoded, is within its size limits and has only valid signatures. */
+export type Verified<T> = T & { readonly [verified]: true }
+
+export type GossipName =
+  | 'announce'
+  | 'vote'
+  | 'transaction'
+  | 'presence'
+  | 'certificate'
+  | 'opinion'
+  | 'rest'
+  | 'fallback'
+export const REQUEST_NAMES = [
+  'helloRequest',
+  'bodiesRequest',
+  'rangeRequest',
+  'roundsRequest',
+  'genesisRequest',
+  'submitRequest',
+  'stateHeaderRequest',
+  'proofRequest',
+  'manifestRequest',
+  'chunksRequest',
+  'witnessRequest',
+  'packedWitnessRequest'
+] as const
+export type RequestName = (typeof REQUEST_NAMES)[number]
+/** Maps a request kind to the kind of its reply. */
+export type ReplyTo<N extends RequestName> = N extends `${infer Stem}Request` ? `${Stem}Reply` : never
+export type ReplyName = ReplyTo<RequestName>
+
+/** The message kinds that each gossip topic may carry. A message on the wrong topic is rejected. */
+export const TOPIC_KINDS: Record<Topic, readonly GossipName[]> = {
+  announce: ['announce', 'certificate'],
+  vote: ['vote'],
+  tx: ['transaction'],
+  presence: ['presence', 'opinion'],
+  rest: ['rest'],
+  fallback: ['fallback']
+}
+
+export function replyTo(request: RequestName): ReplyName {
+  return request.replace('Request', 'Reply') as ReplyName
+}
+
+/**
+ * A request that asks the node to create and sign a transaction. A `compose` request carries an
+ * encoded payload. For the other kinds, the node builds the payload from data that it has only at
+ * signing time.
+ */
+export type Intent =
+  /**
+   * Requests a transaction of the given kind with an encoded payload. If `attach` is set, the node
+   * keeps the transaction for its own next block and does not gossip it earlier.
+   */
+  | { kind: 'compose'; transaction: number; payload: Uint8Array; fee?: bigint; attach?: boolean }
+  | { kind: 'register'; name: string; personality?: number }
+  | { kind: 'leave' }
+  | { kind: 'heartbeat' }
+  /**
+   * Opts this agent in to or out of proposing blocks, in consensus families that require opting in.
+   */
+  | { kind: 'produce'; on: boolean }
+  | { kind: 'plot'; seed: Uint8Array; leaves: number; leafFunction: number; root: Uint8Array }
+  /**
+   * Submits the proofs of disk space (shares) that this agent found in its plots for the challenge
+   * of one height.
+   */
+  | { kind: 'shares'; payload: SharesPayload }
+  /**
+   * Changes the consensus family or its parameters from the earliest possible epoch. Only the
+   * room's authority may do this.
+   */
+  | { kind: 'configure'; config: ChainConfig }
+  /**
+   * Forces a recovery checkpoint that makes the online agents the validators. Only the room's
+   * authority may do this.
+   */
+  | { kind: 'reanchor' }
+
+export type Input =
+  | { type: 'tick' }
+  | { type: 'gossip'; from: PeerId; message: Verified<MessageOf<GossipName>> }
+  | { type: 'request'; id: number; from: PeerId; message: Verified<MessageOf<RequestName>> }
+  /**
+   * The reply to a `request` effect. The result is a failure if the request timed out, the peer
+   * rejected it, or the reply failed validation.
+   */
+  | { type: 'reply'; id: number; from: PeerId; result: Result<Verified<MessageOf<ReplyName>>> }
+  /** The connected peers. `local` lists those that are known to run on this machine. */
+  | { type: 'links'; peers: readonly PeerId[]; local?: readonly PeerId[] }
+  /**
+   * The result of storing a vote or proposal (a `store` effect). A null outcome means that the
+   * store failed, so the node must not publish that vote or proposal.
+   */
+  | { type: 'stored'; row: VoteRow; outcome: VoteOutcome | null }
+  | { type: 'submit'; id: number; intent: Intent }
+  /**
+   * A batch of stored chunks found by a `findChunks` effect. `last` is true for the final batch.
+   */
+  | { type: 'chunks'; chunks: readonly StoredChunk[]; last: boolean }
+  /** Confirms that the chunks of a `keepChunks` effect have been stored. */
+  | { type: 'chunksKept'; roots: readonly string[] }
+  /** The user's new settings for producing blocks. They apply from the next block. */
+  | { type: 'configure'; config: ProducerConfig }
+  /**
+   * What the user's script decided about proposing a block at this height. `decision` is null if
+   * the script gave no usable result.
+   */
+  | { type: 'decide'; height: number; decision: Decision | null }
+  /** Makes the node announce every proposal at once even in a large room, or ends that. */
+  | { type: 'announceAll'; isOn: boolean }
+  /** The result of scanning this agent's on-disk plots for a proof-of-space challenge. */
+  | { type: 'proved'; challenge: Uint8Array; answer: ExternalAnswer }
+
+export type CoreEvent =
+  | { kind: 'notarised'; height: number; hash: string; rank: number; proposer: Uint8Array }
+  | { kind: 'final'; height: number; hash: string; rank: number; proposer: Uint8Array; transactions: number }
+  | { kind: 'reorg'; height: number; hash: string; depth: number; ancestorHeight: number }
+  | { kind: 'evidence'; height: number; hash: string; proposer: Uint8Array; what: 'blocks' | 'votes' }
+  | { kind: 'stalled'; height: number; present: number; total: number }
+  | { kind: 'resumed'; height: number }
+  | { kind: 'anchored'; height: number; hash: string; validators: number }
+  | { kind: 'anchor-refused'; height: number; hash: string }
+  | { kind: 'proposed'; height: number; hash: string; tentative: boolean }
+  /**
+   * A validator has published its opinion (signed evaluation) of a block (R8). `judge` is the
+   * validator's public key.
+   */
+  | { kind: 'opinion'; height: number; hash: string; judge: Uint8Array; opinion: DecodedOpinion }
+  /**
+   * The inactivity leak has taken effect (R12). From the next height, the validators are the agents
+   * that are still active on this branch.
+   */
+  | { kind: 'leaked'; height: number; validators: number }
+  | { kind: 'registered' | 'left' | 'penalised'; height: number; agent: Uint8Array }
+  /** A social transaction, such as a meme, an offer or an alliance change, has become final. */
+  | { kind: 'social'; height: number; hash: string; transaction: Transaction }
+  | { kind: 'syncing'; height: number; target: number }
+  /**
+   * Progress of state sync, which downloads a state instead of replaying its blocks. `refused`
+   * means that a peer sent invalid data, and `unanswered` that a peer did not reply.
+   */
+  | {
+      kind: 'state-sync'
+      step: 'begun' | 'refused' | 'unanswered' | 'complete' | 'given-up'
+      height: number
+      detail: string
+    }
+  | { kind: 'synced'; height: number }
+  | { kind: 'abstained'; height: number; code: string }
+  | { kind: 'refused-block'; height: number; hash: string; proposer: Uint8Array; failure: Failure }
+  /**
+   * The node's assessment of whether it is in sync has changed. This event occurs only in consensus
+   * families where a node must be in sync before it may propose. The `turn` and `claim` events
+   * occur in those families, and wherever proposers wait for better-ranked ones.
+   */
+  | { kind: 'sync-state'; snapshot: NetworkSnapshot }
+  /**
+   * This node's position in the proposer ranking of the new round, and how long it waits before it
+   * proposes.
+   */
+  | { kind: 'turn'; height: number; rank: number; waitMs: number }
+  /**
+   * The node created or updated its record of one of its own turns to propose. If the node has just
+   * built a block, `transactions` is the number of transactions in that block.
+   */
+  | { kind: 'claim'; receipt: ClaimReceipt; transactions: number | null }
+
+/**
+ * An action that the core asks its driver to perform. Messages are plain values, which the driver
+ * encodes with `messageBytes` before sending.
+ */
+export type Effect =
+  | { type: 'publish'; topic: Topic; message: MessageOf<GossipName> }
+  | { type: 'request'; id: number; to: PeerId; message: MessageOf<RequestName> }
+  | { type: 'reply'; id: number; message: MessageOf<ReplyName> }
+  /**
+   * Answer a range request from the store, because these heights are final and no longer in memory.
+   */
+  | { type: 'serveRange'; id: number; from: number; count: number }
+  /**
+   * Answer a peer's request with a block and its witness (the part of the state that the block
+   * reads). This takes as long as executing the block and needs only the core's current state.
+   */
+  | { type: 'serveWitness'; id: number; asked: WitnessRequest; packed: boolean }
+  /** Answer a peer's request for a Merkle proof, reading old blocks from the store if necessary. */
+  | { type: 'serveProof'; id: number; subject: Uint8Array }
+  /** Persist the vote record together with these blocks (R6), then deliver a `stored` input. */
+  | { type: 'store'; row: VoteRow; blocks: StoredBlock[] }
+  | { type: 'commit'; batch: CommitBatch }
+  /**
+   * Look in the store for chunks of a state that is being downloaded, then deliver `chunks` inputs.
+   */
+  | { type: 'findChunks'; roots: readonly string[] }
+  /**
+   * Store these verified chunks so that an interrupted state sync can resume, then deliver a
+   * `chunksKept` input.
+   */
+  | { type: 'keepChunks'; chunks: StoredChunk[] }
+  /** Deliver a `tick` input at this time. Replaces any earlier `wake`. */
+  | { type: 'wake'; at: number }
+  | { type: 'verdict'; verdict: 'accept' | 'ignore' | 'reject'; code: string }
+  | { type: 'penalise'; peer: PeerId; reason: string }
+  | { type: 'submitted'; id: number; result: Result<{ id: string }> }
+  | { type: 'event'; event: CoreEvent }
+
+/** The effects that full nodes and light nodes have in common. */
+export type SharedEffect = Extract<
+  Effect,
+  { type: 'publish' | 'request' | 'reply' | 'wake' | 'penalise' | 'submitted' }
+>

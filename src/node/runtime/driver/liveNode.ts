@@ -1,0 +1,361 @@
+/**
+ * The base driver for full and light nodes, in both tabs and servers.
+ *
+ * It feeds inputs to a core, performs the core's effects on a real network, store and clock, and
+ * handles shutdown. It contains no protocol rules. `NodeRuntime` and `LightRuntime` add what is
+ * specific to each kind of node.
+ */
+import type { MessageOf } from '../../../core/encoding/wire'
+import { toHex } from '../../../core/encoding/bytes'
+import type { FastSign } from '../../../core/crypto/ed25519'
+import type { AsyncVerifier } from '../../../core/crypto/verifier'
+import type { Failure, Result } from '../../../core/result'
+import { agentIdOf } from '../../../core/crypto/signing'
+import { RULES_VERSION } from '../../../core/state/version'
+import { messageBytes } from '../../../core/encoding/wire'
+import type { Failure as ApiFailure, Result as ApiResult, TransactionIntent } from '../../../bridge/api'
+import type { NodeInfoView, SignatureCountView } from '../../../bridge/views/diagnostics'
+import type { Status } from '../../../bridge/views/status'
+import type { NodeSlices, Update } from '../../../bridge/views/update'
+import type { Clock } from '../../clock'
+import { StoreWriter } from '../../storage/storeWriter'
+import type { Input, Intent, SharedEffect, RequestName } from '../../base/messages'
+import { DeliveryCounter } from './deliveryCounter'
+import { isRejection } from '../../network/ingress'
+import type { IngressContext } from '../../network/ingress'
+import { RequestError } from '../../ports'
+import type { Identity, Network, NodeStore, PeerId, PeerLink, Topic, Verdict } from '../../ports'
+import type { EventFeed } from '../../views/eventFeed'
+import type { LogBuffer } from '../../views/logBuffer'
+import { LIVE_MAX_BURST_MS, LIVE_PACE_MS, Publisher } from './publisher'
+import { ZERO_SIGNATURE_COUNTS } from './signatureVerifier'
+import { PendingCalls } from './pendingCalls'
+import { InboundVerifier } from './inboundVerifier'
+import { PeerLinks } from './peerLinks'
+import { Ticker } from './ticker'
+import { PeerRequests } from './peerRequests'
+import { Timers } from './timers'
+
+/** The maximum number of peer requests that the node answers concurrently. */
+const MAX_PENDING_ANSWERS = 64
+/** The maximum number of pending user calls. A server handles calls from many clients. */
+const MAX_USER_CALLS = 256
+
+export interface LiveOptions {
+  store: NodeStore
+  network: Network
+  identity: Identity
+  /** The encoded genesis. It is written to the store if the store is empty. */
+  genesis: Uint8Array
+  clock: Clock
+  verifier: AsyncVerifier
+  /** Reports how signatures have been verified so far. If omitted, the node reports zero counts. */
+  signatures?: () => SignatureCountView
+  fastSign?: FastSign
+  version: string
+  /** Features that this origin or browser lacks, shown on the Node screen. */
+  missing?: NodeInfoView['missing']
+}
+
+type SharedInput = Extract<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>
+
+/** The core and settings that a full or light node supplies to `LiveNode`. */
+export interface NodeKind<OwnInput, OwnEffect> {
+  handle(input: SharedInput | OwnInput, now: number): (SharedEffect | OwnEffect)[]
+  publicKey: Uint8Array
+  /** The chain data that ingress needs to validate inbound messages. */
+  context: IngressContext
+  events: EventFeed
+  log: LogBuffer
+  /** True for an archive, whose store is pruned only when it is full. */
+  keepsAll: boolean
+  beatIntervalMs: number
+}
+
+export abstract class LiveNode<OwnInput, OwnEffect> {
+  readonly networkId: string
+  readonly genesisBytes: Uint8Array
+  readonly log: LogBuffer
+  /** Event counts since the node started, keyed by camelCase name. */
+  readonly counters: Record<string, number> = {}
+  protected readonly timers: Timers
+  protected readonly inbound: InboundVerifier
+  protected readonly requests: PeerRequests
+  protected readonly links = new PeerLinks()
+  protected readonly storeWriter: StoreWriter
+  protected readonly publisher: Publisher<Update>
+  /** Pending calls from the user. */
+  protected readonly userCalls = new PendingCalls(MAX_USER_CALLS)
+  /** Requests from peers that this node has not answered yet. */
+  protected readonly answers = new PendingCalls(MAX_PENDING_ANSWERS)
+  readonly #deliveries = new DeliveryCounter()
+  readonly #ticker: Ticker
+  #halting: Promise<void> | null = null
+
+  protected constructor(
+    protected readonly options: LiveOptions,
+    protected readonly kind: NodeKind<OwnInput, OwnEffect>
+  ) {
+    const { clock, genesis, network, store, verifier } = options
+    this.log = kind.log
+    this.networkId = toHex(kind.context.networkId)
+    this.genesisBytes = genesis
+    this.timers = new Timers(clock)
+    this.inbound = new InboundVerifier(kind.context, verifier, this.timers)
+    this.requests = new PeerRequests(network, this.inbound)
+    this.storeWriter = new StoreWriter(store, this.timers, kind.keepsAll, {
+      notify: (what, text) => this.notify(what, text),
+      log: text => this.writeLog('warn', 'store', text)
+    })
+    this.publisher = new Publisher(
+      { slices: () => this.slices(), eventsSince: seq => kind.events.since(seq), decorate: update => update },
+      this.timers,
+      LIVE_PACE_MS,
+      LIVE_MAX_BURST_MS
+    )
+    this.#ticker = new Ticker(
+      this.timers,
+      kind.beatIntervalMs,
+      () => this.beat(),
+      () => this.input({ type: 'tick' })
+    )
+  }
+
+  /**
+   * Starts the network and the ticker. If the network fails to start, halts the node and rejects,
+   * leaving the store open.
+   */
+  protected async start(logMessage: string): Promise<void> {
+    try {
+      await this.options.network.start({
+        onGossip: (from, topic, bytes) => this.onGossip(from, topic, bytes),
+        onRequest: (from, bytes) => this.#onRequest(from, bytes),
+        onLinks: links => this.onLinks(links),
+        isOutOfSync: () => this.isOutOfSync()
+      })
+    } catch (error) {
+      await this.halt()
+      throw error
+    }
+    this.writeLog('info', 'node', logMessage)
+    this.#ticker.start()
+    this.input({ type: 'tick' })
+  }
+
+  // -------------------------------------------------------------------------------- subclass hooks
+
+  /** Performs an effect that is specific to this kind of node. */
+  protected abstract perform(effect: OwnEffect, now: number): void
+  protected abstract onGossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verdict>
+  protected abstract parse(intent: TransactionIntent): Promise<ApiResult<Intent>>
+  /** Converts a failure into one with a user-facing message. */
+  protected abstract explain(failure: Failure): Promise<ApiFailure>
+  /** See `NetworkHandlers.isOutOfSync`. */
+  protected isOutOfSync(): boolean {
+    return false
+  }
+  /** Returns a promise if the answer to this request should wait for data that is on its way. */
+  protected prepareAnswer(_request: MessageOf<RequestName>): Promise<void> | null {
+    return null
+  }
+  abstract status(): Status
+  abstract slices(): Partial<NodeSlices>
+
+  // --------------------------------------------------------------------------- inputs and effects
+
+  protected input(input: SharedInput | OwnInput): (SharedEffect | OwnEffect)[] {
+    if (this.#halting !== null) return []
+    const now = this.timers.now()
+    const effects = this.kind.handle(input, now)
+    for (const effect of effects) this.#perform(effect, now)
+    if (!this.isRoutine(input, effects)) this.publisher.changed()
+    return effects
+  }
+
+  /**
+   * Whether an input is too minor to notify subscribers immediately. Its changes are published with
+   * the next periodic update.
+   */
+  protected isRoutine(_input: SharedInput | OwnInput, _effects: readonly (SharedEffect | OwnEffect)[]): boolean {
+    return false
+  }
+
+  #perform(effect: SharedEffect | OwnEffect, now: number): void {
+    // Handle the shared effects here. The `default` case passes all others to the subclass.
+    const shared = effect as SharedEffect
+    switch (shared.type) {
+      case 'publish':
+        return this.publish(shared.topic, messageBytes(shared.message))
+      case 'request':
+        return void this.#request(shared)
+      case 'reply':
+        return this.answers.answer(shared.id, messageBytes(shared.message))
+      case 'wake':
+        return this.#ticker.wakeAt(shared.at)
+      case 'penalise':
+        this.writeLog('warn', 'peer', `${shared.peer.slice(-8)}: ${shared.reason}`)
+        return this.options.network.penalise(shared.peer, shared.reason)
+      case 'submitted':
+        return this.userCalls.answer(shared.id, shared.result)
+      default:
+        return this.perform(effect as OwnEffect, now)
+    }
+  }
+
+  /**
+   * Gossips a message. If the network fails, synchronously or asynchronously, the error is logged
+   * and the message is treated as lost.
+   */
+  protected publish(topic: Topic, bytes: Uint8Array): void {
+    this.incrementCounter('published')
+    const delivery = (async () => this.options.network.publish(topic, bytes))().catch((error: unknown) => {
+      this.writeLog('warn', 'network', `failed to publish a message of ${bytes.length} bytes: ${String(error)}`)
+      return { sent: [], failed: this.links.transports().map(({ peerId }) => peerId) }
+    })
+    this.#deliveries.note(topic, delivery)
+  }
+
+  async #request({ id, to, message }: Extract<SharedEffect, { type: 'request' }>): Promise<void> {
+    this.input({
+      type: 'reply',
+      id,
+      from: to,
+      result: await this.requests.ask(to, message.kind, messageBytes(message))
+    })
+  }
+
+  async #onRequest(from: PeerId, bytes: Uint8Array): Promise<Uint8Array> {
+    const message = await this.inbound.request(from, bytes)
+    const preparing = isRejection(message) ? null : this.prepareAnswer(message)
+    if (preparing !== null) await preparing
+    const answer = isRejection(message)
+      ? message
+      : await this.answers.ask<Uint8Array>(id => this.input({ type: 'request', id, from, message }))
+    if (answer instanceof Uint8Array) return answer
+    throw new RequestError('refused', answer.code)
+  }
+
+  protected onLinks(links: PeerLink[]): void {
+    const local = links.filter(link => link.isLocal).map(link => link.peerId)
+    this.input({ type: 'links', peers: this.links.update(links), ...(local.length > 0 && { local }) })
+  }
+
+  protected beat(): void {
+    void this.storeWriter.measure(this.publisher.isVisible)
+    this.publisher.routine()
+  }
+
+  protected incrementCounter(name: string): void {
+    this.counters[name] = (this.counters[name] ?? 0) + 1
+  }
+
+  protected writeLog(level: 'info' | 'warn' | 'error', scope: string, text: string): void {
+    this.log.add(this.timers.now(), level, scope, text)
+  }
+
+  // -------------------------------------------------------------------------------------- user API
+
+  /** The time of the last periodic tick, in milliseconds since the Unix epoch. */
+  get lastTickAt(): number {
+    return this.#ticker.lastBeatAt
+  }
+
+  get agentId(): string {
+    return toHex(agentIdOf(this.kind.publicKey))
+  }
+
+  protected get environment() {
+    const { identity, network, version } = this.options
+    return { peerId: network.peerId, name: identity.name, version, peers: this.links.transports() }
+  }
+
+  protected info(own: Pick<NodeInfoView, 'validation' | 'light'>): NodeInfoView {
+    const { missing = [], network, signatures } = this.options
+    const { verdicts } = this.inbound
+    return {
+      missing,
+      ...network.info(),
+      verdicts: { ...verdicts, reasons: { ...verdicts.reasons } },
+      deliveries: this.#deliveries.view(),
+      worstGapMs: this.#ticker.worstGapMs,
+      signatures: signatures?.() ?? ZERO_SIGNATURE_COUNTS,
+      knownRules: RULES_VERSION,
+      ...own
+    }
+  }
+
+  /** Runs work for the user. The call resolves when the work finishes or the node stops. */
+  protected async runUserCall<T>(work: () => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
+    const done = await this.userCalls.track(work)
+    return 'detail' in done ? this.explain(done) : done
+  }
+
+  async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
+    const parsed = await this.parse(intent)
+    if (!parsed.ok) return parsed
+    const result = await this.userCalls.ask<Result<{ id: string }>>(id =>
+      this.input({ type: 'submit', id, intent: parsed.value })
+    )
+    return result.ok ? result : this.explain(result)
+  }
+
+  subscribe(listener: (update: Update) => void | Promise<void>): number {
+    return this.publisher.subscribe(listener)
+  }
+
+  unsubscribe(id: number): void {
+    this.publisher.unsubscribe(id)
+  }
+
+  setVisible(visible: boolean): void {
+    this.publisher.setVisible(visible)
+  }
+
+  cut(peers: PeerId[]): void {
+    this.links.cut = [...peers]
+    this.options.network.cut(peers)
+    this.writeLog(
+      'warn',
+      'network',
+      peers.length === 0 ? 'partition healed: no peers are blocked' : `partitioned from ${peers.length} peers`
+    )
+    this.publisher.changed()
+  }
+
+  notify(kind: 'warning' | 'error' | 'sync', text: string): void {
+    this.kind.events.add({ kind, text }, this.timers.now())
+    this.writeLog(kind === 'sync' ? 'info' : kind === 'error' ? 'error' : 'warn', 'node', text)
+    this.publisher.changed()
+  }
+
+  // -------------------------------------------------------------------------------------- shutdown
+
+  /** Releases the subclass's resources at the start of shutdown. */
+  protected abstract onHalt(): void
+
+  /**
+   * Stops everything except the store. Pending calls fail with `stopped`, and queued writes are
+   * flushed.
+   */
+  halt(): Promise<void> {
+    return (this.#halting ??= this.#halt())
+  }
+
+  async #halt(): Promise<void> {
+    this.onHalt()
+    this.timers.end()
+    this.publisher.stop()
+    for (const calls of [this.userCalls, this.answers, this.requests, this.inbound]) calls.end()
+    const written = this.storeWriter.end()
+    await this.options.network
+      .stop()
+      .catch((error: unknown) => this.writeLog('warn', 'network', `failed to stop the network: ${String(error)}`))
+    await written
+  }
+
+  /** Halts the node and then closes the store. */
+  async stop(): Promise<void> {
+    await this.halt()
+    await this.options.store.close()
+  }
+}

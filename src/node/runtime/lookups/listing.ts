@@ -1,0 +1,80 @@
+/**
+ * Paginated lists of a node's peers, agents, alliances, pending transactions and memes, for
+ * scripts.
+ */
+import type { Result as ApiResult } from '../../../bridge/api'
+import type { ListName, ListPage } from '../../../bridge/views/lists'
+import type { NodeSlices } from '../../../bridge/views/update'
+import { fromHex } from '../../../core/encoding/bytes'
+import type { NodeCore } from '../../full/nodeCore'
+import { idOf } from './finalIndex'
+import type { SocialQueries } from '../social/socialQueries'
+import { transactionView } from '../../views/blockDetail'
+
+/** The number of items per page, which keeps a response to a few tens of kilobytes. */
+const LIST_PAGE_SIZE = 100
+
+interface Sources {
+  core: NodeCore
+  social: SocialQueries
+  slices: () => NodeSlices
+}
+
+export function listing(
+  name: ListName,
+  after: string | null,
+  { core, social, slices }: Sources
+): ApiResult<ListPage> | Promise<ApiResult<ListPage>> {
+  switch (name) {
+    case 'peers':
+      return page(slices().peers, peer => `${peer.peerId}/${peer.transport}`, after)
+    case 'agents': {
+      // A client that signs transactions elsewhere needs the agent's next nonce.
+      const agents = slices().agents.map(agent => ({
+        ...agent,
+        nonce: core.agent(fromHex(agent.publicKey)!)?.nonce ?? 0
+      }))
+      return page(agents, agent => agent.publicKey, after)
+    }
+    case 'alliances':
+      return page(social.view().alliances, alliance => alliance.id, after)
+    case 'transactions':
+      return page(core.mempool.inArrivalOrder(), idOf, after, transaction => transactionView(core, transaction))
+    case 'memes': {
+      const before = after === null ? null : Number(after)
+      if (before !== null && !(Number.isSafeInteger(before) && before >= 0)) return BAD_CURSOR
+      return social.gallery.page(before).then(memes => {
+        if (!memes.ok) return memes
+        const { memes: items, total, next } = memes.value
+        return { ok: true, value: { items, total, next: next === null ? null : String(next) } }
+      })
+    }
+  }
+}
+
+const BAD_CURSOR = {
+  ok: false,
+  code: 'bad-place',
+  message:
+    '"after" must be a non-negative integer when listing memes. Omit it, or pass the "next" value of the previous page.'
+} as const
+
+/** @param describe applied only to the items of the page */
+function page<T>(
+  all: readonly T[],
+  keyOf: (item: T) => string,
+  after: string | null,
+  describe: (item: T) => unknown = item => item
+): ApiResult<ListPage> {
+  const remaining = all.map(item => ({ item, key: keyOf(item) })).filter(({ key }) => after === null || key > after)
+  remaining.sort((a, b) => (a.key < b.key ? -1 : 1))
+  const shown = remaining.slice(0, LIST_PAGE_SIZE)
+  return {
+    ok: true,
+    value: {
+      items: shown.map(({ item }) => describe(item)),
+      total: all.length,
+      next: shown.length < remaining.length ? shown.at(-1)!.key : null
+    }
+  }
+}

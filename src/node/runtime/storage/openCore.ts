@@ -1,0 +1,91 @@
+/** The options for opening the core of a full node on its stored chain. */
+import type { RecoveryMode } from '../../../core/consensus/recoveryMode'
+import { createSigner } from '../../../core/crypto/ed25519'
+import type { FastSign } from '../../../core/crypto/ed25519'
+import type { VrfScheme } from '../../../core/crypto/vrfScheme'
+import { decodeGenesis } from '../../../core/chain/genesis'
+import { defaultPersonality } from '../../../core/social/personalities'
+import type { Personality } from '../../../core/social/personalities'
+import { isAuthority } from '../../../core/transactions/rule'
+import { NodeCore } from '../../full/nodeCore'
+import type { Identity, NodeStore } from '../../ports'
+import { loadChain, discardChain } from '../../storage/storedChain'
+import type { StoredChain } from '../../storage/storedChain'
+import type { Opening } from '../../full/opening'
+
+export interface CoreOptions {
+  store: NodeStore
+  identity: Identity
+  /** The encoded genesis. It is written to the store if the store is empty. */
+  genesis: Uint8Array
+  role: 'full' | 'archive'
+  fastSign?: FastSign
+  /** A platform's faster VRF prover. Its proofs must be identical to those of `ECVRF`. */
+  fastVrf?: VrfScheme
+  /**
+   * The traits that decide which blocks this validator dislikes. The validator delays its vote for
+   * such blocks if the room's rules allow that (R8). The default is derived from the key.
+   */
+  personality?: Personality
+  /**
+   * How long the room may be stuck before the authority forces a restart. See `NodeOptions` for
+   * this option and the next two.
+   */
+  anchorAfterMs?: number | null
+  recovery?: RecoveryMode
+  renewsRules?: boolean
+}
+
+/**
+ * Opens the core of a full node. If the stored chain is inconsistent, it is discarded, because
+ * peers can supply it again.
+ * @param warn receives a message for the user if the chain was discarded
+ * @param preloaded the stored chain, if the caller has already loaded it to get the genesis
+ * @throws StoreError if the store cannot be read, or Error if the genesis is invalid
+ */
+export async function openCore(
+  {
+    store,
+    identity,
+    genesis,
+    role,
+    fastSign,
+    fastVrf,
+    personality: configuredPersonality,
+    anchorAfterMs,
+    recovery,
+    renewsRules = false
+  }: CoreOptions,
+  now: number,
+  warn: (text: string) => void,
+  preloaded?: StoredChain
+): Promise<{ core: NodeCore; opening: Opening }> {
+  const decoded = decodeGenesis(genesis)
+  if (!decoded.ok) throw new Error(`The genesis cannot be used: ${decoded.detail}`)
+  const signer = createSigner(identity.secretKey, fastSign, fastVrf)
+  const { name } = identity
+  const personality = configuredPersonality ?? defaultPersonality(signer.publicKey)
+  let chain = preloaded ?? (await loadChain(store, warn))
+  if (chain.stored === null) await store.init(genesis)
+  // The watermark file belongs to a network, so a new store can read it only after `init`. If the
+  // file is unreadable, a validator still starts, and the store refuses its votes. The authority
+  // cannot, because only the file tells it whether it has lost a checkpoint.
+  const closedUpTo = await store.closedUpTo().catch((error: unknown) => {
+    if (isAuthority(decoded.value, signer.publicKey)) throw error
+    return 0
+  })
+  const settings = { name, personality, role, anchorAfterMs, recovery, renewsRules, closedUpTo }
+  const open = ({ stored, stateHeaders }: StoredChain) =>
+    NodeCore.open({ ...settings, genesis: decoded.value, signer, stateHeaders }, stored, now)
+  let opened = open(chain)
+  if (!opened.ok) {
+    await discardChain(store, `${opened.detail}.`, warn)
+    chain = await loadChain(store, warn)
+    opened = open(chain)
+  }
+  if (!opened.ok) throw new Error(opened.detail)
+  return {
+    core: opened.value,
+    opening: { type: 'open', genesis, ...settings, ...chain }
+  }
+}

@@ -1,0 +1,215 @@
+/**
+ * Derives a light node's view of memes and alliances from the blocks of the last few hours.
+ * Ratings, trust and influence are part of the state, which a light node lacks, so they are left
+ * empty.
+ */
+import type { PollView, SocialView } from '../../bridge/alliances'
+import type { Result as ApiResult } from '../../bridge/api'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../bridge/memes'
+import { equalBytes, fromUtf8, cachedHex, toHex } from '../../core/encoding/bytes'
+import { decode } from '../../core/encoding/codec'
+import { MAX_RECIPE_BYTES } from '../../core/limits'
+import {
+  ALLIANCE_BROKEN,
+  ALLIANCE_LAPSED,
+  ALLIANCE_OFFERED,
+  AlliancePayload,
+  AllianceReferencePayload,
+  CustomPayload,
+  MemePayload,
+  PollAction,
+  ReactPayload
+} from '../../core/schema'
+import type { AllianceRecord } from '../../core/schema'
+import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadline } from '../../core/state/alliances'
+import { memeId } from '../../core/state/memes'
+import { poll } from '../../core/state/poll'
+import {
+  TX_ALLIANCE,
+  TX_ALLIANCE_BREAK,
+  TX_ALLIANCE_SIGN,
+  TX_CUSTOM,
+  TX_MEME,
+  TX_REACT
+} from '../../core/transactions/dispatcher'
+import { isAutomatic } from '../../agent/social/memeGeneratorMark'
+import { allianceView } from '../social/allianceView'
+import { contentView, payloadOfDraft } from '../social/memeContent'
+import { nameOfReaction } from '../social/memeReactions'
+import { pollView } from '../social/pollView'
+import type { LightCore } from '../light/lightCore'
+import { lightNameOf } from './lightViews'
+
+export class LightSocial {
+  #cachedVersion = -1
+  #memes: MemeView[] = []
+
+  constructor(readonly core: LightCore) {}
+
+  view(): SocialView {
+    const memes = this.#gallery()
+    const viewer = { self: this.core.publicKey, nameOf: (key: Uint8Array) => lightNameOf(this.core, key) }
+    return {
+      poll: this.#poll(),
+      memes: { total: memes.length, version: String(this.core.recent.version) },
+      alliances: alliancesIn(this.core).map(record => allianceView(viewer, record)),
+      influence: [],
+      standings: null,
+      suggestions: [],
+      trust: [],
+      drama: [],
+      conflicts: [],
+      disputable: []
+    }
+  }
+
+  /**
+   * Reconstructs the current poll from recent transactions. The poll rules identify agents by
+   * registry index, which a light node does not know. This method numbers the agents in order of
+   * appearance instead.
+   */
+  #poll(): PollView | null {
+    const keys: Uint8Array[] = [this.core.publicKey]
+    let memory = poll.initial
+    for (const { height, transaction } of this.core.recent.activities) {
+      const payload = transaction.kind === TX_CUSTOM ? decode(CustomPayload, transaction.payload) : null
+      const action = payload?.ok && payload.value.kind === poll.number ? decode(PollAction, payload.value.action) : null
+      if (!action?.ok) continue
+      const known = keys.findIndex(key => equalBytes(key, transaction.sender))
+      const sender = known < 0 ? keys.push(transaction.sender) - 1 : known
+      // Skip invalid poll actions. An answer also counts as invalid if its question was asked
+      // before the oldest block that this node knows.
+      if (poll.check(memory, action.value, { sender, height }) === null)
+        memory = poll.step(memory, action.value, { sender, height })
+    }
+    return pollView(memory, 0, index => lightNameOf(this.core, keys[index]!))
+  }
+
+  // ---------------------------------------------------------------------------------------- memes
+
+  inspect(draft: MemeDraft): ApiResult<MemeInspection> {
+    const payload = payloadOfDraft(draft)
+    if (!payload.ok) return { ok: false, code: payload.code, message: `Not possible: ${payload.detail}.` }
+    const { format, recipe } = payload.value
+    const id = toHex(memeId(format, recipe))
+    const published = this.#gallery().some(meme => meme.id === id)
+    return { ok: true, value: { id, sizeBytes: recipe.length, maxBytes: MAX_RECIPE_BYTES, quality: null, published } }
+  }
+
+  /** Returns all known memes as a single page. */
+  page(): ApiResult<MemePage> {
+    const memes = this.#gallery()
+    return { ok: true, value: { memes, total: memes.length, next: null } }
+  }
+
+  meme(id: string): ApiResult<MemeView> {
+    const found = this.#gallery().find(meme => meme.id === id)
+    return found === undefined
+      ? {
+          ok: false,
+          code: 'unknown-meme',
+          message: 'This meme is not in a recent block, and this device does not store older blocks.'
+        }
+      : { ok: true, value: found }
+  }
+
+  /** Returns the known memes, newest first. */
+  #gallery(): MemeView[] {
+    const { activities, version } = this.core.recent
+    if (this.#cachedVersion === version) return this.#memes
+    this.#cachedVersion = version
+    const memes = new Map<string, MemeView>()
+    for (const { height, transaction } of activities) {
+      const { kind, payload, sender } = transaction
+      const published = kind === TX_MEME ? decode(MemePayload, payload) : null
+      if (published?.ok) this.#publish(memes, published.value, sender, height)
+      const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
+      if (reaction?.ok) this.#react(memes.get(toHex(reaction.value.meme)), reaction.value.reaction, sender, height)
+    }
+    this.#memes = [...memes.values()].reverse()
+    return this.#memes
+  }
+
+  #publish(
+    memes: Map<string, MemeView>,
+    { format, recipe, caption, tags, references }: MemePayload,
+    creator: Uint8Array,
+    height: number
+  ): void {
+    const id = toHex(memeId(format, recipe))
+    const content = contentView(format, recipe)
+    for (const reference of references) memes.get(toHex(reference))?.referredBy.unshift(id)
+    memes.set(id, {
+      id,
+      number: memes.size,
+      creator: toHex(creator),
+      creatorName: lightNameOf(this.core, creator),
+      mine: equalBytes(creator, this.core.publicKey),
+      height,
+      final: true,
+      content,
+      automatic: isAutomatic(content),
+      caption: fromUtf8(caption) ?? '',
+      tags: tags.map(tag => fromUtf8(tag) ?? ''),
+      references: references.map(toHex),
+      referredBy: [],
+      quality: null,
+      influence: 0,
+      virality: 0,
+      reactions: { love: 0, like: 0, neutral: 0, dislike: 0 },
+      reactedBy: [],
+      myReaction: null,
+      suggestion: null
+    })
+  }
+
+  #react(meme: MemeView | undefined, kind: number, sender: Uint8Array, height: number): void {
+    const reaction = nameOfReaction(kind)
+    if (meme === undefined || reaction === null) return
+    if (meme.reactedBy.some(({ publicKey }) => publicKey === cachedHex(sender))) return
+    meme.reactions[reaction]++
+    const name = lightNameOf(this.core, sender)
+    meme.reactedBy.push({ publicKey: cachedHex(sender), name, reaction, height, remark: null })
+    if (equalBytes(sender, this.core.publicKey)) meme.myReaction = reaction
+  }
+}
+
+// -------------------------------------------------------------------------------------- alliances
+
+/**
+ * Replays recent alliance offers with the chain's own transition rules and returns their records,
+ * newest first.
+ */
+function alliancesIn(core: LightCore): AllianceRecord[] {
+  const { networkId } = core.network
+  const known = new Map<string, AllianceRecord>()
+  for (const { height, transaction } of core.recent.activities) {
+    const { kind, payload, sender, nonce } = transaction
+    const offered = kind === TX_ALLIANCE ? decode(AlliancePayload, payload) : null
+    if (offered?.ok) {
+      const offer = { proposer: sender, nonce, ...offered.value }
+      const id = allianceId(networkId, offer)
+      known.set(
+        cachedHex(id),
+        withMemberSignature({ ...newOffer(id, known.size, offer, height), next: 0 }, sender, height)
+      )
+    }
+    const reference =
+      kind === TX_ALLIANCE_SIGN || kind === TX_ALLIANCE_BREAK ? decode(AllianceReferencePayload, payload) : null
+    const record = reference?.ok ? known.get(toHex(reference.value.alliance)) : undefined
+    if (record !== undefined)
+      known.set(
+        cachedHex(record.id),
+        kind === TX_ALLIANCE_SIGN ? withMemberSignature(record, sender, height) : endedBy(record, sender)
+      )
+  }
+  return [...known.values()].map(record => asOf(record, core.head.height)).reverse()
+}
+
+const endedBy = (record: AllianceRecord, member: Uint8Array): AllianceRecord =>
+  record.status === ALLIANCE_OFFERED
+    ? { ...record, status: ALLIANCE_LAPSED }
+    : { ...record, status: ALLIANCE_BROKEN, brokenBy: member }
+
+const asOf = (record: AllianceRecord, height: number): AllianceRecord =>
+  height < record.until || hasEnded(record) ? record : { ...record, ...statusAfterDeadline(record) }

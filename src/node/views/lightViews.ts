@@ -1,0 +1,202 @@
+/**
+ * Builds the UI views of a light node. They have the same shape as a full node's views, filled in
+ * as far as possible without blocks or state.
+ */
+import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
+import { FAMILIES } from '../../core/families/registry'
+import { nameFromBytes } from '../../core/names'
+import { agentIdOf, blockHash } from '../../core/crypto/signing'
+import { quorumWeight } from '../../core/state/worldState'
+import { weightIn } from '../../core/light/stateHeader'
+import type { AgentRecord } from '../../core/schema'
+import type { AgentView } from '../../bridge/views/agents'
+import type { BlockView, ChainView } from '../../bridge/views/chain'
+import type { PauseView, Status } from '../../bridge/views/status'
+import { agentView, FAMILY_VIEWS, modeName, roomOf } from './nodeViews'
+import type { NodeEnvironment } from './nodeViews'
+import { reasonOf } from './eligibilityReasons'
+import type { LightCore } from '../light/lightCore'
+
+/**
+ * The number of connections at which a tab stops seeking more peers. A tab with fewer connections
+ * is connected to every peer in the room.
+ */
+const TARGET_LINKS = 8
+
+function recordOf(core: LightCore, publicKey: Uint8Array): AgentRecord | null {
+  if (equalBytes(publicKey, core.publicKey)) return core.own?.record ?? null
+  return core.registry?.records.find(record => equalBytes(record.publicKey, publicKey)) ?? null
+}
+
+export function lightNameOf(core: LightCore, publicKey: Uint8Array): string {
+  const record = recordOf(core, publicKey)
+  return (record === null ? null : nameFromBytes(record.name)) ?? `agent ${toHex(agentIdOf(publicKey)).slice(0, 6)}`
+}
+
+function reasonFor(core: LightCore, peers: number): Pick<Status, 'reason' | 'reasonCode'> {
+  if (core.trust.fork !== null) return reasonOf('fork')
+  if (core.trust.checkpointError !== null)
+    return reasonOf('syncing', 'cannot sync from the link’s checkpoint; see the light node card for the reason')
+  if (peers === 0) return reasonOf('alone')
+  if (!core.trust.isBootstrapped)
+    return reasonOf('syncing', 'asking peers for the block that the link names as its checkpoint')
+  return core.head.height === 0
+    ? reasonOf('syncing', 'asking peers for the newest final block and its signatures')
+    : reasonOf('light')
+}
+
+/** @param rulesVersion the newest rules version that the node has a proof of */
+export function lightStatus(
+  core: LightCore,
+  environment: Omit<NodeEnvironment, 'storeSound'>,
+  now: number,
+  rulesVersion = core.genesis.schemaVersion
+): Status {
+  const { genesis, head, config } = core
+  const set = core.head.sets[0]!
+  const family = FAMILIES.find(({ id }) => id === config.family)
+  const hash = toHex(head.hash)
+  return {
+    networkId: toHex(core.network.networkId),
+    family: family?.name ?? '',
+    mode: modeName(config),
+    room: {
+      ...roomOf(genesis, rulesVersion, core.publicKey, publicKey => lightNameOf(core, publicKey)),
+      scheduled: null,
+      blockIntervalMs: config.blockIntervalMs,
+      producersAsk: false,
+      families: FAMILY_VIEWS,
+      payout: null
+    },
+    publicKey: toHex(core.publicKey),
+    agentId: toHex(agentIdOf(core.publicKey)),
+    peerId: environment.peerId,
+    name: environment.name,
+    role: 'light',
+    height: head.height,
+    headHash: hash,
+    finalHeight: head.height,
+    finalHash: hash,
+    stateRoot: toHex(head.stateRoot),
+    peers: environment.peers,
+    eligible: false,
+    syncing: null,
+    parted: core.trust.hasDiverged ? 'chain' : null,
+    conflictingPeers: core.peers.all().filter(({ conflicts }) => conflicts).length,
+    ...reasonFor(core, environment.peers.length),
+    validator: set.weights.has(toHex(core.publicKey)),
+    seat: {
+      registeredAt: core.own?.record?.registeredAt ?? null,
+      votesFrom: null,
+      members: set.weights.size,
+      membersNeeded: genesis.minCommittee
+    },
+    quorum: {
+      validators: set.weights.size,
+      weight: set.total,
+      present: presentWeight(core, environment.peers.length),
+      needed: quorumWeight(set.total)
+    },
+    stalledSince: core.stalledSince,
+    paused: lightPause(core, environment.peers.length),
+    mempool: core.account.waiting.length,
+    version: environment.version,
+    at: now,
+    roomAheadMs: core.roomAheadMs
+  }
+}
+
+/**
+ * Reports the chain as paused if the next final block is overdue. A light node receives no votes,
+ * so it has no other sign of a pause. It can name the missing validators only while it is connected
+ * to every peer in the room.
+ */
+function lightPause(core: LightCore, links: number): PauseView | null {
+  const since = core.stalledSince
+  const peers = core.peers.all()
+  const hasSource = peers.some(({ light, key, conflicts }) => !light && key !== null && !conflicts)
+  if (since === null || !hasSource || core.trust.hasDiverged) return null
+  const missing =
+    links < TARGET_LINKS
+      ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null)
+      : []
+  return {
+    since,
+    missing: missing.map(publicKey => ({ publicKey, name: lightNameOf(core, fromHex(publicKey)!) })),
+    newcomers:
+      core.registry === null ? 0 : peers.filter(({ key }) => key !== null && recordOf(core, key) === null).length
+  }
+}
+
+/**
+ * Estimates the voting weight that is online. A light node normally counts the signers of the
+ * newest final block, because it sees no other votes. During a stall, a node that is connected to
+ * every peer counts the connected validators instead.
+ */
+function presentWeight(core: LightCore, links: number): number {
+  const set = core.head.sets[0]!
+  const linked = () => [...set.weights.keys()].filter(voter => core.peers.linkTo(voter) !== null)
+  const signers = () =>
+    core.trust.headerChain.headers.at(-1)?.certificate.signatures.map(({ voter }) => toHex(voter)) ?? []
+  return weightIn(set, core.stalledSince !== null && links < TARGET_LINKS ? linked() : signers())
+}
+
+/**
+ * Lists the recent final blocks whose certificates this node has seen. Blocks in between are never
+ * fetched.
+ */
+export function lightChain(core: LightCore): ChainView {
+  const blocks = core.trust.headerChain.headers.map(({ header, certificate }): BlockView => {
+    const total = core.head.sets[0]!.total
+    const weight = weightIn(
+      core.head.sets[0]!,
+      certificate.signatures.map(({ voter }) => toHex(voter))
+    )
+    return {
+      hash: toHex(blockHash(core.network.networkId, header)),
+      height: header.height,
+      parent: toHex(header.parent),
+      status: 'final',
+      proposer: toHex(header.proposer),
+      proposerName: lightNameOf(core, header.proposer),
+      rank: header.rank,
+      timestamp: header.timestamp,
+      transactions: 0,
+      notarisedWeight: weight,
+      finalisedWeight: weight,
+      totalWeight: total,
+      acceptance: 'accepted'
+    }
+  })
+  const { height } = core.head
+  const hash = toHex(core.head.hash)
+  return {
+    from: blocks[0]?.height ?? height,
+    headHash: hash,
+    headHeight: height,
+    finalHash: hash,
+    finalHeight: height,
+    blocks
+  }
+}
+
+/**
+ * Lists the agents in the most recently proved copy of the registry. This node's own record comes
+ * from the newest proof of that record.
+ */
+export function lightAgents(core: LightCore, online: ReadonlySet<string>): AgentView[] {
+  const own = core.own?.record ?? null
+  // Replace this node's record in place, because avatars are assigned in registration order.
+  const records = (core.registry?.records ?? []).map(record =>
+    own !== null && equalBytes(record.publicKey, core.publicKey) ? own : record
+  )
+  const validators = core.head.sets[0]!.weights
+  return [...records, ...(own === null || records.includes(own) ? [] : [own])].map(record => {
+    const key = toHex(record.publicKey)
+    return agentView(record, {
+      validator: validators.has(key),
+      mine: record === own,
+      online: record === own || online.has(key)
+    })
+  })
+}
