@@ -14,6 +14,7 @@ import { scaledTimeout } from '../scripts/test/timeouts.mjs'
 import { toHex } from '../src/core/encoding/bytes'
 import { signerAt } from '../src/core/testing/network'
 import { findFreePort } from '../src/platform/server/freePort'
+import { version } from './version'
 
 const main = fileURLToPath(new URL('main.ts', import.meta.url))
 let data = ''
@@ -74,7 +75,7 @@ describe('npm start: command line and errors', () => {
   it('prints the version with --version and exits', async () =>
     expect(await runMain({}, ['--version'])).toMatchObject({
       code: 0,
-      out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/),
+      out: `${version}\n`,
       err: ''
     }))
 })

@@ -7,6 +7,7 @@ import { createHttpApi, MAX_TICK_AGE_MS } from './httpApi'
 import { createMetrics } from './metrics'
 import type { ServerNode } from '../node/serverNode'
 import { RelayGate } from './relayGate'
+import { version } from '../version'
 
 let node: ServerNode | null
 let fake: FakeNode
@@ -261,7 +262,7 @@ describe('GET /api/bootstrap', () => {
   ])('builds the relay address from the request headers %j', async (headers, relay) => {
     expect(await bootstrap(headers)).toEqual({
       status: 200,
-      body: { networkId: 'a'.repeat(64), genesis: '0102ff', relays: [relay], version: '0.1.0', rules: 4 }
+      body: { networkId: 'a'.repeat(64), genesis: '0102ff', relays: [relay], version, rules: 4 }
     })
   })
 

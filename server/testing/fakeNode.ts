@@ -6,6 +6,7 @@ import type { Status } from '../../src/bridge/views/status'
 import type { NodeSlices } from '../../src/bridge/views/update'
 import { FinalWaiters } from '../../src/node/runtime/lookups/finalWaiters'
 import type { ServerNode } from '../node/serverNode'
+import { version } from '../version'
 
 const hex = (digit: string): string => digit.repeat(64)
 
@@ -63,7 +64,7 @@ export const fakeStatus: Status = {
   stalledSince: null,
   paused: null,
   mempool: 5,
-  version: '0.1.0',
+  version,
   at: 0,
   roomAheadMs: 0
 }
