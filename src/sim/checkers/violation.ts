@@ -22,3 +22,12 @@ export class Violation extends Error {
     super(`${invariant}: ${detail}`, options)
   }
 }
+
+/**
+ * Wraps an error from a node in a Violation. The node's own assertions may be the first to detect a
+ * safety violation or missing stored data.
+ */
+export const violationFromError = (node: { index: number }, activity: string, error: unknown): Violation =>
+  new Violation('throw', `node ${node.index}, ${activity}: ${error instanceof Error ? error.message : String(error)}`, {
+    cause: error
+  })

@@ -1,0 +1,307 @@
+/**
+ * Connects the checkers to a running simulation. The simulation reports each step here, and the
+ * monitor decides which checks apply to it and where a violation goes.
+ */
+import type { ChainRules } from '../../core/chain/execute'
+import type { VoteRow } from '../../core/consensus/voteGuard'
+import { equalBytes, toHex } from '../../core/encoding/bytes'
+import type { CoreEvent, Effect } from '../../node/base/messages'
+import type { CommitBatch } from '../../node/ports'
+import type { Scenario } from '../engine/scenario'
+import { SIM_EPOCH_MS } from '../engine/simGenesis'
+import { awake } from '../engine/simNode'
+import type { SimNode } from '../engine/simNode'
+import type { FaultPlan } from '../faults/faultPlan'
+import { Checkers } from './checkers'
+import { CheckpointWatch } from './checkpointWatch'
+import { checkLiveness, checkNoTimerWait, InclusionWatch, StallWatch } from './liveness'
+import { RoomWatch } from './roomWatch'
+import { Violation } from './violation'
+
+/**
+ * Virtual time between checks for long pauses (L7) and for validators that were wrongly dropped
+ * (L8). It is a thirtieth of the shortest pause limit.
+ */
+export const ROOM_CHECK_INTERVAL_MS = 1000
+
+type Published = Extract<Effect, { type: 'publish' }>['message']
+
+/** What the monitor reads from a simulation. */
+interface MonitoredRun {
+  readonly now: number
+  readonly nodes: readonly SimNode[]
+  readonly scenario: Scenario
+  readonly rules: ChainRules
+  readonly platform: { readonly skipsChecks?: boolean }
+  readonly observer: { violation?(violation: Violation): void }
+  indexOfKey(publicKey: Uint8Array): number
+}
+
+export class RunMonitor {
+  readonly checkers: Checkers
+  readonly inclusion = new InclusionWatch(({ sender }) => this.#host.indexOfKey(sender))
+  readonly room: RoomWatch
+  /**
+   * True if the run ended because Byzantine nodes held a third of a validator set (`stopsAtBound`),
+   * or because the authority would have had to sign heights again.
+   */
+  isOutOfBound = false
+  readonly #checkpointWatch = new CheckpointWatch()
+  readonly #host: MonitoredRun
+  readonly #stalls: StallWatch
+  /**
+   * When each final height was first reached by any node. The list starts with the newest entry
+   * that is at least one slot old, and older entries are dropped.
+   */
+  readonly #finalHeightHistory = [{ at: SIM_EPOCH_MS, height: 0 }]
+  #finalAtHeal = 0
+  /**
+   * The sum of all forward steps of clocks, by which timestamps may be ahead (R10). The correction
+   * of a slow clock counts too, because a node cannot tell it from time that has passed.
+   */
+  #maxClockLeadMs = 0
+  #hasManualFaults = false
+  /**
+   * True while no fault has occurred or is planned. Only then does the simulation check that no
+   * step towards finality waits for a timer (L4).
+   */
+  #isFaultFree: boolean
+
+  /** @param keys the public keys of all nodes, by node index */
+  constructor(host: MonitoredRun, plan: FaultPlan, keys: readonly Uint8Array[]) {
+    const { scenario, rules } = host
+    const { mutant } = scenario
+    this.#host = host
+    this.#stalls = new StallWatch(scenario.healAtMs)
+    this.room = new RoomWatch(scenario, this.#host.now)
+    const isIdeal =
+      plan.length === 0 && !scenario.taste && scenario.clockOffsetMs === 0 && scenario.clockDriftMilli === 0
+    this.#isFaultFree = isIdeal && mutant === null
+    // The checkers recompute everything independently of the nodes.
+    const checked = mutant?.everywhere === true ? { ...rules, ...mutant.rules?.(rules) } : rules
+    this.checkers = new Checkers(
+      checked,
+      (height, transactions) => this.inclusion.finalBlock(height, this.checkers.timestampAt(height), transactions),
+      // `reachMs`, the time for a block to reach every node, covers three messages: the
+      // announcement, a request for the body, and the reply.
+      {
+        now: () => this.#host.now + this.#maxClockLeadMs,
+        isFaultFree: () => isIdeal && !this.#hasManualFaults && scenario.familyOf === undefined,
+        reachMs: 3 * scenario.latencyMs[1],
+        isHonest: index => this.#host.nodes[index]?.adversary === null,
+        keys
+      }
+    )
+  }
+
+  #check(check: () => void): void {
+    if (this.#host.platform.skipsChecks === true) return
+    if (this.#host.observer.violation === undefined) return check()
+    try {
+      check()
+    } catch (error) {
+      if (!(error instanceof Violation)) throw error
+      this.#host.observer.violation(error)
+    }
+  }
+
+  /** Checks the effects of a timer, before they are performed. */
+  checkTick({ index, core, clock }: SimNode, effects: Effect[]): void {
+    if (this.#isFaultFree)
+      this.#check(() => checkNoTimerWait(index, core, effects, core.roomTime(clock.at(this.#host.now))))
+  }
+
+  /** Checks a node after it has handled an input. */
+  checkNode({ index, core, adversary }: SimNode): void {
+    this.checkers.checkLimits(index, core)
+    if (adversary === null && !this.checkers.isRankingChecked(index, core)) this.#checkRanks(index, core)
+  }
+
+  #checkRanks(index: number, core: SimNode['core']): void {
+    this.#check(() => this.checkers.checkRanking(index, core))
+  }
+
+  checkPublished(node: SimNode, message: Published): void {
+    this.#check(() => this.checkers.checkPublished(node.index, node.core.publicKey, message))
+  }
+
+  checkAuthorityPublished({ core }: SimNode, message: Published): void {
+    if (message.kind === 'transaction' && core.tree.final.state!.knowsLeaving)
+      this.#check(() => this.#checkpointWatch.checkPublished(message.value, this.#host.now))
+  }
+
+  checkProposal({ index, adversary, core: { rounds, tree } }: SimNode, { height, parent }: VoteRow): void {
+    if (adversary !== null) return
+    const entry = tree.get(parent)
+    if (height === rounds.round && entry !== undefined && rounds.isNotarised(entry))
+      this.#check(() => this.room.checkProposal(index, height, parent))
+  }
+
+  checkSigningRecord(node: SimNode, row: VoteRow): void {
+    if (node.adversary === null) this.#check(() => this.checkers.checkSigningRecord(node.index, row))
+  }
+
+  /**
+   * Checks a batch before the node writes it.
+   * @returns true if the batch extends the reference chain
+   */
+  checkCommit(node: SimNode, batch: CommitBatch): boolean {
+    const before = this.checkers.height
+    if (node.adversary === null) this.#check(() => this.checkers.checkCommit(node.index, batch, node.store))
+    const { height } = this.checkers
+    if (height > before)
+      this.#check(() =>
+        this.room.checkFinalised(this.#host.now, before, height, each =>
+          this.#host.nodes.some(({ adversary }) => adversary?.disruptedHeights.has(each) === true)
+        )
+      )
+    return height > before
+  }
+
+  /**
+   * Records that a node is writing a final block, which is on its disk at `doneAt`.
+   * @param hasGrown the result of `checkCommit` for the same batch
+   */
+  recordFinalWrite(node: SimNode, height: number, doneAt: number, hasGrown: boolean): void {
+    if (node.index === 0) this.#checkpointWatch.recordWrite(height, this.#host.now, doneAt)
+    if (hasGrown) this.#checkBound()
+    if (node.adversary === null) this.#stalls.final(node.index, this.#host.now - SIM_EPOCH_MS)
+    if (this.checkers.height > this.#finalHeightHistory.at(-1)!.height)
+      this.#finalHeightHistory.push({ at: this.#host.now, height: this.checkers.height })
+    this.#settledHeight()
+    // Compare the heal time with the moment of finalisation, not with the block's timestamp. A
+    // block may wait a while before it becomes final.
+    if (this.#host.now < SIM_EPOCH_MS + this.#host.scenario.healAtMs) this.#finalAtHeal = this.checkers.height
+  }
+
+  /**
+   * Registers a recovery checkpoint with the checkers. It takes effect at the authority before it
+   * is published and before the final block is written.
+   * @returns false if the event does not come from the authority, or names no validator set
+   */
+  recordAnchor(node: SimNode, { height, hash }: Extract<CoreEvent, { kind: 'anchored' }>): boolean {
+    const set = node.core.rounds.setAt(height + 1)
+    if (set === null || !equalBytes(node.signer.publicKey, this.#host.rules.genesis.authority)) return false
+    this.checkers.recordAnchor({ height, hash, set })
+    this.#checkBound()
+    return true
+  }
+
+  /**
+   * Detects when Byzantine nodes hold a third of the weight of an upcoming validator set. This can
+   * happen because sets shrink when honest nodes are absent.
+   */
+  #checkBound(): void {
+    if (!this.#host.scenario.stopsAtBound) return
+    const { epochLength, lookahead } = this.#host.rules.genesis
+    const adversaryKeys = new Set(
+      this.#host.nodes.filter(node => node.adversary !== null).map(({ signer }) => toHex(signer.publicKey))
+    )
+    for (let ahead = 1; ahead <= epochLength * lookahead; ahead++) {
+      const set = this.checkers.setAt(this.checkers.height + ahead)
+      if (
+        set !== undefined &&
+        3 * [...adversaryKeys].reduce((sum, key) => sum + (set.weights.get(key) ?? 0), 0) >= set.total
+      )
+        this.isOutOfBound = true
+    }
+  }
+
+  /**
+   * Tracks a submitted transaction for the inclusion check (L2). Transactions with an already used
+   * nonce are invalid and are skipped. A node that restarts from an old database submits such
+   * transactions until it has caught up.
+   */
+  trackInclusion(node: SimNode, id: string): void {
+    if (
+      this.#hasManualFaults ||
+      node.adversary !== null ||
+      this.#host.now < SIM_EPOCH_MS + this.#host.scenario.healAtMs
+    )
+      return
+    const { core, signer, index } = node
+    const nonce = core.mempool.nextNonce(signer.publicKey, core.agent(signer.publicKey)?.nonce ?? 0) - 1
+    if (nonce < this.checkers.nonceOf(signer.publicKey)) return
+    this.inclusion.submitted(
+      id,
+      index,
+      nonce,
+      Math.max(...this.#host.nodes.map(each => each.core.head().height)),
+      this.#host.now
+    )
+  }
+
+  /** Checks what a node has found in its store after a restart. */
+  checkRestart(node: SimNode): void {
+    if (node.adversary !== null) return
+    const { index } = node
+    const rows = node.store.peek()?.votes ?? []
+    this.checkers.recordRestart(index, node.core.tree.final.height, rows)
+    // Report the stored vote records to the checkers. This includes a record that was stored
+    // but not acknowledged before the crash, because the node signs that vote after the restart.
+    for (const row of rows) if (row.kind !== 'rest') this.#check(() => this.checkers.checkSigningRecord(index, row))
+  }
+
+  recordClockStep(ms: number): void {
+    this.#maxClockLeadMs += Math.max(0, ms)
+  }
+
+  /**
+   * Records a fault from outside the plan. The time at which the network heals is then unknown, so
+   * the checks for transaction inclusion (L2) and for waiting on timers (L4) are turned off.
+   */
+  recordManualFault(): void {
+    this.#isFaultFree = false
+    this.#hasManualFaults = true
+    this.inclusion.forget()
+  }
+
+  /** Checks for long pauses (L7) and for validators that were wrongly dropped (L8). */
+  checkRoom(): void {
+    const awakeNodes = this.#host.nodes.filter(node => awake(node, this.#host.now))
+    const { height } = this.checkers
+    const isOccupied =
+      awakeNodes[0]?.index === 0 && awakeNodes.some(({ index, adversary }) => index > 0 && adversary === null)
+    this.#check(() => this.room.checkPause(this.#host.now, isOccupied, height))
+    const stableNodes = awakeNodes.flatMap(({ index, life, adversary, signer }) =>
+      life === 0 && adversary === null ? [{ index, key: toHex(signer.publicKey) }] : []
+    )
+    this.#check(() => this.room.checkMembership(height, stableNodes, this.checkers.setAt(height + 1)?.weights))
+  }
+
+  /**
+   * Runs the checks that are possible only at the end: liveness since the last fault, and the
+   * contents of each honest node's store.
+   * @throws Violation
+   */
+  checkEndOfRun(): void {
+    const { scenario, nodes, rules } = this.#host
+    const honest = nodes.filter(node => node.adversary === null)
+    const now = this.#host.now - SIM_EPOCH_MS
+    const { graceSlots, tasteSlots } = rules.familyOf(honest[0]!.core.tree.final.state!)
+    checkLiveness({
+      pace: {
+        ...scenario,
+        byzantineCount: nodes.length - honest.length,
+        leakMs: scenario.leakAfter * scenario.blockIntervalMs,
+        turnSlots: graceSlots - tasteSlots
+      },
+      msSinceHeal: now - scenario.healAtMs,
+      silence: this.#stalls.longest(
+        honest.map(({ index }) => index),
+        now
+      ),
+      finalAtHeal: this.#finalAtHeal,
+      settled: this.#settledHeight(),
+      honest: honest.map(({ index, core }) => ({ index, final: core.tree.final.height }))
+    })
+    for (const node of honest) this.checkers.checkStored(node.index, node.store.peek())
+  }
+
+  /** Returns the highest height that was final at any node one slot ago. */
+  #settledHeight(): number {
+    const history = this.#finalHeightHistory
+    while (history.length > 1 && history[1]!.at <= this.#host.now - this.#host.scenario.slotMs) history.shift()
+    return history[0]!.height
+  }
+}

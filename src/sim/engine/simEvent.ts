@@ -1,0 +1,36 @@
+/** The events on a simulation's queue, and what the parts that schedule them see of the run. */
+import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import type { Effect, Input, Intent } from '../../node/base/messages'
+import type { Interrupt } from '../faults/faultInjector'
+import type { Scenario } from './scenario'
+import type { SimNetwork } from './simNetwork'
+import type { SimNode } from './simNode'
+import type { Delivery } from './simTransport'
+
+export type SimEvent =
+  | { kind: 'tick'; node: number; life: number }
+  | Delivery
+  | { kind: 'stored'; node: number; life: number; row: VoteRow; outcome: VoteOutcome; number: number; doneAt: number }
+  | { kind: 'opened'; node: number; life: number; effect: Extract<Effect, { type: 'store' }> }
+  | { kind: 'links'; node: number; life: number }
+  | { kind: 'disk'; node: number; life: number; input: Extract<Input, { type: 'chunks' | 'chunksKept' }> }
+  | { kind: 'restart'; node: number; life: number }
+  | { kind: 'thaw'; node: number }
+  | { kind: 'interrupt'; fault: Interrupt }
+  | { kind: 'begin' | 'end'; fault: number }
+  | { kind: 'transfer' | 'social' | 'look' }
+
+export interface SimHost {
+  /** The virtual time, in ms since 1970. */
+  readonly now: number
+  readonly nodes: SimNode[]
+  readonly scenario: Scenario
+  readonly network: SimNetwork
+  give(index: number, input: { type: 'submit'; intent: Intent }): void
+}
+
+/**
+ * Passes an input to a node and performs its effects.
+ * @param word a number that represents the input in the event log's hash, in addition to its type
+ */
+export type PassInput = (node: SimNode, input: Input, word: number) => void

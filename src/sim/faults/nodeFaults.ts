@@ -1,0 +1,180 @@
+/**
+ * Applies faults to the nodes of a simulation: power cuts, lost storage, suspension, clock errors
+ * and closed links. `FaultInjector` decides when the planned ones happen.
+ */
+import type { RunMonitor } from '../checkers/runMonitor'
+import { violationFromError } from '../checkers/violation'
+import type { EventQueue } from '../engine/eventQueue'
+import type { SimEvent, SimHost, PassInput } from '../engine/simEvent'
+import { SIM_EPOCH_MS } from '../engine/simGenesis'
+import type { SimNetwork } from '../engine/simNetwork'
+import { awake, createNode, needsReopenedHeights, pauseOf, reopen } from '../engine/simNode'
+import type { SimEnvironment, SimNode } from '../engine/simNode'
+import type { FaultTarget, Interrupt } from './faultInjector'
+import type { Writes } from './faultPlan'
+
+/** Time until a node learns that a peer has connected or disconnected. */
+const LINK_DELAY_MS = 20
+
+export class NodeFaults implements FaultTarget {
+  readonly network: SimNetwork
+  readonly #host: SimHost
+  readonly #queue: EventQueue<SimEvent>
+  readonly #input: PassInput
+  readonly #monitor: RunMonitor
+  readonly #environment: SimEnvironment
+  /**
+   * The partitions that have closed the links between their two sides. Each entry lists the nodes
+   * on one side.
+   */
+  readonly #closedPartitions = new Set<readonly number[]>()
+
+  /** @param planWake schedules a node's timer again after the rate of its clock has changed */
+  constructor(
+    host: SimHost,
+    queue: EventQueue<SimEvent>,
+    input: PassInput,
+    monitor: RunMonitor,
+    environment: SimEnvironment,
+    readonly planWake: (node: SimNode) => void
+  ) {
+    this.network = host.network
+    this.#host = host
+    this.#queue = queue
+    this.#input = input
+    this.#monitor = monitor
+    this.#environment = environment
+  }
+
+  timeOf(ms: number): number {
+    return SIM_EPOCH_MS + ms
+  }
+
+  switchOff(index: number, writes: Writes): boolean {
+    const node = this.#host.nodes[index]!
+    if (!node.online) return false
+    node.online = false
+    node.life++
+    node.requests.clear()
+    node.store.crash(this.#host.now, writes)
+    this.#announceLinks()
+    return true
+  }
+
+  switchOn(index: number): void {
+    const node = this.#host.nodes[index]!
+    if (node.online) return
+    try {
+      reopen(this.#environment, node, this.#host.now)
+    } catch (error) {
+      throw violationFromError(node, 'start', error)
+    }
+    this.#monitor.checkRestart(node)
+    this.#input(node, { type: 'tick' }, 0)
+    this.#announceLinks()
+  }
+
+  /** Switches a node on after `downMs`, unless it has been restarted by then. */
+  planRestart(index: number, downMs: number): void {
+    this.#queue.push(this.#host.now + downMs, { kind: 'restart', node: index, life: this.#host.nodes[index]!.life })
+  }
+
+  wipe(index: number, backup: boolean): void {
+    const node = this.#host.nodes[index]!
+    node.store.wipe(backup)
+    if (node.adversary === null) this.#monitor.checkers.recordStorageLoss(node.index)
+  }
+
+  /** Crashes the authority in the middle of a recovery. */
+  interrupt({ writes, restores, empty, downMs }: Interrupt): void {
+    if (!this.switchOff(0, writes)) return
+    if (restores) this.wipe(0, empty !== true)
+    this.planRestart(0, downMs)
+  }
+
+  freeze(index: number, until: number): void {
+    const node = this.#host.nodes[index]!
+    node.frozenUntil = Math.max(node.frozenUntil, until)
+    this.#queue.push(node.frozenUntil, { kind: 'thaw', node: node.index })
+  }
+
+  sleep(index: number, until: number): void {
+    this.#host.nodes[index]!.asleep = true
+    this.freeze(index, until)
+    this.#announceLinks()
+  }
+
+  /** Resumes a suspended node, which first learns that all of its links have closed. */
+  wake(index: number): void {
+    const node = this.#host.nodes[index]!
+    node.asleep = false
+    if (awake(node, this.#host.now)) this.#input(node, { type: 'links', peers: [] }, 0)
+    this.#announceLinks()
+  }
+
+  drift(index: number, driftPermille: number | null): void {
+    const node = this.#host.nodes[index]!
+    if (driftPermille === null) node.clock.resync()
+    else node.clock.drift(this.#host.now, driftPermille)
+    this.planWake(node)
+  }
+
+  step(index: number, ms: number): void {
+    const node = this.#host.nodes[index]!
+    node.clock.step(ms)
+    this.#monitor.recordClockStep(ms)
+    if (awake(node, this.#host.now)) this.#input(node, { type: 'tick' }, 0)
+  }
+
+  /** A second request at the same moment is rejected, as a real operator's request would be. */
+  anchor(ifPaused: boolean): void {
+    const server = this.#host.nodes[0]!
+    if (ifPaused && needsReopenedHeights(this.#host.nodes)) this.#monitor.isOutOfBound = true
+    else if (ifPaused ? pauseOf(server, this.#host.now) !== null : server.core.stalled)
+      this.#host.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
+  }
+
+  corrupt(index: number): void {
+    this.#host.nodes[index]!.adversary!.isActive = true
+  }
+
+  /** An unregistered node cannot announce that it is leaving, but it still goes offline. */
+  leave(index: number): void {
+    if (awake(this.#host.nodes[index]!, this.#host.now))
+      this.#host.give(index, { type: 'submit', intent: { kind: 'leave' } })
+  }
+
+  /**
+   * Frees the memory and store of a departed visitor, because an hour's run has hundreds of
+   * visitors.
+   */
+  forget(index: number): void {
+    const { signer, clock, life } = this.#host.nodes[index]!
+    this.#host.nodes[index] = { ...createNode(this.#environment, index, signer, clock, null, this.#host.now), life }
+  }
+
+  closeLinks(left: readonly number[]): () => void {
+    this.#closedPartitions.add(left)
+    this.#announceLinks()
+    return () => {
+      this.#closedPartitions.delete(left)
+      this.#announceLinks()
+    }
+  }
+
+  /** Tells a node which peers it is connected to now. */
+  deliverLinks(node: SimNode): void {
+    const isLinked = ({ index }: SimNode): boolean =>
+      [...this.#closedPartitions].every(left => left.includes(index) === left.includes(node.index))
+    const peers = this.#host.nodes
+      .filter(other => other !== node && other.online && !other.asleep && isLinked(other))
+      .map(other => String(other.index))
+    this.#input(node, { type: 'links', peers }, peers.length)
+  }
+
+  #announceLinks(): void {
+    for (const node of this.#host.nodes)
+      if (node.online)
+        this.#queue.push(this.#host.now + LINK_DELAY_MS, { kind: 'links', node: node.index, life: node.life })
+  }
+}
