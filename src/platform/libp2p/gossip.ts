@@ -47,7 +47,7 @@ const COUNTER_DECAY = 0.9
 /**
  * Peers lose score only for faults. Silence is not penalised, because many links are quiet in a
  * room of 5 to 30 tabs. Sharing an IP address is not penalised either, because all tabs may have
- * the same one (see the libp2p settings in docs/ARCHITECTURE.md).
+ * the same one.
  */
 const TOPIC_SCORE = {
   topicWeight: 1,
