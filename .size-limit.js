@@ -8,7 +8,7 @@ import { readBundle } from './scripts/build/bundleFiles.mjs'
 import { ensurePageBuilt } from './scripts/build/buildPage.mjs'
 
 ensurePageBuilt('npm run check')
-const { firstScreen, firstPeer, screens, sandbox } = readBundle('dist')
+const { firstScreen, firstPeer, screens, sandbox, workbench } = readBundle('dist')
 /**
  * The code editor includes language grammars and loads after its screen, so it has a larger budget.
  */
@@ -39,5 +39,6 @@ export default [
     limit: EDITOR.test(name) ? '170 kB' : LAB_VIEW.test(name) ? '100 kB' : '75 kB',
     gzip: true
   })),
-  { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true }
+  { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true },
+  { name: 'workbench worker, including wasm', path: inDist(workbench), limit: '290 kB', gzip: true }
 ]

@@ -61,6 +61,8 @@ const SCREENS: Screen[] = [
   { name: 'both-protocols', reach: '#/lab/longest-chain/both', ready: 'main input[type=range]' },
   { name: 'double-spend', reach: '#/lab/double-spend', ready: 'main table' },
   { name: 'flawed-rule', reach: '#/lab/rule/votes-not-persisted', ready: '.stage .node' },
+  { name: 'workbench', reach: '#/lab/workbench', ready: '.viewer canvas' },
+  { name: 'exercise', reach: '#/lab/exercise/majority', ready: '.viewer canvas' },
   { name: 'learn', reach: '#/learn', ready: 'main section' },
   { name: 'protocols', reach: '#/learn/protocols', ready: 'main table' },
   { name: 'messages', reach: '#/learn/messages', ready: 'main h2' },

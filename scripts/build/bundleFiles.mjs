@@ -64,9 +64,9 @@ function locate(dist, from, name) {
 /**
  * Groups the built files by when they are downloaded. `firstPeer` includes `firstScreen`, each
  * screen lists only what it adds to the first screen, and `sandbox` lists what is needed to run a
- * script.
+ * script. `workbench` lists what is needed to run a protocol.
  * @param {string} dist
- * @returns {{firstScreen: string[], firstPeer: string[], screens: {name: string, files: string[]}[], sandbox: string[]}}
+ * @returns {{firstScreen: string[], firstPeer: string[], screens: {name: string, files: string[]}[], sandbox: string[], workbench: string[]}}
  * @throws Error if dist/ has no page entry or no node worker
  */
 export function readBundle(dist) {
@@ -97,13 +97,15 @@ export function readBundle(dist) {
     .flatMap(modulesOf)
     .map(chunk => chunk.file)
   const page = importClosure(dist, [entry.file, ...supportChunks], { wasm: false })
-  const worker = findWorker(dist, [...firstScreen, ...lazyChunks.map(chunk => chunk.file)], 'node')
+  const pageFiles = [...firstScreen, ...lazyChunks.map(chunk => chunk.file)]
+  const worker = findWorker(dist, pageFiles, 'node')
   const node = importClosure(dist, [worker], { wasm: true })
   return {
     firstScreen,
     firstPeer: [...new Set([...page, ...node])],
     screens,
-    sandbox: importClosure(dist, [findWorker(dist, node, 'agent')], { wasm: true })
+    sandbox: importClosure(dist, [findWorker(dist, node, 'agent')], { wasm: true }),
+    workbench: importClosure(dist, [findWorker(dist, pageFiles, 'workbench')], { wasm: true })
   }
 }
 

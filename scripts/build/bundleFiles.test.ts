@@ -40,7 +40,8 @@ beforeEach(() => {
     'import{a}from"./shared.js";import("./Chain.js");import("./client.js");new Worker(new URL(`sim.worker-1.js`,import.meta.url))'
   )
   write('assets/shared.js', 'export const a=1')
-  write('assets/export.js', 'import{b}from"./rows.js"')
+  write('assets/export.js', 'import{b}from"./rows.js";new Worker(new URL(`workbench.worker-1.js`,import.meta.url))')
+  write('assets/workbench.worker-1.js', 'new URL(`quick.wasm`,import.meta.url)')
   write('assets/rows.js', 'export const b=1')
   write('assets/Chain.js', 'import{a}from"./index.js";import{b}from"./rows.js"')
   write(
@@ -76,6 +77,10 @@ it('counts the lazily loaded client, the node worker and its wasm in the downloa
 
 it('includes the script worker and its wasm in the download for the script sandbox', () => {
   expect(readBundle(dist).sandbox).toEqual(['assets/agent.worker-1.js', 'assets/quick.wasm'])
+})
+
+it('includes the workbench worker and its wasm in the download for running a protocol', () => {
+  expect(readBundle(dist).workbench).toEqual(['assets/quick.wasm', 'assets/workbench.worker-1.js'])
 })
 
 it('lists only the files that a lazily loaded screen, or a module that it loads, adds to the download', () => {

@@ -44,7 +44,9 @@ const STATES: readonly { name: string; path: string; keys?: string; buttons?: re
   { name: 'level-map', path: '/levels', ready: 'main h2' },
   { name: 'lessons', path: '/lessons', ready: 'main li' },
   { name: 'rules', path: '/rules', ready: 'main li' },
-  { name: 'rule', path: '/rule/votes-not-persisted' }
+  { name: 'rule', path: '/rule/votes-not-persisted' },
+  { name: 'workbench', path: '/workbench/raft/figure-8', ready: '.viewer canvas' },
+  { name: 'exercise', path: '/exercise/majority', ready: '.viewer canvas' }
 ]
 
 export async function captureLab(camera: Camera, context: BrowserContext, url: string): Promise<void> {

@@ -87,6 +87,7 @@ export const labText = {
   lab: 'Lab',
   levels: 'Levels',
   lessons: 'Lessons',
+  workbench: 'Workbench',
   rules: (name: string) => `Rules: ${name}`,
   copyLink: 'Copy link',
   theLink: 'link to this run',

@@ -29,11 +29,14 @@ export function loadJson(storage: Storage | null, key: string): unknown {
   }
 }
 
-export function saveJson(storage: Storage | null, key: string, value: unknown): void {
+/** @returns whether the value was stored */
+export function saveJson(storage: Storage | null, key: string, value: unknown): boolean {
   try {
     storage?.setItem(key, JSON.stringify(value))
+    return storage !== null
   } catch {
     // Storage is full or denied. The caller's in-memory copy lasts until the tab closes.
+    return false
   }
 }
 

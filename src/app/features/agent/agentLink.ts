@@ -4,6 +4,7 @@
  * until the user accepts it.
  */
 import type { AgentProgram } from '../../../agent/config/config'
+import { packText, unpackText } from '../../ui/packedText'
 
 /**
  * Limit on the decompressed JSON, which guards against decompression bombs. The longest valid
@@ -12,15 +13,8 @@ import type { AgentProgram } from '../../../agent/config/config'
 export const MAX_UNPACKED_CHARS = 64_000
 
 /** @returns the part of the link that follows `#/agent/shared/` */
-export async function packAgent({ toml, script }: AgentProgram): Promise<string> {
-  const plain = new Blob([JSON.stringify(script === null ? { toml } : { toml, script })])
-  const packed = new Uint8Array(
-    await new Response(plain.stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer()
-  )
-  return btoa(Array.from(packed, byte => String.fromCharCode(byte)).join(''))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replaceAll('=', '')
+export function packAgent({ toml, script }: AgentProgram): Promise<string> {
+  return packText(JSON.stringify(script === null ? { toml } : { toml, script }))
 }
 
 /**
@@ -29,28 +23,10 @@ export async function packAgent({ toml, script }: AgentProgram): Promise<string>
  */
 export async function unpackAgent(text: string): Promise<AgentProgram | null> {
   try {
-    const bytes = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), character =>
-      character.charCodeAt(0)
-    )
-    const json = await readBounded(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')))
+    const json = await unpackText(text, MAX_UNPACKED_CHARS)
     const { toml, script = null } = JSON.parse(json ?? 'null') as Record<string, unknown>
     return typeof toml === 'string' && (script === null || typeof script === 'string') ? { toml, script } : null
   } catch {
-    return null
-  }
-}
-
-/** @returns the decoded text, or null if it is longer than MAX_UNPACKED_CHARS */
-async function readBounded(stream: ReadableStream<Uint8Array>): Promise<string | null> {
-  const reader = stream.getReader()
-  const decoder = new TextDecoder('utf-8', { fatal: true })
-  let text = ''
-  for (;;) {
-    const { done, value } = await reader.read()
-    if (done) return text + decoder.decode()
-    text += decoder.decode(value, { stream: true })
-    if (text.length <= MAX_UNPACKED_CHARS) continue
-    await reader.cancel()
     return null
   }
 }

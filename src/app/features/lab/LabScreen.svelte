@@ -14,7 +14,7 @@
 
   /**
    * The Lab screen. It offers rewindable simulations of real nodes (free experiments, levels,
-   * lessons and flawed rules) and a replay of the real room's last few minutes.
+   * lessons and flawed rules), the protocol workbench, and a replay of the real room's last few minutes.
    */
   let { route }: { route: Extract<Route, { screen: 'lab' }> } = $props()
 
@@ -67,6 +67,22 @@
           <h1 tabindex="-1">{t.screenFailed}</h1>
         {/await}
       {/key}
+    {:else if page.show === 'workbench'}
+      {#await import('./workbench/WorkbenchScreen.svelte')}
+        <p class="muted">{t.loadingScreen}</p>
+      {:then { default: WorkbenchScreen }}
+        <WorkbenchScreen id={page.id} bugId={page.bugId} />
+      {:catch}
+        <h1 tabindex="-1">{t.screenFailed}</h1>
+      {/await}
+    {:else if page.show === 'exercise'}
+      {#await import('./workbench/exercises/ExerciseScreen.svelte')}
+        <p class="muted">{t.loadingScreen}</p>
+      {:then { default: ExerciseScreen }}
+        <ExerciseScreen id={page.id} />
+      {:catch}
+        <h1 tabindex="-1">{t.screenFailed}</h1>
+      {/await}
     {:else if page.show === 'rules' || page.show === 'rule'}
       {#await import('./flawedRules/FlawedRulesScreen.svelte')}
         <p class="muted">{t.loadingScreen}</p>

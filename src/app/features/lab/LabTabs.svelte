@@ -10,6 +10,7 @@
     { href: '#/lab', text: labText.lab },
     { href: '#/lab/lessons', text: labText.lessons },
     { href: '#/lab/levels', text: labText.levels },
+    { href: '#/lab/workbench', text: labText.workbench },
     // The embedded view contains only the lab.
     ...(useFrame() === undefined ? [{ href: '#/experiment', text: t.nav.experiment }] : [])
   ]

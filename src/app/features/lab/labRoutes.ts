@@ -16,6 +16,9 @@ export type LabPage =
   | { show: 'chain'; withBft: boolean }
   | { show: 'double-spend' | 'selfish-mining' }
   | { show: 'rule'; id: string; seed: number | null }
+  /** `id` names a reference protocol, or is null for the user's own. */
+  | { show: 'workbench'; id: string | null; bugId: string | null }
+  | { show: 'exercise'; id: string }
 
 /**
  * @param path for example `level/7`, `rule/leader-only`, or `rule/leader-only/19` for a specific
@@ -27,6 +30,8 @@ export function parseLabPath(path: string): LabPage {
   if (/^longest-chain(\/both)?$/.test(path)) return { show: 'chain', withBft: path.endsWith('/both') }
   if (path === 'double-spend' || path === 'selfish-mining') return { show: path }
   const [show = '', id = '', ...more] = path.split('/')
+  if (show === 'workbench') return { show, id: id || null, bugId: more.join('/') || null }
+  if (show === 'exercise') return { show, id: [id, ...more].join('/') }
   if (show === 'rule' && Object.hasOwn(labText.written.names, id)) {
     const [seed, ...extra] = more
     if (extra.length === 0 && (seed === undefined || /^\d{1,9}$/.test(seed)))

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { agentText } from '../../../i18n/agent'
   import type { EditorProblem } from '../agentWorkbench.svelte'
+  import type { ObjectHelp } from './memberCompletion'
 
   /**
    * A code editor with line numbers, syntax highlighting and error markers. It shows a plain text
@@ -13,6 +14,7 @@
     problems = [],
     readonly = false,
     goTo = null,
+    completes = null,
     onchange = () => undefined,
     onsyntax
   }: {
@@ -21,7 +23,8 @@
     label: string
     problems?: readonly EditorProblem[]
     readonly?: boolean
-    goTo?: { line: number } | null
+    goTo?: { line: number; keepsFocus?: boolean } | null
+    completes?: ObjectHelp | null
     onchange?: (text: string) => void
     onsyntax?: (problems: EditorProblem[]) => void
   } = $props()
@@ -66,6 +69,7 @@
       {problems}
       {readonly}
       {goTo}
+      {completes}
       {caret}
       syntaxText={agentText.editor.syntax}
       {onchange}
@@ -79,7 +83,7 @@
 <style>
   .frame {
     position: relative;
-    height: clamp(18rem, 52vh, 34rem);
+    height: var(--editor-height, clamp(18rem, 52vh, 34rem));
     border: 1px solid var(--edge);
     border-radius: var(--radius-small);
     background: var(--ground);

@@ -6,6 +6,7 @@
     bracketMatching,
     defaultHighlightStyle,
     HighlightStyle,
+    indentOnInput,
     StreamLanguage,
     syntaxHighlighting,
     syntaxTree
@@ -16,6 +17,7 @@
   import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view'
   import { tags } from '@lezer/highlight'
   import type { EditorProblem } from '../agentWorkbench.svelte'
+  import { memberCompletion, type ObjectHelp } from './memberCompletion'
 
   /**
    * Wraps CodeMirror in a shadow root to satisfy the content security policy. Inside a shadow root,
@@ -29,6 +31,7 @@
     problems,
     readonly = false,
     goTo = null,
+    completes = null,
     caret = null,
     syntaxText,
     onchange,
@@ -39,8 +42,13 @@
     label: string
     problems: readonly EditorProblem[]
     readonly?: boolean
-    /** The line to scroll to. Pass a new object for each request, even if the line is the same. */
-    goTo?: { line: number } | null
+    /**
+     * The line to scroll to. Pass a new object for each request, even if the line is the same.
+     * With `keepsFocus`, neither the focus nor the page around the editor moves.
+     */
+    goTo?: { line: number; keepsFocus?: boolean } | null
+    /** The object whose members the editor completes. */
+    completes?: ObjectHelp | null
     /**
      * The selection in the plain text field that this editor replaces, or null if that field had no
      * focus.
@@ -63,7 +71,12 @@
     { tag: [tags.propertyName, tags.definition(tags.variableName)], color: 'var(--text)', fontWeight: '600' }
   ])
   const theme = EditorView.theme({
-    '&': { fontSize: '0.875rem', backgroundColor: 'var(--ground)', color: 'var(--text)', height: '100%' },
+    '&': {
+      fontSize: 'var(--editor-font-size, 0.875rem)',
+      backgroundColor: 'var(--ground)',
+      color: 'var(--text)',
+      height: '100%'
+    },
     '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6', overflow: 'auto' },
     '.cm-content': { caretColor: 'var(--text)', padding: '0.75rem 0' },
     '.cm-cursor': { borderLeftColor: 'var(--text)', borderLeftWidth: '2px' },
@@ -79,6 +92,12 @@
       border: '1px solid var(--edge)',
       borderRadius: '6px'
     },
+    '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--mono)' },
+    '.cm-tooltip.cm-tooltip-autocomplete > ul > li[aria-selected]': {
+      backgroundColor: 'var(--accent)',
+      color: 'var(--on-accent)'
+    },
+    '.cm-completionDetail': { margin: 0, fontStyle: 'normal' },
     '.cm-matchingBracket': { backgroundColor: 'var(--accent-soft)', outline: '1px solid var(--edge)' }
   })
   const readOnlyCompartment = new Compartment()
@@ -138,6 +157,7 @@
             EditorView.lineWrapping,
             keymap.of([...defaultKeymap, ...historyKeymap]),
             language === 'toml' ? StreamLanguage.define(toml) : javascript(),
+            completes === null ? [] : [memberCompletion(completes), indentOnInput()],
             syntaxHighlighting(highlightStyle),
             syntaxHighlighting(defaultHighlightStyle, { fallback: true }),
             theme,
@@ -196,8 +216,16 @@
   $effect(() => {
     if (goTo === null || view === null) return
     const { from } = lineAt(view.state.doc, goTo.line)
-    view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) })
-    view.focus()
+    if (goTo.keepsFocus) {
+      view.dispatch({ selection: { anchor: from } })
+      view.requestMeasure({
+        read: editor => editor.lineBlockAt(from).top - editor.scrollDOM.clientHeight / 2,
+        write: (top, editor) => editor.scrollDOM.scrollTo({ top })
+      })
+    } else {
+      view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) })
+      view.focus()
+    }
   })
 </script>
 

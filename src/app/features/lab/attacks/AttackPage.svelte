@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte'
+  import type { Snippet } from 'svelte'
   import { mainPageUrl, useFrame } from '../../../embed/frameContext'
   import { attackScreenText as text } from '../../../i18n/attackScreens'
   import { embedText } from '../../../i18n/embed'
@@ -8,6 +8,7 @@
   import CopyButton from '../../../ui/CopyButton.svelte'
   import EmbedButton from '../embedding/EmbedButton.svelte'
   import LabTabs from '../LabTabs.svelte'
+  import { pauseDemo } from '../pauseDemo'
   import './attacks.css'
 
   /** The frame of an attack screen: its heading, its link and what went wrong, if anything did. */
@@ -45,15 +46,7 @@
     const timer = setTimeout(() => router.replace(address), ADDRESS_DELAY_MS)
     return () => clearTimeout(timer)
   })
-  // The start screen's demo simulation is not visible here, and would slow the measurement down.
-  $effect(() => {
-    const showDemo = (isVisible: boolean) =>
-      untrack(() => {
-        if (!session.live) void session.simulation.setVisible(isVisible)
-      })
-    showDemo(false)
-    return () => showDemo(true)
-  })
+  $effect(() => pauseDemo(session))
 </script>
 
 <div class="attack stack far">

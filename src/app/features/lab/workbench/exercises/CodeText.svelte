@@ -6,5 +6,5 @@
 </script>
 
 {#each text.split('`') as piece, index (index)}
-  {#if index % 2 === 1}<code translate="no">{piece}</code>{:else}{nonBreaking(piece)}{/if}
+  {#if index % 2 === 1}<code>{piece}</code>{:else}{nonBreaking(piece)}{/if}
 {/each}

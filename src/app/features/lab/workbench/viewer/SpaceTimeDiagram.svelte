@@ -64,7 +64,8 @@
     drag = null
     if (target === null) return
     if ('step' in target) playback.goTo(target.step)
-    else playback.goTo('fault' in target ? run.stepOfFault(target.fault) : playback.current, target)
+    else if ('fault' in target) playback.goTo(run.stepOfFault(target.fault), target)
+    else [playback.isPlaying, playback.chosen] = [false, target]
   }
   function scroll(event: WheelEvent) {
     if (!event.ctrlKey && Math.abs(event.deltaX) <= Math.abs(event.deltaY)) return

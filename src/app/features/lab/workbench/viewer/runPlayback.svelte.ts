@@ -63,10 +63,11 @@ export class RunPlayback {
     this.#centre = this.left + this.span / 2 + (px / this.width) * this.span
   }
 
-  /** Zooms around the current step. */
+  /** Zooms around the current step if it is in view, and otherwise around the middle. */
   zoom(factor: number): void {
+    const [position, centre] = [this.run.axis.positions[this.current]!, this.left + this.span / 2]
+    this.#centre = Math.abs(position - centre) <= this.span / 2 ? position : centre
     this.#span = this.span / factor
-    this.#centre = this.run.axis.positions[this.current]!
   }
 
   goTo(step: number, chosen: RunPlayback['chosen'] = {}): void {

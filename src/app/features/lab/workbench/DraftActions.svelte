@@ -1,0 +1,59 @@
+<script lang="ts">
+  import { formatProtocolFile } from '../../../../bridge/protocolFile'
+  import { mainPageUrl, useFrame } from '../../../embed/frameContext'
+  import { labText } from '../../../i18n/lab'
+  import { workbenchText as text } from '../../../i18n/workbench'
+  import CopyButton from '../../../ui/CopyButton.svelte'
+  import { pickedFiles } from '../../../ui/pickedFiles'
+  import { saveFile } from '../../../ui/saveFile'
+  import EmbedButton from '../embedding/EmbedButton.svelte'
+  import type { ProtocolDraft } from './protocolDraft.svelte'
+  import { formatQuery, openFile, type Opened } from './sharing'
+
+  /** Shares, downloads, opens and resets the code. `address` is the screen's hash without a query. */
+  let {
+    draft,
+    address,
+    fileName,
+    onopen
+  }: { draft: ProtocolDraft; address: string; fileName: string; onopen: (opened: Opened) => void } = $props()
+
+  const frame = useFrame()
+  /** The address with the code and the counterexample, or null if they do not fit. */
+  let hash = $state<string | null>('')
+  const isEdited = $derived(draft.source !== draft.original)
+
+  $effect(() => {
+    let isCurrent = true
+    void formatQuery(draft.source, draft.scenario).then(query => {
+      if (!isCurrent) return
+      hash = query === null ? null : `${address}?${query}`
+      if (frame) frame.runHash = hash
+    })
+    return () => {
+      isCurrent = false
+      if (frame) frame.runHash = null
+    }
+  })
+
+  const link = () => (frame ? mainPageUrl(hash!) : `${location.origin}${location.pathname}${hash}`)
+  const download = () => saveFile(fileName, formatProtocolFile(draft.source, draft.scenario), 'text/javascript')
+  const reset = () => onopen({ source: draft.original, scenario: null, isScenarioUnreadable: false })
+
+  async function pick({ currentTarget }: { currentTarget: HTMLInputElement }) {
+    const [file] = pickedFiles(currentTarget)
+    if (file) onopen(await openFile(file))
+  }
+</script>
+
+<div class="actions small">
+  {#if hash !== null}
+    <CopyButton text={link} what={text.theLink} label={labText.copyLink} />
+    <EmbedButton {hash} title={text.embedTitle} />
+  {/if}
+  <button class="button" type="button" onclick={download}>{text.download}</button>
+  <label class="button">{text.open}<input class="visually-hidden" type="file" onchange={pick} /></label>
+  <button class="button" type="button" disabled={!isEdited} onclick={reset}>{text.reset}</button>
+</div>
+{#if hash === null}<p class="muted small">{text.linkTooLong}</p>{/if}
+{#if isEdited && draft.isSaved && !draft.isPreview}<p class="muted small">{text.saved}</p>{/if}

@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { workbenchText as text } from '../../../i18n/workbench'
+  import type { ProtocolRuns } from './protocolRuns.svelte'
+  import RunViewer from './viewer/RunViewer.svelte'
+
+  /** The buttons that start and stop a run or a search, its progress, and its outcome. */
+  let {
+    runs,
+    isStale,
+    onattack,
+    ongoto
+  }: { runs: ProtocolRuns; isStale: boolean; onattack: () => void; ongoto: (line: number) => void } = $props()
+
+  const { outcome, progress } = $derived(runs)
+  const progressText = $derived.by(() => {
+    if (progress?.phase === 'search') return text.searching(progress.runs, progress.of)
+    return progress?.phase === 'shrink' ? text.shrinking(progress.faults) : text.starting
+  })
+</script>
+
+<section class="stack" aria-label={text.result}>
+  <div class="bar">
+    <button class="button" type="button" title={text.runHint} onclick={() => runs.run()}>{text.run}</button>
+    <!-- One button, so that it keeps the focus when a search starts or ends. -->
+    <button
+      class={['button', 'attack', progress === null && 'primary']}
+      type="button"
+      title={progress === null ? text.attackHint : text.stopHint}
+      onclick={() => (progress === null ? onattack() : runs.stop())}
+      >{progress === null ? text.attack : text.stop}</button
+    >
+    <div class="status">
+      {#if progress !== null}
+        <label class="small">
+          {progressText}
+          {#if progress.phase === 'search'}<progress value={progress.runs} max={progress.of}></progress>
+          {:else}<progress></progress>{/if}
+        </label>
+      {/if}
+      <p role="status">
+        {#if progress === null && outcome !== null}
+          <b class={isStale ? 'muted' : outcome.tone}>{outcome.headline}</b>
+          <span class={['below small', isStale ? 'stale' : 'muted']}>{isStale ? text.stale : outcome.detail}</span>
+        {/if}
+      </p>
+    </div>
+  </div>
+  <div class={['stack', (isStale || progress !== null) && 'outdated']}>
+    {#if outcome?.error}
+      {@const { message, line } = outcome.error}
+      <p class="problem" role="alert">
+        {message}
+        {#if line !== null}<button class="link" type="button" onclick={() => ongoto(line)}>{text.goToLine(line)}</button
+          >{/if}
+      </p>
+    {/if}
+    {#if outcome?.trace}{#key outcome.trace}<RunViewer trace={outcome.trace} />{/key}{/if}
+  </div>
+</section>
+
+<style>
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--gap-2);
+  }
+  .bar > .button {
+    min-width: 5.5rem;
+  }
+  .status {
+    flex: 1 1 10rem;
+    min-width: 0;
+    padding-inline-start: var(--gap-1);
+    line-height: 1.3;
+    font-variant-numeric: tabular-nums;
+  }
+  progress {
+    display: block;
+    width: 100%;
+    accent-color: var(--accent);
+  }
+  .passed {
+    color: var(--good);
+  }
+  .failed {
+    color: var(--bad);
+  }
+  .stale {
+    color: var(--warn);
+    font-weight: 650;
+  }
+  .outdated {
+    filter: grayscale(1);
+  }
+  .problem {
+    padding: var(--gap-2) var(--gap-3);
+    border-inline-start: 4px solid var(--bad);
+    border-radius: var(--radius-small);
+    background: var(--bad-soft);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity'
+  import {
+    DEFAULT_RUNS,
+    MODEL_ATTACKS,
+    WORKBENCH_LIMITS,
+    type Attack,
+    type CheckOptions,
+    type FaultModel
+  } from '../../../../bridge/workbench'
+  import { workbenchText as text } from '../../../i18n/workbench'
+  import Disclosure from '../../../ui/Disclosure.svelte'
+  import NumberInput from '../../../ui/NumberInput.svelte'
+  import { wholeNumber } from '../../../ui/parseNumber'
+
+  /** The folded section in which the user chooses the runs, the seed and the attacks of a search. */
+  let { model }: { model: FaultModel } = $props()
+
+  /** Seeds have 32 bits. */
+  const MAX_SEED = 2 ** 32 - 1
+
+  let runs = $state<number | null>(DEFAULT_RUNS)
+  let seed = $state<number | null>(1)
+  let open = $state(false)
+  let form: HTMLFormElement
+  const switchedOff = new SvelteSet<Attack>()
+  const attacks = $derived(MODEL_ATTACKS[model].filter(attack => !switchedOff.has(attack)))
+  const offCount = $derived(MODEL_ATTACKS[model].length - attacks.length)
+
+  /** @returns null if a field is invalid, which then gets the focus */
+  export function chosenOptions(): CheckOptions | null {
+    if (runs !== null && seed !== null) return offCount === 0 ? { runs, seed } : { runs, seed, attacks }
+    open = true
+    requestAnimationFrame(() => form.reportValidity())
+    return null
+  }
+</script>
+
+<Disclosure
+  id="search"
+  title={text.settings}
+  summary={runs === null || seed === null ? text.invalidSettings : text.settingsSummary(runs, seed, offCount)}
+  needsAttention={runs === null || seed === null}
+  bind:open
+>
+  <form class="stack wide" bind:this={form} onsubmit={event => event.preventDefault()}>
+    <div class="numbers">
+      <label>
+        {text.runs}
+        <NumberInput rule={wholeNumber(1, WORKBENCH_LIMITS.runs)} value={runs} onvalue={value => (runs = value)} />
+      </label>
+      <label>
+        {text.seed}
+        <NumberInput rule={wholeNumber(0, MAX_SEED)} value={seed} onvalue={value => (seed = value)} />
+      </label>
+    </div>
+    <fieldset>
+      <legend class="muted small">{text.attacksLegend}</legend>
+      {#each MODEL_ATTACKS[model] as attack (attack)}
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={!switchedOff.has(attack)}
+            onchange={() => switchedOff.delete(attack) || switchedOff.add(attack)}
+          />
+          {text.attacks[attack]}
+        </label>
+      {/each}
+    </fieldset>
+  </form>
+</Disclosure>
+
+<style>
+  .numbers {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: var(--gap-3);
+  }
+</style>

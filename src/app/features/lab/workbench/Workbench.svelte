@@ -1,0 +1,191 @@
+<script lang="ts">
+  import { onDestroy, untrack, type Snippet } from 'svelte'
+  import type { CheckOptions, CheckResult, FaultModel } from '../../../../bridge/workbench'
+  import { WorkbenchClient } from '../../../../bridge/workbenchClient'
+  import { workbenchText as text } from '../../../i18n/workbench'
+  import { browserStorage } from '../../../session/browserStorage'
+  import { useApp } from '../../../shell/appContext'
+  import DisclosureList from '../../../ui/DisclosureList.svelte'
+  import type { EditorProblem } from '../../agent/agentWorkbench.svelte'
+  import CodeEditor from '../../agent/editor/CodeEditor.svelte'
+  import { pauseDemo } from '../pauseDemo'
+  import ApiReference from './ApiReference.svelte'
+  import DraftActions from './DraftActions.svelte'
+  import EarlierVersions from './EarlierVersions.svelte'
+  import { ProtocolDraft } from './protocolDraft.svelte'
+  import { ProtocolRuns } from './protocolRuns.svelte'
+  import ResultPane from './ResultPane.svelte'
+  import SearchSettings from './SearchSettings.svelte'
+  import { openQuery, type Opened } from './sharing'
+  import { spawnWorker } from './spawnWorker'
+
+  /** A protocol's editor beside its result. Recreate the component for another `draftKey`. */
+  let {
+    draftKey,
+    original,
+    options,
+    planted = null,
+    onresult,
+    children
+  }: {
+    draftKey: string
+    original: string
+    /** Fixes the search. Without it, the user chooses. */
+    options?: CheckOptions
+    /** The line of `original` that holds a planted bug. The workbench then attacks at once. */
+    planted?: { line: number; text: string; name: string } | null
+    onresult?: (result: CheckResult, source: string) => void
+    /** Shown above the editor. */
+    children?: Snippet
+  } = $props()
+
+  const { router, session } = useApp()
+  const draft = untrack(() => new ProtocolDraft(browserStorage(), draftKey, original))
+  const client = new WorkbenchClient(spawnWorker)
+  const runs = new ProtocolRuns(client, draft)
+  const address = untrack(() => `#/lab/${router.route.screen === 'lab' ? router.route.path : ''}`)
+
+  let settings = $state<SearchSettings>()
+  let syntaxProblems = $state.raw<EditorProblem[]>([])
+  let goTo = $state.raw(untrack(() => planted && { line: planted.line, keepsFocus: true }))
+  let notice = $state<keyof typeof text.openProblems | 'replaced' | null>(null)
+  let isDestroyed = false
+
+  const isStale = $derived(runs.outcome !== null && runs.outcome.source !== draft.source)
+  /** Read from the text, because the settings must follow an edit before the code has run. */
+  const model = $derived<FaultModel>(/^[^/\n]*\bmodel\s*=\s*['"`]byzantine/m.test(draft.source) ? 'byzantine' : 'crash')
+  const problems = $derived.by((): EditorProblem[] => {
+    const error = isStale ? null : runs.outcome?.error
+    const bugLine = planted === null ? 0 : draft.source.split('\n').indexOf(planted.text) + 1
+    return [
+      ...(error?.line ? [{ line: error.line, severity: 'error' as const, message: error.message }] : syntaxProblems),
+      ...(bugLine > 0
+        ? [{ line: bugLine, severity: 'warning' as const, message: text.plantedHere(planted!.name) }]
+        : [])
+    ]
+  })
+
+  async function attack() {
+    const chosen = options ?? settings?.chosenOptions()
+    if (!chosen) return
+    const { source } = draft
+    const result = await runs.attack(chosen)
+    if (result !== null) onresult?.(result, source)
+  }
+
+  /** Fills the result pane for code that was just opened. */
+  function showFirstResult() {
+    if (draft.scenario !== null) void runs.replay(draft.scenario)
+    else void (planted === null ? runs.run() : attack())
+  }
+
+  function open(opened: Opened) {
+    if (typeof opened === 'string') return void (notice = opened)
+    const isReplaced = draft.replace(opened.source, opened.scenario)
+    notice = opened.isScenarioUnreadable ? 'scenario' : isReplaced ? 'replaced' : null
+    router.replace(address)
+    showFirstResult()
+  }
+
+  const restore = (source: string) => open({ source, scenario: draft.scenario, isScenarioUnreadable: false })
+
+  async function followLink(query: string) {
+    const opened = await openQuery(query)
+    if (isDestroyed) return
+    if (opened === null || typeof opened === 'string') {
+      draft.load()
+      notice = opened
+    } else {
+      draft.preview(opened.source, opened.scenario)
+      notice = opened.isScenarioUnreadable ? 'scenario' : null
+    }
+    showFirstResult()
+  }
+
+  function edit(source: string) {
+    if (source === draft.source) return
+    // A reload must now show the draft, and not the link's code again.
+    if (draft.isPreview) router.replace(address)
+    notice = null
+    draft.edit(source)
+  }
+
+  function runOnEnter(event: KeyboardEvent) {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
+    event.preventDefault()
+    void (event.shiftKey ? runs.run() : attack())
+  }
+
+  function stopOnEscape({ key, defaultPrevented }: KeyboardEvent) {
+    if (key === 'Escape' && !defaultPrevented && document.querySelector('dialog[open]') === null) runs.stop()
+  }
+
+  $effect(() => {
+    const { route } = router
+    if (route.screen === 'lab' && `#/lab/${route.path}` === address) void followLink(route.query)
+  })
+  $effect(() => draft.follow())
+  $effect(() => pauseDemo(session))
+  onDestroy(() => {
+    isDestroyed = true
+    client.stop()
+  })
+</script>
+
+<svelte:window onkeydowncapture={runOnEnter} onkeydown={stopOnEscape} />
+
+<div class="workbench">
+  <ResultPane {runs} {isStale} onattack={attack} ongoto={line => (goTo = { line, keepsFocus: false })} />
+  <div class="code stack">
+    {@render children?.()}
+    {#if notice === 'replaced'}
+      <p class="caution small" role="status">
+        {text.replaced}
+        <button class="link" type="button" onclick={() => restore(draft.earlier[0]!.source)}>{text.undo}</button>
+      </p>
+    {:else if notice !== null}
+      <p class="caution small" role="alert">{text.openProblems[notice]}</p>
+    {/if}
+    {#if draft.isPreview && draft.hasOwnCode}
+      <p class="caution small">{text.fromLink} <a href={address}>{text.showDraft}</a></p>
+    {:else if !draft.isSaved && !draft.isPreview && draft.source !== original}
+      <p class="caution small" role="alert">{text.notSaved}</p>
+    {/if}
+    <CodeEditor
+      value={draft.source}
+      language="javascript"
+      label={text.code}
+      completes={{ name: 'node', members: text.members }}
+      {problems}
+      {goTo}
+      onchange={edit}
+      onsyntax={found => (syntaxProblems = found)}
+    />
+    <DraftActions {draft} {address} fileName="{draftKey.replaceAll(/\W+/g, '-')}.js" onopen={open} />
+    <DisclosureList>
+      <ApiReference />
+      {#if options === undefined}<SearchSettings bind:this={settings} {model} />{/if}
+      {#if draft.earlier.length > 0}<EarlierVersions versions={draft.earlier} onrestore={restore} />{/if}
+    </DisclosureList>
+  </div>
+</div>
+
+<style>
+  .workbench {
+    --editor-font-size: var(--step-small);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: start;
+    gap: var(--gap-4);
+  }
+  /* The result comes first in a single column, where people mostly view and step. */
+  @media (min-width: 960px) {
+    .workbench {
+      --editor-height: max(20rem, 100vh - 24rem);
+      grid-template-columns: minmax(0, 9fr) minmax(0, 11fr);
+    }
+    .code {
+      grid-area: 1 / 1;
+    }
+  }
+</style>

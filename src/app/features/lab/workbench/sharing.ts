@@ -1,0 +1,37 @@
+/** Reads protocols from files and links, and writes links. A link carries the text of a file. */
+import { decodeTextFile } from '../../../../bridge/fileText'
+import { formatProtocolFile, parseProtocolFile } from '../../../../bridge/protocolFile'
+import { WORKBENCH_LIMITS, type Scenario } from '../../../../bridge/workbench'
+import { packText, unpackText } from '../../../ui/packedText'
+
+const LINK_VERSION = '1'
+/** The longest packed code in a link, as for a shared agent. Chat apps cut longer links. */
+const MAX_PACKED_LENGTH = 32_000
+/** The most bytes in a file, or characters in a link: the longest code and counterexample in UTF-16. */
+const MAX_FILE_SIZE = 1_000_000
+
+export type Opened = ReturnType<typeof parseProtocolFile> | 'damagedLink' | 'newerLink' | 'tooLarge' | 'notText'
+
+/** @returns the link's query, or null if it would be too long */
+export async function formatQuery(source: string, scenario: Scenario | null): Promise<string | null> {
+  const code = await packText(formatProtocolFile(source, scenario))
+  return code.length > MAX_PACKED_LENGTH ? null : `v=${LINK_VERSION}&code=${code}`
+}
+
+/** @returns null if the query carries no code */
+export async function openQuery(query: string): Promise<Opened | null> {
+  const values = new URLSearchParams(query)
+  const [version, code] = [values.get('v'), values.get('code')]
+  if (code === null) return null
+  if (version !== LINK_VERSION) return version === null ? 'damagedLink' : 'newerLink'
+  const file = await unpackText(code, MAX_FILE_SIZE)
+  return file === null ? 'damagedLink' : parseProtocolFile(file)
+}
+
+export async function openFile(file: Blob): Promise<Opened> {
+  if (file.size > MAX_FILE_SIZE) return 'tooLarge'
+  const content = decodeTextFile(await file.arrayBuffer().catch(() => new ArrayBuffer(0)))
+  if (content === null || content.trim() === '' || content.includes('\0')) return 'notText'
+  const opened = parseProtocolFile(content)
+  return opened.source.length > WORKBENCH_LIMITS.sourceLength ? 'tooLarge' : opened
+}
