@@ -23,6 +23,7 @@ import { burst, steady } from './testnet/libraryLoad'
 import { testnet } from './testnet/testnet'
 import { traffic } from './traffic/traffic'
 import { witness } from './witness'
+import { workbench } from './workbench'
 import { parseFlags } from '../scripts/build/parseFlags.mjs'
 
 const { values } = parseFlags({
@@ -30,6 +31,8 @@ const { values } = parseFlags({
     only: { type: 'string' },
     // The duration of the steady benchmark.
     minutes: { type: 'string' },
+    // The only reference protocol that the workbench benchmark measures.
+    protocol: { type: 'string' },
     // The remaining options are those of the testnet benchmark.
     tools: { type: 'string' },
     'install-tools': { type: 'boolean' },
@@ -52,6 +55,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   traffic,
   finality,
   leaving,
+  workbench: () => workbench(values),
   testnet: () => testnet(values),
   burst,
   steady: () => steady(values)

@@ -1,0 +1,55 @@
+/**
+ * Attacks the workbench's reference protocols, and measures how reliably the search finds their
+ * planted bugs. The protocols run in V8, which gives the same results as the sandbox in less time.
+ * Every figure is a count, so it is the same on every machine.
+ */
+import { readFileSync } from 'node:fs'
+import { plantBug, REFERENCE_PROTOCOLS } from '../src/bridge/referenceProtocols'
+import { DEFAULT_RUNS } from '../src/bridge/workbench'
+import type { PlantedBug } from '../src/bridge/workbench'
+import { nativeInterpreter } from '../src/platform/sandbox/testing/nativeInterpreter'
+import { check } from '../src/workbench/check'
+import type { Report, Row } from './report'
+
+/** The runs of each unchanged protocol, ten times as many as a search makes by default. */
+const REFERENCE_RUNS = 20_000
+/** Each bug is searched for from the seeds 1 to this number. */
+const SEEDS = 10
+
+/** @param protocol the id of the only protocol to measure */
+export function workbench({ protocol }: { protocol?: string }): Report {
+  const chosen = REFERENCE_PROTOCOLS.filter(({ id }) => protocol === undefined || id === protocol)
+  if (chosen.length === 0) {
+    const ids = REFERENCE_PROTOCOLS.map(({ id }) => id).join(', ')
+    console.error(`Unknown protocol "${protocol}". Choose one of: ${ids}.`)
+    process.exit(2)
+  }
+  const rows = chosen.flatMap(({ id, bugs }) => {
+    console.error(`Attacking ${id} and its ${bugs.length} planted bugs…`)
+    const source = readFileSync(new URL(`../public/protocols/${id}.js`, import.meta.url), 'utf8')
+    const { summary } = check(nativeInterpreter(), source, { runs: REFERENCE_RUNS })
+    return [{ what: id, absolute: summary, ratio: '' }, ...bugs.map(bug => measureBug(source, bug))]
+  })
+  return { title: 'Workbench: references and planted bugs', ratioOf: `found within ${DEFAULT_RUNS} runs`, rows }
+}
+
+function measureBug(source: string, bug: PlantedBug): Row {
+  const results = Array.from({ length: SEEDS }, (_, index) =>
+    check(nativeInterpreter(), plantBug(source, bug), { runs: DEFAULT_RUNS, seed: index + 1 })
+  )
+  const found = results.filter(({ violation }) => violation === bug.violation)
+  const otherFailures = results.filter(({ scenario, error }) => scenario ?? error).length - found.length
+  // A seed that missed the bug counts as the slowest, so that misses cannot improve the median.
+  const runs = median(results.map(result => (found.includes(result) ? result.runs : Infinity)))
+  const faults = found.map(result => result.faults.length)
+  const figures = [`median ${Number.isFinite(runs) ? runs : `over ${DEFAULT_RUNS}`} runs`]
+  if (found.length > 0) figures.push(`${Math.min(...faults)} to ${Math.max(...faults)} faults after shrinking`)
+  if (otherFailures > 0) figures.push(`${otherFailures} failed in another way`)
+  return { what: `  ${bug.id}`, absolute: figures.join(', '), ratio: `${found.length} of ${SEEDS} seeds` }
+}
+
+function median(values: number[]): number {
+  const sorted = [...values].sort((a, b) => a - b)
+  const middle = (sorted.length - 1) / 2
+  return (sorted[Math.floor(middle)]! + sorted[Math.ceil(middle)]!) / 2
+}
