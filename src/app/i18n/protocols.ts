@@ -347,7 +347,7 @@ export const PROTOCOLS: Readonly<Record<ProtocolId, Protocol>> = PROTOCOL_TEXT
 
 export const protocolsText = {
   intro:
-    'Six well-known protocols beside the one that runs here. Quorumble implements none of the six: the lab’s longest chain is a small model of Bitcoin’s idea. Below, n is the number of nodes and f is the number that may be faulty.',
+    'Six well-known protocols beside the one that runs here. Rooms run none of the six, but the workbench has short versions of PBFT, Tendermint, HotStuff and Raft, and the lab’s longest chain is a small model of Bitcoin’s idea. Below, n is the number of nodes and f is the number that may be faulty.',
   overview: 'At a glance',
   protocol: 'Protocol',
   compare: 'Compare Quorumble with',
@@ -377,5 +377,43 @@ export const protocolsText = {
     heading: 'What about Paxos?',
     text: 'Lamport’s Paxos is the classic protocol for crash faults, and like Raft it uses majorities. It decides a single value in two phases: a proposer first gets a majority to promise to ignore older proposals and to report what they have accepted, and then asks a majority to accept a value. Multi-Paxos runs the first phase once per leader, for the whole log, so each entry needs only the second. Unlike in Raft, a server whose log is behind may lead, and learns the missing entries in that first phase. Two proposers can interrupt each other indefinitely, so progress needs a single leader.',
     source: RAFT_DISSERTATION
+  },
+  streamlet: {
+    heading: 'What about Streamlet?',
+    text: 'Streamlet is a Byzantine protocol that was designed for teaching. In each epoch a leader proposes a block that extends a longest notarised chain, and votes from two thirds of the nodes notarise it. When a notarised chain has three adjacent blocks from consecutive epochs, the middle one is final, with all before it. There is one kind of vote and no view change. In return, it needs synchronised clocks, never runs faster than its epochs, and has every node echo every message.',
+    source: [
+      'Chan and Shi, Streamlet: A Simple Textbook Blockchain Protocol (2020)',
+      'https://decentralizedthoughts.github.io/2020-05-14-streamlet/'
+    ]
+  },
+  reference: {
+    heading: (name: string) => `Try ${name} in the workbench`,
+    run: (name: string) => `Read and run a short version of ${name}`,
+    bugs: 'Or change one line, and watch the search find the run that breaks it:'
+  },
+  costs: {
+    heading: 'Measured under the same faults',
+    intro:
+      'How long the workbench’s six reference protocols take until every running node has made its first decision, and how many messages they send until then. Each name opens that protocol’s code.',
+    nodes: (nodes: number) => `${nodes} nodes`,
+    situations: { none: 'No faults', crash: 'Leader crashes', partition: 'Partition heals' },
+    crashModel: 'crash',
+    byzantineModel: 'Byzantine',
+    ms: (ms: number) => `${ms.toLocaleString('en-GB')} ms`,
+    messages: (count: number) => `${count.toLocaleString('en-GB')} messages`,
+    methodHeading: 'Method',
+    method: (seeds: number, partitionSeconds: number) => [
+      `Each figure is the median of ${seeds} simulated runs, with the same seeds for every protocol. A message takes 5 to 45 ms, and computing takes no time.`,
+      'A broadcast counts once for each other node. Messages that a node sends to itself do not count.',
+      'Leader crashes: the first leader stops permanently, just before it would propose.',
+      `Partition heals: the network starts split as evenly as possible. Messages between the sides are held for ${partitionSeconds} s. Time counts from the healing, and messages from the start.`
+    ],
+    caveatsHeading: 'Why this is not a ranking',
+    caveats: [
+      'Timeouts are each file’s own choice, and they make up most of the time after a crash. Streamlet’s time also depends on its epoch length and its order of leaders.',
+      'Paxos and Raft first wait for a timer and establish a leader, which a long log pays for only once. Raft and Streamlet are already working on later entries.',
+      'Paxos and Raft tolerate only crashes, which is an easier problem.',
+      'A message counts as one whatever its size, although some carry whole certificates. Real implementations also batch and pipeline.'
+    ]
   }
 }

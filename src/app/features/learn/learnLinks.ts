@@ -8,3 +8,5 @@ export const PROTOCOLS_HREF = '#/learn/protocols'
 export const SYLLABUS_HREF = '#/learn/syllabus'
 export const messageHref = (entry: string) => `${MESSAGES_HREF}/${entry}`
 export const glossaryHref = (id: TermId) => `${GLOSSARY_HREF}/${id}`
+/** Opens a reference protocol in the workbench. With a bug, the workbench plants it and attacks at once. */
+export const referenceHref = (id: string, bugId?: string) => `#/lab/workbench/${id}${bugId ? `/${bugId}` : ''}`

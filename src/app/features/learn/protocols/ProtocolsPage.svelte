@@ -2,7 +2,9 @@
   import { ASPECTS, CONCEPTS, PROTOCOLS, protocolsText as text } from '../../../i18n/protocols'
   import type { ProtocolId } from '../../../i18n/protocols'
   import { useApp } from '../../../shell/appContext'
+  import MeasuredCosts from './MeasuredCosts.svelte'
   import ReadingGuide from './ReadingGuide.svelte'
+  import ReferenceLinks from './ReferenceLinks.svelte'
 
   /**
    * Compares Quorumble with published protocols. A narrow screen omits the overview, and shows only
@@ -68,7 +70,10 @@
     {/each}
   </div>
   <ReadingGuide id={chosen} />
+  <ReferenceLinks id={chosen} />
 </section>
+
+<MeasuredCosts />
 
 <section class="card stack wide" aria-labelledby="protocols-words">
   <h2 id="protocols-words">{text.words}</h2>
@@ -113,6 +118,16 @@
   <h2 id="protocols-paxos">{text.paxos.heading}</h2>
   <p class="lead">{text.paxos.text}</p>
   <p class="small"><a href={text.paxos.source[1]} target="_blank" rel="noreferrer">{text.paxos.source[0]}</a></p>
+  <ReferenceLinks id="paxos" />
+</section>
+
+<section class="card stack wide" aria-labelledby="protocols-streamlet">
+  <h2 id="protocols-streamlet">{text.streamlet.heading}</h2>
+  <p class="lead">{text.streamlet.text}</p>
+  <p class="small">
+    <a href={text.streamlet.source[1]} target="_blank" rel="noreferrer">{text.streamlet.source[0]}</a>
+  </p>
+  <ReferenceLinks id="streamlet" />
 </section>
 
 <style>

@@ -1,0 +1,35 @@
+<script lang="ts">
+  import { REFERENCE_PROTOCOLS } from '../../../../bridge/referenceProtocols'
+  import { protocolsText } from '../../../i18n/protocols'
+  import { referenceText } from '../../../i18n/referenceProtocols'
+  import { referenceHref } from '../learnLinks'
+
+  /** Links to a protocol and its planted bugs in the workbench. Shows nothing if it has no reference there. */
+  let { id }: { id: string } = $props()
+  const text = protocolsText.reference
+  const reference = $derived(REFERENCE_PROTOCOLS.find(protocol => protocol.id === id))
+</script>
+
+{#if reference}
+  {@const { name, bugs } = referenceText[id]!}
+  <div class="stack">
+    <h3>{text.heading(name)}</h3>
+    <p><a href={referenceHref(id)}>{text.run(name)}</a></p>
+    <p class="small muted">{text.bugs}</p>
+    <ul>
+      {#each reference.bugs as bug (bug.id)}
+        <li><a href={referenceHref(id, bug.id)}>{bugs[bug.id]!.name}</a></li>
+      {/each}
+    </ul>
+  </div>
+{/if}
+
+<style>
+  ul {
+    padding-inline-start: 1.25rem;
+    list-style: disc;
+  }
+  li + li {
+    margin-top: var(--gap-2);
+  }
+</style>
