@@ -110,6 +110,16 @@ describe('submissions', () => {
     expect(await readSubmission(await fileWith(bytes))).toMatchObject({ source: text })
   })
 
+  it.each([
+    ['', 'is empty'],
+    ['\ufeff\r\n', 'is empty'],
+    [String.raw`{\rtf1\ansi export const model}`, 'a document, a web page or an archive'],
+    ['%PDF-1.7', 'a document, a web page or an archive'],
+    ['\n<!DOCTYPE html><title>protocol.js</title>', 'a document, a web page or an archive']
+  ])('that hold %j are refused with the cause', async (contents, cause) => {
+    expect(await readSubmission(await fileWith(contents))).toEqual(expect.stringContaining(cause))
+  })
+
   it.skipIf(process.platform === 'win32')('are not read from a pipe or a broken link', async () => {
     const folder = await folderWith({})
     execFileSync('mkfifo', [join(folder, 'pipe.js')])
@@ -142,7 +152,7 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
     expect(out).toMatch(
       /agreement is violated\. Node \d decided[^]*Faults:\n.*node 0 crashes[^]*node 0 restarts[^]*decides "a2"/
     )
-    const replay = /^Replay: quorumble check (.*)$/m.exec(out)![1]!
+    const replay = /^Replay: npm start -- check (.*)$/m.exec(out)![1]!
     expect((await check(...replay.replaceAll('"', '').split(' '))).out).toBe(out)
   })
 
@@ -198,13 +208,14 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
       'endless/p.js': startingWith('for (;;);'),
       'forgetful/p.js': FORGETFUL,
       'huge/p.js': ' '.repeat(2 ** 20 + 1),
+      'hungry/p.js': startingWith('const kept = []; for (;;) kept.push(Array(1e6).fill(0))'),
       'Zoë, "Z"/p.js': Buffer.from(`\ufeff${SOUND}`, 'utf16le')
     })
     const table = join(folder, 'grades.csv')
     const { code, err } = await check(folder, ...RESTARTS, '--out', table)
     expect([code, err]).toEqual([
       2,
-      expect.stringContaining('1 without a violation, 1 with a violation, 4 that could not run')
+      expect.stringContaining('1 without a violation, 1 with a violation, 5 that could not run')
     ])
     expect((await readFile(table, 'utf8')).split('\r\n')).toEqual([
       '\ufeff"student","file","result","model","nodes","goal","attacks","runs","seed","line","summary"',
@@ -212,10 +223,11 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
       expect.stringMatching(
         /^"Zoë, ""Z""",.*,"no violation","crash",3,"value","restart",200,1,,"No violation in 200 runs."$/
       ),
-      expect.stringMatching(/^"binary",.*,"error",.*not text/),
+      expect.stringMatching(/^"binary",.*,"error",.*an archive/),
       expect.stringMatching(/^"endless",.*,"error",.*,6,.*never ends/),
       expect.stringMatching(/^"forgetful",.*,"agreement",.*decided/),
       expect.stringMatching(/^"huge",.*,"error",.*larger than 1 MiB/),
+      expect.stringMatching(/^"hungry",.*,"error",.*MiB of memory/),
       ''
     ])
   })

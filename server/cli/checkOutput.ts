@@ -26,9 +26,12 @@ export const describeProgress = (progress: CheckProgress): string =>
 const outcomeOf = ({ violation, error }: CheckResult): string =>
   violation ?? (error === null ? 'no violation' : 'error')
 
-/** @param options the flags that affect the search, apart from the seed and the runs */
+/**
+ * The package's build replaces `npm start --` with the installed command.
+ * @param options the flags that affect the search, apart from the seed and the runs
+ */
 export function replayCommand(path: string, { seed, runs }: CheckResult, options: readonly string[]): string {
-  return ['quorumble check', shellArgument(path), `--seed ${seed} --runs ${Math.max(runs, 1)}`, ...options].join(' ')
+  return ['npm start -- check', shellArgument(path), `--seed ${seed} --runs ${Math.max(runs, 1)}`, ...options].join(' ')
 }
 
 /** One row of the teacher's table. The keys are the names of its columns. */

@@ -13,6 +13,8 @@ const MAX_FILE_BYTES = 1024 * 1024
 const MAX_FOLDER_DEPTH = 6
 /** Hidden files, and what archivers, operating systems and package managers add to a folder. */
 const CLUTTER = /^(?:\..*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$/i
+/** Binary data, RTF, PDF or HTML, which a word processor or a browser saves under any name. */
+const OTHER_FORMAT = /\0|^\s*(?:\{\\rtf|%PDF|<!doctype|<html)/i
 
 export interface Submission {
   /** A file, or the folder of a student who handed in no protocol. Folders are separated by `/`. */
@@ -96,8 +98,9 @@ export async function readSubmission(path: string): Promise<ProtocolFile | strin
     const bytes = await readFile(path)
     // A legacy code page changes only how comments and strings look, so it need not fail a student.
     const text = decodeTextFile(bytes) ?? bytes.toString('latin1')
-    if (text.includes('\0'))
-      return 'The file is not text. Save the protocol as plain JavaScript, not as a document or archive.'
+    if (text.trim() === '') return 'The file is empty. Check that the protocol was saved.'
+    if (OTHER_FORMAT.test(text))
+      return 'The file is a document, a web page or an archive. Save the protocol as plain text.'
     return parseProtocolFile(text)
   } catch (error) {
     return `The file cannot be read (${(error as NodeJS.ErrnoException).code}). Check the path and its permissions.`
