@@ -16,6 +16,13 @@ import { failureOf, shrink } from './shrink'
 import { describeRun, recordRun } from './trace'
 import { countOf, describeError } from './words'
 
+/** This many steps take about as long to read as one fault. */
+const STEPS_PER_FAULT = 60
+/** The size, in faults, of a counterexample that a person follows easily. */
+const READABLE_SIZE = 7
+/** What the search for a simpler counterexample may spend, which takes some seconds in the sandbox. */
+const FURTHER_SEARCH = { runs: 500, shrinks: 3 }
+
 export function traceRun(interpreter: Interpreter, source: string, scenario: Scenario): TraceResult {
   const protocol = loadProtocol(interpreter, source)
   if (!(protocol instanceof Protocol)) return { trace: null, error: { ...protocol, step: null } }
@@ -44,15 +51,13 @@ export function check(
   if (mismatch !== null) return { ...refuse(mismatch), settings }
 
   const attacks = [...(options.attacks ?? MODEL_ATTACKS[settings.model])]
+  const search = new Search(protocol, attacks, seed)
   const common = { seed, settings, attacks }
   const report = (failing: RunResult, count: number, replayed: CheckResult['replayed']): CheckResult => {
     // The other errors take too long to repeat, or leave the interpreter unusable.
     const canShrink = failing.error === null || failing.error.code === 'exception'
-    const run = canShrink
-      ? shrink(protocol, failing, best =>
-          onProgress({ phase: 'shrink', runs: count, faults: best.scenario.faults.length })
-        )
-      : failing
+    const onAttempt = (faults: number): void => onProgress({ phase: 'shrink', runs: count, faults })
+    const run = canShrink ? simplify(protocol, failing, replayed === 'failed' ? null : search, onAttempt) : failing
     return { ...common, ...describeFailure(settings, run), runs: count, replayed }
   }
 
@@ -62,7 +67,6 @@ export function check(
     if (failureOf(run) !== null) return report(run, 1, 'failed')
   }
   const replayed = isReplayed ? 'passed' : null
-  const search = new Search(protocol, attacks, seed)
   for (let count = 1; count <= runs; count++) {
     const failing = search.next()
     if (failing !== null) return report(failing, count, replayed)
@@ -70,6 +74,34 @@ export function check(
   }
   const summary = `No violation in ${countOf(runs, 'run')}.`
   return { ...common, violation: null, error: null, summary, runs, faults: [], scenario: null, replayed }
+}
+
+/** Shrinks a failure. If it stays tangled, a short further search often finds a simpler one of its kind. */
+function simplify(
+  protocol: Protocol,
+  failing: RunResult,
+  search: Search | null,
+  onAttempt: (faults: number) => void
+): RunResult {
+  const faultsOf = (run: RunResult): number => run.scenario.faults.length
+  // A run that stalls is long because of the wait, which nobody needs to read.
+  const stepsOf = (run: RunResult): number => (run.violation?.kind === 'termination' ? 0 : run.steps.length)
+  const sizeOf = (run: RunResult): number => faultsOf(run) + stepsOf(run) / STEPS_PER_FAULT
+  let best = shrink(protocol, failing, run => onAttempt(faultsOf(run)))
+  if (search === null) return best
+  let { shrinks } = FURTHER_SEARCH
+  for (let runs = 0; runs < FURTHER_SEARCH.runs && shrinks > 0 && sizeOf(best) > READABLE_SIZE; runs++) {
+    const other = search.next()
+    if (other?.error?.code === 'out-of-memory') break
+    const faults = faultsOf(best)
+    onAttempt(faults)
+    if (other === null || failureOf(other) !== failureOf(best) || stepsOf(other) / STEPS_PER_FAULT > sizeOf(best) / 2)
+      continue
+    shrinks--
+    const shrunk = shrink(protocol, other, () => onAttempt(faults))
+    if (sizeOf(shrunk) < sizeOf(best)) best = shrunk
+  }
+  return best
 }
 
 function describeFailure(

@@ -133,7 +133,8 @@ export const GUEST = `(global => {
       },
       random: () => random(instance),
       sign: data => sign(id, data),
-      verify
+      // Its own function, because a shared one could carry properties from node to node.
+      verify: signed => verify(signed)
     }
   }
 

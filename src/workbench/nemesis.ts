@@ -15,7 +15,7 @@ import { faultsAllowed } from './protocol'
 import type { Nemesis } from './run'
 
 /** The times for which a run may be attacked. Most bugs need little, and short runs are cheaper. */
-const ATTACK_TIMES_MS = [1500, 3000, 5000]
+const ATTACK_TIMES_MS = [1500, 2000, 2500, 5000]
 /** The typical lengths of a fault, from less than a usual timeout to several. */
 const FAULT_TIMES_MS = [300, 1000, 3000]
 /** How long after the attack the last held messages may still be released. */
