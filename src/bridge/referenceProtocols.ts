@@ -37,7 +37,8 @@ export const REFERENCE_PROTOCOLS: readonly ReferenceProtocol[] = [
         id: 'figure-8',
         find: 'if (disk.log[onMajority].term === disk.currentTerm) commit(node, onMajority)',
         replace: 'commit(node, onMajority)',
-        violation: 'agreement'
+        violation: 'agreement',
+        seed: 15
       },
       {
         id: 'vote-not-stored',

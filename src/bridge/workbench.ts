@@ -218,6 +218,8 @@ export interface PlantedBug {
   find: string
   replace: string
   violation: ViolationKind
+  /** The seed with which the page starts its search, if the default gives a counterexample that is hard to read. */
+  seed?: number
 }
 
 export type WorkbenchJob =

@@ -11,8 +11,7 @@ export const viewerText = {
     agreement: 'Agreement violated',
     validity: 'Validity violated',
     termination: 'Termination violated',
-    error: 'The run stopped with an error',
-    none: 'One run'
+    error: 'The run stopped with an error'
   },
   clean: (steps: number, messages: number) =>
     `No violation in this run of ${plural(steps, 'step')} and ${plural(messages, 'message')}.`,
@@ -41,11 +40,14 @@ export const viewerText = {
   moreTypes: (types: number) => `and ${plural(types, 'more type')}`,
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
-  field: 'Label lanes with',
+  field: 'Lanes show',
   noField: 'nothing',
   steps: { cause: 'cause', event: 'event', node: 'node', decision: 'decision' },
 
-  faults: (faults: number) => (faults === 0 ? 'No faults' : plural(faults, 'fault')),
+  faults: (faults: number, byzantine: number) =>
+    [byzantine > 0 && plural(byzantine, 'Byzantine node'), faults > 0 && plural(faults, 'fault')]
+      .filter(Boolean)
+      .join(' and ') || 'No faults',
   noFaults: 'Every message takes 5 to 45 ms, and no node crashes.',
   twins: (name: string, twin: string) =>
     `Byzantine ${name} runs twice with one identity, as ${name} and ${twin}. Each copy can tell the others something different.`,

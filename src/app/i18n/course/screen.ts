@@ -1,6 +1,6 @@
 /** Text for the list of lessons and for the parts that every lesson or exercise has. */
 import type { Attack } from '../../../bridge/workbench'
-import { plural } from '../en'
+import { listed, plural } from '../en'
 
 const duration = (minutes: number) => (minutes < 90 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} hours`)
 
@@ -53,7 +53,7 @@ export const courseText = {
     unknown: 'There is no exercise at this address',
     task: 'Your task',
     rules: (nodes: number, attacks: string[], runs: number) =>
-      `${nodes} nodes. To pass, survive ${runs.toLocaleString('en')} runs with ${attacks.join(', ')}.`,
+      `${nodes} nodes. To pass, survive ${runs.toLocaleString('en')} runs with ${listed(attacks, 0)}.`,
     attacks: {
       delay: 'late messages',
       loss: 'lost messages',

@@ -79,6 +79,8 @@
     },
     '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6', overflow: 'auto' },
     '.cm-content': { caretColor: 'var(--text)', padding: '0.75rem 0' },
+    // The rest of a wrapped line is indented, so that it does not look like a new one.
+    '.cm-line': { paddingLeft: 'calc(6px + 7ch)', textIndent: '-7ch' },
     '.cm-cursor': { borderLeftColor: 'var(--text)', borderLeftWidth: '2px' },
     '&.cm-focused': { outline: 'none' },
     '.cm-gutters': { backgroundColor: 'var(--ground)', color: 'var(--muted)', borderRight: '1px solid var(--line)' },

@@ -44,16 +44,13 @@
         {/if}
       </p>
     </div>
+    {#if progress === null && outcome?.error?.line}
+      {@const line = outcome.error.line}
+      <button class="button" type="button" onclick={() => ongoto(line)}>{text.goToLine(line)}</button>
+    {/if}
   </div>
   <div class={['stack', (isStale || progress !== null) && 'outdated']}>
-    {#if outcome?.error}
-      {@const { message, line } = outcome.error}
-      <p class="problem" role="alert">
-        {message}
-        {#if line !== null}<button class="link" type="button" onclick={() => ongoto(line)}>{text.goToLine(line)}</button
-          >{/if}
-      </p>
-    {/if}
+    {#if outcome?.error && !outcome.trace?.error}<p class="problem" role="alert">{outcome.error.message}</p>{/if}
     {#if outcome?.trace}{#key outcome.trace}<RunViewer trace={outcome.trace} />{/key}{/if}
   </div>
 </section>

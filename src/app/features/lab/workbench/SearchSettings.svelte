@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { SvelteSet } from 'svelte/reactivity'
   import {
     DEFAULT_RUNS,
@@ -14,13 +15,13 @@
   import { wholeNumber } from '../../../ui/parseNumber'
 
   /** The folded section in which the user chooses the runs, the seed and the attacks of a search. */
-  let { model }: { model: FaultModel } = $props()
+  let { model, firstSeed = 1 }: { model: FaultModel; firstSeed?: number | undefined } = $props()
 
   /** Seeds have 32 bits. */
   const MAX_SEED = 2 ** 32 - 1
 
   let runs = $state<number | null>(DEFAULT_RUNS)
-  let seed = $state<number | null>(1)
+  let seed = $state<number | null>(untrack(() => firstSeed))
   let open = $state(false)
   let form: HTMLFormElement
   const switchedOff = new SvelteSet<Attack>()

@@ -33,7 +33,7 @@
     /** Fixes the search. Without it, the user chooses. */
     options?: CheckOptions
     /** The line of `original` that holds a planted bug. The workbench then attacks at once. */
-    planted?: { line: number; text: string; name: string } | null
+    planted?: { line: number; text: string; name: string; seed?: number | undefined } | null
     onresult?: (result: CheckResult, source: string) => void
     /** Shown above the editor. */
     children?: Snippet
@@ -164,7 +164,7 @@
     <DraftActions {draft} {address} fileName="{draftKey.replaceAll(/\W+/g, '-')}.js" onopen={open} />
     <DisclosureList>
       <ApiReference />
-      {#if options === undefined}<SearchSettings bind:this={settings} {model} />{/if}
+      {#if options === undefined}<SearchSettings bind:this={settings} {model} firstSeed={planted?.seed} />{/if}
       {#if draft.earlier.length > 0}<EarlierVersions versions={draft.earlier} onrestore={restore} />{/if}
     </DisclosureList>
   </div>

@@ -24,7 +24,13 @@
     if (!bug) return null
     const lines = source.split('\n')
     const index = lines.findIndex(line => line.includes(bug.find))
-    return { ...words!.bugs[bug.id]!, line: index + 1, before: lines[index]!, text: original.split('\n')[index]! }
+    return {
+      ...words!.bugs[bug.id]!,
+      seed: bug.seed,
+      line: index + 1,
+      before: lines[index]!,
+      text: original.split('\n')[index]!
+    }
   })
   const draftKey = $derived([reference?.id ?? 'protocol', bug?.id].filter(Boolean).join('/'))
 

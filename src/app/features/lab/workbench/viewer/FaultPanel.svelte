@@ -11,7 +11,7 @@
   const { scenario, settings, faultDescriptions, stableAt, endedAt } = $derived(run.trace)
 </script>
 
-<Panel title={text.faults(scenario.faults.length + scenario.twins.length)}>
+<Panel title={text.faults(scenario.faults.length, scenario.twins.length)}>
   {#each scenario.twins as id, i (id)}<p>{text.twins(run.nameOf(id), run.nameOf(settings.nodes + i))}</p>{/each}
   <ol>
     {#each faultDescriptions as description, fault (fault)}

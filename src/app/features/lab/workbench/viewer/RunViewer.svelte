@@ -59,16 +59,14 @@
 
 <section class="viewer stack" aria-label={text.label} tabindex="-1" bind:this={viewer}>
   <header>
-    <p class="flow small">
-      <b class={violation || error ? 'error' : 'muted'}
-        >{text.verdicts[violation?.kind ?? (error ? 'error' : 'none')]}</b
-      >
-      {#each run.keySteps as step (step)}
-        <button class="link" type="button" onclick={() => playback.goTo(step)}
-          >{text.goTo(capital(run.nameOf(steps[step]!.instance)), labText.time(steps[step]!.at))}</button
-        >
-      {/each}
-    </p>
+    {#if violation || error}<p class="flow small">
+        <b class="error">{text.verdicts[violation?.kind ?? 'error']}</b>
+        {#each run.keySteps as step (step)}
+          <button class="link" type="button" onclick={() => playback.goTo(step)}
+            >{text.goTo(capital(run.nameOf(steps[step]!.instance)), labText.time(steps[step]!.at))}</button
+          >
+        {/each}
+      </p>{/if}
     <h2>
       {violation?.summary ??
         (error ? text.error(error.message, error.line) : text.clean(steps.length, messages.length))}
@@ -102,15 +100,7 @@
       <button class="button icon" type="button" aria-label={text.zoomOut} onclick={() => playback.zoom(0.5)}>−</button>
       <button class="button icon" type="button" aria-label={text.zoomIn} onclick={() => playback.zoom(2)}>+</button>
     </div>
-    <PlaybackControls {playback} steps={run.hasCauses ? text.steps : stepsWithoutCause} bind:stepBy={playback.stepBy}>
-      <label class="muted small">
-        {text.field}
-        <select bind:value={playback.field}>
-          <option value={null}>{text.noField}</option>
-          {#each run.fields as field (field)}<option value={field}>{field}</option>{/each}
-        </select>
-      </label>
-    </PlaybackControls>
+    <PlaybackControls {playback} steps={run.hasCauses ? text.steps : stepsWithoutCause} bind:stepBy={playback.stepBy} />
     <p class="visually-hidden" role="status">{playback.isPlaying ? '' : description}</p>
     <div class="panels">
       <div tabindex="-1" bind:this={details}>
@@ -164,12 +154,6 @@
   }
   .wrong {
     fill: var(--bad);
-  }
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--gap-2);
-    white-space: nowrap;
   }
   /* The lab hides the step sizes on a phone, where it has no room for them. */
   .viewer :global(.lab-deck > .by) {

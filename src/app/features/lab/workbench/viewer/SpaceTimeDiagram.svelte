@@ -105,16 +105,29 @@
       ></canvas>
     {/if}
   </div>
-  <ul aria-label={labText.legend.label}>
-    {#each palette === null ? [] : legend as { name, mark, isType }, i (i)}
-      <li class={{ type: isType }}>
-        <canvas aria-hidden="true" {@attach drawing(20, 20, context => mark(context, { x: 10, y: 10 }, palette!, 5.5))}
-        ></canvas>{name}
-      </li>
-    {/each}
-    {#if run.types.length > MAX_LEGEND_TYPES}<li>{text.moreTypes(run.types.length - MAX_LEGEND_TYPES)}</li>{/if}
-    {#if run.hasCauses}<li>{text.legend.faint}</li>{/if}
-  </ul>
+  <figcaption>
+    <ul aria-label={labText.legend.label}>
+      {#each palette === null ? [] : legend as { name, mark, isType }, i (i)}
+        <li class={{ type: isType }}>
+          <canvas
+            aria-hidden="true"
+            {@attach drawing(20, 20, context => mark(context, { x: 10, y: 10 }, palette!, 5.5))}
+          ></canvas>{name}
+        </li>
+      {/each}
+      {#if run.types.length > MAX_LEGEND_TYPES}<li>{text.moreTypes(run.types.length - MAX_LEGEND_TYPES)}</li>{/if}
+      {#if run.hasCauses}<li>{text.legend.faint}</li>{/if}
+    </ul>
+    {#if run.fields.length > 0}
+      <label>
+        {text.field}
+        <select bind:value={playback.field}>
+          <option value={null}>{text.noField}</option>
+          {#each run.fields as field (field)}<option value={field}>{field}</option>{/each}
+        </select>
+      </label>
+    {/if}
+  </figcaption>
 </figure>
 
 <style>
@@ -149,14 +162,38 @@
     touch-action: pan-y pinch-zoom;
     user-select: none;
   }
-  ul {
+  figcaption {
     display: flex;
     flex-wrap: wrap;
     grid-column: 1 / -1;
-    gap: 0 0.8em;
+    align-items: center;
+    gap: var(--gap-1) var(--gap-2);
     color: var(--muted);
     font-size: 0.75rem;
     font-weight: 600;
+  }
+  ul {
+    display: flex;
+    flex: 1 1 18rem;
+    flex-wrap: wrap;
+    gap: 0 0.8em;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-1);
+    font: inherit;
+    white-space: nowrap;
+  }
+  select {
+    max-width: 10rem;
+  }
+  @media (pointer: fine) {
+    select {
+      min-height: 2rem;
+      padding-block: 0;
+      font-size: inherit;
+    }
   }
   li {
     display: flex;

@@ -18,7 +18,7 @@
   {:else}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll-x" role="group" aria-label={text.state.title} tabindex="0">
-      <table style:min-width="{(run.lanes.length + 1) * 6}rem">
+      <table style:min-width="{run.lanes.length * 4.5 + 6}rem">
         <thead>
           <tr>
             <th scope="col">{text.state.field}</th>
@@ -33,8 +33,9 @@
         </thead>
         <tbody>
           {#each run.fields as field (field)}
-            <tr>
-              <th scope="row">{field}</th>
+            {@const dot = field.indexOf('.') + 1}
+            <tr
+              ><th scope="row"><span class="muted">{field.slice(0, dot)}</span><wbr />{field.slice(dot)}</th>
               {#each run.lanes as instance (instance)}
                 <td class={{ changed: instance === step.instance && field in step.changes }}>
                   <div class="mono">{states[instance]!.fields.get(field)}</div>
@@ -58,7 +59,14 @@
     vertical-align: top;
     white-space: normal;
   }
+  thead th:first-child {
+    width: 6rem;
+  }
+  /* A long value, such as a log, starts scrolled to its end, where it changes. */
   .mono {
+    display: flex;
+    flex-direction: column-reverse;
+    font-size: 0.75rem;
     max-height: 6lh;
     overflow-y: auto;
   }

@@ -1,7 +1,7 @@
 /** The marks of a workbench run, which the diagram and its legend share. */
 import type { Point } from '../../diagram/layout'
 import type { Palette } from '../../diagram/palette'
-import { bead, cross, FULL_TURN, line, tick, zigzag } from '../../diagram/shapes'
+import { bead, cross, FULL_TURN, line, tick } from '../../diagram/shapes'
 import { BLOCK, FINAL_VOTE, VOTE } from '../../moment'
 
 /** The colours of message types in the light and the dark theme. Red and green are for decisions. */
@@ -69,6 +69,6 @@ export const MARKS = {
     context.fill()
     glyph(context, at, '≠', card, `700 13px ${font}`)
   },
-  cutOff: (context, { x, y }, { warn }) => zigzag(context, { x: x - 9, y: y + 2 }, { x: x + 9, y: y + 2 }, warn, 1.5),
+  cutOff: (context, { x, y }, { warn }) => line(context, { x: x - 7, y }, { x: x + 7, y }, warn, 3),
   output: (context, at, { muted, font }) => glyph(context, at, '>_', muted, `700 10px ${font}`)
 } satisfies Record<string, Mark>

@@ -5,7 +5,7 @@ import { viewerText } from '../../../../i18n/workbenchViewer'
 import { simulatedAvatarAt } from '../../../../ui/avatars/avatars'
 import type { Point } from '../../diagram/layout'
 import type { Palette } from '../../diagram/palette'
-import { cross, FULL_TURN, interpolate, line, zigzag } from '../../diagram/shapes'
+import { cross, FULL_TURN, interpolate, line } from '../../diagram/shapes'
 import { AXIS_PX, FAULT_ROW_PX, INSET_PX, type Geometry } from './geometry'
 import { HELD_DASH, MARKS, typeColour, typeMark } from './marks'
 import type { RunModel } from './runModel'
@@ -112,10 +112,13 @@ function paintAxis(scene: Scene): void {
   }
   context.setLineDash([1, 6])
   const gap = TICK_PX / unit
+  let previous = ''
   for (let position = Math.ceil(view.left / gap) * gap; position < view.left + view.span; position += gap) {
-    const x = geometry.x(position)
+    const [x, time] = [geometry.x(position), labText.time(run.axis.time(position))]
+    if (time === previous) continue
+    previous = time
     line(context, { x, y: top }, { x, y: bottom }, palette.edge, 1)
-    label(scene, labText.time(run.axis.time(position)), [{ x, y }], palette.muted)
+    label(scene, time, [{ x, y }], palette.muted)
   }
   context.setLineDash([])
 }
@@ -144,8 +147,7 @@ function paintFaults(scene: Scene): void {
     isCutOff.forEach((isCut, i) => {
       const edge = top + i * laneHeight
       if (isCut) box(scene, from, edge, to - from, laneHeight, palette.warn, 0.1)
-      if (i > 0 && isCut !== isCutOff[i - 1])
-        zigzag(context, { x: from, y: edge }, { x: to, y: edge }, palette.warn, 1.5)
+      if (i > 0 && isCut !== isCutOff[i - 1]) line(context, { x: from, y: edge }, { x: to, y: edge }, palette.warn, 3)
     })
   })
 }

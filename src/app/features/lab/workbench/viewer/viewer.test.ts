@@ -202,5 +202,6 @@ describe('narration', () => {
       { line: 'type: "vote"', isChanged: false },
       { line: 'round: 2', isChanged: true }
     ])
+    expect(messageLines('{"votes":[{"by":1,"for":"a1"},null]}')[0]!.line).toBe('votes: [{by: 1, for: "a1"}, null]')
   })
 })
