@@ -62,6 +62,11 @@
   thead th:first-child {
     width: 6rem;
   }
+  @container (min-width: 36rem) {
+    thead th:first-child {
+      width: 8.5rem;
+    }
+  }
   /* A long value, such as a log, starts scrolled to its end, where it changes. */
   .mono {
     display: flex;

@@ -237,7 +237,9 @@ function paintLabels(scene: Scene, selected: TracedMessage[]): void {
     Object.assign(context, { font: `800 14px ${palette.font}`, fillStyle: palette.card })
     context.fillText('!', x, y + 1)
   }
-  for (const { point, value, slot } of decisions.filter(({ isWrong }) => isWrong))
+  // Two steps may disagree about several slots. The violation's sentence names only the first.
+  const wrong = run.keySteps.flatMap(step => decisions.find(each => each.step === step && each.isWrong) ?? [])
+  for (const { point, value, slot } of wrong)
     label(scene, viewerText.step.decides(value, slot), around(point, -23, 23, -44), palette.card, palette.bad, 13)
   for (const { type, message } of new Map(
     selected.map(each => [each.type, { type: each.type, message: each }])
@@ -247,7 +249,7 @@ function paintLabels(scene: Scene, selected: TracedMessage[]): void {
     if (isVisible(scene, b.x)) label(scene, type, places, palette.card, typeColour(run.types.indexOf(type), palette))
   }
   for (const { point, value, slot } of decisions.filter(({ isWrong }) => !isWrong))
-    label(scene, viewerText.decision(value, slot), around(point, -18), palette.good)
+    label(scene, viewerText.decision(value, slot), around(point, -21), palette.good)
   if (field === null) return
   // Of values that would overlap, the last is drawn, because it is the one that lasts.
   for (const [step, { changes }] of [...run.trace.steps.entries()].reverse()) {

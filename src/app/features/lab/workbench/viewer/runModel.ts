@@ -19,14 +19,12 @@ const ROUND_FIELD = /\.(current)?(term|view|round|epoch|ballot|promised)$/i
 /** Lists each instance's decisions without repetitions, and marks those that show the violation. */
 function decisionsOf({ steps, settings, violation }: RunTrace): Decision[] {
   const shown = violation?.steps.flatMap(step => steps[step]?.decisions ?? []) ?? []
-  // Two steps may disagree about several slots. The violation's sentence names the first.
-  const conflict = shown.find(({ slot, value }) => shown.some(other => other.slot === slot && other.value !== value))
   const seen = new Set<string>()
   return steps.flatMap(({ instance, decisions }, step) =>
     decisions.flatMap(({ slot, value }, i) => {
       const isWrong =
         violation?.steps.includes(step) === true &&
-        (violation.kind === 'agreement' ? slot === conflict?.slot || shown.length === 1 : i === decisions.length - 1)
+        (violation.kind === 'agreement' ? shown.some(other => other.slot === slot && other.value !== value) || shown.length === 1 : i === decisions.length - 1)
       const key = JSON.stringify([instance, slot, value])
       if (seen.has(key) && !isWrong) return []
       seen.add(key)
