@@ -7,6 +7,7 @@
  * few moments for each, and leaves the rest alone (swarm testing: Groce and others, ISSTA 2012).
  * All chances are in permille.
  */
+import { WORKBENCH_LIMITS } from '../bridge/workbench'
 import type { Attack, Fault, ProtocolSettings, Scenario, Step } from '../bridge/workbench'
 import { Random } from '../sim/engine/random'
 import type { Action } from './guest'
@@ -20,6 +21,10 @@ const ATTACK_TIMES_MS = [1500, 2000, 2500, 5000]
 const FAULT_TIMES_MS = [300, 1000, 3000]
 /** How long after the attack the last held messages may still be released. */
 const LATE_RELEASE_MS = 2000
+/** The times above suit timers up to this long. Some runs stretch them for a protocol with longer ones. */
+const USUAL_TIMER_MS = 1000
+/** The latest end of an attack. It leaves time for the last restarts and releases. */
+export const LATEST_STOP_MS = WORKBENCH_LIMITS.faultTimeMs - Math.max(LATE_RELEASE_MS, ...FAULT_TIMES_MS)
 /** How long after a decision the slower nodes may still send the messages that caused it. */
 const WAVE_MS = 100
 /** The most faults that one run gets. More would only slow the shrinking down. */
@@ -33,6 +38,8 @@ const DECISION = ''
 export interface Observations {
   /** When the protocol first decides on a good network. Faults last longer, so it cannot outwait them. */
   firstDecisionAt: number
+  /** Its longest timer on a good network. Faults last longer, so a long timeout cannot hide a bug. */
+  longestTimerMs: number
   /** The types of message that it sends. */
   types: Set<string>
 }
@@ -67,7 +74,7 @@ export class RandomNemesis implements Nemesis {
     readonly settings: ProtocolSettings,
     readonly attacks: readonly Attack[],
     seed: number,
-    { firstDecisionAt, types }: Observations,
+    { firstDecisionAt, longestTimerMs, types }: Observations,
     opening: Opening | null
   ) {
     const random = (this.#random = new Random(seed))
@@ -97,8 +104,10 @@ export class RandomNemesis implements Nemesis {
         else
           do this.#chances.set(`${reaction} ${random.pick([...types])}`, random.pick([700, 1000]))
           while (random.chance(reaction === 'hold' ? 500 : 100))
+    const stretch =
+      longestTimerMs > USUAL_TIMER_MS && random.chance(500) ? Math.ceil(longestTimerMs / USUAL_TIMER_MS) : 1
     this.#style = {
-      faultMs: random.pick(FAULT_TIMES_MS),
+      faultMs: stretch * random.pick(FAULT_TIMES_MS),
       loses: loses ? (delays ? random.pick([0, 500, 1000, 1000]) : 1000) : 0,
       releasesLate: random.pick([100, 500, 900]),
       isolates: random.pick(isCrashModel ? [300, 1000, 1000] : [0, 300, 1000]),
@@ -106,7 +115,7 @@ export class RandomNemesis implements Nemesis {
     }
     const lateStart = random.chance(300) ? Math.max(0, firstDecisionAt - this.#style.faultMs) : 0
     this.#startsAt = opening === null ? lateStart : opening.at + 1
-    this.stopsAt = (opening?.at ?? firstDecisionAt) + random.pick(ATTACK_TIMES_MS)
+    this.stopsAt = Math.min((opening?.at ?? firstDecisionAt) + stretch * random.pick(ATTACK_TIMES_MS), LATEST_STOP_MS)
 
     const ids = Array.from({ length: settings.nodes }, (_, id) => id)
     const hasTwins = attacks.includes('twins') || attacks.includes('alter')
@@ -197,7 +206,12 @@ export class RandomNemesis implements Nemesis {
     }
     if (this.#reacts('restart', moment)) {
       const downMs = random.between(1, random.chance(700) ? 10 : this.#style.faultMs)
-      this.scenario.faults.push({ kind: 'crash', node, at: now + 1, until: now + 1 + downMs })
+      this.scenario.faults.push({
+        kind: 'crash',
+        node,
+        at: now + 1,
+        until: Math.min(now + 1 + downMs, WORKBENCH_LIMITS.faultTimeMs)
+      })
     }
     // The last broadcast of a node that crashes may reach only some of the others.
     if (this.#reacts('crash', moment) && this.#crash(node, now + 1) && this.#canHold && random.chance(700)) {

@@ -1,7 +1,7 @@
 /** Chooses the runs of a search: one without faults, then new attacks and continuations of earlier ones. */
-import type { Attack } from '../bridge/workbench'
+import { WORKBENCH_LIMITS, type Attack } from '../bridge/workbench'
 import { Random } from '../sim/engine/random'
-import { RandomNemesis, type Observations } from './nemesis'
+import { LATEST_STOP_MS, RandomNemesis, type Observations } from './nemesis'
 import { mix } from './network'
 import { openingAtDecision, openingAtNewType, type Opening } from './opening'
 import type { Protocol } from './protocol'
@@ -17,7 +17,7 @@ const MAX_TYPES = 30
 
 export class Search {
   readonly #random: Random
-  readonly #observations: Observations = { firstDecisionAt: 0, types: new Set() }
+  readonly #observations: Observations = { firstDecisionAt: 0, longestTimerMs: 0, types: new Set() }
   readonly #openings = new Map<string, Opening[]>()
   #runs = 0
 
@@ -40,7 +40,7 @@ export class Search {
         : new RandomNemesis(protocol.settings, this.attacks, mix(seed, index), this.#observations, opening)
     const run = runScenario(protocol, nemesis?.scenario ?? { seed, twins: [], faults: [] }, { nemesis })
     if (failureOf(run) === null) {
-      if (index === 0) this.#observations.firstDecisionAt = run.steps.find(step => step.decisions.length > 0)?.at ?? 0
+      if (index === 0) this.#observeTimes(run)
       else if (opening?.isDecision !== true) this.#keepOpenings(run, opening !== null)
       const { types } = this.#observations
       for (const { type } of run.messages) if (types.size < MAX_TYPES) types.add(type)
@@ -50,6 +50,13 @@ export class Search {
     // A replay can differ, because it applies each fault from the start of its millisecond.
     const replay = runScenario(protocol, run.scenario)
     return failureOf(replay) === null ? null : replay
+  }
+
+  #observeTimes({ steps }: RunResult): void {
+    this.#observations.firstDecisionAt = steps.find(step => step.decisions.length > 0)?.at ?? 0
+    this.#observations.longestTimerMs = steps
+      .flatMap(step => step.timers.map(({ ms }) => ms ?? 0))
+      .reduce((longest, ms) => Math.max(longest, Math.min(ms, WORKBENCH_LIMITS.terminationMs)), 0)
   }
 
   #chooseOpening(): Opening | null {
@@ -68,7 +75,7 @@ export class Search {
   }
 
   #keep(kind: string, opening: Opening | null): void {
-    if (opening === null) return
+    if (opening === null || opening.at >= LATEST_STOP_MS) return
     this.#openings.set(kind, [...(this.#openings.get(kind) ?? []), opening].slice(-OPENINGS_KEPT))
   }
 }
