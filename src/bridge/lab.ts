@@ -159,6 +159,8 @@ export interface LabBlock {
   hash: Hex
   height: number
   /** The index of the node that proposed the block. */
+  proposer: number
+  /** @deprecated Use `proposer`. */
   maker: number
   rank: number
   madeAt: number

@@ -46,7 +46,8 @@ export interface ScriptAgent {
 
 export interface ScriptOpinion {
   readonly height: number
-  /** The block's proposer. */
+  readonly proposer: string
+  /** @deprecated Use `proposer`. */
   readonly maker: string
   readonly judge: string
   readonly approves: boolean
@@ -110,6 +111,8 @@ export interface ScriptView {
     readonly height: number
     readonly hash: string
     readonly finalHeight: number
+    readonly proposer: string
+    /** @deprecated Use `proposer`. */
     readonly maker: string
   }
   readonly rules: {

@@ -156,7 +156,7 @@ export const agentText = {
       'view.me, view.agents',
       '{ key, name, balance, active, blocksMade, missed }; amounts are in thousandths of a unit'
     ],
-    ['view.opinions', '[{ height, maker, judge, approves, score }], newest first'],
+    ['view.opinions', '[{ height, proposer, judge, approves, score }], newest first'],
     [
       'view.social',
       '{ influence, people: [{ key, name, personality, influence, trustsMe, trusted, validator, opinion }], memes: [{ id, by, mine, height, quality, tags, love, like, dislike, answered }], alliances: [{ id, with, state }] }; null until your agent is registered on the chain'

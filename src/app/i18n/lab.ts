@@ -265,7 +265,7 @@ export const labText = {
     restore: 'Restore my script',
     saved: 'Your draft is saved in this browser.',
     notSaved: 'This browser cannot save your draft, so copy it before you close the page.',
-    note: 'Write your rules in JavaScript. The script has no access to a clock or the network. Each node object has the fields “number”, “name”, “made” (its blocks so far) and “luck” (a random number). Each message has “kind”, “height” and “maker” (the proposer). Every node computes the same ranking of proposers, so the run is identical on every device.',
+    note: 'Write your rules in JavaScript. The script has no access to a clock or the network. Each node object has the fields “number”, “name”, “made” (its blocks so far) and “luck” (a random number). Each message has “kind”, “height” and “proposer”. Every node computes the same ranking of proposers, so the run is identical on every device.',
     scriptError: (ms: number, line: number | null, text: string) =>
       `${line === null ? 'At' : `Line ${line}, at`} ${seconds(ms)}: ${text}${text.endsWith('.') ? '' : '.'} The run continues as if the script had returned nothing.`,
     tooLong:

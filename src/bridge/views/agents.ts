@@ -86,7 +86,7 @@ export interface AgentRunView {
 export interface DryRunRow {
   height: number
   hash: Hex
-  maker: string
+  proposer: string
   mine: boolean
   waiting: number
   fees: string

@@ -72,7 +72,7 @@ it('takes a certificate from both halves as proof that the partition did not hol
 })
 
 it('shows a tentative block only if most reporting voters of the half agree on it', () => {
-  const block = (height, hash, maker = 1) => ({ height, hash: hash.repeat(32), maker: key(maker), final: true })
+  const block = (height, hash, proposer = 1) => ({ height, hash: hash.repeat(32), maker: key(proposer), final: true })
   const agreed = [block(1, 'aa'), block(2, 'bb', 8), block(5000, 'cc')]
   for (const student of [1, 2]) send(student, undefined, agreed)
   send(3, undefined, [block(3, 'dd'), block(3, 'dd'), block(3, 'dd')])

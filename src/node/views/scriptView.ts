@@ -52,10 +52,11 @@ export function scriptView(
   const { blockIntervalMs, slotMs } = state.config
   const own = state.agent(core.publicKey)
   const others = state.agents().filter(({ publicKey }) => !equalBytes(publicKey, core.publicKey))
+  const proposer = toHex(parent.header.proposer)
   return {
     height: parent.height + 1,
     now,
-    head: { height: parent.height, hash: parent.hash, finalHeight, maker: toHex(parent.header.proposer) },
+    head: { height: parent.height, hash: parent.hash, finalHeight, proposer, maker: proposer },
     rules: { family: core.rules.familyOf(state).name, mode: modeName(state.config), blockIntervalMs, slotMs },
     turn: rank === null ? null : { rank },
     mempool: {
@@ -169,6 +170,7 @@ function opinionsOnBranch(core: NodeCore, parent: BlockEntry): ScriptOpinion[] {
       const { verdict, score } = decodeOpinion(opinion)
       found.push({
         height: entry.height,
+        proposer,
         maker: proposer,
         judge: toHex(opinion.agent),
         approves: verdict === 'approve',

@@ -22,7 +22,7 @@ const ME = { key: 'aa'.repeat(32), name: 'Moth', balance: 5000, active: true, bl
 const VIEW: ScriptView = {
   height: 7,
   now: 1000,
-  head: { height: 6, hash: 'ab'.repeat(32), finalHeight: 5, maker: ME.key },
+  head: { height: 6, hash: 'ab'.repeat(32), finalHeight: 5, proposer: ME.key, maker: ME.key },
   rules: { family: 'chaos', mode: 'rotation', blockIntervalMs: 1000, slotMs: 500 },
   turn: { rank: 0 },
   mempool: { count: 0, bytes: 0, fees: 0, best: [] },
@@ -185,7 +185,7 @@ describe('the example scripts', () => {
   const others = ['bb', 'cc'].map(key => ({ ...ME, key: key.repeat(32), name: key, blocksMade: 3 }))
   const opinions = [false, true].map(approves => ({
     height: 6,
-    maker: ME.key,
+    proposer: ME.key,
     judge: others[0]!.key,
     approves,
     score: approves ? 10 : -10

@@ -183,11 +183,9 @@ export class CustomRulesRunner {
     const key = `${header.height}/${cachedHex(header.proposer)}`
     let tastes = this.#tastes.get(key)
     if (tastes === undefined) {
-      const block = {
-        height: header.height,
-        rank: header.rank,
-        maker: this.#nodes[this.#numbers.get(cachedHex(header.proposer)) ?? 0]!
-      }
+      const proposer = this.#nodes[this.#numbers.get(cachedHex(header.proposer)) ?? 0]!
+      // `maker` is a deprecated alias, which the scripts in shared links may use.
+      const block = { height: header.height, rank: header.rank, proposer, maker: proposer }
       const answers = this.#callScript(
         'taste',
         key,
@@ -223,12 +221,9 @@ export class CustomRulesRunner {
     if (description === null || !decoded.ok) return this.#nodes.map(() => UNTAMPERED)
     if (decoded.value.kind === 'announce')
       this.#proposers.set(toHex(blockHash(networkId, decoded.value.value.header)), from)
-    const proposer = description.kind === 'block' ? from : this.#proposers.get(toHex(description.hash!))
-    const what = {
-      kind: description.kind,
-      height: description.height,
-      maker: proposer === undefined ? null : this.#nodes[proposer]!
-    }
+    const index = description.kind === 'block' ? from : this.#proposers.get(toHex(description.hash!))
+    const proposer = index === undefined ? null : this.#nodes[index]!
+    const what = { kind: description.kind, height: description.height, proposer, maker: proposer }
     const answers = this.#callScript(
       'lie',
       `${description.kind}/${description.height}/${from}`,

@@ -79,7 +79,9 @@ describe('LabRun', () => {
           const winners = [...block]
             .filter((_, i) => TRACE_EVENT_KINDS[mark[i]!] === 'final')
             .map(i => piece.blocks[i]!)
-          for (const { height, maker } of winners) expect([height > 0, maker >= 0 && maker < 5]).toEqual([true, true])
+          for (const { maker, proposer } of winners) expect(maker).toBe(proposer)
+          for (const { height, proposer } of winners)
+            expect([height > 0, proposer >= 0 && proposer < 5]).toEqual([true, true])
         }
       }
     }

@@ -11,7 +11,7 @@ import type { SharedMessage } from '../engine/messagePool'
 import type { SentMessage } from './labInterceptor'
 
 /** Placeholder details for a block that is referenced before it has been announced. */
-const UNANNOUNCED = { maker: 0, rank: 0 }
+const UNANNOUNCED = { proposer: 0, rank: 0 }
 
 type Rows<Columns> = { [name in keyof Columns]: number[] }
 
@@ -90,22 +90,25 @@ export class LabRecorder {
     if (block !== undefined) this.#fetches.push({ ...fetch, block, at: now - this.start })
   }
 
-  #announcedBlock(message: SharedMessage, maker: number, now: number): number {
+  #announcedBlock(message: SharedMessage, proposer: number, now: number): number {
     let number = this.#blockByMessage.get(message)
     if (number !== undefined) return number
     const { decoded } = message.reading
     if (!decoded.ok || decoded.value.kind !== 'announce') return 0
     const { header } = decoded.value.value
-    number = this.#numberOf(toHex(blockHash(this.networkId, header)), header.height, now, { maker, rank: header.rank })
+    number = this.#numberOf(toHex(blockHash(this.networkId, header)), header.height, now, {
+      proposer,
+      rank: header.rank
+    })
     this.#blockByMessage.set(message, number)
     return number
   }
 
-  #numberOf(hash: string, height: number, now: number, origin: { maker: number; rank: number }): number {
+  #numberOf(hash: string, height: number, now: number, origin: { proposer: number; rank: number }): number {
     let number = this.#numbers.get(hash)
     if (number === undefined) {
       this.#numbers.set(hash, (number = this.#numbers.size))
-      this.#blocks.push({ hash, height, madeAt: now - this.start, ...origin })
+      this.#blocks.push({ hash, height, madeAt: now - this.start, ...origin, maker: origin.proposer })
     }
     return number
   }

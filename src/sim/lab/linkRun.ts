@@ -60,7 +60,7 @@ function describeBlocks({ messages: m, marks, blocks }: LabPiece, names: readonl
     const outcome =
       final < 0
         ? 'not final'
-        : `${names[blocks[marks.block[final]!]!.maker]}, final after ${marks.at[final]! - proposedAt} ms`
+        : `${names[blocks[marks.block[final]!]!.proposer]}, final after ${marks.at[final]! - proposedAt} ms`
     lines.push(
       `#${height} ${(proposedAt / 1000).toFixed(3)} s: ${outcome}; ${messageCount} messages${undelivered > 0 ? `, ${undelivered} did not arrive` : ''}`
     )

@@ -23,7 +23,7 @@
       {#each rows as row (row.height)}
         <tr>
           <td><a href={blockHref(row.hash)}>#{row.height}</a></td>
-          <td class="small muted">{agentText.saw(row.waiting, row.maker, row.mine)}</td>
+          <td class="small muted">{agentText.saw(row.waiting, row.proposer, row.mine)}</td>
           <td class={{ none: row.decision === null }}>
             {row.decision === null ? agentText.noDecision : agentText.decided(row.decision)}
           </td>

@@ -34,7 +34,7 @@
         {#if proposer}<Avatar known={avatarAt(proposer.place)} size="1.6em" eyes="open" />{/if}
         {c.block(block.height)}
       </span>
-      {#if proposer && !board.namesHidden}<span class="maker"><FittedName name={proposer.name} /></span>{/if}
+      {#if proposer && !board.namesHidden}<span class="proposer"><FittedName name={proposer.name} /></span>{/if}
       <span class="visually-hidden">{block.final ? c.final : c.notFinal}</span>
     </li>
   {/each}
@@ -81,7 +81,7 @@
   .all {
     line-height: 1.2;
   }
-  .maker {
+  .proposer {
     font-size: 1.25em;
   }
   .number {

@@ -18,7 +18,7 @@
     const { message: text } = labText
     if (message.kind === 'block') return text.block(message.height, to)
     if (index === null) return ''
-    return text.about(names[trace.blocks[trace.messages.block[index]!]!.maker]!, message.height, to)
+    return text.about(names[trace.blocks[trace.messages.block[index]!]!.proposer]!, message.height, to)
   })
   const arrivalText = $derived.by(() => {
     const { message: text } = labText

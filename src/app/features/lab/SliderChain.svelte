@@ -37,7 +37,7 @@
       const [first] = final.values()
       const natural = Math.max(MIN_CHIP_PX, x(first?.at ?? trace.until) - left)
       const room = i + 1 < timelines.length ? next - left - CHIP_GAP_PX : Infinity
-      const proposer = first === undefined ? null : trace.blocks[first.block]!.maker
+      const proposer = first === undefined ? null : trace.blocks[first.block]!.proposer
       const size = Math.min(natural, room)
       return [{ height, proposedAt, finalAt: first?.at ?? null, proposer, left, size, next: room + CHIP_GAP_PX }]
     })

@@ -132,7 +132,7 @@
       context.globalAlpha = 1
       for (const { blocks } of trace.heights.values())
         for (const block of blocks) {
-          const { maker: proposer, madeAt } = trace.blocks[block]!
+          const { proposer, madeAt } = trace.blocks[block]!
           const at = x(madeAt, origin)
           if (at < -4 || at > 2 * width + 4) continue
           context.fillStyle = avatarOf(String(proposer)).fill

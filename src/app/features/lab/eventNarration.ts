@@ -8,7 +8,7 @@ import { byzantineAt } from './voters'
 
 /** Names a block by its proposer and height. */
 export const blockName = ({ blocks, room }: Trace, block: number): string =>
-  text.block(room.names[blocks[block]!.maker]!, blocks[block]!.height)
+  text.block(room.names[blocks[block]!.proposer]!, blocks[block]!.height)
 
 /**
  * Returns how long the round had lasted when a node turned to this block, or null unless the block
@@ -33,7 +33,7 @@ function describeBlockEvent(trace: Trace, script: LabScript, event: BlockEvent, 
   if (kind !== 'voted') return text.event[kind](names, height)
   const waitedMs = byzantineAt(script, 'two', at).includes(event.node) ? null : timeoutBefore(trace, block, at)
   if (waitedMs !== null) return text.event.votedLate(names, blockName(trace, block), waitedMs)
-  return names.length === 1 && event.node === trace.blocks[block]!.maker
+  return names.length === 1 && event.node === trace.blocks[block]!.proposer
     ? text.event.votedOwn(names[0]!)
     : text.event.voted(names, blockName(trace, block))
 }

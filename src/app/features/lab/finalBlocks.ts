@@ -30,10 +30,10 @@ export const finalBlocks = (trace: Trace, { since = 0, until = Infinity } = {}):
     const order = inOrder(timeline.final)
     const [first] = order
     if (first === undefined || first.at <= since || first.at > until) return []
-    const { maker, rank, madeAt } = trace.blocks[first.block]!
+    const { proposer, rank, madeAt } = trace.blocks[first.block]!
     return {
       height: timeline.height,
-      proposer: maker,
+      proposer,
       rank,
       proposedAt: madeAt,
       firstNode: first.node,

@@ -136,7 +136,7 @@ function narrateMissingProposal(scene: Scene): Narration | null {
 
 function narrateFinality(scene: RoundScene, block: number): Narration {
   const { trace, nodeStates, partition, name } = scene
-  const { maker: proposer } = trace.blocks[block]!
+  const { proposer } = trace.blocks[block]!
   const running = nodeStates.flatMap(({ isDown }, node) => (isDown ? [] : [node]))
   const finalised = running.filter(node => nodeStates[node]!.isFinal)
   const quip =
@@ -168,9 +168,11 @@ function narrateNotarisation({ trace, nodeStates }: RoundScene, block: number): 
 
 /** Says so if a block's proposer is known to equivocate and has proposed a second block. */
 function secondProposal({ trace, script, timeline, at, name }: RoundScene, block: number): string | false {
-  const { maker } = trace.blocks[block]!
-  const own = timeline.blocks.filter(other => trace.blocks[other]!.maker === maker && trace.blocks[other]!.madeAt <= at)
-  return own.length > 1 && byzantineAt(script, 'two', at).includes(maker) && text.twoBlocks(name(maker))
+  const { proposer } = trace.blocks[block]!
+  const own = timeline.blocks.filter(
+    other => trace.blocks[other]!.proposer === proposer && trace.blocks[other]!.madeAt <= at
+  )
+  return own.length > 1 && byzantineAt(script, 'two', at).includes(proposer) && text.twoBlocks(name(proposer))
 }
 
 /** Says why a round is short of votes, as far as the run shows it. */
@@ -238,10 +240,10 @@ function narrateProposals(scene: RoundScene): Narration {
     return since !== null && timeoutBefore(trace, block, since) !== null
   })
   if (backup !== undefined)
-    return say(text.backup(name(trace.blocks[backup]!.maker), height), absentees(scene), text.backupNote)
+    return say(text.backup(name(trace.blocks[backup]!.proposer), height), absentees(scene), text.backupNote)
   const [best] = proposed
   if (best === undefined) return say(text.wait)
-  const { maker: proposer, rank } = trace.blocks[best]!
+  const { proposer, rank } = trace.blocks[best]!
   if (isUndelivered(trace, timeline, best))
     return say(text.undelivered(blockName(trace, best)), absentees(scene), backupOutlook(scene, height))
   const firstVote = eventsOf(trace, scene.script).find(event => event.kind === 'voted' && event.block === best)

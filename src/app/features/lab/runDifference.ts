@@ -51,7 +51,7 @@ export function outcomeOf(trace: Trace, timeline: HeightTimeline | undefined): H
     if (height[i] === timeline.height && kind[i]! <= 2) messages++
   return {
     finalAt: reached?.at ?? null,
-    proposer: reached === undefined ? null : trace.blocks[reached.block]!.maker,
+    proposer: reached === undefined ? null : trace.blocks[reached.block]!.proposer,
     messages
   }
 }

@@ -70,7 +70,7 @@ function sendingEvents({ messages: m, length, nodes, blocks }: Trace): BlockEven
     const [kind, block, node, at] = [m.kind[i]!, m.block[i]!, m.from[i]!, m.sentAt[i]!]
     if (kind === BLOCK && !announced.has(block)) {
       announced.add(block)
-      events.push({ kind: 'proposed', at, node: blocks[block]!.maker, block })
+      events.push({ kind: 'proposed', at, node: blocks[block]!.proposer, block })
     } else if (kind === VOTE && !voted.has(block * nodes + node)) {
       voted.add(block * nodes + node)
       events.push({ kind: 'voted', at, node, block })

@@ -8,7 +8,7 @@ it('attributes a double vote to the validator that cast it, not to the block’s
   recorder.recordEvent('evidence', reporter, 1, 'aa', 500, voter)
   recorder.recordEvent('evidence', proposer, 1, 'aa', 600, voter)
   const piece = recorder.drain()
-  piece.blocks[0].maker = proposer
+  piece.blocks[0].proposer = proposer
 
   const trace = new Trace({ intervalMs: 2000 }, 1000)
   trace.add({ ...piece, until: 1000, digest: '', broken: null })

@@ -80,7 +80,7 @@
             {#if outlineMine && BlockPicture}<BlockPicture height={block.height} />{/if}
             {#if view.servers.has(block.proposer)}<span class="tag">{t.now.serverTag}</span>{/if}
           </span>
-          <span class="maker struck"
+          <span class="proposer struck"
             ><Avatar publicKey={block.proposer} size="20px" />
             <span class="name" dir="auto" translate={isMine(block.proposer) ? 'yes' : 'no'}
               >{isMine(block.proposer) ? t.you : block.proposerName}</span
@@ -176,7 +176,7 @@
     justify-content: space-between;
     gap: var(--gap-1);
   }
-  .maker,
+  .proposer,
   .foot {
     padding-inline: 3px;
   }
@@ -190,7 +190,7 @@
     font-size: var(--step-small);
     font-variant-numeric: tabular-nums;
   }
-  .maker {
+  .proposer {
     display: flex;
     align-items: center;
     gap: 0.2em;

@@ -212,7 +212,7 @@
   /** Moves a proposal from its proposer's position to the centre, once. */
   const animateProposal = (block: HTMLElement) =>
     untrack(() => {
-      const from = positionByKey.get(block.dataset.maker!)
+      const from = positionByKey.get(block.dataset.proposer!)
       if (from && !skipsAnimation())
         glide(
           block,
@@ -265,10 +265,10 @@
           <p class="time" translate="no">{countdown(remainingMs)}</p>
           {#if round}
             <p class="label height">{t.now.forBlock(round.height)}</p>
-            <p class="makers" aria-hidden="true">
+            <p class="proposers" aria-hidden="true">
               {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}<span
                   class={{ behind: votes < leadingVotes }}
-                  data-maker={proposer}
+                  data-proposer={proposer}
                   {@attach animateProposal}><Avatar publicKey={proposer} size="16px" /></span
                 >{/each}
             </p>
@@ -358,13 +358,13 @@
     font-size: var(--step-small);
     line-height: 1.25;
   }
-  .makers {
+  .proposers {
     display: flex;
     gap: 3px;
     height: 22px;
   }
   /* Each proposal is drawn as a small block. */
-  .makers span {
+  .proposers span {
     display: grid;
     place-items: center;
     width: 22px;
@@ -372,7 +372,7 @@
     border-radius: 5px;
     background: var(--card);
   }
-  .makers .behind {
+  .proposers .behind {
     opacity: 0.35;
   }
   .wait {

@@ -131,6 +131,7 @@ describe('a running script', () => {
     expect(new Set(views.map(({ height }) => height)).size).toBe(views.length)
     for (const [i, view] of views.entries()) {
       expect(view.head.height).toBe(view.height - 1)
+      for (const { maker, proposer } of [view.head, ...view.opinions]) expect(maker).toBe(proposer)
       expect(view.memory).toBe(i === 0 ? null : views[i - 1]!.height)
       expect(view.me.key).toBe(toHex(cluster.cores[0]!.publicKey))
     }

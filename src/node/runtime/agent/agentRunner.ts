@@ -472,7 +472,7 @@ function dryRunRowOf(
   return {
     height: entry.height,
     hash: entry.hash,
-    maker: nameOf(core, entry.header.proposer),
+    proposer: nameOf(core, entry.header.proposer),
     mine: toHex(entry.header.proposer) === toHex(core.publicKey),
     waiting: view.mempool.count,
     fees: String(view.mempool.fees),

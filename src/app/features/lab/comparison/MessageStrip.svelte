@@ -53,8 +53,15 @@
   <path class="down" d={lanes.down} />
   <path class="arrived" d={messages.arrived} />
   <path class="lost" d={messages.lost} />
-  {#each proposals as { hash, maker, madeAt } (hash)}
-    <rect x={x(madeAt) - 2.5} y={lane(maker) - 2.5} width="5" height="5" rx="1.5" fill={avatarOf(String(maker)).fill} />
+  {#each proposals as { hash, proposer, madeAt } (hash)}
+    <rect
+      x={x(madeAt) - 2.5}
+      y={lane(proposer) - 2.5}
+      width="5"
+      height="5"
+      rx="1.5"
+      fill={avatarOf(String(proposer)).fill}
+    />
   {/each}
 </svg>
 

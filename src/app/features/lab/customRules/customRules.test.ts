@@ -30,7 +30,7 @@ async function play(text: string | null, more: Partial<CustomRules> = {}): Promi
 function finalBlocksOf({ marks: events, blocks }: LabPiece): { proposer: number; took: number }[] {
   const firsts = new Map<number, { proposer: number; took: number }>()
   events.mark.forEach((kind, i) => {
-    const { height, maker: proposer, madeAt } = blocks[events.block[i]!]!
+    const { height, proposer, madeAt } = blocks[events.block[i]!]!
     if (TRACE_EVENT_KINDS[kind] === 'final' && !firsts.has(height))
       firsts.set(height, { proposer, took: events.at[i]! - madeAt })
   })

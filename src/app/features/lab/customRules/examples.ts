@@ -18,7 +18,7 @@ function rank(node, height) {
     taste: `// Returns a node's vote delay, in slots of 1.2 s.
 function taste(voter, block) {
   // One node dislikes another node's blocks.
-  if (voter.name === ${other} && block.maker.name === ${one}) return 2
+  if (voter.name === ${other} && block.proposer.name === ${one}) return 2
   return 0
 }
 `,

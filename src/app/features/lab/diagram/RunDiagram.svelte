@@ -227,7 +227,7 @@
       style:left="{layout.centre.x}px"
       style:top="{layout.centre.y}px"
     >
-      <Avatar publicKey={String(block.maker)} size="1.2em" />
+      <Avatar publicKey={String(block.proposer)} size="1.2em" />
       <b>#{block.height}</b>
       <small>{isFinal ? labText.block.final : isNotarised ? labText.block.proved : votingLabel}</small>
     </div>

@@ -75,8 +75,9 @@ function paintMilestones(
   for (const { proposedAt, blocks, notarised, final } of trace.heights.values()) {
     if (proposedAt > last) continue
     context.globalAlpha = 1
-    for (const { madeAt, maker } of blocks.map(block => trace.blocks[block]!))
-      if (isShown(madeAt)) bead(context, place(madeAt, maker), BLOCK, avatars[maker]!.fill, palette, isCompact ? 3 : 7)
+    for (const { madeAt, proposer } of blocks.map(block => trace.blocks[block]!))
+      if (isShown(madeAt))
+        bead(context, place(madeAt, proposer), BLOCK, avatars[proposer]!.fill, palette, isCompact ? 3 : 7)
     for (const [node, { at }] of notarised)
       if (isShown(at)) paintQuorumBar(context, scene, along(at), node, at <= moment.at)
     for (const [node, { at }] of final)

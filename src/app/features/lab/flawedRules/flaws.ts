@@ -43,7 +43,7 @@ const fork: FailureFinder = trace => {
   const [first, ...others] = [...(trace.heights.get(found.height)?.final ?? [])]
   const second = others.find(([, { block }]) => block !== first![1].block)
   const describe = ([node, { block }]: [number, Milestone]) =>
-    text.finalised(names[node]!, trace.blocks[block]!.maker === node ? null : names[trace.blocks[block]!.maker]!)
+    text.finalised(names[node]!, trace.blocks[block]!.proposer === node ? null : names[trace.blocks[block]!.proposer]!)
   // A trial may end before the second block is recorded, and then only the checker names the node.
   const note =
     second === undefined
@@ -91,11 +91,11 @@ const wastedSlots: FailureFinder = trace => {
 const competingBlocks: FailureFinder = trace => {
   for (const { height, blocks } of trace.timelines) {
     const [first, ...others] = blocks.map(block => trace.blocks[block]!)
-    const second = others.find(({ maker }) => maker !== first!.maker)
+    const second = others.find(({ proposer }) => proposer !== first!.proposer)
     if (second === undefined) continue
     const note = text.competingNote(
-      trace.room.names[first!.maker]!,
-      trace.room.names[second.maker]!,
+      trace.room.names[first!.proposer]!,
+      trace.room.names[second.proposer]!,
       second.madeAt - first!.madeAt
     )
     return { at: second.madeAt, height, headline: text.competing(height), note }
@@ -118,7 +118,7 @@ const dominates =
 const invalidBlock: FailureFinder = trace => {
   for (const { height, final } of trace.timelines)
     for (const [node, { at, block }] of final)
-      if (node !== LAST_OF_FOUR && trace.blocks[block]!.maker === LAST_OF_FOUR)
+      if (node !== LAST_OF_FOUR && trace.blocks[block]!.proposer === LAST_OF_FOUR)
         return { at, height, headline: text.invalid(height), note: text.invalidNote(trace.room.names[LAST_OF_FOUR]!) }
   return null
 }

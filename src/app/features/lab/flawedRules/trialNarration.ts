@@ -29,7 +29,8 @@ function describeMoment({ room: { names }, blocks }: Trace, { at, timeline, node
   const finals = [...timeline.final.values()].filter(each => each.at <= at)
   const different = new Set(finals.map(({ block }) => block)).size
   if (different > 1) return text.forked(height, different)
-  if (different === 1) return text.final(names[blocks[finals[0]!.block]!.maker]!, height, finals.length, names.length)
+  if (different === 1)
+    return text.final(names[blocks[finals[0]!.block]!.proposer]!, height, finals.length, names.length)
   const notarised = nodeStates.filter(({ isNotarised }) => isNotarised).length
   if (notarised > 0) return text.notarised(height, notarised, names.length)
   return text.proposed(timeline.blocks.filter(block => blocks[block]!.madeAt <= at).length, height)

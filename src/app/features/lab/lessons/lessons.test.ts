@@ -64,7 +64,7 @@ function sceneOf(playback: Playback) {
   const [trace, moment, { at, script }] = [playback.trace!, playback.moment!, playback]
   const messages = messageRecords(trace)
   const height = moment.timeline?.height ?? 0
-  const proposerOf = (block: number): number => trace.blocks[block]!.maker
+  const proposerOf = (block: number): number => trace.blocks[block]!.proposer
   return {
     trace,
     script,
@@ -257,8 +257,8 @@ const CLAIMS: Record<LessonSlug, Record<Step, Claim>> = {
   'own-block': {
     prediction: inTrial(scene => {
       expectHalt(scene, 1)
-      const { maker } = scene.proposals.find(({ rank }) => rank === 0)!
-      expect(scene.states.map(({ mostVotes }) => mostVotes)).toEqual(scene.states.map(() => [maker]))
+      const { proposer } = scene.proposals.find(({ rank }) => rank === 0)!
+      expect(scene.states.map(({ mostVotes }) => mostVotes)).toEqual(scene.states.map(() => [proposer]))
     }),
     transfer: inTrial(scene => {
       expectFork(scene)
@@ -337,10 +337,10 @@ const CLAIMS: Record<LessonSlug, Record<Step, Claim>> = {
     prediction: inRun(({ trace, at, height, proposals, nodesWhere }) => {
       expect(nodesWhere(({ isDown }) => isDown)).toEqual([MOTH])
       expect(proposals).toMatchObject([{ rank: 1, madeAt: at }])
-      expect(finalBlockAt(trace, height)!.proposer).toBe(proposals[0]!.maker)
+      expect(finalBlockAt(trace, height)!.proposer).toBe(proposals[0]!.proposer)
     }),
     transfer: inRun(({ trace, at, height, inFlight, proposals }) => {
-      expect(proposals).toMatchObject([{ maker: MOTH, rank: 0 }, { rank: 1 }])
+      expect(proposals).toMatchObject([{ proposer: MOTH, rank: 0 }, { rank: 1 }])
       expect(inFlight.filter(({ kind, from }) => kind === 'block' && from === MOTH)).toHaveLength(4)
       expect(finalBlockAt(trace, height)).toMatchObject({ rank: 1, finalAt: at, conflictAt: null })
     })
@@ -404,7 +404,7 @@ const CLAIMS: Record<LessonSlug, Record<Step, Claim>> = {
     }),
     transfer: inRun(({ partition, height, proposals }) => {
       expect([partition, height]).toEqual([[MOTH, FERN], 3])
-      expect(proposals.map(({ maker }) => maker).toSorted()).toEqual(firstNodes(5))
+      expect(proposals.map(({ proposer }) => proposer).toSorted()).toEqual(firstNodes(5))
       expect(proposals.map(({ rank }) => rank).toSorted()).toEqual(firstNodes(5))
     })
   },
@@ -419,7 +419,7 @@ const CLAIMS: Record<LessonSlug, Record<Step, Claim>> = {
       expect(finalBlockAt(trace, height)!.proposer).not.toBe(OTTER)
     }),
     transfer: inRun(({ proposals, final, at, height, inFlight }) => {
-      expect(proposals.find(({ rank }) => rank === 0)!.maker).toBe(OTTER)
+      expect(proposals.find(({ rank }) => rank === 0)!.proposer).toBe(OTTER)
       expect(final.at(-1)).toMatchObject({ height, rank: 1, finalAt: at })
       expect(inFlight.filter(({ kind, from }) => kind === 'block' && from === OTTER)).toHaveLength(4)
     })

@@ -26,7 +26,7 @@ function narrateRound(
   const missing = members.flatMap(({ name }, node) => (node !== me && !own.votes.includes(node) ? [name] : []))
   const silent = members.flatMap(({ name }, node) => (nodeStates[node]!.isDown ? [name] : []))
   const best = leadingBlock === null ? null : trace.blocks[leadingBlock]!
-  const proposer = best === null ? '' : members[best.maker]!.name
+  const proposer = best === null ? '' : members[best.proposer]!.name
   if (own.isFinal) {
     const took = timeline.final.get(me)!.at - best!.madeAt
     return {
@@ -50,7 +50,7 @@ function narrateRound(
       quip: null
     }
   const received = own.blocks.map(block => trace.blocks[block]!).sort((a, b) => a.rank - b.rank)
-  const first = members[(received[0] ?? trace.blocks[timeline.blocks[0]!]!).maker]!.name
+  const first = members[(received[0] ?? trace.blocks[timeline.blocks[0]!]!).proposer]!.name
   return received.length > 1
     ? { headline: text.several(received.length, height), note: text.first(first), quip: null }
     : { headline: text.here(first, height), note: '', quip: null }

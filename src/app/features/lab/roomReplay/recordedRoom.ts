@@ -177,6 +177,7 @@ function columnsOf(
       hash,
       height,
       rank,
+      proposer: nodeIndex.get(proposer)!,
       maker: nodeIndex.get(proposer)!,
       madeAt: at - from
     }))

@@ -103,14 +103,14 @@
 <path class={['different', (!isRoomy || indices.length > 120) && 'dense']} d={messages.different} />
 <path class="key" d={messages.key} />
 <path class="cross" d={messages.crosses} />
-{#each proposals as { hash, maker, madeAt } (hash)}
+{#each proposals as { hash, proposer, madeAt } (hash)}
   <rect
     x={x(madeAt) - half}
-    y={laneAt(lanes, maker) - half}
+    y={laneAt(lanes, proposer) - half}
     width={2 * half}
     height={2 * half}
     rx={half / 2}
-    fill={fillOf(maker)}
+    fill={fillOf(proposer)}
     stroke-width={half / 5}
   />
 {/each}

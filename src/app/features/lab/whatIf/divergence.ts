@@ -63,8 +63,8 @@ function indexMessages(trace: Trace, until: number): Map<number, number> {
  */
 function blockNames({ blocks }: Trace): string[] {
   const counts = new Map<string, number>()
-  return blocks.map(({ height, maker }) => {
-    const key = `${height}.${maker}`
+  return blocks.map(({ height, proposer }) => {
+    const key = `${height}.${proposer}`
     counts.set(key, (counts.get(key) ?? 0) + 1)
     return `${key}.${counts.get(key)}`
   })

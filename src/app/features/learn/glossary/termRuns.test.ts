@@ -38,7 +38,7 @@ async function open(id: TermId) {
     Object.fromEntries(
       [...timeline(height)[kind]]
         .filter(([, milestone]) => milestone.at <= time)
-        .map(([node, { block }]) => [names[node]!, names[trace.blocks[block]!.maker]!])
+        .map(([node, { block }]) => [names[node]!, names[trace.blocks[block]!.proposer]!])
     )
   const blocksAt = (height: number) => trace.blocks.filter(block => block.height === height && block.madeAt <= at)
   const { nodeStates, timeline: shown } = momentAt(trace, script, at)
@@ -50,7 +50,7 @@ async function open(id: TermId) {
     node: (name: string) => nodeStates[names.indexOf(name)]!,
     proposers: (height: number) =>
       blocksAt(height)
-        .map(({ maker }) => names[maker]!)
+        .map(({ proposer }) => names[proposer]!)
         .sort(),
     notarised: (height: number) => reached('notarised', height),
     final: (height: number, time = at) => reached('final', height, time),
@@ -87,12 +87,12 @@ const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void 
   fairness: [
     1,
     run => {
-      expect(run.blocksAt(1).find(({ rank }) => rank === 0)).toMatchObject({ maker: 2 })
+      expect(run.blocksAt(1).find(({ rank }) => rank === 0)).toMatchObject({ proposer: 2 })
       expect(run.final(1)).toEqual(agreeing(except('Otter'), 'Wren'))
     }
   ],
   block: [2, run => expect([run.proposers(2), run.sent(VOTE, 2)]).toEqual([ALL, 0])],
-  proposer: [2, run => expect(run.blocksAt(2)).toMatchObject([{ maker: 1, rank: 0 }])],
+  proposer: [2, run => expect(run.blocksAt(2)).toMatchObject([{ proposer: 1, rank: 0 }])],
   validator: [2, run => expect(run.sent(VOTE, 2)).toBe(20)],
   quorum: [2, run => expect([run.notarised(2), run.node('Otter').votes.length]).toEqual([{ Otter: 'Moth' }, 4])],
   finality: [2, run => expect([run.final(2), run.node('Fern').finalVotes.length]).toEqual([{ Fern: 'Moth' }, 4])],
@@ -130,7 +130,7 @@ const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void 
   timeout: [
     3,
     run => {
-      expect(run.blocksAt(3)).toMatchObject([{ maker: 2, rank: 1 }])
+      expect(run.blocksAt(3)).toMatchObject([{ proposer: 2, rank: 1 }])
       expect(run.blocksAt(3)[0]!.madeAt - run.blocksAt(2)[0]!.madeAt - run.trace.room.intervalMs).toBe(1200)
     }
   ],
@@ -143,7 +143,7 @@ const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void 
   asynchrony: [
     3,
     async run => {
-      expect(run.blocksAt(3)[0]).toMatchObject({ maker: 0, rank: 0 })
+      expect(run.blocksAt(3)[0]).toMatchObject({ proposer: 0, rank: 0 })
       expect(run.final(3)).toEqual(agreeing(except('Moth'), 'Otter'))
       const times = ({ trace }: Run) => [1, 2, 3, 4].map(node => trace.heights.get(3)!.final.get(node)!.at)
       expect(times(run)).toEqual(times(await open('view-change')))
@@ -154,7 +154,7 @@ const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void 
   ticket: [
     2,
     run => {
-      expect(run.blocksAt(2).find(({ rank }) => rank === 0)).toMatchObject({ maker: 0 })
+      expect(run.blocksAt(2).find(({ rank }) => rank === 0)).toMatchObject({ proposer: 0 })
       expect([run.proposers(2), run.notarised(2)]).toEqual([ALL, agreeing(ALL, 'Moth')])
     }
   ]

@@ -22,7 +22,7 @@ function paymentRows(trace: Trace): PaymentRow[] {
     return {
       name,
       first: first === undefined ? null : { payee: PAYEES[first.from]!, afterMs: first.arriveAt - proposedAt },
-      final: block === undefined ? null : (PAYEES[trace.blocks[block]!.maker] ?? null)
+      final: block === undefined ? null : (PAYEES[trace.blocks[block]!.proposer] ?? null)
     }
   })
 }

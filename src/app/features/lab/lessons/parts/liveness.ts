@@ -40,7 +40,7 @@ const slowLeader: Experiment = async api => {
   const run = await simulate(api, runNames.slowNode, { ...WITH_BACKUPS, acts: [slow(MOTH, 2000)] })
   const { blocks, room } = run.trace
   const { proposer, height, finalAt, timeline } = firstByBackup(run)!
-  const hasLeaderProposed = timeline.blocks.some(block => blocks[block]!.maker === MOTH && blocks[block]!.rank === 0)
+  const hasLeaderProposed = timeline.blocks.some(block => blocks[block]!.proposer === MOTH && blocks[block]!.rank === 0)
   return {
     answer: answerWhere({ fork: forkTime(run) !== null, backup: hasLeaderProposed }),
     facts: [facts.twoProposals(height, room.names[MOTH]!, room.names[proposer]!)],
@@ -141,7 +141,7 @@ const slowNetwork: Experiment = async api => {
 }
 
 const turnOfDislikedProposer: AnswerReader = ({ trace }) => {
-  const { height } = trace.blocks.find(({ maker, rank }) => maker === LAST_OF_FOUR && rank === 0)!
+  const { height } = trace.blocks.find(({ proposer, rank }) => proposer === LAST_OF_FOUR && rank === 0)!
   const winner = finalBlockAt(trace, height)?.proposer
   return answerWhere({ outvoted: winner === LAST_OF_FOUR, delayed: winner !== undefined, halts: hasHalted(trace) })
 }

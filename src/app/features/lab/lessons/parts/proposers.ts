@@ -15,7 +15,7 @@ import type { Experiment, Part } from '../lesson'
 /** Returns the proposers of block 3 by the rank that each of them claimed. */
 function ranking({ trace }: NamedRun): string[] {
   const blocks = trace.heights.get(3)!.blocks.map(block => trace.blocks[block]!)
-  return blocks.sort((a, b) => a.rank - b.rank).map(({ maker }) => trace.room.names[maker]!)
+  return blocks.sort((a, b) => a.rank - b.rank).map(({ proposer }) => trace.room.names[proposer]!)
 }
 
 const rankingInPartition: Experiment = async api => {
@@ -51,7 +51,7 @@ const lotteryOrRace: Experiment = async api => {
 
 const beyondTheTimeout: Experiment = async api => {
   const run = await simulate(api, runNames.smallestTicket, { acts: [slow(OTTER, 1500, 0)] }, SHARE_RUN_MS)
-  const bestTickets = run.trace.blocks.filter(({ maker, rank }) => maker === OTTER && rank === 0)
+  const bestTickets = run.trace.blocks.filter(({ proposer, rank }) => proposer === OTTER && rank === 0)
   const won = blocksOfOtter(run)
   return {
     answer: answerWhere({ keeps: won >= bestTickets.length, shrinks: won > 0, none: true }),

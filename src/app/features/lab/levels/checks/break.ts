@@ -85,7 +85,7 @@ export const BREAK_CHECKS = {
     const { messages: m, blocks } = trace
     const name = nameOf(trace, equivocator)
     const { blocks: proposed, proposedAt } = trace.heights.get(SPLIT_HEIGHT)!
-    const own = proposed.filter(block => blocks[block]!.maker === equivocator)
+    const own = proposed.filter(block => blocks[block]!.proposer === equivocator)
     if (own.length < 2) return unsolved(text.equivocatesLate(name, SPLIT_HEIGHT), proposedAt)
     const honestVotes = messageIndices(trace).filter(
       i => m.kind[i] === VOTE && m.from[i] !== equivocator && own.includes(m.block[i]!)

@@ -23,7 +23,7 @@ const lastRepairAt = ({ acts }: LabScript): number =>
 function conflictingProposals(trace: Trace, proposer: number) {
   const { messages: m } = trace
   for (const { height, blocks } of trace.timelines) {
-    const own = blocks.filter(block => trace.blocks[block]!.maker === proposer)
+    const own = blocks.filter(block => trace.blocks[block]!.proposer === proposer)
     if (own.length < 2) continue
     const sent = messageIndices(trace).filter(i => m.kind[i] === BLOCK && m.from[i] === proposer && m.nth[i] === 0)
     const receiversOf = (block: number) => sent.filter(i => m.block[i] === block).map(i => m.to[i]!)
