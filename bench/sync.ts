@@ -34,7 +34,7 @@ const SET_CHANGES = 10
 const REPLACED_PER_CHANGE = 3
 const AGENTS = [1_000, 20_000]
 const HONEST = ['one', 'two']
-const BYZANTINE = 'liar'
+const BYZANTINE = 'byzantine'
 const STALLED = 'stalled'
 
 type Reply = { [N in ReplyName]: { name: N; value: MessageOf<N>['value'] } }[ReplyName]

@@ -203,8 +203,8 @@ export const classText = {
   live: {
     out: (who: string, n: number) => `${who} ${n === 1 ? 'is' : 'are'} disconnected.`,
     slow: (who: string, n: number) => `${who} ${n === 1 ? 'is' : 'are'} slow.`,
-    liar: (who: string) => `${who} signs two blocks in one turn.`,
-    liarCaught: (who: string) => `${who} was caught signing two blocks.`,
+    equivocates: (who: string) => `${who} signs two blocks in one turn.`,
+    caughtEquivocating: (who: string) => `${who} was caught signing two blocks.`,
     students: (n: number) => (n === 1 ? 'One node' : `${n} nodes`),
     optedOut: 'The chosen students have left the experiment.',
     recovered: 'A recovery checkpoint has replaced the missing validators.',

@@ -150,10 +150,10 @@ describe('SnapshotSync', () => {
   })
 
   it('penalises and excludes a peer that sends a corrupt chunk, and completes with the others', () => {
-    const harness = new SyncHarness(['a', 'liar', 'c'])
-    harness.run({ a: big, liar: damagedChunks(big), c: big })
+    const harness = new SyncHarness(['a', 'byzantine', 'c'])
+    harness.run({ a: big, byzantine: damagedChunks(big), c: big })
     expect(harness.sync.phase).toBe('complete')
-    expect(harness.penalised).toEqual([['liar', expect.stringMatching(/^chunk: /)]])
+    expect(harness.penalised).toEqual([['byzantine', expect.stringMatching(/^chunk: /)]])
     expect(harness.sync.progress.peers).toBe(2)
   })
 

@@ -35,21 +35,23 @@ describe('PeerBook', () => {
 
   it('stops choosing a peer that claims to be ahead but supplies no blocks, until it supplies some', () => {
     const peerBook = new PeerBook()
-    peerBook.replaceLinks(['liar', 'honest'])
-    peerBook.noteHello('liar', hello(1, 1_000_000), 10)
+    peerBook.replaceLinks(['byzantine', 'honest'])
+    peerBook.noteHello('byzantine', hello(1, 1_000_000), 10)
     peerBook.noteHello('honest', hello(2, 20), 10)
     // Peers are chosen in turn, because the highest claim may be false.
-    expect(new Set([peerBook.nextAhead(10)?.peer, peerBook.nextAhead(10)?.peer])).toEqual(new Set(['liar', 'honest']))
+    expect(new Set([peerBook.nextAhead(10)?.peer, peerBook.nextAhead(10)?.peer])).toEqual(
+      new Set(['byzantine', 'honest'])
+    )
     for (let i = 0; i < 3; i++) {
-      peerBook.noteClaim('liar', false)
+      peerBook.noteClaim('byzantine', false)
       // Answering other requests does not restore the credibility of its claim.
-      peerBook.noteSuccess('liar')
+      peerBook.noteSuccess('byzantine')
     }
     expect([peerBook.nextAhead(10)?.peer, peerBook.nextAhead(10)?.peer]).toEqual(['honest', 'honest'])
     expect(peerBook.behind(10, () => true)).toBe(10)
     expect(peerBook.nextAhead(19), 'a single missing block will arrive by gossip').toBeNull()
-    peerBook.noteClaim('liar', true)
-    expect(peerBook.nextAhead(19)?.peer).toBe('liar')
+    peerBook.noteClaim('byzantine', true)
+    expect(peerBook.nextAhead(19)?.peer).toBe('byzantine')
   })
 
   it("estimates how far the node is behind from the median of the peers' heights, so that one false height cannot skew the estimate", () => {
@@ -176,10 +178,10 @@ describe('PeerBook', () => {
 
     it('does not count a peer as ahead after it has repeatedly failed to supply the blocks that it claims', () => {
       const peerBook = new PeerBook()
-      peerBook.replaceLinks(['liar'])
-      peerBook.noteHello('liar', hello(1, 1000), 10)
+      peerBook.replaceLinks(['byzantine'])
+      peerBook.noteHello('byzantine', hello(1, 1000), 10)
       expect(peerBook.leads(10, all, all)).toEqual([990])
-      for (let i = 0; i < 3; i++) peerBook.noteClaim('liar', false)
+      for (let i = 0; i < 3; i++) peerBook.noteClaim('byzantine', false)
       expect(peerBook.leads(10, all, all)).toEqual([0])
     })
   })

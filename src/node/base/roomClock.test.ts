@@ -35,7 +35,7 @@ describe('RoomClock', () => {
   })
 
   it('ignores one wrong clock among four validators and corrects the node that has it', () => {
-    const room = settle({ a: 0, b: 40, c: -30, liar: 3_600_000 }, { a: 1, b: 1, c: 1, liar: 1 })
+    const room = settle({ a: 0, b: 40, c: -30, byzantine: 3_600_000 }, { a: 1, b: 1, c: 1, byzantine: 1 })
     expect(Math.max(...room) - Math.min(...room), room.join(' ')).toBeLessThan(400)
     expect(Math.abs(room[0]!)).toBeLessThan(300)
   })
@@ -105,11 +105,11 @@ describe('RoomClock', () => {
 
   it('leaves its offset unchanged when too few validators report their clocks to outvote a Byzantine one', () => {
     const clock = new RoomClock()
-    const votes = setOf({ a: 1, b: 1, c: 1, liar: 1 })
-    for (const member of ['a', 'c', 'liar']) clock.addSample(member, sample(108_000), 100_000)
+    const votes = setOf({ a: 1, b: 1, c: 1, byzantine: 1 })
+    for (const member of ['a', 'c', 'byzantine']) clock.addSample(member, sample(108_000), 100_000)
     clock.update(100_000, 'b', votes, 1)
     expect(clock.ahead).toBe(8000)
-    clock.addSample('liar', sample(150_000), 140_000)
+    clock.addSample('byzantine', sample(150_000), 140_000)
     clock.update(140_000, 'b', votes, 1)
     expect(clock.ahead).toBe(8000)
   })

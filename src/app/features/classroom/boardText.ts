@@ -50,8 +50,8 @@ function experimentText(experiment: Experiment, board: ClassBoard): Headline {
   const who = targets.length === 1 && !board.namesHidden ? isolate(targets[0]!.name) : live.students(targets.length)
   if (name === 'lie')
     return isCaught
-      ? { heading: live.liarCaught(who), more: live.caught }
-      : { heading: live.liar(who), more: live.uncaught }
+      ? { heading: live.caughtEquivocating(who), more: live.caught }
+      : { heading: live.equivocates(who), more: live.uncaught }
   if (name === 'slow')
     return { heading: live.slow(who, targets.length), more: (lostTurns ?? 0) > 0 ? live.lostTurn : nowMore }
   return { heading: live.out(who, targets.length), more: recoveryText(experiment) ?? nowMore }

@@ -197,9 +197,9 @@ describe('proofs of old blocks', () => {
       table.stores[0]!.certificates.find(each => each.kind === kind && each.height === height) ?? null
     /**
      * Creates a new node with a single peer. That peer has all blocks ('archive'), has none
-     * ('empty'), or sends the block after the requested one ('liar').
+     * ('empty'), or sends the block after the requested one ('byzantine').
      */
-    const newcomer = (peer: 'archive' | 'empty' | 'liar') => {
+    const newcomer = (peer: 'archive' | 'empty' | 'byzantine') => {
       const asked: string[] = []
       const queries = new BlockQueries(core(), new MemoryStore(), async question => {
         asked.push(question!.name)
@@ -207,7 +207,7 @@ describe('proofs of old blocks', () => {
         const request = decodeMessage(question!.request, ['proofRequest', 'rangeRequest'])
         if (!request.ok) throw new Error(request.code)
         const { kind, value } = request.value
-        const from = kind === 'rangeRequest' ? value.from + (peer === 'liar' ? 1 : 0) : 0
+        const from = kind === 'rangeRequest' ? value.from + (peer === 'byzantine' ? 1 : 0) : 0
         const answer =
           kind === 'proofRequest'
             ? await new ProofQueries(core(), store, NO_PEERS).answer(value.subject)
@@ -245,7 +245,7 @@ describe('proofs of old blocks', () => {
     })
 
     it('tells the user to ask an archive node when its peer sends the wrong block or none', async () => {
-      for (const peer of ['empty', 'liar'] as const)
+      for (const peer of ['empty', 'byzantine'] as const)
         expect(await newcomer(peer).queries.block(old.height)).toMatchObject({
           ok: false,
           code: 'unknown-block',
