@@ -25,7 +25,7 @@ it('offers the public URL on every screen, and withholds it while the server doe
 
   await server.kill('SIGTERM')
   await room.waitForProjector('the notice', 'The address for joining appears when the server responds.')
-  expect(await room.projector.locator('.address, .letters, .qr').count()).toBe(0)
+  expect(await room.projector.locator('.address, .join-code, .qr').count()).toBe(0)
 
   const args = ['--public-url', 'https://bücher.example/class']
   const restarted = await startServer({ port: server.port, dataDir: server.dataDir, args })
@@ -36,7 +36,7 @@ it('offers the public URL on every screen, and withholds it while the server doe
   expect(restarted.output()).toContain('Quorumble is running at https://xn--bcher-kva.example/class/')
   expect(await statusUnder('xn--bcher-kva.example', server.url)).toBe(200)
   expect(await statusUnder('other.example', server.url)).toBe(403)
-  const letters = await room.projector.locator('.letters').innerText()
+  const letters = await room.projector.locator('.join-code').innerText()
   expect(letters, 'a code with vowels leads to no address').toMatch(/[AEIOU]/)
   await room.teacher.getByRole('heading', { name: `Class ${letters}` }).waitFor()
 })

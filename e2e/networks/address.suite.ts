@@ -97,7 +97,7 @@ it('follows the laptop to another network, where the students get their places b
 
     wifi.renumber('192.168.60')
     await staleProjector.getByText('this page’s address no longer works').waitFor()
-    expect(await staleProjector.locator('.address, .letters, .qr').count()).toBe(0)
+    expect(await staleProjector.locator('.address, .join-code, .qr').count()).toBe(0)
     await staleProjector.close()
     const { code, qr } = await expectAdvertised(server, projector, '192.168.60.7:8080')
 

@@ -81,7 +81,7 @@ export class Classroom {
 
   async #typeClassCode(student: Page): Promise<void> {
     await press(student, 'I have a six-letter class code')
-    await student.keyboard.type((await this.projector.locator('.letters').innerText()).toLowerCase())
+    await student.keyboard.type((await this.projector.locator('.join-code').innerText()).toLowerCase())
     await student.keyboard.press('Enter')
     await student.waitForURL(`${this.server.url}/**`)
   }

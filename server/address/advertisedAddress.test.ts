@@ -142,15 +142,19 @@ describe('/api/class', () => {
     expect(opened.advertised!.localUrl).toBe('http://127.0.0.1:8080/')
     await moveTo(ON_HOTSPOT)
     const { advertised } = await get(`?wall&since=${opened.board!.serial}`)
-    for (const { address, letters } of [advertised!, (await get('')).board!])
-      expect([address, addressOfJoinCode(letters)]).toEqual(['192.168.60.7:8080', '192.168.60.7:8080'])
+    for (const { address, joinCode, letters } of [advertised!, (await get('')).board!])
+      expect([address, addressOfJoinCode(joinCode), letters]).toEqual([
+        '192.168.60.7:8080',
+        '192.168.60.7:8080',
+        joinCode
+      ])
   })
 
   it('gives pages behind a proxy a code that leads nowhere else, without affecting other pages', async () => {
     const { get } = await startClass()
     const { advertised } = await get('?wall', 'https://school.example/class/')
-    expect(addressOfJoinCode(advertised!.letters)).toBeNull()
-    expect((await get('', 'https://school.example/class/')).board!.letters).toBe(advertised!.letters)
+    expect(addressOfJoinCode(advertised!.joinCode)).toBeNull()
+    expect((await get('', 'https://school.example/class/')).board!.joinCode).toBe(advertised!.joinCode)
     expect((await get('?wall')).advertised!.address).toBe('192.168.50.7:8080')
   })
 

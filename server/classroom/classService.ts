@@ -118,10 +118,11 @@ export class ClassService {
     const update = reply.body as ClassUpdate
     const seen = this.init.address.seenFrom(pageUrl)
     const { address } = seen
-    const letters = joinCodeOfAddress(address) ?? pronounceableCodeOf(update.board?.networkId ?? node.networkId)
-    const body: ClassUpdate = { ...update, board: update.board && { ...update.board, address, letters } }
-    if (isFromTeacher) body.advertised = { ...seen, letters, choices: this.init.address.choices }
-    else if (call.ask === 'board' && call.wall) body.advertised = { ...seen, letters }
+    const joinCode = joinCodeOfAddress(address) ?? pronounceableCodeOf(update.board?.networkId ?? node.networkId)
+    const code = { joinCode, letters: joinCode }
+    const body: ClassUpdate = { ...update, board: update.board && { ...update.board, address, ...code } }
+    if (isFromTeacher) body.advertised = { ...seen, ...code, choices: this.init.address.choices }
+    else if (call.ask === 'board' && call.wall) body.advertised = { ...seen, ...code }
     return { ...reply, body }
   }
 }

@@ -157,7 +157,8 @@ const Simulation = objectOf<SimulationView>({
   isSociable: Flag
 })
 
-const Board = objectOf<Class.ClassBoard>({
+/** Older hosts and saved classes have only the deprecated names, so these are the ones that are read. */
+const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   networkId: Text,
   serial: Finite,
   at: Finite,
@@ -189,11 +190,17 @@ const Board = objectOf<Class.ClassBoard>({
   woundTo: v.nullable(Finite)
 })
 
+const Board = v.pipe(
+  BoardFields,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes these names
+  v.transform(board => ({ ...board, joinCode: board.letters, rewoundTo: board.woundTo }))
+)
+
 export const ClassFrames = v.array(objectOf<Class.ClassFrame>({ at: Finite, board: Board }))
 
 const Kind = oneOf<AddressKind>({ network: true, 'link-local': true, vpn: true, virtual: true, loopback: true })
 
-const Address = objectOf<ClassAddress>({
+const AddressFields = objectOf<Omit<ClassAddress, 'joinCode'>>({
   address: Text,
   letters: Text,
   kind: Kind,
@@ -202,6 +209,12 @@ const Address = objectOf<ClassAddress>({
   localUrl: v.optional(Text),
   choices: v.optional(v.array(objectOf<AddressChoice>({ address: Text, adapter: Text, kind: Kind })))
 })
+
+const Address = v.pipe(
+  AddressFields,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
+  v.transform(address => ({ ...address, joinCode: address.letters }))
+)
 
 export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
   now: Finite,

@@ -250,6 +250,8 @@ export interface ClassBoard {
    * address, so it works wherever the page is hosted. A code with vowels contains no address and
    * only identifies the room.
    */
+  joinCode: string
+  /** @deprecated Use `joinCode`. */
   letters: string
   /** The address of the page, in the form that a user would type. */
   address: string
@@ -302,6 +304,8 @@ export interface ClassBoard {
    * The time to which the teacher has rewound the projector view, by the server's clock. Null if
    * the projector shows the present.
    */
+  rewoundTo: number | null
+  /** @deprecated Use `rewoundTo`. */
   woundTo: number | null
 }
 

@@ -137,5 +137,5 @@ export async function expectPaymentWorks(from: Student, to: Student): Promise<vo
 export async function readProjector(projector: Page) {
   const address = await projector.locator('.address').innerText()
   await projector.locator('.qr').waitFor()
-  return { address, qr: await scanQrCode(projector), code: await projector.locator('.letters').innerText() }
+  return { address, qr: await scanQrCode(projector), code: await projector.locator('.join-code').innerText() }
 }

@@ -267,7 +267,7 @@ export const classText = {
   },
 
   // --------------------------------------------------------------------------------------- teacher
-  code: (letters: string) => `Class ${letters}`,
+  code: (joinCode: string) => `Class ${joinCode}`,
   projector: 'Projector view',
   next: 'Next class',
   nextSure:
@@ -369,7 +369,7 @@ export const classText = {
   },
 
   host: {
-    title: (letters: string) => `You are hosting class ${letters}`,
+    title: (joinCode: string) => `You are hosting class ${joinCode}`,
     more: 'This tab created the room, so leave it open. While an experiment splits or pauses the network, this tab takes no part and waits for the experiment to end.',
     notInExperiment: 'This tab is not part of the experiment, and waits while the room is split or paused.',
     teach: 'Teacher’s screen'

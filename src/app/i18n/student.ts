@@ -4,8 +4,8 @@ import { isolate } from '../../core/text/direction'
 import { abbreviate } from '../../core/text/graphemes'
 
 export const studentText = {
-  in: (letters: string, n: number) =>
-    `Class ${letters}, ${n === 0 ? 'no students yet' : `${plural(n, 'student')} here`}`,
+  in: (joinCode: string, n: number) =>
+    `Class ${joinCode}, ${n === 0 ? 'no students yet' : `${plural(n, 'student')} here`}`,
   joinHeading: 'Join the class',
   joinLead: 'Your device becomes a node in the class’s network. It will propose blocks and vote on them.',
   alreadyHere: 'Already here',

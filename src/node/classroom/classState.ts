@@ -71,7 +71,7 @@ export class ClassState {
   readonly #simulated = new Map<Hex, Pick<ClassStudent, 'publicKey' | 'name' | 'place'>>()
   #order = { studioLocked: false, namesHidden: false }
   #isOver = false
-  #woundTo: number | null = null
+  #rewoundTo: number | null = null
   /**
    * The serial number of the class overview (the board). This counter and the next two start at the
    * current time, so a restarted server never reuses a number.
@@ -233,7 +233,7 @@ export class ClassState {
         }
         return ok(null)
       case 'wind':
-        this.#woundTo = command.to
+        this.#rewoundTo = command.to
         return ok(null)
       case 'end':
         this.#isOver = !command.back
@@ -441,11 +441,13 @@ export class ClassState {
     const allStudents = this.#students(weights, counted, now)
     const isRemoved = ({ publicKey }: ClassStudent): boolean => this.roster.isRemoved(publicKey)
     const blocks = this.#finals.newest(SHOWN_BLOCKS)
+    const joinCode = joinCodeOfAddress(address) ?? pronounceableCodeOf(networkId)
     return {
       networkId,
       serial: this.#boardSerial,
       at: now,
-      letters: joinCodeOfAddress(address) ?? pronounceableCodeOf(networkId),
+      joinCode,
+      letters: joinCode,
       address,
       pupils: allStudents.filter(student => !isRemoved(student)),
       removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
@@ -483,7 +485,8 @@ export class ClassState {
       hidden: [...this.#hidden],
       ...this.#order,
       isOver: this.#isOver,
-      woundTo: this.#woundTo
+      rewoundTo: this.#rewoundTo,
+      woundTo: this.#rewoundTo
     }
   }
 

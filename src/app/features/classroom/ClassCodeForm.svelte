@@ -26,10 +26,10 @@
   <button class="link" type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>{t.open}</button>
   {#if isOpen}
     <form class="card" onsubmit={openClass} novalidate>
-      <label for="class-letters">{t.label}</label>
+      <label for="class-code">{t.label}</label>
       <div class="actions">
         <input
-          id="class-letters"
+          id="class-code"
           translate="no"
           autocomplete="off"
           autocapitalize="characters"

@@ -37,7 +37,7 @@
   $effect(() => (view === 'past' ? undefined : keepScreenOn()))
 
   const now = $derived(clock + (client?.aheadMs ?? 0))
-  const rewoundTo = $derived(client?.board?.woundTo ?? null)
+  const rewoundTo = $derived(client?.board?.rewoundTo ?? null)
   $effect(() => {
     // The projector view fetches the history only when the teacher rewinds.
     if (view === 'past' || (view === 'wall' && rewoundTo !== null)) void classHistory.fetch()
@@ -56,7 +56,7 @@
   )
 </script>
 
-<svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.letters}` : ''} · {t.title}</title></svelte:head>
+<svelte:head><title>{c.title}{shownBoard ? ` ${shownBoard.joinCode}` : ''} · {t.title}</title></svelte:head>
 {#if view === 'teacher' && client?.board}
   <TeacherScreen {client} {now} />
 {:else if shownBoard}

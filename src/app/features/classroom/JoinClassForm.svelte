@@ -74,7 +74,7 @@
 
 {#if board}
   <div class="card">
-    <p class="small muted">{s.in(board.letters, presentStudents(board).length)}</p>
+    <p class="small muted">{s.in(board.joinCode, presentStudents(board).length)}</p>
     <NameForm
       bind:name
       action={s.join(claimed?.name ?? (checked.ok ? checked.value : ''))}

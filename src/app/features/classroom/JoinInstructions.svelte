@@ -37,7 +37,7 @@
       {#if advertised}<p class={['address', { long: advertised.address.length > MAX_LARGE_ADDRESS_LENGTH }]} dir="ltr">
           {advertised.address}
         </p>{/if}
-      <p class="letters">{board.letters}</p>
+      <p class="join-code">{board.joinCode}</p>
     </div>
     {#if advertised}<div class="qr"><QrCode text={urlOfAddress(advertised.address)} label={c.qr} plain /></div>{/if}
   {/if}
@@ -69,7 +69,7 @@
     font-size: 2em;
     text-align: center;
   }
-  .letters {
+  .join-code {
     font-size: 2.9em;
     font-weight: 800;
     line-height: 1.1;
@@ -94,7 +94,7 @@
   .big .long {
     font-size: 2em;
   }
-  .big .letters {
+  .big .join-code {
     font-size: 4.6em;
   }
   @media (max-width: 719px) {
@@ -102,8 +102,8 @@
       justify-content: space-between;
       text-align: start;
     }
-    .letters,
-    .big .letters {
+    .join-code,
+    .big .join-code {
       font-size: 2.2em;
       letter-spacing: 0.04em;
     }

@@ -13,7 +13,11 @@
     const results = await client.fetchResults()
     problem = results === null ? c.download.failed : results.questions.length === 0 ? c.download.empty : ''
     if (results !== null && problem === '')
-      saveFile(`quorumble-results-${client.board!.letters}.csv`, toCsv(resultsTable(results)), 'text/csv;charset=utf-8')
+      saveFile(
+        `quorumble-results-${client.board!.joinCode}.csv`,
+        toCsv(resultsTable(results)),
+        'text/csv;charset=utf-8'
+      )
   }
 </script>
 

@@ -160,7 +160,7 @@
     aria-label={c.title}
   >
     <header>
-      <span class="small muted">{s.in(board.letters, presentStudents(board).length)}</span>
+      <span class="small muted">{s.in(board.joinCode, presentStudents(board).length)}</span>
       <span class="me"
         ><Avatar known={avatarAt(me.place)} size="30px" eyes="open" />
         <strong translate="no" dir="auto">{me.name}</strong></span

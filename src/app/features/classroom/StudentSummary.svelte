@@ -50,7 +50,7 @@
     </ul>
   {/if}
   <p class="small muted">
-    {c.code(board.letters)}, {new Date(board.at).toLocaleDateString('en-GB', { dateStyle: 'long' })}
+    {c.code(board.joinCode)}, {new Date(board.at).toLocaleDateString('en-GB', { dateStyle: 'long' })}
   </p>
   <p class="actions">
     <button class="button" type="button" onclick={() => print()}>{s.print}</button><a

@@ -107,7 +107,7 @@
 <div class="teacher">
   <header>
     <div>
-      <h1 tabindex="-1" translate="no">{c.code(board.letters)}</h1>
+      <h1 tabindex="-1" translate="no">{c.code(board.joinCode)}</h1>
       <p class="muted">
         {c.here(present.length)}
         {#if present.length > 0}<strong>{voterCountText(board)}</strong>{/if}
@@ -255,7 +255,7 @@
 
     <section class="card">
       <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>
-      <RewindSlider {classHistory} at={board.woundTo} {now} onseek={to => sendCommand({ kind: 'wind', to })} />
+      <RewindSlider {classHistory} at={board.rewoundTo} {now} onseek={to => sendCommand({ kind: 'wind', to })} />
     </section>
 
     <ResultsDownload {client} />

@@ -49,8 +49,8 @@ export class ClassClient {
 
   /** Replaces the address and the join code of a board that dates from before they changed. */
   withCurrentAddress(board: ClassBoard): ClassBoard {
-    const { address, letters } = this.advertised ?? board
-    return address === board.address ? board : { ...board, address, letters }
+    const { address, joinCode } = this.advertised ?? board
+    return address === board.address ? board : { ...board, address, joinCode, letters: joinCode }
   }
 
   async #poll(): Promise<void> {

@@ -3,7 +3,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 
 const RELEASED = new URL('../../../../vectors/released/9675733/class/quorumble-class.json', import.meta.url)
 const { board } = JSON.parse(readFileSync(RELEASED, 'utf8')).frames.findLast(each => each.board.pupils.length > 0)
-const frame = (at, networkId) => ({ at, board: { ...board, networkId } })
+const withCurrentNames = old => ({ ...old, joinCode: old.letters, rewoundTo: old.woundTo })
+const frame = (at, networkId) => ({ at, board: { ...withCurrentNames(board), networkId } })
 const LIVE = [frame(1000, 'live'), frame(2000, 'live')]
 
 let ClassHistory
@@ -23,11 +24,13 @@ it('keeps each frame once when requests overlap', async () => {
   expect(history.frames).toEqual(LIVE)
 })
 
-it('opens every frame of a released class unchanged', async () => {
+it('opens every frame of a released class unchanged, and adds the current names of its fields', async () => {
   const text = readFileSync(RELEASED, 'utf8')
   const history = new ClassHistory()
   expect(await history.open(new File([text], 'class.json'))).toBe('opened')
-  expect(history.frames).toEqual(JSON.parse(text).frames)
+  expect(history.frames).toEqual(
+    JSON.parse(text).frames.map(each => ({ ...each, board: withCurrentNames(each.board) }))
+  )
 })
 
 it('does not replace an opened file with the class that is running on the server', async () => {

@@ -362,7 +362,11 @@ export class ClassHost {
     this.#board = state.refreshBoard(now, this.#board, this.#simulated.view(state))
     this.#simulated.follow(state, this.#board)
     const last = this.#history.at(-1)
-    if (last?.board === this.#board || (last !== undefined && now - last.at < FRAME_MS) || this.#board.woundTo !== null)
+    if (
+      last?.board === this.#board ||
+      (last !== undefined && now - last.at < FRAME_MS) ||
+      this.#board.rewoundTo !== null
+    )
       return
     this.#history.push({ at: now, board: this.#board })
     while (now - this.#history[0]!.at > HISTORY_MS) this.#history.shift()

@@ -134,4 +134,4 @@ const isConvicted = ({ snapshot }: ClassState, key: Hex): boolean => snapshot.co
 
 /** Returns the students whose nodes could sign two blocks in one turn. */
 const candidatesOf = (state: ClassState, { pupils }: ClassBoard): ClassStudent[] =>
-  pupils.filter(pupil => pupil.votes && pupil.state === 'here' && !isConvicted(state, pupil.publicKey))
+  pupils.filter(student => student.votes && student.state === 'here' && !isConvicted(state, student.publicKey))
