@@ -302,7 +302,7 @@ describe('one visitor', () => {
       )
       const registered = await page.evaluate(async () => {
         const found = await window.quorumble!.status()
-        return (found as unknown as { seat: { registeredAt: number } }).seat.registeredAt
+        return (found as unknown as { registration: { registeredAt: number } }).registration.registeredAt
       })
       await showScreen(page, '#/chain')
       await page.getByLabel('Find a block').fill(String(registered))

@@ -89,7 +89,7 @@ it('tells the student and the teacher that the WebSocket is blocked, and joins o
   }
 
   proxy.setMode('pass')
-  await waitForStatus(student, 'Anna to register', ({ seat }) => seat.registeredAt !== null, VOTES_MS)
+  await waitForStatus(student, 'Anna to register', ({ registration }) => registration.registeredAt !== null, VOTES_MS)
   await list.getByText('WebSocket blocked').waitFor({ state: 'detached' })
   await student.getByText('1 student here').waitFor()
   expect(await student.getByText('cannot connect').count()).toBe(0)
@@ -105,7 +105,8 @@ it('links devices directly whose clocks are three hours ahead and behind', async
     await waitForStatus(
       page,
       'a registered node with a direct link',
-      ({ peers, seat }) => seat.registeredAt !== null && peers.some(({ transport }) => transport === 'webrtc'),
+      ({ peers, registration }) =>
+        registration.registeredAt !== null && peers.some(({ transport }) => transport === 'webrtc'),
       VOTES_MS
     )
     await showTab(page)

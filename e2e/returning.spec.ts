@@ -53,7 +53,8 @@ describe('a server that opens a new network', () => {
     waitForStatus(
       page,
       'the agent’s registration to be final',
-      ({ seat, finalHeight }) => seat.registeredAt !== null && finalHeight > seat.registeredAt + MIN_FINAL_BLOCKS,
+      ({ registration, finalHeight }) =>
+        registration.registeredAt !== null && finalHeight > registration.registeredAt + MIN_FINAL_BLOCKS,
       BLOCKS_MS
     )
 

@@ -207,7 +207,7 @@ describe('a room whose processes are killed', () => {
             all => all.length === 1 && all[0]!.state === 'whole',
             60_000
           )
-          expect(survivingPlots[0]!.mended).toBe(0)
+          expect(survivingPlots[0]!.repairedParts).toBe(0)
         }
       )
     } finally {

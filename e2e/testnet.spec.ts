@@ -115,7 +115,12 @@ describe('the Testnet screen', () => {
       const second = await openPage(context, `${url}#/testnet`)
       pages.push(second)
       await waitForColumn(second, '.peers', /^3,3,3,–,3$/)
-      const joined = await waitForStatus(second, 'a registration', each => each.seat.registeredAt !== null, SOON_MS)
+      const joined = await waitForStatus(
+        second,
+        'a registration',
+        each => each.registration.registeredAt !== null,
+        SOON_MS
+      )
       expect(names, 'a new tab must not take over a stopped node').not.toContain(joined.name)
       expect([nodeWorkers(page), nodeWorkers(second)]).toEqual([3, 1])
 

@@ -164,14 +164,24 @@ for (const expected of RELEASES)
       const { port, get } = await resumeSample('spacetime-plot')
       await expect
         .poll(async () => (await get('/api/space')).plots, POLL)
-        .toMatchObject([{ state: 'whole', bytes: 1081344, mended: 0, ...expected.serverPlot }])
+        .toMatchObject([
+          {
+            state: 'whole',
+            bytes: 1081344,
+            repairedParts: 0,
+            mended: 0,
+            problem: null,
+            trouble: null,
+            ...expected.serverPlot
+          }
+        ])
 
       const file = join(samples.unpack('miner/miner.tar.gz'), 'miner', 'miner.json')
       writeFileSync(file, readFileSync(file, 'utf8').replace(expected.miner.port, String(port)))
       const miner = await mine({ file, plotBytes: null, scan: 'whole' })
       onTestFinished(() => miner.stop())
       expect(miner.node.status().name).toBe(expected.miner.name)
-      const plot = { ...expected.miner.plot, state: 'whole', mended: 0 }
+      const plot = { ...expected.miner.plot, state: 'whole', repairedParts: 0, mended: 0, problem: null, trouble: null }
       await expect.poll(async () => (await miner.node.space(null)).value.plots, POLL).toMatchObject([plot])
       await expect.poll(() => miner.node.status().finalHeight, POLL).toBeGreaterThan(rooms['spacetime-plot'].height)
     })

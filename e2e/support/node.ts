@@ -35,7 +35,7 @@ export interface NodeStatus {
   reason: string
   reasonCode: string
   validator: boolean
-  seat: { registeredAt: number | null }
+  registration: { registeredAt: number | null }
   quorum: { validators: number; weight: number; present: number; needed: number }
   mempool: number
 }
@@ -127,7 +127,7 @@ interface ConsoleApi {
         status?: { at: number }
         agent?: { script: { decisions: number } | null }
         peers?: { peerId: string; transport: string; sinceS: number }[]
-        storage?: { troubles: { what: string }[]; usedBytes: number | null }
+        storage?: { problems: { what: string }[]; usedBytes: number | null }
       }
     }) => void
   ): () => void

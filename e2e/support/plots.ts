@@ -7,8 +7,8 @@ import { waitFor } from './wait'
 interface Plot {
   name: string
   state: string
-  trouble: string | null
-  mended: number
+  problem: string | null
+  repairedParts: number
   onCard: boolean
   bytes: number
   countsFrom: number | null

@@ -48,7 +48,7 @@ export async function collectApiExamples(
   const url = `http://127.0.0.1:${server.port}`
   const peer = await startNode({ join: url, name: 'Robo' })
   try {
-    const { room, networkId } = await peer.until(({ seat }) => seat.registeredAt !== null)
+    const { room, networkId } = await peer.until(({ registration }) => registration.registeredAt !== null)
     const agent = room.authority!.publicKey
     const submissions = [
       peer.submit({

@@ -19,6 +19,12 @@ function fieldNames(body: unknown): string[] {
   return [...Object.keys(Object(body) as object), ...Object.keys(Object(items?.[0]) as object)].sort()
 }
 
+/** Returns every object within a JSON value. */
+const objectsIn = (value: unknown): Record<string, unknown>[] =>
+  typeof value === 'object' && value !== null
+    ? [value as Record<string, unknown>, ...Object.values(value).flatMap(objectsIn)]
+    : []
+
 const openApi = JSON.parse(readFileSync(new URL('../../docs/openapi.json', import.meta.url), 'utf8')) as OpenApi
 
 const FAILURES = [
@@ -64,6 +70,24 @@ describe('docs/openapi.json', () => {
       return schemaViolations(answer.body, media['x-event-data'] ?? media.schema, openApi.components.schemas, at)
     })
     expect(violations, 'run "npm run api -- --write"').toEqual([])
+  })
+
+  it.each([
+    ['parted', 'divergence'],
+    ['seat', 'registration'],
+    ['feesToMakerMilli', 'feesToProposerPermille'],
+    ['letters', 'joinCode'],
+    ['woundTo', 'rewoundTo']
+  ])('marks `%s` as deprecated, and a real server gives it the value of `%s`', (alias, name) => {
+    const declarations = objectsIn(openApi.components).filter(properties => alias in properties)
+    expect(declarations).not.toEqual([])
+    for (const properties of declarations)
+      expect(properties[alias]).toMatchObject({ deprecated: true, description: `Use \`${name}\`.` })
+
+    const bodies = answers.filter(({ endpoint }) => endpoint.id !== 'getOpenApi').map(({ body }) => body)
+    const owners = objectsIn(bodies).filter(owner => name in owner)
+    expect(owners).not.toEqual([])
+    for (const owner of owners) expect(owner).toHaveProperty(alias, owner[name])
   })
 
   it('lists the code of each error under its status', () => {

@@ -21,7 +21,7 @@ it('reads each part of the node’s state only once per metrics scrape, and read
     }),
     slices: () => ({
       round: null,
-      storage: { blocks: ++calls.slices, usedBytes: 1, troubles: [], cache: { states: 0, hits: 0, misses: 0 } },
+      storage: { blocks: ++calls.slices, usedBytes: 1, problems: [], cache: { states: 0, hits: 0, misses: 0 } },
       info: {
         validation: { checkedHeight: 1, mismatch: null },
         worstGapMs: 0,

@@ -126,7 +126,7 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
   gauge(
     'store_troubles',
     'Current storage problems, including those found at start-up.',
-    n => n.slices().storage.troubles.length
+    n => n.slices().storage.problems.length
   )
   gauge('state_cache_states', 'States in the in-memory state cache.', n => n.slices().storage.cache.states)
   counterWithAlias({

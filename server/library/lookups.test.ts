@@ -20,7 +20,7 @@ it('sees the same final blocks, transaction and account as the server', { tags: 
     await rm(root, { recursive: true, force: true })
   })
   const stream = await fetch(`${url}/room/api/blocks/stream?from=1`)
-  const { room, agentId } = await node.until(({ seat }) => seat.registeredAt !== null)
+  const { room, agentId } = await node.until(({ registration }) => registration.registeredAt !== null)
   const sent = await node.submit({ kind: 'transfer', to: room.authority!.publicKey, amount: '5' })
   if (!sent.ok) throw new Error(sent.message)
   const { id } = sent.value

@@ -59,7 +59,7 @@ describe('a room with several servers and scripts', () => {
     const server = await get<Status>(`${first}/api/status`)
     const eventTexts: string[] = []
     const end = script.subscribe(({ events }) => eventTexts.push(...events.map(({ text }) => text)))
-    await script.until(({ seat }) => seat.registeredAt !== null)
+    await script.until(({ registration }) => registration.registeredAt !== null)
     const before = script.status().finalHeight
     const sent = await script.submit({ kind: 'transfer', to: server.publicKey, amount: '1500' })
     expect(sent).toMatchObject({ ok: true })

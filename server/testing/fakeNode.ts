@@ -36,7 +36,7 @@ export const fakeStatus: Status = {
       heartbeatTtl: 16,
       minCommittee: 4
     },
-    payout: { amount: '1000', recipients: 1, feesToMakerMilli: 1000 }
+    payout: { amount: '1000', recipients: 1, feesToProposerPermille: 1000, feesToMakerMilli: 1000 }
   },
   publicKey: hex('1'),
   agentId: 'b'.repeat(40),
@@ -57,8 +57,10 @@ export const fakeStatus: Status = {
   reason: 'Moth may make the next block.',
   reasonCode: 'eligible',
   syncing: null,
+  divergence: null,
   parted: null,
   validator: true,
+  registration: { registeredAt: 0, votesFrom: 1, members: 4, membersNeeded: 4 },
   seat: { registeredAt: 0, votesFrom: 1, members: 4, membersNeeded: 4 },
   quorum: { validators: 4, weight: 4, present: 3, needed: 3 },
   stalledSince: null,
@@ -143,6 +145,7 @@ export const fakeSlices: NodeSlices = {
     budgetBytes: null,
     snapshots: [],
     cache: { states: 5, hits: 3, misses: 1 },
+    problems: [],
     troubles: []
   },
   info: {

@@ -28,7 +28,7 @@ describe("a testnet's faults", TESTNET_TEST, () => {
     }
   )
 
-  it('keeps the seat of a validator that is cut off for longer than its heartbeat lasts', async () => {
+  it('keeps a validator in the set when it is cut off for longer than its heartbeat lasts', async () => {
     const net = await testnet({ mode: 'leader', blockIntervalMs: 100 })
     const [alice, bob] = net.accounts
     await net.partition([0])

@@ -40,7 +40,7 @@ it('a worker thread produces proofs from a proof-of-space plot, even after the p
     [answer]
   )
   await second.thread.check(name)
-  expect(await second.thread.plots()).toMatchObject([{ name, root, mended: expect.any(Number), trouble: null }])
+  expect(await second.thread.plots()).toMatchObject([{ name, root, repairedParts: expect.any(Number), problem: null }])
   second.end()
 }, 60_000)
 

@@ -89,7 +89,7 @@ export interface StartOptions {
   rules: number | null
   /**
    * Discards the stored chain and syncs the chain of the room's authority instead. Use this when
-   * the node has diverged from the room (`Status.parted`). The key and its vote records are
+   * the node has diverged from the room (`Status.divergence`). The key and its vote records are
    * retained. The caller must get the user's confirmation first.
    */
   afresh: boolean

@@ -199,6 +199,8 @@ export interface LabPiece {
    * The first error in the custom rules script, or null if there was none. It is set only in runs
    * with custom rules.
    */
+  scriptError?: CustomRulesError | null
+  /** @deprecated Use `scriptError`. */
   trouble?: CustomRulesError | null
 }
 

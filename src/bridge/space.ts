@@ -38,7 +38,7 @@ export interface PlotView extends PlotStats {
    * - `waiting`: its generation is queued, paused or short of disk space.
    * - `whole`: it is complete.
    * - `checking`: it is being verified.
-   * - `unreadable`: it cannot be read, for the reason in `trouble`.
+   * - `unreadable`: it cannot be read, for the reason in `problem`.
    */
   state: 'making' | 'waiting' | 'whole' | 'checking' | 'unreadable'
   /**
@@ -52,6 +52,8 @@ export interface PlotView extends PlotStats {
   made: number
   parts: number
   /** The number of damaged parts of the plot file that were regenerated since the node started. */
+  repairedParts: number
+  /** @deprecated Use `repairedParts`. */
   mended: number
   /** Whether a GPU is or was used to generate the plot. */
   onCard: boolean
@@ -64,6 +66,8 @@ export interface PlotView extends PlotStats {
    */
   answerMs: number | null
   computeMs: number | null
+  problem: string | null
+  /** @deprecated Use `problem`. */
   trouble: string | null
   /** A one-sentence summary of the statistics, or null if there are none yet. */
   record: string | null

@@ -147,7 +147,7 @@ export class SimulatedStudent {
    * registration, which would otherwise add a validator that has already stopped.
    */
   async leave(closing: AbortSignal): Promise<void> {
-    while (!closing.aborted && this.node.status().seat.registeredAt === null) await pause(closing)
+    while (!closing.aborted && this.node.status().registration.registeredAt === null) await pause(closing)
     await sayGoodbye(this.node, this.injector.node.network, GOODBYE_TIMEOUT_MS)
     await this.node.stop()
   }

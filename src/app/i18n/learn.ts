@@ -25,7 +25,7 @@ const amount = (thousandths: string) => `${formatAmount(thousandths)} ${thousand
 
 function payoutText(payout: RoomNumbers['payout']): string {
   if (payout === null) return 'known only to full nodes'
-  const { amount: thousandths, recipients, feesToMakerMilli: feesToProposerPermille } = payout
+  const { amount: thousandths, recipients, feesToProposerPermille } = payout
   return `${amount(thousandths)} to ${recipients === 1 ? 'one agent' : plural(recipients, 'member')}, and ${percent(feesToProposerPermille)} of its fees to its proposer`
 }
 

@@ -154,7 +154,7 @@ export const levelText = {
   chapters: {
     look: { title: 'Observe', lead: 'Watch nodes agree.' },
     break: { title: 'Break', lead: 'Attack the network.' },
-    mend: { title: 'Repair', lead: 'Get it working again.' },
+    repair: { title: 'Repair', lead: 'Get it working again.' },
     design: { title: 'Design', lead: 'Choose the rules.' }
   },
   play: (number: number) => `Play level ${number}`,

@@ -44,10 +44,10 @@ export const spaceText = {
   name: ({ leaves }: PlotView) => (leaves === 0 ? 'Not a valid plot file' : size(32 * leaves)),
   /** @param next The height of the block that is currently being decided. */
   state: (
-    { state, made, parts, leftMs, onCard, registeredAt, countsFrom, trouble: error }: PlotView,
+    { state, made, parts, leftMs, onCard, registeredAt, countsFrom, problem }: PlotView,
     next: number
   ): string => {
-    if (error !== null) return error
+    if (problem !== null) return problem
     if (state === 'making')
       return leftMs === null
         ? 'starting…'

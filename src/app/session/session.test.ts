@@ -402,7 +402,11 @@ it.each([
   const server = { ...SERVER }
   const [status, slices] = [workers.live.status(), workers.live.slices()]
   let registeredAt = null
-  workers.live.status = () => ({ ...status, networkId: server.networkId, seat: { ...status.seat, registeredAt } })
+  workers.live.status = () => ({
+    ...status,
+    networkId: server.networkId,
+    registration: { ...status.registration, registeredAt }
+  })
   workers.live.slices = () => ({
     ...slices,
     status: workers.live.status(),

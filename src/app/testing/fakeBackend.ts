@@ -106,7 +106,7 @@ export class FakeNetwork {
           heartbeatTtl: 16,
           minCommittee: 4
         },
-        payout: { amount: '1000', recipients: 1, feesToMakerMilli: 1000 }
+        payout: { amount: '1000', recipients: 1, feesToProposerPermille: 1000, feesToMakerMilli: 1000 }
       },
       publicKey,
       agentId: publicKey.slice(0, 40),
@@ -123,12 +123,14 @@ export class FakeNetwork {
       reason: 'May make the next block.',
       reasonCode: 'eligible',
       validator: true,
+      registration: { registeredAt: 3, votesFrom: 17, members: weight, membersNeeded: 4 },
       seat: { registeredAt: 3, votesFrom: 17, members: weight, membersNeeded: 4 },
       quorum: { validators: weight, weight, present: weight, needed: Math.floor((2 * weight) / 3) + 1 },
       stalledSince: null,
       paused: null,
       mempool: 0,
       syncing: null,
+      divergence: null,
       parted: null,
       version: '0.1.0',
       at: 0,
@@ -183,6 +185,7 @@ export class FakeNetwork {
         budgetBytes: null,
         snapshots: [],
         cache: { states: 0, hits: 0, misses: 0 },
+        problems: [],
         troubles: []
       },
       info: {

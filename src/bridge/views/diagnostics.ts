@@ -18,6 +18,8 @@ export interface StorageView extends StoreUsage {
   /** The number of states in the in-memory cache, and the cache's hit and miss counts. */
   cache: { states: number; hits: number; misses: number }
   /** Current storage problems and the problems found at start-up. */
+  problems: Limitation[]
+  /** @deprecated Use `problems`. */
   troubles: Limitation[]
 }
 

@@ -39,5 +39,7 @@ export interface CheckpointTrustView extends Checkpoint {
    * The problem that prevents syncing from the trusted checkpoint, or null if there is none. The
    * message gives the cause and the remedy.
    */
+  problem: { code: string; message: string } | null
+  /** @deprecated Use `problem`. */
   trouble: { code: string; message: string } | null
 }

@@ -65,6 +65,8 @@ export interface PayoutView {
   amount: string
   recipients: number
   /** The proposer's share of the fees, in permille. The remainder stays in the treasury. */
+  feesToProposerPermille: number
+  /** @deprecated Use `feesToProposerPermille`. */
   feesToMakerMilli: number
 }
 

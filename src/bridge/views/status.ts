@@ -56,6 +56,8 @@ export interface Status {
   /** Whether this node is in the validator set of the next height. */
   validator: boolean
   /** This node's progress towards joining the validator set. */
+  registration: ValidatorSlotView
+  /** @deprecated Use `registration`. */
   seat: ValidatorSlotView
   /**
    * The quorum status at the next height. `weight` is the total weight of the validator set.
@@ -85,6 +87,8 @@ export interface Status {
    * room finalised different blocks. `rules` means that the room uses rules that this build does
    * not support. Null if no divergence is known.
    */
+  divergence: 'chain' | 'rules' | null
+  /** @deprecated Use `divergence`. */
   parted: 'chain' | 'rules' | null
   /**
    * The number of connected peers whose final blocks conflict with this node's. Simulated nodes

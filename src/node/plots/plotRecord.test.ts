@@ -104,7 +104,7 @@ describe("an agent's proof-of-space plot files", () => {
     const ms = [1, 30]
     const { thread, roots } = await createTimedPlots(ms)
     ms[0] = null
-    const errors = async () => (await thread.plots()).map(({ trouble, missed }) => [trouble, missed])
+    const errors = async () => (await thread.plots()).map(({ problem, missed }) => [problem, missed])
     expect(await thread.answer([question(1)], roots)).not.toContain(null)
     expect(await errors()).toEqual([
       ['Disk access failed: Error: Bad sector.', 1],

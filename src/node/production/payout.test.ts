@@ -46,7 +46,7 @@ describe.each(FAMILIES.map(({ name, defaultConfig }) => [name, playgroundConfig(
       expect(new Set(withoutFees.map(({ out }) => out))).toEqual(new Set([BigInt(payout!.amount)]))
       const [withFee, ...others] = paid.filter(({ fees }) => fees > 0n)
       expect(others).toEqual([])
-      const treasuryShare = FEE - (FEE * BigInt(payout!.feesToMakerMilli)) / 1000n
+      const treasuryShare = FEE - (FEE * BigInt(payout!.feesToProposerPermille)) / 1000n
       expect(withFee).toEqual({ fees: FEE, out: BigInt(payout!.amount) - treasuryShare })
     })
   }

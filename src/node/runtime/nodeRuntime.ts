@@ -127,7 +127,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** Recomputes the state root in small periodic steps to detect corruption. */
   readonly #auditor: StateAuditor
   /** Detects when this node's chain or rules have diverged from the room's. */
-  readonly #whereabouts: DivergenceMonitor
+  readonly #divergenceMonitor: DivergenceMonitor
   readonly #transactions: TransactionTracker
   readonly #transactionReader: TransactionReader
   readonly #finalWaiters: FinalWaiters
@@ -191,8 +191,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#transactionReader = new TransactionReader(core, options.store)
     this.#finalWaiters = new FinalWaiters(core.tree.final.height)
     const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
-    this.#whereabouts = new DivergenceMonitor(core, options.store, ask, parted =>
-      this.notify('warning', DIVERGENCE_WARNINGS[parted])
+    this.#divergenceMonitor = new DivergenceMonitor(core, options.store, ask, divergence =>
+      this.notify('warning', DIVERGENCE_WARNINGS[divergence])
     )
     this.#auditor = new StateAuditor(
       () => this.timers.now(),
@@ -251,7 +251,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   protected override isOutOfSync(): boolean {
-    return this.#core.blocksBehind > MAX_FORWARDING_LAG || this.#whereabouts.parted !== null
+    return this.#core.blocksBehind > MAX_FORWARDING_LAG || this.#divergenceMonitor.divergence !== null
   }
 
   protected override prepareAnswer(request: MessageOf<RequestName>): Promise<void> | null {
@@ -280,7 +280,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     if (this.#core.tree.final.height === 0) return
     if (this.#minerOpening === null) void this.#openMiner(true).catch(() => undefined)
     this.#auditor.step(this.#core.tree.final)
-    this.#whereabouts.follow(this.timers.now())
+    this.#divergenceMonitor.follow(this.timers.now())
   }
 
   protected perform(effect: OwnEffect, now: number): void {
@@ -314,7 +314,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const name = { final: 'blocksFinal', proposed: 'blocksProposed' }[event.kind as string]
     this.incrementCounter(name ?? event.kind.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase()))
     const narration = this.#narrator.narrate(this.#core, event, now)
-    if (event.kind === 'anchor-refused') this.#whereabouts.noteCheckpointRejected()
+    if (event.kind === 'anchor-refused') this.#divergenceMonitor.noteCheckpointRejected()
     const mining = miningLogLine(event)
     if (mining !== null) return this.writeLog('info', 'mining', mining)
     const level =
@@ -364,8 +364,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       { ...this.environment, role: this.#role, storeSound: this.storeWriter.isHealthy },
       this.timers.now()
     )
-    const { parted, conflictingPeers } = this.#whereabouts
-    return { ...status, parted, conflictingPeers }
+    const { divergence, conflictingPeers } = this.#divergenceMonitor
+    return { ...status, divergence, parted: divergence, conflictingPeers }
   }
 
   /** @param above final blocks up to this height are omitted */

@@ -201,7 +201,7 @@ describe('StoreWriter', () => {
     await vi.waitFor(() => expect(timers).toHaveLength(2))
     expect(writer.isHealthy).toBe(false)
     await vi.waitFor(() =>
-      expect(writer.view(CACHE).troubles).toMatchObject([
+      expect(writer.view(CACHE).problems).toMatchObject([
         {
           what: 'Storage writes are failing',
           effect: expect.stringContaining('No room.'),
@@ -215,7 +215,7 @@ describe('StoreWriter', () => {
     expect(await vote).toEqual({ ok: true })
     expect((await store.load())?.final.height).toBe(2)
     expect(writer.isHealthy).toBe(true)
-    expect(writer.view(CACHE).troubles).toEqual([])
+    expect(writer.view(CACHE)).toMatchObject({ problems: [], troubles: [] })
     expect(messages).toEqual([expect.stringContaining('abstains'), expect.stringContaining('accepting writes again')])
   })
 

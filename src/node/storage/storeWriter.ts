@@ -360,7 +360,14 @@ export class StoreWriter {
   }
 
   view(cache: StorageView['cache']): StorageView {
-    const troubles = [...(this.#error === null ? [] : [writeErrorText(this.#error)]), ...this.#findings]
-    return { ...this.#usage, budgetBytes: this.#budget(), snapshots: this.#snapshots, cache, troubles }
+    const problems = [...(this.#error === null ? [] : [writeErrorText(this.#error)]), ...this.#findings]
+    return {
+      ...this.#usage,
+      budgetBytes: this.#budget(),
+      snapshots: this.#snapshots,
+      cache,
+      problems,
+      troubles: problems
+    }
   }
 }

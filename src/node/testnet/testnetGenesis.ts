@@ -5,7 +5,7 @@
  * - There is no authority and no inactivity leak, so only a quorum makes a block final.
  * - Votes are weighted by deposit, and only the founders have one. A node that joins follows the
  *   chain and proposes blocks, but cannot take the quorum with it when it leaves.
- * - The minimum committee is the whole set, so a validator keeps its seat when its heartbeat
+ * - The minimum committee is the whole set, so a validator stays in it when its heartbeat
  *   expires, however long it is away.
  */
 import { checkGenesis, createGenesis } from '../../core/chain/genesis'

@@ -56,6 +56,13 @@ export function lightStatus(
   const set = core.head.sets[0]!
   const family = FAMILIES.find(({ id }) => id === config.family)
   const hash = toHex(head.hash)
+  const divergence = core.trust.hasDiverged ? 'chain' : null
+  const registration = {
+    registeredAt: core.own?.record?.registeredAt ?? null,
+    votesFrom: null,
+    members: set.weights.size,
+    membersNeeded: genesis.minCommittee
+  }
   return {
     networkId: toHex(core.network.networkId),
     family: family?.name ?? '',
@@ -81,16 +88,13 @@ export function lightStatus(
     peers: environment.peers,
     eligible: false,
     syncing: null,
-    parted: core.trust.hasDiverged ? 'chain' : null,
+    divergence,
+    parted: divergence,
     conflictingPeers: core.peers.all().filter(({ conflicts }) => conflicts).length,
     ...reasonFor(core, environment.peers.length),
     validator: set.weights.has(toHex(core.publicKey)),
-    seat: {
-      registeredAt: core.own?.record?.registeredAt ?? null,
-      votesFrom: null,
-      members: set.weights.size,
-      membersNeeded: genesis.minCommittee
-    },
+    registration,
+    seat: registration,
     quorum: {
       validators: set.weights.size,
       weight: set.total,

@@ -121,6 +121,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
   const { weight, present, validators } = core.presence(now)
   const reason = reasonFor(core, environment, now)
   const eligible = core.hasTurn() && ['eligible', 'no-quorum', 'called'].includes(reason.reasonCode)
+  const registration = registrationView(core)
   return {
     networkId: toHex(core.networkId),
     family: core.rounds.family.name,
@@ -140,12 +141,14 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     eligible,
     ...reason,
     validator: core.rounds.isValidator(core.rounds.round),
-    seat: validatorSlotView(core),
+    registration,
+    seat: registration,
     quorum: { validators, weight, present, needed: quorumWeight(weight) },
     stalledSince: core.stalled ? final.header.timestamp - (now - at) : null,
     paused: pauseView(core, at, publicKey => nameOf(core, publicKey)),
     mempool: core.mempool.size,
     syncing: syncingView(core, now),
+    divergence: null,
     parted: null,
     version: environment.version,
     at,
@@ -259,10 +262,12 @@ function payoutOf(core: NodeCore, state: WorldState): PayoutView {
   if (known !== undefined) return known
   const paid = (fees: bigint) => core.rounds.family.payouts(state, core.publicKey, fees, state.treasury)
   const sum = (fees: bigint) => paid(fees).reduce((all, { amount }) => all + amount, 0n)
+  const feesToProposerPermille = Number(((sum(SAMPLE_FEE) - sum(0n)) * 1000n) / SAMPLE_FEE)
   const view = {
     amount: String(sum(0n)),
     recipients: paid(0n).length,
-    feesToMakerMilli: Number(((sum(SAMPLE_FEE) - sum(0n)) * 1000n) / SAMPLE_FEE)
+    feesToProposerPermille,
+    feesToMakerMilli: feesToProposerPermille
   }
   payouts.set(state, view)
   return view
@@ -290,7 +295,7 @@ export function roomTerms({
  * Describes when this node can vote. Validator sets are known in advance: the registry at the end
  * of an epoch decides the set for a later epoch, `lookahead` epochs after the next one (R9).
  */
-function validatorSlotView(core: NodeCore): ValidatorSlotView {
+function registrationView(core: NodeCore): ValidatorSlotView {
   const { epochLength, heartbeatTtl, lookahead, minCommittee } = core.genesis
   const head = core.head()
   const members = head.state?.agents().filter(agent => isAlive(agent, head.height, heartbeatTtl)).length ?? 0

@@ -288,12 +288,14 @@ export class LabRun {
       this.#hasHalted = true
       this.#recordViolation(error)
     }
+    const scriptError = this.customRules?.firstError ?? null
     return {
       until,
       ...this.#recorder.drain(),
       digest: digestOf(this.simulation.result().logHash),
       broken: this.#firstViolation,
-      trouble: this.customRules?.firstError ?? null
+      scriptError,
+      trouble: scriptError
     }
   }
 }

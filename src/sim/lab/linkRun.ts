@@ -31,9 +31,9 @@ export async function describeLinkedRun(
   const piece = run.play(digestHorizonMs(parsed.script))
   return [
     ...describeBlocks(piece, run.about.names),
-    ...(piece.trouble
+    ...(piece.scriptError
       ? [
-          `script error after ${piece.trouble.at} ms: ${piece.trouble.line === null ? '' : `line ${piece.trouble.line}: `}${piece.trouble.text}`
+          `script error after ${piece.scriptError.at} ms: ${piece.scriptError.line === null ? '' : `line ${piece.scriptError.line}: `}${piece.scriptError.text}`
         ]
       : []),
     ...(piece.broken === null ? [] : [`invariant violated after ${piece.broken.at} ms: ${piece.broken.text}`]),

@@ -323,7 +323,7 @@ class RoomStateList {
     paths: number
   ): void {
     if (this.length === this.#columns.from.length) this.#grow()
-    const { seats: replicas, cuts, from: before, by, codes, depths, left, paths: counts } = this.#columns
+    const { replicas, cuts, from: before, by, codes, depths, left, paths: counts } = this.#columns
     const at = this.length++
     for (let i = 0; i < HONEST; i++) replicas[at * HONEST + i] = room[i]!.id
     cuts[at] = cut
@@ -342,7 +342,7 @@ class RoomStateList {
   }
 
   replicaStateId(at: number, replica: number): number {
-    return this.#columns.seats[at * HONEST + replica]!
+    return this.#columns.replicas[at * HONEST + replica]!
   }
 
   cut(at: number): number {
@@ -385,7 +385,7 @@ class RoomStateList {
 
 function columnsFor(size: number) {
   return {
-    seats: new Int32Array(size * HONEST),
+    replicas: new Int32Array(size * HONEST),
     cuts: new Uint8Array(size),
     from: new Int32Array(size),
     by: new Uint8Array(size),

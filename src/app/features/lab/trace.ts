@@ -97,7 +97,7 @@ export class Trace {
     return this.room.names.length
   }
 
-  add({ until, messages, marks: events, blocks, fetches = [], digest, broken, trouble: scriptError }: LabPiece): void {
+  add({ until, messages, marks: events, blocks, fetches = [], digest, broken, scriptError }: LabPiece): void {
     for (const block of blocks) {
       this.#timelineFor(block.height, block.madeAt).blocks.push(this.blocks.length)
       this.blocks.push(block)

@@ -47,7 +47,7 @@ describe('the concept chapters', () => {
       [view, { ...view, status: open }].map(each => chapterStats('roles', each)['Shared voting starts with'])
     ).toEqual(['4 members; with fewer, the longest-standing member votes alone', 'the first member'])
     const terms = { ...status.room.terms, registrationGrant: '2500', epochLength: 8, lookahead: 2 }
-    const payout = { amount: '34600', recipients: 7, feesToMakerMilli: 500 }
+    const payout = { amount: '34600', recipients: 7, feesToProposerPermille: 500 }
     const rich = { ...status, room: { ...status.room, terms, payout } }
     expect(chapterStats('economics', { ...view, status: rich })).toMatchObject({
       'A newcomer gets': '2.5 units',

@@ -14,7 +14,7 @@
   /** How long the card stays once the user votes. */
   const SUCCESS_SHOWN_MS = 15_000
   const STAGES = ['offer', 'joining', 'waiting', 'voting']
-  const needed = $derived(status.seat.membersNeeded)
+  const needed = $derived(status.registration.membersNeeded)
   const [title, note] = $derived.by(() => {
     const { quorum, role, validator } = status
     const alone = host === 'server' ? text.serverVotesAlone : text.youVoteAlone

@@ -13,7 +13,7 @@ const statusWith = (change: Partial<Status> = {}, validators = 1, votesFrom: num
   validator: false,
   stalledSince: null,
   quorum: { ...base.quorum, validators },
-  seat: { registeredAt: 8, votesFrom, members: 2, membersNeeded: 4 },
+  registration: { registeredAt: 8, votesFrom, members: 2, membersNeeded: 4 },
   ...change
 })
 

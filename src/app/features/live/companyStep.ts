@@ -48,17 +48,17 @@ export function companyStep(
   agents: readonly AgentView[],
   requestedAt: number | null
 ): CompanyStep | null {
-  const { height, quorum, seat, validator } = status
+  const { height, quorum, registration, validator } = status
   const members = countMembers(agents)
   const isRequested = requestedAt !== null && height < requestedAt + REQUEST_BLOCKS
-  if (members < seat.membersNeeded) {
+  if (members < registration.membersNeeded) {
     if (isRequested) return { kind: 'joining', members }
     // No node can join a room that finalises nothing. A light node alone also sees no final blocks.
     const isStalled = status.stalledSince !== null && (status.role !== 'light' || members > 1)
     return isStalled ? null : { kind: 'offer' }
   }
   if (!isRequested) return null
-  if (validator && quorum.validators >= seat.membersNeeded) return { kind: 'voting' }
-  const isKnown = !validator && seat.votesFrom !== null
-  return { kind: 'waiting', blocks: isKnown ? Math.max(1, seat.votesFrom! - height) : null }
+  if (validator && quorum.validators >= registration.membersNeeded) return { kind: 'voting' }
+  const isKnown = !validator && registration.votesFrom !== null
+  return { kind: 'waiting', blocks: isKnown ? Math.max(1, registration.votesFrom! - height) : null }
 }

@@ -7,9 +7,9 @@ import { firstSteps, voteOutlook } from './newcomerProgress'
 
 const SELF = 'ab'.repeat(32)
 const me = { publicKey: SELF, status: 'active' } as AgentView
-const baseSlot: ValidatorSlotView = { registeredAt: 12, votesFrom: null, members: 2, membersNeeded: 4 }
+const baseRegistration: ValidatorSlotView = { registeredAt: 12, votesFrom: null, members: 2, membersNeeded: 4 }
 const status = (height: number, overrides: Partial<ValidatorSlotView> = {}, validator = false) =>
-  ({ height, validator, seat: { ...baseSlot, ...overrides } }) as Status
+  ({ height, validator, registration: { ...baseRegistration, ...overrides } }) as Status
 const chain = (...blocks: { proposer: string; height: number; status: string }[]) =>
   ({ blocks }) as unknown as ChainView
 const event = (kind: EventView['kind']) => ({ kind, text: kind }) as EventView
@@ -63,7 +63,7 @@ describe('voteOutlook (R9)', () => {
     membership: Status['room']['membership'],
     overrides: Partial<ValidatorSlotView> = {},
     validator = false
-  ) => ({ validator, seat: { ...baseSlot, ...overrides }, room: { membership } }) as Status
+  ) => ({ validator, registration: { ...baseRegistration, ...overrides }, room: { membership } }) as Status
   const withDeposit = (deposit: string) => ({ ...me, deposit })
 
   it('reports that a validator votes, whichever rule assigns the voting weights', () =>

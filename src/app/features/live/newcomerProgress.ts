@@ -25,12 +25,12 @@ export function firstSteps(
   chain: ChainView | null,
   events: readonly EventView[]
 ): FirstSteps | null {
-  const { seat: validatorSlot, validator, height } = status
+  const { registration, validator, height } = status
   if (status.role === 'light' || (me !== null && me.status !== 'active')) return null
   if (status.reasonCode === 'below-watermark') return null
   if (
-    validatorSlot.registeredAt !== null &&
-    height > Math.max(validatorSlot.registeredAt, validatorSlot.votesFrom ?? 0) + NEWCOMER_HEIGHTS
+    registration.registeredAt !== null &&
+    height > Math.max(registration.registeredAt, registration.votesFrom ?? 0) + NEWCOMER_HEIGHTS
   )
     return null
   const outcome = events.findLast(event => event.kind === 'won' || event.kind === 'lost') ?? null
@@ -39,7 +39,7 @@ export function firstSteps(
       block.proposer === me?.publicKey &&
       (block.status === 'proposed' || block.status === 'notarised' || block.status === 'tentative')
   )
-  return { ...validatorSlot, proposing: pendingBlock?.height ?? null, outcome, voting: validator }
+  return { ...registration, proposing: pendingBlock?.height ?? null, outcome, voting: validator }
 }
 
 /** Whether an agent votes in this room and, if not, what it still needs. */
@@ -57,13 +57,16 @@ export type VoteOutlook =
    */
   | { kind: 'later' }
 
-export function voteOutlook(status: Pick<Status, 'validator' | 'seat' | 'room'>, me: AgentView | null): VoteOutlook {
-  const { validator, seat: validatorSlot, room } = status
+export function voteOutlook(
+  status: Pick<Status, 'validator' | 'registration' | 'room'>,
+  me: AgentView | null
+): VoteOutlook {
+  const { validator, registration, room } = status
   if (validator) return { kind: 'voting' }
   if (room.membership === 'space') return { kind: 'needs-space' }
   if (room.membership === 'stake' && (me?.deposit ?? '0') === '0') return { kind: 'needs-deposit' }
-  if (validatorSlot.votesFrom !== null) return { kind: 'from', height: validatorSlot.votesFrom }
-  return validatorSlot.members < validatorSlot.membersNeeded
-    ? { kind: 'too-few', members: validatorSlot.members, needed: validatorSlot.membersNeeded }
+  if (registration.votesFrom !== null) return { kind: 'from', height: registration.votesFrom }
+  return registration.members < registration.membersNeeded
+    ? { kind: 'too-few', members: registration.members, needed: registration.membersNeeded }
     : { kind: 'later' }
 }

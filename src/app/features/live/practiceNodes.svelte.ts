@@ -47,15 +47,18 @@ export function companyOf(session: Session): { status: Status; host: PracticeHos
     practiceRequest.networkId === status.networkId ? practiceRequest.height : null
   )
   if (step?.kind === 'offer' && host === 'server' && session.tab.server?.practiceNodes !== true)
-    return { status, host, step: { kind: 'invite', missing: status.seat.membersNeeded - countMembers(agents) } }
+    return { status, host, step: { kind: 'invite', missing: status.registration.membersNeeded - countMembers(agents) } }
   return step && { status, host, step }
 }
 
 /** Adds all the nodes that the room lacks, and makes this tab a full node so that it can vote. */
 export async function addPracticeNodes(session: Session, host: PracticeHost): Promise<void> {
-  const { networkId, height, role, seat } = session.node.status!
+  const { networkId, height, role, registration } = session.node.status!
   const running = session.tab.extras?.list.filter(({ phase }) => phase === 'live').length ?? 0
-  const count = Math.min(seat.membersNeeded - 1, running + seat.membersNeeded - countMembers(session.node.agents))
+  const count = Math.min(
+    registration.membersNeeded - 1,
+    running + registration.membersNeeded - countMembers(session.node.agents)
+  )
   Object.assign(practiceRequest, { networkId, height, failure: null })
   let failure = host === 'server' ? await askServer() : null
   if (failure === null && role === 'light') await session.tab.changeRole('full')
@@ -139,7 +142,7 @@ export function resumePracticeNodes(session: Session): void {
     hasRun = true
     const { networkId, count, places } = loadSaved()
     if (networkId === status.networkId && count > 0)
-      untrack(() => void startInTab(session, Math.min(count, status.seat.membersNeeded - 1), places))
+      untrack(() => void startInTab(session, Math.min(count, status.registration.membersNeeded - 1), places))
   })
 }
 

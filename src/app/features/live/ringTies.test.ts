@@ -8,12 +8,12 @@ const ring = (count: number) => ({
   radius: RADIUS,
   size: 500
 })
-const alliance = (seats: number[], status = 'active') =>
+const alliance = (indices: number[], status = 'active') =>
   ({
-    id: seats.join('-'),
+    id: indices.join('-'),
     status,
-    mine: seats.includes(0),
-    members: seats.map(seat => ({ publicKey: `${seat}` }))
+    mine: indices.includes(0),
+    members: indices.map(index => ({ publicKey: `${index}` }))
   }) as never
 const ids = (...args: Parameters<typeof ringTies>) => ringTies(...args).map(({ id }) => id)
 

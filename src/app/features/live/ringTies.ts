@@ -46,10 +46,10 @@ export function ringTies(
   )
   const others = shown.filter(({ mine }) => !mine).slice(0, MAX_OTHER_TIES)
   return [...others, ...shown.filter(({ mine }) => mine)].map(({ id, status, mine, members }) => {
-    const seats = [...positions]
+    const ends = [...positions]
       .filter(([key]) => members.some(({ publicKey }) => publicKey === key))
       .map(([, { x, y }]) => ({ x: x * radius, y: y * radius }))
-    const lines = seats.slice(1).map((seat, i) => lineBetween(seats[i]!, seat, radius))
+    const lines = ends.slice(1).map((end, i) => lineBetween(ends[i]!, end, radius))
     const path = lines.map(line => line.path).join('')
     return { id, status: status as Tie['status'], mine, members, path, symbol: lines[0]!.symbol }
   })

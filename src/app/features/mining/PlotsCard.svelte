@@ -59,7 +59,7 @@
                 {s.worth(plot.answerMs, plot.computeMs)}
               </p>{/if}
             {#if plot.record !== null}<p class="muted small">{plot.record}</p>{/if}
-            {#if plot.mended > 0}<p class="muted small">{s.repaired(plot.mended)}</p>{/if}
+            {#if plot.repairedParts > 0}<p class="muted small">{s.repaired(plot.repairedParts)}</p>{/if}
             <div class="actions">
               {#if plot.state === 'making'}<button
                   class="button"

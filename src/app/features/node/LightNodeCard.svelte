@@ -16,7 +16,7 @@
   const status = $derived(session.node.status)
   const me = $derived(session.node.me)
 
-  const isUrgent = $derived(status?.reasonCode === 'fork' || session.node.info?.light?.checkpoint?.trouble != null)
+  const isUrgent = $derived(status?.reasonCode === 'fork' || session.node.info?.light?.checkpoint?.problem != null)
   const lightInfo = $derived(session.node.info?.light ?? null)
   const trustText = $derived.by(() => {
     const { genesis, link, waiting } = checkpointText.trust
@@ -60,8 +60,8 @@
         <p><button class="button" type="button" onclick={saveFork}>{forkText.save}</button></p>
       {/if}
       {#if lightInfo}<p class="small">{trustText}</p>{/if}
-      {#if lightInfo?.checkpoint?.trouble}
-        <p role="alert"><strong>{lightInfo.checkpoint.trouble.message}</strong></p>
+      {#if lightInfo?.checkpoint?.problem}
+        <p role="alert"><strong>{lightInfo.checkpoint.problem.message}</strong></p>
         <p><button class="button" type="button" onclick={beginAtGenesis}>{checkpointText.fromGenesis}</button></p>
       {/if}
     </div>

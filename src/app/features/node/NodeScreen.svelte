@@ -33,7 +33,7 @@
 {#if session.live}
   <div class="cards spaced main">
     <HealthCard /><KeyCard />
-    <WarningsCard title={storageText.warning} warnings={session.node.storage?.troubles ?? []} />
+    <WarningsCard title={storageText.warning} warnings={session.node.storage?.problems ?? []} />
     <WarningsCard title={nodeText.sections.missing} warnings={session.node.info?.missing ?? []} />
   </div>
   <div class="cards">

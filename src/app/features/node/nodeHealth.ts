@@ -75,7 +75,7 @@ function checkStorage({ status, storage }: HealthInput): Finding {
   if (status.reasonCode === 'store-doubtful') return ['problem', text.failing]
   if (storage.kind === 'memory') return ['problem', text.memory]
   if (isStorageNearlyFull(storage)) return ['problem', text.nearlyFull]
-  return storage.troubles.length > 0 ? ['waiting', text.warnings(storage.troubles.length)] : ['good', text.saved]
+  return storage.problems.length > 0 ? ['waiting', text.warnings(storage.problems.length)] : ['good', text.saved]
 }
 
 const CHECKS = { connection: checkConnection, chain: checkChain, voting: checkVoting, storage: checkStorage }

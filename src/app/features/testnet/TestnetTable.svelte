@@ -18,7 +18,7 @@
     if (phase !== 'running' || status === null) return text.voting[phase === 'running' ? 'starting' : phase]
     if (status.role === 'light') return text.voting.light
     if (status.validator) return text.voting.yes
-    const { votesFrom } = status.seat
+    const { votesFrom } = status.registration
     return votesFrom !== null && votesFrom > status.height ? text.voting.from(votesFrom) : text.voting.joining
   }
 </script>

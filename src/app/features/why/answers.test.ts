@@ -282,7 +282,10 @@ describe('explanation of whether this tab votes', () => {
   const about = (change: Partial<Status>) => explainOwnVote({ status: { ...status, ...change }, me, agents })
 
   it('shows a newcomer the height at which it starts voting', () => {
-    const { question, sentence, steps } = about({ validator: false, seat: { ...status.seat, votesFrom: 17 } })
+    const { question, sentence, steps } = about({
+      validator: false,
+      registration: { ...status.registration, votesFrom: 17 }
+    })
     expect(question).toBe('Why can I not vote yet?')
     expect(sentence).toContain('#17')
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])

@@ -28,7 +28,7 @@ export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
     question: votes ? text.votes : text.waits,
     sentence: votes
       ? text.votesSentence
-      : isInactive || status.seat.registeredAt === null
+      : isInactive || status.registration.registeredAt === null
         ? status.reason
         : voteText(status, me, agents),
     steps: [
@@ -44,8 +44,8 @@ export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
   }
 }
 
-function membershipStep({ seat: slot, room, reasonCode }: Status): Step {
-  if (slot.registeredAt !== null) return { state: 'done', title: text.registered(slot.registeredAt) }
+function membershipStep({ registration, room, reasonCode }: Status): Step {
+  if (registration.registeredAt !== null) return { state: 'done', title: text.registered(registration.registeredAt) }
   if (reasonCode === 'not-registered' && room.membership === 'invited')
     return { state: 'missing', title: text.invited(room.authority?.name ?? ''), text: text.invitedNote }
   if (reasonCode === 'below-watermark') return { state: 'missing', title: text.registersLater }

@@ -94,8 +94,8 @@ export class TabNode implements NodeClient {
    * - `rules`: the room uses rules that this build does not know.
    */
   readonly divergence = $derived.by<'chain' | 'room' | 'rules' | null>(() => {
-    const parted = this.live ? (this.view.status?.parted ?? null) : null
-    return parted === 'rules' ? parted : (this.#serverWatch.change ?? parted)
+    const divergence = this.live ? (this.view.status?.divergence ?? null) : null
+    return divergence === 'rules' ? divergence : (this.#serverWatch.change ?? divergence)
   })
   readonly serverWait = new ServerWait()
   readonly key = new NodeKey(this)
@@ -474,7 +474,7 @@ export class TabNode implements NodeClient {
   async #followIfNewcomer(): Promise<void> {
     // Query the node, because a hidden tab's view may predate its registration.
     const status = await this.query(api => api.status())
-    if (status?.seat.registeredAt === null) await this.rejoin('room')
+    if (status?.registration.registeredAt === null) await this.rejoin('room')
   }
 
   #saveIdentity({ name, networkId }: Status, place: string | null): void {

@@ -61,7 +61,7 @@ const URGENT_FIELDS: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknow
     missing,
     relays
   ],
-  storage: ({ budgetBytes, snapshots, troubles }) => [budgetBytes, snapshots.length, troubles]
+  storage: ({ budgetBytes, snapshots, problems }) => [budgetBytes, snapshots.length, problems]
 }
 /** How stale counters may become when nothing else changes. */
 const MAX_COUNTER_AGE_MS = 2000

@@ -270,12 +270,14 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   #checkpointView(): CheckpointTrustView | null {
     const { checkpoint, isBootstrapped, checkpointError } = this.#core.trust
     if (checkpoint === null) return null
+    const problem =
+      checkpointError === null ? null : { code: checkpointError, message: apiFailure(fail(checkpointError)).message }
     return {
       height: checkpoint.height,
       hash: toHex(checkpoint.hash),
       begun: isBootstrapped,
-      trouble:
-        checkpointError === null ? null : { code: checkpointError, message: apiFailure(fail(checkpointError)).message }
+      problem,
+      trouble: problem
     }
   }
 

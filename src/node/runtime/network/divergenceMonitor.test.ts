@@ -39,8 +39,8 @@ function room(ms: number, diverges = false): TestCluster {
  * the `remote` cluster.
  */
 async function findings(local: TestCluster, remote: TestCluster): Promise<string[]> {
-  const { found, whereabouts: monitor } = await compare(local, remote, 0)
-  expect(monitor.parted).toBe(found[0] ?? null)
+  const { found, monitor } = await compare(local, remote, 0)
+  expect(monitor.divergence).toBe(found[0] ?? null)
   return found
 }
 
@@ -67,11 +67,11 @@ async function compare(local: TestCluster, remote: TestCluster, node: number) {
     local.cores[node]!,
     store,
     async (_to, _name, bytes) => answer(bytes) as never,
-    parted => found.push(parted)
+    divergence => found.push(divergence)
   )
   monitor.follow(0)
   await new Promise(resolve => setTimeout(resolve))
-  return { found, whereabouts: monitor }
+  return { found, monitor }
 }
 
 describe('DivergenceMonitor on the authority', () => {
@@ -83,9 +83,9 @@ describe('DivergenceMonitor on the authority', () => {
   ])(
     'reports a conflict only if the chains differ (case: the peer %s)',
     async (_where, ms, diverges, conflictingPeers) => {
-      const { found, whereabouts: monitor } = await compare(room(SHORT_MS), room(ms, diverges), 1)
+      const { found, monitor } = await compare(room(SHORT_MS), room(ms, diverges), 1)
       for (const now of [5000, 10_000]) monitor.follow(now)
-      expect(monitor).toMatchObject({ parted: null, conflictingPeers })
+      expect(monitor).toMatchObject({ divergence: null, conflictingPeers })
       expect(found).toEqual(diverges ? ['peer'] : [])
     }
   )
@@ -123,7 +123,7 @@ it('reports that this release is outdated as soon as a block upgrades the room t
     core,
     { range: async () => [], certificate: async () => null },
     async () => ({ ok: false }),
-    parted => found.push(parted)
+    divergence => found.push(divergence)
   )
   monitor.follow(0)
   expect(found).toEqual([])

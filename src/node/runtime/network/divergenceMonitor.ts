@@ -32,7 +32,7 @@ const RESURVEY_MS = 30_000
 type Ask = (to: PeerId, name: RequestName, bytes: Uint8Array) => Promise<{ ok: true; value: Message } | { ok: false }>
 
 export class DivergenceMonitor {
-  parted: Status['parted'] = null
+  divergence: Status['divergence'] = null
   /** The authority's peer id at the last check. */
   #authorityPeer: PeerId | null = null
   #nextAuthorityCheckAt = 0
@@ -66,7 +66,7 @@ export class DivergenceMonitor {
   /** Runs any comparisons that are due. It is cheap enough to call frequently. */
   follow(now: number): void {
     const { core } = this
-    if (this.parted !== null) return
+    if (this.divergence !== null) return
     // The clock may have been set back since these checks were scheduled.
     this.#nextAuthorityCheckAt = Math.min(this.#nextAuthorityCheckAt, now + AUTHORITY_CHECK_MS)
     this.#surveyAt = Math.min(this.#surveyAt, now + SURVEY_MS)
@@ -116,16 +116,16 @@ export class DivergenceMonitor {
    * this node cannot finalise.
    */
   noteCheckpointRejected(): void {
-    if (this.parted === null) this.#report('chain')
+    if (this.divergence === null) this.#report('chain')
   }
 
   async #checkAuthority(peer: PeerId): Promise<void> {
-    if ((await this.#contradicts(peer).catch(() => false)) && this.parted === null) this.#report('chain')
+    if ((await this.#contradicts(peer).catch(() => false)) && this.divergence === null) this.#report('chain')
   }
 
-  #report(parted: 'chain' | 'rules'): void {
-    this.parted = parted
-    this.onFound(parted)
+  #report(divergence: 'chain' | 'rules'): void {
+    this.divergence = divergence
+    this.onFound(divergence)
   }
 
   /**

@@ -261,7 +261,7 @@ describe('PlotService', () => {
     await (await folder.open('broken.plot')).write(0, new Uint8Array(300))
     const again = await openService(folder)
     expect(
-      (await again.plots()).map(({ name, state, trouble }) => [name.split('-')[1] ?? name, state, trouble])
+      (await again.plots()).map(({ name, state, problem }) => [name.split('-')[1] ?? name, state, problem])
     ).toEqual([
       ['16384.plot', 'making', null],
       ['broken.plot', 'unreadable', 'This file is not a plot.']
@@ -292,10 +292,10 @@ describe('PlotService', () => {
     const folder = new MemoryFolder(200_000)
     const thread = await openService(folder)
     await thread.make(plotSeedAt(1), 1 << 13)
-    while ((await thread.plots())[0].trouble === null) await yieldToEventLoop()
+    while ((await thread.plots())[0].problem === null) await yieldToEventLoop()
     expect((await thread.plots())[0]).toMatchObject({
       state: 'waiting',
-      trouble: 'There is not enough storage space for this plot.'
+      problem: 'There is not enough storage space for this plot.'
     })
     folder.limit = Infinity
     await thread.make(plotSeedAt(1), 1 << 13)
@@ -400,7 +400,7 @@ describe('PlotService', () => {
         plots.map(({ root }) => root)
       )
     expect(toHex((await ask())[0].proof.root)).toBe(plots[1].root)
-    expect((await thread.plots()).map(({ trouble }) => trouble)).toEqual([
+    expect((await thread.plots()).map(({ problem }) => problem)).toEqual([
       null,
       'Disk access failed: Error: Bad sector.'
     ])

@@ -23,7 +23,9 @@ import { PAGE_PARTS } from '../../../core/plots/leafFunctions'
  * The plot thread's view of one file, which is `PlotView` without the fields that come from the
  * chain. `root` is in hex, and null until the plot is complete.
  */
-export type PlotFileView = Omit<PlotView, 'registeredAt' | 'countsFrom' | 'wins' | 'record'> & { root: string | null }
+export type PlotFileView = Omit<PlotView, 'registeredAt' | 'countsFrom' | 'wins' | 'record' | 'mended' | 'trouble'> & {
+  root: string | null
+}
 
 /**
  * A proof-of-space challenge to search the plots for. `difficulty` is the threshold for shares
@@ -250,8 +252,8 @@ export class PlotService implements PlotThread {
         made: 0,
         parts: 0,
         root: null,
-        mended: 0,
-        trouble: errorMessage,
+        repairedParts: 0,
+        problem: errorMessage,
         ...times
       }
     const { plan, bytes, made, parts, repairedParts, root } = file
@@ -265,8 +267,8 @@ export class PlotService implements PlotThread {
         bytes,
         made,
         parts,
-        mended: repairedParts,
-        trouble: errorMessage
+        repairedParts,
+        problem: errorMessage
       },
       leftMs: state !== 'making' || entry.partMs === null ? null : entry.partMs * (parts - made),
       onCard: entry.onCard,

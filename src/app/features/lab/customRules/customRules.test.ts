@@ -93,7 +93,7 @@ describe('custom rules', () => {
     const [one, two, without] = [await play(text), await play(text), await play(null)]
     expect(one.digest).toBe(two.digest)
     expect(one.digest).not.toBe(without.digest)
-    expect(one.trouble).toBeNull()
+    expect(one).toMatchObject({ scriptError: null, trouble: null })
   })
 
   it('reports script errors with their line numbers', async () => {
@@ -106,11 +106,11 @@ describe('custom rules', () => {
       'The script must define at least one of the functions rank, taste and lie.'
     )
     expect(await rejectionOf(`//${'x'.repeat(4000)}`)).toBe('The script is longer than 4000 characters.')
-    expect((await play('function rank(node) {\n  return node.nobody.name\n}')).trouble).toMatchObject({
+    expect((await play('function rank(node) {\n  return node.nobody.name\n}')).scriptError).toMatchObject({
       line: 2,
       text: expect.stringContaining('TypeError') as string
     })
-    expect((await play('const rank = node => node.name')).trouble).toMatchObject({
+    expect((await play('const rank = node => node.name')).scriptError).toMatchObject({
       line: null,
       text: expect.stringMatching(/^rank must return a number, but returned "\w+"\.$/) as string
     })

@@ -74,7 +74,7 @@
   .break {
     --goal: var(--bad);
   }
-  .mend {
+  .repair {
     --goal: var(--good);
   }
   .design {

@@ -6,7 +6,7 @@ import type { LessonSlug } from '../lessons/outline'
 import { FERN, MOTH, OTTER, QUARTZ, WREN, crash, equivocate, partition, slow } from '../scriptedFaults'
 import type { Answer } from './checks/attempt'
 
-export type Chapter = 'look' | 'break' | 'mend' | 'design'
+export type Chapter = 'look' | 'break' | 'repair' | 'design'
 type FaultKind = LabAction['do']
 
 export interface Level {
@@ -143,7 +143,7 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
       lesson: 'quorum-overlap'
     }
   },
-  mend: {
+  repair: {
     repair: {
       ...faults(partition([MOTH, FERN], 4500), crash(OTTER)),
       at: 6600,
