@@ -14,7 +14,7 @@ const parent = tree.final
 const build = (candidates: Transaction[], limits?: Partial<BodyLimits>, check = checkTransaction) => {
   const turns = signers.map(signer => ({
     signer,
-    turn: rules.familyOf(parent.state!).turnOf(parent.state!, signer.publicKey, { start: 0, anchor: 0, slotMs: 1 })
+    turn: rules.familyOf(parent.state!).turnOf(parent.state!, signer.publicKey, { start: 0, dueAt: 0, slotMs: 1 })
   }))
   const { signer, turn } = turns.find(each => each.turn?.rank === 0)!
   const counted = { ...rules, transactions: { check, apply: applyTransaction } }

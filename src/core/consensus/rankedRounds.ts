@@ -391,10 +391,10 @@ export class RankedRounds extends KnownRounds {
 
   /** Returns this node's timing for the round that builds on this parent. */
   clockOn(parent: BlockEntry): RoundClock {
-    const anchor = this.dueAt(parent)
+    const dueAt = this.dueAt(parent)
     return {
-      start: Math.max(this.peek(parent.height + 1)?.enteredAt ?? 0, anchor),
-      anchor,
+      start: Math.max(this.peek(parent.height + 1)?.enteredAt ?? 0, dueAt),
+      dueAt,
       slotMs: this.#slotOn(parent)
     }
   }
@@ -822,8 +822,8 @@ export class RankedRounds extends KnownRounds {
     // tentative block. They count instead from when it could first have built the block. That is no
     // earlier than the parent's arrival, so turns that passed while the node was offline are
     // skipped.
-    const anchor = this.dueAt(parent)
-    const clock = { start: Math.max(stalled, anchor, parent.seenAt), anchor, slotMs: parent.state!.config.slotMs }
+    const dueAt = this.dueAt(parent)
+    const clock = { start: Math.max(stalled, dueAt, parent.seenAt), dueAt, slotMs: parent.state!.config.slotMs }
     const family = this.#familyOn(parent)
     const turn = family.turnOf(parent.state!, this.#self, clock)
     if (turn === null) return

@@ -1,16 +1,16 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createNetwork, signerAt } from '../testing/network'
-import { firstOpenRank, createRankLookup, lowestTicketFirst, MAX_RANK, slotAfterAnchor } from './common'
+import { firstOpenRank, createRankLookup, lowestTicketFirst, MAX_RANK, slotStart } from './common'
 import type { RoundClock } from './family'
 
-const ANCHOR = 1_000_000
+const DUE_AT = 1_000_000
 
 describe('proposer time slots counted from the parent block’s timestamp', () => {
   it('when a validator enters a round late, the ranks whose slots have started are due immediately and each later rank gets a full slot', () => {
-    const clock: RoundClock = { anchor: ANCHOR, start: ANCHOR + 3 * 1200 + 700, slotMs: 1200 }
+    const clock: RoundClock = { dueAt: DUE_AT, start: DUE_AT + 3 * 1200 + 700, slotMs: 1200 }
     expect(firstOpenRank(clock)).toBe(3)
-    expect([0, 3, 4, 6].map(rank => slotAfterAnchor(rank, clock) - clock.start)).toEqual([0, 0, 1200, 3600])
+    expect([0, 3, 4, 6].map(rank => slotStart(rank, clock) - clock.start)).toEqual([0, 0, 1200, 3600])
   })
 
   // This property must also hold after the slot length has grown, when every round looks late by
@@ -25,9 +25,9 @@ describe('proposer time slots counted from the parent block’s timestamp', () =
     })
     fc.assert(
       fc.property(cases, ({ slotMs, late, apart, rank }) => {
-        const first: RoundClock = { anchor: ANCHOR, start: ANCHOR + late, slotMs }
+        const first: RoundClock = { dueAt: DUE_AT, start: DUE_AT + late, slotMs }
         const second = { ...first, start: first.start + apart }
-        const [a, b] = [slotAfterAnchor(rank, first), slotAfterAnchor(rank, second)]
+        const [a, b] = [slotStart(rank, first), slotStart(rank, second)]
         expect(Math.abs(a - b)).toBeLessThanOrEqual(Math.max(apart, slotMs))
       })
     )

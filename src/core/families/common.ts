@@ -220,15 +220,15 @@ export function slotAfterStart(rank: number, clock: RoundClock): number {
  * would disagree by several ranks. One would skip ranks that the other still waits for, and both
  * would notarise several blocks.
  */
-export function firstOpenRank({ start, anchor, slotMs }: RoundClock): number {
-  return Math.max(0, Math.floor((start - anchor) / slotMs))
+export function firstOpenRank({ start, dueAt, slotMs }: RoundClock): number {
+  return Math.max(0, Math.floor((start - dueAt) / slotMs))
 }
 
 /**
  * Returns the start time of a rank's slot when slots count from the parent's time (R2, R3). Works
  * like `slotAfterStart`, but counts from the rank that `firstOpenRank` returns.
  */
-export function slotAfterAnchor(rank: number, clock: RoundClock): number {
+export function slotStart(rank: number, clock: RoundClock): number {
   return clock.start + Math.max(0, rank - firstOpenRank(clock)) * clock.slotMs
 }
 

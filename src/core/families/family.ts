@@ -37,7 +37,7 @@ export interface Turn {
 /** One node's timing of the round that builds on a given parent. All values are in milliseconds. */
 export interface RoundClock {
   /**
-   * When the round starts for this node: the later of `anchor` and the time at which it entered the
+   * When the round starts for this node: the later of `dueAt` and the time at which it entered the
    * round (R2).
    */
   start: number
@@ -45,7 +45,7 @@ export interface RoundClock {
    * The earliest time at which the round's block is due, `dueAt(parent)`. It is the same on every
    * node.
    */
-  anchor: number
+  dueAt: number
   /**
    * The current slot length, which is twice the assumed message delay. It exceeds the configured
    * length while finality lags.

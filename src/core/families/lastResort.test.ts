@@ -37,8 +37,8 @@ function editGenesisState({ tree }: TestNetwork, change: (edit: StateEdit) => vo
  */
 function turnOn({ rules, tree }: TestNetwork, state: WorldState, proposer: Uint8Array, lateMs = 0) {
   const family = rules.familyOf(state)
-  const anchor = state.timestamp + state.config.blockIntervalMs
-  const clock: RoundClock = { anchor, start: anchor + lateMs, slotMs: state.config.slotMs }
+  const dueAt = state.timestamp + state.config.blockIntervalMs
+  const clock: RoundClock = { dueAt, start: dueAt + lateMs, slotMs: state.config.slotMs }
   const turn = family.turnOf(state, proposer, clock)
   if (turn === null) return null
   const header: Header = {

@@ -118,8 +118,8 @@ export function makeBlock(
 export function clockOn(parent: Pick<BlockEntry, 'state'>): RoundClock {
   assert(parent.state !== null, 'the parent must have a state')
   const { blockIntervalMs, slotMs } = parent.state.config
-  const anchor = parent.state.timestamp + blockIntervalMs
-  return { start: anchor, anchor, slotMs }
+  const dueAt = parent.state.timestamp + blockIntervalMs
+  return { start: dueAt, dueAt, slotMs }
 }
 
 /** Adds a block to a tree without its state, as if a peer had sent it. */

@@ -252,7 +252,7 @@ describe('block contents', () => {
     const network = createNetwork(16, { ...PARAMETERS, treasury: 10n ** 12n })
     const { rules, tree, networkId, signers } = network
     const state = tree.final.state!
-    const turn = rules.familyOf(state).turnOf(state, signers[0]!.publicKey, { start: 0, anchor: 0, slotMs: 1 })!
+    const turn = rules.familyOf(state).turnOf(state, signers[0]!.publicKey, { start: 0, dueAt: 0, slotMs: 1 })!
     const build = (candidates: Transaction[]) =>
       buildBlock(rules, state, tree.final.hashBytes, signers[0]!, turn, state.timestamp + INTERVAL_MS, candidates)
     const transfers = signers.flatMap((signer, i) =>

@@ -148,7 +148,7 @@ export class BlockChecks {
     const { slotMs } = parent.config
     const start = family.dueAt(parent)
     const inTime =
-      Math.max(own.at, family.voteTime(parent, header, { start, anchor: start, slotMs })) - (this.options.reachMs ?? 0)
+      Math.max(own.at, family.voteTime(parent, header, { start, dueAt: start, slotMs })) - (this.options.reachMs ?? 0)
     const better = rivals.find(
       rival =>
         equalBytes(rival.header.parent, header.parent) && family.compare(rival.header, header) < 0 && rival.at <= inTime

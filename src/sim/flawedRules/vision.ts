@@ -7,7 +7,7 @@ import type { BlockEntry } from '../../core/chain/blockTree'
 import { RankedRounds } from '../../core/consensus/rankedRounds'
 import type { ConsensusAction } from '../../core/consensus/rankedRounds'
 import { taggedHash } from '../../core/crypto/hash'
-import { firstOpenRank, NO_CLAIM, cachePerParent, slotAfterAnchor } from '../../core/families/common'
+import { firstOpenRank, NO_CLAIM, cachePerParent, slotStart } from '../../core/families/common'
 import type { Family, Turn } from '../../core/families/family'
 import { fail } from '../../core/result'
 import type { ChainConfig, Genesis } from '../../core/schema'
@@ -95,8 +95,8 @@ function slotFamily(
         ? null
         : fail('bad-rank')
     },
-    proposalTime: (_parent, turn, _self, clock) => slotAfterAnchor(turn.rank, clock),
-    voteTime: (_parent, header, clock) => slotAfterAnchor(header.rank, clock)
+    proposalTime: (_parent, turn, _self, clock) => slotStart(turn.rank, clock),
+    voteTime: (_parent, header, clock) => slotStart(header.rank, clock)
   }
 }
 
@@ -395,7 +395,7 @@ class PollingRounds extends RankedRounds {
     const parent = this.#tip
     const turn = this.tree.rules
       .familyOf(parent.state!)
-      .turnOf(parent.state!, this.#self, { start: now, anchor: now, slotMs: this.slotMs })
+      .turnOf(parent.state!, this.#self, { start: now, dueAt: now, slotMs: this.slotMs })
     if (turn === null) return
     this.#attempted = parent.height + 1
     this.#pendingProposal = { parent, turn, at: now + turn.rank * this.slotMs + jitterOf(parent.state!, this.#self) }
@@ -427,7 +427,7 @@ function doubleProduction(isSound: boolean, latencyMs: number, seed: number, pla
     const slots = slotFamily(config, genesis, { replacement: false, rotations: true })
     return {
       ...slots,
-      proposalTime: (parent, turn, self, clock) => slotAfterAnchor(turn.rank, clock) + jitterOf(parent, self),
+      proposalTime: (parent, turn, self, clock) => slotStart(turn.rank, clock) + jitterOf(parent, self),
       timestamp: (parent, _turn, now) => Math.max(parent.timestamp + config.blockIntervalMs, now)
     }
   }

@@ -162,8 +162,8 @@ export class ModelContext {
     const signer = this.signers[author]!
     const state = parent.state!
     const family = rules.familyOf(state)
-    const anchor = state.timestamp + INTERVAL_MS
-    const ownTurn = turn ?? family.turnOf(state, signer.publicKey, { start: anchor, anchor, slotMs: SLOT_MS })
+    const dueAt = state.timestamp + INTERVAL_MS
+    const ownTurn = turn ?? family.turnOf(state, signer.publicKey, { start: dueAt, dueAt, slotMs: SLOT_MS })
     assert(ownTurn !== null, 'every replica must have a turn')
     const built = buildBlock(
       rules,

@@ -45,7 +45,7 @@ function countBlocksPerAgent(family: string, mode: number): number[] {
       hashBytes,
       signers[first]!,
       turns[first]!,
-      familyRules.timestamp(state!, turns[first]!, clock.anchor),
+      familyRules.timestamp(state!, turns[first]!, clock.dueAt),
       []
     )
     wins[first]!++

@@ -80,7 +80,7 @@ function measureFinality(
         const parent = tree.get(before)!.state!
         const rules = tree.rules.familyOf(parent)
         const start = parent.timestamp + INTERVAL_MS
-        const clock = { start, anchor: start, slotMs: SLOT_MS }
+        const clock = { start, dueAt: start, slotMs: SLOT_MS }
         // When validators vote in order of arrival, the rank does not delay the vote.
         const turn = rules.voting === 'arrival' ? start : rules.voteTime(parent, header, clock)
         const missed = dead ? rules.turnOf(parent, simulation.nodes[DEAD_NODE]!.signer.publicKey, clock) : null

@@ -245,7 +245,7 @@ describe('leader lottery on a chain', () => {
 })
 
 describe('slot timing in the midnight family', () => {
-  const clock = { start: TEST_TIME + 2000, anchor: TEST_TIME + 2000, slotMs: 1200 }
+  const clock = { start: TEST_TIME + 2000, dueAt: TEST_TIME + 2000, slotMs: 1200 }
   const at = (mode: number, rank: number) => {
     const network = inMode(mode)
     const self = network.signers[0]!.publicKey
@@ -598,7 +598,7 @@ describe('large rooms', () => {
     const payouts = family.payouts(parent, network.signers[0]!.publicKey, 10n, 1n << 60n)
     expect(payouts).toHaveLength(129)
     const [signer] = network.signers
-    const turn = family.turnOf(parent, signer!.publicKey, { start: 0, anchor: 0, slotMs: 1200 })!
+    const turn = family.turnOf(parent, signer!.publicKey, { start: 0, dueAt: 0, slotMs: 1200 })!
     const built = buildBlock(network.rules, parent, network.tree.final.hashBytes, signer!, turn, TEST_TIME + 2000, [])
     expect(executeBlock(network.rules, parent, network.tree.final.hashBytes, built.header, [])).toMatchObject({
       ok: true

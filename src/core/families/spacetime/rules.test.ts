@@ -568,8 +568,8 @@ describe('challenge windows', () => {
             withDifficulty(withOfflinePlot, difficulty),
             edit => (edit.chain.previousSeed = seed)
           )
-          const anchor = clockOn(on).anchor
-          const lateClock = { anchor, start: anchor + (last + window) * SLOTS * SLOT_MS, slotMs: SLOT_MS }
+          const dueAt = clockOn(on).dueAt
+          const lateClock = { dueAt, start: dueAt + (last + window) * SLOTS * SLOT_MS, slotMs: SLOT_MS }
           const turn = familyOn(lonely, on).turnOf(on.state!, lonely.signers[0]!.publicKey, lateClock)
           expect(turn!.claim.length).toBeGreaterThan(0)
           expect(proofOf(turn!).window).toBe(last + window)
@@ -582,8 +582,8 @@ describe('challenge windows', () => {
   it('after a long idle period, proposes a block that uses the current challenge and has a timestamp close to the current time', () => {
     const family = familyOn(network, parent)
     const hours = 8 * 3_600_000
-    const anchor = parent.state!.timestamp + INTERVAL_MS
-    const clock = { anchor, start: anchor + hours, slotMs: SLOT_MS }
+    const dueAt = parent.state!.timestamp + INTERVAL_MS
+    const clock = { dueAt, start: dueAt + hours, slotMs: SLOT_MS }
     for (const turn of turns(parent, clock)) {
       expect(Math.floor(turn.rank / SLOTS)).toBe(Math.floor(hours / SLOT_MS / SLOTS))
       const proposesAt = family.proposalTime(parent.state!, turn, network.signers[0]!.publicKey, clock)
@@ -595,8 +595,8 @@ describe('challenge windows', () => {
   })
 
   it('gives a proposer a rank that fits in a u32 even after centuries without a block', () => {
-    const anchor = parent.state!.timestamp + INTERVAL_MS
-    const clock = { anchor, start: anchor + 0xffff_ffff * SLOT_MS * 10, slotMs: SLOT_MS }
+    const dueAt = parent.state!.timestamp + INTERVAL_MS
+    const clock = { dueAt, start: dueAt + 0xffff_ffff * SLOT_MS * 10, slotMs: SLOT_MS }
     for (const turn of turns(parent, clock)) {
       expect(turn.rank).toBeLessThanOrEqual(0xffff_ffff)
       expect(turn.rank).toBeGreaterThan(0xffff_ff00)
@@ -678,9 +678,9 @@ describe('fallback to a lottery without proofs of space', () => {
     const family = familyOn(network, final)
     const order = family.ranking(final.state!).map(({ publicKey }) => toHex(publicKey))
     expect(order).toHaveLength(4)
-    const anchor = clockOn(final).anchor
+    const dueAt = clockOn(final).dueAt
     for (const slot of [0, 1, 2, 3, 4, 7, 1001]) {
-      const clock = { anchor, start: anchor + slot * SLOT_MS, slotMs: SLOT_MS }
+      const clock = { dueAt, start: dueAt + slot * SLOT_MS, slotMs: SLOT_MS }
       const ranks = network.signers.map(({ publicKey }) => family.turnOf(final.state!, publicKey, clock)!.rank)
       expect([...ranks].sort((a, b) => a - b)).toEqual([slot, slot + 1, slot + 2, slot + 3])
       network.signers.forEach(({ publicKey }, i) => expect(order[ranks[i]! % 4]).toBe(toHex(publicKey)))

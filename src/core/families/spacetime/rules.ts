@@ -28,7 +28,7 @@ import {
   NO_CLAIM,
   cachePerParent,
   settledAgents,
-  slotAfterAnchor
+  slotStart
 } from '../common'
 import type { Family, FamilyModule, PendingHeader, RoundClock, Turn } from '../family'
 import { decodeSpaceClaim, claimedScore, SpaceClaim } from './claim'
@@ -376,8 +376,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
    * voting is delayed so that the proposals can arrive first.
    */
   function voteTime({ rank }: Pick<Turn, 'rank'>, clock: RoundClock): number {
-    const late = clock.start > clock.anchor ? permilleOf(clock.slotMs, PROPOSAL_LEAD_PERMILLE) : 0
-    return slotAfterAnchor(rank, clock) + late
+    const late = clock.start > clock.dueAt ? permilleOf(clock.slotMs, PROPOSAL_LEAD_PERMILLE) : 0
+    return slotStart(rank, clock) + late
   }
 
   /**

@@ -70,7 +70,7 @@ function bothProduceFlawed({ delays, jitters, snapshotAt, tickAt }: Draws): bool
  * Quorumble uses. Slots count from the parent's timestamp, and the random delay falls within the
  * slot. A node knows every block as soon as the block arrives.
  */
-function bothProduceAnchored({ delays, jitters }: Draws): boolean {
+function bothProduceOnSchedule({ delays, jitters }: Draws): boolean {
   const producedAt = Math.max(jitters[0], delays[0])
   const backupAt = Math.max(DEFAULT_SLOT_MS + jitters[1], delays[1])
   return backupAt < producedAt + delays[2]
@@ -94,11 +94,11 @@ describe('duplicate blocks from the lottery winner and its backup proposer', () 
       const flawedRate = doubleProductionRate(bothProduceFlawed, latencyMs)
       expect(flawedRate).toBeGreaterThan(minRate)
       expect(flawedRate).toBeLessThan(maxRate)
-      expect(doubleProductionRate(bothProduceAnchored, latencyMs)).toBe(0)
+      expect(doubleProductionRate(bothProduceOnSchedule, latencyMs)).toBe(0)
     }
   )
 
   it('the lottery winner and its backup can both propose if latency exceeds one slot, even when slots are timed from the parent block', () => {
-    expect(doubleProductionRate(bothProduceAnchored, 3000)).toBeGreaterThan(0.2)
+    expect(doubleProductionRate(bothProduceOnSchedule, 3000)).toBeGreaterThan(0.2)
   })
 })

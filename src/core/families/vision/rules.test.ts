@@ -10,7 +10,7 @@ import { StateIndex } from '../../state/worldState'
 import type { WorldState } from '../../state/worldState'
 import { addBlock, clockOn, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from '../../testing/network'
 import type { TestNetwork } from '../../testing/network'
-import { slotAfterAnchor } from '../common'
+import { slotStart } from '../common'
 import { checkConfig } from '../registry'
 import { backupsByAvailability, jitterByPool, timeoutAfterBlock } from './adaptive'
 import { encodeParameters } from './parameters'
@@ -147,7 +147,7 @@ describe('the vision family’s pool of eligible proposers', () => {
     const family = rules.familyOf(crowd)
     expect(family.pool!(crowd)).toHaveLength(1000)
     expect(new Set(keysOf(family.ranking(crowd))).size).toBe(7)
-    const clock = { start: TEST_TIME + INTERVAL_MS, anchor: TEST_TIME + INTERVAL_MS, slotMs: SLOT_MS }
+    const clock = { start: TEST_TIME + INTERVAL_MS, dueAt: TEST_TIME + INTERVAL_MS, slotMs: SLOT_MS }
     const turns = crowd.agents().map(({ publicKey }) => family.turnOf(crowd, publicKey, clock))
     const ranks = turns.flatMap(turn => turn?.rank ?? [])
     expect(new Set(ranks).size, 'no two agents share a rank').toBe(ranks.length)
@@ -183,7 +183,7 @@ describe('proposer turns in the vision family', () => {
   })
 
   it('draws a new winner and new backup proposers once the time slots of all previously drawn proposers have passed', () => {
-    const later = { ...clock, start: clock.anchor + 7 * SLOT_MS }
+    const later = { ...clock, start: clock.dueAt + 7 * SLOT_MS }
     const ranks = network.signers.map(({ publicKey }) => family.turnOf(state, publicKey, later)!.rank)
     expect(Math.min(...ranks)).toBeGreaterThanOrEqual(7)
     const order = (at: typeof clock): string[] =>
@@ -195,7 +195,7 @@ describe('proposer turns in the vision family', () => {
   })
 
   it('gives the next proposal to the current time slot after the chain has been idle for a day', () => {
-    const start = clock.anchor + 86_400_000
+    const start = clock.dueAt + 86_400_000
     const turn = family.turnOf(state, list[0]!.publicKey, { ...clock, start })!
     expect(turn.rank).toBeGreaterThanOrEqual(86_400_000 / SLOT_MS)
     expect(family.timestamp(state, turn, start)).toBeGreaterThan(start - SLOT_MS)
@@ -250,10 +250,10 @@ describe('proposer turns in the vision family', () => {
   it('schedules a proposal 50 to 399 ms after its slot starts, and allows votes from the start of the slot', () => {
     list.forEach(({ publicKey }, slot) => {
       const turn = family.turnOf(state, publicKey, clock)!
-      const jitter = family.proposalTime(state, turn, publicKey, clock) - clock.anchor - slot * SLOT_MS
+      const jitter = family.proposalTime(state, turn, publicKey, clock) - clock.dueAt - slot * SLOT_MS
       expect(jitter).toBeGreaterThanOrEqual(50)
       expect(jitter).toBeLessThan(400)
-      expect(family.voteTime(state, header(slot), clock)).toBe(clock.anchor + slot * SLOT_MS)
+      expect(family.voteTime(state, header(slot), clock)).toBe(clock.dueAt + slot * SLOT_MS)
     })
   })
 
@@ -264,7 +264,7 @@ describe('proposer turns in the vision family', () => {
     const at = clockOn(quick.tree.final)
     const jitters = quickFamily.ranking(quickState).map(({ publicKey }, slot) => {
       const turn = quickFamily.turnOf(quickState, publicKey, at)!
-      return quickFamily.proposalTime(quickState, turn, publicKey, at) - slotAfterAnchor(slot, at)
+      return quickFamily.proposalTime(quickState, turn, publicKey, at) - slotStart(slot, at)
     })
     expect(Math.max(...jitters)).toBeLessThanOrEqual(40)
     expect(Math.min(...jitters)).toBeGreaterThanOrEqual(5)
@@ -284,7 +284,7 @@ describe('proposer turns in the vision family', () => {
     const aloneState = stateOf(alone.tree.final)
     const aloneFamily = alone.rules.familyOf(aloneState)
     for (const slots of [0, 1, 5]) {
-      const at = { ...clockOn(alone.tree.final), start: clock.anchor + slots * SLOT_MS }
+      const at = { ...clockOn(alone.tree.final), start: clock.dueAt + slots * SLOT_MS }
       expect(aloneFamily.turnOf(aloneState, alone.signers[0]!.publicKey, at)).toMatchObject({ rank: slots })
     }
   })

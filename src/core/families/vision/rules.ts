@@ -26,7 +26,7 @@ import {
   lowestTicketFirst,
   cachePerParent,
   rankIn,
-  slotAfterAnchor
+  slotStart
 } from '../common'
 import type { Family, FamilyModule, PendingHeader, RankedProposer, RoundClock, Turn } from '../family'
 import { backupsByAvailability, jitterByPool, timeoutAfterBlock } from './adaptive'
@@ -233,8 +233,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     slotMs: Math.floor((clock.slotMs * timeoutMs) / slotMs)
   })
 
-  const slotTime = (draw: Draw, rank: number, clock: RoundClock): number =>
-    slotAfterAnchor(rank, scaledClock(clock, draw))
+  const slotTime = (draw: Draw, rank: number, clock: RoundClock): number => slotStart(rank, scaledClock(clock, draw))
 
   const jitterMs = (draw: Draw, self: Uint8Array): number => {
     const { jitterMinMs, jitterMaxMs } = parameters
