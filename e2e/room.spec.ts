@@ -205,7 +205,7 @@ describe('a room with an authority (administrator key)', () => {
     )
 
   it('restarts the chain without the unreachable validators after the authority confirms the restart, and lets those validators rejoin with one tap', () =>
-    report('re-anchor', async () => {
+    report('forced restart', async () => {
       await waitForAllValidators()
       await showTab(founder())
       const cut = (peerIds: string[]) => founder().evaluate(each => window.quorumble!.cut(each), peerIds)

@@ -109,7 +109,7 @@ byte forgottenUpTo;
 #define RAISE_WATERMARK(from) skip
 #endif
 
-/* ---- Validator sets (R9): validatorSet.ts, decidedSets.ts, pendingAnchor.ts ---- */
+/* ---- Validator sets (R9): validatorSet.ts, decidedSets.ts, pendingCheckpoint.ts ---- */
 
 #define EPOCH_OF(h) (((h) - 1) / EPOCH_LENGTH)
 #define LAST_VOTE_HEIGHT(h) ((EPOCH_OF(h) + LOOKAHEAD + 1) * EPOCH_LENGTH)
@@ -294,7 +294,7 @@ inline resume(v) {
   endAbstention(v)
 }
 
-/* ---- Checkpoints (R14): coordinator.ts, abstentionLedger.ts, recoveryMode.ts, anchors.ts ---- */
+/* ---- Checkpoints (R14): coordinator.ts, abstentionLedger.ts, recoveryMode.ts, recoveryCheckpoints.ts ---- */
 
 /* Sets `abstainers` to every node that the authority could count as abstaining in this round. */
 hidden byte abstainers;

@@ -8,8 +8,8 @@ import { decode } from '../src/core/encoding/codec'
 import { GOODBYE } from '../src/core/consensus/abstention'
 import { decodeAbstention } from '../src/core/consensus/abstentionRow'
 import type { VoteRow } from '../src/core/consensus/voteGuard'
-import { ReanchorPayload, ABSTENTION_RELEASE } from '../src/core/schema'
-import { TX_REANCHOR } from '../src/core/transactions/dispatcher'
+import { CheckpointPayload, ABSTENTION_RELEASE } from '../src/core/schema'
+import { TX_CHECKPOINT } from '../src/core/transactions/dispatcher'
 import type { ValidatorSet } from '../src/core/state/worldState'
 import type { CoreEvent } from '../src/node/base/messages'
 import type { defaultRoom } from '../src/sim/testing/defaultRoom'
@@ -147,8 +147,8 @@ export class Recorder {
   #addBlock({ hash, parent, transactions, state }: BlockEntry): void {
     if (this.#blocks.length === MAX_BLOCKS)
       throw new Error(`The run has more than ${MAX_BLOCKS} blocks, which the model cannot hold. Shorten it.`)
-    const carried = transactions!.find(({ kind }) => kind === TX_REANCHOR)
-    const payload = carried && decode(ReanchorPayload, carried.payload)
+    const carried = transactions!.find(({ kind }) => kind === TX_CHECKPOINT)
+    const payload = carried && decode(CheckpointPayload, carried.payload)
     const carries = payload?.ok === true ? this.#checkpoints.indexOf(toHex(payload.value.hash)) + 1 : 0
     this.#blocks.push({ parent: this.#numberOf(parent), carries, elects: this.#nodesOf(state!.sets.at(-1)!) })
     this.#numbers.set(hash, this.#blocks.length)

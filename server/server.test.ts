@@ -25,7 +25,7 @@ const options = (parts: { newNetwork?: boolean; port?: number } = {}) => ({
   authority: null,
   leakAfter: null,
   role: 'archive' as const,
-  reanchor: false,
+  forcesRestart: false,
   invited: [],
   transfer: null,
   record: null,

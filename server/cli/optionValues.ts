@@ -36,7 +36,7 @@ const BLOCK_INTERVAL_MS = {
  * The allowed range of `--anchor-after`, the seconds without a quorum before a forced restart. A
  * shorter delay would drop a validator that is only reloading its page. The maximum is one day.
  */
-const ANCHOR_AFTER_S = { min: 10, max: 86_400 }
+const FORCED_RESTART_DELAY_S = { min: 10, max: 86_400 }
 /**
  * The allowed range of `--leak`, the number of heights without finality before silent validators
  * are dropped. It matches what `checkGenesis` accepts with the default epoch and heartbeat
@@ -52,10 +52,10 @@ export function readRecovery(text: string | undefined): RecoveryMode | undefined
   return mode
 }
 
-export function readAnchorAfter(text: string | undefined): number | null | undefined {
+export function readForcedRestartDelay(text: string | undefined): number | null | undefined {
   if (!text) return undefined
   if (text === 'off') return null
-  const { min, max } = ANCHOR_AFTER_S
+  const { min, max } = FORCED_RESTART_DELAY_S
   const seconds = Number(text)
   if (/^\d+$/.test(text) && seconds >= min && seconds <= max) return seconds * 1000
   throw new StartError(

@@ -10,7 +10,7 @@ import type { Environment } from './flags'
 import { readIceServers } from './iceServerOption'
 import {
   readAllowedHosts,
-  readAnchorAfter,
+  readForcedRestartDelay,
   readAuthority,
   readFamily,
   readHost,
@@ -109,7 +109,7 @@ export interface ServerOptions {
    * Whether to force the chain to restart if the room has no quorum after the server starts. The
    * chain is restarted once, with only the validators that are present.
    */
-  reanchor: boolean
+  forcesRestart: boolean
   /**
    * Export the node to a file or import it from one, then exit. If null, the server runs normally.
    */
@@ -168,11 +168,11 @@ export function readOptions(
     invited: readInvited(flags.invite),
     leakAfter: readLeak(flags.leak, flags.authority),
     carriesOn: flags['carry-on'] ?? true,
-    anchorAfterMs: readAnchorAfter(flags['anchor-after']),
+    anchorAfterMs: readForcedRestartDelay(flags['anchor-after']),
     recovery: readRecovery(flags.recovery),
     plotBytes: readPlot(flags.plot),
     role: readRole(flags.role),
-    reanchor: flags['re-anchor'] ?? false,
+    forcesRestart: flags['re-anchor'] ?? false,
     record: flags.record || null,
     replay: flags.replay ?? flags.relive ?? null,
     transfer: readTransfer(flags.export, flags.import, flags['with-key'] ?? false),

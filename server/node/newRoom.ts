@@ -25,7 +25,7 @@ export function mayReplaceRoom(
  * room, such as `--record`.
  */
 export function nextRoomOptions(options: ServerOptions): ServerOptions {
-  return { ...options, newNetwork: true, reopen: null, join: null, reanchor: false, invited: [], record: null }
+  return { ...options, newNetwork: true, reopen: null, join: null, forcesRestart: false, invited: [], record: null }
 }
 
 /**

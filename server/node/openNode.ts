@@ -69,7 +69,7 @@ export async function openNode(
       `${options.dataDirectory} holds a different room from the one at ${options.join}. Add --new-network to set it aside, or choose another folder with --data.`
     )
   checkRecovery(genesis.value, options)
-  if (options.reanchor) await reopenClosedHeights(store)
+  if (options.forcesRestart) await reopenClosedHeights(store)
   const { network, accept } = await createRelayNetwork({
     secretKey: identity.secretKey,
     networkId,

@@ -27,7 +27,7 @@ export function supervise(
   host: Host
 ): () => void {
   const ended = new AbortController()
-  if (options.reanchor && controls !== undefined)
+  if (options.forcesRestart && controls !== undefined)
     forceRestart(node, intent => controls.submit(intent), ended.signal).then(printLine, (error: unknown) => {
       if (!ended.signal.aborted) console.error(error)
     })

@@ -891,8 +891,8 @@ export type ConfigurePayload = ValueOf<typeof ConfigurePayload>
  * A recovery checkpoint from the authority. It declares the block with this hash final and names
  * the validators from the next height on.
  */
-export const ReanchorPayload = new ContainerType({ height: U32, hash: Bytes32, validators: ValidatorList })
-export type ReanchorPayload = ValueOf<typeof ReanchorPayload>
+export const CheckpointPayload = new ContainerType({ height: U32, hash: Bytes32, validators: ValidatorList })
+export type CheckpointPayload = ValueOf<typeof CheckpointPayload>
 /** Switches the following blocks to this version of the rules. Only the authority may send it. */
 export const UpgradePayload = new ContainerType({ version: U16 })
 

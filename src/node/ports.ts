@@ -183,8 +183,9 @@ export interface FinalPointer {
  */
 export function newerFinalPointer(stored: FinalPointer | null, offered: FinalPointer | null): FinalPointer | null {
   if (stored === null || offered === null) return offered ?? stored
-  const anchoredSince = offered.hash === stored.hash && offered.anchor !== undefined && offered.anchor !== stored.anchor
-  return offered.height > stored.height || anchoredSince ? offered : stored
+  const hasNewCheckpoint =
+    offered.hash === stored.hash && offered.anchor !== undefined && offered.anchor !== stored.anchor
+  return offered.height > stored.height || hasNewCheckpoint ? offered : stored
 }
 
 /**

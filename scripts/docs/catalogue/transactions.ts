@@ -20,7 +20,7 @@ import {
   PollAction,
   ProducerPayload,
   ProfilePayload,
-  ReanchorPayload,
+  CheckpointPayload,
   SharesPayload,
   UpgradePayload,
   VOTE_FINALISE,
@@ -44,7 +44,7 @@ import {
   TX_PLOT,
   TX_PRODUCER,
   TX_PROFILE,
-  TX_REANCHOR,
+  TX_CHECKPOINT,
   TX_SHARES,
   TX_VOTE_EVIDENCE,
   TX_UPGRADE,
@@ -324,7 +324,7 @@ export function governanceTransactions(): {
   const configure = accept(room, room.sign(0, TX_CONFIGURE, ConfigurePayload, { epoch: 9, config, approvals: [] }))
   const { height, hashBytes } = room.tip
   const validators = [0, 1].map(index => ({ publicKey: room.key(index), weight: 1 }))
-  const reanchor = accept(room, room.sign(0, TX_REANCHOR, ReanchorPayload, { height, hash: hashBytes, validators }))
+  const reanchor = accept(room, room.sign(0, TX_CHECKPOINT, CheckpointPayload, { height, hash: hashBytes, validators }))
   const upgrade = accept(room, room.sign(0, TX_UPGRADE, UpgradePayload, { version: RULES_VERSION }))
   // No proofs of disk space (shares) have been submitted yet, so any page of the plot meets the
   // difficulty target.

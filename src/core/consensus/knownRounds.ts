@@ -16,7 +16,7 @@ import { DecidedSets } from './decidedSets'
 import { Fallback } from './fallback'
 import { ForkChoice } from './forkChoice'
 import { Leak } from './leak'
-import { PendingAnchor } from './pendingAnchor'
+import { PendingCheckpoint } from './pendingCheckpoint'
 import { RoundIndex } from './roundIndex'
 import type { RoundRecord } from './roundRecord'
 import { isEquivocation } from './equivocation'
@@ -25,7 +25,7 @@ import type { VoteRow } from './voteGuard'
 export class KnownRounds {
   protected readonly records = new RoundIndex()
   protected readonly sets: DecidedSets
-  protected readonly pendingAnchor = new PendingAnchor()
+  protected readonly pendingCheckpoint = new PendingCheckpoint()
   protected readonly forks: ForkChoice
   protected readonly leak: Leak
   /**
@@ -100,7 +100,7 @@ export class KnownRounds {
   }
 
   protected learnSets(final: BlockEntry): void {
-    this.sets.learn(this.pendingAnchor.setsAfter(final))
+    this.sets.learn(this.pendingCheckpoint.setsAfter(final))
   }
 
   // ---------------------------------------------------------------------------------------- inputs

@@ -24,7 +24,7 @@
  * - R10: part of `timeOf`
  * - R12: `#startLeak`
  * - R13: `beginAbstention`
- * - R15: `followsAnchor`
+ * - R15: `followsCheckpoint`
  * - R16: `#hasProposed`
  * - R18: `#notariseAgreed`
  *
@@ -175,7 +175,7 @@ export class RankedRounds extends KnownRounds {
    * checked that it descends from this node's final block.
    * @param isCarriedBy Returns whether a block contains the checkpoint's transaction.
    */
-  anchor(
+  applyCheckpoint(
     entry: BlockEntry,
     validators: readonly ValidatorEntry[],
     isCarriedBy: (entry: BlockEntry) => boolean,
@@ -189,7 +189,7 @@ export class RankedRounds extends KnownRounds {
         for (const record of this.records.open()) if (record.height <= entry.height) record.forgetVotes()
       this.#makeFinal(entry, null)
     }
-    this.pendingAnchor.take({ validators, isCarriedBy })
+    this.pendingCheckpoint.take({ validators, isCarriedBy })
     this.learnSets(entry)
     if (this.#abstention !== null && entry.height >= this.#abstention.until) this.#endAbstention(this.#abstention)
     // Votes at later heights were counted against the old validator set, so they are void. This
@@ -211,7 +211,7 @@ export class RankedRounds extends KnownRounds {
   reroot(certificate: Certificate | null, now: number): void {
     const { final } = this.tree
     this.dirty = true
-    this.pendingAnchor.drop()
+    this.pendingCheckpoint.drop()
     this.actions = []
     this.records.dropUpTo(final.height)
     this.sets.clear()
@@ -570,7 +570,7 @@ export class RankedRounds extends KnownRounds {
         entry.invalid !== null ||
         entry.transactions === null ||
         isDisqualified(record, entry) ||
-        !this.followsAnchor(entry)
+        !this.followsCheckpoint(entry)
       )
         continue
       if (!this.#isTimeReached(this.timeOf(entry, this.tree.get(entry.parent)!), now)) continue
@@ -602,7 +602,7 @@ export class RankedRounds extends KnownRounds {
     const isTimeReached = (time: number): boolean => this.#isTimeReached(time, now)
     const isValid = (entry: BlockEntry): boolean =>
       entry.transactions !== null &&
-      this.followsAnchor(entry) &&
+      this.followsCheckpoint(entry) &&
       isTimeReached(countsFrom(entry, this.tree.get(entry.parent)!)) &&
       this.tree.stateOf(entry) !== null
     const ranked = this.#ranked(record)
@@ -662,7 +662,7 @@ export class RankedRounds extends KnownRounds {
       // A block dated far in the future must not hold up the blocks ranked after it.
       if (!this.#isTimeReached(this.#wantedAt(entry, this.tree.get(entry.parent)!), now)) continue
       if (entry.transactions === null) record.wanted.add(entry.hash)
-      else if (this.followsAnchor(entry)) return
+      else if (this.followsCheckpoint(entry)) return
     }
   }
 
@@ -732,7 +732,8 @@ export class RankedRounds extends KnownRounds {
   #finalise(record: RoundRecord, winner: BlockEntry): void {
     const { height } = record
     if (height <= this.tree.final.height || !this.#mayVote(height)) return
-    if (record.ownFinalisation !== null || !this.mayFinalise(record, winner.hash) || !this.followsAnchor(winner)) return
+    if (record.ownFinalisation !== null || !this.mayFinalise(record, winner.hash) || !this.followsCheckpoint(winner))
+      return
     record.ownFinalisation = winner.hash
     this.#store('finalise', winner)
   }
@@ -749,8 +750,8 @@ export class RankedRounds extends KnownRounds {
    * Returns whether this block's branch contains the pending recovery checkpoint, if there is one.
    * A validator votes only for such blocks (R15).
    */
-  protected followsAnchor(entry: BlockEntry): boolean {
-    return !this.#hasLeavingRules || this.pendingAnchor.isOnBranch(() => this.tree.path(this.tree.final, entry))
+  protected followsCheckpoint(entry: BlockEntry): boolean {
+    return !this.#hasLeavingRules || this.pendingCheckpoint.isOnBranch(() => this.tree.path(this.tree.final, entry))
   }
 
   /**

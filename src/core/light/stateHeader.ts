@@ -20,10 +20,10 @@ import { branchOf, resolvePath, rootOfBranch } from '../proofs/merkleBranch'
 import type { Path } from '../proofs/merkleBranch'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
-import { ReanchorPayload, State, ValidatorSets, VOTE_FINALISE } from '../schema'
+import { CheckpointPayload, State, ValidatorSets, VOTE_FINALISE } from '../schema'
 import type { Certificate, Genesis, Header, Transaction } from '../schema'
 import { blockHash, networkIdOf } from '../crypto/signing'
-import { inspectTransaction, TX_REANCHOR } from '../transactions/dispatcher'
+import { inspectTransaction, TX_CHECKPOINT } from '../transactions/dispatcher'
 import { getNode } from '../encoding/ssz'
 import { StateIndex, validatorSet } from '../state/worldState'
 import type { ValidatorSet, WorldState } from '../state/worldState'
@@ -77,7 +77,7 @@ export interface InspectedHeader {
    * The recovery checkpoint, if any, with the height that the authority declared final and the
    * replacement set.
    */
-  anchor: { height: number; set: ValidatorSet } | null
+  recovery: { height: number; set: ValidatorSet } | null
   /** The signatures that the caller must verify. */
   checks: SignatureCheck[]
 }
@@ -130,7 +130,7 @@ const unpackedSetsOf = memo((packed: StateHeader['validators']) => {
 /**
  * @param state The state after `header`.
  * @param certificate Finalises the last of `descendants`, or `header` if there are none.
- * @param anchor The recovery checkpoint transaction, if one replaced the sets since the previous
+ * @param checkpoint The recovery checkpoint transaction, if one replaced the sets since the previous
  *   state header.
  */
 export function makeStateHeader(
@@ -138,14 +138,14 @@ export function makeStateHeader(
   state: WorldState,
   certificate: Certificate,
   descendants: readonly Header[] = [],
-  anchor: Transaction | null = null
+  checkpoint: Transaction | null = null
 ): StateHeader {
   return {
     header,
     descendants: [...descendants],
     certificate,
     ...setsProofOf(state),
-    anchor: anchor === null ? [] : [anchor]
+    anchor: checkpoint === null ? [] : [checkpoint]
   }
 }
 
@@ -182,38 +182,38 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
   if (signedBy === null) return fail('unknown-set', 'the state does not name the set of the certified height')
   const weight = checkCertificate(certificate, signedBy)
   if (weight !== null) return weight
-  const anchor = inspectAnchor(network, header)
-  if (!anchor.ok) return anchor
+  const recovery = inspectRecoveryCheckpoint(network, header)
+  if (!recovery.ok) return recovery
   return ok({
     header,
     state,
     signedBy,
     signers: certificate.signatures.map(({ voter }) => cachedHex(voter)),
-    anchor: anchor.value?.anchor ?? null,
-    checks: [...certificateChecks(network.networkId, certificate), ...(anchor.value?.checks ?? [])]
+    recovery: recovery.value?.recovery ?? null,
+    checks: [...certificateChecks(network.networkId, certificate), ...(recovery.value?.checks ?? [])]
   })
 }
 
-function inspectAnchor(
+function inspectRecoveryCheckpoint(
   network: LightNetwork,
   header: StateHeader
-): Result<{ anchor: InspectedHeader['anchor']; checks: SignatureCheck[] } | null> {
+): Result<{ recovery: InspectedHeader['recovery']; checks: SignatureCheck[] } | null> {
   const [transaction] = header.anchor
   if (transaction === undefined) return ok(null)
   if (
-    transaction.kind !== TX_REANCHOR ||
+    transaction.kind !== TX_CHECKPOINT ||
     network.authority === null ||
     !equalBytes(transaction.sender, network.authority)
   )
     return fail('not-authority', 'the recovery checkpoint is not from the authority of this network')
-  const payload = decode(ReanchorPayload, transaction.payload)
+  const payload = decode(CheckpointPayload, transaction.payload)
   const checks = inspectTransaction(network.networkId, transaction)
   if (!payload.ok || !checks.ok) return fail('bad-anchor', 'the recovery checkpoint is malformed')
   const { height, validators } = payload.value
   if (height >= header.header.height)
     return fail('bad-anchor', `the recovery checkpoint at height ${height} is not below the block`)
   return ok({
-    anchor: { height, set: validatorSet(epochOf(height + 1, network.epochLength), validators) },
+    recovery: { height, set: validatorSet(epochOf(height + 1, network.epochLength), validators) },
     checks: checks.value
   })
 }
@@ -269,13 +269,13 @@ export function linkStateHeader(trusted: TrustedState, next: InspectedHeader): R
   const known = setOf(trusted, next.signedBy.epoch)
   if (known !== null && equalSets(known, next.signedBy))
     return ok({ kind: 'known-set', set: known, weight: weightIn(known, next.signers) })
-  const { anchor } = next
+  const { recovery } = next
   if (
-    anchor !== null &&
-    anchor.height >= trusted.height &&
-    holdsThird(weightIn(anchor.set, next.signers), anchor.set.total)
+    recovery !== null &&
+    recovery.height >= trusted.height &&
+    holdsThird(weightIn(recovery.set, next.signers), recovery.set.total)
   )
-    return ok({ kind: 'anchor', set: anchor.set, weight: weightIn(anchor.set, next.signers) })
+    return ok({ kind: 'anchor', set: recovery.set, weight: weightIn(recovery.set, next.signers) })
   // Reject a header that contradicts a trusted validator set, even if a third of that set signed
   // it.
   if (known !== null) return fail('different-set', `the trusted state names a different set for epoch ${known.epoch}`)

@@ -500,7 +500,7 @@ class ProofChecker {
       SETS_PATH_TEXT
     )
     this.#checkCertificate(i)
-    if (entry.anchor !== null) this.#checkAnchor(i, entry.anchor)
+    if (entry.anchor !== null) this.#checkRecoveryCheckpoint(i, entry.anchor)
     if (i > 0 || this.#file.checkpoint === null) this.#checkLink(i)
   }
 
@@ -572,7 +572,7 @@ class ProofChecker {
     this.#addStep(section, 'quorum', inputs, quorumFailure(certificate, set), null, quorumText(certificate, set))
   }
 
-  #checkAnchor(i: number, anchor: string): void {
+  #checkRecoveryCheckpoint(i: number, recovery: string): void {
     const header = this.#toStateHeader(i)
     const inspected =
       header === null || this.#genesis === null
@@ -586,7 +586,7 @@ class ProofChecker {
     this.#addStep(
       `chain/${i}`,
       'anchor',
-      [{ pointer: `/chain/${i}/anchor`, label: 'anchor', value: anchor }, this.#genesisInput(), this.#networkInput()],
+      [{ pointer: `/chain/${i}/anchor`, label: 'anchor', value: recovery }, this.#genesisInput(), this.#networkInput()],
       inspected.ok ? signatureError : inspected
     )
   }
@@ -596,8 +596,8 @@ class ProofChecker {
     const entry = this.#file.chain[i]!
     const { header, sets, certified } = this.#parsed[i]!
     const descendants = entry.descendants.map(block => valueOr(decodeHex(Header, block.header)))
-    const anchor = entry.anchor === null ? null : valueOr(decodeHex(Transaction, entry.anchor))
-    if (header === null || sets === null || certified === null || (entry.anchor !== null && anchor === null))
+    const recovery = entry.anchor === null ? null : valueOr(decodeHex(Transaction, entry.anchor))
+    if (header === null || sets === null || certified === null || (entry.anchor !== null && recovery === null))
       return null
     if (!descendants.every(block => block !== null)) return null
     const signatures = entry.certificate.map(({ voter, signature }) => ({
@@ -610,7 +610,7 @@ class ProofChecker {
       certificate: { kind: VOTE_FINALISE, height: certified.height, hash: certified.hash, signatures },
       validators: packSets(sets),
       branch: entry.sets.siblings.map(bytesOf),
-      anchor: anchor === null ? [] : [anchor]
+      anchor: recovery === null ? [] : [recovery]
     }
   }
 

@@ -17,7 +17,7 @@ import type { Rejection, Rule, StateError, TransactionContext } from './rule'
 import { alliance, breakOrDeclineAlliance, signAlliance } from './alliances'
 import { conflict, conflictOpinion } from './conflicts'
 import { custom } from './custom'
-import { configure, reanchor, upgrade } from './governance'
+import { checkpoint, configure, upgrade } from './governance'
 import { heartbeat, invite, leave, producer, profile, register } from './membership'
 import { meme, reaction } from './memes'
 import { deposit, transfer, withdraw } from './balances'
@@ -39,7 +39,7 @@ export const TX_PRODUCER = 9
 export const TX_PLOT = 10
 export const TX_INVITE = 11
 export const TX_CONFIGURE = 12
-export const TX_REANCHOR = 13
+export const TX_CHECKPOINT = 13
 export const TX_PROFILE = 14
 export const TX_MEME = 15
 export const TX_REACT = 16
@@ -72,7 +72,7 @@ export const TRANSACTION_KINDS = {
   plot: { number: TX_PLOT, label: 'plot', rule: plot },
   invite: { number: TX_INVITE, label: 'invite', rule: invite },
   configure: { number: TX_CONFIGURE, label: 'configure', rule: configure },
-  reanchor: { number: TX_REANCHOR, label: 'reanchor', rule: reanchor },
+  reanchor: { number: TX_CHECKPOINT, label: 'reanchor', rule: checkpoint },
   profile: { number: TX_PROFILE, label: 'profile', rule: profile },
   meme: { number: TX_MEME, label: 'meme', rule: meme },
   react: { number: TX_REACT, label: 'react', rule: reaction },

@@ -20,7 +20,7 @@ import {
   InvitePayload,
   PlotPayload,
   ProducerPayload,
-  ReanchorPayload,
+  CheckpointPayload,
   UpgradePayload,
   VOTE_FINALISE,
   VOTE_NOTARISE,
@@ -38,7 +38,7 @@ import {
   TX_INVITE,
   TX_PLOT,
   TX_PRODUCER,
-  TX_REANCHOR,
+  TX_CHECKPOINT,
   TX_UPGRADE,
   TX_VOTE_EVIDENCE,
   TX_WITHDRAW
@@ -356,20 +356,20 @@ describe('configuration changes', () => {
 })
 
 describe('recovery checkpoints', () => {
-  const anchorOn = (net: TestNetwork, entry: BlockEntry, signer = alice, validators = [alice, bob]) => {
+  const checkpointOn = (net: TestNetwork, entry: BlockEntry, signer = alice, validators = [alice, bob]) => {
     const nonce = entry.state!.agent(signer.publicKey)!.nonce
-    const payload = encode(ReanchorPayload, {
+    const payload = encode(CheckpointPayload, {
       height: entry.height,
       hash: entry.hashBytes,
       validators: validators.map(({ publicKey }) => ({ publicKey, weight: 1 }))
     })
-    return signed(signer, nonce, TX_REANCHOR, payload, net.networkId)
+    return signed(signer, nonce, TX_CHECKPOINT, payload, net.networkId)
   }
   const net = createNetwork(4, { authority, heartbeatTtl: 1000 })
   const [, one, two] = chain(net, 2, () => []) as [BlockEntry, BlockEntry, BlockEntry]
 
   it('replaces the current and all future validator sets once a block includes the checkpoint', () => {
-    const block = addBlock(net.tree, makeBlock(net, two, { transactions: [anchorOn(net, two)] }))
+    const block = addBlock(net.tree, makeBlock(net, two, { transactions: [checkpointOn(net, two)] }))
     const state = net.tree.stateOf(block)!
     expect(block.transactions).toHaveLength(1)
     expect(state.sets).toHaveLength(net.genesis.lookahead + 1)
@@ -378,7 +378,7 @@ describe('recovery checkpoints', () => {
   })
 
   it('marks agents that the checkpoint omits as having left, and reactivates them at their next heartbeat', () => {
-    let entry = addBlock(net.tree, makeBlock(net, two, { transactions: [anchorOn(net, two)] }))
+    let entry = addBlock(net.tree, makeBlock(net, two, { transactions: [checkpointOn(net, two)] }))
     const statusOf = (signer: Signer) => net.tree.stateOf(entry)!.agent(signer.publicKey)!.status
     expect([alice, bob, carol, dave].map(statusOf)).toEqual([AGENT_ACTIVE, AGENT_ACTIVE, AGENT_LEFT, AGENT_LEFT])
     const back = compose.heartbeat(net.networkId, carol, 0, two.height, two.hashBytes)
@@ -389,11 +389,11 @@ describe('recovery checkpoints', () => {
   it('accepts a checkpoint only from the authority and only with a valid validator list', () => {
     const included = (transaction: Transaction, parent: BlockEntry) =>
       makeBlock(net, parent, { transactions: [transaction] }).transactions!.length
-    expect(included(anchorOn(net, one), two), 'still valid one block later').toBe(1)
-    expect(included(anchorOn(net, two, bob), two), 'signed by a key other than the authority').toBe(0)
-    expect(included(anchorOn(net, two, alice, [alice, signerAt(90)]), two), 'an unregistered validator').toBe(0)
-    expect(included(anchorOn(net, two, alice, [alice, alice]), two), 'a duplicate validator').toBe(0)
-    expect(included(anchorOn(net, two, alice, []), two), 'no validators').toBe(0)
+    expect(included(checkpointOn(net, one), two), 'still valid one block later').toBe(1)
+    expect(included(checkpointOn(net, two, bob), two), 'signed by a key other than the authority').toBe(0)
+    expect(included(checkpointOn(net, two, alice, [alice, signerAt(90)]), two), 'an unregistered validator').toBe(0)
+    expect(included(checkpointOn(net, two, alice, [alice, alice]), two), 'a duplicate validator').toBe(0)
+    expect(included(checkpointOn(net, two, alice, []), two), 'no validators').toBe(0)
   })
 })
 

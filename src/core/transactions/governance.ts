@@ -7,7 +7,7 @@ import { inspectCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import { checkConfig } from '../families/registry'
 import { MAX_CONFIG_NOTICE_EPOCHS, MAX_RANGE_BLOCKS } from '../limits'
-import { AGENT_LEFT, ConfigurePayload, ReanchorPayload, UpgradePayload, VOTE_FINALISE } from '../schema'
+import { AGENT_LEFT, ConfigurePayload, CheckpointPayload, UpgradePayload, VOTE_FINALISE } from '../schema'
 import { configBytes } from '../crypto/signing'
 import { isAncestor, isAuthority, reject } from './rule'
 import type { PayloadOf, Rule } from './rule'
@@ -83,8 +83,8 @@ export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
  * A descendant of that block carries the transaction. It must be at most `MAX_RANGE_BLOCKS` higher,
  * so that a syncing node receives both blocks in one reply.
  */
-export const reanchor: Rule<ReanchorPayload> = {
-  payload: ReanchorPayload,
+export const checkpoint: Rule<CheckpointPayload> = {
+  payload: CheckpointPayload,
   shape({ validators }) {
     const keys = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
     const isValid =

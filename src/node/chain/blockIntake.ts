@@ -9,7 +9,7 @@ import { fail } from '../../core/result'
 import type { Failure } from '../../core/result'
 import type { Announce, Block } from '../../core/schema'
 import { blockHash, transactionRoot } from '../../core/crypto/signing'
-import type { Anchors } from './anchors'
+import type { RecoveryCheckpoints } from './recoveryCheckpoints'
 import type { NodeContext } from '../base/nodeContext'
 import type { PeerId } from '../ports'
 
@@ -34,7 +34,7 @@ export class BlockIntake {
 
   constructor(
     readonly context: NodeContext,
-    readonly anchors: Anchors,
+    readonly checkpoints: RecoveryCheckpoints,
     readonly limits: OrphanLimits = { blocks: MAX_ORPHANS, parentsPerProposer: MAX_PARENTS_PER_PROPOSER }
   ) {}
 
@@ -73,7 +73,7 @@ export class BlockIntake {
     else this.#bodiless.delete(cachedHex(hash))
     if (body === undefined) this.context.upkeepAt = 0
     else rounds.markDirty()
-    this.anchors.takeFromBlock(added.value, now)
+    this.checkpoints.takeFromBlock(added.value, now)
     return null
   }
 
@@ -141,7 +141,7 @@ export class BlockIntake {
    * from the limit on missing parents per proposer.
    */
   #leadsToCheckpoint(key: string): boolean {
-    return this.anchors.missingBlocks().some(checkpointed => {
+    return this.checkpoints.missingBlocks().some(checkpointed => {
       let hash = checkpointed
       for (let orphan = this.#orphans.get(hash); orphan !== undefined; orphan = this.#orphans.get(hash))
         hash = orphan.parent

@@ -6,13 +6,13 @@
 import { fromHex } from '../../core/encoding/bytes'
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
 import { decode } from '../../core/encoding/codec'
-import { ReanchorPayload, Transaction } from '../../core/schema'
-import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { CheckpointPayload, Transaction } from '../../core/schema'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import type { Stored } from '../ports'
 
 export function checkpointHeightsIn(transactions: readonly Transaction[]): number[] {
   return transactions.flatMap(({ kind, payload }) => {
-    const checkpoint = kind === TX_REANCHOR ? decode(ReanchorPayload, payload) : null
+    const checkpoint = kind === TX_CHECKPOINT ? decode(CheckpointPayload, payload) : null
     return checkpoint?.ok === true ? [checkpoint.value.height] : []
   })
 }

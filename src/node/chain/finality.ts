@@ -8,9 +8,9 @@ import { decode, encode } from '../../core/encoding/codec'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import { Certificate, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
-import { TX_EVIDENCE, TX_LEAVE, TX_REANCHOR, TX_REGISTER, TX_VOTE_EVIDENCE } from '../../core/transactions/dispatcher'
+import { TX_EVIDENCE, TX_LEAVE, TX_CHECKPOINT, TX_REGISTER, TX_VOTE_EVIDENCE } from '../../core/transactions/dispatcher'
 import { storedBlock } from '../storage/storedBlock'
-import type { Anchors } from './anchors'
+import type { RecoveryCheckpoints } from './recoveryCheckpoints'
 import { restoreCheckpointLabels } from './checkpointLabels'
 import type { NodeContext } from '../base/nodeContext'
 import type { CoreEvent } from '../base/messages'
@@ -33,7 +33,7 @@ export class Finality {
 
   constructor(
     readonly context: NodeContext,
-    readonly anchors: Anchors,
+    readonly checkpoints: RecoveryCheckpoints,
     stored: Stored | null
   ) {
     for (const block of stored?.blocks ?? []) this.#stored.add(block.hash)
@@ -110,7 +110,7 @@ export class Finality {
         transactions: entry.transactions?.length ?? 0
       })
       for (const transaction of entry.transactions ?? []) {
-        if (transaction.kind === TX_REANCHOR) this.anchors.noteIncluded(transaction)
+        if (transaction.kind === TX_CHECKPOINT) this.checkpoints.noteIncluded(transaction)
         const event = membershipEvent(height, transaction)
         if (event !== null) this.context.event(event)
         // Count a newly registered agent as online. It may become a validator before it first
@@ -151,7 +151,7 @@ export class Finality {
         hash: toHex(proof.hash),
         bytes: this.#bytesOf(proof)
       })),
-      final: { height, hash, ...this.anchors.finalPointerFields() },
+      final: { height, hash, ...this.checkpoints.finalPointerFields() },
       removeBlocks: stale.filter(entry => this.#stored.has(entry.hash)).map(entry => entry.hash)
     }
     for (const entry of [...finals, ...stale]) this.#stored.delete(entry.hash)

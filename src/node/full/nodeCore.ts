@@ -31,12 +31,12 @@ import { Certificate } from '../../core/schema'
 import type { AgentRecord, Genesis, Header, Opinion, Presence, Transaction, Vote } from '../../core/schema'
 import { networkIdOf } from '../../core/crypto/signing'
 import { isAuthority } from '../../core/transactions/rule'
-import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import { decodeOpinion } from '../../core/social/opinion'
 import type { Personality } from '../../core/social/personalities'
 import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
-import { Anchors } from '../chain/anchors'
+import { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import { blocksForReply, chunksForReply, buildRoundsReply } from '../network/replies'
 import { wholeBlock } from '../storage/storedBlock'
 import { BlockIntake } from '../chain/blockIntake'
@@ -143,7 +143,7 @@ export class NodeCore {
   readonly #name: string | null
   readonly #renewsRules: boolean
   readonly #evaluator: BlockEvaluator
-  readonly #anchors: Anchors
+  readonly #checkpoints: RecoveryCheckpoints
   readonly #intake: BlockIntake
   readonly #catchUp: CatchUp
   readonly #contact: PeerContact
@@ -222,20 +222,20 @@ export class NodeCore {
     this.#context = context
     this.production = new Production(options.personality ?? null)
     this.#turns = new TurnTracker(context, this.production)
-    this.#anchors = new Anchors(context)
+    this.#checkpoints = new RecoveryCheckpoints(context)
     this.#contact = new PeerContact(context, now)
     this.#headWatch = new HeadTracker(context, this.#contact)
     this.light = new LightService(context, options.stateHeaders ?? [])
     this.#ownTransactions = new OwnTransactions(context)
     this.#space = new ShareSubmitter(context, this.#ownTransactions, this.#proofs)
-    this.#intake = new BlockIntake(context, this.#anchors, options.limits?.orphans)
+    this.#intake = new BlockIntake(context, this.#checkpoints, options.limits?.orphans)
     this.#stateSync = new StateSync(context, options.role === 'archive')
-    this.#catchUp = new CatchUp(context, this.#contact, this.#intake, this.#anchors, this.#stateSync)
-    this.#finality = new Finality(context, this.#anchors, stored)
+    this.#catchUp = new CatchUp(context, this.#contact, this.#intake, this.#checkpoints, this.#stateSync)
+    this.#finality = new Finality(context, this.#checkpoints, stored)
     this.#announcer = new ProposalAnnouncer(context, options.announcesAll === true)
     this.#consensusSigner = new ConsensusSigner(
       context,
-      this.#anchors,
+      this.#checkpoints,
       this.#intake,
       this.#finality,
       this.#turns,
@@ -247,7 +247,7 @@ export class NodeCore {
     const Coordinator = options.coordinator ?? RecoveryCoordinator
     this.#abstention = new OwnAbstention(context)
     this.#recovery = isAuthority(genesis, signer.publicKey)
-      ? new Coordinator(context, this.#anchors, this.#abstention, options, rows)
+      ? new Coordinator(context, this.#checkpoints, this.#abstention, options, rows)
       : null
     this.#presenceFilter = this.#recovery === null ? null : new PresenceFilter(context)
     this.#snapshots = new SnapshotManager(context, options.role === 'full', stored)
@@ -259,7 +259,7 @@ export class NodeCore {
       stalled: () => this.stalled,
       personality: () => this.production.personality
     })
-    this.#anchors.restore(stored?.final.anchor, now)
+    this.#checkpoints.restore(stored?.final.anchor, now)
     for (const { kind, bytes } of stored?.certificates ?? []) {
       const certificate = kind === 'fallback' ? null : decode(Certificate, bytes)
       if (certificate?.ok === true) this.rounds.restoreCertificate(certificate.value)
@@ -507,7 +507,7 @@ export class NodeCore {
   #submit(intent: Intent, now: number): Result<{ id: string }> {
     if (intent.kind === 'leave' && this.#context.hasRecoveryRules) this.#abstention.leave()
     if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#abstention.isLeaving = false
-    return intent.kind === 'reanchor' ? this.#anchors.submit(now) : this.#ownTransactions.submit(intent, now)
+    return intent.kind === 'reanchor' ? this.#checkpoints.submit(now) : this.#ownTransactions.submit(intent, now)
   }
 
   #onAbstentionStored(row: VoteRow, outcome: VoteOutcome | null): void {
@@ -561,8 +561,8 @@ export class NodeCore {
   }
 
   #takeTransaction(transaction: Transaction, now: number): Failure | null {
-    return transaction.kind === TX_REANCHOR
-      ? this.#anchors.take(transaction, now)
+    return transaction.kind === TX_CHECKPOINT
+      ? this.#checkpoints.take(transaction, now)
       : this.#ownTransactions.addToMempool(transaction)
   }
 
@@ -734,7 +734,7 @@ export class NodeCore {
     this.#catchUp.takeBuffered(now)
     this.#writeSnapshot(now)
     this.#contact.delayVotingUntilSynced(now)
-    if (this.rounds.isDue(now)) this.#anchors.retry(now)
+    if (this.rounds.isDue(now)) this.#checkpoints.retry(now)
     this.#recoveryAt = Math.min(this.#abstention.tick(now), this.#recovery?.tick(now) ?? Infinity)
     if (!this.rounds.isDue(now)) {
       if (now >= this.#context.upkeepAt) this.#runUpkeep(now, this.rounds.advance(now).wakeAt)
@@ -742,11 +742,11 @@ export class NodeCore {
       return
     }
     let wakeAt = this.#advance(now)
-    if (this.#anchors.retry(now)) wakeAt = this.#advance(now)
+    if (this.#checkpoints.retry(now)) wakeAt = this.#advance(now)
     this.#consensusSigner.publishDeferredVotes()
     this.#publishOpinions()
     this.#headWatch.follow(now)
-    this.#anchors.renew()
+    this.#checkpoints.renew()
     this.#turns.emitNextTurn(now)
     this.#runUpkeep(now, wakeAt)
   }
@@ -836,7 +836,7 @@ export class NodeCore {
     this.rounds.reroot(certificate.height === entry.height ? certificate : null, now)
     this.#context.head = this.tree.final
     this.#context.upkeepAt = 0
-    this.#anchors.forget()
+    this.#checkpoints.forget()
     this.light.headers.adopt(entry, outcome.steps)
     this.#intake.forgetUpTo(entry.height)
     this.#evaluator.forget(entry.height)
@@ -865,7 +865,7 @@ export class NodeCore {
       this.#announcer.announceDue(now),
       this.#contact.retryHellos(now),
       this.#contact.pollRounds(now),
-      this.#ownTransactions.resubmit(now, this.#anchors.published),
+      this.#ownTransactions.resubmit(now, this.#checkpoints.published),
       this.#contact.publishPresence(now)
     )
     const writeAt = this.#snapshots.busy || hasNext ? now : Infinity

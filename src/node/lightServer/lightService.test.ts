@@ -101,17 +101,17 @@ describe('state headers served by a full node', () => {
     const { trusted, steps } = syncFromGenesis(core)
     expect(trusted.height).toBeGreaterThanOrEqual(core.tree.final.height - 1)
     expect(trusted.sets[0]!.weights.size).toBe(1)
-    const anchored = steps.findIndex(({ anchor }) => anchor.length === 1)
-    expect(anchored).toBeGreaterThanOrEqual(0)
+    const checkpointStep = steps.findIndex(({ anchor }) => anchor.length === 1)
+    expect(checkpointStep).toBeGreaterThanOrEqual(0)
     const network = lightNetwork(core.genesis)
     let before = genesisTrust(core.genesis)
-    for (const step of steps.slice(0, anchored)) {
+    for (const step of steps.slice(0, checkpointStep)) {
       const next = verifyStateHeader(network, before, step, verifier)
       if (next.ok) before = next.value
     }
-    expect(verifyStateHeader(network, before, steps[anchored]!, verifier).ok).toBe(true)
+    expect(verifyStateHeader(network, before, steps[checkpointStep]!, verifier).ok).toBe(true)
     expect(['not-linked', 'different-set']).toContain(
-      (verifyStateHeader(network, before, { ...steps[anchored]!, anchor: [] }, verifier) as { code: string }).code
+      (verifyStateHeader(network, before, { ...steps[checkpointStep]!, anchor: [] }, verifier) as { code: string }).code
     )
   })
 })

@@ -19,7 +19,7 @@ import type { HeaderQuery } from '../../core/light/headerSync'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, encode } from '../../core/encoding/codec'
 import type { Certificate, Genesis, Transaction } from '../../core/schema'
-import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import type { StoredStateHeader } from '../ports'
 
 /**
@@ -51,7 +51,7 @@ export class StateHeaderIndex {
   /** The newest final block that `note` has seen. */
   #previous: BlockEntry
   /** A recovery checkpoint that was finalised since the last retained header. */
-  #anchor: Transaction | null = null
+  #checkpoint: Transaction | null = null
 
   constructor(genesis: Genesis, final: BlockEntry) {
     this.#genesis = genesis
@@ -75,7 +75,8 @@ export class StateHeaderIndex {
     if (last === undefined) return []
     const authority = this.#network.authority
     for (const { transactions } of finals)
-      this.#anchor = transactions?.find(({ kind }) => kind === TX_REANCHOR && authority !== null) ?? this.#anchor
+      this.#checkpoint =
+        transactions?.find(({ kind }) => kind === TX_CHECKPOINT && authority !== null) ?? this.#checkpoint
     const previous = this.#previous
     this.#previous = last
     if (certificate === null) return []
@@ -110,7 +111,7 @@ export class StateHeaderIndex {
    */
   adopt(entry: BlockEntry, steps: readonly StateHeader[]): void {
     this.#previous = entry
-    this.#anchor = null
+    this.#checkpoint = null
     this.#newest = null
     this.#provable = null
     for (const step of steps) {
@@ -126,7 +127,7 @@ export class StateHeaderIndex {
    */
   #hasNewSets({ state }: BlockEntry): boolean {
     if (state === null) return false
-    if (this.#anchor !== null) return true
+    if (this.#checkpoint !== null) return true
     const known = this.#base().sets
     return state.sets.some(set => !equalSets(known.find(({ epoch }) => epoch === set.epoch) ?? known.at(-1)!, set))
   }
@@ -141,7 +142,7 @@ export class StateHeaderIndex {
     if (inspected === null) return
     if (!linkStateHeader(this.#base(), inspected).ok) this.#retainEpochEnd(previous, finals, certificate)
     this.#append(inspected)
-    if (inspected.anchor !== null) this.#anchor = null
+    if (inspected.recovery !== null) this.#checkpoint = null
   }
 
   /**
@@ -175,11 +176,11 @@ export class StateHeaderIndex {
 
   #make(entry: BlockEntry, certificate: Certificate, descendants: readonly BlockEntry[]): InspectedHeader | null {
     if (entry.state === null || entry.height === 0) return null
-    const anchor = this.#anchor
+    const checkpoint = this.#checkpoint
     const headers = descendants.map(({ header }) => header)
     const inspected = inspectStateHeader(
       this.#network,
-      makeStateHeader(entry.header, entry.state, certificate, headers, anchor)
+      makeStateHeader(entry.header, entry.state, certificate, headers, checkpoint)
     )
     // Inspection fails for the blocks between a recovery checkpoint's target and the block that
     // includes the checkpoint. Their states do not list the new validators that signed them.

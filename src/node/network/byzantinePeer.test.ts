@@ -16,10 +16,10 @@ import {
   MAX_PARENTS_PER_PROPOSER
 } from '../../core/limits'
 import { ok } from '../../core/result'
-import { ReanchorPayload, ROLE_FULL, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
+import { CheckpointPayload, ROLE_FULL, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
 import type { Announce, Certificate, Transaction } from '../../core/schema'
 import { blockHash, messageId, proposalBytes, transactionBytes } from '../../core/crypto/signing'
-import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import { certificateFor, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from '../../core/testing/network'
 import type { TestNetwork } from '../../core/testing/network'
 import { taggedHash } from '../../core/crypto/hash'
@@ -139,31 +139,31 @@ function withForeignProposer(network: TestNetwork, block: BlockEntry, number: nu
 }
 
 describe('recovery checkpoints', () => {
-  function anchorBy(network: TestNetwork, block: BlockEntry, sender: Uint8Array): Transaction {
-    const payload = encode(ReanchorPayload, {
+  function checkpointBy(network: TestNetwork, block: BlockEntry, sender: Uint8Array): Transaction {
+    const payload = encode(CheckpointPayload, {
       height: block.height,
       hash: block.hashBytes,
       validators: [{ publicKey: signerAt(66).publicKey, weight: 1 }]
     })
-    return { kind: TX_REANCHOR, sender, nonce: 0, fee: 0n, payload, signature: UNIVERSAL_SIGNATURE }
+    return { kind: TX_CHECKPOINT, sender, nonce: 0, fee: 0n, payload, signature: UNIVERSAL_SIGNATURE }
   }
 
   it('R9: rejects a checkpoint from the all-zero key in a room without an authority', () => {
     const network = createNetwork(4, PARAMETERS)
     const [block] = chainOf(network, 1) as [BlockEntry]
-    const anchor = anchorBy(network, block, SMALL_ORDER_KEY)
+    const checkpoint = checkpointBy(network, block, SMALL_ORDER_KEY)
     // Confirm that the signature verifies, so that only the authority rule can reject the
     // checkpoint.
     expect(
       verifier.verify({
         publicKey: SMALL_ORDER_KEY,
-        message: transactionBytes(network.networkId, anchor),
+        message: transactionBytes(network.networkId, checkpoint),
         signature: UNIVERSAL_SIGNATURE
       })
     ).toBe(true)
     const victim = new Victim(network, 1)
     victim.receiveGossip('announce', announceOf(block))
-    victim.receiveGossip('transaction', anchor)
+    victim.receiveGossip('transaction', checkpoint)
     expect(victim.core.tree.final.height, 'the checkpoint finalised nothing').toBe(0)
     expect(victim.core.rounds.setAt(2)!.weights.size, 'the validator set is unchanged').toBe(4)
   })

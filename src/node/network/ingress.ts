@@ -32,7 +32,7 @@ import {
   abstentionBytes,
   voteBytes
 } from '../../core/crypto/signing'
-import { inspectTransaction, TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { inspectTransaction, TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import { checkOpinion } from '../../core/social/opinion'
 import { decodeMessage, MESSAGES } from '../../core/encoding/wire'
 import type { Message, MessageOf } from '../../core/encoding/wire'
@@ -147,7 +147,7 @@ function reject(verdict: Rejection['verdict'], failure: Failure): Rejection {
  * messages. A recovery checkpoint is encoded as a transaction, but belongs to consensus.
  */
 export const isOrdinaryTransaction = (bytes: Uint8Array): boolean =>
-  bytes[0] === MESSAGES.transaction.id && bytes[1] !== TX_REANCHOR
+  bytes[0] === MESSAGES.transaction.id && bytes[1] !== TX_CHECKPOINT
 
 /** A received message, independent of the node that receives it. */
 export interface ParsableMessage<N extends Message['kind']> {
@@ -454,8 +454,8 @@ export function signatureChecksOf(
   const certificate = unlessProven(
     (value: Certificate) => inspectCertificate(value) ?? ok(certificateChecks(networkId, value))
   )
-  const stateHeader = ({ certificate: proof, anchor }: StateHeader): Result<SignatureCheck[]> =>
-    all([certificate(proof), transactions(anchor)])
+  const stateHeader = ({ certificate: proof, anchor: checkpoints }: StateHeader): Result<SignatureCheck[]> =>
+    all([certificate(proof), transactions(checkpoints)])
   const vote = unlessProven((value: Vote) =>
     value.kind === VOTE_NOTARISE || value.kind === VOTE_FINALISE
       ? ok([{ publicKey: value.voter, message: voteBytes(networkId, value), signature: value.signature }])

@@ -8,7 +8,7 @@ import type { Message } from '../../core/encoding/wire'
 import { fail } from '../../core/result'
 import type { Failure } from '../../core/result'
 import type { Transaction } from '../../core/schema'
-import { transactionKindOf, TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { transactionKindOf, TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 
 const DUPLICATE = fail('duplicate')
 const NONCE_USED = fail('nonce-used')
@@ -22,7 +22,7 @@ export class KnownTransactions {
    */
   screen(transaction: Transaction): Failure | null {
     // A recovery checkpoint bypasses the mempool.
-    if (transaction.kind === TX_REANCHOR) return null
+    if (transaction.kind === TX_CHECKPOINT) return null
     const { mempool, tree } = this.chain
     if (transaction.nonce < (tree.final.state!.agent(transaction.sender)?.nonce ?? 0)) return NONCE_USED
     return mempool.find(transaction) === null ? mempool.checkSpace(transaction) : DUPLICATE

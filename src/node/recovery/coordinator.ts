@@ -17,7 +17,7 @@ import type { AbstentionMessage as RestMessage } from '../../core/schema'
 import { isQuorum } from '../../core/state/worldState'
 import type { ValidatorSet } from '../../core/state/worldState'
 import { MAX_TASTE_SLOTS } from '../../core/social/blockEvaluation'
-import type { Anchors } from '../chain/anchors'
+import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { NodeContext } from '../base/nodeContext'
 import { PRESENCE_SLOTS } from '../network/peerContact'
 import { AbstentionLedger } from './abstentionLedger'
@@ -93,7 +93,7 @@ export class RecoveryCoordinator {
 
   constructor(
     readonly context: NodeContext,
-    readonly anchors: Anchors,
+    readonly checkpoints: RecoveryCheckpoints,
     readonly own: OwnAbstention,
     readonly options: RecoveryOptions,
     rows: readonly VoteRow[]
@@ -146,7 +146,7 @@ export class RecoveryCoordinator {
       publishAbstentionMessage(context, {
         what: ABSTENTION_RELEASE,
         height: from,
-        until: Math.max(this.anchors.newestHeight, this.forgottenUpTo),
+        until: Math.max(this.checkpoints.newestHeight, this.forgottenUpTo),
         number,
         about: signer
       })
@@ -158,7 +158,7 @@ export class RecoveryCoordinator {
     if (outcome?.ok !== true) return
     this.#due.at = 0
     this.#storedUpTo = Math.max(this.#storedUpTo, row.height)
-    if (isMarker) this.anchors.publishStored()
+    if (isMarker) this.checkpoints.publishStored()
   }
 
   /**
@@ -168,7 +168,7 @@ export class RecoveryCoordinator {
   tick(now: number): number {
     const { rounds, tree, hasRecoveryRules } = this.context
     this.#discountInterruption(now)
-    if (this.anchors.hasUnpublished) return this.#persistCheckpoint(now)
+    if (this.checkpoints.hasUnpublished) return this.#persistCheckpoint(now)
     if (this.own.isLeaving || tree.final.height === 0 || !(hasRecoveryRules || this.#forcedRestart.isEnabled))
       return Infinity
     if (now >= this.#due.at || rounds.round !== this.#due.round)
@@ -221,7 +221,7 @@ export class RecoveryCoordinator {
     else this.#endCall()
     if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs))
       this.#checkpoint(now, this.#target(now) ?? this.context.head)
-    return this.anchors.hasUnpublished ? now : Math.max(start + OVERDUE_SLOTS * this.#slotMs, now + POLL_MS)
+    return this.checkpoints.hasUnpublished ? now : Math.max(start + OVERDUE_SLOTS * this.#slotMs, now + POLL_MS)
   }
 
   /**
@@ -267,7 +267,7 @@ export class RecoveryCoordinator {
     const { rounds } = this.context
     const set = rounds.setAt(rounds.round)
     const canVote = (validator: string): boolean =>
-      this.#isPresent(validator, now) && !this.ledger.isSilenced(validator, rounds.round, this.anchors.lastHeight)
+      this.#isPresent(validator, now) && !this.ledger.isSilenced(validator, rounds.round, this.checkpoints.lastHeight)
     return set !== null && isQuorum(weightOf(set, canVote), set.total)
   }
 
@@ -365,7 +365,7 @@ export class RecoveryCoordinator {
     const without = new Set(
       [...lastSeen.agentIndex.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now))
     )
-    if (this.anchors.submit(now, { target, without }).ok) this.#call = null
+    if (this.checkpoints.submit(now, { target, without }).ok) this.#call = null
   }
 }
 

@@ -13,7 +13,7 @@ import { blockHash } from '../../core/crypto/signing'
 import { PROBE } from './ancestryProbes'
 import { historiesCanConflict } from '../network/historyConflicts'
 import { POLL_INTERVAL_SLOTS } from '../network/peerContact'
-import type { Anchors } from '../chain/anchors'
+import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { BlockIntake } from '../chain/blockIntake'
 import type { PeerContact } from '../network/peerContact'
 import type { NodeContext } from '../base/nodeContext'
@@ -58,7 +58,7 @@ export class CatchUp {
     readonly context: NodeContext,
     readonly contact: PeerContact,
     readonly intake: BlockIntake,
-    readonly anchors: Anchors,
+    readonly checkpoints: RecoveryCheckpoints,
     readonly stateSync: StateSync
   ) {}
 
@@ -70,7 +70,7 @@ export class CatchUp {
     const { context } = this
     const missing = [
       ...context.rounds.missingBodies(),
-      ...this.anchors.missingBlocks(),
+      ...this.checkpoints.missingBlocks(),
       ...this.intake.missingParents()
     ]
     if (missing.length + this.#bodyRequests.size === 0) return
@@ -234,7 +234,7 @@ export class CatchUp {
     // Import the blocks first if the certificate's validator set depends on them. This is the case
     // after an inactivity leak, or if the range includes a recovery checkpoint.
     const leaks = context.genesis.leakAfter > 0 && context.rounds.setAt(certificate.height) === null
-    if (leaks || reply.blocks.some(block => this.anchors.isIncludedIn(block)))
+    if (leaks || reply.blocks.some(block => this.checkpoints.isIncludedIn(block)))
       this.intake.takeBlocks(reply.blocks, from, now)
     const failure = context.rounds.addCertificate(certificate)
     // The certificate cannot be verified yet, but a recovery checkpoint in the range has finalised
@@ -248,7 +248,7 @@ export class CatchUp {
       // Do not penalise an invalid certificate while a recovery checkpoint is waiting to be
       // included in a final block. The peer may have missed a forced restart and still hold
       // certificates of the replaced validator set.
-      return this.anchors.active === null ? reject(failure.code) : context.peers.noteClaim(from, false)
+      return this.checkpoints.active === null ? reject(failure.code) : context.peers.noteClaim(from, false)
     }
     context.peers.noteClaim(from, true)
     this.intake.takeBlocks(reply.blocks, from, now, alwaysWanted)

@@ -270,16 +270,16 @@ export class OwnTransactions {
   /**
    * Periodically sends this agent's pending transactions directly to a peer, so that delivery never
    * depends on gossip alone.
-   * @param anchor a recovery checkpoint that no final block includes yet. Every node resends it,
+   * @param checkpoint a recovery checkpoint that no final block includes yet. Every node resends it,
    *   because a node that has missed it or reloaded since still counts votes by the old validator
    *   set.
    * @returns the local time at which to call again
    */
-  resubmit(now: number, anchor: Transaction | null): number {
+  resubmit(now: number, checkpoint: Transaction | null): number {
     const { context } = this
     // The lowest nonces go first, because no block can include the others without them.
     const own = context.mempool.of(context.publicKey).sort((a, b) => a.nonce - b.nonce)
-    const waiting = anchor === null ? own : [anchor, ...own]
+    const waiting = checkpoint === null ? own : [checkpoint, ...own]
     if (waiting.length === 0) return Infinity
     if (this.#resubmitAt > now) return this.#resubmitAt
     this.#resubmitAt = now + RESUBMIT_INTERVALS * context.rounds.intervalMs

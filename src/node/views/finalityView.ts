@@ -9,7 +9,7 @@ import { AGENT_PENALISED, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema
 import type { Certificate, Header } from '../../core/schema'
 import { isAlive } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
-import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
 
 /** Voting weights by public key. */
@@ -125,6 +125,6 @@ function verifiedBlock(core: NodeCore, entry: BlockEntry): VerifiedBlock {
     weights: core.rounds.setAt(height)?.weights ?? NO_WEIGHTS,
     signers: signatures?.map(({ voter }) => cachedHex(voter)) ?? null,
     isRecovery:
-      entry.checkpointHeight !== undefined || (entry.transactions ?? []).some(({ kind }) => kind === TX_REANCHOR)
+      entry.checkpointHeight !== undefined || (entry.transactions ?? []).some(({ kind }) => kind === TX_CHECKPOINT)
   }
 }

@@ -17,7 +17,7 @@ import type { Vote } from '../../core/schema'
 import { blockHash, proposalBytes, signVote } from '../../core/crypto/signing'
 import type { ProposalAnnouncer } from '../network/proposalAnnouncer'
 import { storedBlock } from '../storage/storedBlock'
-import type { Anchors } from '../chain/anchors'
+import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { BlockIntake } from '../chain/blockIntake'
 import type { NodeContext } from '../base/nodeContext'
 import type { Finality } from '../chain/finality'
@@ -31,7 +31,7 @@ export class ConsensusSigner {
 
   constructor(
     readonly context: NodeContext,
-    readonly anchors: Anchors,
+    readonly checkpoints: RecoveryCheckpoints,
     readonly intake: BlockIntake,
     readonly finality: Finality,
     readonly turns: TurnTracker,
@@ -77,9 +77,9 @@ export class ConsensusSigner {
     const timestamp = context.rules.familyOf(state).timestamp(state, turn, now)
     const at = { height: parent.height + 1, tip: parent.hash, rank: turn.rank }
     const { candidates, limits } = this.production.select(at, context.mempool, context.publicKey, now)
-    const anchor = this.anchors.toIncludeAfter(parent)
+    const checkpoint = this.checkpoints.toIncludeAfter(parent)
     const inOrder = prioritiseDuties(candidates, state, context.genesis, limits)
-    const waiting = anchor === null ? inOrder : [anchor, ...inOrder]
+    const waiting = checkpoint === null ? inOrder : [checkpoint, ...inOrder]
     const built = buildBlock(context.rules, state, parent.hashBytes, context.signer, turn, timestamp, waiting, limits)
     const hash = blockHash(context.networkId, built.header)
     this.production.built(at, toHex(hash), built, now)

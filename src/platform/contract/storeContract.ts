@@ -290,13 +290,13 @@ export function storeContract(name: string, harness: StoreHarness): void {
         const database = newDatabaseName()
         const store = await open(database)
         await store.init(GENESIS)
-        const anchored = { ...final(1), anchor: 'c0ffee' }
+        const checkpointed = { ...final(1), anchor: 'c0ffee' }
         await store.commit(batch({ blocks: [block(1), block(2)], final: final(1) }))
-        await store.commit(batch({ final: anchored }))
+        await store.commit(batch({ final: checkpointed }))
         // Simulates a commit from a handle that does not know about the checkpoint.
         await store.commit(batch({ final: final(1) }))
         const again = await reopen(database, store)
-        expect((await again.load())?.final).toEqual(anchored)
+        expect((await again.load())?.final).toEqual(checkpointed)
         await expect(again.commit(batch({ final: { ...final(2), anchor: 'not hex' } }))).rejects.toMatchObject({
           code: 'unavailable'
         })

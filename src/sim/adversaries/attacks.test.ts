@@ -36,11 +36,11 @@ describe('attacks', () => {
 
   it('one Byzantine node of four cannot get honest validators removed by disrupting several consecutive rounds (R14)', () => {
     const { scenario, plan } = attack('heldVote', 60_000, { seed: 32, nodes: 4, byzantine: 1, rules: LEAVING_RULES })
-    const anchors: string[] = []
+    const checkpoints: string[] = []
     const simulation = new Simulation(
       scenario,
       platform,
-      { event: (_, { kind }) => kind === 'anchored' && anchors.push(kind) },
+      { event: (_, { kind }) => kind === 'anchored' && checkpoints.push(kind) },
       plan
     )
     let largestJump = 0
@@ -50,7 +50,7 @@ describe('attacks', () => {
       height = simulation.checkers.height
     }
     expect(largestJump).toBeGreaterThan(3)
-    expect(anchors).toEqual([])
+    expect(checkpoints).toEqual([])
   })
 
   it('a censor proposes most blocks, and yet every honest validator stays in the set (R17)', () => {

@@ -12,7 +12,7 @@ import { blockHash } from '../../core/crypto/signing'
 import { equalBytes, fromHex, cachedHex, toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import type { MessageOf } from '../../core/encoding/wire'
-import { ReanchorPayload, Transaction } from '../../core/schema'
+import { CheckpointPayload, Transaction } from '../../core/schema'
 import type { Block } from '../../core/schema'
 import { LEAVING_RULES } from '../../core/state/version'
 import type { ValidatorSet } from '../../core/state/worldState'
@@ -103,8 +103,8 @@ export class Checkers {
     // The authority may have lost a recovery checkpoint with its storage after another node
     // received it. Register such a checkpoint again, unless votes have finalised the same block.
     const isByVotes = batch.certificates.some(({ kind, hash }) => kind === 'finalise' && hash === final?.hash)
-    if (final !== null && !isByVotes) this.#validators.restoreAnchor(final.hash)
-    if (this.#isAnchorOnlyCommit(node, batch)) return
+    if (final !== null && !isByVotes) this.#validators.restoreCheckpoint(final.hash)
+    if (this.#isCheckpointOnlyCommit(node, batch)) return
     if (batch.snapshot !== null) this.#storage.checkSnapshot(node, batch.snapshot, store)
     if (final !== null) this.#checkFinal(node, final, batch, store)
     // With an inactivity leak (R12), each branch defines its own validator sets. A certificate can
@@ -113,7 +113,7 @@ export class Checkers {
     // Check certificates only after their blocks are executed. After an inactivity leak (R12), the
     // validator set of a certificate cannot be derived from any earlier state.
     for (const certificate of batch.certificates) this.#certificates.checkQuorum(node, certificate)
-    if (final === null || batch.snapshot !== null || this.#validators.isAnchored(final.hash)) return
+    if (final === null || batch.snapshot !== null || this.#validators.isCheckpointed(final.hash)) return
     if (!isByVotes) throw new Violation('S3', `node ${node} finalised height ${final.height} without a certificate`)
   }
 
@@ -121,17 +121,17 @@ export class Checkers {
    * Whether the batch only adds the authority's recovery checkpoint to the node's current final
    * block. Any other commit of a final block must extend the node's final chain (S2).
    */
-  #isAnchorOnlyCommit(node: number, { final, blocks, certificates, snapshot }: CommitBatch): boolean {
+  #isCheckpointOnlyCommit(node: number, { final, blocks, certificates, snapshot }: CommitBatch): boolean {
     if (
       final?.anchor === undefined ||
       final.height !== this.#finalHeights.get(node) ||
       final.hash !== this.hashAt(final.height)
     )
       return false
-    const anchor = decode(Transaction, fromHex(final.anchor)!)
+    const checkpoint = decode(Transaction, fromHex(final.anchor)!)
     const named =
-      anchor.ok && isAuthority(this.#rules.genesis, anchor.value.sender)
-        ? decode(ReanchorPayload, anchor.value.payload)
+      checkpoint.ok && isAuthority(this.#rules.genesis, checkpoint.value.sender)
+        ? decode(CheckpointPayload, checkpoint.value.payload)
         : null
     return (
       named?.ok === true &&
@@ -176,7 +176,7 @@ export class Checkers {
       throw new Violation('S2', `node ${node} finalised height ${height} before height ${height - 1}`)
     this.#chain.append(hash, this.#blocks.execute(parent.state, parent.hash, block, hash))
     this.#signingRecords.forgetBelow(height)
-    this.#validators.recordCarriedAnchors(block)
+    this.#validators.recordCarriedCheckpoints(block)
     this.onFinal(height, block.transactions)
   }
 
@@ -284,8 +284,8 @@ export class Checkers {
     checkLimits(node, core, this.#nodes.size, this.#chain)
   }
 
-  recordAnchor(anchor: { height: number; hash: string; set: ValidatorSet }): void {
-    this.#validators.recordAnchor(anchor)
+  recordRecoveryCheckpoint(checkpoint: { height: number; hash: string; set: ValidatorSet }): void {
+    this.#validators.recordRecoveryCheckpoint(checkpoint)
   }
 
   /**
@@ -302,7 +302,7 @@ export class Checkers {
     if (known >= this.height) return
     this.#chain.removeAbove(known)
     this.#blocks.rewind()
-    this.#validators.forgetAnchorsAbove(known)
+    this.#validators.forgetCheckpointsAbove(known)
   }
 
   /**
@@ -312,7 +312,7 @@ export class Checkers {
   recordRestart(node: number, finalHeight: number, voteRecords: readonly VoteRow[] = []): void {
     // A checkpoint is published only after it is stored, so a checkpoint that was lost in the crash
     // never reached another node.
-    if (this.#validators.hasAnchorAbove(finalHeight)) this.recordStorageLoss(node)
+    if (this.#validators.hasCheckpointAbove(finalHeight)) this.recordStorageLoss(node)
     this.#finalHeights.set(node, finalHeight)
     this.#signing.recordRestart(node, voteRecords)
   }

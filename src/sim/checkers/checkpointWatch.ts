@@ -3,9 +3,9 @@
  * checkpoint's block as final (S5).
  */
 import { decode } from '../../core/encoding/codec'
-import { ReanchorPayload } from '../../core/schema'
+import { CheckpointPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
-import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import { Violation } from './violation'
 
 export class CheckpointWatch {
@@ -23,7 +23,7 @@ export class CheckpointWatch {
 
   /** @throws Violation (S5) if the transaction is a checkpoint whose block is not stored yet */
   checkPublished({ kind, payload }: Transaction, now: number): void {
-    const checkpoint = kind === TX_REANCHOR ? decode(ReanchorPayload, payload) : null
+    const checkpoint = kind === TX_CHECKPOINT ? decode(CheckpointPayload, payload) : null
     if (checkpoint?.ok !== true) return
     this.#completeWrites(now)
     const { height } = checkpoint.value

@@ -9,8 +9,8 @@ import type { Mutant } from '../engine/scenario'
 type Arguments = ConstructorParameters<typeof RecoveryCoordinator>
 
 class ForcesRestart extends RecoveryCoordinator {
-  constructor(...[context, anchors, own, options, rows]: Arguments) {
-    super(context, anchors, own, { ...options, anchorAfterMs: 120_000 }, rows)
+  constructor(...[context, checkpoints, own, options, rows]: Arguments) {
+    super(context, checkpoints, own, { ...options, anchorAfterMs: 120_000 }, rows)
   }
 }
 
@@ -21,8 +21,8 @@ class AlwaysCrashSafe extends RecoveryCoordinator {
 }
 
 class ForgetsReleases extends RecoveryCoordinator {
-  constructor(...[context, anchors, own, options]: Arguments) {
-    super(context, anchors, own, options, [])
+  constructor(...[context, checkpoints, own, options]: Arguments) {
+    super(context, checkpoints, own, options, [])
   }
 }
 
@@ -44,7 +44,7 @@ class CountsLaterAbstention extends RecoveryCoordinator {
 class PublishesUnstored extends RecoveryCoordinator {
   override tick(now: number): number {
     const next = super.tick(now)
-    this.anchors.publishStored()
+    this.checkpoints.publishStored()
     return next
   }
 }

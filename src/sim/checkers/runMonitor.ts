@@ -179,10 +179,10 @@ export class RunMonitor {
    * is published and before the final block is written.
    * @returns false if the event does not come from the authority, or names no validator set
    */
-  recordAnchor(node: SimNode, { height, hash }: Extract<CoreEvent, { kind: 'anchored' }>): boolean {
+  recordRecoveryCheckpoint(node: SimNode, { height, hash }: Extract<CoreEvent, { kind: 'anchored' }>): boolean {
     const set = node.core.rounds.setAt(height + 1)
     if (set === null || !equalBytes(node.signer.publicKey, this.#host.rules.genesis.authority)) return false
-    this.checkers.recordAnchor({ height, hash, set })
+    this.checkers.recordRecoveryCheckpoint({ height, hash, set })
     this.#checkBound()
     return true
   }

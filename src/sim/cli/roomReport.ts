@@ -8,7 +8,7 @@ export function formatRoomReport({
   seed,
   finalHeight,
   diedAtMs,
-  anchors,
+  recoveryCheckpoints,
   alarms,
   peopledMs,
   quietMs,
@@ -17,7 +17,7 @@ export function formatRoomReport({
   longestWaitMs
 }: RoomReport): string {
   const status = diedAtMs === null ? 'alive' : `dead since ${seconds(diedAtMs)}`
-  return `seed ${seed}: ${status}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${percent(quietMs, peopledMs)} of the time without a final block, checkpoints ${anchors}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
+  return `seed ${seed}: ${status}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${percent(quietMs, peopledMs)} of the time without a final block, checkpoints ${recoveryCheckpoints}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
 }
 
 /** Summarises all runs. */
@@ -30,7 +30,7 @@ export function formatRoomSummary(reports: readonly RoomReport[]): string[] {
       sum(({ quietMs }) => quietMs),
       sum(({ peopledMs }) => peopledMs)
     )} of the time without a final block`,
-    `checkpoints ${sum(({ anchors }) => anchors)}, alarms ${sum(({ alarms }) => alarms)}`,
+    `checkpoints ${sum(({ recoveryCheckpoints }) => recoveryCheckpoints)}, alarms ${sum(({ alarms }) => alarms)}`,
     `new rooms ${sum(({ newRooms }) => newRooms)}, longest wait of a newcomer ${seconds(Math.max(0, ...reports.map(({ longestWaitMs }) => longestWaitMs)))}`
   ]
 }

@@ -39,6 +39,8 @@ export interface RoomReport extends RoomStats {
    */
   diedAtMs: number | null
   /** The number of recovery checkpoints that the authority issued. */
+  recoveryCheckpoints: number
+  /** @deprecated Use `recoveryCheckpoints`. */
   anchors: number
   /** How often a node rejected a recovery checkpoint and warned its user. */
   alarms: number
@@ -53,7 +55,15 @@ export interface RoomReport extends RoomStats {
  */
 export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulation; report: RoomReport } {
   const failures: RunFailure[] = []
-  const counts = { anchors: 0, alarms: 0, newRooms: 0, finalHeight: 0, peopledMs: 0, quietMs: 0, longestMs: 0 }
+  const counts = {
+    recoveryCheckpoints: 0,
+    alarms: 0,
+    newRooms: 0,
+    finalHeight: 0,
+    peopledMs: 0,
+    quietMs: 0,
+    longestMs: 0
+  }
   const newcomers = new NewcomerWatch()
   /** When the current room was opened, in milliseconds since the first room started. */
   let openedAt = 0
@@ -67,7 +77,7 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
       recordFailure(violation)
     },
     event(node, { kind }) {
-      if (kind === 'anchored' && node === 0) counts.anchors++
+      if (kind === 'anchored' && node === 0) counts.recoveryCheckpoints++
       if (kind === 'anchor-refused') counts.alarms++
     }
   }
@@ -107,7 +117,8 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
       diedAtMs,
       failures,
       longestWaitMs: newcomers.longestWaitMs,
-      ...counts
+      ...counts,
+      anchors: counts.recoveryCheckpoints
     }
   }
 }

@@ -440,7 +440,7 @@ export class Simulation {
   }
 
   #emitEvent(node: SimNode, event: CoreEvent): void {
-    if (event.kind === 'anchored' && this.#monitor.recordAnchor(node, event)) {
+    if (event.kind === 'anchored' && this.#monitor.recordRecoveryCheckpoint(node, event)) {
       this.checkpoints++
       this.#planInterrupt('checkpoint')
     }

@@ -29,7 +29,7 @@ export interface FaultTarget {
   /** Sets the node's clock forwards, or backwards if `ms` is negative. */
   step(node: number, ms: number): void
   /** Makes the authority force a recovery checkpoint if its node sees no quorum. */
-  anchor(ifPaused: boolean): void
+  forceRestart(ifPaused: boolean): void
   /** Closes the links between these nodes and the others. @returns a function that reopens them */
   closeLinks(left: readonly number[]): () => void
   /** Makes the node start its Byzantine behaviour. */
@@ -94,7 +94,7 @@ export class FaultInjector {
         return
       }
       case 'anchor':
-        return target.anchor(fault.ifPaused === true)
+        return target.forceRestart(fault.ifPaused === true)
       case 'wipe':
         // If another fault has already switched the node off, it restarts with the wiped disk when
         // that fault ends.

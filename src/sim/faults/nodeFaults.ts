@@ -127,7 +127,7 @@ export class NodeFaults implements FaultTarget {
   }
 
   /** A second request at the same moment is rejected, as a real operator's request would be. */
-  anchor(ifPaused: boolean): void {
+  forceRestart(ifPaused: boolean): void {
     const server = this.#host.nodes[0]!
     if (ifPaused && needsReopenedHeights(this.#host.nodes)) this.#monitor.isOutOfBound = true
     else if (ifPaused ? pauseOf(server, this.#host.now) !== null : server.core.stalled)

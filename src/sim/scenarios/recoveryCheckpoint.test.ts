@@ -58,11 +58,11 @@ describe('recovery checkpoint', () => {
     simulation.runUntil(at(100))
     simulation.submit(0, { kind: 'reanchor' })
     simulation.runUntil(at(130))
-    const anchored = finalHeights(simulation)[0]!
+    const checkpointHeight = finalHeights(simulation)[0]!
     for (const back of [2, 3, 4]) simulation.restart(back)
     simulation.runUntil(at(230))
     const now = finalHeights(simulation)
-    expect(Math.min(...now)).toBeGreaterThan(anchored + 20)
+    expect(Math.min(...now)).toBeGreaterThan(checkpointHeight + 20)
     expect(Math.max(...now) - Math.min(...now)).toBeLessThanOrEqual(1)
     const { rounds } = simulation.nodes[0]!.core
     expect(rounds.setAt(rounds.round)!.weights.size, 'the returning nodes are validators again').toBe(NODES)
@@ -98,9 +98,9 @@ describe('recovery checkpoint', () => {
       simulation.runUntil(at(30 + stall))
       simulation.submit(0, { kind: 'reanchor' })
       simulation.runUntil(at(32 + stall))
-      const [anchored] = finalHeights(simulation)
+      const [checkpointHeight] = finalHeights(simulation)
       simulation.runUntil(at(90 + stall))
-      expect(finalHeights(simulation)[0], `stalled for ${stall} s`).toBeGreaterThan(anchored! + 20)
+      expect(finalHeights(simulation)[0], `stalled for ${stall} s`).toBeGreaterThan(checkpointHeight! + 20)
       const penalties: string[] = []
       for (const back of [2, 3, 4]) {
         simulation.restart(back)

@@ -34,7 +34,7 @@ it('counts a resent vote again after a recovery checkpoint has voided it (R15)',
   deliver()
   expect(isCounted()).toBe(true)
   const validators = sim.nodes.map(({ signer }) => ({ publicKey: signer.publicKey, weight: 1 }))
-  core.rounds.anchor(core.tree.final, validators, () => false, sim.now)
+  core.rounds.applyCheckpoint(core.tree.final, validators, () => false, sim.now)
   expect(isCounted()).toBe(false)
   deliver()
   expect(isCounted()).toBe(true)

@@ -60,7 +60,7 @@ describe('visitor workload', () => {
     const run = createRun(60_000)
     expect(decodeRun(encodeRun(run))).toEqual(run)
     const { report } = runRoom(run, platform)
-    expect(report).toMatchObject({ diedAtMs: null, failures: [], anchors: 0, alarms: 0 })
+    expect(report).toMatchObject({ diedAtMs: null, failures: [], recoveryCheckpoints: 0, anchors: 0, alarms: 0 })
     const first = Math.min(...run.plan.flatMap(fault => (fault.kind === 'visit' ? [fault.at] : [])))
     expect(report.peopledMs).toBeGreaterThan(0)
     expect(report.peopledMs).toBeLessThanOrEqual(60_000 - first)
@@ -73,7 +73,7 @@ describe('visitor workload', () => {
       { scenario: { ...createRun(190_000).scenario, nodes: 6, pauseLimitMs: 150_000 }, plan },
       platform
     )
-    expect(report).toMatchObject({ newRooms: 1, anchors: 0, diedAtMs: null, failures: [] })
+    expect(report).toMatchObject({ newRooms: 1, recoveryCheckpoints: 0, diedAtMs: null, failures: [] })
     expect(report.longestWaitMs).toBeGreaterThan(110_000)
     expect(report.longestWaitMs).toBeLessThan(140_000)
   })

@@ -12,7 +12,7 @@ import type { AsyncVerifier } from '../../../core/crypto/verifier'
 import { decodeAbstention } from '../../../core/consensus/abstentionRow'
 import { fail, ok } from '../../../core/result'
 import type { Result } from '../../../core/result'
-import { Block, ReanchorPayload, Transaction } from '../../../core/schema'
+import { Block, CheckpointPayload, Transaction } from '../../../core/schema'
 import type { Genesis } from '../../../core/schema'
 import { blockHash, networkIdOf, proposalBytes, transactionBytes } from '../../../core/crypto/signing'
 import {
@@ -23,7 +23,7 @@ import {
   UintNumberType
 } from '../../../core/encoding/ssz'
 import { isAuthority } from '../../../core/transactions/rule'
-import { TX_REANCHOR } from '../../../core/transactions/dispatcher'
+import { TX_CHECKPOINT } from '../../../core/transactions/dispatcher'
 import type { FinalPointer, NodeStore, Stored, StoredBlock } from '../../ports'
 import { subjectsOf } from '../../storage/blockSubjects'
 
@@ -102,8 +102,8 @@ export async function checkInFlight(
     const transaction = decode(Transaction, decoded.value.checkpoint)
     if (!transaction.ok) return damaged
     const { kind, payload, sender, signature } = transaction.value
-    const target = decode(ReanchorPayload, payload)
-    if (kind !== TX_REANCHOR || !isAuthority(genesis, sender) || !target.ok || target.value.height > final.height)
+    const target = decode(CheckpointPayload, payload)
+    if (kind !== TX_CHECKPOINT || !isAuthority(genesis, sender) || !target.ok || target.value.height > final.height)
       return damaged
     checks.push({ publicKey: sender, message: transactionBytes(networkId, transaction.value), signature })
     checkpoint = { hex: toHex(decoded.value.checkpoint), hash: toHex(target.value.hash) }

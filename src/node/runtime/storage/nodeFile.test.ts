@@ -213,7 +213,7 @@ describe('node export and import', () => {
   })
 
   it('imports blocks that a new validator set finalised before any block included the recovery checkpoint that appointed the set', async () => {
-    const anchored = await storeWithChain(24, cluster => {
+    const checkpointed = await storeWithChain(24, cluster => {
       cluster.run(13_000)
       cluster.kill(1)
       cluster.kill(2)
@@ -223,10 +223,10 @@ describe('node export and import', () => {
       cluster.submit(0, { kind: 'reanchor' })
       cluster.run(10_000)
     })
-    const file = await exportNode(anchored, { kind: 'none' })
+    const file = await exportNode(checkpointed, { kind: 'none' })
     expect(file.ok && (await read(file.value))).toMatchObject({
       ok: true,
-      value: { final: (await anchored.load())!.final }
+      value: { final: (await checkpointed.load())!.final }
     })
   })
 

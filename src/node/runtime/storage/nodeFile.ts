@@ -18,11 +18,11 @@ import type { AsyncVerifier } from '../../../core/crypto/verifier'
 import { decodeGenesis } from '../../../core/chain/genesis'
 import { fail, ok } from '../../../core/result'
 import type { Failure, Result } from '../../../core/result'
-import { Block, Certificate, ReanchorPayload, VOTE_FINALISE, VOTE_NOTARISE } from '../../../core/schema'
+import { Block, Certificate, CheckpointPayload, VOTE_FINALISE, VOTE_NOTARISE } from '../../../core/schema'
 import type { Genesis } from '../../../core/schema'
 import { blockHash, networkIdOf } from '../../../core/crypto/signing'
 import { isAuthority } from '../../../core/transactions/rule'
-import { TX_REANCHOR } from '../../../core/transactions/dispatcher'
+import { TX_CHECKPOINT } from '../../../core/transactions/dispatcher'
 import { validatorSet } from '../../../core/state/worldState'
 import type { ValidatorSet } from '../../../core/state/worldState'
 import {
@@ -363,22 +363,22 @@ function validatorSetAt({ tree, genesis }: NodeCore, height: number): ValidatorS
  * The validator set that a recovery checkpoint assigns to the heights between its target and the
  * block that includes it. No earlier state records this set.
  */
-interface AnchoredHeights {
+interface CheckpointSpan {
   above: number
   upTo: number
   set: ValidatorSet
 }
 
-function anchoredHeights({ blocks }: Stored, genesis: Genesis): AnchoredHeights[] {
+function checkpointSpans({ blocks }: Stored, genesis: Genesis): CheckpointSpan[] {
   return blocks.flatMap(({ height, bytes }) => {
     const block = decode(Block, bytes)
-    const anchors = block.ok
-      ? block.value.transactions.filter(({ kind, sender }) => kind === TX_REANCHOR && isAuthority(genesis, sender))
+    const checkpoints = block.ok
+      ? block.value.transactions.filter(({ kind, sender }) => kind === TX_CHECKPOINT && isAuthority(genesis, sender))
       : []
-    return anchors.flatMap(({ payload }) => {
-      const anchor = decode(ReanchorPayload, payload)
-      if (!anchor.ok) return []
-      const { height: above, validators } = anchor.value
+    return checkpoints.flatMap(({ payload }) => {
+      const checkpoint = decode(CheckpointPayload, payload)
+      if (!checkpoint.ok) return []
+      const { height: above, validators } = checkpoint.value
       return [{ above, upTo: height, set: validatorSet(epochOf(above + 1, genesis.epochLength), validators) }]
     })
   })
@@ -396,7 +396,7 @@ async function checkCertificates(
 ): Promise<Result<StoredCertificate[]>> {
   const { certificates } = chain
   const verified: StoredCertificate[] = []
-  const anchored = anchoredHeights(chain, core.genesis)
+  const spans = checkpointSpans(chain, core.genesis)
   for (const stored of certificates) {
     const certificate = decode(Certificate, stored.bytes)
     const kind = stored.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
@@ -411,7 +411,7 @@ async function checkCertificates(
         `A certificate at height ${stored.height} in this file is malformed or does not match its record.`
       )
     const set =
-      anchored.findLast(({ above, upTo }) => above < stored.height && stored.height <= upTo)?.set ??
+      spans.findLast(({ above, upTo }) => above < stored.height && stored.height <= upTo)?.set ??
       validatorSetAt(core, stored.height)
     if (set === null) continue
     const bad = inspectCertificate(certificate.value) ?? checkCertificate(certificate.value, set)

@@ -1,5 +1,5 @@
 /**
- * Tracks a recovery checkpoint (anchor) that is not yet recorded in a final block. A checkpoint is
+ * Tracks a recovery checkpoint that is not yet recorded in a final block. A checkpoint is
  * a signed statement by the room's authority. It declares a block final and names a new validator
  * set for the next height. A later block carries the checkpoint as a transaction. Until that block
  * is final, the state still names the old validator sets, so nodes track the new set here.
@@ -9,21 +9,21 @@ import type { ValidatorEntry } from '../schema'
 import { validatorSet } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
 
-export interface Anchor {
+export interface RecoveryCheckpoint {
   readonly validators: readonly ValidatorEntry[]
   /** Returns whether a block contains this checkpoint's transaction. */
   readonly isCarriedBy: (entry: BlockEntry) => boolean
 }
 
-export class PendingAnchor {
-  #anchor: Anchor | null = null
+export class PendingCheckpoint {
+  #checkpoint: RecoveryCheckpoint | null = null
 
-  take(anchor: Anchor): void {
-    this.#anchor = anchor
+  take(checkpoint: RecoveryCheckpoint): void {
+    this.#checkpoint = checkpoint
   }
 
   drop(): void {
-    this.#anchor = null
+    this.#checkpoint = null
   }
 
   /**
@@ -33,8 +33,8 @@ export class PendingAnchor {
    * checkpoint from the branch, or it could count the votes against the old set.
    */
   isOnBranch(branch: () => readonly BlockEntry[]): boolean {
-    const anchor = this.#anchor
-    return anchor === null || branch().some(anchor.isCarriedBy)
+    const checkpoint = this.#checkpoint
+    return checkpoint === null || branch().some(checkpoint.isCarriedBy)
   }
 
   /**
@@ -42,9 +42,9 @@ export class PendingAnchor {
    * checkpoint's set replaces all sets in the block's state.
    */
   setsAfter(final: BlockEntry): readonly ValidatorSet[] {
-    if (this.#anchor?.isCarriedBy(final) === true) this.#anchor = null
+    if (this.#checkpoint?.isCarriedBy(final) === true) this.#checkpoint = null
     const { sets } = final.state!
-    const anchor = this.#anchor
-    return anchor === null ? sets : sets.map(({ epoch }) => validatorSet(epoch, anchor.validators))
+    const checkpoint = this.#checkpoint
+    return checkpoint === null ? sets : sets.map(({ epoch }) => validatorSet(epoch, checkpoint.validators))
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Creates, validates and applies recovery checkpoints, which the code calls anchors (R14, R15).
+ * Creates, validates and applies recovery checkpoints (R14, R15).
  *
  * Only the authority named in the genesis may sign a checkpoint, which declares a block final and
  * names the validators that follow it. A node rejects a checkpoint whose block does not descend
@@ -12,12 +12,12 @@ import { agentsWithWeight } from '../../core/consensus/validatorSet'
 import { HEIGHT_WINDOW, MAX_TENTATIVE_HEIGHTS, MAX_VALIDATORS } from '../../core/limits'
 import { assert, fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
-import { AGENT_ACTIVE, ReanchorPayload, Transaction } from '../../core/schema'
+import { AGENT_ACTIVE, CheckpointPayload, Transaction } from '../../core/schema'
 import type { Block } from '../../core/schema'
 import { signTransaction, transactionId } from '../../core/crypto/signing'
 import { spaceOf } from '../../core/state/provedSpace'
 import { isAuthority } from '../../core/transactions/rule'
-import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import type { NodeContext } from '../base/nodeContext'
 import { EMPTY_BATCH } from '../ports'
 
@@ -31,7 +31,7 @@ const MAX_PENDING = HEIGHT_WINDOW
  * The input for a new recovery checkpoint: the block to declare final, and the agents to leave out
  * of the new validator set.
  */
-export interface AnchorRequest {
+export interface CheckpointRequest {
   target: BlockEntry
   /**
    * The public keys (hex) of agents to leave out of the new validator set even if they are online.
@@ -39,10 +39,10 @@ export interface AnchorRequest {
   without: ReadonlySet<string>
 }
 
-export class Anchors {
+export class RecoveryCheckpoints {
   /** The newest checkpoint that is in effect on this node and not yet included in a final block. */
   active: Transaction | null = null
-  #anchored: string | null = null
+  #appliedHash: string | null = null
   /**
    * Recovery checkpoints whose block this node has not executed yet, keyed by that block's hash.
    */
@@ -69,7 +69,9 @@ export class Anchors {
   toIncludeAfter(parent: BlockEntry): Transaction | null {
     const { tree } = this.context
     const active = this.active
-    return active === null || tree.path(tree.final, parent).some(entry => includesAnchor(entry, active)) ? null : active
+    return active === null || tree.path(tree.final, parent).some(entry => includesCheckpoint(entry, active))
+      ? null
+      : active
   }
 
   /**
@@ -85,10 +87,10 @@ export class Anchors {
    * checkpoint's validator set. The authority treats it as unpublished, because a crash may have
    * come before the record that lets the watermark reveal the loss of the checkpoint.
    */
-  restore(anchor: string | undefined, now: number): void {
-    const bytes = anchor === undefined ? null : fromHex(anchor)
+  restore(checkpoint: string | undefined, now: number): void {
+    const bytes = checkpoint === undefined ? null : fromHex(checkpoint)
     const transaction = bytes === null ? null : decode(Transaction, bytes)
-    const payload = transaction?.ok === true ? decode(ReanchorPayload, transaction.value.payload) : null
+    const payload = transaction?.ok === true ? decode(CheckpointPayload, transaction.value.payload) : null
     if (transaction?.ok !== true || payload?.ok !== true) return
     const { genesis, hasRecoveryRules, publicKey, tree } = this.context
     this.#activate(transaction.value, payload.value, tree.final, now)
@@ -98,15 +100,15 @@ export class Anchors {
   /** @param entry the block that the checkpoint finalises, or a descendant of it */
   #activate(
     transaction: Transaction,
-    { height, hash, validators }: ReanchorPayload,
+    { height, hash, validators }: CheckpointPayload,
     entry: BlockEntry,
     now: number
   ): void {
     this.newestHeight = Math.max(this.newestHeight, height)
     this.lastHeight = height
-    this.#anchored = toHex(hash)
+    this.#appliedHash = toHex(hash)
     this.active = transaction
-    this.context.rounds.anchor(entry, validators, block => includesAnchor(block, transaction), now)
+    this.context.rounds.applyCheckpoint(entry, validators, block => includesCheckpoint(block, transaction), now)
   }
 
   /**
@@ -148,7 +150,7 @@ export class Anchors {
    * set against which later certificates are verified.
    */
   isIncludedIn({ transactions }: Block): boolean {
-    return transactions.some(({ kind, sender }) => kind === TX_REANCHOR && isAuthority(this.context.genesis, sender))
+    return transactions.some(({ kind, sender }) => kind === TX_CHECKPOINT && isAuthority(this.context.genesis, sender))
   }
 
   /**
@@ -156,8 +158,8 @@ export class Anchors {
    * block's parent changes the validator set that votes on the block.
    */
   takeFromBlock(entry: BlockEntry, now: number): void {
-    const anchor = entry.transactions?.find(({ kind }) => kind === TX_REANCHOR)
-    if (anchor !== undefined) this.take(anchor, now)
+    const checkpoint = entry.transactions?.find(({ kind }) => kind === TX_CHECKPOINT)
+    if (checkpoint !== undefined) this.take(checkpoint, now)
   }
 
   /**
@@ -174,12 +176,12 @@ export class Anchors {
 
   take(transaction: Transaction, now: number): Failure | null {
     const { context } = this
-    const payload = decode(ReanchorPayload, transaction.payload)
+    const payload = decode(CheckpointPayload, transaction.payload)
     if (!payload.ok) return payload
     if (!isAuthority(context.genesis, transaction.sender)) return fail('not-authority')
     const { height, hash, validators } = payload.value
     const key = toHex(hash)
-    if (this.#anchored === key) {
+    if (this.#appliedHash === key) {
       // The incoming recovery checkpoint may be the active one, signed again with a higher nonce
       // (see `renew`).
       const active = this.active
@@ -246,7 +248,7 @@ export class Anchors {
    */
   submit(
     now: number,
-    request: AnchorRequest = { target: this.context.head, without: new Set() }
+    request: CheckpointRequest = { target: this.context.head, without: new Set() }
   ): Result<{ id: string }> {
     const transaction = this.#compose(now, request)
     if (!transaction.ok) return transaction
@@ -280,7 +282,7 @@ export class Anchors {
     this.#unpublished = null
   }
 
-  #compose(now: number, { target, without }: AnchorRequest): Result<Transaction> {
+  #compose(now: number, { target, without }: CheckpointRequest): Result<Transaction> {
     const { context } = this
     if (!isAuthority(context.genesis, context.publicKey))
       return fail('not-authority', 'only the authority of this network can sign a checkpoint')
@@ -314,11 +316,11 @@ export class Anchors {
     // at the heights after its own checkpoint, even if its protection against double signing has
     // blocked its votes so far.
     const validators = isTooFew ? self : named.length > 0 ? named : [{ publicKey: context.publicKey, weight: 1 }]
-    const payload = encode(ReanchorPayload, { height: head.height, hash: head.hashBytes, validators })
+    const payload = encode(CheckpointPayload, { height: head.height, hash: head.hashBytes, validators })
     return ok(
       signTransaction(
         context.networkId,
-        { kind: TX_REANCHOR, sender: context.publicKey, nonce: own.nonce, fee: 0n, payload },
+        { kind: TX_CHECKPOINT, sender: context.publicKey, nonce: own.nonce, fee: 0n, payload },
         context.signer
       )
     )
@@ -326,6 +328,6 @@ export class Anchors {
 }
 
 /** Whether the block includes this checkpoint, regardless of the nonce and signature. */
-function includesAnchor({ transactions }: BlockEntry, { payload }: Transaction): boolean {
-  return transactions?.some(other => other.kind === TX_REANCHOR && equalBytes(other.payload, payload)) ?? false
+function includesCheckpoint({ transactions }: BlockEntry, { payload }: Transaction): boolean {
+  return transactions?.some(other => other.kind === TX_CHECKPOINT && equalBytes(other.payload, payload)) ?? false
 }

@@ -4,10 +4,10 @@ import { MEMBERSHIP_STAKE, STAKE_MATURITY_BLOCKS } from '../../core/consensus/va
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
 import { nameToBytes } from '../../core/names'
-import { ReanchorPayload } from '../../core/schema'
+import { CheckpointPayload } from '../../core/schema'
 import type { Transaction } from '../../core/schema'
 import { signTransaction } from '../../core/crypto/signing'
-import { TX_REANCHOR } from '../../core/transactions/dispatcher'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import { signerAt } from '../../core/testing/network'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { GossipName, Verified } from '../base/messages'
@@ -28,13 +28,13 @@ class Room extends TestCluster {
   }
 
   /** Delivers to node 0 a checkpoint for a block that it has never seen. */
-  receiveAnchor(height: number): void {
-    const payload = encode(ReanchorPayload, {
+  receiveCheckpoint(height: number): void {
+    const payload = encode(CheckpointPayload, {
       height,
       hash: new Uint8Array(32).fill(7),
       validators: [{ publicKey: signerAt(0).publicKey, weight: 1 }]
     })
-    const unsigned = { kind: TX_REANCHOR, sender: AUTHORITY.publicKey, nonce: 0, fee: 0n, payload }
+    const unsigned = { kind: TX_CHECKPOINT, sender: AUTHORITY.publicKey, nonce: 0, fee: 0n, payload }
     const value: Transaction = signTransaction(this.cores[0]!.networkId, unsigned, AUTHORITY)
     this.give(0, {
       type: 'gossip',
@@ -52,7 +52,7 @@ describe('a recovery checkpoint for a block on a different branch', () => {
     const room = new Room()
     room.run(13_000)
     const { height } = room.cores[0]!.tree.final
-    for (const at of [height - 2, height]) room.receiveAnchor(at)
+    for (const at of [height - 2, height]) room.receiveCheckpoint(at)
     expect(room.rejectedHeights()).toEqual([height - 2, height])
   })
 
@@ -60,7 +60,7 @@ describe('a recovery checkpoint for a block on a different branch', () => {
     const room = new Room()
     room.run(5000)
     const at = room.cores[0]!.tree.final.height + 3
-    room.receiveAnchor(at)
+    room.receiveCheckpoint(at)
     expect(room.rejectedHeights()).toEqual([])
     room.run(20_000)
     expect(room.cores[0]!.tree.final.height).toBeGreaterThan(at)
