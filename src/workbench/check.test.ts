@@ -156,6 +156,7 @@ describe('a mistake in the code', () => {
   const ping = "node.broadcast({ type: 'ping' })"
   it.each([
     ['syntax', 4, 'SyntaxError', { start: 'if (' }],
+    ['syntax', 4, 'typographic quotes', { start: 'node.broadcast({ type: ‘ping’ })' }],
     ['exception', 5, 'TypeError', { start: ping, receive: 'message.missing.field' }],
     ['exception', 4, 'Use node.setTimer', { start: 'setTimeout(() => {}, 1)' }],
     ['exception', 4, 'cannot contain a Set', { start: "node.broadcast({ type: 'a', votes: new Set() })" }],

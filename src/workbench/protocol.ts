@@ -93,11 +93,19 @@ export function loadProtocol(interpreter: Interpreter, source: string): Protocol
       text.slice(0, unsupported.index).split('\n').length
     )
   const call = interpreter.load(GUEST, withoutExports(text), EXPORTS)
-  if (typeof call !== 'function') return call
+  if (typeof call !== 'function') return withQuotesRemedy(call, text)
   const answer = call(packRequest(Request.settings), '')
   if (typeof answer !== 'string') return answer
   const settings = thrownIn(answer)?.error ?? settingsOf(JSON.parse(answer) as Record<string, unknown>)
   return 'code' in settings ? settings : new Protocol(settings, call)
+}
+
+/** Word processors, chat programs and phone keyboards replace straight quotes, which is hard to see. */
+function withQuotesRemedy(error: LoadError, text: string): LoadError {
+  const line = error.code === 'syntax' && error.line !== null ? text.split('\n')[error.line - 1] : undefined
+  const quote = /[‘’‚“”„]/.exec(line ?? '')?.[0]
+  if (quote === undefined || !error.message.includes('unexpected character')) return error
+  return { ...error, message: `${error.message} Replace typographic quotes such as ${quote} with straight ones (').` }
 }
 
 /**

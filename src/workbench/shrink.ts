@@ -92,7 +92,10 @@ class Shrinker {
   #narrow(index: number): void {
     const current = (): Fault => this.#faults[index]!
     const fault = current()
-    if (fault.kind === 'crash') return void (fault.until !== null && this.#replace(index, { until: fault.at + 1 }))
+    if (fault.kind === 'crash') {
+      if (fault.until !== null) this.#replace(index, { until: fault.at + 1 })
+      return
+    }
     const sendTimes = (): number[] => distinct(this.#affectedBy(current()).map(message => message.sentAt))
     this.#bisect(sendTimes(), time => this.#replace(index, { until: time + 1 }))
     this.#bisect(sendTimes().reverse(), at => this.#replace(index, { at }))
@@ -135,11 +138,15 @@ class Shrinker {
   #removeTwins(): void {
     if (this.#best.scenario.twins.length === 0 || this.#faults.some(fault => fault.kind === 'alter')) return
     const honest = (instances: number[]): number[] => instances.filter(each => each < this.protocol.settings.nodes)
-    const faults = this.#faults.map(fault => {
-      if (fault.kind === 'crash') return fault
-      return fault.kind === 'partition'
-        ? { ...fault, side: honest(fault.side) }
-        : { ...fault, from: honest(fault.from), to: honest(fault.to) }
+    // A fault that concerned only twins goes with them.
+    const faults = this.#faults.flatMap((fault): Fault[] => {
+      if (fault.kind === 'crash') return [fault]
+      if (fault.kind === 'partition') {
+        const side = honest(fault.side)
+        return side.length > 0 && side.length < this.protocol.settings.nodes ? [{ ...fault, side }] : []
+      }
+      const [from, to] = [honest(fault.from), honest(fault.to)]
+      return from.length > 0 && to.length > 0 ? [{ ...fault, from, to }] : []
     })
     if (this.#attempt({ twins: [], faults })) this.shrink()
   }

@@ -64,7 +64,10 @@ describe.each(EXERCISES)('the exercise $id', exercise => {
     export function timeout(node, name) {}`
 
   it('has a starter that fails as its task says', () => {
-    expect(judge(id, starterCode(exercise))).toMatchObject({ violation: STARTER_FAILS[id], error: null })
+    const result = judge(id, starterCode(exercise))
+    expect(result).toMatchObject({ violation: STARTER_FAILS[id], error: null })
+    // Every fault that is left after shrinking names the nodes that it concerns.
+    for (const fault of result.faults) expect(Object.values(fault)).not.toContainEqual([])
   })
 
   it('has a solution that survives a few runs', () => {
@@ -100,6 +103,13 @@ describe('the search', { tags: 'slow' }, () => {
       violation: expect.any(String),
       error: null
     })
+  })
+
+  it.each(['majority', 'second-phase', 'lock'])('fails a starter of %s whose rounds outlast the usual faults', id => {
+    for (const ms of [2000, 10_000]) {
+      const source = edited(starterCode(findExercise(id)!), /ROUND_MS = \d+/, `ROUND_MS = ${ms}`)
+      expect(judge(id, source).violation, `${ms} ms`).not.toBeNull()
+    }
   })
 
   it.each(EXERCISES.slice(1))('fails a leader that tries to outwait the faults of $id', ({ id }) => {
