@@ -222,6 +222,11 @@ export default {
       rules: { 'eslint/no-console': 'off' }
     },
     {
+      // Tests check the deprecated names that earlier releases offered, and fakes must provide them.
+      files: ['**/*.test.ts', '**/testing/**', 'e2e/**'],
+      rules: { 'typescript/no-deprecated': 'off' }
+    },
+    {
       // Tests are not in any TypeScript project. Floating promises are still reported in them, but
       // untyped values are allowed.
       files: ['**/*.test.ts', 'src/platform/contract/**', 'src/platform/sandbox/testing/**', 'e2e/**'],

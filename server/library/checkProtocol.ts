@@ -22,7 +22,7 @@ export async function checkProtocol(text: unknown, options: unknown): Promise<Ch
           try {
             onProgress?.(progress)
           } catch (error) {
-            reject(error as Error)
+            reject(error)
           }
         }).then(resolve, reject)
       })

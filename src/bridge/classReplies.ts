@@ -162,6 +162,7 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   networkId: Text,
   serial: Finite,
   at: Finite,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
   letters: Text,
   address: Text,
   pupils: v.array(Student),
@@ -187,6 +188,7 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   studioLocked: v.boolean(),
   namesHidden: v.boolean(),
   isOver: v.boolean(),
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
   woundTo: v.nullable(Finite)
 })
 
@@ -202,6 +204,7 @@ const Kind = oneOf<AddressKind>({ network: true, 'link-local': true, vpn: true, 
 
 const AddressFields = objectOf<Omit<ClassAddress, 'joinCode'>>({
   address: Text,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
   letters: Text,
   kind: Kind,
   source: oneOf<ClassAddress['source']>({ automatic: true, teacher: true, 'public-url': true, page: true }),

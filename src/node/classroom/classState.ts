@@ -447,6 +447,7 @@ export class ClassState {
       serial: this.#boardSerial,
       at: now,
       joinCode,
+      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
       letters: joinCode,
       address,
       pupils: allStudents.filter(student => !isRemoved(student)),
@@ -486,6 +487,7 @@ export class ClassState {
       ...this.#order,
       isOver: this.#isOver,
       rewoundTo: this.#rewoundTo,
+      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
       woundTo: this.#rewoundTo
     }
   }

@@ -367,6 +367,7 @@ export class StoreWriter {
       snapshots: this.#snapshots,
       cache,
       problems,
+      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
       troubles: problems
     }
   }

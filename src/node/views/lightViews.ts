@@ -89,11 +89,13 @@ export function lightStatus(
     eligible: false,
     syncing: null,
     divergence,
+    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     parted: divergence,
     conflictingPeers: core.peers.all().filter(({ conflicts }) => conflicts).length,
     ...reasonFor(core, environment.peers.length),
     validator: set.weights.has(toHex(core.publicKey)),
     registration,
+    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     seat: registration,
     quorum: {
       validators: set.weights.size,

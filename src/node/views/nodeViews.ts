@@ -142,6 +142,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     ...reason,
     validator: core.rounds.isValidator(core.rounds.round),
     registration,
+    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     seat: registration,
     quorum: { validators, weight, present, needed: quorumWeight(weight) },
     stalledSince: core.stalled ? final.header.timestamp - (now - at) : null,
@@ -149,6 +150,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     mempool: core.mempool.size,
     syncing: syncingView(core, now),
     divergence: null,
+    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     parted: null,
     version: environment.version,
     at,

@@ -118,6 +118,7 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
       failures,
       longestWaitMs: newcomers.longestWaitMs,
       ...counts,
+      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
       anchors: counts.recoveryCheckpoints
     }
   }

@@ -53,11 +53,9 @@ describe('a protocol draft', () => {
 
   it('outlives the screen while the storage is full, says so, and saves once there is room', () => {
     const storage = fakeStorage()
-    const full: Storage = {
-      ...storage,
-      setItem: () => {
-        throw new Error('QuotaExceededError')
-      }
+    const full = fakeStorage(storage.items)
+    full.setItem = () => {
+      throw new Error('QuotaExceededError')
     }
     new ProtocolDraft(storage, 'full', 'original').edit('saved')
     new ProtocolDraft(full, 'full', 'original').edit('unsaved')

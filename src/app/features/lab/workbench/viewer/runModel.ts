@@ -24,7 +24,9 @@ function decisionsOf({ steps, settings, violation }: RunTrace): Decision[] {
     decisions.flatMap(({ slot, value }, i) => {
       const isWrong =
         violation?.steps.includes(step) === true &&
-        (violation.kind === 'agreement' ? shown.some(other => other.slot === slot && other.value !== value) || shown.length === 1 : i === decisions.length - 1)
+        (violation.kind === 'agreement'
+          ? shown.some(other => other.slot === slot && other.value !== value) || shown.length === 1
+          : i === decisions.length - 1)
       const key = JSON.stringify([instance, slot, value])
       if (seen.has(key) && !isWrong) return []
       seen.add(key)
