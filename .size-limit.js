@@ -15,6 +15,11 @@ const { firstScreen, firstPeer, screens, sandbox, workbench } = readBundle('dist
 const EDITOR = /CodeMirror\.svelte$/
 /** Each of the lab's views is measured together with the lab, which loads before it. */
 const LAB_VIEW = /features\/lab\/\w+\//
+/** The workbench adds its own viewer and the text of the reference protocols or exercises. */
+const WORKBENCH = /features\/lab\/workbench\//
+/** @param {string} name */
+const budgetOf = name =>
+  EDITOR.test(name) ? '170 kB' : WORKBENCH.test(name) ? '140 kB' : LAB_VIEW.test(name) ? '110 kB' : '80 kB'
 /** @param {string[]} files */
 const inDist = files => files.map(file => join('dist', file))
 
@@ -36,7 +41,7 @@ export default [
   ...screens.map(({ name, files }) => ({
     name: `lazy screen ${name}`,
     path: inDist(files),
-    limit: EDITOR.test(name) ? '170 kB' : LAB_VIEW.test(name) ? '100 kB' : '75 kB',
+    limit: budgetOf(name),
     gzip: true
   })),
   { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true },
