@@ -46,7 +46,7 @@ export const roomText = {
     recovery: 'Recovery',
     /**
      * For each recovery mode: its name, what it does, and the faults that it tolerates. The
-     * tolerances must agree with the tables in README.md and docs/PROTOCOL.md.
+     * tolerances must agree with the table of guarantees in docs/PROTOCOL.md.
      */
     recoveries: {
       none: ['none', 'Without a quorum the room pauses until enough validators return.', BELOW_A_THIRD],
