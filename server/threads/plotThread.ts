@@ -13,7 +13,8 @@ import { PAGE_LEAVES } from '../../src/core/plots/leafFunctions'
 import { plotFolderName } from '../../src/node/plots/plotStorage'
 import { leavesFor } from '../../src/node/runtime/plots/plotService'
 import type { PlotThread } from '../../src/node/runtime/plots/plotService'
-import type { NodeRuntime, OpenedPlots } from '../../src/node/runtime/nodeRuntime'
+import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import type { OpenedPlots } from '../../src/node/runtime/plots/minerLauncher'
 import { printError } from '../../src/platform/server/output'
 
 /** The `workerData` of the plot thread. */

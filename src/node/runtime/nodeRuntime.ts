@@ -1,11 +1,9 @@
 /**
- * The runtime of a full node. It extends `LiveNode` with chain storage, vote persistence, serving
- * peers, the user's agent and block queries.
+ * The runtime of a full node. It connects a `NodeCore` and `LiveNode` to the components in the
+ * subfolders (storage, look-ups, mining, the user's agent), and offers the user's API over them.
  */
 import type { MessageOf } from '../../core/encoding/wire'
 import { fromHex, toHex } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
-import { Block } from '../../core/schema'
 import type { Failure, Result } from '../../core/result'
 import type { BlockAudit, BlockCheck } from '../../bridge/audit'
 import type { CertificateCheck } from '../../bridge/blockVotes'
@@ -43,9 +41,7 @@ import { KnownTransactions } from '../network/knownTransactions'
 import { submitPendingQuestion } from '../queries/peerQuestion'
 import { serveRange } from './network/serveRange'
 import { DivergenceMonitor } from './network/divergenceMonitor'
-import { Miner, emptySpaceView } from './plots/miner'
-import type { PlotThread } from './plots/plotService'
-import type { PeerId, ScriptRunner, StoredChunk, Topic, Verdict } from '../ports'
+import type { PeerId, ScriptRunner, Topic, Verdict } from '../ports'
 import { SocialQueries } from './social/socialQueries'
 import { StandingsLedger } from '../social/standings/standingsLedger'
 import { OwnAgent } from './agent/ownAgent'
@@ -62,6 +58,10 @@ import { apiFailure } from '../intents/rejectionMessages'
 import { awaitBodies } from './network/awaitBodies'
 import { readOwnHistory, resubmit } from './resubmission'
 import { requesterOf, parseIntent } from '../intents/intents'
+import { onlineAgents } from '../views/onlineAgents'
+import { MinerLauncher } from './plots/minerLauncher'
+import type { OpenPlots } from './plots/minerLauncher'
+import { StoreEffects } from './storage/storeEffects'
 
 /** How long a leaving node waits for a peer to acknowledge its leave transaction. */
 const GOODBYE_TIMEOUT_MS = 2000
@@ -70,27 +70,10 @@ const DIVERGENCE_WARNINGS = {
   peer: CONFLICT_WITH_PEER,
   rules: 'The room has switched to rules that this version does not support. Reload the page or start a newer version.'
 }
-const NO_PLOTS: ApiFailure = {
-  ok: false,
-  code: 'no-plots',
-  message: 'This node has no storage for plots. It only holds one small plot in memory.'
-}
 /** How often the node audits a part of its state and measures event loop delay. */
 const BEAT_INTERVAL_MS = 500
 /** A node that is more blocks behind than this may not know the current validator set. */
 const MAX_FORWARDING_LAG = 2
-
-/**
- * A running thread that generates and scans proof-of-space plots. `end` terminates the thread.
- * `cores` is the number of processor cores on this machine.
- */
-export interface OpenedPlots {
-  cores: number
-  /** The size of the largest plot that this platform's storage supports. */
-  maxPlotBytes: number
-  thread: PlotThread
-  end(): void
-}
 
 export interface RuntimeOptions extends LiveOptions, CoreOptions {
   /** Set for a server, whose tabs get most gossip from it and so ask it first for block bodies. */
@@ -101,11 +84,8 @@ export interface RuntimeOptions extends LiveOptions, CoreOptions {
   keepsStandings?: boolean
   /** Opens a sandbox for user scripts. If omitted, this node runs no scripts. */
   openScripts?: () => Promise<ScriptRunner>
-  /**
-   * Starts the plot thread. If omitted, plots stay small and are held in the node's own memory.
-   * @param onlyIfStored if true, returns null unless this agent already has stored plots
-   */
-  openPlots?: (onlyIfStored: boolean) => Promise<OpenedPlots | null>
+  /** Starts the plot thread. If omitted, plots stay small and are held in the node's own memory. */
+  openPlots?: OpenPlots
   /**
    * A hook for recording a run. It first receives the start-up data, then each input with its
    * effects. It must not block the node.
@@ -132,17 +112,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #transactionReader: TransactionReader
   readonly #finalWaiters: FinalWaiters
   readonly #standings: StandingsLedger
+  readonly #storeEffects: StoreEffects
+  readonly #miner: MinerLauncher
+  readonly #blocks: BlockQueries
+  readonly #proofs: ProofQueries
   #social: SocialQueries | null = null
-  #proofs: ProofQueries | null = null
-  #minerOpening: Promise<Miner | null> | null = null
-  /**
-   * The proof-of-space miner, or null until it has been opened. It is notified after every input to
-   * the core.
-   */
-  #activeMiner: Miner | null = null
-  #stopPlotThread: (() => void) | null = null
-  readonly #openPlots: RuntimeOptions['openPlots']
-  #blocks: BlockQueries | null = null
   /** Whether a subscriber is watching the `SocialView`. */
   #socialWatched = false
 
@@ -184,7 +158,6 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#role = options.role
     this.#isRelay = options.isRelay === true
     this.#keepsStandings = options.keepsStandings === true
-    this.#openPlots = options.openPlots
     this.#narrator = narrator
     this.#standings = new StandingsLedger(core)
     this.#transactions = new TransactionTracker(core, options.store)
@@ -200,6 +173,29 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         this.incrementCounter('stateMismatches')
         this.notify('error', text)
       }
+    )
+    this.#storeEffects = new StoreEffects(this.storeWriter, {
+      input: input => void this.input(input),
+      count: name => this.incrementCounter(name)
+    })
+    this.#blocks = new BlockQueries(core, options.store, question => this.requests.askPeers(core.peers, question))
+    this.#proofs = new ProofQueries(core, options.store, {
+      peers: () => this.links.transports().map(({ peerId }) => peerId),
+      ask: (peer, bytes) => this.requests.ask(peer, 'proofRequest', bytes)
+    })
+    this.#miner = new MinerLauncher(
+      {
+        core,
+        now: () => this.#roomNow,
+        submit: intent => this.userCalls.ask<Result<{ id: string }>>(id => this.input({ type: 'submit', id, intent })),
+        found: (challenge, answer) => void this.input({ type: 'proved', challenge, answer }),
+        count: what =>
+          this.incrementCounter(
+            { challenges: 'plotChallenges', answers: 'plotAnswers', late: 'plotAnswersLate' }[what]
+          ),
+        log: text => this.writeLog('info', 'mining', text)
+      },
+      options.openPlots
     )
     this.agent = new OwnAgent(
       {
@@ -228,7 +224,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       // Consensus needs neither of them, so a bug there must not stop a validator.
       this.writeLog('error', 'agent', `The agent or the standings failed at this block: ${String(error)}`)
     }
-    this.#activeMiner?.tick()
+    this.#miner.tick()
     return effects
   }
 
@@ -278,7 +274,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** Periodic checks of this node's own state and of whether it is still on the room's chain. */
   #audit(): void {
     if (this.#core.tree.final.height === 0) return
-    if (this.#minerOpening === null) void this.#openMiner(true).catch(() => undefined)
+    this.#miner.resume()
     this.#auditor.step(this.#core.tree.final)
     this.#divergenceMonitor.follow(this.timers.now())
   }
@@ -294,15 +290,12 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
           Promise.resolve().then(() => witnessReply(this.#core, effect.asked, effect.packed))
         )
       case 'serveProof':
-        return this.answers.answerWith(effect.id, this.#proofQueries().answer(effect.subject))
+        return this.answers.answerWith(effect.id, this.#proofs.answer(effect.subject))
       case 'store':
-        return void this.#store(effect)
       case 'commit':
-        return this.storeWriter.commit(effect.batch)
       case 'findChunks':
-        return void this.#findChunks(effect.roots)
       case 'keepChunks':
-        return void this.#keepChunks(effect.chunks)
+        return this.#storeEffects.perform(effect)
       case 'event':
         return this.#onEvent(effect.event, now)
       case 'verdict':
@@ -322,29 +315,6 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     if (narration !== null) this.writeLog(level, 'consensus', narration)
   }
 
-  /**
-   * Persists a vote record before its signature is sent (R6). The core abstains unless the store
-   * confirms the write.
-   */
-  async #store({ row, blocks }: Extract<Effect, { type: 'store' }>): Promise<void> {
-    const outcome = await this.storeWriter.castVote(row, blocks)
-    if (outcome?.ok === true) this.incrementCounter(row.kind === 'propose' ? 'proposalsStored' : 'votesCast')
-    this.input({ type: 'stored', row, outcome })
-  }
-
-  async #findChunks(roots: readonly string[]): Promise<void> {
-    for await (const chunks of this.storeWriter.findChunks(roots)) this.input({ type: 'chunks', chunks, last: false })
-    this.input({ type: 'chunks', chunks: [], last: true })
-  }
-
-  /**
-   * A failed write does not stop state sync. The chunks are simply downloaded again after a reload.
-   */
-  async #keepChunks(chunks: StoredChunk[]): Promise<void> {
-    if (await this.storeWriter.keepChunks(chunks))
-      this.input({ type: 'chunksKept', roots: chunks.map(({ root }) => root) })
-  }
-
   protected override beat(): void {
     this.#audit()
     super.beat()
@@ -353,7 +323,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   protected onHalt(): void {
     this.agent.stop()
     this.#finalWaiters.end()
-    this.#stopPlotThread?.()
+    this.#miner.stop()
   }
 
   // -------------------------------------------------------------------------------------- user API
@@ -402,23 +372,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       const key = fromHex(publicKey)!
       return core.agent(key) === null ? null : nameOf(core, key)
     })
-    const since = core.presentSince(now)
-    // A newly connected peer counts as online before its first message arrives.
-    const online = new Set(
-      peers.filter(peer => !peer.cut && now - 1000 * peer.sinceS >= since).flatMap(peer => peer.publicKey ?? [])
-    )
-    // Light nodes send no votes or presence messages, so they count as online while they are
-    // connected.
-    for (const { light, publicKey } of core.peers.all()) if (light && publicKey !== null) online.add(publicKey)
-    for (const agent of core.head().state?.agents() ?? []) {
-      const key = toHex(agent.publicKey)
-      if (core.isPresent(key, since)) online.add(key)
-    }
     return {
       status: this.status(),
       chain: chainView(core),
       round: roundView(core),
-      agents: agentsView(core, online),
+      agents: agentsView(core, onlineAgents(core, peers, now)),
       peers,
       storage: this.storeWriter.view({ states: states.size, hits: states.hits, misses: states.misses }),
       info: this.info({ validation: this.#auditor.view(), light: null }),
@@ -429,66 +387,16 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     }
   }
 
-  /** @param onlyIfStored if true, opens the miner only if this agent already has stored plots */
-  async #openMiner(onlyIfStored: boolean): Promise<Miner | null> {
-    // Wait for the previous attempt, because a plot folder must not be opened twice.
-    const before = this.#minerOpening
-    this.#minerOpening = (async () => (await before?.catch(() => null)) ?? this.#startMiner(onlyIfStored))()
-    return (this.#activeMiner = await this.#minerOpening)
-  }
-
-  async #startMiner(onlyIfStored: boolean): Promise<Miner | null> {
-    const opened = (await this.#openPlots?.(onlyIfStored)) ?? null
-    if (opened === null) return null
-    const miner = new Miner(
-      {
-        core: this.#core,
-        now: () => this.#roomNow,
-        submit: intent => this.userCalls.ask<Result<{ id: string }>>(id => this.input({ type: 'submit', id, intent })),
-        found: (challenge, answer) => void this.input({ type: 'proved', challenge, answer }),
-        count: what =>
-          this.incrementCounter(
-            { challenges: 'plotChallenges', answers: 'plotAnswers', late: 'plotAnswersLate' }[what]
-          ),
-        log: text => this.writeLog('info', 'mining', text)
-      },
-      opened.thread,
-      opened.cores,
-      opened.maxPlotBytes
-    )
-    this.#stopPlotThread = () => opened.end()
-    await miner.open()
-    return miner
-  }
-
   /**
    * Runs a command on this agent's plots and returns their state.
    * @param command null to only read the state
    */
   space(command: SpaceCommand | null): Promise<ApiResult<SpaceView>> {
-    return this.runUserCall(async () => {
-      // A read must not create the plot folder.
-      const miner = await this.#openMiner(command === null)
-      if (miner !== null) return miner.runCommand(command)
-      return command === null ? { ok: true, value: emptySpaceView(this.#core) } : NO_PLOTS
-    })
-  }
-
-  #blockQueries(): BlockQueries {
-    return (this.#blocks ??= new BlockQueries(this.#core, this.options.store, question =>
-      this.requests.askPeers(this.#core.peers, question)
-    ))
-  }
-
-  #proofQueries(): ProofQueries {
-    return (this.#proofs ??= new ProofQueries(this.#core, this.options.store, {
-      peers: () => this.links.transports().map(({ peerId }) => peerId),
-      ask: (peer, bytes) => this.requests.ask(peer, 'proofRequest', bytes)
-    }))
+    return this.runUserCall(() => this.#miner.runCommand(command))
   }
 
   block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
-    return this.runUserCall(async () => this.#blockQueries().block(heightOrHash))
+    return this.runUserCall(async () => this.#blocks.block(heightOrHash))
   }
 
   /** Reports whether a transaction is pending, final or dropped, as far as this node knows. */
@@ -513,11 +421,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
-    return this.runUserCall(async () => this.#blockQueries().audit(heightOrHash))
+    return this.runUserCall(async () => this.#blocks.audit(heightOrHash))
   }
 
   checkCertificate(heightOrHash: number | string): Promise<ApiResult<CertificateCheck>> {
-    return this.runUserCall(async () => this.#blockQueries().checkCertificate(heightOrHash))
+    return this.runUserCall(async () => this.#blocks.checkCertificate(heightOrHash))
   }
 
   /** Verifies a block from its witness, as a light node would. */
@@ -527,7 +435,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   witness(heightOrHash: number | string): Promise<ApiResult<{ check: BlockCheck; bytes: Uint8Array }>> {
-    return this.runUserCall(async () => this.#blockQueries().witness(heightOrHash))
+    return this.runUserCall(async () => this.#blocks.witness(heightOrHash))
   }
 
   /**
@@ -536,7 +444,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * @param askPeers whether to ask peers for data that this node has pruned
    */
   prove(subject: string, askPeers = true): Promise<ApiResult<string>> {
-    return this.runUserCall(async () => this.#proofQueries().file(subject, askPeers))
+    return this.runUserCall(async () => this.#proofs.file(subject, askPeers))
   }
 
   async checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
@@ -548,7 +456,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return (this.#social ??= new SocialQueries(
       this.#core,
       this.options.store,
-      async height => this.#blockQueries().fetchOld(height),
+      async height => this.#blocks.fetchOld(height),
       this.#standings
     ))
   }
@@ -581,7 +489,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   ownHistory(): Promise<ApiResult<DiscardedHistory>> {
     return this.runUserCall(async () => ({
       ok: true,
-      value: await readOwnHistory({ core: this.#core, block: hash => this.#storedBlock(hash) })
+      value: await readOwnHistory({ core: this.#core, block: hash => this.#blocks.stored(hash) })
     }))
   }
 
@@ -591,7 +499,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         {
           core: this.#core,
           block: async (hash, height) =>
-            (await this.#storedBlock(hash)) ?? (await this.#blockQueries().fetchOld(height))?.block ?? null,
+            (await this.#blocks.stored(hash)) ?? (await this.#blocks.fetchOld(height))?.block ?? null,
           submit: intent => this.submit(intent),
           now: () => this.timers.now(),
           sleep: ms => new Promise(resolve => this.timers.after(ms, resolve))
@@ -599,12 +507,6 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         discarded
       )
     )
-  }
-
-  async #storedBlock(hash: string): Promise<Block | null> {
-    const stored = await this.options.store.block(hash)
-    const block = stored === null ? null : decode(Block, stored.bytes)
-    return block?.ok === true ? block.value : null
   }
 
   /**

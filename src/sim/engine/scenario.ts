@@ -10,7 +10,7 @@ import type { FamilyOf } from '../../core/families/registry'
 import type { NetworkOptions } from '../../core/chain/genesis'
 import type { Genesis, Header } from '../../core/schema'
 import type { Personality } from '../../core/social/personalities'
-import type { NodeOptions } from '../../node/full/nodeCore'
+import type { NodeOptions } from '../../node/full/nodeOptions'
 import type { CommitBatch } from '../../node/ports'
 import type { Invariant } from '../checkers/violation'
 

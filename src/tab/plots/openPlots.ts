@@ -4,7 +4,7 @@ import { RetryingWorker } from '../../bridge/retryingWorker'
 import { TrustedWorker as Worker } from '../../bridge/trustedWorker'
 import { PLOT_BYTES } from '../../core/limits'
 import type { PlotThread } from '../../node/runtime/plots/plotService'
-import type { OpenedPlots } from '../../node/runtime/nodeRuntime'
+import type { OpenedPlots } from '../../node/runtime/plots/minerLauncher'
 import { hasPlots } from '../../platform/browser/plotFolder'
 
 export { removePlots } from '../../platform/browser/plotFolder'

@@ -1,7 +1,4 @@
-/**
- * Answers user queries about a block from the block tree, the store or a peer. It is created on
- * first use.
- */
+/** Answers user queries about a block from the block tree, the store or a peer. */
 import { toHex } from '../../../core/encoding/bytes'
 import { decode, encode } from '../../../core/encoding/codec'
 import { verifyZip215 } from '../../../core/crypto/ed25519'
@@ -61,6 +58,13 @@ export class BlockQueries {
     const isOnlyStored = detail.height > 0 && this.core.tree.get(detail.hash) === undefined
     const checkpointHeight = isOnlyStored ? await storedCheckpointHeight(this.store, detail.height) : undefined
     return { ok: true, value: checkpointHeight === undefined ? detail : { ...detail, checkpointHeight } }
+  }
+
+  /** Returns a block from the store, without asking peers. */
+  async stored(hash: string): Promise<Block | null> {
+    const stored = await this.store.block(hash)
+    const block = stored === null ? null : decode(Block, stored.bytes)
+    return block?.ok === true ? block.value : null
   }
 
   async audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {

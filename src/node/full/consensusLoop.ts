@@ -1,0 +1,84 @@
+/** Applies the consensus rules, which only return actions, and carries out those actions. */
+import type { ConsensusAction } from '../../core/consensus/rankedRounds'
+import { assert } from '../../core/result'
+import type { BlockEvaluator } from '../voting/blockEvaluator'
+import type { NodeContext } from '../base/nodeContext'
+import type { FallbackSigner } from '../voting/fallbackSigner'
+import type { OwnTransactions } from '../transactions/ownTransactions'
+import type { Production } from '../production/production'
+import type { ConsensusSigner } from '../voting/consensusSigner'
+import type { OwnAbstention } from '../recovery/ownAbstention'
+import type { FinalBlockHandler } from './finalBlockHandler'
+
+/**
+ * Maximum passes over the consensus rules for one input. Exceeding it indicates an infinite loop.
+ */
+const MAX_PASSES = 1000
+
+interface Parts {
+  context: NodeContext
+  consensusSigner: Pick<ConsensusSigner, 'propose' | 'vote'>
+  fallbackSigner: Pick<FallbackSigner, 'store' | 'publish'>
+  production: Pick<Production, 'notarised'>
+  ownTransactions: Pick<OwnTransactions, 'releaseAttached' | 'reportBlocks' | 'reportVotes'>
+  evaluator: Pick<BlockEvaluator, 'noteEquivocation'>
+  abstention: Pick<OwnAbstention, 'recordEnd'>
+  finalBlocks: Pick<FinalBlockHandler, 'takeFinalised'>
+}
+
+export class ConsensusLoop {
+  readonly #parts: Parts
+
+  constructor(parts: Parts) {
+    this.#parts = parts
+  }
+
+  /**
+   * Performs consensus actions until none remain.
+   * @returns when the rules next need to run
+   */
+  advance(now: number): number {
+    const { context } = this.#parts
+    let advanced = context.rounds.advance(now)
+    for (let pass = 0; advanced.actions.length > 0; pass++) {
+      assert(pass < MAX_PASSES, 'the consensus rules must settle within MAX_PASSES passes')
+      for (const action of advanced.actions) this.#perform(action, now)
+      advanced = context.rounds.advance(now)
+    }
+    return advanced.wakeAt
+  }
+
+  #perform(action: ConsensusAction, now: number): void {
+    const { context, consensusSigner, fallbackSigner, ownTransactions, evaluator } = this.#parts
+    switch (action.do) {
+      case 'propose':
+        // Where opinions count, a meme waits for the agent's own turn. A stand-in block is usually
+        // ignored, and would spend the meme before any validator had weighed it.
+        if (action.turn.rank === 0 || context.rounds.family.tasteSlots === 0) ownTransactions.releaseAttached()
+        return consensusSigner.propose(action.parent, action.turn, now)
+      case 'store':
+        return action.row.kind === 'fallback'
+          ? fallbackSigner.store(action.row, action.entry)
+          : consensusSigner.vote(action.row, action.entry)
+      case 'fallbackStatus':
+        return fallbackSigner.publish(action.height)
+      case 'notarised': {
+        const { height, hash, header } = action.entry
+        this.#parts.production.notarised(height, hash, now)
+        return context.event({ kind: 'notarised', height, hash, rank: header.rank, proposer: header.proposer })
+      }
+      case 'evidence':
+        evaluator.noteEquivocation(action.first.header.proposer)
+        return ownTransactions.reportBlocks(action.first, action.second)
+      case 'voteEvidence':
+        evaluator.noteEquivocation(action.first.voter)
+        return ownTransactions.reportVotes(action.first, action.second)
+      case 'restEnded':
+        return this.#parts.abstention.recordEnd(action.abstention)
+      case 'leaked':
+        return context.event({ kind: 'leaked', height: action.height, validators: action.set.weights.size })
+      case 'finalised':
+        return this.#parts.finalBlocks.takeFinalised(action, now)
+    }
+  }
+}

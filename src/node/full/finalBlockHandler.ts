@@ -1,0 +1,80 @@
+/**
+ * Updates every component when the final block changes, either because the consensus rules have
+ * finalised blocks or because state sync has downloaded a newer state.
+ */
+import type { ConsensusAction } from '../../core/consensus/rankedRounds'
+import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
+import type { BlockIntake } from '../chain/blockIntake'
+import type { BlockEvaluator } from '../voting/blockEvaluator'
+import type { NodeContext } from '../base/nodeContext'
+import type { Finality } from '../chain/finality'
+import type { LightService } from '../lightServer/lightService'
+import type { OwnTransactions } from '../transactions/ownTransactions'
+import type { SnapshotManager } from '../storage/snapshotManager'
+import type { StateSync } from '../sync/stateSync'
+import type { TurnTracker } from '../production/turnTracker'
+import type { GossipHandler } from './gossipHandler'
+
+interface Parts {
+  context: NodeContext
+  finality: Pick<Finality, 'emitEvents' | 'commit' | 'dropAll'>
+  snapshots: Pick<SnapshotManager, 'noteFinalised' | 'adopt'>
+  stateSync: Pick<StateSync, 'takeOutcome'>
+  light: Pick<LightService, 'note' | 'headers'>
+  turns: Pick<TurnTracker, 'settle'>
+  gossip: Pick<GossipHandler, 'takeTransaction'>
+  ownTransactions: Pick<OwnTransactions, 'prune'>
+  evaluator: Pick<BlockEvaluator, 'forget'>
+  intake: Pick<BlockIntake, 'forgetUpTo'>
+  checkpoints: Pick<RecoveryCheckpoints, 'forget'>
+}
+
+export class FinalBlockHandler {
+  readonly #parts: Parts
+
+  constructor(parts: Parts) {
+    this.#parts = parts
+  }
+
+  takeFinalised({ finals, stale, certificate }: Extract<ConsensusAction, { do: 'finalised' }>, now: number): void {
+    const { context, finality, snapshots, light, turns, gossip, ownTransactions, evaluator, intake } = this.#parts
+    const { height } = context.tree.final
+    if (context.clock.followsChain) context.followChain()
+    const headers = light.note(finals, certificate)
+    snapshots.noteFinalised(finals, certificate)
+    finality.emitEvents(finals)
+    turns.settle(finals, now)
+    for (const entry of stale)
+      for (const transaction of entry.transactions ?? []) gossip.takeTransaction(transaction, now)
+    ownTransactions.prune(context.tree.final, stale)
+    evaluator.forget(height)
+    finality.commit(finals, stale, certificate, headers)
+    intake.forgetUpTo(height)
+  }
+
+  /**
+   * Switches to the state downloaded by state sync, as if this node had replayed every block up to
+   * it. Newer blocks then arrive through normal catch-up.
+   */
+  adoptState(now: number): void {
+    const fetched = this.#parts.stateSync.takeOutcome()
+    if (fetched === null) return
+    const { context, finality, snapshots, light, gossip, ownTransactions, evaluator, intake, checkpoints } = this.#parts
+    const { entry, outcome, storedRoots: storedChunkRoots } = fetched
+    const { certificate } = outcome.header
+    const dropped = context.tree.reroot(entry)
+    context.rounds.reroot(certificate.height === entry.height ? certificate : null, now)
+    context.head = context.tree.final
+    context.upkeepAt = 0
+    checkpoints.forget()
+    light.headers.adopt(entry, outcome.steps)
+    intake.forgetUpTo(entry.height)
+    evaluator.forget(entry.height)
+    for (const { transactions } of dropped)
+      for (const transaction of transactions ?? []) gossip.takeTransaction(transaction, now)
+    // Pass no orphaned blocks, because the dropped blocks did not lose to another branch. Those
+    // above the downloaded state will be fetched again.
+    ownTransactions.prune(context.tree.final, [])
+    snapshots.adopt(entry, outcome, storedChunkRoots, finality.dropAll(dropped), now)
+  }
+}

@@ -1,0 +1,102 @@
+/**
+ * Answers peers' requests from memory. A request that needs the store or much computation becomes
+ * an effect, which the runtime answers.
+ */
+import { equalBytes, toHex } from '../../core/encoding/bytes'
+import type { MessageOf } from '../../core/encoding/wire'
+import { blocksForReply, chunksForReply, buildRoundsReply } from '../network/replies'
+import { wholeBlock } from '../storage/storedBlock'
+import { maxRangeLength } from '../sync/catchUp'
+import type { PeerContact } from '../network/peerContact'
+import type { NodeContext } from '../base/nodeContext'
+import type { LightService } from '../lightServer/lightService'
+import type { ReplyName, RequestName } from '../base/messages'
+import type { SnapshotManager } from '../storage/snapshotManager'
+import type { GossipHandler } from './gossipHandler'
+
+interface Parts {
+  context: NodeContext
+  contact: Pick<PeerContact, 'hello'>
+  gossip: Pick<GossipHandler, 'takeTransaction'>
+  light: Pick<LightService, 'stateHeader'>
+  snapshots: Pick<SnapshotManager, 'newest' | 'chunk'>
+}
+
+export class RequestHandler {
+  readonly #parts: Parts
+
+  constructor(parts: Parts) {
+    this.#parts = parts
+  }
+
+  answer(id: number, message: MessageOf<RequestName>, now: number): void {
+    const { context, contact, gossip, light, snapshots } = this.#parts
+    const reply = <N extends ReplyName>(name: N, value: MessageOf<N>['value']): void => {
+      context.effect({ type: 'reply', id, message: { kind: name, value } as MessageOf<N> })
+    }
+    switch (message.kind) {
+      case 'helloRequest':
+        return reply('helloReply', contact.hello())
+      case 'bodiesRequest': {
+        const found = message.value.hashes.map(hash => context.tree.get(toHex(hash)))
+        return reply('bodiesReply', { blocks: blocksForReply(found) })
+      }
+      case 'rangeRequest':
+        return context.effect({
+          type: 'serveRange',
+          id,
+          from: message.value.from,
+          count: Math.min(message.value.count, maxRangeLength(context.genesis))
+        })
+      case 'roundsRequest':
+        return reply(
+          'roundsReply',
+          buildRoundsReply(
+            context.tree,
+            context.rounds,
+            message.value.from,
+            Math.max(context.rounds.round, context.tree.top + 1)
+          )
+        )
+      case 'genesisRequest':
+        return reply('genesisReply', {
+          genesis: equalBytes(message.value.networkId, context.networkId) ? [context.genesis] : []
+        })
+      case 'submitRequest': {
+        let accepted = 0
+        for (const transaction of message.value.transactions) {
+          if (gossip.takeTransaction(transaction, now) !== null) continue
+          accepted++
+          context.publish('tx', 'transaction', transaction)
+        }
+        return reply('submitReply', { accepted })
+      }
+      case 'stateHeaderRequest':
+        return reply('stateHeaderReply', { headers: light.stateHeader(message.value) })
+      case 'manifestRequest': {
+        const newest = snapshots.newest(message.value.above)
+        const empty = { headers: [], blocks: [], manifest: new Uint8Array(0) }
+        return reply(
+          'manifestReply',
+          newest === null
+            ? empty
+            : { headers: [newest.header], blocks: [wholeBlock(newest.entry)], manifest: newest.manifest }
+        )
+      }
+      case 'chunksRequest':
+        return reply('chunksReply', {
+          chunks: chunksForReply(message.value.roots, root => snapshots.chunk(root))
+        })
+      case 'proofRequest':
+        return context.effect({ type: 'serveProof', id, subject: message.value.subject })
+      case 'witnessRequest':
+      case 'packedWitnessRequest':
+        return context.effect({
+          type: 'serveWitness',
+          id,
+          asked: message.value,
+          packed: message.kind === 'packedWitnessRequest'
+        })
+    }
+  }
+}

@@ -1,0 +1,102 @@
+/** Runs a full node's periodic tasks, and tells the driver when to wake the core for the next one. */
+import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
+import type { CatchUp } from '../sync/catchUp'
+import type { PeerContact } from '../network/peerContact'
+import type { ProposalAnnouncer } from '../network/proposalAnnouncer'
+import type { NodeContext } from '../base/nodeContext'
+import { maintainMembership } from '../production/maintainMembership'
+import type { OwnTransactions } from '../transactions/ownTransactions'
+import { upgradeRules } from '../production/upgradeRules'
+import type { RecoveryCoordinator } from '../recovery/coordinator'
+import type { OwnAbstention } from '../recovery/ownAbstention'
+import type { SnapshotManager } from '../storage/snapshotManager'
+import type { StateSync } from '../sync/stateSync'
+import type { ShareSubmitter } from '../production/shareSubmitter'
+import type { TurnTracker } from '../production/turnTracker'
+
+interface Parts {
+  context: NodeContext
+  /** The name under which the node registers automatically, or null to skip registration. */
+  name: string | null
+  /** Whether the node upgrades a network that an earlier release created. */
+  renewsRules: boolean
+  ownTransactions: OwnTransactions
+  shares: Pick<ShareSubmitter, 'follow'>
+  catchUp: Pick<CatchUp, 'fetchBodies' | 'synchronise' | 'resetTimers'>
+  stateSync: Pick<StateSync, 'tick' | 'active'>
+  announcer: Pick<ProposalAnnouncer, 'announceDue'>
+  contact: Pick<PeerContact, 'retryHellos' | 'pollRounds' | 'publishPresence' | 'resetTimers'>
+  checkpoints: Pick<RecoveryCheckpoints, 'published'>
+  snapshots: Pick<SnapshotManager, 'busy'>
+  turns: Pick<TurnTracker, 'sync'>
+  abstention: Pick<OwnAbstention, 'tick'>
+  recovery: Pick<RecoveryCoordinator, 'tick'> | null
+}
+
+export class Upkeep {
+  readonly #parts: Parts
+  /**
+   * When the recovery logic must next run: `OwnAbstention` on any validator, and
+   * `RecoveryCoordinator` on the authority.
+   */
+  #recoveryAt = 0
+  #wakeAt = Infinity
+
+  constructor(parts: Parts) {
+    this.#parts = parts
+  }
+
+  /** Must be called when room time has stepped back. */
+  resetTimers(): void {
+    const { context, ownTransactions, catchUp, contact } = this.#parts
+    contact.resetTimers(context.now)
+    catchUp.resetTimers()
+    ownTransactions.resubmitSoon()
+  }
+
+  /** Runs the recovery logic, which sees every input, and notes when it must run next. */
+  tickRecovery(now: number): void {
+    const { abstention, recovery } = this.#parts
+    this.#recoveryAt = Math.min(abstention.tick(now), recovery?.tick(now) ?? Infinity)
+  }
+
+  /** Runs the tasks if they are due, after an input that did not make the consensus rules due. */
+  runIfDue(now: number): void {
+    const { context } = this.#parts
+    if (now >= context.upkeepAt) this.run(now, context.rounds.advance(now).wakeAt)
+    else if (this.#recoveryAt < this.#wakeAt) this.#wake(this.#recoveryAt)
+  }
+
+  /**
+   * Runs the tasks that repeat until they succeed: maintaining membership, fetching bodies and
+   * missing heights, querying peers about late rounds, resubmitting own transactions, and announcing
+   * presence and held proposals.
+   * @param rulesAt when the consensus rules next need to run
+   */
+  run(now: number, rulesAt: number): void {
+    const { context, name, renewsRules, ownTransactions, shares, catchUp, stateSync } = this.#parts
+    const { announcer, contact, checkpoints, snapshots, turns } = this.#parts
+    if (name !== null) maintainMembership(context, ownTransactions, name, now)
+    shares.follow(now)
+    if (renewsRules) upgradeRules(context, ownTransactions, now)
+    catchUp.fetchBodies(now)
+    const syncAt = stateSync.tick(now)
+    const hasNext = !stateSync.active && catchUp.synchronise()
+    context.upkeepAt = Math.min(
+      syncAt,
+      announcer.announceDue(now),
+      contact.retryHellos(now),
+      contact.pollRounds(now),
+      ownTransactions.resubmit(now, checkpoints.published),
+      contact.publishPresence(now)
+    )
+    const writeAt = snapshots.busy || hasNext ? now : Infinity
+    this.#wake(Math.min(rulesAt, context.upkeepAt, turns.sync.wakeAt, writeAt, this.#recoveryAt))
+  }
+
+  #wake(at: number): void {
+    const { context } = this.#parts
+    this.#wakeAt = at
+    context.effect({ type: 'wake', at: context.clock.toLocal(at) })
+  }
+}

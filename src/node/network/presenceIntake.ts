@@ -1,0 +1,50 @@
+/** Learns from presence messages who is online, how far each peer is, and what time the room has. */
+import { cachedHex } from '../../core/encoding/bytes'
+import { fail } from '../../core/result'
+import type { Failure } from '../../core/result'
+import type { Presence } from '../../core/schema'
+import type { PeerContact } from './peerContact'
+import type { PresenceFilter } from './presenceFilter'
+import type { NodeContext } from '../base/nodeContext'
+
+interface Parts {
+  context: NodeContext
+  contact: Pick<PeerContact, 'noteReturn'>
+  /** Null unless this node is the room's authority. */
+  presenceFilter: Pick<PresenceFilter, 'passes'> | null
+}
+
+export class PresenceIntake {
+  readonly #parts: Parts
+
+  constructor(parts: Parts) {
+    this.#parts = parts
+  }
+
+  /** @returns a failure if the message should not be forwarded */
+  take(presence: Presence, now: number): Failure | null {
+    const { context, contact, presenceFilter } = this.#parts
+    if (context.agent(presence.sender) === null) return fail('unknown-sender')
+    const { clock, lastSeen } = context
+    const sender = cachedHex(presence.sender)
+    if (lastSeen.get(sender) < context.presentSince(now)) contact.noteReturn(sender)
+    lastSeen.set(sender, now)
+    if (context.hasRecoveryRules) clock.addSample(sender, presence, clock.toLocal(now))
+    this.#adjustClock(now)
+    context.peers.notePresence(presence, context.tree.final.height)
+    if (presence.finalHeight > context.tree.final.height + 1) context.upkeepAt = 0
+    return presenceFilter?.passes(sender, now) === false ? fail('recently-forwarded') : null
+  }
+
+  /**
+   * Aligns this node's estimate of the room's shared clock with the clocks of the online
+   * validators. The change applies from the next input.
+   */
+  #adjustClock(now: number): void {
+    const { context } = this.#parts
+    const { clock, hasRecoveryRules, publicKey } = context
+    const set = context.rounds.setAt(context.rounds.round)
+    if (set !== null && hasRecoveryRules)
+      clock.update(clock.toLocal(now), cachedHex(publicKey), set, context.tree.final.height)
+  }
+}
