@@ -33,7 +33,7 @@
     invite: () => import('./features/room/InviteDialog.svelte'),
     family: () => import('./features/room/FamilyDialog.svelte'),
     admit: () => import('./features/room/AdmitDialog.svelte'),
-    reanchor: () => import('./features/room/ForceRestartDialog.svelte'),
+    forceRestart: () => import('./features/room/ForceRestartDialog.svelte'),
     newRoom: () => import('./features/room/NewRoomDialog.svelte'),
     why: () => import('./features/why/WhyPanel.svelte')
   }

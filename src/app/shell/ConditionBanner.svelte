@@ -66,7 +66,7 @@
   const REMEDY_ACTIONS: Record<Remedy, string | (() => unknown)> = {
     reload: () => location.reload(),
     reconnect: () => session.tab.cut([]),
-    'force-restart': () => (overlay.open = 'reanchor'),
+    'force-restart': () => (overlay.open = 'forceRestart'),
     'open-tab': `${location.pathname}${location.search}#/`,
     'new-room': () => (overlay.open = 'newRoom'),
     invite: () => (overlay.open = 'invite'),

@@ -23,7 +23,7 @@ export interface App {
 
 /** The state of the dialogs that more than one component can open. */
 export interface Overlay {
-  open: 'help' | 'invite' | 'family' | 'admit' | 'reanchor' | 'newRoom' | 'why' | null
+  open: 'help' | 'invite' | 'family' | 'admit' | 'forceRestart' | 'newRoom' | 'why' | null
   /**
    * The question for the `why` panel, and the session it was asked in (the real room or the
    * practice room).

@@ -71,7 +71,7 @@
         {#if stalled}<button
             class="button"
             type="button"
-            onclick={() => (overlay.open = 'reanchor')}
+            onclick={() => (overlay.open = 'forceRestart')}
             aria-haspopup="dialog">{pauseText.restart.open}</button
           >{/if}
         <button class="button" type="button" onclick={() => (overlay.open = 'family')} aria-haspopup="dialog"
