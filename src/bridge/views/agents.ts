@@ -87,6 +87,8 @@ export interface DryRunRow {
   height: number
   hash: Hex
   proposer: string
+  /** @deprecated Use `proposer`. */
+  maker: string
   mine: boolean
   waiting: number
   fees: string

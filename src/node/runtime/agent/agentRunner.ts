@@ -469,10 +469,12 @@ function dryRunRowOf(
   { result, fuelMilli, memoryBytes, wallMs }: ScriptRun,
   { decision, problem }: CheckedRun
 ): DryRunRow {
+  const proposer = nameOf(core, entry.header.proposer)
   return {
     height: entry.height,
     hash: entry.hash,
-    proposer: nameOf(core, entry.header.proposer),
+    proposer,
+    maker: proposer,
     mine: toHex(entry.header.proposer) === toHex(core.publicKey),
     waiting: view.mempool.count,
     fees: String(view.mempool.fees),
