@@ -335,6 +335,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       this.timers.now()
     )
     const { divergence, conflictingPeers } = this.#divergenceMonitor
+    // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     return { ...status, divergence, parted: divergence, conflictingPeers }
   }
 
