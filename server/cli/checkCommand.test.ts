@@ -54,6 +54,8 @@ describe('the options of quorumble check', () => {
     ['p.js --rnus 5', 'Did you mean --runs?'],
     ['p.js --json --csv', 'either --json or --csv'],
     ['a.js b.js --save c.js', '--save applies to one protocol'],
+    ['a.js b.js --trace', '--trace applies to one protocol'],
+    ['p.js --json --trace', 'either --json or --trace'],
     ['--out a.js b.js', 'ends in .csv'],
     ['p.js --out no/such/folder.csv', 'cannot be written (ENOENT)']
   ])('refuse "%s" with a code that does not mean a violation', async (args, message) => {
@@ -67,7 +69,7 @@ describe('the options of quorumble check', () => {
   it('are all in the manual', async () => {
     const { code, out } = await check('--help')
     const flags = out.match(/(?<=^ {2})--(?!help)[\w-]+/gm)!
-    expect([code, flags.length]).toEqual([0, 10])
+    expect([code, flags.length]).toEqual([0, 11])
     expect(flags.filter(flag => !manual.includes(flag))).toEqual([])
   })
 })
@@ -84,13 +86,12 @@ describe('submissions', () => {
       'export/Cy_3_file/raft.zip': '',
       'export/di.mjs': '',
       'export/ed.pdf': '',
+      'export/grades.csv': '',
       'export/.git/hook.js': ''
     })
-    const ignored: string[] = []
-    const found = await findSubmissions([folder, join(folder, 'export/di.mjs')], path => ignored.push(path))
-    expect(found.map(({ student }) => student)).toEqual(['Ada_1_file', 'Bo_2_file', 'Cy_3_file', 'di'])
+    const found = await findSubmissions([folder, join(folder, 'export/di.mjs')])
+    expect(found.map(({ student }) => student)).toEqual(['Ada_1_file', 'Bo_2_file', 'Cy_3_file', 'di', 'ed'])
     expect(await readSubmission(found[2]!.path)).toContain('has no .js file')
-    expect(ignored).toEqual([join(folder, 'export/ed.pdf')])
     expect(await check(join(folder, 'export/Cy_3_file'))).toMatchObject({
       code: 2,
       err: expect.stringContaining('has no .js files')
@@ -156,6 +157,19 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
     expect((await check(...replay.replaceAll('"', '').split(' '))).out).toBe(out)
   })
 
+  it('shows where each node stands in a run that stalled, and every step with --trace', async () => {
+    const silent = startingWith("node.state.asked = true; console.log('hello', node.id)")
+    const args = [await fileWith(silent), '--attacks', 'crash']
+    const { out } = await check(...args)
+    expect(out).toMatch(/termination is violated[^]*The last steps that changed a node:[^]*add --trace/)
+    expect(out).toMatch(
+      /At the end:\n {2}node 0 is down and never decided\n[^]* {2}node 1 never decided\n {4}state\.asked = true/
+    )
+    expect((await check(...args, '--trace')).out).toMatch(
+      /node 1 starts\n +state\.asked = true\n +sends {"type":"ask"} to node 0\n +sets the timer retry to 300 ms\n +logs hello 1\n/
+    )
+  })
+
   it('prints the result of the library as JSON, and saves a counterexample that it replays first', async () => {
     const path = await fileWith(FORGETFUL)
     const saved = join(dirname(path), 'saved.js')
@@ -192,14 +206,17 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
       })
   })
 
-  it.each([[[]], [['--json']], [['--csv']]])('keeps control sequences off the terminal with %j', async format => {
-    const text = String.raw`'\x1b[2J\x9b2J\u202e\x07'`
-    const source = startingWith(`console.log(${text}); /* \u001b[2J */ throw new Error(${text})`)
-    const { code, out, err } = await check(await fileWith(source), ...format)
-    expect(code).toBe(2)
-    expect(out).toContain('[2J')
-    expect(out + err).not.toMatch(CONTROLS)
-  })
+  it.each([[[]], [['--trace']], [['--json']], [['--csv']]])(
+    'keeps control sequences off the terminal with %j',
+    async format => {
+      const text = String.raw`'\x1b[2J\x9b2J\u202e\x07'`
+      const source = startingWith(`console.log(${text}); /* \u001b[2J */ throw new Error(${text})`)
+      const { code, out, err } = await check(await fileWith(source), ...format)
+      expect(code).toBe(2)
+      expect(out).toContain('[2J')
+      expect(out + err).not.toMatch(CONTROLS)
+    }
+  )
 
   it('grades every submission of a class, whatever the others contain', async () => {
     const folder = await folderWith({
@@ -233,7 +250,9 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
   })
 
   it('stops a submission at the time limit, even inside a built-in, and goes on to the next', async () => {
-    const folder = await folderWith({ 'a.js': startingWith("/(a+)+b/.test('a'.repeat(60))"), 'b.js': '\0' })
+    // This search compares 10¹² characters, and the interpreter cannot interrupt it.
+    const endless = startingWith("'a'.repeat(2e6).indexOf('a'.repeat(1e6) + 'b')")
+    const folder = await folderWith({ 'a.js': endless, 'b.js': '\0' })
     const { out } = await check(folder, '--time-limit', '1', '--json')
     expect(
       out

@@ -42,6 +42,7 @@ const CHECK_FLAGS = {
     value: '<seconds>',
     help: `give up on a protocol after this time (default: ${CHECK_SECONDS} for every ${DEFAULT_RUNS} runs)`
   },
+  trace: { help: 'print every step of the counterexample, with its messages, changes of state and logs' },
   save: { value: '<file>', help: 'save the protocol with its counterexample, for "Open file" in the workbench' },
   json: { help: 'print one line of JSON for each protocol' },
   csv: { help: 'print a CSV table, even for one file' },
@@ -55,7 +56,7 @@ const CHECK_HELP = `Searches for faults that break a consensus protocol, and shr
   quorumble check <protocol.js> [options]
   quorumble check <folder or files> [options]
 
-A folder or several files give a CSV table with one row for each .js file, including those in subfolders.
+A folder or several files give a CSV table with one row for each file, and each .js file in subfolders.
 The exit code is 0 for no violation, 1 for a violation, and 2 if a file cannot run or an option is wrong.
 
 ${formatFlags(CHECK_FLAGS)}`
@@ -77,6 +78,7 @@ export async function runCheckCommand(args: readonly string[]): Promise<number> 
     if (paths[0] === undefined)
       throw new StartError(`Name a protocol file or a folder. Run "${syntax.helpCommand}" for the options.`)
     if (flags.json && flags.csv) throw new StartError('Give either --json or --csv, not both.')
+    if (flags.json && flags.trace) throw new StartError('Give either --json or --trace, not both.')
     const isTable = flags.csv || flags.out !== undefined || paths.length > 1 || (await isFolder(paths[0]))
     return await (isTable ? checkMany(paths, search, flags) : checkOne(paths[0], search, flags))
   } catch (error) {
@@ -121,7 +123,7 @@ async function checkOne(path: string, search: Search, flags: Flags): Promise<num
   if (file?.isScenarioUnreadable)
     printError('The counterexample in the file is damaged or comes from a newer release, so it was not replayed.')
   if (flags.json) console.log(printableJson(result))
-  else for (const line of reportLines(path, file?.source ?? '', result, trace)) printLine(line)
+  else for (const line of reportLines(path, file?.source ?? '', result, trace, flags.trace === true)) printLine(line)
   if (file === null || result.scenario === null) return exitCodeOf(result)
 
   if (flags.save !== undefined) await saveCounterexample(flags.save, file.source, result.scenario)
@@ -132,6 +134,7 @@ async function checkOne(path: string, search: Search, flags: Flags): Promise<num
   ]
   printLine('')
   printLine(`Replay: ${replayCommand(path, result, options)}`)
+  if (!flags.trace) printLine('To print every step, with its messages, changes of state and logs, add --trace.')
   printLine(
     flags.save === undefined
       ? 'To step through the run, add --save counterexample.js, and choose "Open file" in the workbench.'
@@ -156,14 +159,14 @@ const cannotWrite =
   }
 
 /** Writes each row as soon as those above it are known, so an interrupted command keeps its results. */
-async function checkMany(paths: readonly string[], search: Search, { json, out, save }: Flags): Promise<number> {
-  if (save !== undefined)
-    throw new StartError('--save applies to one protocol. Name a single file, without --csv or --out.')
+async function checkMany(paths: readonly string[], search: Search, { json, out, save, trace }: Flags): Promise<number> {
+  if (save !== undefined || trace)
+    throw new StartError(
+      `--${trace ? 'trace' : 'save'} applies to one protocol. Name a single file, without --csv or --out.`
+    )
   if (out !== undefined && !/\.csv$/i.test(out))
     throw new StartError(`--out is '${out}'. Give a name that ends in .csv.`)
-  const submissions = await findSubmissions(paths, path => {
-    if (!/\.csv$/i.test(path)) printError(`Skipped ${path}, which is not a .js file.`)
-  })
+  const submissions = await findSubmissions(paths)
   const table = out === undefined ? null : await open(out, 'w').catch(cannotWrite(out))
   const threads = Math.min(MAX_THREADS, Math.max(1, availableParallelism() - 1))
   const results: CheckResult[] = []

@@ -26,18 +26,12 @@ export interface Submission {
 export const isFolder = async (path: string): Promise<boolean> =>
   (await stat(path).catch(() => null))?.isDirectory() ?? false
 
-/**
- * @param onIgnored receives each file that is neither JavaScript nor in a student's folder
- * @throws StartError if a folder holds no protocol at all
- */
-export async function findSubmissions(
-  paths: readonly string[],
-  onIgnored: (path: string) => void
-): Promise<Submission[]> {
+/** @throws StartError if a folder holds no protocol at all */
+export async function findSubmissions(paths: readonly string[]): Promise<Submission[]> {
   const found: string[] = []
   for (const path of paths) {
     if (!(await isFolder(path))) found.push(path)
-    else if (paths.length > 1 || (await protocolsIn(path)).length > 0) found.push(...(await classIn(path, onIgnored)))
+    else if (paths.length > 1 || (await protocolsIn(path)).length > 0) found.push(...(await classIn(path)))
     else
       throw new StartError(
         `The folder ${path} has no .js files. Unpack any archives, and name the folder of submissions.`
@@ -48,7 +42,7 @@ export async function findSubmissions(
   const start = sharedFolder(unique.map(path => path.replace(/\/$/, ''))).length
   return unique.sort(compareText).map(path => {
     const [name = '', ...below] = path.slice(start).split('/')
-    return { path, student: (below.length > 0 ? name : name.replace(/\.m?js(?:\.txt)?$/i, '')).normalize() }
+    return { path, student: (below.length > 0 ? name : name.replace(/(?:\.m?js)?\.[a-z]+$/i, '')).normalize() }
   })
 }
 
@@ -69,17 +63,17 @@ async function protocolsIn(folder: string, depth = MAX_FOLDER_DEPTH): Promise<st
   return found
 }
 
-/** A folder without a protocol stands for itself, so that no student is missing from the table. */
-async function classIn(folder: string, onIgnored: (path: string) => void): Promise<string[]> {
+/** A folder without a protocol and a file of another kind count too, so that no student is missing from the table. */
+async function classIn(folder: string): Promise<string[]> {
   const entries = await entriesOf(folder)
   // Unpacking an archive often puts one more folder around its contents.
-  if (entries.length === 1 && entries[0]!.isFolder) return classIn(entries[0]!.path, onIgnored)
+  if (entries.length === 1 && entries[0]!.isFolder) return classIn(entries[0]!.path)
   const found: string[] = []
   for (const { path, isFolder } of entries) {
     const protocols = isFolder ? await protocolsIn(path) : []
     if (protocols.length > 0) found.push(...protocols)
-    else if (isFolder || agentPartOf(path) === 'script') found.push(path)
-    else onIgnored(path)
+    // A table of grades from an earlier run is nobody's submission.
+    else if (!/\.csv$/i.test(path)) found.push(path)
   }
   return found.length > 0 ? found : [folder]
 }

@@ -64,7 +64,7 @@ export class Properties {
   stall(stableAt: number, hasEvents: boolean): Violation {
     const who = capitalise(listOfNodes([...this.#waiting].map(String)))
     const what = this.goal === 'log' ? 'a new value' : 'anything'
-    const since = stableAt === 0 ? 'on a good network' : `after the last fault, at ${timeOf(stableAt)}`
+    const since = stableAt === 0 ? 'on a good network' : `after the faults ended at ${timeOf(stableAt)}`
     return {
       kind: 'termination',
       summary: hasEvents

@@ -36,7 +36,7 @@ export function describeFault(fault: Fault, labels: string[], affected: TracedMe
     const others = labels.map((_, instance) => instance).filter(instance => !fault.side.includes(instance))
     const [few, many] = fault.side.length <= others.length ? [fault.side, others] : [others, fault.side]
     const cut = few.length === 1 ? `${name(few)} is cut off` : `${name(few)} are cut off from ${name(many)}`
-    return `${when}, ${cut}, and messages across the cut ${outcome(false)}.`
+    return `${when}, ${cut}${isBrief ? ' for a moment' : ''}, and messages across the cut ${outcome(false)}.`
   }
   const isOne = affected.length === 1
   const isEveryone = (instances: number[], opposite: number[]): boolean =>

@@ -58,7 +58,11 @@ export async function openProtocolSandbox(): Promise<Interpreter> {
         const read = (key: string): string => context.getProp(error, key).consume(text => context.getString(text))
         const line = lineIn(read('stack'))
         if (isOutOfFuel)
-          return { code: 'endless-loop', message: 'The code did not finish. Look for a loop that never ends.', line }
+          return {
+            code: 'endless-loop',
+            message: 'The code did not finish. Look near this line for a loop that never ends.',
+            line
+          }
         const name = read('name')
         return { code: name === 'SyntaxError' ? 'syntax' : 'exception', message: `${name}: ${read('message')}.`, line }
       }
