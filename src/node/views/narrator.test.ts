@@ -105,6 +105,7 @@ it('reports neither a stall nor its end while the node is catching up', () => {
     narrator.narrate(core, { kind: 'resumed', height: 2 }, 0)
   ]
   expect(stallOf(nodeWithPeersAt([80]))).toEqual([null, null])
+  expect(stallOf(nodeWithPeersAt([])), 'before the first hello').toEqual([null, null])
   expect(stallOf(nodeWithPeersAt([0]))).toEqual([
     'Blocks stopped becoming final at #1: this node has 0 of the 1 vote that a block needs.',
     'Blocks are becoming final again, starting at #2.'

@@ -52,8 +52,11 @@ export class Narrator extends EventFeed {
    * @returns the sentence, or null if the event is not reported
    */
   narrate(core: NodeCore, event: CoreEvent, now: number): string | null {
-    // A node that is catching up waits in a round that the room has long finished.
-    if (event.kind === 'stalled') this.#isStallHidden = core.blocksBehind > 0
+    // A node that is catching up waits in a round that the room has long finished. So may a new node
+    // that no peer has told its height yet.
+    if (event.kind === 'stalled')
+      this.#isStallHidden =
+        core.blocksBehind > 0 || (event.height === 1 && core.peers.all().every(peer => peer.publicKey === null))
     if (this.#isStallHidden && (event.kind === 'stalled' || event.kind === 'resumed')) return null
     const entry = describeEvent(core, event, this.audience)
     if (entry !== null) this.add(entry, now)
