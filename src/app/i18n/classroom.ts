@@ -281,7 +281,7 @@ export const classText = {
   readiness: {
     obstacles,
     general: 'Too few students vote for the experiments to show their point.',
-    missing: (n: number) => `The class needs ${plural(n, 'more voting student')}.`,
+    missing: (n: number) => `The class needs ${plural(n, 'more student')} to take part.`,
     running: 'This run will be inconclusive.'
   },
   hasResult: 'You can end the experiment now.',
