@@ -24,6 +24,7 @@ import { testnet } from './testnet/testnet'
 import { traffic } from './traffic/traffic'
 import { witness } from './witness'
 import { workbench } from './workbench'
+import { workbenchTab } from './workbenchTab'
 import { parseFlags } from '../scripts/build/parseFlags.mjs'
 
 const { values } = parseFlags({
@@ -56,13 +57,14 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   finality,
   leaving,
   workbench: () => workbench(values),
+  'workbench-tab': workbenchTab,
   testnet: () => testnet(values),
   burst,
   steady: () => steady(values)
 }
 
 /** Benchmarks for which the page is built first. */
-const NEEDS_BUILT_PAGE = ['light', 'tab', 'tab-cost', 'class', 'finality']
+const NEEDS_BUILT_PAGE = ['light', 'tab', 'tab-cost', 'class', 'finality', 'workbench-tab']
 
 const names = values.only === undefined ? Object.keys(BENCHMARKS) : [values.only]
 const unknown = names.find(name => !(name in BENCHMARKS))
