@@ -1,31 +1,40 @@
 /** Checks that one seed gives the same search and the same counterexample in Node and in every engine. */
-import { readFile } from 'node:fs/promises'
+import { spawnSync } from 'node:child_process'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { plantBug, REFERENCE_PROTOCOLS } from '../../src/bridge/referenceProtocols'
-import { openProtocolSandbox } from '../../src/platform/sandbox/protocolSandbox'
-import { check, traceRun } from '../../src/workbench/check'
+import { programFile } from '../../scripts/build/testPrograms.mjs'
 import { ENGINES } from './support/driver'
 import { SECURE_HOST } from './support/proxy'
 import { useRoom } from './support/room'
 
 /** Raft draws random timeouts, so its runs also depend on `node.random()`. */
-const [PROTOCOL, BUG] = ['raft', 'votes-for-any-log']
+const ADDRESS = '#/lab/workbench/raft/votes-for-any-log'
+/** The check that this bug removes from the reference. */
+const REMOVED_CHECK = 'if (isBehind) return'
 
-/** What the page must show if it made the same runs. */
+/** What the page must show if it made the same runs as `quorumble check`. */
 let expected: string[]
 
 beforeAll(async () => {
-  const bug = REFERENCE_PROTOCOLS.find(({ id }) => id === PROTOCOL)!.bugs.find(({ id }) => id === BUG)!
-  const file = await readFile(new URL(`../../public/protocols/${PROTOCOL}.js`, import.meta.url), 'utf8')
-  const [sandbox, source] = [await openProtocolSandbox(), plantBug(file, bug)]
-  const { runs, scenario } = check(sandbox, source, {})
-  const { violation, faultDescriptions, steps } = traceRun(sandbox, source, scenario!).trace!
-  const last = Math.max(...violation!.steps)
+  const raft = await readFile(new URL('../../public/protocols/raft.js', import.meta.url), 'utf8')
+  const folder = await mkdtemp(join(tmpdir(), 'quorumble-workbench-'))
+  const file = join(folder, 'raft.js')
+  await writeFile(file, raft.replace(REMOVED_CHECK, ''))
+  const command = await programFile('command')
+  const check = (...flags: string[]) =>
+    spawnSync(process.execPath, [command, 'check', file, ...flags], { encoding: 'utf8' }).stdout
+  const [json, report] = [check('--json'), check()]
+  await rm(folder, { recursive: true })
+
+  const result = JSON.parse(json) as { runs: number; summary: string; faults: { description: string }[] }
+  const lastStepMs = Number([...report.matchAll(/^ +(\d+) ms {2}node/gm)].at(-1)![1])
   expected = [
-    `in run ${runs.toLocaleString('en-GB')},`,
-    violation!.summary,
-    ...faultDescriptions,
-    `Step ${last + 1} of ${steps.length}, at ${(steps[last]!.at / 1000).toFixed(3)} s`
+    `in run ${result.runs.toLocaleString('en-GB')},`,
+    result.summary,
+    ...result.faults.map(({ description }) => description),
+    `, at ${(lastStepMs / 1000).toFixed(3)} s`
   ]
 })
 
@@ -34,7 +43,7 @@ describe.each(ENGINES)('the workbench in %s', engine => {
 
   it('finds the counterexample that Node finds', async () => {
     const tab = room.tabs[0]!
-    await tab.open(`${room.url}#/lab/workbench/${PROTOCOL}/${BUG}`)
+    await tab.open(`${room.url}${ADDRESS}`)
     await tab.waitForElement('.viewer canvas')
     const shown = await tab.run(() => document.querySelector('.workbench')!.textContent)
     for (const text of expected) expect(shown).toContain(text)
