@@ -113,6 +113,16 @@ describe('the embedded view', () => {
     await frame.getByRole('alert').filter({ hasText: 'does not allow printing' }).waitFor()
   })
 
+  it('attacks a protocol in a sandbox that allows only scripts', async () => {
+    await newContext()
+    const page = await openCourse(frameOf(`${server.url}/embed.html#/lab/workbench`, 'sandbox="allow-scripts"'))
+    const frame = page.frameLocator('iframe')
+    await frame.getByText('No violation in this run').waitFor()
+    await frame.getByRole('button', { name: 'Attack', exact: true }).click()
+    await frame.getByText(/^Broken in run/).waitFor()
+    expect(uncaught(page)).toEqual([])
+  })
+
   it('lets the user type over highlighted code without violating the content security policy', async () => {
     await newContext()
     const page = await openPage(context, `${server.url}/embed.html#/lab`)

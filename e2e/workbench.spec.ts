@@ -34,7 +34,7 @@ const protocol = (name: string) => readFile(new URL(`../public/protocols/${name}
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const editor = (page: Page) => page.locator('.cm-content[aria-label="Protocol code"]')
 const viewer = (page: Page) => page.getByRole('region', { name: 'The run' })
-const sentence = (page: Page) => viewer(page).locator('header h2').innerText()
+const sentence = (page: Page) => viewer(page).getByRole('heading').first().innerText()
 const place = (page: Page) => page.getByText(/^Step \d+ of \d+/).innerText()
 
 async function replaceCode(page: Page, source: string): Promise<void> {
@@ -46,6 +46,10 @@ describe('the protocol workbench', () => {
   it('completes members, reports errors with their line, and keeps the code', async () => {
     const page = await openPage(context, `${host.url}#/lab/workbench`)
     await page.getByText('No violation in this run').waitFor()
+    const editorWidth = async () => (await editor(page).boundingBox())!.width
+    const narrow = await editorWidth()
+    await button(page, 'Widen').click()
+    expect(await editorWidth()).toBeGreaterThan(narrow)
     await editor(page).press('ControlOrMeta+End')
     await page.keyboard.type('node.setT')
     await page.getByRole('option', { name: /^setTimer/ }).waitFor()
@@ -54,7 +58,10 @@ describe('the protocol workbench', () => {
     await replaceCode(page, `${header}export function start(node) {\n  node.decide(0 1)\n}`)
     await button(page, 'Run').click()
     await button(page, 'Go to line 4').waitFor()
-    await replaceCode(page, `${header}export function start(node) {\n\n  while (true) node.state.mine = 1\n}`)
+    await replaceCode(
+      page,
+      `${header}export function start(node) {\n\n  while (true) node.state.mine = node.random()\n}`
+    )
     await page.keyboard.press('ControlOrMeta+Shift+Enter')
     await button(page, 'Go to line 5').waitFor()
 
@@ -114,7 +121,7 @@ describe('the protocol workbench', () => {
     await button(page, 'Copy link').click()
     const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()))
 
-    await page.getByLabel('Protocol', { exact: true }).selectOption('Your own')
+    await page.getByRole('combobox', { name: 'Protocol' }).selectOption('Your own')
     await page.getByText('No violation in this run').waitFor()
     await page.getByLabel('Open file').setInputFiles(await download.path())
     await page.getByText('Replayed the saved counterexample').waitFor()

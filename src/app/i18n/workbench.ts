@@ -44,6 +44,7 @@ export const workbenchText = {
   savedFails: (faults: number) => `Replayed the saved counterexample, with ${plural(faults, 'fault')}.`,
   savedPasses: 'The saved counterexample does not break this code. Attack searches for another.',
   cannotRun: 'The code cannot run.',
+  cannotStart: 'The workbench could not start.',
   goToLine: (line: number) => `Go to line ${line}`,
   stale: 'The code has changed since this result. Run or attack it again.',
 
@@ -53,6 +54,9 @@ export const workbenchText = {
   download: 'Download',
   open: 'Open file',
   reset: 'Reset',
+  widen: 'Widen',
+  narrow: 'Narrow',
+  widthHint: 'Change the width of the editor',
   saved: 'Your changes are saved in this browser.',
   notSaved: 'This browser cannot save your code, because its storage is blocked or full. Download the code to keep it.',
   fromLink: 'This code comes from a link. If you edit it, your own draft moves to Earlier versions.',

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte'
   import { formatProtocolFile } from '../../../../bridge/protocolFile'
   import { mainPageUrl, useFrame } from '../../../embed/frameContext'
   import { labText } from '../../../i18n/lab'
@@ -10,13 +11,18 @@
   import type { ProtocolDraft } from './protocolDraft.svelte'
   import { formatQuery, openFile, type Opened } from './sharing'
 
-  /** Shares, downloads, opens and resets the code. `address` is the screen's hash without a query. */
+  /**
+   * Shares, downloads, opens and resets the code. `address` is the screen's hash without a query,
+   * and `children` adds buttons to the row.
+   */
   let {
     draft,
     address,
     fileName,
-    onopen
-  }: { draft: ProtocolDraft; address: string; fileName: string; onopen: (opened: Opened) => void } = $props()
+    onopen,
+    children
+  }: { draft: ProtocolDraft; address: string; fileName: string; onopen: (opened: Opened) => void; children: Snippet } =
+    $props()
 
   const frame = useFrame()
   /** The address with the code and the counterexample, or null if they do not fit. */
@@ -54,6 +60,7 @@
   <button class="button" type="button" onclick={download}>{text.download}</button>
   <label class="button">{text.open}<input class="visually-hidden" type="file" onchange={pick} /></label>
   <button class="button" type="button" disabled={!isEdited} onclick={reset}>{text.reset}</button>
+  {@render children()}
 </div>
 {#if hash === null}<p class="muted small">{text.linkTooLong}</p>{/if}
 {#if isEdited && draft.isSaved && !draft.isPreview}<p class="muted small">{text.saved}</p>{/if}

@@ -89,6 +89,7 @@
   }
   .outdated {
     filter: grayscale(1);
+    color: var(--muted);
   }
   .problem {
     padding: var(--gap-2) var(--gap-3);

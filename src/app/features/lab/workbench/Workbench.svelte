@@ -35,7 +35,7 @@
     /** The line of `original` that holds a planted bug. The workbench then attacks at once. */
     planted?: { line: number; text: string; name: string; seed?: number | undefined } | null
     onresult?: (result: CheckResult, source: string) => void
-    /** Shown above the editor. */
+    /** Shown above the editor, or above the result in a single column. */
     children?: Snippet
   } = $props()
 
@@ -49,6 +49,7 @@
   let syntaxProblems = $state.raw<EditorProblem[]>([])
   let goTo = $state.raw(untrack(() => planted && { line: planted.line, keepsFocus: true }))
   let notice = $state<keyof typeof text.openProblems | 'replaced' | null>(null)
+  let isWide = $state(false)
   let isDestroyed = false
 
   const isStale = $derived(runs.outcome !== null && runs.outcome.source !== draft.source)
@@ -134,10 +135,12 @@
 
 <svelte:window onkeydowncapture={runOnEnter} onkeydown={stopOnEscape} />
 
-<div class="workbench">
-  <ResultPane {runs} {isStale} onattack={attack} ongoto={line => (goTo = { line, keepsFocus: false })} />
+<div class={['workbench', isWide && 'wide-editor']}>
+  {#if children}<div class="intro stack">{@render children()}</div>{/if}
+  <div class="result">
+    <ResultPane {runs} {isStale} onattack={attack} ongoto={line => (goTo = { line, keepsFocus: false })} />
+  </div>
   <div class="code stack">
-    {@render children?.()}
     {#if notice === 'replaced'}
       <p class="caution small" role="status">
         {text.replaced}
@@ -161,7 +164,11 @@
       onchange={edit}
       onsyntax={found => (syntaxProblems = found)}
     />
-    <DraftActions {draft} {address} fileName="{draftKey.replaceAll(/\W+/g, '-')}.js" onopen={open} />
+    <DraftActions {draft} {address} fileName="{draftKey.replaceAll(/\W+/g, '-')}.js" onopen={open}>
+      <button class="button widen" type="button" title={text.widthHint} onclick={() => (isWide = !isWide)}
+        >{isWide ? text.narrow : text.widen}</button
+      >
+    </DraftActions>
     <DisclosureList>
       <ApiReference />
       {#if options === undefined}<SearchSettings bind:this={settings} {model} firstSeed={planted?.seed} />{/if}
@@ -176,7 +183,10 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-items: start;
-    gap: var(--gap-4);
+    gap: var(--gap-2) var(--gap-4);
+  }
+  .widen {
+    display: none;
   }
   /* The result comes first in a single column, where people mostly view and step. */
   @media (min-width: 960px) {
@@ -184,8 +194,18 @@
       --editor-height: max(20rem, 100vh - 24rem);
       grid-template-columns: minmax(0, 9fr) minmax(0, 11fr);
     }
-    .code {
-      grid-area: 1 / 1;
+    /* Room for the references' lines of 100 characters. */
+    .wide-editor {
+      grid-template-columns: minmax(0, 1fr) 24rem;
+    }
+    .workbench:has(> .intro) {
+      grid-template-rows: auto 1fr;
+    }
+    .result {
+      grid-area: 1 / 2 / -1;
+    }
+    .widen {
+      display: inline-flex;
     }
   }
 </style>

@@ -114,7 +114,8 @@ export class ProtocolRuns {
     detail: string,
     { trace, error }: Pick<Outcome, 'trace' | 'error'>
   ): void {
-    const words = trace === null && error !== null ? { headline: text.cannotRun, detail: '' } : { headline, detail }
+    const problem = error?.code === 'unavailable' ? text.cannotStart : text.cannotRun
+    const words = trace === null && error !== null ? { headline: problem, detail: '' } : { headline, detail }
     this.outcome = { source, tone, ...words, trace, error: error ?? trace?.error ?? null }
     this.progress = null
   }

@@ -81,6 +81,13 @@
     padding-inline: 0;
     text-align: start;
   }
+  /* On a phone, most cells need a line for the unit, so all of them get one. */
+  @media (max-width: 479px) {
+    td span {
+      width: min-content;
+      margin-inline-start: auto;
+    }
+  }
   th span {
     font-weight: 400;
   }

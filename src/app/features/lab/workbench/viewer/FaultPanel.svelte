@@ -44,6 +44,7 @@
     border-radius: var(--radius-small);
     background: none;
     text-align: start;
+    text-wrap: pretty;
   }
   button:hover,
   [aria-pressed='true'] {

@@ -159,6 +159,9 @@
   .viewer :global(.lab-deck > .by) {
     display: flex;
   }
+  .viewer :global(.lab-deck > .play) {
+    min-width: 7.5rem;
+  }
   .panels {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 19rem), 1fr));

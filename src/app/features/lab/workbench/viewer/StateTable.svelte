@@ -7,6 +7,9 @@
   /** Every instance's disk and state side by side, with the current step's changes marked. */
   let { playback }: { playback: RunPlayback } = $props()
 
+  /** A longer value may scroll in the narrowest column, so the keyboard must be able to reach it. */
+  const FITTING_LENGTH = 24
+
   const { run, current } = $derived(playback)
   const step = $derived(run.trace.steps[current]!)
   const states = $derived(run.stateAfter(current))
@@ -37,8 +40,9 @@
             <tr
               ><th scope="row"><span class="muted">{field.slice(0, dot)}</span><wbr />{field.slice(dot)}</th>
               {#each run.lanes as instance (instance)}
+                {@const value = states[instance]!.fields.get(field) ?? ''}
                 <td class={{ changed: instance === step.instance && field in step.changes }}>
-                  <div class="mono">{states[instance]!.fields.get(field)}</div>
+                  <div class="mono" tabindex={value.length > FITTING_LENGTH ? 0 : undefined}>{value}</div>
                 </td>
               {/each}
             </tr>

@@ -3,7 +3,7 @@
   import { viewerText } from '../../../../i18n/workbenchViewer'
   import Panel from '../../Panel.svelte'
   import MessageText from './MessageText.svelte'
-  import { describeStep } from './narration'
+  import { changedPart, describeStep } from './narration'
   import type { RunPlayback } from './runPlayback.svelte'
 
   /** What the current step's handler received and did. */
@@ -44,8 +44,11 @@
       <dt>{text.changed}</dt>
       <dd>
         {#each changed as [field, value] (field)}
+          {@const part = changedPart(before.get(field) ?? '', value ?? text.gone)}
           <code class="below"
-            >{field}: {#if before.has(field)}<del>{before.get(field)}</del> →{/if} <ins>{value ?? text.gone}</ins></code
+            >{field}: {part.before}{#if part.removed}<del>{part.removed}</del>{/if}{part.removed && part.added
+              ? ' → '
+              : ''}{#if part.added}<ins>{part.added}</ins>{/if}{part.after}</code
           >
         {/each}
       </dd>

@@ -3,6 +3,13 @@ import { capital } from '../../../../i18n/lab'
 import { viewerText } from '../../../../i18n/workbenchViewer'
 import type { RunModel } from './runModel'
 
+/** A value up to this length is shown whole when it changes, which takes about a line. */
+const WHOLE_VALUE_LENGTH = 24
+/** The unchanged characters that are shown on each side of a change, enough to recognise the place. */
+const CONTEXT_LENGTH = 24
+/** The most removed or added characters that are shown. The state table has the whole value. */
+const MAX_CHANGE_LENGTH = 240
+
 export function describeStep(run: RunModel, step: number): string {
   const { instance, event } = run.trace.steps[step]!
   const name = capital(run.nameOf(instance))
@@ -27,4 +34,27 @@ export function messageLines(json: string, other: string = json): { line: string
     line: `${key}: ${notation(value)}`,
     isChanged: JSON.stringify(value) !== JSON.stringify(others![key])
   }))
+}
+
+const head = (text: string, length: number): string => (text.length > length ? `${text.slice(0, length)}…` : text)
+const tail = (text: string, length: number): string => (text.length > length ? `…${text.slice(-length)}` : text)
+
+/** Reduces a change in a long value, such as a log, to the part that differs and some text around it. */
+export function changedPart(
+  from: string,
+  to: string
+): { before: string; removed: string; added: string; after: string } {
+  if (Math.max(from.length, to.length) <= WHOLE_VALUE_LENGTH) return { before: '', removed: from, added: to, after: '' }
+  const [old, next] = [from, to].map(text => [...(text.match(/\w+|./gsu) ?? [])]) as [string[], string[]]
+  const shorter = Math.min(old.length, next.length)
+  let [start, end] = [0, 0]
+  while (start < shorter && old[start] === next[start]) start++
+  while (start + end < shorter && old.at(-1 - end) === next.at(-1 - end)) end++
+  const middle = (tokens: string[]) => head(tokens.slice(start, tokens.length - end).join(''), MAX_CHANGE_LENGTH)
+  return {
+    before: tail(next.slice(0, start).join(''), CONTEXT_LENGTH),
+    removed: middle(old),
+    added: middle(next),
+    after: head(next.slice(next.length - end).join(''), CONTEXT_LENGTH)
+  }
 }

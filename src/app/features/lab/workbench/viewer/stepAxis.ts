@@ -12,6 +12,8 @@ const NUDGE = 0.05
 const MINOR_SHARE = 0.3
 /** A pause adds room in proportion to the logarithm of its length in multiples of this. */
 const PAUSE_MS = 60
+/** The largest share of the steps' room that is added after a run that ends with its last step. */
+const MARGIN_SHARE = 0.25
 
 /** Interpolates between the points (from[i], to[i]). Both lists ascend. */
 function interpolated(from: readonly number[], to: readonly number[], value: number): number {
@@ -47,7 +49,7 @@ export class StepAxis {
       this.positions.push(position)
       this.#times.push(at)
     })
-    this.length = position + FLIGHT
+    this.length = position + (endedAt > time ? FLIGHT : Math.min(FLIGHT, MARGIN_SHARE * Math.max(1, position)))
     this.positions.push(this.length)
     this.#times.push(Math.max(time + 1, isTruncated ? 0 : endedAt))
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { RunTrace, Step, TracedMessage } from '../../../../../bridge/workbench'
 import { Geometry } from './geometry'
-import { describeStep, messageLines } from './narration'
+import { changedPart, describeStep, messageLines } from './narration'
 import { RunModel } from './runModel'
 import { RunPlayback } from './runPlayback.svelte'
 
@@ -195,6 +195,24 @@ describe('narration', () => {
       'Node 1’s timer “retry” fires',
       'Node 2 restarts with only its disk'
     ])
+  })
+
+  it('shows a short value whole when it changes, and only the changed part of a long one', () => {
+    expect(changedPart('[2, 3]', '[2, 4]')).toEqual({ before: '', removed: '[2, 3]', added: '[2, 4]', after: '' })
+    const log = `[${'{term: 1}, '.repeat(50)}{term: 12}`
+    const before = '…}, {term: 1}, {term: 12}'
+    expect(changedPart(`${log}]`, `${log}, {term: 12}]`)).toEqual({
+      before,
+      removed: '',
+      added: ', {term: 12}',
+      after: ']'
+    })
+    expect(changedPart(`${log}]`, `${log.replace('12', '13')}]`)).toMatchObject({
+      removed: '12',
+      added: '13',
+      after: '}]'
+    })
+    expect(changedPart('', `${log}]`).added).toMatch(/^\[\{term.{200,250}…$/)
   })
 
   it('marks the altered field of a message', () => {
