@@ -22,7 +22,7 @@ export async function checkProtocol(text: unknown, options: unknown): Promise<Ch
           try {
             onProgress?.(progress)
           } catch (error) {
-            reject(error)
+            reject(error instanceof Error ? error : new Error(String(error)))
           }
         }).then(resolve, reject)
       })
