@@ -30,7 +30,11 @@ it('finds a term and its run, compares a protocol on a phone, and lists the syll
   await page.setViewportSize({ width: 390, height: 844 })
   await page.getByRole('radio', { name: 'PBFT' }).press('ArrowRight')
   await page.getByRole('heading', { name: 'How to start reading about Tendermint' }).waitFor()
-  expect(await page.getByRole('columnheader').allInnerTexts()).toEqual(['Concept', 'Quorumble', 'Tendermint'])
+  const section = (name: string) => page.getByRole('region', { name })
+  const columns = await section('What each protocol calls it').getByRole('columnheader').allInnerTexts()
+  expect(columns).toEqual(['Concept', 'Quorumble', 'Tendermint'])
+  const costsLink = section('Measured under the same faults').getByRole('link', { name: 'Tendermint' }).first()
+  expect(await costsLink.getAttribute('href')).toBe('#/lab/workbench/tendermint')
   expect(await audit(page, 'protocols')).toEqual([])
 
   await follow('For teachers')
