@@ -50,7 +50,7 @@ const SIMULATION_SEED = '5eed'
  * The size limit for a committed screenshot, so that screenshots do not make up most of the
  * repository.
  */
-const MAX_SCREENSHOT_BYTES = 200 * 1024
+const MAX_SCREENSHOT_BYTES = 300 * 1024
 
 /**
  * Page settings that turn announcements off, because they would cover the subject of a screenshot.
