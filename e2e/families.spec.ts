@@ -123,8 +123,15 @@ class Room {
     )
     // Under the `firstToQuorum` rule the fastest block wins, so the server may beat four busy tabs
     // every time.
-    if (rules !== 'midnight:firstToQuorum')
-      expect(proposers.size, 'more than one node must win blocks').toBeGreaterThan(1)
+    if (rules === 'midnight:firstToQuorum' || proposers.size > 1) return
+    // On a starved machine the tabs may have stalled, and the server then made these blocks alone.
+    const page = this.pages[0]!
+    await waitFor(
+      'a second node to win a block',
+      async () => chainOf(page, from + 1, (await status(page)).finalHeight - from),
+      blocks => blocks.some(({ proposer }) => !proposers.has(proposer)),
+      CHAIN_MS
+    )
   }
 
   /** Stops the room and checks that replaying the server's recording gives identical results. */
