@@ -295,6 +295,7 @@ function failureOf(
   const line = scriptLineOf(readStringProperty(context, error, 'stack'))
   if (name === 'InternalError' && message === 'out of memory')
     return { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line }
+  // QuickJS may stop a loop at its jump back. The line is then that of the code before the loop's body.
   if (meter.used > FUEL)
     return {
       ok: false,
