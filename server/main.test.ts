@@ -48,7 +48,7 @@ describe('npm start: command line and errors', () => {
     ['a PORT out of range', { PORT: '70000' }, /out of range/],
     ['a HOST that is not on this machine', { PORT: '18099', HOST: '203.0.113.7' }, /not an address of this machine/],
     ['a data folder that is a file', { PORT: '18098', QUORUMBLE_DATA: main }, /not a directory/]
-  ])('reports %s in one line and exits with code 1', async (_, env, message) => {
+  ])('reports %s in one line and exits with code 1', { tags: 'slow' }, async (_, env, message) => {
     const { code, out, err } = await runMain(env)
     expect(err).toMatch(message)
     expectOneLineError(err)
@@ -72,12 +72,13 @@ describe('npm start: command line and errors', () => {
       expect(out).toContain(name)
   })
 
-  it('prints the version with --version and exits', async () =>
+  it('prints the version with --version and exits', { tags: 'slow' }, async () =>
     expect(await runMain({}, ['--version'])).toMatchObject({
       code: 0,
       out: `${version}\n`,
       err: ''
-    }))
+    })
+  )
 })
 
 describe('npm start with --invite', () => {

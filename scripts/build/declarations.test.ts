@@ -27,21 +27,25 @@ function typeErrors(script: string): string[] {
     .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))
 }
 
-it('generates type declarations that let a sample script using the library pass type checking', () => {
-  writeDeclarations(join(root, 'server/library/library.ts'), root, folder)
-  const scriptWith = (line: string) =>
-    `import { startNode } from './server/library/library.js'\nconst node = await startNode({ join: 'http://127.0.0.1:8080' })\n${line}`
-  expect(
-    typeErrors(
-      scriptWith(
-        'const height: number = node.status().room.terms.epochLength\nawait node.submit({ kind: "transfer", to: "ab", amount: String(height) })'
+it(
+  'generates type declarations that let a sample script using the library pass type checking',
+  { tags: 'slow' },
+  () => {
+    writeDeclarations(join(root, 'server/library/library.ts'), root, folder)
+    const scriptWith = (line: string) =>
+      `import { startNode } from './server/library/library.js'\nconst node = await startNode({ join: 'http://127.0.0.1:8080' })\n${line}`
+    expect(
+      typeErrors(
+        scriptWith(
+          'const height: number = node.status().room.terms.epochLength\nawait node.submit({ kind: "transfer", to: "ab", amount: String(height) })'
+        )
       )
-    )
-  ).toEqual([])
-  expect(typeErrors(scriptWith('const height: string = node.status().height'))).toEqual([
-    expect.stringContaining("'number' is not assignable to type 'string'")
-  ])
-  expect(typeErrors(scriptWith('await node.submit({ kind: "transfers", to: "ab" })'))).toEqual([
-    expect.stringContaining('transfers')
-  ])
-})
+    ).toEqual([])
+    expect(typeErrors(scriptWith('const height: string = node.status().height'))).toEqual([
+      expect.stringContaining("'number' is not assignable to type 'string'")
+    ])
+    expect(typeErrors(scriptWith('await node.submit({ kind: "transfers", to: "ab" })'))).toEqual([
+      expect.stringContaining('transfers')
+    ])
+  }
+)

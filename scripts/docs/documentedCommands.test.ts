@@ -199,7 +199,7 @@ describe('JavaScript examples in the documentation', () => {
   })
 })
 
-describe('a user who copies commands from the documentation', () => {
+describe('a user who copies commands from the documentation', { tags: 'slow' }, () => {
   let folder = ''
   let url = ''
   let program = ''

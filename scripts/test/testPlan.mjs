@@ -92,7 +92,7 @@ export const QUICK_PLAN = {
   checks: true,
   unit: ['--tags-filter=!slow'],
   e2e: ['--tags-filter=quick'],
-  simulations: [...eachFamily(1), DETERMINISM],
+  simulations: eachFamily(1),
   overlaps: false,
   model: false
 }

@@ -323,17 +323,21 @@ describe('a mischievous student', () => {
     expect((await get()).board.pupils.map(({ publicKey }) => publicKey)).toEqual([anna.key])
   })
 
-  it('gives up a place in a full class when removed, and stays removed after a long absence', async () => {
-    const members = []
-    for (let i = 0; i < MAX_STUDENTS; i++) members.push(await enter(10 + i))
-    expect(await enter(5)).toMatchObject({ status: 429, code: 'class-full' })
-    const who = members[0].key
-    await teach({ kind: 'remove', who, back: false })
-    expect(await enter(5)).toMatchObject({ status: 200 })
-    expect(await teach({ kind: 'remove', who, back: true })).toMatchObject({ status: 409, code: 'class-full' })
-    for (let minute = 0; minute < 10; minute++, now += 60_000) await get()
-    expect((await enter(6)).board.removed).toMatchObject([{ publicKey: who }])
-  })
+  it(
+    'gives up a place in a full class when removed, and stays removed after a long absence',
+    { tags: 'slow' },
+    async () => {
+      const members = []
+      for (let i = 0; i < MAX_STUDENTS; i++) members.push(await enter(10 + i))
+      expect(await enter(5)).toMatchObject({ status: 429, code: 'class-full' })
+      const who = members[0].key
+      await teach({ kind: 'remove', who, back: false })
+      expect(await enter(5)).toMatchObject({ status: 200 })
+      expect(await teach({ kind: 'remove', who, back: true })).toMatchObject({ status: 409, code: 'class-full' })
+      for (let minute = 0; minute < 10; minute++, now += 60_000) await get()
+      expect((await enter(6)).board.removed).toMatchObject([{ publicKey: who }])
+    }
+  )
 })
 
 it('serves the history of the class, whole or after a given time', async () => {

@@ -113,7 +113,7 @@ it('accepts a class request with a rewritten Host only with the header that need
   expect([await post({ origin }), await post({ origin, 'x-requested-with': 'quorumble' })]).toEqual([403, 200])
 })
 
-it('lets a program find a room below a path while the proxy recovers from a restart', async () => {
+it('lets a program find a room below a path while the proxy recovers from a restart', { tags: 'slow' }, async () => {
   const founder = { publicKey: publicKeyOf(new Uint8Array(32).fill(1)), name: 'Ada' }
   const genesis = encode(Genesis, firstGenesis(founder, readOptions([], {})!, { time: 1, salt: new Uint8Array(32) }))
   const answer = { genesis: Buffer.from(genesis).toString('hex'), relays: ['/ip4/127.0.0.1/tcp/8080/ws/p2p/12D3'] }

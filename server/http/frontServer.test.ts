@@ -273,35 +273,39 @@ describe('FrontServer: slow clients', () => {
     expect(handler.mock.calls.length).toBeLessThan(200)
   })
 
-  it('disconnects a client that stops reading its response, and keeps a client that continues reading', async () => {
-    // The response must be larger than the socket buffers.
-    const large = Buffer.alloc(64 * 1024 * 1024)
-    const handler: ConstructorParameters<typeof FrontServer>[0]['handler'] = async (_, response) => {
-      response.end(large)
-      return true
-    }
-    const shortTimeoutServer = new FrontServer({
-      files: new Map(),
-      handler,
-      gate: new RelayGate(() => null),
-      idleTimeoutMs: 1000
-    })
-    const at = await shortTimeoutServer.listen('127.0.0.1', 0)
-    const received = (reads: boolean): Promise<number> =>
-      new Promise(resolve => {
-        const socket = connect(at, '127.0.0.1', () =>
-          socket.write('GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n')
-        )
-        socket.on('error', () => undefined)
-        socket.on('data', () => undefined)
-        if (!reads) socket.pause()
-        // A paused socket notices the disconnect only when it resumes reading.
-        if (!reads) setTimeout(() => socket.resume(), 5000)
-        socket.on('close', () => resolve(socket.bytesRead))
+  it(
+    'disconnects a client that stops reading its response, and keeps a client that continues reading',
+    { tags: 'slow' },
+    async () => {
+      // The response must be larger than the socket buffers.
+      const large = Buffer.alloc(64 * 1024 * 1024)
+      const handler: ConstructorParameters<typeof FrontServer>[0]['handler'] = async (_, response) => {
+        response.end(large)
+        return true
+      }
+      const shortTimeoutServer = new FrontServer({
+        files: new Map(),
+        handler,
+        gate: new RelayGate(() => null),
+        idleTimeoutMs: 1000
       })
-    const [silent, reader] = await Promise.all([received(false), received(true)])
-    expect(reader).toBeGreaterThan(large.length)
-    expect(silent).toBeLessThan(large.length)
-    await shortTimeoutServer.close()
-  })
+      const at = await shortTimeoutServer.listen('127.0.0.1', 0)
+      const received = (reads: boolean): Promise<number> =>
+        new Promise(resolve => {
+          const socket = connect(at, '127.0.0.1', () =>
+            socket.write('GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n')
+          )
+          socket.on('error', () => undefined)
+          socket.on('data', () => undefined)
+          if (!reads) socket.pause()
+          // A paused socket notices the disconnect only when it resumes reading.
+          if (!reads) setTimeout(() => socket.resume(), 5000)
+          socket.on('close', () => resolve(socket.bytesRead))
+        })
+      const [silent, reader] = await Promise.all([received(false), received(true)])
+      expect(reader).toBeGreaterThan(large.length)
+      expect(silent).toBeLessThan(large.length)
+      await shortTimeoutServer.close()
+    }
+  )
 })

@@ -218,22 +218,27 @@ describe('GET /api', () => {
 })
 
 describe('GET /api/space', () => {
-  it('returns the status of the node’s proof-of-space plots, and streams changes as server-sent events', async () => {
-    expect((await get('/api/space')).body).toMatchObject({ counts: true, share: 0.25, answers: 2 })
-    const listening = new AbortController()
-    const answer = await fetch(`${base}/api/space`, {
-      headers: { accept: 'text/event-stream' },
-      signal: listening.signal
-    })
-    expect(answer.headers.get('content-type')).toBe('text/event-stream')
-    const reader = answer.body!.pipeThrough(new TextDecoderStream()).getReader()
-    const event = async () => JSON.parse((await reader.read()).value!.replace(/^data: /, '')) as Record<string, unknown>
-    expect(await event()).toMatchObject({ answers: 2 })
-    const { value } = (await fake.space(null)) as unknown as { value: Record<string, unknown> }
-    fake.space = async () => ({ ok: true, value: { ...value, answers: 3 } as never })
-    expect(await event()).toMatchObject({ answers: 3 })
-    listening.abort()
-  })
+  it(
+    'returns the status of the node’s proof-of-space plots, and streams changes as server-sent events',
+    { tags: 'slow' },
+    async () => {
+      expect((await get('/api/space')).body).toMatchObject({ counts: true, share: 0.25, answers: 2 })
+      const listening = new AbortController()
+      const answer = await fetch(`${base}/api/space`, {
+        headers: { accept: 'text/event-stream' },
+        signal: listening.signal
+      })
+      expect(answer.headers.get('content-type')).toBe('text/event-stream')
+      const reader = answer.body!.pipeThrough(new TextDecoderStream()).getReader()
+      const event = async () =>
+        JSON.parse((await reader.read()).value!.replace(/^data: /, '')) as Record<string, unknown>
+      expect(await event()).toMatchObject({ answers: 2 })
+      const { value } = (await fake.space(null)) as unknown as { value: Record<string, unknown> }
+      fake.space = async () => ({ ok: true, value: { ...value, answers: 3 } as never })
+      expect(await event()).toMatchObject({ answers: 3 })
+      listening.abort()
+    }
+  )
 })
 
 describe('GET /api/bootstrap', () => {

@@ -142,7 +142,7 @@ describe('RelayGate', () => {
     expect(performance.now() - started).toBeGreaterThan(((bytes - 10_000) / 200_000) * 1000 * 0.8)
   })
 
-  it('closes an idle socket, and closes all sockets on shutdown', async () => {
+  it('closes an idle socket, and closes all sockets on shutdown', { tags: 'slow' }, async () => {
     const listener = echoListener()
     const silent = new Client((await startGate(listener.accept, { idleTimeoutMs: 1_000 })).port, upgrade('/'))
     await silent.receives('101')

@@ -1,5 +1,6 @@
 /**
  * Tests a real room with one server, further servers that join it, and library scripts as peers.
+ * @module-tag slow
  */
 import '../../src/platform/server/polyfills'
 import { mkdtemp, rm } from 'node:fs/promises'

@@ -155,7 +155,7 @@ describe('operator messages', () => {
     expect(reporter.update({ ...own, finalHeight: 12 })).toEqual([])
   })
 
-  it('report a forced restart as failed if no further block becomes final', async () => {
+  it('report a forced restart as failed if no further block becomes final', { tags: 'slow' }, async () => {
     let at = 0
     const node = { status: () => ({ ...own, paused, at: (at += 40_000) }) }
     expect(await forceRestart(node, async () => ({ ok: true }), new AbortController().signal)).toContain(

@@ -55,29 +55,33 @@ describe('server compute thread', () => {
   let thread: ComputeThread | null = null
   afterEach(() => thread?.end())
 
-  it('reports which signatures are valid for each batch in order, and caches the results', async () => {
-    thread =
-      availableParallelism() < 2
-        ? null
-        : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), true)
-    const elsewhere = thread ?? {
-      verifyBatch: () => Promise.reject(new Error('no compute thread on a single-core machine'))
+  it(
+    'reports which signatures are valid for each batch in order, and caches the results',
+    { tags: 'slow' },
+    async () => {
+      thread =
+        availableParallelism() < 2
+          ? null
+          : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), true)
+      const elsewhere = thread ?? {
+        verifyBatch: () => Promise.reject(new Error('no compute thread on a single-core machine'))
+      }
+      const cache = new VerificationCache()
+      const { verifier: here, asked } = countingVerifier(cache)
+      const verifier = createOffloadingVerifier({ cache, here, elsewhere })
+      const first = checks(30)
+      const second = { checks: [...first.checks].reverse(), verdicts: [...first.verdicts].reverse() }
+      const malformed = { publicKey: new Uint8Array(3), message: new Uint8Array(0), signature: new Uint8Array(64) }
+      const answers = await Promise.all([
+        verifier.verifyAll([malformed, ...first.checks]),
+        verifier.verifyAll(second.checks)
+      ])
+      expect(answers).toEqual([[false, ...first.verdicts], second.verdicts])
+      if (thread !== null) expect(asked()).toBe(0)
+      expect(await verifier.verifyAll(first.checks)).toEqual(first.verdicts)
+      expect(cache.stats().entries).toBe(30)
     }
-    const cache = new VerificationCache()
-    const { verifier: here, asked } = countingVerifier(cache)
-    const verifier = createOffloadingVerifier({ cache, here, elsewhere })
-    const first = checks(30)
-    const second = { checks: [...first.checks].reverse(), verdicts: [...first.verdicts].reverse() }
-    const malformed = { publicKey: new Uint8Array(3), message: new Uint8Array(0), signature: new Uint8Array(64) }
-    const answers = await Promise.all([
-      verifier.verifyAll([malformed, ...first.checks]),
-      verifier.verifyAll(second.checks)
-    ])
-    expect(answers).toEqual([[false, ...first.verdicts], second.verdicts])
-    if (thread !== null) expect(asked()).toBe(0)
-    expect(await verifier.verifyAll(first.checks)).toEqual(first.verdicts)
-    expect(cache.stats().entries).toBe(30)
-  })
+  )
 })
 
 describe('the signature verifier that offloads to a worker thread', () => {

@@ -23,26 +23,35 @@ const waitUntilComplete = async thread => {
   }
 }
 
-it('a worker thread produces proofs from a proof-of-space plot, even after the plot’s file is truncated and the thread is restarted', async () => {
-  expect(await openServerPlots(folder, owner, true), 'no plots are stored yet').toBeNull()
-  const first = await openServerPlots(folder, owner, false)
-  expect(await first.thread.open(owner)).toBe('disk')
-  await first.thread.make(plotSeedAt(1), LEAVES)
-  const { name, root, bytes } = await waitUntilComplete(first.thread)
-  expect(root).toBe(toHex(plotRoot(owner, plotSeedAt(1), LEAVES, PAGE_FUNCTION)))
-  const challenge = new Uint8Array(32).fill(1)
-  const [answer] = await first.thread.answer([{ challenge, difficulty: 256 * 64, sampling: { kind: 'full' } }], [root])
-  first.end()
-  await truncate(join(folder, plotFolderName(owner), name), bytes - 1000)
-  const second = await openServerPlots(folder, owner, true)
-  await second.thread.open(owner)
-  expect(await second.thread.answer([{ challenge, difficulty: 256 * 64, sampling: { kind: 'full' } }], [root])).toEqual(
-    [answer]
-  )
-  await second.thread.check(name)
-  expect(await second.thread.plots()).toMatchObject([{ name, root, repairedParts: expect.any(Number), problem: null }])
-  second.end()
-}, 60_000)
+it(
+  'a worker thread produces proofs from a proof-of-space plot, even after the plot’s file is truncated and the thread is restarted',
+  { tags: 'slow', timeout: 60_000 },
+  async () => {
+    expect(await openServerPlots(folder, owner, true), 'no plots are stored yet').toBeNull()
+    const first = await openServerPlots(folder, owner, false)
+    expect(await first.thread.open(owner)).toBe('disk')
+    await first.thread.make(plotSeedAt(1), LEAVES)
+    const { name, root, bytes } = await waitUntilComplete(first.thread)
+    expect(root).toBe(toHex(plotRoot(owner, plotSeedAt(1), LEAVES, PAGE_FUNCTION)))
+    const challenge = new Uint8Array(32).fill(1)
+    const [answer] = await first.thread.answer(
+      [{ challenge, difficulty: 256 * 64, sampling: { kind: 'full' } }],
+      [root]
+    )
+    first.end()
+    await truncate(join(folder, plotFolderName(owner), name), bytes - 1000)
+    const second = await openServerPlots(folder, owner, true)
+    await second.thread.open(owner)
+    expect(
+      await second.thread.answer([{ challenge, difficulty: 256 * 64, sampling: { kind: 'full' } }], [root])
+    ).toEqual([answer])
+    await second.thread.check(name)
+    expect(await second.thread.plots()).toMatchObject([
+      { name, root, repairedParts: expect.any(Number), problem: null }
+    ])
+    second.end()
+  }
+)
 
 it('creates a requested proof-of-space plot only if it does not already exist', async () => {
   const MIB = 1 << 20

@@ -292,16 +292,20 @@ function reachableFrom(modules: Modules, starts: readonly string[], includeDynam
   return [...reached].sort()
 }
 
-it('the page bundles no core, node, agent or simulator code, except text helpers and the lazily loaded agent configuration schema', async () => {
-  const modules = await loadModules('src/app')
-  const protocolFiles = (includeDynamic: boolean): string[] =>
-    reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
-      /^src\/(core|node|agent|sim)\//.test(source)
-    )
-  // The first screen shows names. This file only isolates their direction, and imports nothing.
-  expect(protocolFiles(false)).toEqual(['src/core/text/direction.ts'])
-  expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
-})
+it(
+  'the page bundles no core, node, agent or simulator code, except text helpers and the lazily loaded agent configuration schema',
+  { tags: 'slow' },
+  async () => {
+    const modules = await loadModules('src/app')
+    const protocolFiles = (includeDynamic: boolean): string[] =>
+      reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
+        /^src\/(core|node|agent|sim)\//.test(source)
+      )
+    // The first screen shows names. This file only isolates their direction, and imports nothing.
+    expect(protocolFiles(false)).toEqual(['src/core/text/direction.ts'])
+    expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
+  }
+)
 
 /**
  * The modules of the proof-of-space miner. Each row gives a module's name, its entry files and a
@@ -322,7 +326,7 @@ const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
   ['validation and mempool', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
 ]
 
-it('the modules of the proof-of-space miner do not import each other, even indirectly', async () => {
+it('the modules of the proof-of-space miner do not import each other, even indirectly', { tags: 'slow' }, async () => {
   const modules = await loadModules('src/core', 'src/node', 'src/platform')
   // Block validation may use the proof-of-space rules, but the core must not depend on plot storage
   // or on networking.

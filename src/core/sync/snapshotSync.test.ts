@@ -199,7 +199,7 @@ describe('SnapshotSync', () => {
     expect(second.sync.outcome(new StateIndex()).state.root).toEqual(big.state.root)
   })
 
-  it('switches to a newer snapshot when its peers drop the old one', () => {
+  it('switches to a newer snapshot when its peers drop the old one', { tags: 'slow' }, () => {
     const newer = snapshotAt(HEIGHT + 1, 7010)
     const harness = new SyncHarness(['a', 'b'])
     harness.request()

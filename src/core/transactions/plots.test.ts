@@ -80,7 +80,7 @@ describe('plot registry', () => {
     expect(positionsOf(WorldState.decode(right.encode(), new StateIndex()))).toEqual(positionsOf(right))
   })
 
-  it('evicts the plot of an absent owner when the registry is full', () => {
+  it('evicts the plot of an absent owner when the registry is full', { tags: 'slow' }, () => {
     const full = fullRegistryOf(bob)
     expect(codeOf(register(alice, 0), full, 10), 'the owner is still present').toBe('registry-full')
     const silent = stateAfter([register(alice, 0)], full, 17)

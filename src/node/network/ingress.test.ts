@@ -541,7 +541,7 @@ describe('arbitrary input', () => {
     )
   })
 
-  it('handles well-formed messages with random contents without throwing', () => {
+  it('handles well-formed messages with random contents without throwing', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.constantFrom(...(Object.keys(MESSAGES) as MessageName[])), fc.gen(), (name, g) => {
         const value = sampleOf(MESSAGES[name].schema, below => g(fc.nat, { max: below - 1 }))
@@ -557,7 +557,7 @@ describe('arbitrary input', () => {
     )
   })
 
-  it('rejects a valid message with any single bit flipped', () => {
+  it('rejects a valid message with any single bit flipped', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.constantFrom(...NAMES), fc.nat(), (name, seed) => {
         const { topic, bytes } = VALID[name]

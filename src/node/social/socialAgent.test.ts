@@ -94,21 +94,25 @@ describe('interaction with validators', () => {
 })
 
 describe('trust and influence', () => {
-  it("every node shows the same trust between agents, and the agents' influence changes over time", () => {
-    for (let node = 0; node < NODES; node++) configure(node, configOf())
-    const before = cluster.cores.map(core =>
-      new SocialViewCache(core).view().influence.map(({ publicKey, influence }) => [publicKey, influence])
-    )
-    runAgents(60_000)
-    cluster.run(6000)
-    const views = cluster.cores.map(core => new SocialViewCache(core).view())
-    const relations = (view: (typeof views)[number]) =>
-      view.trust.map(({ from, to, trust }) => `${from}>${to}: ${trust}`).sort()
-    expect(relations(views[0]!).length).toBeGreaterThan(3)
-    expect(new Set(views[0]!.trust.map(({ from }) => from)).size).toBe(NODES)
-    for (const view of views) expect(relations(view)).toEqual(relations(views[0]!))
-    expect(views[0]!.influence.map(({ publicKey, influence }) => [publicKey, influence])).not.toEqual(before[0])
-  })
+  it(
+    "every node shows the same trust between agents, and the agents' influence changes over time",
+    { tags: 'slow' },
+    () => {
+      for (let node = 0; node < NODES; node++) configure(node, configOf())
+      const before = cluster.cores.map(core =>
+        new SocialViewCache(core).view().influence.map(({ publicKey, influence }) => [publicKey, influence])
+      )
+      runAgents(60_000)
+      cluster.run(6000)
+      const views = cluster.cores.map(core => new SocialViewCache(core).view())
+      const relations = (view: (typeof views)[number]) =>
+        view.trust.map(({ from, to, trust }) => `${from}>${to}: ${trust}`).sort()
+      expect(relations(views[0]!).length).toBeGreaterThan(3)
+      expect(new Set(views[0]!.trust.map(({ from }) => from)).size).toBe(NODES)
+      for (const view of views) expect(relations(view)).toEqual(relations(views[0]!))
+      expect(views[0]!.influence.map(({ publicKey, influence }) => [publicKey, influence])).not.toEqual(before[0])
+    }
+  )
 })
 
 describe('updates from other agents', () => {
@@ -200,7 +204,7 @@ describe('moods of the emotional personality', () => {
     return found
   }
 
-  it('the agent is happy for four blocks after the chain records a high-quality meme', () => {
+  it('the agent is happy for four blocks after the chain records a high-quality meme', { tags: 'slow' }, () => {
     for (let node = 0; node < NODES; node++)
       configure(node, configOf({ meme: { creationStrategy: 'adaptive' }, social: { allianceFormation: false } }))
     runAgents(60_000)

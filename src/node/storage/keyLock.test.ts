@@ -17,19 +17,23 @@ async function storeWithKey(): Promise<{ backend: MemoryDatabase; store: MemoryS
 }
 
 describe('passphrase protection of a stored key', () => {
-  it('encrypts the secret key and decrypts it only with the right passphrase, whichever Unicode normal form the passphrase uses', () => {
-    const sealed = sealKey(identity, 'schlüssel 1', random)
-    expect(toHex(sealed.sealed)).not.toContain(toHex(identity.secretKey.slice(0, 4)))
-    expect(openSealedKey(sealed, 'schlu\u0308ssel 1')).toEqual({ ok: true, value: identity })
-    expect(openSealedKey(sealed, 'Schlüssel 1')).toMatchObject({ ok: false, code: 'wrong-passphrase' })
-    const changed = { ...sealed, sealed: sealed.sealed.map((byte, i) => (i === 40 ? byte ^ 1 : byte)) }
-    expect(openSealedKey(changed, 'schlüssel 1')).toMatchObject({ ok: false, code: 'wrong-passphrase' })
-    // An attacker with write access to the database has substituted another agent's record.
-    expect(openSealedKey({ ...sealed, publicKey: '11'.repeat(32) }, 'schlüssel 1')).toMatchObject({
-      ok: false,
-      code: 'damaged'
-    })
-  })
+  it(
+    'encrypts the secret key and decrypts it only with the right passphrase, whichever Unicode normal form the passphrase uses',
+    { tags: 'slow' },
+    () => {
+      const sealed = sealKey(identity, 'schlüssel 1', random)
+      expect(toHex(sealed.sealed)).not.toContain(toHex(identity.secretKey.slice(0, 4)))
+      expect(openSealedKey(sealed, 'schlu\u0308ssel 1')).toEqual({ ok: true, value: identity })
+      expect(openSealedKey(sealed, 'Schlüssel 1')).toMatchObject({ ok: false, code: 'wrong-passphrase' })
+      const changed = { ...sealed, sealed: sealed.sealed.map((byte, i) => (i === 40 ? byte ^ 1 : byte)) }
+      expect(openSealedKey(changed, 'schlüssel 1')).toMatchObject({ ok: false, code: 'wrong-passphrase' })
+      // An attacker with write access to the database has substituted another agent's record.
+      expect(openSealedKey({ ...sealed, publicKey: '11'.repeat(32) }, 'schlüssel 1')).toMatchObject({
+        ok: false,
+        code: 'damaged'
+      })
+    }
+  )
 
   it('requires the passphrase at every start and stays locked after a wrong one', { tags: 'slow' }, async () => {
     const { backend, store } = await storeWithKey()

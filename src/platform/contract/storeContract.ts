@@ -631,49 +631,57 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(stores.flatMap(store => store.findings()).map(({ code }) => code)).toContain('key-in-use')
       })
 
-      it('two databases with one key never accept conflicting votes, despite concurrent votes and restarts', async () => {
-        const cast = fc.record({
-          storeIndex: fc.nat(1),
-          kind: fc.constantFrom('propose', 'notarise', 'finalise'),
-          heightOffset: fc.nat(2),
-          branch: fc.nat(1),
-          /** Number of microtasks to wait before casting the vote. */
-          delayTicks: fc.nat(3)
-        })
-        const step = fc.record({
-          casts: fc.array(cast, { minLength: 2, maxLength: 6 }),
-          recordRestart: fc.constantFrom(null, null, null, 0, 1)
-        })
-        await fc.assert(
-          fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 12 }), async steps => {
-            const names = [newDatabaseName(), newDatabaseName()]
-            const owner = key(databaseCount)
-            const stores = [await open(names[0]!), await open(names[1]!)]
-            for (const store of stores) {
-              await store.identity(() => owner)
-              await store.init(GENESIS)
-            }
-            const signed: VoteRow[] = []
-            for (const [base, { casts, recordRestart }] of steps.entries()) {
-              const votes = casts.map(async ({ storeIndex, kind, heightOffset, branch, delayTicks }) => {
-                for (let i = 0; i < delayTicks; i++) await Promise.resolve()
-                const voteRow = row(kind, 1 + base + heightOffset, storeIndex * 2 + (kind === 'notarise' ? branch : 0))
-                const outcome = await stores[storeIndex]!.castVote(voteRow, []).catch(() => null)
-                if (outcome?.ok === true) signed.push(voteRow)
-              })
-              await Promise.all(votes)
-              if (recordRestart === null) continue
-              stores[recordRestart] = await reopen(names[recordRestart]!, stores[recordRestart]!)
-              // After a restart a node re-signs its stored votes, because the originals may have
-              // been lost.
-              signed.push(...((await stores[recordRestart].load())?.votes ?? []))
-            }
-            for (const store of stores) await store.close()
-            expect(conflictingPairs(signed)).toEqual([])
-          }),
-          { numRuns: SHARED_KEY_RUNS }
-        )
-      })
+      it(
+        'two databases with one key never accept conflicting votes, despite concurrent votes and restarts',
+        { tags: 'slow' },
+        async () => {
+          const cast = fc.record({
+            storeIndex: fc.nat(1),
+            kind: fc.constantFrom('propose', 'notarise', 'finalise'),
+            heightOffset: fc.nat(2),
+            branch: fc.nat(1),
+            /** Number of microtasks to wait before casting the vote. */
+            delayTicks: fc.nat(3)
+          })
+          const step = fc.record({
+            casts: fc.array(cast, { minLength: 2, maxLength: 6 }),
+            recordRestart: fc.constantFrom(null, null, null, 0, 1)
+          })
+          await fc.assert(
+            fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 12 }), async steps => {
+              const names = [newDatabaseName(), newDatabaseName()]
+              const owner = key(databaseCount)
+              const stores = [await open(names[0]!), await open(names[1]!)]
+              for (const store of stores) {
+                await store.identity(() => owner)
+                await store.init(GENESIS)
+              }
+              const signed: VoteRow[] = []
+              for (const [base, { casts, recordRestart }] of steps.entries()) {
+                const votes = casts.map(async ({ storeIndex, kind, heightOffset, branch, delayTicks }) => {
+                  for (let i = 0; i < delayTicks; i++) await Promise.resolve()
+                  const voteRow = row(
+                    kind,
+                    1 + base + heightOffset,
+                    storeIndex * 2 + (kind === 'notarise' ? branch : 0)
+                  )
+                  const outcome = await stores[storeIndex]!.castVote(voteRow, []).catch(() => null)
+                  if (outcome?.ok === true) signed.push(voteRow)
+                })
+                await Promise.all(votes)
+                if (recordRestart === null) continue
+                stores[recordRestart] = await reopen(names[recordRestart]!, stores[recordRestart]!)
+                // After a restart a node re-signs its stored votes, because the originals may have
+                // been lost.
+                signed.push(...((await stores[recordRestart].load())?.votes ?? []))
+              }
+              for (const store of stores) await store.close()
+              expect(conflictingPairs(signed)).toEqual([])
+            }),
+            { numRuns: SHARED_KEY_RUNS }
+          )
+        }
+      )
 
       it('a key that is imported again after its database was erased cannot vote at heights where it has already signed', async () => {
         const { database } = await setUpWithBackup()
@@ -983,22 +991,26 @@ export function storeContract(name: string, harness: StoreHarness): void {
       }
     })
 
-    it('behaves like the reference model for random sequences of operations and restarts', async () => {
-      await fc.assert(
-        fc.asyncProperty(fc.array(step, { maxLength: MODEL_STEPS }), async steps => {
-          const database = newDatabaseName()
-          const model = new StoreModel()
-          let store = await open(database)
-          for (const next of steps) {
-            if (next.do === 'reopen') store = await reopen(database, store)
-            else expect(await perform(store, next)).toEqual(await perform(model, next))
-            expect(await store.load()).toEqual(await model.load())
-          }
-          await store.close()
-        }),
-        { numRuns: MODEL_RUNS }
-      )
-    })
+    it(
+      'behaves like the reference model for random sequences of operations and restarts',
+      { tags: 'slow' },
+      async () => {
+        await fc.assert(
+          fc.asyncProperty(fc.array(step, { maxLength: MODEL_STEPS }), async steps => {
+            const database = newDatabaseName()
+            const model = new StoreModel()
+            let store = await open(database)
+            for (const next of steps) {
+              if (next.do === 'reopen') store = await reopen(database, store)
+              else expect(await perform(store, next)).toEqual(await perform(model, next))
+              expect(await store.load()).toEqual(await model.load())
+            }
+            await store.close()
+          }),
+          { numRuns: MODEL_RUNS }
+        )
+      }
+    )
   })
 }
 

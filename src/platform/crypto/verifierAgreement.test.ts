@@ -69,22 +69,26 @@ describe('all verifiers agree with the validity rule on edge-case signatures', (
 })
 
 describe('points of small order', () => {
-  it('are valid as the key and R of a signature with S = 0 in all 196 combinations, although the native verifiers alone reject some', async () => {
-    expect(SMALL_ENCODINGS).toHaveLength(14)
-    const rejected = { node: 0, web: 0 }
-    for (const publicKey of SMALL_ENCODINGS) {
-      for (const r of SMALL_ENCODINGS) {
-        const fast = await expectAllVerifiersAgree(
-          { publicKey, message: utf8('any message'), signature: concat(r, new Uint8Array(32)) },
-          true
-        )
-        if (!fast.node) rejected.node++
-        if (!fast.web) rejected.web++
+  it(
+    'are valid as the key and R of a signature with S = 0 in all 196 combinations, although the native verifiers alone reject some',
+    { tags: 'slow' },
+    async () => {
+      expect(SMALL_ENCODINGS).toHaveLength(14)
+      const rejected = { node: 0, web: 0 }
+      for (const publicKey of SMALL_ENCODINGS) {
+        for (const r of SMALL_ENCODINGS) {
+          const fast = await expectAllVerifiersAgree(
+            { publicKey, message: utf8('any message'), signature: concat(r, new Uint8Array(32)) },
+            true
+          )
+          if (!fast.node) rejected.node++
+          if (!fast.web) rejected.web++
+        }
       }
+      expect(rejected.node).toBeGreaterThan(0)
+      expect(rejected.web).toBeGreaterThan(0)
     }
-    expect(rejected.node).toBeGreaterThan(0)
-    expect(rejected.web).toBeGreaterThan(0)
-  })
+  )
 
   it('cannot be registered as keys', () => {
     for (const key of SMALL_ENCODINGS) expect(isAcceptableKey(key)).toBe(false)

@@ -36,7 +36,7 @@ it.each([
   expect(read(encode(`\uFEFFZoë\r\n${long}\r\nend`))).toEqual([['Zoë', long], 'end'])
 })
 
-it('reads a file that is longer than the maximum string length', () => {
+it('reads a file that is longer than the maximum string length', { tags: 'slow' }, () => {
   const [lines, bytes] = [19, 32 * 2 ** 20]
   expect(lines * bytes).toBeGreaterThan(constants.MAX_STRING_LENGTH)
   writeFileSync(file, '')

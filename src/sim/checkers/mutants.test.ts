@@ -44,7 +44,7 @@ describe('invariant checkers', () => {
     expect(partitionedUntil(62_000).run().minFinalHeight).toBeGreaterThan(80)
   })
 
-  it('L2: detect a transaction that is never included in a block', () => {
+  it('L2: detect a transaction that is never included in a block', { tags: 'slow' }, () => {
     const simulation = new Simulation(faultyScenario({ seed: 1 }), platform)
     simulation.runUntil(SIM_EPOCH_MS + simulation.scenario.healAtMs)
     for (const { index } of simulation.nodes)
@@ -52,7 +52,7 @@ describe('invariant checkers', () => {
     expect(() => simulation.run()).toThrow(/^L2/)
   })
 
-  it.each(sampleOf(MUTANTS, 2).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
+  it.each(sampleOf(MUTANTS, 1).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
     'catch the deliberate bug "%s" (%s) in a run that passes without the bug',
     (_, __, mutant) => {
       const found = findViolatingSeed(platform, mutant.seeds ?? 20, { mutant, ...mutant.scenario }, mutant.seenWith)
@@ -61,7 +61,7 @@ describe('invariant checkers', () => {
     }
   )
 
-  it('report the same violated invariant after a failing run has been minimised', () => {
+  it('report the same violated invariant after a failing run has been minimised', { tags: 'slow' }, () => {
     const mutant = MUTANTS.find(({ name }) => name === 'half-quorum')!
     const { seed, invariant } = findViolatingSeed(platform, mutant.seeds ?? 20, { mutant })!
     const original = faultyScenario({ seed, mutant })

@@ -58,53 +58,57 @@ function replay(secret: Uint8Array, lines: readonly string[], node: number) {
 }
 
 describe('recording a live node', () => {
-  it('replays four nodes from one recording file, and each node reproduces its original outputs and final block', async () => {
-    const clock = new TestClock(settle, SIM_EPOCH_MS)
-    const hub = new Hub(clock)
-    const founders = [0, 1, 2, 3].map(i => ({
-      publicKey: createSigner(new Uint8Array(32).fill(i + 1)).publicKey,
-      name: `Agent ${i}`
-    }))
-    const genesis = encode(
-      Genesis,
-      createGenesis({ name: 'recorded', time: SIM_EPOCH_MS, salt: new Uint8Array(32), founders })
-    )
-    const nodes: LiveNode[] = []
-    for (let i = 0; i < 4; i++) nodes.push(await openLive(clock, hub, genesis, i))
-    await clock.runFor(8_000)
-    // Reading a node's views must not change its state.
-    nodes[0]!.runtime.slices()
-    void nodes[1]!.runtime.submit({ kind: 'transfer', to: toHex(founders[2]!.publicKey), amount: '5' })
-    await clock.runFor(5_000)
-    // One node stops and restarts from its store, which starts a new recording.
-    await nodes[3]!.runtime.stop()
-    await clock.runFor(3_000)
-    const restarted = await openLive(clock, hub, genesis, 3, nodes[3]!.backend)
-    await clock.runFor(6_000)
+  it(
+    'replays four nodes from one recording file, and each node reproduces its original outputs and final block',
+    { tags: 'slow' },
+    async () => {
+      const clock = new TestClock(settle, SIM_EPOCH_MS)
+      const hub = new Hub(clock)
+      const founders = [0, 1, 2, 3].map(i => ({
+        publicKey: createSigner(new Uint8Array(32).fill(i + 1)).publicKey,
+        name: `Agent ${i}`
+      }))
+      const genesis = encode(
+        Genesis,
+        createGenesis({ name: 'recorded', time: SIM_EPOCH_MS, salt: new Uint8Array(32), founders })
+      )
+      const nodes: LiveNode[] = []
+      for (let i = 0; i < 4; i++) nodes.push(await openLive(clock, hub, genesis, i))
+      await clock.runFor(8_000)
+      // Reading a node's views must not change its state.
+      nodes[0]!.runtime.slices()
+      void nodes[1]!.runtime.submit({ kind: 'transfer', to: toHex(founders[2]!.publicKey), amount: '5' })
+      await clock.runFor(5_000)
+      // One node stops and restarts from its store, which starts a new recording.
+      await nodes[3]!.runtime.stop()
+      await clock.runFor(3_000)
+      const restarted = await openLive(clock, hub, genesis, 3, nodes[3]!.backend)
+      await clock.runFor(6_000)
 
-    const file = nodes.flatMap(live => live.lines)
-    for (const [i, { secret, runtime, lines }] of nodes.entries()) {
-      const playback = replay(secret, file, i)
-      expect(playback.difference).toBeNull()
-      expect(playback.steps).toBe(lines.length - 1)
-      const { chain } = runtime.slices()
-      expect(playback.core.tree.final.height).toBeGreaterThanOrEqual(i === 3 ? 4 : 8)
-      expect(chain.blocks.some(block => block.hash === playback.core.tree.final.hash)).toBe(true)
+      const file = nodes.flatMap(live => live.lines)
+      for (const [i, { secret, runtime, lines }] of nodes.entries()) {
+        const playback = replay(secret, file, i)
+        expect(playback.difference).toBeNull()
+        expect(playback.steps).toBe(lines.length - 1)
+        const { chain } = runtime.slices()
+        expect(playback.core.tree.final.height).toBeGreaterThanOrEqual(i === 3 ? 4 : 8)
+        expect(chain.blocks.some(block => block.hash === playback.core.tree.final.hash)).toBe(true)
+      }
+      const restartedPlayback = replay(restarted.secret, restarted.lines, 3)
+      expect(JSON.parse(restarted.lines[0]!).stored).not.toBeNull()
+      expect(restartedPlayback.difference).toBeNull()
+      expect(restartedPlayback.core.tree.final.height).toBeGreaterThanOrEqual(8)
+      for (const { runtime } of [...nodes.slice(0, 3), restarted]) await runtime.stop()
+
+      // Removing an input changes the replay, and the first differing step is reported.
+      const lines = [...nodes[0]!.lines]
+      const at = lines.findIndex(line => line.includes('"kind":"vote"'))
+      lines.splice(at, 1)
+      expect(replay(nodes[0]!.secret, lines, 0).difference?.step).toBeGreaterThanOrEqual(at)
+      // A replay with a different key also differs.
+      expect(replay(nodes[1]!.secret, nodes[0]!.lines, 0).difference).not.toBeNull()
     }
-    const restartedPlayback = replay(restarted.secret, restarted.lines, 3)
-    expect(JSON.parse(restarted.lines[0]!).stored).not.toBeNull()
-    expect(restartedPlayback.difference).toBeNull()
-    expect(restartedPlayback.core.tree.final.height).toBeGreaterThanOrEqual(8)
-    for (const { runtime } of [...nodes.slice(0, 3), restarted]) await runtime.stop()
-
-    // Removing an input changes the replay, and the first differing step is reported.
-    const lines = [...nodes[0]!.lines]
-    const at = lines.findIndex(line => line.includes('"kind":"vote"'))
-    lines.splice(at, 1)
-    expect(replay(nodes[0]!.secret, lines, 0).difference?.step).toBeGreaterThanOrEqual(at)
-    // A replay with a different key also differs.
-    expect(replay(nodes[1]!.secret, nodes[0]!.lines, 0).difference).not.toBeNull()
-  })
+  )
 
   it('produces the original transaction when it replays an invitation that was recorded in an older format', async () => {
     const clock = new TestClock(settle, SIM_EPOCH_MS)

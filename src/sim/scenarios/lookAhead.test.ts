@@ -81,7 +81,7 @@ describe('a room whose look-ahead runs out at the first round without finality (
     }
   )
 
-  it('finalises again if every validator restarts while some hold a lock', () => {
+  it('finalises again if every validator restarts while some hold a lock', { tags: 'slow' }, () => {
     const room = slowRoom(4, 5000, SHORTEST)
     let isLocked = false
     room.watch.onLock = () => (isLocked = true)

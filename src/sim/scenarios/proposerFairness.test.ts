@@ -3,7 +3,6 @@
  * by the real rules.
  */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../../scripts/test/tier.mjs'
 import { buildBlock } from '../../core/chain/execute'
 import { createSigner } from '../../core/crypto/ed25519'
 import type { Signer } from '../../core/crypto/ed25519'
@@ -55,13 +54,13 @@ function countBlocksPerAgent(family: string, mode: number): number[] {
   return wins
 }
 
-describe('proposer fairness over 10,000 blocks', () => {
+describe('proposer fairness over 10,000 blocks', { tags: 'slow' }, () => {
   const lotteries = [
     ['midnight', 0, 'A'],
     ['midnight', 1, 'B'],
     ['vision', 0, 'fixed']
   ] as const
-  it.each(sampleOf(lotteries, 1))(
+  it.each(lotteries)(
     'the %s consensus family (variant %i, named %s) selects every agent as proposer about equally often',
     (family, mode) => {
       const wins = countBlocksPerAgent(family, mode)

@@ -501,22 +501,27 @@ describe('grinding resistance', () => {
     }
   )
 
-  it('under a flawed rule where the lowest block hash wins, a proposer that tries 1,000 block variants beats nine honest proposers in about 99% of rounds', () => {
-    const ROUNDS = 200
-    const VARIANTS = 1000
-    const lowest = (hashes: Uint8Array[]) => hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
-    let wins = 0
-    for (let round = 0; round < ROUNDS; round++) {
-      const blockHash = (proposer: number, content: number) =>
-        taggedHash('block', u32le(round), u32le(proposer), u32le(content))
-      const ground = lowest(Array.from({ length: VARIANTS }, (_, content) => blockHash(0, content)))
-      const honest = lowest(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
-      if (compareBytes(ground, honest) < 0) wins++
+  it(
+    'under a flawed rule where the lowest block hash wins, a proposer that tries 1,000 block variants beats nine honest proposers in about 99% of rounds',
+    { tags: 'slow' },
+    () => {
+      const ROUNDS = 200
+      const VARIANTS = 1000
+      const lowest = (hashes: Uint8Array[]) =>
+        hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
+      let wins = 0
+      for (let round = 0; round < ROUNDS; round++) {
+        const blockHash = (proposer: number, content: number) =>
+          taggedHash('block', u32le(round), u32le(proposer), u32le(content))
+        const ground = lowest(Array.from({ length: VARIANTS }, (_, content) => blockHash(0, content)))
+        const honest = lowest(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
+        if (compareBytes(ground, honest) < 0) wins++
+      }
+      // With k = 1,000 variants and n = 10 proposers, the expected win rate is k/(k + n − 1) = 99.1%.
+      // The bound is four standard deviations (2.7% over 200 trials) below that.
+      expect(wins / ROUNDS).toBeGreaterThan(0.964)
     }
-    // With k = 1,000 variants and n = 10 proposers, the expected win rate is k/(k + n − 1) = 99.1%.
-    // The bound is four standard deviations (2.7% over 200 trials) below that.
-    expect(wins / ROUNDS).toBeGreaterThan(0.964)
-  })
+  )
 })
 
 describe('fairness of the ranking', () => {

@@ -519,35 +519,39 @@ describe('challenge windows', () => {
   const turns = (on: BlockEntry, clock = clockOn(on)) =>
     network.signers.slice(0, 2).map(({ publicKey }) => familyOn(network, on).turnOf(on.state!, publicKey, clock)!)
 
-  it('issues a new challenge when the previous one expires without a valid proof, and gives its proofs later ranks', () => {
-    // The difficulty is capped so that the 64 plot entries (leaves) yield about six valid proofs,
-    // which gives ⌈64 / 6⌉ = 11. The test reads only half of the leaves, so about one challenge in
-    // twenty has no valid proof.
-    const target = ((1n << 256n) - 1n) / 11n
-    let empty = 0
-    let on = parent
-    for (let height = 0; height < 160; height++) {
-      const hard = withDifficulty(on, 1n << 63n)
-      const read = hard.state!.plots().slice(0, 2)
-      const [best] = turns(hard).sort((a, b) => a.rank - b.rank)
-      const { window, score } = proofOf(best!)
-      expect(Math.floor(best!.rank / SLOTS)).toBe(window)
-      for (let earlier = 0; earlier < window; earlier++) {
-        const challenge = challengeOf(hard.state!.chain.previousSeed, hard.height + 1, earlier)
-        const scores = read.map(({ owner, seed, leaves }) =>
-          numberOf(bestProof(createPlot(owner, seed, leaves), challenge)!.score)
-        )
-        expect(
-          scores.every(other => other >= target),
-          'the earlier window had no proof'
-        ).toBe(true)
+  it(
+    'issues a new challenge when the previous one expires without a valid proof, and gives its proofs later ranks',
+    { tags: 'slow' },
+    () => {
+      // The difficulty is capped so that the 64 plot entries (leaves) yield about six valid proofs,
+      // which gives ⌈64 / 6⌉ = 11. The test reads only half of the leaves, so about one challenge in
+      // twenty has no valid proof.
+      const target = ((1n << 256n) - 1n) / 11n
+      let empty = 0
+      let on = parent
+      for (let height = 0; height < 160; height++) {
+        const hard = withDifficulty(on, 1n << 63n)
+        const read = hard.state!.plots().slice(0, 2)
+        const [best] = turns(hard).sort((a, b) => a.rank - b.rank)
+        const { window, score } = proofOf(best!)
+        expect(Math.floor(best!.rank / SLOTS)).toBe(window)
+        for (let earlier = 0; earlier < window; earlier++) {
+          const challenge = challengeOf(hard.state!.chain.previousSeed, hard.height + 1, earlier)
+          const scores = read.map(({ owner, seed, leaves }) =>
+            numberOf(bestProof(createPlot(owner, seed, leaves), challenge)!.score)
+          )
+          expect(
+            scores.every(other => other >= target),
+            'the earlier window had no proof'
+          ).toBe(true)
+        }
+        expect(numberOf(score) < target || window >= EASE_AFTER_WINDOWS).toBe(true)
+        if (window > 0) empty++
+        on = grow(network, 1, on)
       }
-      expect(numberOf(score) < target || window >= EASE_AFTER_WINDOWS).toBe(true)
-      if (window > 0) empty++
-      on = grow(network, 1, on)
+      expect(empty).toBeGreaterThan(2)
     }
-    expect(empty).toBeGreaterThan(2)
-  })
+  )
 
   it('finds a valid proof of space within a bounded number of challenges, for any difficulty and beacon value', () => {
     const lonely = createSpaceNetwork([2, 0], { heartbeatTtl: 2000 })
@@ -812,38 +816,45 @@ describe('fairness and grinding', () => {
     }
   )
 
-  it('does not let a proposer change the next two challenges by trying a thousand variants of its block', () => {
-    const network = createSpaceNetwork([16, 32, 64])
-    const { final } = network.tree
-    const [a, b] = network.signers
-    const winner = makeBlock(network, final).header
-    const author = network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(winner.proposer))!
-    const turn = { rank: winner.rank, claim: winner.claim }
-    let proof: Uint8Array | null = null
-    const cachingAuthor = { publicKey: author.publicKey, prove: (alpha: Uint8Array) => (proof ??= author.prove(alpha)) }
-    const roots = new Set<string>()
-    const challenges = new Set<string>()
-    for (let variant = 0; variant < 1000; variant++) {
-      const bribe = compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(variant + 1))
-      const { header, state } = buildBlock(
-        network.rules,
-        final.state!,
-        final.hashBytes,
-        cachingAuthor,
-        turn,
-        winner.timestamp,
-        [bribe]
-      )
-      roots.add(toHex(header.stateRoot))
-      for (const [seed, height] of [
-        [state.chain.previousSeed, 2],
-        [state.chain.seed, 3]
-      ] as const)
-        challenges.add(`${height}: ${toHex(challengeOf(seed, height, 0))}`)
+  it(
+    'does not let a proposer change the next two challenges by trying a thousand variants of its block',
+    { tags: 'slow' },
+    () => {
+      const network = createSpaceNetwork([16, 32, 64])
+      const { final } = network.tree
+      const [a, b] = network.signers
+      const winner = makeBlock(network, final).header
+      const author = network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(winner.proposer))!
+      const turn = { rank: winner.rank, claim: winner.claim }
+      let proof: Uint8Array | null = null
+      const cachingAuthor = {
+        publicKey: author.publicKey,
+        prove: (alpha: Uint8Array) => (proof ??= author.prove(alpha))
+      }
+      const roots = new Set<string>()
+      const challenges = new Set<string>()
+      for (let variant = 0; variant < 1000; variant++) {
+        const bribe = compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(variant + 1))
+        const { header, state } = buildBlock(
+          network.rules,
+          final.state!,
+          final.hashBytes,
+          cachingAuthor,
+          turn,
+          winner.timestamp,
+          [bribe]
+        )
+        roots.add(toHex(header.stateRoot))
+        for (const [seed, height] of [
+          [state.chain.previousSeed, 2],
+          [state.chain.seed, 3]
+        ] as const)
+          challenges.add(`${height}: ${toHex(challengeOf(seed, height, 0))}`)
+      }
+      expect(roots.size, 'the blocks are distinct').toBe(1000)
+      expect(challenges.size, 'there is one challenge for each of the next two heights').toBe(2)
     }
-    expect(roots.size, 'the blocks are distinct').toBe(1000)
-    expect(challenges.size, 'there is one challenge for each of the next two heights').toBe(2)
-  })
+  )
 
   it('under a flawed rule that uses the block hash as the next challenge, a proposer that tries a thousand block variants wins nearly every block', () => {
     const rounds = 60

@@ -226,44 +226,48 @@ describe('producer shutdown', () => {
 })
 
 describe('a store that has lost a record', () => {
-  it('R6: makes the node fetch the chain again while keeping its encrypted key and its signing records', async () => {
-    const room = new LiveRoom()
-    const nodes = await room.founders()
-    const backend = new MemoryDatabase()
-    const store = new MemoryStore(backend)
-    const sealed = { name: 'Guest', publicKey: 'ab'.repeat(32), sealed: new Uint8Array(76) }
-    await store.identity(
-      () => ({ secretKey: secretOf(FOUNDERS), name: 'Guest' }),
-      () => sealed
-    )
-    const guest = await room.open(FOUNDERS, store)
-    await room.clock.runFor(60_000)
-    const before = (await new MemoryStore(backend).signingWatermark()).promises
-    expect(before).toBeGreaterThan(0)
-    await guest.runtime.stop()
-    // Loading fails until the node discards the stored chain.
-    const reopened = new MemoryStore(backend)
-    reopened.unlock(sealed, { secretKey: secretOf(FOUNDERS), name: 'Guest' })
-    let damaged = true
-    const damagedStore = new Proxy<NodeStore>(reopened, {
-      get(target, name) {
-        if (name === 'load' && damaged)
-          return async () => Promise.reject(new StoreError('damaged', 'The browser has lost a part of the database.'))
-        if (name === 'forgetChain') damaged = false
-        return (Reflect.get(target, name) as () => unknown).bind(target)
-      }
-    })
-    const restarted = await room.open(FOUNDERS, damagedStore)
-    expect(restarted.runtime.log.lines()[0]).toMatchObject({
-      level: 'error',
-      text: expect.stringContaining('lost a part')
-    })
-    expect(await reopened.sealedKey()).toEqual(sealed)
-    expect((await reopened.signingWatermark()).promises).toBe(before)
-    await room.clock.runFor(30_000)
-    expect(finalHeight(restarted)).toBeGreaterThan(20)
-    for (const { runtime } of [...nodes, restarted]) await runtime.stop()
-  })
+  it(
+    'R6: makes the node fetch the chain again while keeping its encrypted key and its signing records',
+    { tags: 'slow' },
+    async () => {
+      const room = new LiveRoom()
+      const nodes = await room.founders()
+      const backend = new MemoryDatabase()
+      const store = new MemoryStore(backend)
+      const sealed = { name: 'Guest', publicKey: 'ab'.repeat(32), sealed: new Uint8Array(76) }
+      await store.identity(
+        () => ({ secretKey: secretOf(FOUNDERS), name: 'Guest' }),
+        () => sealed
+      )
+      const guest = await room.open(FOUNDERS, store)
+      await room.clock.runFor(60_000)
+      const before = (await new MemoryStore(backend).signingWatermark()).promises
+      expect(before).toBeGreaterThan(0)
+      await guest.runtime.stop()
+      // Loading fails until the node discards the stored chain.
+      const reopened = new MemoryStore(backend)
+      reopened.unlock(sealed, { secretKey: secretOf(FOUNDERS), name: 'Guest' })
+      let damaged = true
+      const damagedStore = new Proxy<NodeStore>(reopened, {
+        get(target, name) {
+          if (name === 'load' && damaged)
+            return async () => Promise.reject(new StoreError('damaged', 'The browser has lost a part of the database.'))
+          if (name === 'forgetChain') damaged = false
+          return (Reflect.get(target, name) as () => unknown).bind(target)
+        }
+      })
+      const restarted = await room.open(FOUNDERS, damagedStore)
+      expect(restarted.runtime.log.lines()[0]).toMatchObject({
+        level: 'error',
+        text: expect.stringContaining('lost a part')
+      })
+      expect(await reopened.sealedKey()).toEqual(sealed)
+      expect((await reopened.signingWatermark()).promises).toBe(before)
+      await room.clock.runFor(30_000)
+      expect(finalHeight(restarted)).toBeGreaterThan(20)
+      for (const { runtime } of [...nodes, restarted]) await runtime.stop()
+    }
+  )
 
   it('does not discard the chain if the signing records are unreadable too', async () => {
     const store = new MemoryStore()

@@ -146,7 +146,7 @@ describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
       await guest.stop()
     })
 
-    it('cancels all timers and ignores late messages', async () => {
+    it('cancels all timers and ignores late messages', { tags: 'slow' }, async () => {
       const store = new MemoryStore()
       const guest = await member({ store })
       // Make a write fail, so that a retry timer is pending.
@@ -269,7 +269,7 @@ describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
     await guest.stop()
   })
 
-  it('catches up after all peers disconnect and reconnect', async () => {
+  it('catches up after all peers disconnect and reconnect', { tags: 'slow' }, async () => {
     let isAway = false
     const link = new GuestNetwork(room, inner => ({
       request: (...asked) =>

@@ -92,59 +92,65 @@ const waitUntilComplete = async thread => {
 }
 
 describe('Miner', () => {
-  it('registers a completed plot and produces blocks with it once the registration is old enough', async () => {
-    const { core, miner, thread, run, logged } = await startMiner(new MemoryFolder(), 2)
-    expect(await miner.runCommand({ kind: 'make', bytes: 1 << 20 })).toMatchObject({
-      ok: true,
-      value: { counts: true, plots: [{ leaves: 32_768, registeredAt: null }] }
-    })
-    await waitUntilComplete(thread)
-    await run(10)
-    const { value: view } = await miner.runCommand(null)
-    const registeredAt = Number(view.plots[0].registeredAt)
-    expect(logged).toEqual(['Registering a plot with 32768 leaves.'])
-    const number = core.tree.final.state.plots().findIndex(({ leaves }) => leaves === 32_768)
-    expect(number).toBeGreaterThan(0)
-    await run(registeredAt + MATURITY + 6)
-    const used = Array.from(
-      { length: 6 },
-      (_, i) => decodeSpaceClaim(core.tree.at(registeredAt + MATURITY + i)[0].header.claim)?.plot
-    )
-    // The plot is 128 times as large as the automatic plot.
-    expect(used.filter(plot => plot === number).length).toBeGreaterThanOrEqual(5)
-    expect((await miner.runCommand(null)).value).toMatchObject({ place: 'memory', share: 1 })
-    expect(view.expectedWaitMs).not.toBeNull()
-    const { best } = (await miner.runCommand(null)).value
-    expect(best.length).toBeGreaterThan(3)
-    // For each proof-of-space challenge, the miner scans 4,096 plot leaves.
-    expect(Math.max(...best.map(({ oneIn }) => oneIn))).toBeGreaterThan(1000)
-    expect((await miner.runCommand(null)).value.missing).toEqual([])
-    // The plot's reads and wins are counted and summarised.
-    const [{ reads, wins, rank, record }] = (await miner.runCommand(null)).value.plots
-    const won = Array.from(
-      { length: core.tree.final.height },
-      (_, i) => decodeSpaceClaim(core.tree.at(i + 1)[0].header.claim)?.plot
-    )
-    expect([wins, rank]).toEqual([won.filter(plot => plot === number).length, 1])
-    expect(reads).toBeGreaterThan(MATURITY)
-    expect(record).toMatch(new RegExp(`^Read ${reads} times since start-up at \\d+ MB/s, produced ${wins} blocks\\.$`))
-    expect((await miner.runCommand(null)).value.plots[0]).toMatchObject({
-      leftMs: null,
-      answerMs: expect.any(Number),
-      computeMs: expect.any(Number)
-    })
-    // A removed plot stays registered. A new plot of the same size reuses its seed, while a plot of
-    // a different size gets a new seed.
-    await miner.runCommand({ kind: 'remove', plot: view.plots[0].name })
-    expect((await miner.runCommand(null)).value).toMatchObject({ plots: [], missing: [32_768] })
-    await miner.runCommand({ kind: 'make', bytes: 1 << 21 })
-    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
-    const made = (await miner.runCommand(null)).value
-    expect(made.plots.map(({ seed, leaves }) => [seed === view.plots[0].seed, leaves])).toEqual([
-      [false, 65_536],
-      [true, 32_768]
-    ])
-  })
+  it(
+    'registers a completed plot and produces blocks with it once the registration is old enough',
+    { tags: 'slow' },
+    async () => {
+      const { core, miner, thread, run, logged } = await startMiner(new MemoryFolder(), 2)
+      expect(await miner.runCommand({ kind: 'make', bytes: 1 << 20 })).toMatchObject({
+        ok: true,
+        value: { counts: true, plots: [{ leaves: 32_768, registeredAt: null }] }
+      })
+      await waitUntilComplete(thread)
+      await run(10)
+      const { value: view } = await miner.runCommand(null)
+      const registeredAt = Number(view.plots[0].registeredAt)
+      expect(logged).toEqual(['Registering a plot with 32768 leaves.'])
+      const number = core.tree.final.state.plots().findIndex(({ leaves }) => leaves === 32_768)
+      expect(number).toBeGreaterThan(0)
+      await run(registeredAt + MATURITY + 6)
+      const used = Array.from(
+        { length: 6 },
+        (_, i) => decodeSpaceClaim(core.tree.at(registeredAt + MATURITY + i)[0].header.claim)?.plot
+      )
+      // The plot is 128 times as large as the automatic plot.
+      expect(used.filter(plot => plot === number).length).toBeGreaterThanOrEqual(5)
+      expect((await miner.runCommand(null)).value).toMatchObject({ place: 'memory', share: 1 })
+      expect(view.expectedWaitMs).not.toBeNull()
+      const { best } = (await miner.runCommand(null)).value
+      expect(best.length).toBeGreaterThan(3)
+      // For each proof-of-space challenge, the miner scans 4,096 plot leaves.
+      expect(Math.max(...best.map(({ oneIn }) => oneIn))).toBeGreaterThan(1000)
+      expect((await miner.runCommand(null)).value.missing).toEqual([])
+      // The plot's reads and wins are counted and summarised.
+      const [{ reads, wins, rank, record }] = (await miner.runCommand(null)).value.plots
+      const won = Array.from(
+        { length: core.tree.final.height },
+        (_, i) => decodeSpaceClaim(core.tree.at(i + 1)[0].header.claim)?.plot
+      )
+      expect([wins, rank]).toEqual([won.filter(plot => plot === number).length, 1])
+      expect(reads).toBeGreaterThan(MATURITY)
+      expect(record).toMatch(
+        new RegExp(`^Read ${reads} times since start-up at \\d+ MB/s, produced ${wins} blocks\\.$`)
+      )
+      expect((await miner.runCommand(null)).value.plots[0]).toMatchObject({
+        leftMs: null,
+        answerMs: expect.any(Number),
+        computeMs: expect.any(Number)
+      })
+      // A removed plot stays registered. A new plot of the same size reuses its seed, while a plot of
+      // a different size gets a new seed.
+      await miner.runCommand({ kind: 'remove', plot: view.plots[0].name })
+      expect((await miner.runCommand(null)).value).toMatchObject({ plots: [], missing: [32_768] })
+      await miner.runCommand({ kind: 'make', bytes: 1 << 21 })
+      await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
+      const made = (await miner.runCommand(null)).value
+      expect(made.plots.map(({ seed, leaves }) => [seed === view.plots[0].seed, leaves])).toEqual([
+        [false, 65_536],
+        [true, 32_768]
+      ])
+    }
+  )
 
   it(
     'finds a proof for the next challenge at the same height if no plot has a proof for the first challenge',
@@ -167,7 +173,7 @@ describe('Miner', () => {
     }
   )
 
-  it('depends only on its injected host and plot thread', async () => {
+  it('depends only on its injected host and plot thread', { tags: 'slow' }, async () => {
     const { core, thread, miner, run } = await startMiner(new MemoryFolder(), 0)
     await thread.make(plotSeedAt(1), 64)
     await waitUntilComplete(thread)
@@ -309,7 +315,7 @@ describe('PlotService', () => {
     expect([await thread.plots(), folder.files.size]).toEqual([[], 0])
   })
 
-  it('finds the same proof in large plots with several threads as with one', async () => {
+  it('finds the same proof in large plots with several threads as with one', { tags: 'slow' }, async () => {
     const answers = []
     const [busy, peak] = [[0], [0]]
     for (const manyBytes of [Infinity, 0]) {
