@@ -42,7 +42,7 @@ it('ranks a scripted draft, keeps the results when stopped, and names the line o
       .getByLabel('Rank agent files…')
       .setInputFiles([
         file('=ann.toml', '\ufeffmax_transactions = 5\r\n'),
-        file('endless.js', 'function decide() {\r\n  for (let n = Math.abs(1); ; ) n = Math.abs(n)\r\n}')
+        file('endless.js', 'function decide() {\r\n  for (;;) Math.abs(1)\r\n}')
       ])
     await card.getByText('endless.js, line 2: The script ran out of fuel').waitFor({ timeout: scaleTimeout(ROOMS_MS) })
     await stopEarly()

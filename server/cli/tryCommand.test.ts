@@ -52,7 +52,7 @@ describe('quorumble try', () => {
 
   it('ranks the others when one entry never ends, and prints its text harmlessly', { tags: 'slow' }, async () => {
     const folder = await folderWith({
-      'endless.js': 'function decide() {\r\n  for (let n = Math.abs(1); ; ) n = Math.abs(n)\r\n}',
+      'endless.js': 'function decide() {\r\n  for (;;) Math.abs(1)\r\n}',
       'loud.js': 'function decide() { throw "\\u001b[2J" }',
       'plain.js': 'const decide = () => ({ produce: true })'
     })

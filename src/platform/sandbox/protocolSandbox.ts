@@ -5,6 +5,7 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core'
 import { SCRIPT_MEMORY_BYTES } from '../../agent/script/view'
 import { lineIn, moduleFunctionOf, type Interpreter, type LoadError } from '../../workbench/protocol'
+import { loopLineOf } from './loopLine'
 import { FUEL, INTRINSICS, openQuickJs, STACK_BYTES } from './quickjs'
 
 const OUT_OF_MEMORY: LoadError = {
@@ -61,7 +62,7 @@ export async function openProtocolSandbox(): Promise<Interpreter> {
           return {
             code: 'endless-loop',
             message: 'The code did not finish. Look near this line for a loop that never ends.',
-            line
+            line: loopLineOf(body, line)
           }
         const name = read('name')
         return { code: name === 'SyntaxError' ? 'syntax' : 'exception', message: `${name}: ${read('message')}.`, line }

@@ -14,6 +14,7 @@ import { SCRIPT_MEMORY_BYTES } from '../../agent/script/view'
 import type { ScriptFailure, ScriptRun, ScriptView } from '../../agent/script/view'
 import { createBoundedMemory } from './boundedMemory'
 import type { BoundedMemory } from './boundedMemory'
+import { loopLineOf } from './loopLine'
 
 /**
  * The execution budget (fuel) of one script call, counted in interrupt checks. The interpreter
@@ -247,7 +248,7 @@ function evaluate(
   input: { call: QuickJSHandle; viewText: QuickJSHandle } | null
 ): ScriptRun['result'] {
   const loaded = context.evalCode(source, 'script.js', { type: 'global', strict: true })
-  if (loaded.error) return failureOf(context, meter, own(loaded.error), 'syntax')
+  if (loaded.error) return failureOf(context, meter, source, own(loaded.error), 'syntax')
   own(loaded.value)
   const found = context.evalCode('decide', 'host.js')
   if (found.error) {
@@ -259,7 +260,7 @@ function evaluate(
     return { ok: false, code: 'no-decide', message: '“decide” is not a function.', line: null }
   if (input === null) return { ok: true, json: 'null' }
   const called = context.callFunction(input.call, context.undefined, decide, input.viewText)
-  if (called.error) return failureOf(context, meter, own(called.error), 'threw')
+  if (called.error) return failureOf(context, meter, source, own(called.error), 'threw')
   const answer = own(called.value)
   if (context.typeof(answer) !== 'string')
     return {
@@ -287,6 +288,7 @@ function evaluate(
 function failureOf(
   context: QuickJSContext,
   meter: FuelMeter,
+  source: string,
   error: QuickJSHandle,
   defaultCode: 'syntax' | 'threw'
 ): ScriptRun['result'] {
@@ -295,13 +297,12 @@ function failureOf(
   const line = scriptLineOf(readStringProperty(context, error, 'stack'))
   if (name === 'InternalError' && message === 'out of memory')
     return { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line }
-  // QuickJS may stop a loop at its jump back. The line is then that of the code before the loop's body.
   if (meter.used > FUEL)
     return {
       ok: false,
       code: 'out-of-fuel',
       message: 'The script ran out of fuel: it took too many steps for one decision.',
-      line
+      line: loopLineOf(source, line)
     }
   const code: ScriptFailure = defaultCode === 'syntax' && name !== 'SyntaxError' ? 'threw' : defaultCode
   return {

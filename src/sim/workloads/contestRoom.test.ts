@@ -57,12 +57,7 @@ describe('a room of a contest', () => {
     [{ toml: '\nblock_intervall = 1', script: null }, 'toml', 2, /block_interval/],
     [scripted('\nfunction decide( {{'), 'script', 2, /^SyntaxError/],
     [scripted('function choose() {}'), 'script', null, /no function “decide”/],
-    [
-      scripted('function decide() {\n  for (let n = Math.abs(1); ; ) n = Math.abs(n)\n}'),
-      'script',
-      2,
-      /ran out of fuel/
-    ],
+    [scripted('function decide() {\n  for (;;) Math.abs(1)\n}'), 'script', 2, /ran out of fuel/],
     [scripted('function decide(view) {\n\n  return view.no.such\n}'), 'script', 3, /^TypeError/],
     [scripted('const decide = () => ({ produce: 1 })'), 'script', null, /produce must be true or false/]
   ])('reports the cause and line of a broken entry, case %#', async (program, part, line, cause) => {
