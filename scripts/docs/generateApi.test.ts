@@ -77,6 +77,7 @@ describe('docs/openapi.json', () => {
     ['seat', 'registration'],
     ['feesToMakerMilli', 'feesToProposerPermille'],
     ['letters', 'joinCode'],
+    ['wish', 'signedCommand'],
     ['woundTo', 'rewoundTo']
   ])('marks `%s` as deprecated, and a real server gives it the value of `%s`', (alias, name) => {
     const declarations = objectsIn(openApi.components).filter(properties => alias in properties)

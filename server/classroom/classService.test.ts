@@ -68,7 +68,7 @@ function signedGreeting(signer, at = now, networkId = fakeStatus.networkId, name
 
 describe('/api/class', () => {
   it('reports that no class exists until the projector view or the teacher’s screen opens one', async () => {
-    expect(await get()).toEqual({ now, board: null, wish: null })
+    expect(await get()).toEqual({ now, board: null, signedCommand: null, wish: null })
     expect(await post(signedGreeting(signerAt(5)))).toMatchObject({ status: 409, code: 'no-class' })
     const { board } = await get('?wall')
     expect(board).toMatchObject({ networkId: fakeStatus.networkId, pupils: [], experiment: null })
@@ -107,7 +107,8 @@ describe('/api/class', () => {
 
   it('signs the teacher’s commands with the server key, and the signature is not valid for another room', async () => {
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
-    const { wish: command } = await get()
+    const { signedCommand: command, wish } = await get()
+    expect(wish, 'the deprecated alias').toEqual(command)
     const [publicKey, signature] = [command.publicKey, command.signature].map(hex =>
       Uint8Array.from(Buffer.from(hex, 'hex'))
     )
@@ -206,7 +207,7 @@ describe('/api/class', () => {
       ['Ben', 'asleep']
     ])
     expect(
-      JSON.parse((await get()).wish.text),
+      JSON.parse((await get()).signedCommand.text),
       'the removed student stays removed, and the others are unrestricted'
     ).toMatchObject({
       groups: [],
@@ -231,13 +232,13 @@ describe('/api/class', () => {
     ).toMatchObject({ name: 'pause' })
     expect(await post({ teacher: SECRET, do: { kind: 'normal' } })).toMatchObject({
       board: { experiment: null, outcome: { name: 'pause' } },
-      wish: null
+      signedCommand: null
     })
     await post({ teacher: SECRET, do: { kind: 'clear' } })
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     now += 300_001
     await vi.waitFor(
-      async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, wish: null }),
+      async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, signedCommand: null }),
       scaledTimeout(5000)
     )
     expect(suspendCalls).toEqual([true, false, true, false])
@@ -315,7 +316,7 @@ describe('a mischievous student', () => {
     await teach({ kind: 'begin', name: 'lie' })
     const madeUp = { height: 5000, hash: 'ab'.repeat(32), maker: ben.key, final: true }
     await post({ token: ben.token, follows: true, report: { finalHeight: 5000, blocks: [madeUp] } })
-    const { board, wish: command } = await post({ token: anna.token, follows: true })
+    const { board, signedCommand: command } = await post({ token: anna.token, follows: true })
     expect(JSON.parse(command.text).liars).toEqual([anna.key])
     expect(board.blocks).not.toContainEqual(madeUp)
 

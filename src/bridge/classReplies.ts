@@ -219,9 +219,10 @@ const Address = v.pipe(
   v.transform(address => ({ ...address, joinCode: address.letters }))
 )
 
-export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
+const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
   now: Finite,
   board: v.nullable(Board),
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
   wish: v.nullable(objectOf<Class.SignedPayload>({ text: Text, publicKey: Text, signature: Text })),
   token: v.optional(Text),
   results: v.optional(
@@ -233,6 +234,12 @@ export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
   answer: StudentMessage.entries.answer,
   follows: Flag
 })
+
+export const ClassUpdateSchema = v.pipe(
+  UpdateFields,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
+  v.transform(update => ({ ...update, signedCommand: update.wish }))
+)
 
 /** The body of a reply that refuses a request. */
 export const ClassRefusal = v.looseObject({ code: Text, message: Text })

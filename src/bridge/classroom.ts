@@ -334,6 +334,8 @@ export interface ClassUpdate {
    * The server's signed command that lists the network faults to apply now. Null if no command is
    * in force.
    */
+  signedCommand: SignedPayload | null
+  /** @deprecated Use `signedCommand`. */
   wish: SignedPayload | null
   /**
    * The token that authenticates the student's later messages. The server sends it only in reply to

@@ -112,7 +112,7 @@ export class SimulatedStudent {
     while (!dismissed.aborted) {
       const update = await ask(this.#token === null ? this.#greeting() : this.#message(this.#token))
       this.#token = update === null ? null : (update.token ?? this.#token)
-      this.injector.follow(update?.wish ?? null, isHost)
+      this.injector.follow(update?.signedCommand ?? null, isHost)
       await pause(dismissed)
     }
     this.injector.follow(null, isHost)

@@ -179,10 +179,10 @@ export class ServerStudentPool implements StudentPool {
   async #answer(publicKey: Hex, text: string): Promise<void> {
     const name = this.#attending.get(publicKey)
     const reply = name === undefined ? null : await this.init.ask({ publicKey, name }, text)
-    const { token, wish } = (reply?.body ?? {}) as ClassUpdate
+    const { token, signedCommand } = (reply?.body ?? {}) as ClassUpdate
     this.#running
       .get(publicKey)
-      ?.post({ kind: 'reply', publicKey, update: reply?.status === 200 ? { token, wish } : null })
+      ?.post({ kind: 'reply', publicKey, update: reply?.status === 200 ? { token, signedCommand } : null })
   }
 
   #onStopped(publicKey: Hex): void {

@@ -13,7 +13,7 @@ export interface StudentRoom extends Room {
 }
 
 /** The part of the class's reply that a simulated student needs. Null if the class refused. */
-export type StudentUpdate = Pick<ClassUpdate, 'token' | 'wish'> | null
+export type StudentUpdate = Pick<ClassUpdate, 'token' | 'signedCommand'> | null
 
 export type ToThread =
   /** Starts a new student, who joins the class. */

@@ -85,7 +85,7 @@ describe('a classroom lesson in a room without a server', () => {
     const paused = await post({ teacher: LOCAL_TEACHER_SECRET, do: { kind: 'begin', name: 'pause' } })
     expect(cuts, 'the founder pauses too').toEqual([['x']])
     const student = fakeTab(ada)
-    const { wish: command } = paused.body
+    const { signedCommand: command } = paused.body
     expect(await handleClassRequest(student.node, { follow: command, servers: ['peer-one'] })).toMatchObject({
       code: 'bad-signature'
     })

@@ -265,7 +265,7 @@ export class StudentClient {
     return null
   }
 
-  async #applyUpdate({ answer, board, follows, now, score, wish: command }: ClassUpdate): Promise<void> {
+  async #applyUpdate({ answer, board, follows, now, score, signedCommand: command }: ClassUpdate): Promise<void> {
     if (score !== undefined) this.score = score
     if (answer !== undefined) this.answer = answer
     this.aheadMs = now - Date.now()

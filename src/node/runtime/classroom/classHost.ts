@@ -296,10 +296,13 @@ export class ClassHost {
 
   #updateSince(since: number): ClassUpdate {
     const board = this.#board
+    const signedCommand = this.#signedCommand()
     return {
       now: this.init.now(),
       board: board !== null && board.serial === since ? null : board,
-      wish: this.#signedCommand()
+      signedCommand,
+      // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
+      wish: signedCommand
     }
   }
 

@@ -147,8 +147,8 @@ class LiveClass {
       for (const [i, token] of this.tokens) {
         const injector = this.#injectors.get(i)!
         const report = this.alterReport(i, studentReportOf(this.nodes[i]!, injector.isPartitioned))
-        const { wish } = await this.post({ token, report })
-        injector.follow(this.disobedient.has(i) ? null : wish, () => true)
+        const { signedCommand } = await this.post({ token, report })
+        injector.follow(this.disobedient.has(i) ? null : signedCommand, () => true)
       }
     }
   }
