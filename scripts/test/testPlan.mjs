@@ -1,5 +1,8 @@
 // @ts-check
 /** Decides what `npm test`, `npm run test:all` and one shard of it run. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { root } from '../build/runCommand.mjs'
 
 /**
  * @typedef {{index: number, count: number}} Shard `index` counts from 1
@@ -27,6 +30,27 @@ const COMPUTE_FOLDERS = ['src/sim/', 'src/core/', 'src/app/features/lab/']
 export const UNIT_FILTERS = {
   compute: COMPUTE_FOLDERS,
   realTime: COMPUTE_FOLDERS.map(folder => `--exclude=${folder}**`)
+}
+
+/**
+ * Lists the test files in which `npm test` runs nothing. Vitest would import each of them only to
+ * skip its tests.
+ * @param {'unit' | 'e2e'} kind
+ * @returns {string[]} paths relative to the root
+ */
+export function slowFiles(kind) {
+  const isUnit = kind === 'unit'
+  return (isUnit ? ['src', 'server'] : ['e2e'])
+    .flatMap(folder =>
+      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(
+        path => `${folder}/${path.replaceAll('\\', '/')}`
+      )
+    )
+    .filter(path => path.endsWith(isUnit ? '.test.ts' : '.spec.ts'))
+    .filter(path => {
+      const text = readFileSync(join(root, path), 'utf8')
+      return isUnit ? /@module-tag\s+slow\b/.test(text) : !/'quick'|@module-tag\s+quick\b/.test(text)
+    })
 }
 
 const FAMILIES = ['chaos', 'midnight', 'spacetime', 'vision']

@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { createVitest, parseCLI } from 'vitest/node'
 import { root, toolCommand } from '../build/runCommand.mjs'
-import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, UNIT_FILTERS } from './testPlan.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, slowFiles, UNIT_FILTERS } from './testPlan.mjs'
 import { sampleOf } from './tier.mjs'
 
 const shardsOf = (count: number) => Array.from({ length: count }, (_, i) => shardPlan({ index: i + 1, count }))
@@ -67,6 +67,13 @@ it('npm run test:all runs every unit test file in exactly one of its two stages'
   }
   const files = [...(await filesOf(UNIT_FILTERS.compute)), ...(await filesOf(UNIT_FILTERS.realTime))]
   expect(files.toSorted()).toEqual(findFiles('.test.ts').toSorted())
+})
+
+it('npm test leaves out only the files that have no quick test', () => {
+  expect(slowFiles('unit')).toContain('server/flood.test.ts')
+  expect(slowFiles('unit'), 'only some of its tests are slow').not.toContain('server/http/httpApi.test.ts')
+  expect(slowFiles('e2e')).toContain('e2e/families.spec.ts')
+  expect(slowFiles('e2e')).not.toContain('e2e/mainJob.spec.ts')
 })
 
 it('npm test simulates every consensus family', () => {
