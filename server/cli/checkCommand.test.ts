@@ -249,7 +249,7 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
     ])
   })
 
-  it('stops a submission at the time limit, even inside a built-in, and goes on to the next', async () => {
+  it('stops a submission at the time limit, even inside a built-in, and then checks the next one', async () => {
     // This search compares 10¹² characters, and the interpreter cannot interrupt it.
     const endless = startingWith("'a'.repeat(2e6).indexOf('a'.repeat(1e6) + 'b')")
     const folder = await folderWith({ 'a.js': endless, 'b.js': '\0' })

@@ -143,7 +143,7 @@ async function checkOne(path: string, search: Search, flags: Flags): Promise<num
   return exitCodeOf(result)
 }
 
-/** Replaces an earlier counterexample, but no other file, which might be somebody's only copy. */
+/** Replaces an earlier counterexample, but no other file, which might be the user's only copy. */
 async function saveCounterexample(path: string, source: string, scenario: Scenario): Promise<void> {
   const existing = await readFile(path, 'utf8').catch(() => '')
   if (existing !== '' && parseProtocolFile(existing).scenario === null)
