@@ -238,7 +238,8 @@ describe('/api/class', () => {
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     now += 300_001
     await vi.waitFor(
-      async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, signedCommand: null }),
+      async () =>
+        expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, signedCommand: null }),
       scaledTimeout(5000)
     )
     expect(suspendCalls).toEqual([true, false, true, false])

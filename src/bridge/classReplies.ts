@@ -51,6 +51,7 @@ const Tally = objectOf<Class.ClassTally>({
 
 const Side = objectOf<Class.PartitionSide>({
   voters: Finite,
+  sharedHeight: Count,
   blocks: Blocks,
   finals: Finite,
   dropped: v.nullable(Finite)

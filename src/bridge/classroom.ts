@@ -89,6 +89,8 @@ export interface ClassTally {
 export interface PartitionSide {
   /** The number of votes on this side. */
   voters: number
+  /** The height of the last final block that both sides share. Older versions do not write it. */
+  sharedHeight?: number
   /**
    * The blocks that this side has produced since the partition began, oldest first. `finals` is the
    * number of them that became final, according to certificates that the host has verified. The

@@ -189,7 +189,7 @@ export const classText = {
   answered: (n: number, of: number) => `${n} of ${of} have answered`,
   chain: 'The newest final blocks',
   block: (height: number) => `#${height}`,
-  lastOfAll: 'Last shared block',
+  lastShared: (height?: number) => (height === undefined ? 'Last shared block' : `#${height}, last shared block`),
   final: 'final',
   notFinal: 'not final',
   halves: ['Left half', 'Right half'] as const,
@@ -244,7 +244,8 @@ export const classText = {
   withoutAuthority: 'The lesson “Two thirds of which votes?” has no authority, so there the others keep waiting.',
   votesNow: (then: number, now: number) => `The room had ${plural(then, 'vote')} then, and has ${now} now.`,
   finalSoon: 'Waiting for the next final block.',
-  dropped: (half: string, n: number) => `${half} reported ${plural(n, 'tentative block')} that the room did not keep.`,
+  dropped: (half: string, n: number, reported: number) =>
+    `The room discarded ${n === reported ? 'the' : `${n} of the`} ${plural(reported, 'tentative block')} of the ${half.toLowerCase()}${n === reported ? '' : ', and kept the rest'}.`,
   convicted: (n: number) => `${plural(n, 'node')} penalised for signing two blocks`,
   usual: (ms: number) => `Usual gap between final blocks: ${seconds(ms)}`,
   longest: (ms: number) => `Longest gap during the experiment: ${seconds(ms)}`,

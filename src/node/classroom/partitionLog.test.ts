@@ -69,6 +69,7 @@ it('takes a certificate from both halves as proof that the partition did not hol
   send(1, proofBy(LEFT))
   send(1, proofBy([...LEFT.slice(1), 8], { height: 2, timestamp: 5000 }))
   expect([finals(), log.bridgedAt]).toEqual([[0, 0], 5000])
+  expect(log.view('right', false).sharedHeight).toBe(2)
 })
 
 it('shows a tentative block only if most reporting voters of the half agree on it', () => {

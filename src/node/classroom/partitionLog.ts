@@ -179,6 +179,7 @@ export class PartitionLog {
     const tentative = this.#tentativeBlocks(side, top ?? this.#baseHeight)
     return {
       voters: totalWeight(this.weights, this.members[side]),
+      sharedHeight: this.#baseHeight,
       blocks: [...finals, ...tentative],
       // A certificate also finalises the ancestors whose own certificates the host has missed.
       finals: top === undefined ? 0 : top - finals[0]!.height + 1,

@@ -245,7 +245,9 @@
                 {#if options.length > 0 && about !== name}<button class="button" type="button" onclick={() => ask(name)}
                     >{c.askIt}</button
                   >{/if}
-                <button class="button primary" type="button" onclick={() => begin(name)}>{c.doIt}</button>
+                <button class={['button', { primary: about !== name }]} type="button" onclick={() => begin(name)}
+                  >{c.doIt}</button
+                >
               </div>
             {/if}
           </li>

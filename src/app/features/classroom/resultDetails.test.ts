@@ -35,6 +35,15 @@ describe.each([
     expect(voteLanes(observed).map(({ votes }) => votes)).toEqual([hit, voters - hit])
   })
 
+  it('relates the discarded blocks of each half to those that it reported', () => {
+    const blocks = Array.from({ length: 3 }, () => ({ final: false }))
+    const halves = [3, 2].map(dropped => ({ ...half, blocks, dropped }))
+    expect(resultFacts(split({ halves }), voters).slice(0, 2)).toEqual([
+      'The room discarded the 3 tentative blocks of the left half.',
+      'The room discarded 2 of the 3 tentative blocks of the right half, and kept the rest.'
+    ])
+  })
+
   it('says who still votes after a recovery, and why the course has another answer', () => {
     const facts = resultFacts(
       outcome('third', 'recovered', { hit: cut, hitVotes: cut, validatorsLeft }),

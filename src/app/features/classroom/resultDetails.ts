@@ -43,7 +43,9 @@ function experimentFacts(outcome: Outcome): string[] {
   if (outcome.name === 'pause') return [resumptionFact(outcome)]
   if (halves !== null)
     return [
-      ...halves.flatMap(({ dropped }, i) => (dropped ? [c.dropped(c.halves[i]!, dropped)] : [])),
+      ...halves.flatMap(({ blocks, dropped }, i) =>
+        dropped ? [c.dropped(c.halves[i]!, dropped, blocks.filter(({ final }) => !final).length)] : []
+      ),
       ...(afterVotes === undefined ? [resumptionFact(outcome)] : [])
     ]
   if (verdict?.state === 'conclusive' && verdict.finding === 'recovered') return [c.withoutAuthority]
