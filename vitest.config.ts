@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
+import { skippedFiles } from './scripts/test/testPlan.mjs'
 import { scaledTimeout } from './scripts/test/timeouts.mjs'
 
 /**
@@ -20,6 +21,14 @@ const PURE_TIMEOUT_MS = 240_000
 const SHARED_PROCESS_TESTS = ['core', 'agent', 'node', 'sim', 'bridge', 'app']
   .map(folder => `src/${folder}/**/*.test.ts`)
   .concat('scripts/**/*.test.ts')
+/** The server's tests share a process of their own, because they install its polyfills. */
+const SERVER_TESTS = 'server/**/*.test.ts'
+/** `vi.mock` has no effect on a module that an earlier file has loaded. */
+const MOCKING_SERVER_TESTS = ['server/library/library.test.ts']
+
+/** A project with its own `exclude` would ignore `--exclude`, which `npm run test:all` uses. */
+const without = (patterns: readonly string[]): string[] => patterns.map(pattern => `!${pattern}`)
+const SKIPPED = without(skippedFiles('unit'))
 
 /**
  * Runs the unit, property, vector and contract tests, which need neither a browser nor a separate
@@ -46,7 +55,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'together',
-          include: SHARED_PROCESS_TESTS,
+          include: [...SHARED_PROCESS_TESTS, ...SKIPPED],
           isolate: false,
           testTimeout: scaledTimeout(PURE_TIMEOUT_MS),
           hookTimeout: scaledTimeout(PURE_TIMEOUT_MS)
@@ -55,9 +64,23 @@ export default defineConfig({
       {
         extends: true,
         test: {
+          name: 'server',
+          include: [SERVER_TESTS, ...without(MOCKING_SERVER_TESTS), ...SKIPPED],
+          isolate: false,
+          testTimeout: scaledTimeout(TEST_TIMEOUT_MS)
+        }
+      },
+      {
+        extends: true,
+        test: {
           name: 'platform',
-          include: ['src/**/*.test.ts', 'server/**/*.test.ts', 'workers/**/*.test.ts'],
-          exclude: [...SHARED_PROCESS_TESTS, '**/node_modules/**'],
+          include: [
+            'src/**/*.test.ts',
+            'workers/**/*.test.ts',
+            ...MOCKING_SERVER_TESTS,
+            ...without(SHARED_PROCESS_TESTS),
+            ...SKIPPED
+          ],
           testTimeout: scaledTimeout(TEST_TIMEOUT_MS)
         }
       }

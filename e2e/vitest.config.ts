@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
+import { skippedFiles } from '../scripts/test/testPlan.mjs'
 import { LongestFirst } from './support/longestFirst.mjs'
 
 /**
@@ -19,6 +20,7 @@ export default defineConfig({
   root: fileURLToPath(new URL('..', import.meta.url)),
   test: {
     include: ['e2e/**/*.spec.ts'],
+    exclude: skippedFiles('e2e'),
     tags: [{ name: 'quick', description: 'Also runs in `npm test`; other specs run only in `npm run test:all`.' }],
     environment: 'node',
     globalSetup: ['e2e/support/setup.ts'],

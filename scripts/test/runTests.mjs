@@ -17,15 +17,7 @@ import { machineSlowdown, scaledTimeout } from './timeouts.mjs'
 import { programFile } from '../build/testPrograms.mjs'
 import { ensureInstalled } from '../build/setup.mjs'
 import { root, runCommand, toolCommand, drainJobs } from '../build/runCommand.mjs'
-import {
-  FULL_PLAN,
-  parseShard,
-  QUICK_PLAN,
-  shardPlan,
-  SIMULATOR_GC_FLAGS,
-  slowFiles,
-  UNIT_FILTERS
-} from './testPlan.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, SIMULATOR_GC_FLAGS, UNIT_FILTERS } from './testPlan.mjs'
 
 /**
  * @typedef {import('./testResults.mjs').Count} Count
@@ -137,7 +129,6 @@ async function runVitest(kind, { name = kind, filters = [], run = runCommand } =
     '--config',
     kind === 'e2e' ? 'e2e/vitest.config.ts' : 'vitest.config.ts',
     ...options,
-    ...(plan === QUICK_PLAN ? slowFiles(kind) : []).map(path => `--exclude=${path}`),
     ...reporters,
     `--outputFile.json=${file}`
   ]

@@ -33,12 +33,13 @@ export const UNIT_FILTERS = {
 }
 
 /**
- * Lists the test files in which `npm test` runs nothing. Vitest would import each of them only to
- * skip its tests.
+ * Lists the test files in which `npm test` runs nothing, because Vitest would import each of them
+ * only to skip its tests. Any other run skips no file.
  * @param {'unit' | 'e2e'} kind
  * @returns {string[]} paths relative to the root
  */
-export function slowFiles(kind) {
+export function skippedFiles(kind) {
+  if (process.env.QUORUMBLE_TESTS !== 'quick') return []
   const isUnit = kind === 'unit'
   return (isUnit ? ['src', 'server'] : ['e2e'])
     .flatMap(folder =>

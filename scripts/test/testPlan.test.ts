@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { createVitest, parseCLI } from 'vitest/node'
 import { root, toolCommand } from '../build/runCommand.mjs'
-import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, slowFiles, UNIT_FILTERS } from './testPlan.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, skippedFiles, UNIT_FILTERS } from './testPlan.mjs'
 import { sampleOf } from './tier.mjs'
 
 const shardsOf = (count: number) => Array.from({ length: count }, (_, i) => shardPlan({ index: i + 1, count }))
@@ -16,6 +16,8 @@ const findFiles = (suffix: string) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(path => join(root, folder, path))
     )
     .filter(path => path.endsWith(suffix))
+
+afterEach(() => vi.unstubAllEnvs())
 
 describe('the test shards together', () => {
   it.each([1, 6, 8, 50])('run every simulation exactly once when there are %i shards', count => {
@@ -36,6 +38,7 @@ describe('the test shards together', () => {
     ['unit', 'vitest.config.ts', '.test.ts'],
     ['e2e', 'e2e/vitest.config.ts', '.spec.ts']
   ] as const)('run every %s test file exactly once, with all of its tests', async (kind, config, suffix) => {
+    vi.stubEnv('QUORUMBLE_TESTS', 'all')
     const vitest = await createVitest('test', { root, config: join(root, config), watch: false })
     try {
       const specifications = await vitest.globTestSpecifications()
@@ -70,10 +73,11 @@ it('npm run test:all runs every unit test file in exactly one of its two stages'
 })
 
 it('npm test leaves out only the files that have no quick test', () => {
-  expect(slowFiles('unit')).toContain('server/flood.test.ts')
-  expect(slowFiles('unit'), 'only some of its tests are slow').not.toContain('server/http/httpApi.test.ts')
-  expect(slowFiles('e2e')).toContain('e2e/families.spec.ts')
-  expect(slowFiles('e2e')).not.toContain('e2e/mainJob.spec.ts')
+  vi.stubEnv('QUORUMBLE_TESTS', 'quick')
+  expect(skippedFiles('unit')).toContain('server/flood.test.ts')
+  expect(skippedFiles('unit'), 'only some of its tests are slow').not.toContain('server/http/httpApi.test.ts')
+  expect(skippedFiles('e2e')).toContain('e2e/families.spec.ts')
+  expect(skippedFiles('e2e')).not.toContain('e2e/mainJob.spec.ts')
 })
 
 it('npm test simulates every consensus family', () => {
@@ -92,8 +96,6 @@ it.each(['', '3', '0/8', '9/8', '1/0', '-1/8', '1.5/8', '3/8/2', 'a/b'])(
 )
 
 describe('sampleOf', () => {
-  afterEach(() => vi.unstubAllEnvs())
-
   it.each([
     ['quick', [1, 2]],
     ['all', [1, 2, 3]],

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
+import { sampleOf } from '../../../scripts/test/tier.mjs'
 import { loopLineOf } from './loopLine'
 import { openSandbox } from './quickjs'
 
@@ -19,7 +20,7 @@ describe('the line of an endless loop', () => {
   let sandbox
   beforeAll(async () => (sandbox = await openSandbox()))
 
-  it.each(LOOPS)('is inside %j, whichever step uses up the fuel', loop => {
+  it.each(sampleOf(LOOPS, 2))('is inside %j, whichever step uses up the fuel', loop => {
     for (const before of CODE_BEFORE)
       // One more call moves the last step between a call and the jump back.
       for (const extraCall of ['', 'Math.abs(0)']) {
