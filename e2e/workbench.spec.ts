@@ -100,6 +100,7 @@ describe('the protocol workbench', () => {
     await page.getByText('The last counterexample still fails.').waitFor()
 
     await replaceCode(page, await protocol('paxos'))
+    await page.getByText('Not in this code').waitFor()
     await page.getByText('Search settings').click()
     await page.getByLabel('Runs', { exact: true }).fill('20')
     await button(page, 'Attack').click()

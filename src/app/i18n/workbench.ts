@@ -15,6 +15,7 @@ export const workbenchText = {
   figure8: 'See Raft’s Figure 8 bug',
   exercises: 'Start the exercises',
   changedLine: (line: number) => `Line ${line}`,
+  bugRemoved: 'Not in this code',
   before: 'The reference has',
   after: 'The bug has',
   plantedHere: (name: string) => `Planted bug: ${name}`,

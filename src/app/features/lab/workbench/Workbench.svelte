@@ -35,8 +35,8 @@
     /** The line of `original` that holds a planted bug. The workbench then attacks at once. */
     planted?: { line: number; text: string; name: string; seed?: number | undefined } | null
     onresult?: (result: CheckResult, source: string) => void
-    /** Shown above the editor, or above the result in a single column. */
-    children?: Snippet
+    /** Shown above the editor, or above the result in a single column. `bugLine` is 0 without the planted bug. */
+    children?: Snippet<[bugLine: number]>
   } = $props()
 
   const { router, session } = useApp()
@@ -55,9 +55,9 @@
   const isStale = $derived(runs.outcome !== null && runs.outcome.source !== draft.source)
   /** Read from the text, because the settings must follow an edit before the code has run. */
   const model = $derived<FaultModel>(/^[^/\n]*\bmodel\s*=\s*['"`]byzantine/m.test(draft.source) ? 'byzantine' : 'crash')
+  const bugLine = $derived(planted === null ? 0 : draft.source.split('\n').indexOf(planted.text) + 1)
   const problems = $derived.by((): EditorProblem[] => {
     const error = isStale ? null : runs.outcome?.error
-    const bugLine = planted === null ? 0 : draft.source.split('\n').indexOf(planted.text) + 1
     return [
       ...(error?.line ? [{ line: error.line, severity: 'error' as const, message: error.message }] : syntaxProblems),
       ...(bugLine > 0
@@ -136,7 +136,7 @@
 <svelte:window onkeydowncapture={runOnEnter} onkeydown={stopOnEscape} />
 
 <div class={['workbench', isWide && 'wide-editor']}>
-  {#if children}<div class="intro stack">{@render children()}</div>{/if}
+  {#if children}<div class="intro stack">{@render children(bugLine)}</div>{/if}
   <div class="result">
     <ResultPane {runs} {isStale} onattack={attack} ongoto={line => (goTo = { line, keepsFocus: false })} />
   </div>

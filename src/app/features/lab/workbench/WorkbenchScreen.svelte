@@ -76,24 +76,26 @@
   {#if (id !== null && !reference) || (bugId !== null && !bug)}<p class="caution" role="alert">{text.unknown}</p>{/if}
   {#key `${id}/${bugId}`}
     <Workbench {draftKey} {original} {planted}>
-      {#if planted !== null}
-        <p class="small">{planted.explanation}</p>
-        <div class="change small">
-          <span class="muted">{text.changedLine(planted.line)}</span>
-          <p translate="no">
-            <del class="mono" title={text.before}>{planted.before.trim()}</del>
-            <ins class="mono" title={text.after}>{planted.text.trim()}</ins>
+      {#snippet children(bugLine)}
+        {#if planted !== null}
+          <p class="small">{planted.explanation}</p>
+          <div class="change small">
+            <span class="muted">{bugLine > 0 ? text.changedLine(bugLine) : text.bugRemoved}</span>
+            <p translate="no">
+              <del class="mono" title={text.before}>{planted.before.trim()}</del>
+              <ins class="mono" title={text.after}>{planted.text.trim()}</ins>
+            </p>
+          </div>
+        {:else if words}
+          <p class="small">{words.summary}</p>
+        {:else}
+          <p class="small">
+            {text.lead}
+            <a href="{ADDRESS}/raft/figure-8">{text.figure8}</a> ·
+            <a href="#/lab/exercise/{EXERCISES[0]!.id}">{text.exercises}</a>
           </p>
-        </div>
-      {:else if words}
-        <p class="small">{words.summary}</p>
-      {:else}
-        <p class="small">
-          {text.lead}
-          <a href="{ADDRESS}/raft/figure-8">{text.figure8}</a> ·
-          <a href="#/lab/exercise/{EXERCISES[0]!.id}">{text.exercises}</a>
-        </p>
-      {/if}
+        {/if}
+      {/snippet}
     </Workbench>
   {/key}
 </div>
@@ -118,7 +120,7 @@
   }
   .change {
     display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
+    grid-template-columns: 3.75rem minmax(0, 1fr);
     gap: var(--gap-2);
   }
   del,

@@ -21,7 +21,7 @@
   {:else}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll-x" role="group" aria-label={text.state.title} tabindex="0">
-      <table style:min-width="{run.lanes.length * 4.5 + 6}rem">
+      <table style:min-width="{run.lanes.length * 5.5 + 8.5}rem">
         <thead>
           <tr>
             <th scope="col">{text.state.field}</th>
