@@ -163,6 +163,7 @@ describe('a mistake in the code', () => {
     ['exception', 4, 'a node id from 0 to 2', { start: "node.send(3, { type: 'a' })" }],
     ['exception', 4, 'calls itself', { start: 'start(node)' }],
     ['endless-loop', 4, 'never ends', { start: 'for (;;) try { for (;;); } catch {}' }],
+    ['endless-loop', 7, 'never ends', { start: ping, rest: '\nwhile (true) {}' }],
     ['out-of-memory', null, 'keeps growing', { start: "for (const all = []; ; ) all.push('x'.repeat(1e6))" }],
     ['flood', null, '“ping”', { start: ping, receive: `for (let i = 0; i < 300; i++) ${ping}` }],
     ['invalid', null, '"nodes" must be', { nodes: WORKBENCH_LIMITS.nodes + 1 }],

@@ -13,6 +13,7 @@ const LOOPS = [
 const CODE_BEFORE = [
   '',
   '  Math.abs(2)\n  const limits = {\n    low: 1\n  }\n\n  // Wait for (at least) one turn.\n  const note = "while (waiting)"\n',
+  '  function unused() {\n    for (const each of []) unused()\n  }\n  const twice = x => 2 * x\n',
   '  if (n) {\n    n++\n  }\n'
 ]
 

@@ -8,6 +8,7 @@ const COMMENT_OR_STRING = /\/\/.*|\/\*[^]*?(?:\*\/|$)|(["'])(?:\\.|(?!\1)[^\\\n]
 const LOOP = /(?<![.\w$])(?:(?:for|while)\s*\(|do\s*(?:\{|$))/
 /** A call or the start of a function. QuickJS would have named such a line instead of an earlier one. */
 const CALL_OR_FUNCTION = /[\w$](?<!\b(?:if|switch|catch))\s*\(|=>/
+const DECLARATION = /^\s*(?:function\b|const [\w$]+ = .*=>)/
 
 /** @param reported the line in the stack trace, counted from 1 */
 export function loopLineOf(source: string, reported: number | null): number | null {
@@ -15,13 +16,27 @@ export function loopLineOf(source: string, reported: number | null): number | nu
   const lines = source.replace(COMMENT_OR_STRING, text => text.replace(/[^\n]/g, ' ')).split('\n')
   const start = reported - 1
   if (LOOP.test(lines[start] ?? '')) return reported
-  const next = lines.findIndex((line, i) => i > start && (LOOP.test(line) || CALL_OR_FUNCTION.test(line)))
-  if (next < 0 || !LOOP.test(lines[next]!)) return reported
-  return indentOfLoopAround(lines, start) < indentOf(lines[next]!) ? next + 1 : reported
+  const next = nextLoopAfter(lines, start)
+  return next !== null && indentOfLoopAround(lines, start) < indentOf(lines[next]!) ? next + 1 : reported
 }
 
-/** Returns -1 for an empty line. */
-const indentOf = (line: string): number => line.search(/\S/)
+/** Returns -1 for an empty line. A single space is what a protocol's removed `export` leaves. */
+const indentOf = (line: string): number => line.replace(/^ (?=\S)/, '').search(/\S/)
+
+/** Returns the index of the loop that can follow a line without a call in between, or null. */
+function nextLoopAfter(lines: readonly string[], start: number): number | null {
+  /** The indentation of a function that is only declared here. Its body does not run. */
+  let declaredAt = Infinity
+  for (let i = start + 1; i < lines.length; i++) {
+    const [line, indent] = [lines[i]!, indentOf(lines[i]!)]
+    if (indent < 0 || indent > declaredAt) continue
+    declaredAt = DECLARATION.test(line) && indent >= indentOf(lines[start]!) ? indent : Infinity
+    if (declaredAt === indent) continue
+    if (LOOP.test(line)) return i
+    if (CALL_OR_FUNCTION.test(line)) return null
+  }
+  return null
+}
 
 /** Returns the indentation of the innermost loop around a line, or -1 if no loop surrounds it. */
 function indentOfLoopAround(lines: readonly string[], index: number): number {
