@@ -13,6 +13,8 @@
   const { run, current } = $derived(playback)
   const step = $derived(run.trace.steps[current]!)
   const states = $derived(run.stateAfter(current))
+  /** Three columns just fit a phone. More must scroll there anyway, so they get room for a whole word. */
+  const minWidthRem = $derived(run.lanes.length <= 3 ? run.lanes.length * 4.5 + 6 : run.lanes.length * 5.5 + 8.5)
 </script>
 
 <Panel title={text.state.title}>
@@ -21,7 +23,7 @@
   {:else}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll-x" role="group" aria-label={text.state.title} tabindex="0">
-      <table style:min-width="{run.lanes.length * 5.5 + 8.5}rem">
+      <table style:min-width="{minWidthRem}rem">
         <thead>
           <tr>
             <th scope="col">{text.state.field}</th>
