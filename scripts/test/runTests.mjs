@@ -235,14 +235,14 @@ else {
 finish()
 
 /**
- * Runs the stages that depend on real time, with at most two rooms at once. A room uses the CPU even
- * while its test waits, so a third would starve them all. The network suites go first, because no
+ * Runs the stages that depend on real time, at most two at once. A room uses the CPU even while
+ * its test waits, so a third stage would starve them all. The network suites go first, because no
  * shard runs them, so their failures are the most likely to be new.
  */
 async function runRealTimeStages() {
   await Promise.all([
     runAllSuites('networks', 'scripts/test/testNetworks.mjs'),
-    runVitest('unit', { filters: [...UNIT_FILTERS.realTime, '--maxWorkers=1'] }).then(() =>
+    runVitest('unit', { filters: UNIT_FILTERS.realTime }).then(() =>
       runAllSuites('browsers', 'scripts/test/testBrowsers.mjs')
     )
   ])
