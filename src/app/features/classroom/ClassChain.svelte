@@ -7,15 +7,24 @@
 
   /**
    * Shows a chain from left to right. Each block carries its proposer's avatar and gets a double
-   * border once it is final. `firstLabel` adds a labelled final block at the start, and `slots` is
+   * border once it is final. `shared` adds the last block before a split at the start, and `slots` is
    * the number of blocks that fill the width.
    */
   let {
     board,
     blocks,
     slots,
-    firstLabel = null
-  }: { board: ClassBoard; blocks: readonly ClassBlock[]; slots: number; firstLabel?: string | null } = $props()
+    shared = null
+  }: {
+    board: ClassBoard
+    blocks: readonly ClassBlock[]
+    slots: number
+    shared?: { height: number | undefined } | null
+  } = $props()
+  const shown = $derived(blocks.slice(shared === null ? -slots : 1 - slots))
+  const isAfterGap = $derived(
+    shared?.height === undefined ? shown.length < blocks.length : (shown[0]?.height ?? 0) > shared.height + 1
+  )
   const findProposer = (proposer: string) =>
     [board.server, ...board.pupils, ...(board.formerProposers ?? [])].find(({ publicKey }) => publicKey === proposer) ??
     board.pupils.find(({ otherKeys }) => otherKeys?.includes(proposer))
@@ -24,10 +33,10 @@
 <!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ol aria-label={c.chain} tabindex="0" style:--slots={slots}>
-  {#if firstLabel !== null}<li class={['final', 'all', { skips: blocks.length >= slots }]}>
-      <strong>{firstLabel}</strong>
+  {#if shared !== null}<li class={['final', 'all', { skips: isAfterGap }]}>
+      <strong>{c.lastShared(shared.height)}</strong>
     </li>{/if}
-  {#each blocks.slice(firstLabel === null ? -slots : 1 - slots) as block (block.height)}
+  {#each shown as block (block.height)}
     {@const proposer = findProposer(block.maker)}
     <li class={{ final: block.final }}>
       <span class="number">

@@ -23,7 +23,7 @@
     {@const missing = half.finals > 0 ? 0 : Math.max(0, board.needed - half.voters)}
     <section>
       <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>
-      <ClassChain {board} blocks={half.blocks} slots={CHAIN_SLOTS} firstLabel={c.lastShared(half.sharedHeight)} />
+      <ClassChain {board} blocks={half.blocks} slots={CHAIN_SLOTS} shared={{ height: half.sharedHeight }} />
       <p class="note">{c.tentative}</p>
       <StudentGrid {board} {students} emptySeats={hasEqualVotes && missing <= MAX_EMPTY_SEATS ? missing : 0} isHalf />
       <div>
