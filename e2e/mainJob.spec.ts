@@ -210,6 +210,7 @@ describe('a class', { tags: 'quick' }, () => {
       await room.enter('Ben', { phone: true })
       await press(room.teacher, /^Split the room/)
       await press(room.teacher, 'Ask the class')
+      await room.teacher.getByText(/0 of 2 have answered\.\s+Still thinking: (Anna, Ben|Ben, Anna)\./).waitFor()
       for (const student of room.students) await room.asStudent(student, () => press(student, /Neither half/))
       expect(await room.waitForProjector('both answers', /2 of \d+ have answered/)).toContain('2 of 2 have answered')
     }))

@@ -187,6 +187,7 @@ export const classText = {
     answered: 'answered'
   },
   answered: (n: number, of: number) => `${n} of ${of} have answered`,
+  stillThinking: (names: readonly string[]) => `Still thinking: ${names.map(name => isolate(name)).join(', ')}.`,
   chain: 'The newest final blocks',
   block: (height: number) => `#${height}`,
   lastShared: (height?: number) => (height === undefined ? 'Last shared block' : `#${height}, last shared block`),
@@ -278,7 +279,7 @@ export const classText = {
   lesson: 'Lesson',
   steps: ['Predict', 'Run', 'Compare'] as const,
   pick: 'Choose an experiment',
-  pickMore: 'The class predicts the result first. Then you run the experiment to see who was right.',
+  pickMore: 'The class predicts the result first. Then you run the experiment to see which prediction was right.',
   readiness: {
     obstacles,
     general: 'Too few students vote for the experiments to show their point.',

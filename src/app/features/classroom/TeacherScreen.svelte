@@ -18,7 +18,6 @@
   import StudentList from './StudentList.svelte'
   import TeacherMemes from './TeacherMemes.svelte'
   import RewindSlider from './RewindSlider.svelte'
-  import { isolate } from '../../../core/text/direction'
 
   /**
    * The teacher's screen. The lesson card has a single button for the next step, which also ends
@@ -167,10 +166,8 @@
           {:else if board.question}
             <h2><bdi>{board.question.text}</bdi></h2>
             <p class="muted">
-              {answeredText(board)}{#if unanswered.length > 0 && unanswered.length < 5}: {unanswered
-                  .map(name => isolate(name))
-                  .join(', ')}
-                {c.states.thinking}{/if}
+              {answeredText(board)}.
+              {#if unanswered.length > 0 && unanswered.length < 5}{c.stillThinking(unanswered)}{/if}
             </p>
           {:else}
             <h2>{c.pick}</h2>
