@@ -65,6 +65,11 @@
     vertical-align: top;
     white-space: normal;
   }
+  /* On a phone, this leaves each of three columns room for a quoted word such as "follower". */
+  td {
+    padding-inline-end: 0;
+    border-inline-start: 1px solid var(--line);
+  }
   thead th:first-child {
     width: 6rem;
   }
