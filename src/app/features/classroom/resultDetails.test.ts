@@ -69,6 +69,15 @@ describe.each([
     expect(resultFacts(observed, validatorsLeft)).toEqual([c.resumedByCheckpoint, c.validatorsLeft(validatorsLeft)])
   })
 
+  it('does not draw the votes of a smaller validator set against the old quorum', () => {
+    const observed = split({ afterMs: 2000, afterVotes: needed - 1 })
+    expect(voteLanes(observed).map(({ label }) => label)).toEqual(c.halves)
+    expect(resultFacts(observed, voters - 1)).toEqual([
+      'Reconnected: new block final after 2 seconds',
+      c.votesNow(voters, voters - 1)
+    ])
+  })
+
   it('says so if a validator has joined since', () => {
     expect(resultFacts(split({ afterVotes: needed }), voters + 1)).toEqual([
       `The room had ${voters} votes then, and has ${voters + 1} now.`

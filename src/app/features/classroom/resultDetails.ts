@@ -9,9 +9,18 @@ interface Lane {
   isFinal?: boolean
 }
 
+/**
+ * Returns the bar of the votes that ended a split. There is none if the validator set has shrunk so
+ * far that they would appear to fall short of the quorum.
+ */
+function reconnectionLane({ afterMs, afterVotes, needed }: Outcome): Lane | null {
+  if (afterMs === null || afterVotes === undefined || afterVotes < needed) return null
+  return { label: c.together, votes: afterVotes, note: c.finalAfter(afterMs), isFinal: true }
+}
+
 /** Returns the bars that are compared with the quorum. */
 export function voteLanes(outcome: Outcome): Lane[] {
-  const { afterMs, afterVotes, convicted, halves, hit, hitVotes, name, verdict, voters } = outcome
+  const { convicted, halves, hit, hitVotes, name, verdict, voters } = outcome
   if (name === 'pause') return []
   if (halves === null)
     return hitVotes === undefined || hit === 0
@@ -29,8 +38,8 @@ export function voteLanes(outcome: Outcome): Lane[] {
     note: isKnown ? c.blocksOf(half.blocks.length, half.finals) : undefined,
     isFinal: isKnown && half.finals > 0
   }))
-  if (afterMs === null || afterVotes === undefined) return lanes
-  return [...lanes, { label: c.together, votes: afterVotes, note: c.finalAfter(afterMs), isFinal: true }]
+  const reconnection = reconnectionLane(outcome)
+  return reconnection === null ? lanes : [...lanes, reconnection]
 }
 
 function resumptionFact({ afterMs, resumedByCheckpoint }: Outcome): string {
@@ -39,14 +48,14 @@ function resumptionFact({ afterMs, resumedByCheckpoint }: Outcome): string {
 }
 
 function experimentFacts(outcome: Outcome): string[] {
-  const { afterVotes, convicted, finals, halves, lastedMs, longestMs, lostTurns = 0, usualMs, verdict } = outcome
+  const { convicted, finals, halves, lastedMs, longestMs, lostTurns = 0, usualMs, verdict } = outcome
   if (outcome.name === 'pause') return [resumptionFact(outcome)]
   if (halves !== null)
     return [
       ...halves.flatMap(({ blocks, dropped }, i) =>
         dropped ? [c.dropped(c.halves[i]!, dropped, blocks.filter(({ final }) => !final).length)] : []
       ),
-      ...(afterVotes === undefined ? [resumptionFact(outcome)] : [])
+      ...(reconnectionLane(outcome) === null ? [resumptionFact(outcome)] : [])
     ]
   if (verdict?.state === 'conclusive' && verdict.finding === 'recovered') return [c.withoutAuthority]
   return [
