@@ -186,6 +186,8 @@ describe('a teacher', () => {
       await room!.waitForProjector('the whole class to reappear', /4 students are here[^]*Anna[^]*Ben[^]*Mira[^]*Omar/)
       await room!.waitForStates('cut off', 0)
       await expectProgress()
+      // The two students who leave below break the quorum only if they are validators again.
+      await room!.waitForStates('voting', NAMES.length)
 
       await press(teacher, /^Split the room/)
       expect(await audit(teacher, 'teacher, halves')).toEqual([])

@@ -39,6 +39,12 @@ export interface CheckpointRequest {
   without: ReadonlySet<string>
 }
 
+export interface AcceptedCheckpoint {
+  /** The height of the block that the checkpoint finalises. The new set votes above it. */
+  height: number
+  validatorCount: number
+}
+
 export class RecoveryCheckpoints {
   /** The newest checkpoint that is in effect on this node and not yet included in a final block. */
   active: Transaction | null = null
@@ -54,8 +60,8 @@ export class RecoveryCheckpoints {
    * final block has reached this height has applied all those checkpoints.
    */
   newestHeight: number
-  /** The height of the last checkpoint accepted since the node started, or 0. */
-  lastHeight = 0
+  /** The last checkpoint accepted since the node started. */
+  last: AcceptedCheckpoint | null = null
 
   constructor(readonly context: NodeContext) {
     this.newestHeight = context.tree.final.height
@@ -105,7 +111,7 @@ export class RecoveryCheckpoints {
     now: number
   ): void {
     this.newestHeight = Math.max(this.newestHeight, height)
-    this.lastHeight = height
+    this.last = { height, validatorCount: validators.length }
     this.#appliedHash = toHex(hash)
     this.active = transaction
     this.context.rounds.applyCheckpoint(entry, validators, block => includesCheckpoint(block, transaction), now)

@@ -26,6 +26,7 @@ const snapshot = (voters, height, timestamp = START, signers = voters) => ({
   missing: null,
   weights: weightsOf(voters),
   decidedSets: [],
+  checkpoint: null,
   convicted: [],
   alive: voters,
   pending: [],
@@ -149,6 +150,18 @@ describe('ClassState', () => {
     expect(verdictAtEnd()).toEqual({ state: 'inconclusive', reason: 'unchecked' })
     run(1)
     expect(verdictAtEnd()).toMatchObject({ finding: 'neither-half' })
+  })
+
+  it('does not blame an experiment for an earlier checkpoint that a block includes late', () => {
+    const checkpoint = { height: 1, validatorCount: voters.length }
+    classState.update({ ...classState.snapshot, checkpoint }, now)
+    classState.execute({ kind: 'begin', name: 'out', who: [key(1)] }, now)
+    for (const isRecovery of [true, false]) {
+      now += 4000
+      const room = snapshot(voters, classState.finalHeight + 1, now, without(1))
+      classState.update({ ...room, checkpoint, finals: [{ ...room.finals[0], isRecovery }] }, now)
+    }
+    expect(verdictAtEnd()).toMatchObject({ finding: 'continued' })
   })
 
   describe('a room that pauses without a third of its validators', () => {

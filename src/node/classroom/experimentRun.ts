@@ -6,6 +6,7 @@ import type { Experiment, ExperimentName, Outcome, StudentReport, Verdict } from
 import type { Hex } from '../../bridge/hex'
 import type { Obstacle } from '../../core/classroom/readiness'
 import { isQuorum, quorumWeight } from '../../core/state/worldState'
+import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
 import type { VerifiedBlock, Weights } from '../views/finalityView'
 import type { FinalBlockLog } from './finalBlockLog'
 import { PartitionLog, SIDES } from './partitionLog'
@@ -72,9 +73,10 @@ export class ExperimentRun {
   #pausedBy: Evidence['pausedBy'] = null
   #canRecover = true
   #wasRecovered = false
-  #hadCheckpoint = false
-  #resumedByCheckpoint = false
-  #validatorsLeft: number | undefined
+  /** The first checkpoint while the fault was in effect. */
+  #checkpointDuring: AcceptedCheckpoint | null = null
+  /** Otherwise, the first checkpoint between the end and the next new final block. */
+  #checkpointAfter: AcceptedCheckpoint | null = null
   #blocksWithoutTargets = 0
   /** How long the partition has been in force since both halves last finalised a block together. */
   #heldMs = 0
@@ -148,10 +150,11 @@ export class ExperimentRun {
 
   /** @param finals the blocks that the host's node has finalised since the last update */
   update(room: RoomSnapshot, finals: readonly VerifiedBlock[], now: number): void {
+    const newCheckpoint = room.checkpoint?.height === this.#room.checkpoint?.height ? null : room.checkpoint
     this.#room = room
-    if (this.#endedAt === null) this.#observe(finals, now)
+    if (this.#endedAt === null) this.#observe(finals, newCheckpoint, now)
     else {
-      if (this.#blocksAfter === 0) this.#recordResumption(finals, this.#endedAt)
+      if (this.#blocksAfter === 0) this.#recordResumption(finals, newCheckpoint, this.#endedAt)
       for (const block of finals) this.#recordAfterEnd(block, this.#endedAt, now)
     }
     this.#updatedAt = now
@@ -163,10 +166,14 @@ export class ExperimentRun {
     this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
   }
 
-  #observe(finals: readonly VerifiedBlock[], now: number): void {
-    const isIntact = !this.#hadCheckpoint && !finals.some(({ isRecovery }) => isRecovery)
+  #observe(finals: readonly VerifiedBlock[], newCheckpoint: AcceptedCheckpoint | null, now: number): void {
+    // An earlier checkpoint answers a stall that began before the experiment.
+    const isRecovered = newCheckpoint !== null && now > this.#settledAt
+    if (isRecovered) this.#checkpointDuring ??= newCheckpoint
+    const isIntact = this.#checkpointDuring === null
     if (isIntact) this.#followValidatorSet()
     const lapse = this.#currentLapse
+    this.#wasRecovered ||= isRecovered && lapse === null
     if (isIntact && lapse === null) this.#hitVotes = totalWeight(this.weights) - this.#unaffectedWeight(this.weights)
     this.#lapse = lapse ?? this.#lapse
     if (lapse === null) this.#heldMs += Math.max(0, now - Math.max(this.#updatedAt, this.#settledAt))
@@ -180,12 +187,6 @@ export class ExperimentRun {
       this.#finals++
       this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
       this.#lastFinalAt = now
-      // The block that includes an earlier checkpoint can follow it by a moment.
-      if (block.isRecovery && now > this.#settledAt) {
-        this.#hadCheckpoint = true
-        this.#validatorsLeft ??= weights.size
-        this.#wasRecovered ||= lapse === null
-      }
       if (block.timestamp <= this.#settledAt) continue
       if (this.name === 'slow') this.#recordSlowBlock(block, lapse === null, now)
       else if (block.voters.some(key => this.affected.has(key))) {
@@ -202,13 +203,10 @@ export class ExperimentRun {
   }
 
   /** Records whether votes or a checkpoint made the first blocks final after the experiment. */
-  #recordResumption(finals: readonly VerifiedBlock[], endedAt: number): void {
-    if (!this.#hadCheckpoint && finals.some(({ isRecovery, timestamp }) => isRecovery && timestamp > this.since)) {
-      this.#resumedByCheckpoint = true
-      this.#validatorsLeft ??= this.#room.weights.size
-    }
+  #recordResumption(finals: readonly VerifiedBlock[], newCheckpoint: AcceptedCheckpoint | null, endedAt: number): void {
+    if (this.#checkpointDuring === null) this.#checkpointAfter ??= newCheckpoint
     const block = finals.findLast(({ timestamp }) => timestamp > endedAt)
-    if (block === undefined || this.#resumedByCheckpoint) return
+    if (block === undefined || this.#checkpointAfter !== null) return
     const votes = totalWeight(block.weights, block.voters)
     if (isQuorum(votes, totalWeight(block.weights))) this.#afterVotes = votes
   }
@@ -230,8 +228,7 @@ export class ExperimentRun {
       return
     }
     // After a checkpoint, one half can be a quorum that it was not during the partition.
-    this.#hadCheckpoint ||= this.partition !== null && block.isRecovery
-    if (!this.#hadCheckpoint) this.partition?.recordHealed(block)
+    if (block.height <= (this.#checkpointAfter?.height ?? Infinity)) this.partition?.recordHealed(block)
   }
 
   /** Returns the weight of the validators that the fault spares, including those who opted out. */
@@ -304,8 +301,8 @@ export class ExperimentRun {
       since: this.since,
       until: this.until,
       halves: this.#halves,
-      hadCheckpoint: this.#hadCheckpoint,
-      validatorsLeft: this.#validatorsLeft,
+      hadCheckpoint: this.#checkpointDuring !== null,
+      validatorsLeft: this.#checkpointDuring?.validatorCount,
       lostTurns: this.#turns.lost,
       convicted: this.#convictedCount,
       hasResult:
@@ -331,9 +328,9 @@ export class ExperimentRun {
       afterMs: this.#afterMs,
       afterVotes: this.#afterVotes,
       convicted: this.#convictedCount,
-      hadCheckpoint: this.#hadCheckpoint,
-      resumedByCheckpoint: this.#resumedByCheckpoint,
-      validatorsLeft: this.#validatorsLeft,
+      hadCheckpoint: this.#checkpointDuring !== null,
+      resumedByCheckpoint: this.#checkpointAfter !== null,
+      validatorsLeft: (this.#checkpointDuring ?? this.#checkpointAfter)?.validatorCount,
       lostTurns: this.#turns.lost,
       voters,
       needed: quorumWeight(voters)

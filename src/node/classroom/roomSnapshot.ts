@@ -41,6 +41,7 @@ const NO_VOTES: FinalityView = {
   leading: null,
   weights: new Map(),
   decidedSets: [],
+  checkpoint: null,
   convicted: [],
   alive: [],
   hasTurns: false

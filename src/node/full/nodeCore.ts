@@ -31,6 +31,7 @@ import type { AgentRecord, Genesis, Header } from '../../core/schema'
 import { networkIdOf } from '../../core/crypto/signing'
 import { isAuthority } from '../../core/transactions/rule'
 import { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
+import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
 import { BlockIntake } from '../chain/blockIntake'
 import { CatchUp } from '../sync/catchUp'
 import type { ClaimLedger } from '../production/claimLedger'
@@ -335,6 +336,11 @@ export class NodeCore {
    */
   get isAwaitingAuthority(): boolean {
     return this.#abstention.active !== null && !this.leaving && this.#recovery === null
+  }
+
+  /** The last recovery checkpoint that this node has accepted since it started. */
+  get lastCheckpoint(): AcceptedCheckpoint | null {
+    return this.#checkpoints.last
   }
 
   /**

@@ -267,7 +267,8 @@ export class RecoveryCoordinator {
     const { rounds } = this.context
     const set = rounds.setAt(rounds.round)
     const canVote = (validator: string): boolean =>
-      this.#isPresent(validator, now) && !this.ledger.isSilenced(validator, rounds.round, this.checkpoints.lastHeight)
+      this.#isPresent(validator, now) &&
+      !this.ledger.isSilenced(validator, rounds.round, this.checkpoints.last?.height ?? 0)
     return set !== null && isQuorum(weightOf(set, canVote), set.total)
   }
 

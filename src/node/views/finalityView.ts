@@ -10,6 +10,7 @@ import type { Certificate, Header } from '../../core/schema'
 import { isAlive } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
 import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
+import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
 import type { NodeCore } from '../full/nodeCore'
 
 /** Voting weights by public key. */
@@ -45,6 +46,11 @@ export interface FinalityView {
   weights: Weights
   /** The validator sets that are already decided for the heights above the final block (R9). */
   decidedSets: { height: number; weights: Weights }[]
+  /**
+   * The node's last recovery checkpoint. Blocks do not show when it took effect, because it
+   * finalises older ones and a later one includes it.
+   */
+  checkpoint: AcceptedCheckpoint | null
   /** The agents that a final block has penalised. */
   convicted: Hex[]
   /** The agents whose heartbeat is current. */
@@ -80,6 +86,7 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
     leading: leading === undefined ? null : verifiedBlock(core, leading),
     weights: (rounds.setAt(rounds.round) ?? state.currentSet).weights,
     decidedSets,
+    checkpoint: core.lastCheckpoint,
     convicted: agents.filter(({ status }) => status === AGENT_PENALISED).map(({ publicKey }) => cachedHex(publicKey)),
     alive: agents
       .filter(agent => isAlive(agent, tree.final.height, heartbeatTtl))

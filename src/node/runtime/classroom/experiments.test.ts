@@ -140,6 +140,13 @@ class LiveClass {
     await this.post({ token: this.tokens.get(student), follows })
   }
 
+  async crash(students: number[]): Promise<void> {
+    for (const student of students) {
+      this.tokens.delete(student)
+      await this.nodes[student]!.halt()
+    }
+  }
+
   /** Runs the room while each student's page reports once a second, until `isDone` holds. */
   async run(seconds: number, isDone: (board: ClassBoard) => boolean = () => false): Promise<void> {
     for (let second = 0; second < seconds && !isDone(this.board); second++) {
@@ -195,10 +202,7 @@ describe('splitting the room', () => {
   it('reports the checkpoint if too few nodes reconnect for a quorum', async () => {
     await begin('split', [1, 2])
     await room.run(12)
-    for (const student of [3, 4, 5]) {
-      room.tokens.delete(student)
-      await room.nodes[student]!.halt()
-    }
+    await room.crash([3, 4, 5])
     expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
     expect(room.board.outcome).toMatchObject({ resumedByCheckpoint: true, validatorsLeft: 1, afterVotes: undefined })
   })
@@ -276,6 +280,38 @@ describe('splitting the room', () => {
       await room.run(20)
       expect(room.board.experiment!.halves![0].finals).toBe(0)
       expect(await room.finish()).toMatchObject({ finding: 'bigger-half' })
+    })
+  })
+})
+
+describe.each(['split', 'pause'])('a short %s after students have crashed', name => {
+  async function outcomeAfter(crashed: number[], seconds: number) {
+    room = new LiveClass()
+    await room.open({})
+    await room.crash(crashed)
+    await room.run(seconds)
+    await room.teach({ kind: 'begin', name, who: name === 'split' ? [keyOf(1)] : [] } as TeacherCommand)
+    await room.run(1)
+    await room.teach({ kind: 'normal' })
+    await room.run(60, board => board.outcome!.afterMs !== null)
+    return room.board.outcome!
+  }
+
+  // The delay decides whether the checkpoint finalises blocks from before or after the start.
+  it.each([0, 2, 3, 5])('reports the checkpoint that follows it, %i s after the crash', async seconds => {
+    expect(await outcomeAfter([4, 5], seconds)).toMatchObject({
+      hadCheckpoint: false,
+      resumedByCheckpoint: true,
+      validatorsLeft: 4,
+      afterVotes: undefined
+    })
+  })
+
+  it('does not report an earlier checkpoint that a block includes only afterwards', async () => {
+    expect(await outcomeAfter([3, 4, 5], 11)).toMatchObject({
+      voters: 1,
+      hadCheckpoint: false,
+      resumedByCheckpoint: false
     })
   })
 })
