@@ -195,6 +195,14 @@ async function waitForLevel(page: Page, number: number): Promise<void> {
   await page.getByRole('slider', { name: 'Time' }).waitFor()
 }
 
+/** Waits for the verdict on each move, because its note shifts the buttons below it on a phone. */
+async function playMoves(controls: Controls, moves: readonly Move[]): Promise<void> {
+  for (const move of moves) {
+    await move(controls)
+    await controls.page.locator('.coach [role="status"][aria-busy="false"]').waitFor({ state: 'attached' })
+  }
+}
+
 async function playLevel(controls: Controls, number: number, predictsWrongly: boolean): Promise<void> {
   const { page } = controls
   const { predictions, wrong, reason, right, result } = PLAYS[number - 1]!
@@ -202,11 +210,11 @@ async function playLevel(controls: Controls, number: number, predictsWrongly: bo
   if (predictions !== undefined) await controls.press(predictions[predictsWrongly ? 0 : 1])
   expect((await failure(page).count()) + (await explanation(page).count()), `level ${number} at its start`).toBe(0)
 
-  for (const move of wrong) await move(controls)
+  await playMoves(controls, wrong)
   await failure(page).filter({ hasText: reason }).waitFor()
   expect(await explanation(page).count()).toBe(0)
 
-  for (const move of right) await move(controls)
+  await playMoves(controls, right)
   await explanation(page).getByRole('heading', { name: result }).waitFor()
   const text = await explanation(page).innerText()
   expect(text).toContain('✓ Solved')

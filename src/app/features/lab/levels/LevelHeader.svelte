@@ -42,7 +42,7 @@
 
 <div class="coach">
   {#if narration !== null && run.question === undefined && level.task !== 'faults'}<LevelControls {run} />{/if}
-  <div class="notes" role="status">
+  <div class="notes" role="status" aria-busy={lab.script !== lab.shownScript}>
     {#if run.success !== null}<p class="visually-hidden">{levelText.solvedAloud(run.success.text)}</p>{/if}
     {#if failure !== null}
       {@const { text, at } = failure}
