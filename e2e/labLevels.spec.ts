@@ -18,6 +18,8 @@ type Move = (controls: Controls) => Promise<unknown>
 interface Play {
   /** A wrong and the right answer to the level's prediction. */
   predictions?: readonly [wrong: string, right: string]
+  /** What the user looks up before the first attempt. */
+  prepare?: Move
   wrong: readonly Move[]
   /** Part of the reason that the level gives for rejecting the wrong moves. */
   reason: string
@@ -152,11 +154,11 @@ const PLAYS: readonly Play[] = [
     result: /44 messages instead of 60/
   },
   {
-    wrong: [
-      press('Compare the rules'),
-      ({ page }) => page.getByText('drawn from the nodes that were recently online').first().waitFor(),
-      press('Chaos', 'radio')
-    ],
+    prepare: async controls => {
+      await controls.press('Compare the rules')
+      await controls.page.getByText('drawn from the nodes that were recently online').first().waitFor()
+    },
+    wrong: [press('Chaos', 'radio')],
     reason: 'Under “Chaos”, Fern can still be ranked first',
     right: [press('Vision', 'radio')],
     result: /None of blocks #11 to #\d+ waited/
@@ -195,26 +197,26 @@ async function waitForLevel(page: Page, number: number): Promise<void> {
   await page.getByRole('slider', { name: 'Time' }).waitFor()
 }
 
-/** Waits for the verdict on each move, because its note shifts the buttons below it on a phone. */
-async function playMoves(controls: Controls, moves: readonly Move[]): Promise<void> {
-  for (const move of moves) {
-    await move(controls)
-    await controls.page.locator('.coach [role="status"][aria-busy="false"]').waitFor({ state: 'attached' })
-  }
-}
+/** The distance from the top of the page to the diagram. */
+const diagramTop = (page: Page) =>
+  page.locator('.stage').evaluate(stage => Math.round(stage.getBoundingClientRect().top + scrollY))
 
 async function playLevel(controls: Controls, number: number, predictsWrongly: boolean): Promise<void> {
   const { page } = controls
-  const { predictions, wrong, reason, right, result } = PLAYS[number - 1]!
+  const { predictions, prepare, wrong, reason, right, result } = PLAYS[number - 1]!
   await waitForLevel(page, number)
   if (predictions !== undefined) await controls.press(predictions[predictsWrongly ? 0 : 1])
   expect((await failure(page).count()) + (await explanation(page).count()), `level ${number} at its start`).toBe(0)
 
-  await playMoves(controls, wrong)
+  await prepare?.(controls)
+  const top = await diagramTop(page)
+  for (const move of wrong) await move(controls)
   await failure(page).filter({ hasText: reason }).waitFor()
+  // A verdict can arrive just before the next tap, so it must not move what the user aims at.
+  expect.soft(await diagramTop(page), `the diagram's position in level ${number}`).toBe(top)
   expect(await explanation(page).count()).toBe(0)
 
-  await playMoves(controls, right)
+  for (const move of right) await move(controls)
   await explanation(page).getByRole('heading', { name: result }).waitFor()
   const text = await explanation(page).innerText()
   expect(text).toContain('✓ Solved')

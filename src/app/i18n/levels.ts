@@ -168,9 +168,10 @@ export const levelText = {
     time: 'Step through the run with the arrow buttons.',
     node: 'Choose a node in the diagram to see what it knows.',
     faults: 'Choose a node or a message in the diagram to act on it.',
-    rules: 'Choose other rules above the diagram.',
-    size: 'Choose a number of nodes above the diagram.'
+    rules: 'Choose other rules to see how the run changes.',
+    size: 'Choose a number of nodes to see how the run changes.'
   },
+  checking: 'Checking your move…',
   all: 'All levels',
   restart: 'Start again',
   hint: 'Hint',

@@ -5,7 +5,6 @@
   import { useFrame } from '../../embed/frameContext'
   import { t } from '../../i18n'
   import { labText } from '../../i18n/lab'
-  import { levelText } from '../../i18n/levels'
   import { rulesName } from '../../ui/familyText'
   import { browserStorage } from '../../session/browserStorage'
   import type { Session } from '../../session/session.svelte'
@@ -244,8 +243,7 @@
       <FaultList {lab} hidden={givenFaults} />
       {#if lab.previous !== null}<ChangeSummary {lab} oncompare={() => (view = 'both')} />{/if}
     </div>
-  {:else if goal === null}<p class="hint">{isPhone.current ? labText.shortHint : labText.hint}</p>
-  {:else if !isLocked && levelRun?.isSolved === false}<p class="hint">{levelText.howTo[goal.task]}</p>{/if}
+  {:else if goal === null}<p class="hint">{isPhone.current ? labText.shortHint : labText.hint}</p>{/if}
   {#if isPhone.current && levelRun !== null}<div class="flow"><ShareButtons {lab} hash={runHash} /></div>{/if}
 {/if}
 
@@ -260,6 +258,7 @@
     .with-results {
       --below: 1.25rem;
     }
+    :global(.coach) ~ .with-results,
     .with-results:has(> :global(.inspector)) {
       --below: 0rem;
     }

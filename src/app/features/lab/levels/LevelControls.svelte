@@ -19,7 +19,7 @@
   const sizes = $derived(Array.from({ length: SIZE_CHOICES }, (_, i) => String(level.script.nodes + i)))
 </script>
 
-<div class="controls flow">
+<div class={['controls flow', { rules: level.task === 'rules' }]}>
   {#if level.task === 'time'}
     <button class="button" type="button" onclick={() => run.submitTime()}>{levelText.submitTime}</button>
   {:else if level.task === 'node'}
@@ -87,7 +87,35 @@
     border-color: var(--accent);
     background: var(--accent-soft);
   }
+  /* Only some families have modes. Their menu shares a row, so that the diagram stays in place. */
+  .rules {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    gap: var(--gap-1) var(--gap-3);
+    justify-items: start;
+    width: 100%;
+  }
+  .rules > :global(div.choice) {
+    display: contents;
+  }
+  .rules :global(:is(.mode, select)) {
+    min-width: 0;
+    max-width: 100%;
+  }
+  .rules > .link {
+    grid-column: -2;
+    min-height: var(--target);
+  }
   @media (max-width: 719px) {
+    .rules {
+      grid-template-columns: minmax(0, 1fr) auto;
+    }
+    .rules > :global(.choice > :first-child) {
+      grid-column: 1 / -1;
+    }
+    .rules > .link {
+      font-size: var(--step-small);
+    }
     dl {
       display: block;
     }

@@ -13,6 +13,7 @@
   const { level, lab } = $derived(run)
   const { goal, hint } = $derived(levelText.levels[level.name])
   const isOpen = $derived(narration !== null && run.question === undefined && !run.isSolved)
+  const isChecking = $derived(lab.script !== lab.shownScript)
   const failure = $derived(run.verdict?.isSolved === false ? run.verdict : null)
 </script>
 
@@ -42,15 +43,17 @@
 
 <div class="coach">
   {#if narration !== null && run.question === undefined && level.task !== 'faults'}<LevelControls {run} />{/if}
-  <div class="notes" role="status" aria-busy={lab.script !== lab.shownScript}>
+  <div class="notes" role="status" aria-busy={isChecking}>
     {#if run.success !== null}<p class="visually-hidden">{levelText.solvedAloud(run.success.text)}</p>{/if}
     {#if failure !== null}
       {@const { text, at } = failure}
-      <p class="note failure">
+      <p class="note verdict failure">
         <b>{levelText.notYet}</b>
         {text}
         {#if at !== null}<button class="link" type="button" onclick={() => run.show(at)}>{levelText.show}</button>{/if}
       </p>
+    {:else if isOpen}
+      <p class="note verdict">{isChecking ? levelText.checking : levelText.howTo[level.task]}</p>
     {/if}
     {#if showsHint && isOpen}
       <p class="note">
@@ -78,15 +81,32 @@
   }
   .notes {
     display: grid;
-    flex: 1 1 22rem;
-    justify-items: start;
+    flex: 1 1 34rem;
     gap: var(--gap-2);
   }
   .note {
     padding: var(--gap-2) var(--gap-4);
+    font-size: 0.9375rem;
+    line-height: 1.25;
     border: 1px solid transparent;
     border-radius: var(--radius);
     background: var(--accent-soft);
+  }
+  /*
+   * A verdict arrives a moment after its move, when the user may be aiming at the next button. The
+   * instructions keep its place, so that nothing moves.
+   */
+  .verdict {
+    --lines: 2;
+    box-sizing: content-box;
+    align-content: center;
+    min-height: calc(var(--lines) * 1lh);
+    padding-block: 2px;
+    background: var(--raised);
+  }
+  .verdict .link {
+    min-height: 0;
+    line-height: inherit;
   }
   .failure {
     background: var(--warn-soft);
@@ -110,8 +130,17 @@
     }
     .note {
       padding-inline: var(--gap-3);
-      font-size: 0.875rem;
-      line-height: 1.35;
+      font-size: var(--step-small);
+    }
+    .verdict {
+      --lines: 3;
+    }
+  }
+  /* On a short screen, a selection's buttons need the narration's space. Screen readers still announce it. */
+  @media (max-width: 719px) and (max-height: 759px) {
+    :global(main:has(.inspector)) .goal p:not(:focus-within) {
+      height: 0;
+      overflow: hidden;
     }
   }
 </style>
