@@ -14,8 +14,10 @@ import { FAMILIES } from '../../src/core/families/registry'
 import { bundleForNode } from '../build/nodeBundle.mjs'
 import { parseFlags } from '../build/parseFlags.mjs'
 import { root } from '../build/runCommand.mjs'
-import { planBatches, simulatorArgs } from './longRunPlan'
+import { limitSeeds, planBatches, simulatorArgs } from './longRunPlan'
 import type { Batch } from './longRunPlan'
+import { describeRecord, failedSeeds, loadRecord, sampleSeeds, saveRecord } from './longRunRecord'
+import type { RunRecord } from './longRunRecord'
 import { SIMULATOR_GC_FLAGS } from './testPlan.mjs'
 import { scaledTimeout } from './timeouts.mjs'
 
@@ -26,7 +28,15 @@ const HELP = `npm run sim:long -- [options]
   --seed-start N  the first seed, which determines the whole run (default: a random one)
   --rooms         leave out the fixed mix
   --family NAME   run only this family
-  --nodes N       run only rooms of this size`
+  --nodes N       run only rooms of this size
+  --each N        run at most this many seeds of each scenario
+  --seeds-7 N     run at most this many seeds with seven or more nodes
+  --seeds-mode N  run at most this many seeds in each mode that is not a default
+  --new           start a new run (the default)
+  --status        print the results of the latest run
+  --again         repeat the latest run's failed seeds
+  --verify        repeat one of its seeds per scenario, and compare the logs
+  --record FILE   where the results are kept (default: .cache/sim/longRun.json)`
 
 const BUNDLE_FOLDER = join(root, '.cache', 'sim', `long-${process.pid}`)
 /** The range of a random first seed. Lower seeds belong to the tests, and seeds have 32 bits. */
@@ -57,6 +67,14 @@ const { values } = parseFlags({
     rooms: { type: 'boolean' },
     family: { type: 'string' },
     nodes: { type: 'string' },
+    each: { type: 'string' },
+    'seeds-7': { type: 'string' },
+    'seeds-mode': { type: 'string' },
+    record: { type: 'string' },
+    new: { type: 'boolean' },
+    status: { type: 'boolean' },
+    again: { type: 'boolean' },
+    verify: { type: 'boolean' },
     help: { type: 'boolean' }
   }
 })
@@ -66,7 +84,7 @@ function exitWithError(message: string): never {
   process.exit(2)
 }
 
-function integerFlag(name: Exclude<keyof typeof values, 'rooms' | 'family' | 'help'>, min: number): number | undefined {
+function integerFlag(name: keyof typeof values, min: number): number | undefined {
   if (values[name] === undefined) return undefined
   const value = Number(values[name])
   return Number.isSafeInteger(value) && value >= min
@@ -84,8 +102,21 @@ if (family !== undefined && !FAMILIES.some(({ name }) => name === family))
 const minutes = integerFlag('minutes', 1) ?? integerFlag('max-minutes', 1) ?? 60
 const jobs = integerFlag('jobs', 1) ?? availableParallelism()
 const firstSeed = integerFlag('seed-start', 0) ?? randomInt(...FRESH_SEEDS)
-const endSeed = firstSeed + (integerFlag('seeds', 1) ?? Infinity)
-const batches = planBatches(firstSeed, { rooms, family, nodes: integerFlag('nodes', 4) })
+const freshBatches = limitSeeds(planBatches(firstSeed, { rooms, family, nodes: integerFlag('nodes', 4) }), {
+  total: integerFlag('seeds', 0),
+  perScenario: integerFlag('each', 0),
+  fromSevenNodes: integerFlag('seeds-7', 0),
+  perOtherMode: integerFlag('seeds-mode', 0)
+})
+
+const recordFile = values.record ?? join(root, '.cache', 'sim', 'longRun.json')
+const isRepeat = !values.new && (values.again || values.verify)
+const record: RunRecord = isRepeat || values.status ? loadRecord(recordFile) : new Map()
+if (values.status || (isRepeat && record.size === 0)) {
+  console.log(describeRecord(record))
+  process.exit(0)
+}
+const batches = isRepeat ? (values.verify ? sampleSeeds : failedSeeds)(record).values() : freshBatches
 
 const interruption = new AbortController()
 const totals = { passed: 0, virtualMs: 0, outOfBound: 0, repeated: 0 }
@@ -97,8 +128,18 @@ const singleSeed = (batch: Batch, seed: number): Batch => ({ ...batch, firstSeed
 
 function reportFailure(batch: Batch, seed: number, message: string): void {
   const replay = `npm run sim -- ${simulatorArgs(singleSeed(batch, seed)).join(' ')} --trust-own --verbose`
-  failures.push(`FAIL  ${batch.scenario}, seed ${seed}: ${message}\n  replay: ${replay}`)
-  console.log(failures.at(-1))
+  const failure = `FAIL  ${batch.scenario}, seed ${seed}: ${message}\n  replay: ${replay}`
+  failures.push(failure)
+  record.set(seed, { batch: singleSeed(batch, seed), logHash: null, failure })
+  console.log(failure)
+}
+
+function reportResult(batch: Batch, { seed, logHash, failed }: SeedResult): void {
+  if (failed !== null) return reportFailure(batch, seed, failed.message)
+  const recorded = record.get(seed)?.logHash ?? logHash
+  if (recorded !== logHash) return reportFailure(batch, seed, `the log was ${recorded} and is now ${logHash}`)
+  totals.passed++
+  record.set(seed, { batch: singleSeed(batch, seed), logHash, failure: null })
 }
 
 /** Runs a batch in a child process. A crash or a hang counts as a failure of the seed that was running. */
@@ -123,15 +164,14 @@ async function simulate(batch: Batch, onResult: (result: SeedResult) => void): P
 }
 
 async function runBatch(batch: Batch): Promise<void> {
-  const checksDeterminism = startedBatches++ % REPEAT_EVERY === 0
+  const checksDeterminism = isRepeat ? !values.verify : startedBatches++ % REPEAT_EVERY === 0
   const results: SeedResult[] = []
   await simulate(batch, result => {
     results.push(result)
     seedsByScenario.set(batch.scenario, (seedsByScenario.get(batch.scenario) ?? 0) + 1)
     totals.virtualMs += result.virtualMs
     if (result.isOutOfBound) totals.outOfBound++
-    if (result.failed === null) totals.passed++
-    else reportFailure(batch, result.seed, result.failed.message)
+    reportResult(batch, result)
   })
   const last = results.at(-1)
   if (!checksDeterminism || last === undefined || interruption.signal.aborted) return
@@ -144,9 +184,10 @@ async function runBatch(batch: Batch): Promise<void> {
 
 async function runJob(): Promise<void> {
   while (process.uptime() < minutes * 60 && !interruption.signal.aborted) {
-    const batch = batches.next().value
-    if (batch.firstSeed >= endSeed) return
-    await runBatch({ ...batch, seeds: Math.min(batch.seeds, endSeed - batch.firstSeed) })
+    const next = batches.next()
+    if (next.done) return
+    await runBatch(next.value)
+    if (!values.verify) saveRecord(recordFile, record)
   }
 }
 
@@ -160,7 +201,9 @@ await bundleForNode(
   { simulator: 'src/sim/cli/main.ts' },
   { plugins: [], external: [], chunks: '[name]-[hash].mjs' }
 )
-console.log(`Simulating from seed ${firstSeed} for up to ${minutes} min, ${jobs} at a time.`)
+console.log(
+  `Simulating ${isRepeat ? 'seeds of the latest run' : `from seed ${firstSeed}`} for up to ${minutes} min, ${jobs} at a time.`
+)
 setInterval(() => console.log(progress()), REPORT_INTERVAL_MS).unref()
 await Promise.all(Array.from({ length: jobs }, runJob))
 

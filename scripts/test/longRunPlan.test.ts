@@ -4,7 +4,7 @@ import { FAMILIES } from '../../src/core/families/registry'
 import { planCampaign } from '../../src/sim/cli/campaign'
 import { FLAGS, readOptions } from '../../src/sim/cli/flags'
 import { ADVERSARY_KINDS } from '../../src/sim/engine/scenario'
-import { planBatches, simulatorArgs } from './longRunPlan'
+import { limitSeeds, planBatches, simulatorArgs } from './longRunPlan'
 import type { Batch, Selection } from './longRunPlan'
 
 /** Returns about as many batches as two cores run in an hour. */
@@ -52,4 +52,19 @@ it('can be restricted to rooms, to one family and to one size', () => {
     [9],
     []
   ])
+})
+
+const countSeeds = (some: Batch[]) => some.reduce((sum, { seeds }) => sum + seeds, 0)
+
+it('keeps to each limit on seeds, and ends when the limits leave nothing to run', () => {
+  const even = [...limitSeeds(planBatches(1), { perScenario: 7 })]
+  for (const name of new Set(batches.map(({ scenario }) => scenario)))
+    expect(countSeeds(even.filter(({ scenario }) => scenario === name))).toBe(7)
+
+  const small = [...limitSeeds(planBatches(1), { total: 2000, fromSevenNodes: 5, perOtherMode: 0 })]
+  expect(countSeeds(small)).toBe(2000)
+  expect(countSeeds(small.filter(({ flags }) => Number(flags.nodes) >= 7))).toBe(5)
+  expect(valuesOf('mode', small)).toEqual(new Set(FAMILIES.map(({ modes }) => modes[0])))
+
+  expect(countSeeds([...limitSeeds(planBatches(1, { nodes: 7 }), { fromSevenNodes: 3 })])).toBe(3)
 })

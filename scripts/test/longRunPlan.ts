@@ -98,6 +98,43 @@ export function* planBatches(firstSeed: number, selection: Selection = {}): Gene
   }
 }
 
+/** The most seeds that a run may use. */
+export interface SeedLimits {
+  total?: number | undefined
+  perScenario?: number | undefined
+  /** For all rooms of seven or more nodes together. */
+  fromSevenNodes?: number | undefined
+  /** For each mode other than its family's default. */
+  perOtherMode?: number | undefined
+}
+
+/** After this many batches in a row without a seed, the limits have excluded every scenario. */
+const MAX_SKIPPED_BATCHES = 1000
+
+/** Shortens or skips the batches that exceed a limit, and ends when no further batch fits. */
+export function* limitSeeds(batches: Iterable<Batch>, limits: SeedLimits): Generator<Batch, void> {
+  const used = new Map<string, number>()
+  let skipped = 0
+  for (const batch of batches) {
+    const { family, mode, nodes } = batch.flags
+    const groups = new Map([
+      ['total', limits.total],
+      [batch.scenario, limits.perScenario]
+    ])
+    if (Number(nodes) >= 7) groups.set('from seven nodes', limits.fromSevenNodes)
+    if (mode !== FAMILIES.find(({ name }) => name === family)?.modes[0])
+      groups.set(`${family}.${mode}`, limits.perOtherMode)
+    const seeds = Math.min(
+      batch.seeds,
+      ...[...groups].map(([group, limit = Infinity]) => limit - (used.get(group) ?? 0))
+    )
+    for (const group of groups.keys()) used.set(group, (used.get(group) ?? 0) + seeds)
+    skipped = seeds === 0 ? skipped + 1 : 0
+    if (skipped === MAX_SKIPPED_BATCHES) return
+    if (seeds > 0) yield { ...batch, seeds }
+  }
+}
+
 /** Returns the simulator's arguments for a batch. */
 export const simulatorArgs = ({ flags, firstSeed, seeds }: Batch): string[] =>
   Object.entries({ ...flags, seeds, 'seed-start': firstSeed }).flatMap(([name, value]) => [`--${name}`, String(value)])
