@@ -180,7 +180,7 @@ export const verdictText = {
       `Safety holds. Any two quorums of ${quorum} share ${overlap} nodes, and ${equivocators === 0 ? 'no node votes' : `only ${equivocators} node votes`} for conflicting blocks.`,
     honestConnected: 'Safety holds so far, because the honest nodes still receive each other’s votes.',
     noForkYet:
-      'Safety holds so far. To reach both sides, a node must equivocate before the partition. A fork may take several rounds.',
+      'Safety holds so far. A node must already equivocate when the partition starts, and a fork may take several rounds.',
     forked: (one: string, other: string, height: number) =>
       `${one} and ${other} finalised different blocks at height ${height}.`,
     forkedWhy: (quorum: number, nodes: number, overlap: number) =>
