@@ -33,8 +33,8 @@ const HIDE_TAB_SCRIPT = `{
     document.adoptedStyleSheets = [...document.adoptedStyleSheets.filter(sheet => sheet !== nothing), ...(hidden ? [nothing] : [])]
     document.dispatchEvent(new Event('visibilitychange'))
     if (hidden) return
-    for (const callback of frames.values()) ask(callback)
-    frames.clear()
+    // A held frame stays in the map until it runs, so that the page can still cancel it.
+    for (const [id, callback] of frames) ask(now => frames.delete(id) && callback(now))
   }
   window.setSeen(false)
 }`
