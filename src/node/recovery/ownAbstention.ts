@@ -13,6 +13,7 @@ import type { AbstentionMessage as RestMessage } from '../../core/schema'
 import { signAbstention } from '../../core/crypto/signing'
 import { isAuthority } from '../../core/transactions/rule'
 import type { NodeContext } from '../base/nodeContext'
+import { announceOf } from '../network/replies'
 
 /**
  * A leaving node abstains only if it has seen the authority within this many slots (two presence
@@ -79,9 +80,25 @@ export class OwnAbstention {
     const isReachable =
       lastSeen.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
     if (this.#isAuthority || !isReachable) return
+    if (this.context.rounds.stalledSince(now) !== null) this.#publishRoundProof()
     // If the node already abstains at the authority's request, keep that abstention's end height.
     // Only an abstention caused by leaving may be cancelled early.
     this.begin(this.active?.until ?? GOODBYE)
+  }
+
+  /**
+   * Publishes the block and the certificate that ended the previous round. If the network failed in
+   * that round, only this node may have them, and its goodbye does not count until the authority
+   * has left that round too.
+   */
+  #publishRoundProof(): void {
+    const { context } = this
+    const { rounds, tree } = context
+    const [parent] = rounds.notarisedAt(rounds.round - 1)
+    const proof = parent && rounds.parentProof(parent)
+    if (!proof) return
+    context.publish('announce', 'announce', announceOf(tree, rounds, parent))
+    context.publish('announce', 'certificate', proof)
   }
 
   receive({ what, signer, about, height, until, number }: RestMessage): void {
