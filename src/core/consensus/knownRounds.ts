@@ -26,7 +26,7 @@ export class KnownRounds {
   protected readonly records = new RoundIndex()
   protected readonly sets: DecidedSets
   protected readonly pendingCheckpoint = new PendingCheckpoint()
-  protected readonly forks: ForkChoice
+  readonly forks: ForkChoice
   protected readonly leak: Leak
   /**
    * The actions that the node has yet to perform, in order. The consensus rules append to this

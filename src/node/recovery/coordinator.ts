@@ -338,9 +338,8 @@ export class RecoveryCoordinator {
   }
 
   /**
-   * Returns the block to checkpoint. This is the head if blocks have been built without a quorum,
-   * and otherwise the round's candidate with the most votes. Either descends from a notarised
-   * block.
+   * Returns the block to checkpoint. In a stall this is the head, and otherwise the tip of the
+   * branch on the round's candidate with the most votes. Either descends from a notarised block.
    */
   #target(now: number): BlockEntry | null {
     const { rounds, tree, head } = this.context
@@ -351,7 +350,10 @@ export class RecoveryCoordinator {
       .at(rounds.round)
       .filter(entry => parents.includes(entry.parent) && entry.header.timestamp <= now + this.#slotMs)
     candidates.sort((a, b) => votes(b) - votes(a) || a.header.rank - b.header.rank || (a.hash < b.hash ? -1 : 1))
-    return candidates.find(entry => tree.stateOf(entry) !== null) ?? null
+    const best = candidates.find(entry => tree.stateOf(entry) !== null)
+    // A stall in the previous round may have left tentative blocks on the candidate. They do not
+    // carry the checkpoint (R15), and their proposers cannot propose on the same parent again.
+    return best === undefined ? null : rounds.forks.deepestOn(best, time => time <= now)
   }
 
   /**

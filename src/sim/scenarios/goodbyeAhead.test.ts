@@ -34,7 +34,9 @@ it.each(FAMILIES.map(({ name }) => name))('a %s room recovers if only the leaver
 
   drops = () => false
   room.leave([1])
-  room.pass(30)
+  room.pass(5)
   expect(room.height(0)).toBeGreaterThan(stuck)
-  expect(room.growth(0, 30)).toBeGreaterThan(0)
+  expect(room.growth(0, 10)).toBeGreaterThan(0)
+  room.pass(45)
+  expect(room.checkpoints).toHaveLength(1)
 })
