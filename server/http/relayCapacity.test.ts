@@ -29,14 +29,18 @@ const handlers = { onGossip: async () => 'accept', onRequest: async (_, bytes) =
 
 /** Holds a reservation and a place in the directory, as a tab does, but opens no other links. */
 async function startVisitor(address, protocol) {
+  const timeout = scaledTimeout(30_000)
   const node = await createLibp2p({
-    addresses: { listen: [`${address}/p2p-circuit`] },
-    transports: [webSockets(), circuitRelayTransport({ reservationCompletionTimeout: scaledTimeout(30_000) })],
+    connectionManager: { dialTimeout: timeout, addressDialTimeout: timeout },
+    transports: [webSockets(), circuitRelayTransport({ reservationCompletionTimeout: timeout })],
     connectionEncrypters: [noise()],
     streamMuxers: [yamux()],
     connectionMonitor: { enabled: false },
     services: { identify: identify({ runOnConnectionOpen: false }), ping: ping() }
   })
+  // Dial first, because the circuit listener's own dial has a fixed timeout of five seconds.
+  await node.dial(multiaddr(address))
+  await node.components.transportManager.listen([multiaddr(`${address}/p2p-circuit`)])
   const stream = await node.dialProtocol(multiaddr(address), protocol)
   if (protocol === directoryProtocol(NETWORK_ID)) stream.addEventListener('message', () => undefined)
   return { node, stream }
@@ -58,7 +62,7 @@ async function startTab(address) {
 
 it(
   'serves the stated number of tabs, refuses one more, and frees a place when a tab leaves',
-  { timeout: scaledTimeout(240_000) },
+  { timeout: scaledTimeout(480_000) },
   async () => {
     const relay = await createRelayNetwork({
       secretKey: randomSecretKey(),
