@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests the goodbye of a validator that is a round ahead of the authority (R13, R14). */
 import { expect, it } from 'vitest'
 import { FAMILIES } from '../../core/families/registry'
