@@ -62,7 +62,7 @@ async function startTab(address) {
 
 it(
   'serves the stated number of tabs, refuses one more, and frees a place when a tab leaves',
-  { timeout: scaledTimeout(480_000) },
+  { timeout: scaledTimeout(240_000) },
   async () => {
     const relay = await createRelayNetwork({
       secretKey: randomSecretKey(),
