@@ -298,11 +298,23 @@ export class Checkers {
     const { genesis } = this.#rules
     const key = [...this.#nodes].find(([, index]) => index === node)?.[0]
     if (key !== toHex(genesis.authority) || genesis.schemaVersion < LEAVING_RULES) return
-    const known = Math.max(0, ...[...this.#finalHeights].map(([index, height]) => (index === node ? 0 : height)))
-    if (known >= this.height) return
-    this.#chain.removeAbove(known)
+    this.#forgetAbove(Math.max(0, ...[...this.#finalHeights].map(([index, height]) => (index === node ? 0 : height))))
+  }
+
+  /**
+   * Records that the operator forces a restart of a restored authority. The restart may replace
+   * final blocks that the other nodes have lost too, for example in a power cut. It must keep every
+   * block that some node still has.
+   */
+  recordForcedRestart(): void {
+    this.#forgetAbove(Math.max(0, ...this.#finalHeights.values()))
+  }
+
+  #forgetAbove(height: number): void {
+    if (height >= this.height) return
+    this.#chain.removeAbove(height)
     this.#blocks.rewind()
-    this.#validators.forgetCheckpointsAbove(known)
+    this.#validators.forgetCheckpointsAbove(height)
   }
 
   /**

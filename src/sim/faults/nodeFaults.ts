@@ -130,8 +130,10 @@ export class NodeFaults implements FaultTarget {
   forceRestart(ifPaused: boolean): void {
     const server = this.#host.nodes[0]!
     if (ifPaused && needsReopenedHeights(this.#host.nodes)) this.#monitor.isOutOfBound = true
-    else if (ifPaused ? pauseOf(server, this.#host.now) !== null : server.core.stalled)
+    else if (ifPaused ? pauseOf(server, this.#host.now) !== null : server.core.stalled) {
+      if (ifPaused) this.#monitor.checkers.recordForcedRestart()
       this.#host.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
+    }
   }
 
   corrupt(index: number): void {

@@ -100,3 +100,41 @@ it('a restored authority does not upgrade the rules because it was the only vali
       .map(({ kind }) => kind)
   ).not.toContain(TX_UPGRADE)
 })
+
+describe('a forced restart by a restored authority that was the only validator', () => {
+  /** Node 1 loses power just after it has finalised a block. Then the authority is restored. */
+  function restoreAfterPowerCut(writes) {
+    const room = defaultRoom(2, { epochLength: 64 }, [{ kind: 'anchor', at: 90_000, ifPaused: true }])
+    room.join([1])
+    room.pass(10)
+    room.sim.crash(0, 500, 'kept')
+    room.pass(10)
+    const height = room.height(1) + 1
+    for (let step = 0; step < 1000 && room.height(1) < height; step++) room.pass(0.01)
+    const { hash } = room.core(1).tree.final
+    room.sim.crash(1, null, writes)
+    room.pass(6)
+    room.sim.crash(0, null, 'kept')
+    room.sim.nodes[0].store.wipe(true)
+    room.sim.checkers.recordStorageLoss(0)
+    room.join([0, 1])
+    return { room, height, hash }
+  }
+
+  it('replaces a final block that every node has lost, which the room never does by itself', () => {
+    const { room, height, hash } = restoreAfterPowerCut('lost')
+    room.pass(55)
+    expect([0, 1].map(room.height)).toEqual([height - 1, height - 1])
+    expect(room.sim.checkers.hashAt(height)).toBe(hash)
+    room.pass(30)
+    expect(room.height(1)).toBeGreaterThan(height)
+    expect(room.sim.checkers.hashAt(height)).not.toBe(hash)
+  })
+
+  it('keeps a final block that a peer has stored', () => {
+    const { room, height, hash } = restoreAfterPowerCut('kept')
+    room.pass(85)
+    expect(room.height(1)).toBeGreaterThan(height)
+    expect(room.sim.checkers.hashAt(height)).toBe(hash)
+  })
+})
