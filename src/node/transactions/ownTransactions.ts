@@ -15,7 +15,7 @@ import type { Genesis, Transaction, Vote } from '../../core/schema'
 import { signTransaction, transactionId } from '../../core/crypto/signing'
 import { heartbeatWindow } from '../../core/transactions/membership'
 import { beginBlock } from '../../core/state/blockStart'
-import type { TransactionContext } from '../../core/transactions/rule'
+import type { StateError, TransactionContext } from '../../core/transactions/rule'
 import { TX_EVIDENCE, TX_HEARTBEAT, TX_VOTE_EVIDENCE } from '../../core/transactions/dispatcher'
 import type { WorldState } from '../../core/state/worldState'
 import type { NodeContext } from '../base/nodeContext'
@@ -37,6 +37,18 @@ const MAX_REQUESTS_FOR_BACKLOG = MAX_REQUESTS / 2
  * exceeds a mempool's limit for one sender.
  */
 const MAX_TRACKED = 64
+/**
+ * The rejections of a transaction that refers to something that is not on the chain. The user may
+ * have seen it in a tentative block that was abandoned, in which case a later block includes it again.
+ */
+const MISSING_REFERENCES: ReadonlySet<string> = new Set<StateError>([
+  'unknown-alliance',
+  'unknown-conflict',
+  'unknown-member',
+  'unknown-meme'
+])
+/** The number of final blocks for which a superseded transaction waits for a missing reference. */
+const MISSING_REFERENCE_BLOCKS = 16
 /**
  * The maximum number of hashes of abandoned blocks that are remembered. It is twice HEIGHT_WINDOW,
  * the length of the longest unfinalised branch that a node can hold.
@@ -364,35 +376,41 @@ export class OwnTransactions {
   /**
    * Signs a tracked transaction again if a different transaction has taken its nonce in a final
    * block. This happens when a node is closed with a transaction in flight and reuses the nonce
-   * after a restart. Signing again is safe, because the superseded transaction can never be
-   * included.
+   * after a restart, or when a reorganisation invalidates the transaction and a heartbeat takes its
+   * place. Signing again is safe, because the superseded transaction can never be included.
    */
   #signSupersededAgain(state: WorldState): void {
     const { context } = this
     const next = state.agent(context.publicKey)?.nonce ?? 0
     for (const [id, { kind, fee, payload, nonce }] of this.#tracked) {
       if (nonce >= next) continue
-      this.#tracked.delete(id)
-      const finalId = this.#finalIdAtNonce(nonce)
-      if (finalId === id || finalId === null) continue
+      const final = this.#finalAtNonce(nonce)
+      if (final === null || final.id === id) {
+        this.#tracked.delete(id)
+        continue
+      }
       const replacement = this.#sign(kind, fee, payload)
-      if (this.addToMempool(replacement) !== null) continue
+      const failure = this.addToMempool(replacement)
+      const mayWait = context.tree.final.height < final.height + MISSING_REFERENCE_BLOCKS
+      if (failure !== null && MISSING_REFERENCES.has(failure.code) && mayWait) continue
+      this.#tracked.delete(id)
+      if (failure !== null) continue
       this.#tracked.set(toHex(transactionId(replacement)), replacement)
       context.publish('tx', 'transaction', replacement)
     }
   }
 
   /**
-   * @returns the id of this agent's transaction with that nonce, or null if no final block in
-   *   memory contains it
+   * @returns the id and height of this agent's transaction with that nonce, or null if no final
+   *   block in memory contains it
    */
-  #finalIdAtNonce(nonce: number): string | null {
+  #finalAtNonce(nonce: number): { id: string; height: number } | null {
     const { publicKey, tree } = this.context
     for (let entry: BlockEntry | undefined = tree.final; entry !== undefined; entry = tree.get(entry.parent)) {
       const own = entry.transactions?.find(
         transaction => transaction.nonce === nonce && equalBytes(transaction.sender, publicKey)
       )
-      if (own !== undefined) return toHex(transactionId(own))
+      if (own !== undefined) return { id: toHex(transactionId(own)), height: entry.height }
     }
     return null
   }
