@@ -68,6 +68,8 @@ describe('a classroom lesson', () => {
       await projector.setViewportSize({ width: 1280, height: 720 })
 
       await press(teacher, /^Split the room/)
+      const phone = students[FIRST_PHONE_INDEX]!
+      await at(phone, () => phone.getByText(/^You are in the (left|right) half, which has \d of 7 votes/).waitFor())
       await waitForProjector('the split room', 'Cannot finalise blocks', PARTITION_MS)
       await waitFor(
         'blocks in each half',
@@ -82,12 +84,13 @@ describe('a classroom lesson', () => {
         () => document.documentElement.scrollHeight - document.documentElement.clientHeight
       )
       expect(overflow, 'the projector view must fit without scrolling').toBe(0)
-      expect(await audit(projector, 'projector, split')).toEqual([])
-      const phone = students[FIRST_PHONE_INDEX]!
-      await at(phone, () => phone.getByText(/^You are in the (left|right) half, which has \d of 7 votes/).waitFor())
 
       await waitForResult(teacher)
-      await press(teacher, 'Back to normal')
+      await room.withFrozenProjector(async () => {
+        await press(teacher, 'Back to normal')
+        expect(await audit(projector, 'projector, split')).toEqual([])
+        expect(await projector.locator('.projector').innerText()).toContain('Cannot finalise blocks')
+      })
       await waitForProjector('a final block after the partition heals', 'final after')
       await press(teacher, 'Compare')
       const resultText = await waitForProjector('the correct answer', /Neither half\s*✓\scorrect/)

@@ -7,7 +7,7 @@ import type { BrowserContext, Page } from 'playwright-core'
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { openDisclosure } from './support/disclosure'
-import { serverStatus, status, waitForStatus } from './support/node'
+import { serverStatus, status, waitForFinalEvent, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
@@ -84,7 +84,9 @@ describe('a dispute between agents', () => {
           }
         )
         expect(sent).toMatchObject({ ok: true })
+        await waitForFinalEvent(other, 'offered you an alliance')
         await other.getByRole('button', { name: 'Accept' }).click()
+        await waitForFinalEvent(other, 'You formed an alliance')
       }
 
       const disputeButton = conflicts(accuser).getByRole('button', { name: `Dispute: ${name}` })

@@ -10,7 +10,7 @@ import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { openDisclosure } from './support/disclosure'
-import { status, waitForStatus } from './support/node'
+import { status, waitForFinalEvent, waitForStatus } from './support/node'
 import { consoleOf, hideTab, openPage, showScreen, showTab, watchRequests } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
@@ -368,6 +368,7 @@ describe('alliances', () => {
         await page.getByRole('link', { name: 'Allies' }).click()
       }
       await proposer.getByRole('button', { name: `Propose to ${name}` }).click()
+      await waitForFinalEvent(target, 'offered you an alliance')
       await target.getByRole('button', { name: 'Accept' }).click()
       await openDisclosure(watcher, 'Other alliances')
       await watcher.locator('[data-alliance][data-status="active"]').waitFor()

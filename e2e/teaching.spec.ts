@@ -117,8 +117,11 @@ describe('a teacher', () => {
       // Losing two of five validators leaves no quorum.
       await startExperiment(teacher, /^Disconnect a third/)
       await room!.waitForStates('cut off', 2)
-      expect(await audit(projector, 'projector, a third disconnected')).toEqual([])
-      await endExperiment(teacher)
+      await room!.withFrozenProjector(async () => {
+        await endExperiment(teacher)
+        expect(await audit(projector, 'projector, a third disconnected')).toEqual([])
+        await room!.waitForStates('cut off', 2)
+      })
       await expectProgress()
 
       await room!.asStudent(anna, async () => {

@@ -99,6 +99,22 @@ export class Classroom {
     return waitFor(what, () => this.projector.locator('.projector').innerText(), isThere, ms)
   }
 
+  /**
+   * Keeps the projector view on its current state while `action` runs. An experiment ends by itself,
+   * so a slow check of its screen could otherwise outlast it.
+   */
+  async withFrozenProjector(action: () => Promise<void>): Promise<void> {
+    await this.projector.route(/\/api\/class\?/, async route => {
+      const response = await route.fetch()
+      await route.fulfill({ response, json: { ...(await response.json()), board: null } })
+    })
+    try {
+      await action()
+    } finally {
+      await this.projector.unrouteAll({ behavior: 'wait' })
+    }
+  }
+
   /** Waits until the projector view shows `state` under the names of exactly `count` students. */
   async waitForStates(state: string, count: number): Promise<void> {
     const readStates = () => this.projector.locator('.projector .state').allInnerTexts()

@@ -11,6 +11,8 @@ import { scaleTimeout, waitFor, withinMs } from './wait'
 const JOIN_MS = 60_000
 /** The timeout for reading the text of a tab that may be hung. */
 const DUMP_MS = 5_000
+/** The timeout for a submitted transaction to become final. */
+const FINAL_MS = 60_000
 
 /**
  * The part of `quorumble.status()` and `GET /api/status` that the specs rely on. It is declared
@@ -217,6 +219,14 @@ export const hashAt = (page: Page, height: number): Promise<string | null> =>
 /** Returns the node's log as one JSON string. */
 export const logOf = async (page: Page): Promise<string> =>
   JSON.stringify(await page.evaluate(() => window.quorumble!.log()))
+
+/**
+ * Waits until the node logs an event, which it does once the event's block is final. The screen shows
+ * it earlier, but a button from a tentative block can disappear while a test presses it.
+ */
+export async function waitForFinalEvent(page: Page, text: string): Promise<void> {
+  await waitFor(`"${text}" in the log`, async () => (await logOf(page)).includes(text), Boolean, FINAL_MS)
+}
 
 /** Returns the server's response to `GET /api/status`. */
 export async function serverStatus(serverUrl: string): Promise<NodeStatus> {
