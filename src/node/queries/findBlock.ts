@@ -3,10 +3,11 @@
  * stored data, or ask peers.
  */
 import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { rootEntry } from '../../core/chain/blockTree'
+import { genesisHeader, rootEntry } from '../../core/chain/blockTree'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode } from '../../core/encoding/codec'
 import { Block, Certificate } from '../../core/schema'
+import type { Header } from '../../core/schema'
 import { blockHash, transactionRoot } from '../../core/crypto/signing'
 import type { WorldState } from '../../core/state/worldState'
 import { messageBytes } from '../../core/encoding/wire'
@@ -47,10 +48,7 @@ export const prunedBlock = (height: number): Failure => ({
 /** A block and its certificates. */
 export interface FoundBlock {
   block: Block
-  /**
-   * The parent block. It is set only if the block was read from the store and the parent's state is
-   * still cached.
-   */
+  /** The parent block, if it has left the tree and its state is still cached. */
   parent: BlockEntry | null
   notarisation: Certificate | null
   /**
@@ -144,21 +142,34 @@ export interface StoredBlockData {
 
 export function fromStore(core: NodeCore, { block, parent, notarisation, finalisation }: StoredBlockData): FoundBlock {
   const hash = toHex(blockHash(core.networkId, block.header))
-  const parentBlock = parent === null ? null : decode(Block, parent.bytes)
   const certificate = (stored: StoredCertificate | null): Certificate | null => {
     const decoded = stored?.hash === hash ? decode(Certificate, stored.bytes) : null
     return decoded?.ok ? decoded.value : null
   }
   return {
     block,
-    parent: parentBlock?.ok ? withState(core, parentBlock.value) : null,
+    parent: prunedParent(core, block.header, parent),
     notarisation: certificate(notarisation),
     finalisation: certificate(finalisation)
   }
 }
 
-/** Builds a tree entry for an older block, or returns null if its state is no longer cached. */
-function withState({ networkId, tree }: NodeCore, { header, signature, transactions }: Block): BlockEntry | null {
-  const state = tree.states.get(header.stateRoot)
-  return state === null ? null : rootEntry(blockHash(networkId, header), header, state, signature, transactions)
+/**
+ * Builds a tree entry for a parent that has left the tree, or returns null if its state is no longer
+ * cached.
+ */
+export function prunedParent(core: NodeCore, child: Header, stored: StoredBlock | null): BlockEntry | null {
+  if (child.height === 1) return prunedGenesis(core, child)
+  const parent = stored === null ? null : decode(Block, stored.bytes)
+  if (!parent?.ok) return null
+  const { header, signature, transactions } = parent.value
+  const state = core.tree.states.get(header.stateRoot)
+  return state && rootEntry(blockHash(core.networkId, header), header, state, signature, transactions)
+}
+
+/** The store holds no genesis block, but the state after block 1 records its state root. */
+function prunedGenesis({ genesis, networkId, tree }: NodeCore, first: Header): BlockEntry | null {
+  const record = tree.states.get(first.stateRoot)?.blockRecord(0) ?? null
+  const state = record && tree.states.get(record.stateRoot)
+  return state && rootEntry(networkId, genesisHeader(genesis.time, state), state)
 }

@@ -43,8 +43,12 @@ function signaturesView(core: NodeCore, certificate: Certificate): SignatureView
   }))
 }
 
-function certificateView(core: NodeCore, certificate: Certificate): NonNullable<BlockDetail['notarisation']> {
-  const set = signingSet(core, certificate)
+function certificateView(
+  core: NodeCore,
+  certificate: Certificate,
+  { parent }: FoundBlock
+): NonNullable<BlockDetail['notarisation']> {
+  const set = signingSet(core, certificate, parent)
   const weight = certificate.signatures.reduce((sum, { voter }) => sum + (set?.weights.get(toHex(voter)) ?? 1), 0)
   return { signatures: signaturesView(core, certificate), weight, totalWeight: set?.total ?? weight }
 }
@@ -86,11 +90,15 @@ export function blockDetail(core: NodeCore, found: FoundBlock): BlockDetail {
     candidates: parent?.state == null ? [] : candidatesOn(core, parent, parent.state),
     opinions: opinionsOn(core, header.height, hash),
     validators: validatorVotes(core, found),
-    notarisation: notarisation === null ? null : certificateView(core, notarisation),
+    notarisation: notarisation === null ? null : certificateView(core, notarisation, found),
     finalisation:
       finalisation === null
         ? null
-        : { ...certificateView(core, finalisation), height: finalisation.height, hash: toHex(finalisation.hash) },
+        : {
+            ...certificateView(core, finalisation, found),
+            height: finalisation.height,
+            hash: toHex(finalisation.hash)
+          },
     children: entry === undefined ? [] : [...entry.children]
   }
 }

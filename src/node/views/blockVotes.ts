@@ -1,12 +1,13 @@
 /** Reports who voted for a block, and verifies its certificate again on request. */
 import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
+import type { BlockEntry } from '../../core/chain/blockTree'
 import { certificateChecks, checkCertificate } from '../../core/consensus/certificates'
 import { verifyZip215 } from '../../core/crypto/ed25519'
 import { blockHash, transactionRoot } from '../../core/crypto/signing'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
 import type { Certificate } from '../../core/schema'
 import { quorumWeight } from '../../core/state/worldState'
-import type { ValidatorSet } from '../../core/state/worldState'
+import type { ValidatorSet, WorldState } from '../../core/state/worldState'
 import type { Result } from '../../bridge/api'
 import type { CertificateCheck, ValidatorVotes } from '../../bridge/blockVotes'
 import { stateAt } from '../queries/findBlock'
@@ -14,28 +15,33 @@ import type { FoundBlock } from '../queries/findBlock'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'
 
+/** @param parent the displayed block's parent, if it has left the tree */
+const stateBefore = (core: NodeCore, height: number, parent: BlockEntry | null): WorldState | null =>
+  parent?.height === height - 1 ? parent.state : stateAt(core, height - 1)
+
 /**
  * Returns the validator set that a certificate was counted against, or null if this node no longer
  * has it. The state before the block still names the set after the node has discarded it, or after
  * a recovery checkpoint has replaced it within the same epoch.
  */
-export function signingSet(core: NodeCore, certificate: Certificate): ValidatorSet | null {
+export function signingSet(core: NodeCore, certificate: Certificate, parent: BlockEntry | null): ValidatorSet | null {
   const decided = core.rounds.setAt(certificate.height)
   if (decided !== null && checkCertificate(certificate, decided) === null) return decided
-  const earlier = stateAt(core, certificate.height - 1)?.currentSet
+  const earlier = stateBefore(core, certificate.height, parent)?.currentSet
   return earlier !== undefined && checkCertificate(certificate, earlier) === null ? earlier : decided
 }
 
 /** @returns the block's validators, or an empty list if this node no longer has their set */
-export function validatorVotes(core: NodeCore, { block, notarisation, finalisation }: FoundBlock): ValidatorVotes[] {
+export function validatorVotes(core: NodeCore, found: FoundBlock): ValidatorVotes[] {
+  const { block, parent, notarisation, finalisation } = found
   const { height } = block.header
   if (height === 0) return []
   const hash = toHex(blockHash(core.networkId, block.header))
   const certificates = [finalisation, notarisation].filter(each => each?.height === height) as Certificate[]
   const set =
     certificates[0] === undefined
-      ? (core.rounds.setAt(height) ?? stateAt(core, height - 1)?.currentSet)
-      : signingSet(core, certificates[0])
+      ? (core.rounds.setAt(height) ?? stateBefore(core, height, parent)?.currentSet)
+      : signingSet(core, certificates[0], parent)
   const record = core.rounds.peek(height)
   const votersOf = (kind: number) =>
     new Set(
@@ -74,7 +80,10 @@ function coversBlock(core: NodeCore, certificate: Certificate, { header, transac
 }
 
 /** Verifies every signature of a block's commit votes, without the verification cache. */
-export function checkFinalisation(core: NodeCore, { block, finalisation }: FoundBlock): Result<CertificateCheck> {
+export function checkFinalisation(
+  core: NodeCore,
+  { block, parent, finalisation }: FoundBlock
+): Result<CertificateCheck> {
   if (finalisation === null)
     return {
       ok: false,
@@ -86,7 +95,7 @@ export function checkFinalisation(core: NodeCore, { block, finalisation }: Found
       .filter(check => verifyZip215(check))
       .map(({ publicKey }) => toHex(publicKey))
   )
-  const set = signingSet(core, finalisation)
+  const set = signingSet(core, finalisation, parent)
   return {
     ok: true,
     value: {

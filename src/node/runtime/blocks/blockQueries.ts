@@ -26,6 +26,7 @@ import {
   findInTree,
   fromStore,
   prunedBlock,
+  prunedParent,
   missingBodyQuestion,
   ambiguousBlockId,
   unknownBlock
@@ -115,7 +116,7 @@ export class BlockQueries {
         ? this.#lastFetchedBody.found
         : null
     const inMemory = findInTree(core, id) ?? fetched
-    if (inMemory !== null) return { ok: true, value: inMemory }
+    if (inMemory !== null) return { ok: true, value: await this.#withParent(inMemory) }
     const stored = await this.#read(id)
     if (stored !== null) return { ok: true, value: fromStore(core, stored) }
     if (typeof id === 'number') return this.#findOld(id)
@@ -127,6 +128,14 @@ export class BlockQueries {
     if (found === null) return unknownBlock(heightOrHash)
     this.#lastFetchedBody = { hash: id, found }
     return { ok: true, value: found }
+  }
+
+  /** The parent of the oldest block in the tree is only in the store. */
+  async #withParent(found: FoundBlock): Promise<FoundBlock> {
+    const { header } = found.block
+    const hash = toHex(header.parent)
+    if (this.core.tree.get(hash) !== undefined) return found
+    return { ...found, parent: prunedParent(this.core, header, await this.store.block(hash)) }
   }
 
   async #findOld(height: number): Promise<Result<FoundBlock>> {

@@ -120,6 +120,18 @@ describe('look-ups on a node', () => {
     expect([block.transactionList[found.index], found.transaction]).toEqual([transaction, transaction])
   })
 
+  it('describes every recent block in full, in memory or in the store', { tags: 'slow' }, async () => {
+    await room.finalise(RETAINED_FINAL_BLOCKS + 10)
+    for (let height = 1; height <= RETAINED_FINAL_BLOCKS + 10; height++) {
+      const block = valueOf(await room.node.block(height))
+      expect(block.rules, `rules of block ${height}`).not.toBeNull()
+      expect(block.candidates, `candidates of block ${height}`).not.toEqual([])
+      expect(block.validators, `validators of block ${height}`).not.toEqual([])
+      expect(block.finalisation.totalWeight, `weight of block ${height}`).toBe(block.validators[0].weight)
+      expect(valueOf(await room.node.block(block.hash))).toEqual(block)
+    }
+  })
+
   it('reports a replacement, which is permanent only once the other transaction is final', async () => {
     const id = await room.transfer(ALICE, 1, 5n)
     const replacedBy = await room.transfer(ALICE, 1, 5n, 100n)
