@@ -236,10 +236,11 @@ finish()
 
 /**
  * Runs the stages that depend on real time, at most two at once. A room uses the CPU even while
- * its test waits, so a third stage would starve them all. The network suites go first, because no
+ * its test waits, so a third stage would starve them all. The network suites go early, because no
  * shard runs them, so their failures are the most likely to be new.
  */
 async function runRealTimeStages() {
+  await runVitest('unit', { name: 'capacity', filters: UNIT_FILTERS.capacity })
   await Promise.all([
     runAllSuites('networks', 'scripts/test/testNetworks.mjs'),
     runVitest('unit', { filters: UNIT_FILTERS.realTime }).then(() =>

@@ -26,10 +26,16 @@ export const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-siz
  * run test:all` runs them at low priority.
  */
 const COMPUTE_FOLDERS = ['src/sim/', 'src/core/', 'src/app/features/lab/']
-/** The Vitest options that select those unit tests, and all others. */
+/**
+ * The unit tests that need a core to themselves. This one runs both ends of 512 connections in one
+ * process, and on a shared core their pings delay a handshake past the relay's own timeout.
+ */
+const CAPACITY_TESTS = ['server/http/relayCapacity.test.ts']
+/** The Vitest options that select each of those groups, and all other unit tests. */
 export const UNIT_FILTERS = {
   compute: COMPUTE_FOLDERS,
-  realTime: COMPUTE_FOLDERS.map(folder => `--exclude=${folder}**`)
+  capacity: CAPACITY_TESTS,
+  realTime: [...COMPUTE_FOLDERS.map(folder => `${folder}**`), ...CAPACITY_TESTS].map(glob => `--exclude=${glob}`)
 }
 
 /**

@@ -62,13 +62,13 @@ describe('the test shards together', () => {
   })
 })
 
-it('npm run test:all runs every unit test file in exactly one of its two stages', { tags: 'slow' }, async () => {
+it('npm run test:all runs every unit test file in exactly one of its stages', { tags: 'slow' }, async () => {
   const filesOf = async (filters: string[]) => {
     const args = [...toolCommand('vitest').slice(1), 'list', ...filters, '--filesOnly', '--json']
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root })
     return (JSON.parse(stdout) as { file: string }[]).map(({ file }) => file)
   }
-  const files = [...(await filesOf(UNIT_FILTERS.compute)), ...(await filesOf(UNIT_FILTERS.realTime))]
+  const files = (await Promise.all(Object.values(UNIT_FILTERS).map(filesOf))).flat()
   expect(files.toSorted()).toEqual(findFiles('.test.ts').toSorted())
 })
 
