@@ -1,9 +1,12 @@
 /**
  * A user may answer an offer that is only in a tentative block. When the stall ends, that block is
- * abandoned, and the answer is invalid until another block includes the offer.
+ * abandoned, and the answer is invalid until another block includes the offer. The same holds for a
+ * reaction to a meme.
+ * @module-tag slow
  */
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { toHex } from '../../core/encoding/bytes'
+import { influenceAt, recentMemes } from '../../core/state/memes'
 import { parseIntent } from '../../node/intents/intents'
 import { SocialViewCache } from '../../node/social/socialView'
 import { defaultRoom, range } from '../testing/defaultRoom'
@@ -17,28 +20,49 @@ const TERMS = {
   breakPenalty: 100
 }
 
-function statusAfterPartition(seed) {
+const DRAFT = { content: { format: 'text', text: 'split brain' }, caption: '', tags: [], references: [], targets: [] }
+
+/**
+ * Node 1 submits `first` during a partition, and node 2 answers just before the partition heals.
+ * @param answer returns node 2's request, or undefined until it has seen the first one
+ * @returns the server's core
+ */
+function answerDuringPartition(seed, first, answer) {
   const { sim, core, pass, join } = defaultRoom(4, { seed })
   const submit = (node, request) => sim.submit(node, parseIntent(request, core(node)).value)
-  const allianceAt = node => new SocialViewCache(core(node)).view().alliances[0]
   join([1, 2, 3])
   // The result depends on where the partition falls between two heartbeats.
   pass(24 + 2 * (seed % 8))
   const partition = sim.partition([1, 2])
   pass(3)
-  submit(1, { kind: 'propose-alliance', members: [toHex(core(2).publicKey)], purpose: 'defence', terms: TERMS })
-  for (let i = 0; i < 300 && allianceAt(2) === undefined; i++) pass(0.1)
-  submit(2, { kind: 'accept-alliance', alliance: allianceAt(2).id })
+  submit(1, first(toHex(core(2).publicKey)))
+  for (let i = 0; i < 300 && answer(core(2)) === undefined; i++) pass(0.1)
+  submit(2, answer(core(2)))
   pass(0.1)
   sim.heal(partition)
   pass(30)
-  return allianceAt(0).status
+  return core(0)
 }
 
-it.for(range(1, 24))(
-  'an offer that is accepted during a partition forms an alliance afterwards (seed %i)',
-  { tags: 'slow' },
-  seed => {
-    expect(statusAfterPartition(seed)).toBe('active')
-  }
-)
+const allianceAt = core => new SocialViewCache(core).view().alliances[0]
+const memeAt = core => [...recentMemes(core.head().state)][0]
+
+describe.for(range(1, 24))('seed %i', seed => {
+  it('an offer that is accepted during a partition forms an alliance afterwards', () => {
+    const server = answerDuringPartition(
+      seed,
+      partner => ({ kind: 'propose-alliance', members: [partner], purpose: 'defence', terms: TERMS }),
+      core => allianceAt(core) && { kind: 'accept-alliance', alliance: allianceAt(core).id }
+    )
+    expect(allianceAt(server).status).toBe('active')
+  })
+
+  it('a reaction during a partition counts once afterwards', () => {
+    const server = answerDuringPartition(
+      seed,
+      () => ({ kind: 'meme', draft: DRAFT, attach: false }),
+      core => memeAt(core) && { kind: 'react', meme: toHex(memeAt(core).id), reaction: 'love' }
+    )
+    expect(influenceAt(server.tree.final.state, 0).reactions).toHaveLength(1)
+  })
+})
