@@ -12,7 +12,7 @@ const JOIN_MS = 60_000
 /** The timeout for reading the text of a tab that may be hung. */
 const DUMP_MS = 5_000
 /** The timeout for a submitted transaction to become final. */
-const FINAL_MS = 60_000
+const FINAL_EVENT_MS = 60_000
 
 /**
  * The part of `quorumble.status()` and `GET /api/status` that the specs rely on. It is declared
@@ -225,7 +225,7 @@ export const logOf = async (page: Page): Promise<string> =>
  * it earlier, but a button from a tentative block can disappear while a test presses it.
  */
 export async function waitForFinalEvent(page: Page, text: string): Promise<void> {
-  await waitFor(`"${text}" in the log`, async () => (await logOf(page)).includes(text), Boolean, FINAL_MS)
+  await waitFor(`"${text}" in the log`, async () => (await logOf(page)).includes(text), Boolean, FINAL_EVENT_MS)
 }
 
 /** Returns the server's response to `GET /api/status`. */
