@@ -4,4 +4,4 @@
  * file exactly. The oldest files have no revision. This number is separate from the chain's rules
  * version, because it says nothing about which blocks are valid.
  */
-export const RECOVERY_REVISION = 3
+export const RECOVERY_REVISION = 4
