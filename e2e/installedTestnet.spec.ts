@@ -28,6 +28,20 @@ describe('startTestnet in the installed package', () => {
     expect(await installed.node('--no-warnings', '-e', script)).toEqual({ code: 0, output: 'fake-timers\n' })
   })
 
+  it('runs once the timers under which it was loaded are restored', async () => {
+    const script = `const { timers } = require('node:test').mock
+timers.enable()
+const { startTestnet } = require('quorumble')
+timers.reset()
+startTestnet({ nodes: 1 }).then(async net => {
+  timers.enable()
+  console.log((await net.transfer({ from: net.accounts[0], to: net.accounts[1], amount: 1 })).kind)
+  timers.reset()
+  await net.stop()
+})`
+    expect(await installed.node('--no-warnings', '-e', script)).toEqual({ code: 0, output: 'transfer\n' })
+  })
+
   describe('in a test runner', () => {
     beforeAll(() => installRunners(installed.folder))
 

@@ -53,13 +53,27 @@ it('reports the error of a listener, and keeps the listener', async () => {
   await node.stop()
 })
 
-it('refuses unknown options and fields', async () => {
-  await expect(startNode({ join: 'unused', dataDir: '.' } as never)).rejects.toThrow("Unknown option 'dataDir'.")
-  await expect(startNode({ join: 'unused', agent: { js: '' } } as never)).rejects.toThrow("Unknown option 'js'.")
-  const unsigned = { key: '', networkId: '', nonce: 0, intent: { kind: 'leave' } }
-  expect(await signTransaction({ ...unsigned, intent: { kind: 'leave', fee: '1' } } as never)).toMatchObject({
-    code: 'bad-intent'
-  })
+it('starts a node with unknown options, and warns about each once', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+  const options = { join: 'unused', dat: '.', unset: undefined, agent: { js: '', toml: '' } }
+  for (let count = 0; count < 2; count++) await (await startNode(options)).stop()
+  expect(warn.mock.calls.map(([message]) => message)).toEqual([
+    "startNode() ignores the unknown option 'dat'. Did you mean data? It takes join, name, data, agent.",
+    "The agent of startNode() ignores the unknown option 'js'. It takes toml, script, onMessage."
+  ])
+})
+
+it('signs the same bytes with and without an unknown field', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+  const networkId = '00'.repeat(32)
+  const { value: key } = await newKey({ name: 'Ada', networkId })
+  const intent = { kind: 'transfer', to: 'cd'.repeat(32), amount: '1' } as const
+  const sign = (extra: object) => signTransaction({ key, networkId, nonce: 0, intent: { ...intent, ...extra } })
+  expect(await sign({ fees: '3' })).toEqual({ ...(await sign({})), ok: true })
+  expect(warn).toHaveBeenCalledExactlyOnceWith(
+    "The transfer transaction ignores the unknown field 'fees'. Did you mean fee? It takes kind, to, amount, fee.",
+    { code: 'QUORUMBLE_UNKNOWN_OPTION' }
+  )
 })
 
 it('signs for a spread account, as earlier releases did', async () => {

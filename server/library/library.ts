@@ -18,7 +18,6 @@ import type { ProtocolOptions } from './protocolOptions'
 import type { RunningNode } from './runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
 import { domObstacle, fakeTimersObstacle } from './testEnvironment'
-import { unknownOption } from './unknownOption'
 
 export type {
   AgentAccount,
@@ -94,11 +93,11 @@ export interface NodeOptions {
  */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const { join, name, data, agent } = options
-  const refusal =
-    unknownOption(options, ['join', 'name', 'data', 'agent']) ??
-    unknownOption(agent ?? {}, ['toml', 'script', 'onMessage']) ??
-    (fakeTimersObstacle() ?? domObstacle('startNode'))?.message
-  if (refusal !== undefined) throw new StartError(refusal)
+  const obstacle = fakeTimersObstacle() ?? domObstacle('startNode')
+  if (obstacle !== null) throw new StartError(obstacle.message)
+  const { warnOfUnknownOptions } = await import('./unknownOptions')
+  warnOfUnknownOptions('startNode()', options, ['join', 'name', 'data', 'agent'])
+  warnOfUnknownOptions('The agent of startNode()', agent, ['toml', 'script', 'onMessage'])
   const { openPeer } = await import('../node/peer')
   const { nodeHandle } = await import('./nodeHandle')
   const program = agent === undefined ? null : { toml: agent.toml ?? '', script: agent.script ?? null }

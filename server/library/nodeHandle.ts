@@ -1,9 +1,9 @@
 /** Wraps a node in the library's public interface. */
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
-import { unknownIntentField } from '../../src/node/intents/intents'
 import type { Peer } from '../node/peer'
 import { NodeListeners } from './nodeListeners'
 import type { RunningNode } from './runningNode'
+import { warnOfUnknownFields } from './unknownFields'
 
 export function nodeHandle({ node, stop }: Peer): RunningNode {
   const listeners = new NodeListeners()
@@ -34,7 +34,10 @@ export function nodeMethods(current: () => NodeRuntime, listeners: NodeListeners
     block: async heightOrHash => current().block(heightOrHash),
     transaction: async id => current().transaction(id),
     account: async publicKeyOrId => current().account(publicKeyOrId),
-    submit: async intent => unknownIntentField(intent) ?? current().submit(intent),
+    submit: async intent => {
+      warnOfUnknownFields(intent)
+      return current().submit(intent)
+    },
     space: async command => current().space(command ?? null)
   }
 }

@@ -7,7 +7,7 @@ import type { CheckOptions, CheckProgress } from '../../src/bridge/workbench'
 import { parseScenario } from '../../src/bridge/workbenchScenario'
 import { suggestion } from '../../src/sim/cli/argumentErrors'
 import { StartError } from '../cli/startError'
-import { unknownOption } from './unknownOption'
+import { unknownOptions } from './unknownOptions'
 
 /** The default time that a protocol gets outside the browser for every 2,000 runs, or part of that. */
 export const CHECK_SECONDS = 300
@@ -47,8 +47,12 @@ export function planSearch(
   given: Partial<Record<keyof ProtocolOptions, unknown>>,
   label = (name: string): string => `The option ${name}`
 ): Search {
-  const refusal = unknownOption(given, OPTIONS)
-  if (refusal !== null) throw new StartError(refusal)
+  // A warning is not enough here: without a misspelt `exercise`, a wrong submission would pass.
+  const [unknown] = unknownOptions(given, OPTIONS)
+  if (unknown !== undefined)
+    throw new StartError(
+      `Unknown option '${unknown}'.${suggestion(unknown, OPTIONS)} The options are ${OPTIONS.join(', ')}.`
+    )
   const refuse = (name: keyof ProtocolOptions, remedy: string): never => {
     throw new StartError(`${label(name)} is ${inspect(given[name], { breakLength: Infinity })}. ${remedy}`)
   }

@@ -13,7 +13,8 @@ import { signTransaction as sign } from '../../src/core/crypto/signing'
 import { checkDisplayName } from '../../src/core/text/displayName'
 import { readKeyFile, writeKeyFile } from '../../src/node/storage/keyFile'
 import { payloadOf } from '../../src/node/transactions/payloads'
-import { parseIntent, unknownIntentField } from '../../src/node/intents/intents'
+import { parseIntent } from '../../src/node/intents/intents'
+import { warnOfUnknownFields } from './unknownFields'
 
 /**
  * The error returned for a transaction that only a running node can build, because it refers to
@@ -59,8 +60,7 @@ export interface Unsigned {
 
 /** @returns the signed transaction, hex-encoded */
 export function signTransaction({ key, networkId, nonce, intent }: Unsigned): ApiResult<string> {
-  const refusal = unknownIntentField(intent)
-  if (refusal !== null) return refusal
+  warnOfUnknownFields(intent)
   const file = readKeyFile(key)
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
   const network = fromHex(networkId)

@@ -2,7 +2,7 @@
 // Node fixes a built-in module's named exports at its first import, so this one also keeps the
 // modules that are loaded later from getting fakes.
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { clearTimeout, setTimeout } from './realTime'
+import { clearTimeout, reloadTimers, setTimeout } from './realTime'
 
 export interface Obstacle {
   code: 'fake-timers' | 'dom-environment'
@@ -19,14 +19,19 @@ function areTimersReal(): boolean {
   return added === 2
 }
 
-const WAS_LOADED_WITH_REAL_TIMERS = areTimersReal()
+let hasRealTimers = areTimersReal()
 
 /** Returns why the fake timers that are in force would stop a node, or null. */
 export function fakeTimersObstacle(): Obstacle | null {
-  if (!WAS_LOADED_WITH_REAL_TIMERS)
+  if (!hasRealTimers) {
+    reloadTimers()
+    hasRealTimers = areTimersReal()
+  }
+  if (!hasRealTimers)
     return {
       code: 'fake-timers',
-      message: 'Quorumble was loaded while fake timers were installed. Import it before you install them.'
+      message:
+        'Quorumble was loaded while fake timers were installed. Import it before you install them, or restore the timers before this call.'
     }
   // Sinon and Vitest give each fake function a reference to its clock.
   return 'clock' in Reflect.get(process, 'nextTick')

@@ -70,36 +70,4 @@ describe('a testnet', TESTNET_TEST, () => {
     held.pop()
     await expectFreed(whole)
   })
-
-  it('refuses the options, fields and arguments that it would ignore', async () => {
-    const net = await testnet({ nodes: 1 })
-    const [from, to] = net.accounts
-    const transfer = { from, to, amount: 1 }
-    const intent = { kind: 'transfer', to: to.publicKey, amount: '1' } as const
-    const calls: [method: keyof Testnet, args: unknown[], message: string][] = [
-      ['transfer', [{ ...transfer, fees: 3 }], "Unknown option 'fees'. The options are from, to, amount, fee, via,"],
-      ['transfer', [{ ...transfer, nonce: 9 }], "Unknown option 'nonce'."],
-      ['transfer', [transfer, { via: 0 }], 'takes no further argument (got { via: 0 }).'],
-      ['submit', [from, intent, { node: 0 }], "Unknown option 'node'. The options are via, timeoutMs."],
-      ['submit', [from, { ...intent, fees: '3' }], 'has no field “fees”. Its fields are to, amount, fee.'],
-      ['balance', [from, { node: 9 }], 'balance(account) takes no further argument'],
-      ['heal', [[0]], 'heal() takes no further argument'],
-      ['crash', [0, 1], 'crash(node) takes no further argument (got 1).'],
-      ['restart', [0, { wipe: true }], 'restart(node) takes no further argument'],
-      ['setLatency', [5, [0], [1]], 'takes no further argument'],
-      ['equivocate', [0, { on: false }], 'on must be true or false'],
-      ['attach', [{ plot: 1 }], "Unknown option 'plot'."],
-      ['attach', [{ agent: { config: '' } }], "Unknown option 'config'. The options are toml, script."],
-      ['waitForHeight', [1, { via: 0 }], "Unknown option 'via'."],
-      ['checkAgreement', [{ timeout: 5 }], "Unknown option 'timeout'. The options are timeoutMs."]
-    ]
-    for (const [method, args, message] of calls)
-      await expect(Reflect.apply(net[method] as () => unknown, net, args), method).rejects.toMatchObject({
-        code: 'bad-option',
-        message: expect.stringContaining(message)
-      })
-    expect(await net.nodes[0]!.submit({ kind: 'heartbeat', fee: '1' } as never)).toMatchObject({ code: 'bad-intent' })
-    await net.transfer({ ...transfer, fee: undefined, via: 0 })
-    expect(await net.balance(to)).toBe('1001')
-  })
 })

@@ -1,24 +1,14 @@
 /** Implements the public `Testnet`: it checks each call's arguments and delegates the work. */
 import type { TransactionIntent } from '../../src/bridge/api'
 import { fromHex } from '../../src/core/encoding/bytes'
-import { unknownIntentField } from '../../src/node/intents/intents'
 import type { RunningNode } from '../library/runningNode'
 import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
+import { warnOfUnknownFields } from '../library/unknownFields'
+import { warnOfUnknownOptions } from '../library/unknownOptions'
 import { AttachedNodes } from './attachedNodes'
 import type { Cluster } from './cluster'
 import { describeBlock } from './finalChain'
-import {
-  readAddress,
-  readAmount,
-  readBoolean,
-  readIndices,
-  readInteger,
-  readKnown,
-  readObject,
-  readPartition,
-  readTimeout,
-  refuseExtra
-} from './settings'
+import { readAddress, readAmount, readIndices, readInteger, readObject, readPartition, readTimeout } from './settings'
 import { Submitter } from './submitter'
 import { badOption, failOn, stoppedError, TestnetError } from './testnetError'
 import type {
@@ -84,9 +74,9 @@ export class RunningTestnet implements Testnet {
     await this.checkAgreement({ timeoutMs })
   }
 
-  async transfer(transfer: Transfer, ...extra: unknown[]): Promise<FullReceipt<'transfer'>> {
-    refuseExtra(extra, 'transfer({ from, to, amount, … })')
-    readKnown(transfer, 'The transfer', ['from', 'to', 'amount', 'fee', 'via', 'timeoutMs'])
+  async transfer(transfer: Transfer): Promise<FullReceipt<'transfer'>> {
+    readObject(transfer, 'The transfer')
+    warnOfUnknownOptions('transfer()', transfer, ['from', 'to', 'amount', 'fee', 'via', 'timeoutMs'])
     const { from, to, amount, fee = 0, via, timeoutMs } = transfer
     const intent: TransactionIntent = {
       kind: 'transfer',
@@ -98,20 +88,18 @@ export class RunningTestnet implements Testnet {
   }
 
   async submit(from: Address, intent: TransactionIntent, options: SubmitOptions = {}): Promise<FullReceipt> {
-    const timeoutMs = this.#timeoutOf(options, 'via')
+    const timeoutMs = this.#timeoutOf('submit()', options, 'via')
     const via = options.via === undefined ? undefined : this.#validator(options.via, 'via').index
     // The copy keeps a queued transaction from changing when the caller reuses the object.
     const copy = structuredClone(readObject(intent, 'The transaction')) as TransactionIntent
-    const refusal = unknownIntentField(copy)
-    if (refusal !== null) throw badOption(refusal.message)
+    warnOfUnknownFields(copy)
     return this.#submitter.submit(readAddress(from, 'from'), copy, via, {
       timeoutMs,
       countsQueue: options.timeoutMs !== undefined
     })
   }
 
-  async balance(of: Address, ...extra: unknown[]): Promise<string> {
-    refuseExtra(extra, 'balance(account)')
+  async balance(of: Address): Promise<string> {
     this.#requireRunning()
     const publicKey = readAddress(of, 'The owner')
     const record = this.#cluster.chain.tip.state!.agent(fromHex(publicKey)!)
@@ -125,44 +113,40 @@ export class RunningTestnet implements Testnet {
     this.#waiters.check()
   }
 
-  async heal(...extra: unknown[]): Promise<void> {
-    refuseExtra(extra, 'heal()')
+  async heal(): Promise<void> {
     this.#requireRunning()
     this.#cluster.partition([])
     this.#waiters.check()
   }
 
-  async crash(node: number, ...extra: unknown[]): Promise<void> {
-    refuseExtra(extra, 'crash(node)')
-    await this.#validator(node).crash()
+  async crash(node: number): Promise<void> {
+    const validator = this.#validator(node)
+    failOn(fakeTimersObstacle())
+    await validator.crash()
     this.#waiters.check()
   }
 
-  async restart(node: number, ...extra: unknown[]): Promise<void> {
-    refuseExtra(extra, 'restart(node)')
-    await this.#cluster.start(this.#validator(node))
+  async restart(node: number): Promise<void> {
+    const validator = this.#validator(node)
+    failOn(fakeTimersObstacle())
+    await this.#cluster.start(validator)
   }
 
-  async setLatency(
-    ms: number,
-    nodes: readonly number[] = this.nodes.map(({ index }) => index),
-    ...extra: unknown[]
-  ): Promise<void> {
-    refuseExtra(extra, 'setLatency(ms, nodes)')
+  async setLatency(ms: number, nodes: readonly number[] = this.nodes.map(({ index }) => index)): Promise<void> {
     this.#requireRunning()
     readInteger(ms, 'The latency', 0, MAX_LATENCY_MS)
     for (const index of readIndices(nodes, 'The nodes', this.nodes.length)) this.#cluster.setLatency(index, ms)
   }
 
-  async equivocate(node: number, on = true): Promise<void> {
+  async equivocate(node: number, on: unknown = true): Promise<void> {
     const validator = this.#validator(node)
-    validator.isEquivocating = readBoolean(on, 'on')
-    validator.runtime?.agent.announceAll(on)
+    validator.isEquivocating = Boolean(on)
+    validator.runtime?.agent.announceAll(validator.isEquivocating)
   }
 
   async attach(options: AttachOptions = {}): Promise<RunningNode> {
-    const timeoutMs = this.#timeoutOf(options, 'name', 'agent', 'plotBytes')
-    if (options.agent !== undefined) readKnown(options.agent, 'agent', ['toml', 'script'])
+    const timeoutMs = this.#timeoutOf('attach()', options, 'name', 'agent', 'plotBytes')
+    warnOfUnknownOptions('The agent of attach()', options.agent, ['toml', 'script'])
     failOn(domObstacle('attach'))
     const { chain, plan, validators } = this.#cluster
     validators[0]!.requireRuntime()
@@ -186,7 +170,7 @@ export class RunningTestnet implements Testnet {
   }
 
   async waitForHeight(height: number, options: WaitOptions & { node?: number } = {}): Promise<FinalBlock> {
-    const timeoutMs = this.#timeoutOf(options, 'node')
+    const timeoutMs = this.#timeoutOf('waitForHeight()', options, 'node')
     readInteger(height, 'The height', 1, Number.MAX_SAFE_INTEGER)
     const chosen = options.node === undefined ? null : this.#validator(options.node)
     const node = await this.#waiters.until(
@@ -205,7 +189,7 @@ export class RunningTestnet implements Testnet {
   }
 
   async checkAgreement(options: WaitOptions = {}): Promise<FinalBlock> {
-    const timeoutMs = this.#timeoutOf(options)
+    const timeoutMs = this.#timeoutOf('checkAgreement()', options)
     const { chain, validators } = this.#cluster
     const target = chain.tip
     return this.#waiters.until(
@@ -248,7 +232,6 @@ export class RunningTestnet implements Testnet {
 
   #requireRunning(): void {
     if (this.#stopping !== null) throw stoppedError()
-    failOn(fakeTimersObstacle())
   }
 
   #validator(index: unknown, name = 'The node index'): Validator {
@@ -256,10 +239,18 @@ export class RunningTestnet implements Testnet {
     return this.#cluster.validators[readInteger(index, name, 0, this.nodes.length - 1)]!
   }
 
-  /** @param others the names of the call's other options; any further one is refused */
-  #timeoutOf<Options extends WaitOptions>(options: Options, ...others: (keyof Options & string)[]): number {
+  /**
+   * Checks that a call can wait, and returns for how long.
+   * @param others the names of the call's other options
+   */
+  #timeoutOf<Options extends WaitOptions>(
+    call: string,
+    options: Options,
+    ...others: (keyof Options & string)[]
+  ): number {
     this.#requireRunning()
-    readKnown(options, 'The options', [...others, 'timeoutMs'])
+    failOn(fakeTimersObstacle())
+    warnOfUnknownOptions(call, readObject(options, 'The options'), [...others, 'timeoutMs'])
     return options.timeoutMs === undefined ? this.#timeoutMs : readTimeout(options.timeoutMs)
   }
 }

@@ -1,7 +1,7 @@
 /** Validates the options and arguments that a script passes to a testnet. */
 import { inspect } from 'node:util'
 import { expandHome } from '../../src/platform/server/homePath'
-import { unknownOption } from '../library/unknownOption'
+import { warnOfUnknownOptions } from '../library/unknownOptions'
 import { badOption } from './testnetError'
 import type { TestnetOptions } from './types'
 
@@ -67,29 +67,17 @@ const READERS: { [K in keyof TestnetOptions]-?: (value: unknown, name: string) =
 }
 
 /**
- * @returns the options that were given, without defaults
- * @throws TestnetError if one is unknown or invalid
+ * @returns the known options that were given, without defaults
+ * @throws TestnetError if one is invalid
  */
 export function readOptions(options: unknown): CheckedOptions {
+  const given = readObject(options, 'The options')
+  warnOfUnknownOptions('startTestnet()', given, Object.keys(READERS))
   return Object.fromEntries(
-    Object.entries(readKnown(options, 'The options', Object.keys(READERS)))
-      .filter(([, value]) => value !== undefined)
+    Object.entries(given)
+      .filter(([name, value]) => value !== undefined && Object.hasOwn(READERS, name))
       .map(([name, value]) => [name, READERS[name as keyof typeof READERS](value, name)])
   )
-}
-
-/** Reads an object that has no options other than those in the list. */
-export function readKnown(options: unknown, name: string, known: readonly string[]): object {
-  const given = readObject(options, name)
-  const refusal = unknownOption(given, known)
-  if (refusal !== null) throw badOption(refusal)
-  return given
-}
-
-/** @param extra the arguments after the last one that the call takes */
-export function refuseExtra(extra: readonly unknown[], call: string): void {
-  const found = extra.find(value => value !== undefined)
-  if (found !== undefined) throw badOption(`${call} takes no further argument (got ${show(found)}).`)
 }
 
 export const show = (value: unknown): string =>
@@ -103,7 +91,7 @@ export function readObject(value: unknown, name: string): object {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : refuse(name, 'an object', value)
 }
 
-export function readBoolean(value: unknown, name: string): boolean {
+function readBoolean(value: unknown, name: string): boolean {
   return typeof value === 'boolean' ? value : refuse(name, 'true or false', value)
 }
 

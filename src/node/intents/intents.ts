@@ -376,16 +376,11 @@ export const INTENT_SPECS = {
   'break-alliance': allianceIntent(TX_ALLIANCE_BREAK)
 } satisfies { readonly [K in Kind]: IntentSpec & { fields: Readonly<Record<FieldOf<K>, Field<unknown>>> } }
 
-/** Refuses a request with a field that `parseIntent` would ignore, such as a misspelt one. */
-export function unknownIntentField(raw: unknown): Failure | null {
-  const { kind, ...given } = (raw ?? {}) as Readonly<Record<string, unknown>>
-  if (typeof kind !== 'string' || !Object.hasOwn(INTENT_SPECS, kind)) return null
-  const known = Object.keys(INTENT_SPECS[kind as Kind].fields)
-  const unknown = Object.keys(given).find(name => given[name] !== undefined && !known.includes(name))
-  const remedy = known.length === 0 ? 'It has only a kind.' : `Its fields are ${known.join(', ')}.`
-  return unknown === undefined
-    ? null
-    : reject(BAD_INTENT, `The ${kind} transaction has no field “${unknown}”. ${remedy}`)
+/** Returns the fields that `parseIntent` reads for a kind of transaction, or null if there is no such kind. */
+export function intentFieldNames(kind: unknown): string[] | null {
+  return typeof kind === 'string' && Object.hasOwn(INTENT_SPECS, kind)
+    ? Object.keys(INTENT_SPECS[kind as Kind].fields)
+    : null
 }
 
 /**
