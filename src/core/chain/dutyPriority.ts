@@ -8,16 +8,16 @@ import { MAX_VALIDATORS } from '../limits'
 import { AGENT_ACTIVE, AGENT_INVITED } from '../schema'
 import type { Genesis, Transaction } from '../schema'
 import { spaceOf } from '../state/provedSpace'
-import { TX_EVIDENCE, TX_HEARTBEAT, TX_SHARES, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
+import { TX_EVIDENCE, TX_HEARTBEAT, TX_LEAVE, TX_SHARES, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
 import type { WorldState } from '../state/worldState'
 import { bodyBytesOf, CHAIN_LIMITS } from './execute'
 import type { BodyLimits } from './execute'
 
 /**
  * The transaction kinds that count as duties. A duty is a free transaction that keeps the validator
- * sets accurate: a heartbeat, a proof of disk space or evidence of equivocation.
+ * sets accurate: a heartbeat, a leave, a proof of disk space or evidence of equivocation.
  */
-const DUTY_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
+const DUTY_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_LEAVE, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
 
 const prioritySendersByState = new WeakMap<WorldState, ReadonlySet<string>>()
 

@@ -22,7 +22,8 @@ import { recordDrama } from '../state/drama'
 import { rewardWeightsOf } from '../state/miningPool'
 import { settleSpace, spaceOf } from '../state/provedSpace'
 import type { TransactionContext } from '../transactions/rule'
-import { applyTransaction, checkTransaction } from '../transactions/dispatcher'
+import { applyTransaction, checkTransaction, TX_REGISTER } from '../transactions/dispatcher'
+import { isImmediateLeave, isLightRegistration } from '../transactions/lightRegistration'
 import { activeAlliances } from '../state/trust'
 import type { StateEdit, WorldState } from '../state/worldState'
 
@@ -265,7 +266,8 @@ export const bodyBytesOf = (transaction: Transaction): number =>
 /**
  * Builds a block on `parent` from the candidate transactions, in the given order. A candidate that
  * is invalid or does not fit is skipped, and later ones are still considered. A candidate with a
- * nonce gap is retried after the others.
+ * nonce gap is retried after the others. A light node's registration is included together with its
+ * leave or not at all, because an epoch that ended between them would make it a validator.
  * @param turn The author's right to propose on `parent`, as assigned by the consensus rules.
  * @param timestamp The block timestamp that belongs to `turn` (see `Family.timestamp`).
  */
@@ -325,31 +327,44 @@ function selectTransactions(
   /** The turns of unblocked candidates. Turn t tries position t mod n, in pass ⌊t / n⌋. */
   const retries = new IndexedHeap<number, number>((a, b) => a - b)
   const count = candidates.length
-  const fits = (transaction: Transaction): boolean =>
-    transactions.length < maxTransactions && bytes + bodyBytesOf(transaction) <= maxBytes
+  /** The leaves that go into the block with their sender's registration, by sender. */
+  const leaves = new Map(
+    candidates
+      .filter(each => isImmediateLeave(each) && context.state.agent(each.sender) === null)
+      .map(leave => [cachedHex(leave.sender), leave])
+  )
+  const fits = (...group: Transaction[]): boolean =>
+    transactions.length + group.length <= maxTransactions &&
+    group.reduce((sum, each) => sum + bodyBytesOf(each), bytes) <= maxBytes
 
   const take = (turn: number): void => {
     const position = turn % count
     const transaction = candidates[position]!
-    if (!fits(transaction)) {
-      skipped.full++
+    const { kind, nonce } = transaction
+    const sender = cachedHex(transaction.sender)
+    const leave = leaves.get(sender)
+    if (transaction === leave) return
+    const group = kind === TX_REGISTER && leave !== undefined ? [transaction, leave] : [transaction]
+    if (!fits(...group)) {
+      skipped.full += group.length
       return
     }
     const failure = check(context, transaction)
-    const { nonce } = transaction
-    const sender = cachedHex(transaction.sender)
     const byNonce = blocked.get(sender) ?? new Map<number, number[]>()
     if (failure?.code === 'nonce-gap')
       return void blocked.set(sender, byNonce.set(nonce, [...(byNonce.get(nonce) ?? []), position]))
-    if (failure !== null) {
-      skipped.rejected++
+    if (failure !== null || (leave === undefined && isLightRegistration(transaction))) {
+      skipped.rejected += group.length
       return
     }
-    apply(context, transaction)
-    transactions.push(transaction)
-    bytes += bodyBytesOf(transaction)
-    for (const next of byNonce.get(nonce + 1) ?? []) retries.set(next, turn + ((next - position + count) % count))
-    byNonce.delete(nonce + 1)
+    for (const each of group) {
+      apply(context, each)
+      transactions.push(each)
+      bytes += bodyBytesOf(each)
+    }
+    const nextNonce = nonce + group.length
+    for (const next of byNonce.get(nextNonce) ?? []) retries.set(next, turn + ((next - position + count) % count))
+    byNonce.delete(nextNonce)
   }
 
   for (let turn = 0; turn < count; turn++) take(turn)

@@ -10,6 +10,7 @@ import { fail } from '../result'
 import type { Failure } from '../result'
 import { Transaction } from '../schema'
 import { transactionId } from '../crypto/signing'
+import { isImmediateLeave, isLightRegistration } from '../transactions/lightRegistration'
 
 interface MempoolEntry {
   readonly id: string
@@ -117,8 +118,9 @@ export class Mempool {
     if (this.size <= this.#capacity) return
     const members = this.#members()
     for (const sparesMembers of [true, false])
-      for (const { id, sender } of [...this.#sorted()].reverse())
-        if (this.size > this.#capacity && !(sparesMembers && this.#isWithinQuota(sender, members))) this.remove(id)
+      for (const entry of [...this.#sorted()].reverse())
+        if (this.size > this.#capacity && !(sparesMembers && this.#isWithinQuota(entry.sender, members)))
+          this.#evict(entry)
   }
 
   /** The largest number of pending transactions from any one sender. */
@@ -169,7 +171,8 @@ export class Mempool {
       return fail('nonce-taken', 'a pending transaction with this nonce pays at least as much per byte')
     const displaced = sameNonce ?? this.#displacedBy(transaction)
     if (displaced !== null && 'code' in displaced) return displaced
-    if (displaced !== null) this.remove(displaced.id)
+    if (displaced === sameNonce) this.remove(displaced.id)
+    else if (displaced !== null) this.#evict(displaced)
     this.#byId.set(id, entry)
     const entries = this.#bySender.get(sender) ?? []
     entries.push(entry)
@@ -178,6 +181,13 @@ export class Mempool {
     this.#ordered = null
     this.#indexForEviction(sender)
     return null
+  }
+
+  /** A registration goes with its leave, or it could make a light node a validator. */
+  #evict({ id, sender, transaction }: MempoolEntry): void {
+    const registration = isImmediateLeave(transaction) ? this.#entryAt(sender, 0) : undefined
+    if (registration !== undefined) this.remove(registration.id)
+    this.remove(id)
   }
 
   remove(id: string): void {
@@ -229,10 +239,16 @@ export class Mempool {
 
   /**
    * Removes every transaction for which `isDead` returns true, meaning that no block can ever
-   * include it.
+   * include it. It also removes each light node's registration whose leave is missing. A sender that
+   * is still online sends both again.
    */
   prune(isDead: (transaction: Transaction) => boolean): void {
-    for (const entry of [...this.#byId.values()]) if (isDead(entry.transaction)) this.remove(entry.id)
+    for (const entry of [...this.#byId.values()])
+      if (isDead(entry.transaction) || this.#lacksLeave(entry)) this.remove(entry.id)
+  }
+
+  #lacksLeave({ sender, transaction }: MempoolEntry): boolean {
+    return isLightRegistration(transaction) && !this.#entriesOf(sender).some(each => isImmediateLeave(each.transaction))
   }
 
   /**

@@ -3,14 +3,15 @@
  * membership.
  */
 import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { decode, encode } from '../../core/encoding/codec'
+import { decode } from '../../core/encoding/codec'
 import { MAX_RANGE_BLOCKS, MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
 import { checkName, nameToBytes } from '../../core/names'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
-import { AGENT_ACTIVE, RegisterPayload, TransferPayload } from '../../core/schema'
+import { AGENT_ACTIVE, TransferPayload } from '../../core/schema'
 import type { AgentRecord, Block, Transaction } from '../../core/schema'
 import { signTransaction, transactionId } from '../../core/crypto/signing'
+import { signLightRegistration } from '../../core/transactions/lightRegistration'
 import { mayRegister } from '../../core/transactions/rule'
 import {
   TX_ALLIANCE,
@@ -20,7 +21,6 @@ import {
   TX_LEAVE,
   TX_MEME,
   TX_REACT,
-  TX_REGISTER,
   TX_SOCIAL,
   TX_TRANSFER
 } from '../../core/transactions/dispatcher'
@@ -123,6 +123,8 @@ export class Account {
   #dropIfRejected(height: number): void {
     const [rejected, ...behind] = this.waiting
     if (rejected === undefined || height - this.#nextSince <= REJECTED_AFTER_BLOCKS) return
+    // A registration and its leave stay pending, because they are valid only as signed.
+    if (this.known?.record === null) return
     const { network, signer } = this.context
     this.#nextSince = height
     this.waiting = behind.map(({ signature: _, ...transaction }) =>
@@ -197,18 +199,12 @@ export class Account {
       case 'register': {
         const name = checkName(intent.name)
         if (!name.ok) return name
-        return record === null
-          ? this.#send(
-              TX_REGISTER,
-              0n,
-              encode(RegisterPayload, {
-                name: nameToBytes(name.value),
-                personality: 0,
-                traitsHash: new Uint8Array(32)
-              }),
-              now
-            )
-          : fail('already-registered')
+        if (record !== null || this.waiting.length > 0) return fail('already-registered')
+        const { network, signer } = this.context
+        const [registration, leave] = signLightRegistration(network.networkId, nameToBytes(name.value), signer)
+        const sent = this.#publish(registration, now)
+        this.#publish(leave, now)
+        return sent
       }
       default:
         return NEEDS_FULL_NODE
@@ -224,6 +220,10 @@ export class Account {
       { kind, sender: signer.publicKey, nonce, fee, payload },
       signer
     )
+    return this.#publish(transaction, now)
+  }
+
+  #publish(transaction: Transaction, now: number): Result<{ id: string }> {
     if (this.waiting.length === 0) this.#nextSince = this.known?.height ?? 0
     this.waiting.push(transaction)
     this.context.publish('tx', 'transaction', transaction)
@@ -232,16 +232,15 @@ export class Account {
   }
 
   /**
-   * Registers the agent so that it receives a balance, and then sends a leave transaction, which
-   * gives up the agent's place as a validator. A light node never votes, so it must stay out of the
-   * validator set.
+   * Registers the agent so that it receives a balance. A light node never votes, so the agent leaves
+   * with its registration, and again whenever it is found active, as after running as a full node.
    */
   maintainMembership(now: number): void {
     if (this.name === null || this.known === null || this.waiting.length > 0) return
     const { record } = this.known
-    if (record === null && mayRegister(this.context.genesis, this.context.signer.publicKey)) {
-      if (this.submit({ kind: 'register', name: this.name }, now).ok) this.#send(TX_LEAVE, 0n, new Uint8Array(0), now)
-    } else if (record?.status === AGENT_ACTIVE) this.#send(TX_LEAVE, 0n, new Uint8Array(0), now)
+    if (record === null && mayRegister(this.context.genesis, this.context.signer.publicKey))
+      this.submit({ kind: 'register', name: this.name }, now)
+    else if (record?.status === AGENT_ACTIVE) this.#send(TX_LEAVE, 0n, new Uint8Array(0), now)
   }
 
   resubmitSoon(): void {

@@ -6,15 +6,21 @@
 import { membershipIntent } from '../../agent/membership'
 import { plotIntent } from '../../agent/plotting'
 import { equalBytes } from '../../core/encoding/bytes'
+import { encode } from '../../core/encoding/codec'
 import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
 import { plotRoot } from '../../core/families/spacetime/plot'
-import { TX_HEARTBEAT, TX_PLOT, TX_PRODUCER, TX_REGISTER } from '../../core/transactions/dispatcher'
+import { AGENT_ACTIVE, ProfilePayload } from '../../core/schema'
+import { TX_HEARTBEAT, TX_PLOT, TX_PRODUCER, TX_PROFILE, TX_REGISTER } from '../../core/transactions/dispatcher'
+import { hasLightMark } from '../../core/transactions/lightRegistration'
 import type { NodeContext } from '../base/nodeContext'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 import { leafFunctionFor, PAGE_FUNCTION } from '../../core/plots/leafFunctions'
 
 /** The transaction kind for each membership action. */
 const MEMBERSHIP_KINDS = { register: TX_REGISTER, heartbeat: TX_HEARTBEAT, produce: TX_PRODUCER }
+
+/** The profile of an agent that has declared no personality. */
+const PLAIN_PROFILE = { status: AGENT_ACTIVE, personality: 0, traitsHash: new Uint8Array(32) }
 
 /** Returns whether proof of space determines the proposers or the validators of this room. */
 export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds' | 'genesis'>): boolean =>
@@ -55,7 +61,9 @@ export function maintainMembership(context: NodeContext, own: OwnTransactions, n
           leaving: own.leaving
         })
       : null
-  if ((intent === null && plot === null) || context.blocksBehind > 1) return
+  // An agent that registered as a light node gives up that mark once it runs as a full node.
+  const isMarked = record?.status === AGENT_ACTIVE && hasLightMark(record) && !own.leaving && !isPending(TX_PROFILE)
+  if ((intent === null && plot === null && !isMarked) || context.blocksBehind > 1) return
   if (plot !== null) {
     const leafFunction = leafFunctionFor(context.head.state?.requiresPagedPlots ?? true)
     own.submit(
@@ -65,4 +73,5 @@ export function maintainMembership(context: NodeContext, own: OwnTransactions, n
   } else if (intent === 'register') own.submit({ kind: 'register', name }, now)
   else if (intent === 'produce') own.submit({ kind: 'produce', on: true }, now)
   else if (intent !== null) own.submit({ kind: intent }, now)
+  else own.submit({ kind: 'compose', transaction: TX_PROFILE, payload: encode(ProfilePayload, PLAIN_PROFILE) }, now)
 }

@@ -129,6 +129,22 @@ export class RoomWatch {
   }
 
   /**
+   * @param lightNodes the public keys (hex) of agents that have only ever run as light nodes
+   * @param voters the validator weights at `height`, or undefined if they are unknown
+   * @throws Violation (L8) if a light node is a validator
+   */
+  checkLightNodes(
+    height: number,
+    lightNodes: ReadonlySet<string>,
+    voters: ReadonlyMap<string, number> | undefined
+  ): void {
+    const keys = [...(voters?.keys() ?? [])]
+    const count = keys.filter(key => lightNodes.has(key)).length
+    if (count > 0)
+      throw new Violation('L8', `light nodes are ${count} of the ${keys.length} validators at height ${height}`)
+  }
+
+  /**
    * Records that the highest final height across all nodes has advanced.
    * @param isDisrupted whether a top-ranked Byzantine proposer disrupted a height. Such heights do
    *   not count, because the random ranking can produce any number of them in a row.

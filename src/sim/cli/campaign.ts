@@ -8,6 +8,7 @@ import type { Run } from '../engine/runFile'
 import { BREAKS, LEAKS, STANDARD, createScenario } from '../engine/scenario'
 import { planFaults } from '../faults/faultPlan'
 import { roomMixRun } from '../faults/roomMix'
+import { withLightNodes } from '../workloads/lightArrivals'
 import { createVisitorRun } from '../workloads/visitorRun'
 import { reject } from './flags'
 import type { Options } from './flags'
@@ -80,16 +81,18 @@ export function planCampaign(options: Options): Campaign {
   function createRun(job: Job): Run {
     const common = { ...job, virtualMs: minutes * 60_000 }
     if (attack !== undefined) return attackRun({ ...common, behaviour: attack, nodes, byzantine, rules, leaks })
-    if (habits !== undefined) return createVisitorRun({ ...common, byzantine, liars, rules, habits })
+    if (habits !== undefined) return withLightNodes(createVisitorRun({ ...common, byzantine, liars, rules, habits }))
     if (isRoomMix)
-      return roomMixRun({
-        ...common,
-        nodes: seedPicksNodes ? null : nodes,
-        byzantine: seedPicksByzantine ? null : byzantine,
-        liars,
-        mutant,
-        blockIntervalMs: (interval ?? 2) * 1000
-      })
+      return withLightNodes(
+        roomMixRun({
+          ...common,
+          nodes: seedPicksNodes ? null : nodes,
+          byzantine: seedPicksByzantine ? null : byzantine,
+          liars,
+          mutant,
+          blockIntervalMs: (interval ?? 2) * 1000
+        })
+      )
     const scenario = createScenario('standard', {
       ...job,
       nodes,

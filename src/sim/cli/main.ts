@@ -32,6 +32,7 @@ import { encodeRun } from '../engine/runFile'
 import type { Run } from '../engine/runFile'
 import { withoutFaultRates, shrink } from './shrink'
 import type { RunFailure } from './shrink'
+import { LightArrivals } from '../workloads/lightArrivals'
 import { formatSocietyReport, runSociety, findSocietyProblems } from '../workloads/societyRun'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimObserver } from '../engine/simulation'
@@ -95,6 +96,7 @@ interface Attempt {
 function attempt({ scenario, plan }: Run, observer: SimObserver = {}): Attempt {
   const simulation = new Simulation(scenario, platform, observer, plan)
   try {
+    new LightArrivals(simulation).runUntil(SIM_EPOCH_MS + scenario.virtualMs)
     simulation.run()
     return { simulation, failures: [] }
   } catch (error) {

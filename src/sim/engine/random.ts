@@ -21,6 +21,9 @@ export const streams = {
   roomMix: 13,
   mining: 14,
   roomStress: 62,
+  lightVisits: 63,
+  lightNodes: 64,
+  lightCount: 65,
   visits: 100
 } as const
 

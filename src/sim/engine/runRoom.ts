@@ -13,6 +13,7 @@ import type { SimObserver, SimPlatform } from './simulation'
 import { Violation } from '../checkers/violation'
 import type { Invariant } from '../checkers/violation'
 import { NewcomerWatch } from '../checkers/newcomerWatch'
+import { LightArrivals } from '../workloads/lightArrivals'
 import { nextRoom } from '../workloads/visitorRun'
 
 /** A room counts as dead after this long without a new final block. */
@@ -82,6 +83,7 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
     }
   }
   let simulation = new Simulation(run.scenario, platform, observer, run.plan)
+  let lightNodes = new LightArrivals(simulation)
   const accumulateStats = (): void => {
     const { peopledMs, quietMs, longestMs } = simulation.room.stats
     counts.finalHeight += simulation.result().finalHeight
@@ -92,7 +94,7 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
   const isDead = (): boolean => simulation.room.pauseMs >= DEAD_AFTER_MS
   try {
     while (elapsed() < run.scenario.virtualMs && !isDead()) {
-      simulation.runUntil(simulation.now + Math.min(STEP_MS, run.scenario.virtualMs - elapsed()))
+      lightNodes.runUntil(simulation.now + Math.min(STEP_MS, run.scenario.virtualMs - elapsed()))
       if (!run.scenario.visitors) continue
       newcomers.sample(simulation, elapsed())
       const server = simulation.nodes[0]!
@@ -101,6 +103,7 @@ export function runRoom(run: Run, platform: SimPlatform): { simulation: Simulati
       openedAt = elapsed()
       const next = nextRoom(run, openedAt, ++counts.newRooms)
       simulation = new Simulation(next.scenario, platform, observer, next.plan)
+      lightNodes = new LightArrivals(simulation)
     }
     if (!isDead()) simulation.checkEndOfRun()
   } catch (error) {

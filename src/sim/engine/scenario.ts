@@ -278,6 +278,8 @@ export interface Scenario {
   clones: number
   /** The number of nodes that are not in the genesis. They have the highest indices. */
   newcomers: number
+  /** The number of light nodes that visit, if `LightArrivals` drives the run. Defaults to 0. */
+  lightNodes?: number
   /**
    * The limit on consecutive heights that are finalised late (L5). This field and the next three
    * configure the checks in roomWatch.ts. A value of 0 or false disables a check.

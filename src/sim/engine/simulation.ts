@@ -513,7 +513,7 @@ export class Simulation {
   // ---------------------------------------------------------------------------------------- inputs
 
   /**
-   * Passes a transaction request (intent), an agent's configuration or decision, or a gossip message
+   * Passes a transaction request (intent), an agent's configuration or decision, or a peer's message
    * directly to a node. If the node rejects a request, the failure is returned instead of thrown.
    */
   give(
@@ -521,7 +521,7 @@ export class Simulation {
     input:
       | { type: 'configure'; config: ProducerConfig }
       | { type: 'submit'; intent: Intent }
-      | Extract<Input, { type: 'gossip' | 'decide' | 'announceAll' }>
+      | Extract<Input, { type: 'gossip' | 'request' | 'decide' | 'announceAll' }>
   ): Result<{ id: string }> | null {
     const node = this.nodes[index]!
     const effects = this.#input(node, input.type === 'submit' ? { ...input, id: SOCIAL_SUBMIT_ID } : input, node.index)

@@ -297,7 +297,8 @@ export class LightCrowd {
   }
 }
 
-function honestAnswer(node: SimNode, message: MessageOf<RequestName>): Uint8Array | null {
+/** Answers a light node's request without changing the full node. */
+export function honestAnswer(node: SimNode, message: MessageOf<RequestName>): Uint8Array | null {
   const { core } = node
   switch (message.kind) {
     case 'helloRequest': {

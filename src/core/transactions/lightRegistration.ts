@@ -1,0 +1,60 @@
+/**
+ * A light node's registration. The chain knows only one way to register, which makes the sender a
+ * future validator, so a light node also signs a leave with the next nonce. Proposers include the
+ * two together or not at all. That is a policy; block validity does not depend on it.
+ *
+ * The leave may be lost or late, so the registration itself says that one follows. It carries a
+ * mark in the only field that the rules leave free: the traits hash of a custom personality.
+ */
+import type { Signer } from '../crypto/ed25519'
+import { taggedHash } from '../crypto/hash'
+import { signTransaction, transactionId } from '../crypto/signing'
+import { compareBytes, concat, equalBytes } from '../encoding/bytes'
+import { decode, encode } from '../encoding/codec'
+import { RegisterPayload } from '../schema'
+import type { AgentRecord, Transaction } from '../schema'
+import { PERSONALITY_CUSTOM } from '../social/personalities'
+import { TX_LEAVE, TX_REGISTER } from './dispatcher'
+
+/** The mark fills the traits hash except for its last byte, which selects a variant. */
+const LIGHT_MARK = taggedHash('light-node').slice(0, -1)
+/** The number of variants of a registration, one for each value of a byte. */
+const VARIANTS = 256
+
+/** Whether a registration's payload, or the record that it created, carries a light node's mark. */
+export function hasLightMark({ traitsHash }: Pick<AgentRecord, 'traitsHash'>): boolean {
+  return equalBytes(traitsHash.subarray(0, LIGHT_MARK.length), LIGHT_MARK)
+}
+
+export function isLightRegistration({ kind, payload }: Transaction): boolean {
+  const decoded = kind === TX_REGISTER ? decode(RegisterPayload, payload) : null
+  return decoded?.ok === true && hasLightMark(decoded.value)
+}
+
+/** Whether this is a leave that is valid directly after its sender's registration, in any state. */
+export function isImmediateLeave({ kind, nonce, fee, payload }: Transaction): boolean {
+  return kind === TX_LEAVE && nonce === 1 && fee === 0n && payload.length === 0
+}
+
+/**
+ * Signs a light node's registration and its leave. The same key and name give the same two.
+ *
+ * Proposers of earlier releases try transactions in order of id, and skip a leave that precedes its
+ * registration. The variant is therefore the first whose id is below the leave's, if there is one.
+ */
+export function signLightRegistration(
+  networkId: Uint8Array,
+  name: Uint8Array,
+  signer: Signer
+): [registration: Transaction, leave: Transaction] {
+  const sign = (kind: number, nonce: number, payload: Uint8Array): Transaction =>
+    signTransaction(networkId, { kind, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
+  const leave = sign(TX_LEAVE, 1, new Uint8Array(0))
+  for (let variant = 0; ; variant++) {
+    const traitsHash = concat(LIGHT_MARK, Uint8Array.of(variant))
+    const payload = encode(RegisterPayload, { name, personality: PERSONALITY_CUSTOM, traitsHash })
+    const registration = sign(TX_REGISTER, 0, payload)
+    if (variant === VARIANTS - 1 || compareBytes(transactionId(registration), transactionId(leave)) < 0)
+      return [registration, leave]
+  }
+}

@@ -1,0 +1,215 @@
+/**
+ * Lets light nodes join a simulated room and register, as the phones of an audience do. Each one
+ * shares the network of a full node, its `home`, and so suffers the same loss, delays and
+ * partitions. None of them may ever be in a validator set (L8). Their messages bypass the rate limits,
+ * because all peers from outside a simulation would share one token bucket.
+ */
+import { createInsecureSigner } from '../../core/crypto/insecureSigner'
+import { VerificationCache } from '../../core/crypto/verificationCache'
+import { createSyncVerifier } from '../../core/crypto/verifier'
+import type { SyncVerifier } from '../../core/crypto/verifier'
+import { toHex } from '../../core/encoding/bytes'
+import { encodeMessage, messageBytes } from '../../core/encoding/wire'
+import type { Message, MessageOf } from '../../core/encoding/wire'
+import { fail, ok } from '../../core/result'
+import type { RequestName, Verified } from '../../node/base/messages'
+import { LightCore } from '../../node/light/lightCore'
+import type { LightEffect, LightInput } from '../../node/light/messages'
+import { Ingress, isRejection, LazyMessage } from '../../node/network/ingress'
+import type { OpenedMessage, Rejection } from '../../node/network/ingress'
+import { rangeReply } from '../../node/runtime/network/serveRange'
+import { Violation } from '../checkers/violation'
+import { EventQueue } from '../engine/eventQueue'
+import { Random, streams } from '../engine/random'
+import type { Run } from '../engine/runFile'
+import type { Scenario } from '../engine/scenario'
+import { SIM_EPOCH_MS } from '../engine/simGenesis'
+import { LOST } from '../engine/simNetwork'
+import { awake } from '../engine/simNode'
+import type { SimNode, Simulation } from '../engine/simulation'
+import { honestAnswer } from './lightCrowd'
+
+/** The numbers of light nodes from which a seed picks. */
+const LIGHT_NODE_COUNTS = [0, 3, 10, 10, 40]
+/** The validator sets are checked at this interval of virtual time. */
+const CHECK_INTERVAL_MS = 1000
+/** A request fails if no reply arrives within this time. */
+const REQUEST_TIMEOUT_MS = 3000
+/** The probability, in permille, that a planned light node belongs to the crowd. The others come singly. */
+const CROWD_PERMILLE = 700
+/** The shortest and longest time in which the whole crowd arrives. */
+const CROWD_SPAN_MS = [500, 10_000] as const
+/** The shortest and longest stay. The shortest end in the middle of the registration. */
+const STAY_MS = [200, 30_000] as const
+
+/** The stay of one light node, in ms since the start of the run. */
+export interface LightVisit {
+  at: number
+  until: number
+  /** The index of the full node whose network it shares. */
+  home: number
+}
+
+interface LightVisitor {
+  readonly peer: string
+  readonly home: number
+  readonly closesAt: number
+  readonly core: LightCore
+  readonly ingress: Ingress
+  wakeAt: number
+}
+
+/** Adds light nodes to a run in which anyone may register and no node is Byzantine. */
+export function withLightNodes({ scenario, plan }: Run): Run {
+  if (!scenario.visitors || scenario.byzantine > 0) return { scenario, plan }
+  const lightNodes = new Random(scenario.seed, streams.lightCount).pick(LIGHT_NODE_COUNTS)
+  return { scenario: { ...scenario, lightNodes }, plan }
+}
+
+/** Plans `scenario.lightNodes` visits, which begin before the faults end. */
+function planLightVisits({ seed, lightNodes = 0, nodes, healAtMs, virtualMs }: Scenario): LightVisit[] {
+  const random = new Random(seed, streams.lightVisits)
+  const endMs = Math.min(healAtMs, virtualMs)
+  const crowd = { at: random.below(endMs), spanMs: random.between(...CROWD_SPAN_MS) }
+  return Array.from({ length: lightNodes }, () => {
+    const at = random.chance(CROWD_PERMILLE) ? crowd.at + random.below(crowd.spanMs) : random.below(endMs)
+    return { at, until: at + random.between(...STAY_MS), home: random.chance(500) ? 0 : random.below(nodes) }
+  })
+}
+
+export class LightArrivals {
+  /** The public keys (hex) of the light nodes that have arrived. */
+  readonly keys = new Set<string>()
+  readonly #queue: EventQueue<() => void>
+  readonly #random: Random
+  readonly #verifier: SyncVerifier
+  #checkedHeight = 0
+
+  constructor(
+    readonly simulation: Simulation,
+    visits: readonly LightVisit[] = planLightVisits(simulation.scenario)
+  ) {
+    const { now, platform, scenario } = simulation
+    this.#queue = new EventQueue(now)
+    this.#random = new Random(scenario.seed, streams.lightNodes)
+    this.#verifier = createSyncVerifier({ cache: new VerificationCache(), fast: platform.fastVerify })
+    for (const visit of visits) this.#queue.push(SIM_EPOCH_MS + visit.at, () => this.#arrive(visit))
+    if (visits.length > 0) this.#queue.push(now, () => this.#checkSets())
+  }
+
+  /**
+   * Advances the simulation and the light nodes together.
+   * @throws Violation
+   */
+  runUntil(time: number): void {
+    const { simulation } = this
+    while (this.#queue.nextAt <= time) {
+      simulation.runUntil(this.#queue.nextAt)
+      if (simulation.isOutOfBound) return
+      this.#queue.pop()!()
+    }
+    simulation.runUntil(time)
+  }
+
+  #checkSets(): void {
+    const { checkers, now, observer, room } = this.simulation
+    this.#queue.push(now + CHECK_INTERVAL_MS, () => this.#checkSets())
+    try {
+      while (this.#checkedHeight <= checkers.height)
+        room.checkLightNodes(++this.#checkedHeight, this.keys, checkers.setAt(this.#checkedHeight)?.weights)
+    } catch (error) {
+      if (!(error instanceof Violation) || observer.violation === undefined) throw error
+      observer.violation(error)
+    }
+  }
+
+  #arrive({ until, home }: LightVisit): void {
+    const { genesis, nodes, platform } = this.simulation
+    const signer = createInsecureSigner(this.#random.bytes(32), platform.fastSign)
+    const name = `Phone ${this.keys.add(toHex(signer.publicKey)).size}`
+    const core = new LightCore({ genesis, signer, name })
+    const ingress = new Ingress({
+      networkId: core.network.networkId,
+      finalHeight: () => core.head.height,
+      setAt: () => null,
+      isAgent: () => false
+    })
+    const peers = nodes.filter(({ index, online }) => online || index === 0).map(({ index }) => String(index))
+    const light = { peer: name, home, closesAt: SIM_EPOCH_MS + until, core, ingress, wakeAt: Infinity }
+    this.#input(light, { type: 'links', peers })
+  }
+
+  #input(light: LightVisitor, input: LightInput): void {
+    const { now } = this.simulation
+    if (now < light.closesAt) for (const effect of light.core.handle(input, now)) this.#perform(light, effect)
+  }
+
+  #perform(light: LightVisitor, effect: LightEffect): void {
+    if (effect.type === 'publish') this.#publish(light, effect)
+    else if (effect.type === 'request') this.#request(light, effect)
+    else if (effect.type === 'wake' && effect.at !== light.wakeAt) {
+      light.wakeAt = effect.at
+      this.#queue.push(Math.max(this.simulation.now, effect.at), () => {
+        if (light.wakeAt !== effect.at) return
+        light.wakeAt = Infinity
+        this.#input(light, { type: 'tick' })
+      })
+    }
+  }
+
+  /** Calls `deliver` when a message arrives, unless it is lost. */
+  #send(from: number, to: number, deliver: () => void): void {
+    const at = this.simulation.network.arrival(from, to, this.simulation.now, this.#random)
+    if (at !== LOST) this.#queue.push(at, deliver)
+  }
+
+  #admit<N extends Message['kind']>(
+    ingress: Pick<Ingress, 'admit'>,
+    opened: OpenedMessage<N> | Rejection
+  ): Verified<MessageOf<N>> | null {
+    if (isRejection(opened)) return null
+    const verdicts = opened.checks.map(check => this.#verifier.verify(check))
+    const message = ingress.admit(opened, verdicts)
+    return isRejection(message) ? null : message
+  }
+
+  #publish({ home, peer }: LightVisitor, { topic, message }: Extract<LightEffect, { type: 'publish' }>): void {
+    const { simulation } = this
+    const bytes = messageBytes(message)
+    for (const node of simulation.nodes)
+      this.#send(home, node.index, () => {
+        if (!awake(node, simulation.now)) return
+        const opened = node.ingress.openGossip(null, topic, bytes, null, node.clock.at(simulation.now))
+        const admitted = this.#admit(node.ingress, opened)
+        if (admitted !== null) simulation.give(node.index, { type: 'gossip', from: peer, message: admitted })
+      })
+  }
+
+  #request(light: LightVisitor, { id, to, message }: Extract<LightEffect, { type: 'request' }>): void {
+    const node = this.simulation.nodes[Number(to)]!
+    // A light node ignores whichever of the reply and the timeout comes second.
+    this.#queue.push(this.simulation.now + REQUEST_TIMEOUT_MS, () =>
+      this.#input(light, { type: 'reply', id, from: to, result: fail('timeout') })
+    )
+    this.#send(light.home, node.index, () => {
+      const answer = this.#answer(node, light.peer, message)
+      if (answer === null) return
+      this.#send(node.index, light.home, () => {
+        const reply = this.#admit(light.ingress, light.ingress.openReply(message.kind, answer))
+        this.#input(light, { type: 'reply', id, from: to, result: reply === null ? fail('bad-reply') : ok(reply) })
+      })
+    })
+  }
+
+  #answer(node: SimNode, from: string, asked: MessageOf<RequestName>): Uint8Array | null {
+    const { simulation } = this
+    if (!awake(node, simulation.now)) return null
+    const { opened } = new LazyMessage(simulation.rules.networkId, messageBytes(asked), [asked.kind])
+    const message = this.#admit(node.ingress, opened)
+    if (message === null) return null
+    if (asked.kind === 'rangeRequest') return messageBytes(rangeReply(node.store, asked.value.from, asked.value.count))
+    if (asked.kind !== 'submitRequest') return honestAnswer(node, asked)
+    simulation.give(node.index, { type: 'request', id: 0, from, message })
+    return encodeMessage('submitReply', { accepted: asked.value.transactions.length })
+  }
+}
