@@ -1,9 +1,11 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { StartError } from './cli/startError'
-import { startServer } from './server'
+import { exportOrImport } from './cli/exportImport'
+import { replayRecording } from './cli/replay'
+import { openStore, startServer } from './server'
 import type { OpenNode } from './server'
 import { isTeacher } from './classroom/teacherSecret'
 import { FakeNode } from './testing/fakeNode'
@@ -127,11 +129,51 @@ describe('startServer', () => {
     await first.stop()
   })
 
-  it('releases the port when the node fails to start', async () => {
+  const ASIDE = 'node-until-2026'
+  const entries = async () => (await readdir(join(root, 'data'))).sort()
+  const intruders = {
+    'a server with --new-network': () => startServer(options({ newNetwork: true }), openWith(2), dist()),
+    'a server with --reopen': () => startServer({ ...options(), reopen: ASIDE }, openWith(2), dist()),
+    '--export with --reopen': () =>
+      exportOrImport({ ...options(), reopen: ASIDE, transfer: { kind: 'export', file: join(root, 'node.file') } }),
+    '--replay with --reopen': () => replayRecording({ ...options(), reopen: ASIDE }, join(root, 'recording'))
+  }
+
+  describe.each(Object.entries(intruders))('refuses %s and moves nothing', (_, intrude) => {
+    beforeEach(async () => void (await mkdir(join(root, 'data', ASIDE), { recursive: true })))
+
+    it('while a server is running', async () => {
+      const first = await startServer(options(), openWith(1), dist())
+      onTestFinished(() => first.stop())
+      const before = await entries()
+      await expect(intrude()).rejects.toThrow(/in use by another process.*--data/)
+      expect(await entries()).toEqual(before)
+    })
+
+    it('while a server has closed its store, as it does between two rooms', async () => {
+      let store
+      const first = await startServer(options(), (given, more) => openWith(1)((store = given), more), dist())
+      onTestFinished(() => first.stop())
+      await store.close()
+      const before = await entries()
+      await expect(intrude()).rejects.toThrow(/in use by another process/)
+      expect(await entries()).toEqual(before)
+    })
+
+    it('while an earlier release holds only the lock of the store', async () => {
+      const store = await openStore(options())
+      onTestFinished(() => store.close())
+      await expect(intrude()).rejects.toThrow(/in use by another process/)
+      expect(await entries()).toEqual(['lock', 'node', ASIDE])
+    })
+  })
+
+  it('releases the port and the folder when the node fails to start', async () => {
     const first = await startServer(options(), openWith(1), dist())
     await first.stop()
     const failing = startServer(options({ port: first.port }), () => Promise.reject(new Error('no node')), dist())
     await expect(failing).rejects.toThrow('no node')
     await expect(fetch(`http://127.0.0.1:${first.port}/healthz`)).rejects.toThrow()
+    await (await startServer(options(), openWith(1), dist())).stop()
   })
 })

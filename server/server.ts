@@ -4,12 +4,20 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Status } from '../src/bridge/views/status'
 import { openLevelStore } from '../src/platform/server/levelStore'
+import type { Unlock } from '../src/platform/server/levelDatabase'
 import { watermarksInFolder } from '../src/platform/server/watermarkFiles'
 import type { HostControls } from '../src/node/runtime/classroom/classHost'
 import { watermarkFileName } from '../src/node/storage/watermarkFileName'
 import { StoreError } from '../src/node/ports'
 import type { NodeStore } from '../src/node/ports'
-import { WATERMARKS_FOLDER, reopenRoom, setRoomAside, simulatedDirectory, storeDirectory } from './node/dataDirectory'
+import {
+  WATERMARKS_FOLDER,
+  lockDataDirectory,
+  reopenRoom,
+  setRoomAside,
+  simulatedDirectory,
+  storeDirectory
+} from './node/dataDirectory'
 import { AdvertisedAddress } from './address/advertisedAddress'
 import { ClassFile } from './classroom/classFile'
 import { ClassService } from './classroom/classService'
@@ -62,8 +70,9 @@ export interface RunningServer {
 }
 
 /**
- * Binds the port first, so that a second server started by mistake fails before it touches any
- * data. It then opens the store and the node. The API returns 503 until the node is running.
+ * Binds the port and locks the data folder, so that a second server started by mistake fails before
+ * it touches any data. It then opens the store and the node. The API returns 503 until the node is
+ * running.
  * @throws StartError if the port, the store or the node cannot be opened
  */
 export async function startServer(
@@ -161,7 +170,9 @@ export async function startServer(
   })
   const port = await front.listen(options.host, options.port)
   let started: OpenedNode
+  let unlock: Unlock | undefined
   try {
+    unlock = await lockDataDirectory(options.dataDirectory)
     await address.start(port)
     started = await openNodeOrCloseStore(await openStore(options), options, openOnPort)
     secret = await loadOrCreateTeacherSecret(options.dataDirectory).catch(async (error: unknown) => {
@@ -174,6 +185,7 @@ export async function startServer(
   } catch (error) {
     address.stop()
     await front.close()
+    await unlock?.()
     throw error
   }
   return {
@@ -189,6 +201,7 @@ export async function startServer(
       await closeRoom()
       await front.close()
       await classFile.settled
+      await unlock()
     }
   }
 }
@@ -203,6 +216,22 @@ async function openNodeOrCloseStore(store: NodeStore, options: ServerOptions, op
   }
 }
 
+/**
+ * Gives a one-off command the store, and keeps servers out of the data folder until it has finished.
+ * @throws StartError if the folder is in use or the store cannot be opened
+ */
+export async function withStore<T>(options: ServerOptions, work: (store: NodeStore) => Promise<T>): Promise<T> {
+  const unlock = await lockDataDirectory(options.dataDirectory)
+  let store: NodeStore | undefined
+  try {
+    return await work((store = await openStore(options)))
+  } finally {
+    await store?.close()
+    await unlock()
+  }
+}
+
+/** The caller must have locked the data folder. */
 export async function openStore(options: ServerOptions): Promise<NodeStore> {
   if (options.newNetwork) await setRoomAside(options.dataDirectory, new Date())
   else if (options.reopen != null) await reopenRoom(options.dataDirectory, options.reopen, new Date())

@@ -97,6 +97,14 @@ it('--import rejects an invalid or oversized file before it archives the existin
   expect(readdirSync(path('kept')).filter(name => name.startsWith('node-until-'))).toEqual([])
 })
 
+it('an export and a replay leave the room in place although a new network is requested', async () => {
+  await withRoom('read')
+  const exported = options('read', '--export', path('read.file'), '--new-network')
+  expect(await exportOrImport(exported)).toContain('Exported the node')
+  await expect(replayRecording(options('read', '--new-network'), path('nowhere'))).rejects.toThrow('ENOENT')
+  expect(readdirSync(path('read')).filter(name => name.startsWith('node-until-'))).toEqual([])
+})
+
 it('--record creates the folder for its file, and fails immediately if the file cannot be created', () => {
   const recording = path('lives/today/server.jsonl')
   recordToFile(recording)

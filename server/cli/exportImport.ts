@@ -19,7 +19,7 @@ import type { NodeStore } from '../../src/node/ports'
 import { createNodeFastVerifier } from '../../src/platform/crypto/nodeFast'
 import { StartError } from './startError'
 import type { ServerOptions } from './options'
-import { openStore } from '../server'
+import { withStore } from '../server'
 import { joiningServerIdentity, sealRandom, unlockServerKey } from '../node/serverKey'
 
 /**
@@ -32,15 +32,14 @@ export async function exportOrImport(options: ServerOptions): Promise<string> {
     // Validate the file before opening the store, so that an invalid file does not cause the
     // existing room to be archived.
     const contents = command.kind === 'import' ? await readExportedNode(file, options) : null
-    const store = await openStore(options)
-    try {
+    // An export reads the current room, even if QUORUMBLE_NEW_NETWORK is set for the server.
+    const newNetwork = options.newNetwork && command.kind === 'import'
+    return await withStore({ ...options, newNetwork }, async store => {
       const sealed = await unlockServerKey(store, options)
       return command.kind === 'export'
-        ? await exportTo(store, file, command.withKey, options.passphrase)
-        : await importInto(store, contents!, options, sealed)
-    } finally {
-      await store.close()
-    }
+        ? exportTo(store, file, command.withKey, options.passphrase)
+        : importInto(store, contents!, options, sealed)
+    })
   } catch (error) {
     if (error instanceof StoreError) throw new StartError(error.message)
     if (typeof (error as NodeJS.ErrnoException).code === 'string')

@@ -16,7 +16,7 @@ import type { Effect } from '../../src/node/base/messages'
 import { StartError } from './startError'
 import type { ServerOptions } from './options'
 import { storeDirectory } from '../node/dataDirectory'
-import { openStore } from '../server'
+import { withStore } from '../server'
 import { freshServerIdentity, unlockServerKey } from '../node/serverKey'
 
 const USE_RECORDED_KEY = 'Give --data the folder of the server that made the recording.'
@@ -39,8 +39,8 @@ const EFFECT_NAMES: Partial<Record<Effect['type'], string>> = {
 export async function replayRecording(options: ServerOptions, file: string): Promise<string> {
   if (!existsSync(storeDirectory(options.dataDirectory)))
     throw new StartError(`${options.dataDirectory} holds no key. ${USE_RECORDED_KEY}`)
-  const store = await openStore(options)
-  try {
+  // A replay needs the current room's key, even if QUORUMBLE_NEW_NETWORK is set for the server.
+  return withStore({ ...options, newNetwork: false }, async store => {
     await unlockServerKey(store, options)
     const { secretKey } = await store.identity(freshServerIdentity)
     const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
@@ -50,9 +50,7 @@ export async function replayRecording(options: ServerOptions, file: string): Pro
       playBack(lines, { signer: createSigner(secretKey, nodeFastSign), verifier })
     )
     return describe(playback, options.dataDirectory) + note
-  } finally {
-    await store.close()
-  }
+  })
 }
 
 /** Yields the lines of a recording, except for an incomplete last step, as a killed server leaves. */

@@ -1,9 +1,11 @@
 /**
- * Defines the layout of the server's data folder. It also archives ("sets aside") a room's data and
- * reopens archived rooms.
+ * Defines the layout of the server's data folder and locks it. It also archives ("sets aside") a
+ * room's data and reopens archived rooms.
  */
 import { readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { inUseError, isDatabaseInUse, lockFolder } from '../../src/platform/server/levelDatabase'
+import type { Unlock } from '../../src/platform/server/levelDatabase'
 import { StartError } from '../cli/startError'
 
 /**
@@ -31,9 +33,19 @@ export const simulatedDirectory = (dataDirectory: string, networkId: string): st
   join(dataDirectory, 'simulated', networkId.slice(0, 16))
 
 /**
- * Archives the current room by renaming the store's folder. The store must be closed.
+ * Keeps other servers and commands out of the folder. The store's own lock is not enough, because it
+ * is released whenever the store is replaced, and does not prevent a rename.
+ * @throws StartError if the folder is in use
+ */
+export const lockDataDirectory = (dataDirectory: string): Promise<Unlock> =>
+  lockFolder(dataDirectory).catch((error: unknown) => {
+    throw new StartError((error as Error).message)
+  })
+
+/**
+ * Archives the current room by renaming the store's folder.
  * @returns the new folder name, or null if there is no store
- * @throws StartError
+ * @throws StartError if the store is open or cannot be moved
  */
 export async function setRoomAside(
   dataDirectory: string,
@@ -94,6 +106,8 @@ async function folderBytes(folder: string): Promise<number> {
 }
 
 async function move(from: string, to: string): Promise<void> {
+  // A server of an earlier release and a testnet's validator lock only their store.
+  if (await isDatabaseInUse(from)) throw new StartError(inUseError(from).message)
   try {
     await rename(from, to)
   } catch (error) {

@@ -1,6 +1,7 @@
 /** Decides which chain a testnet runs: a new one, or the one in its data folder. */
 import { getRandomValues } from 'node:crypto'
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { readFile, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { decodeGenesis } from '../../src/core/chain/genesis'
@@ -12,6 +13,8 @@ import { familyModule } from '../../src/core/families/registry'
 import { Genesis } from '../../src/core/schema'
 import { testnetGenesis } from '../../src/node/testnet/testnetGenesis'
 import { validatorIdentity } from '../../src/node/testnet/testnetKeys'
+import { inUseError, isDatabaseInUse, lockFolder } from '../../src/platform/server/levelDatabase'
+import { storeDirectory } from '../node/dataDirectory'
 import { DEFAULT_SETTINGS, readOptions, show } from './settings'
 import type { ChainSettings } from './settings'
 import { badOption, TestnetError } from './testnetError'
@@ -31,7 +34,8 @@ export interface ChainPlan {
 
 /**
  * When a chain resumes, omitted settings take their stored values.
- * @throws TestnetError if the settings are invalid or differ from the stored ones
+ * @throws TestnetError if the settings are invalid or differ from the stored ones, or if another
+ *   testnet is using the folder
  */
 export async function planChain(given: Partial<ChainSettings>, data: string | undefined): Promise<ChainPlan> {
   const stored = data === undefined ? null : await readManifest(data)
@@ -44,8 +48,13 @@ export async function planChain(given: Partial<ChainSettings>, data: string | un
         `The testnet in ${data} was created with ${name} ${show(before)}, not ${show(value)}. Omit ${name} to resume it, or choose another data folder.`
       )
   }
+  // Every store is checked before any is opened, because the other testnet may have crashed a node.
+  for (let index = 0; index < stored.settings.nodes; index++)
+    if (await isDatabaseInUse(storeDirectory(join(data!, `node-${index}`)))) throw inUse(data!)
   return stored
 }
+
+const inUse = (data: string): TestnetError => new TestnetError('bad-data', inUseError(data).message)
 
 function newChain(settings: ChainSettings): ChainPlan {
   const validators = Array.from({ length: settings.nodes }, (_, index) => {
@@ -85,17 +94,24 @@ async function readManifest(data: string): Promise<ChainPlan | null> {
   }
 }
 
-/** Stores a new chain's settings and genesis, so that the next start resumes it. */
+/**
+ * Stores a new chain's settings and genesis, so that the next start resumes it.
+ * @throws TestnetError if that fails, or if another testnet has taken the folder since `planChain`
+ */
 export async function writeManifest(data: string, { settings, genesis }: ChainPlan): Promise<void> {
   const file = join(data, MANIFEST)
+  const unlock = await lockFolder(data).catch(() => Promise.reject(inUse(data)))
   try {
-    await mkdir(data, { recursive: true })
+    if (existsSync(file)) throw inUse(data)
     await writeFile(`${file}.new`, JSON.stringify({ settings, genesis: toHex(genesis) }, null, 2), { flush: true })
     await rename(`${file}.new`, file)
   } catch (error) {
+    if (error instanceof TestnetError) throw error
     throw new TestnetError(
       'bad-data',
       `${file} cannot be written (${(error as Error).message}). Choose another data folder.`
     )
+  } finally {
+    await unlock()
   }
 }

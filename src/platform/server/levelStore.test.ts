@@ -97,12 +97,16 @@ describe('LevelStore', () => {
     await second.close()
   })
 
-  it('denies other users of the machine access to the directory that holds the secret key', async () => {
-    const directory = join(root, 'private')
-    const store = await openLevelStore(directory, null)
-    await store.close()
-    expect((await stat(directory)).mode & 0o077).toBe(0)
-  })
+  // Windows has no such permission bits. There the directory inherits the access of the user's profile.
+  it.skipIf(process.platform === 'win32')(
+    'denies other users of the machine access to the directory that holds the secret key',
+    async () => {
+      const directory = join(root, 'private')
+      const store = await openLevelStore(directory, null)
+      await store.close()
+      expect((await stat(directory)).mode & 0o077).toBe(0)
+    }
+  )
 
   it('suggests the --data flag in its error when the directory cannot be used', async () => {
     const file = join(root, 'a-file')

@@ -6,10 +6,9 @@
  * makes each read-modify-write atomic; between processes, LevelDB's lock allows only one to open
  * the directory.
  */
-import { existsSync } from 'node:fs'
+import { existsSync, statfsSync } from 'node:fs'
 import { chmod, mkdir, mkdtemp, readdir, rename, rm, stat, statfs } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { ClassicLevel } from 'classic-level'
 import { StoreError } from '../../node/ports'
 import type { NodeStore, StoreUsage } from '../../node/ports'
 import { runStep, BackendStore, NO_OWNER_RECORD } from '../../node/storage/store/backendStore'
@@ -18,6 +17,8 @@ import { Transaction } from '../../node/storage/store/transaction'
 import type { Changes, StorageBackend, StoreQuery, Removal, Step } from '../../node/storage/store/transaction'
 import { Mutex } from '../mutex'
 import { newWriterId } from '../writerId'
+import { destroyDatabase, inUseError, isLocked, openDatabase } from './levelDatabase'
+import type { Level } from './levelDatabase'
 import {
   decodeBlock,
   decodeMeta,
@@ -49,14 +50,17 @@ const CHAIN_META_KEYS = ['m/final', BLOCK_COUNT_KEY]
 /** Number of keys read per call when counting blocks. Larger batches would only waste memory. */
 const KEY_BATCH_SIZE = 1000
 
+/**
+ * A write that fails with less free space than this is taken for a full disk. LevelDB writes this
+ * much at once when it turns its log into a table.
+ */
+const FULL_DISK_BYTES = 4 * 1024 * 1024
+
 /** Returns the directory in which a replacement database is built. */
 const replacementPathOf = (directory: string): string => `${directory}-new`
 
-type Level = ClassicLevel<string, Uint8Array>
 type Operation = { type: 'put'; key: string; value: Uint8Array } | { type: 'del'; key: string }
 
-const createLevel = (directory: string): Level =>
-  new ClassicLevel<string, Uint8Array>(directory, { keyEncoding: 'utf8', valueEncoding: 'view' })
 const put = (key: string, value: Uint8Array): Operation => ({ type: 'put', key, value })
 const del = (key: string): Operation => ({ type: 'del', key })
 
@@ -72,38 +76,37 @@ export async function openLevelStore(directory: string, openWatermark: OpenWater
   // database is complete and holds the secret key.
   if (!existsSync(directory) && existsSync(replacementPathOf(directory)))
     await rename(replacementPathOf(directory), directory)
-  const backend = new LevelBackend(directory)
-  await backend.open()
-  return new BackendStore(backend, { openWatermark, ownerRecord: NO_OWNER_RECORD })
+  let db: Level | null = null
+  try {
+    // The directory holds the agent's secret key, so only its owner may access it.
+    await mkdir(directory, { recursive: true, mode: 0o700 })
+    await chmod(directory, 0o700)
+    db = await openDatabase(directory)
+    const backend = new LevelBackend(directory, db)
+    await backend.prepare()
+    return new BackendStore(backend, { openWatermark, ownerRecord: NO_OWNER_RECORD })
+  } catch (error) {
+    await db?.close().catch(() => undefined)
+    throw toStoreError(error, directory)
+  }
 }
 
 class LevelBackend implements StorageBackend {
   readonly newWriterId = newWriterId
-  private db: Level
   private blockCount = 0
   private readonly mutex = new Mutex()
 
-  constructor(private readonly directory: string) {
-    this.db = createLevel(directory)
-  }
+  constructor(
+    private readonly directory: string,
+    private db: Level
+  ) {}
 
-  async open(): Promise<void> {
-    try {
-      // The directory holds the agent's secret key, so only its owner may access it.
-      await mkdir(this.directory, { recursive: true, mode: 0o700 })
-      // LevelDB opens automatically and may already have created the directory with default
-      // permissions.
-      await chmod(this.directory, 0o700)
-      await this.db.open()
-      await this.migrate()
-      this.blockCount = await this.countBlocks()
-      // Delete any unfinished replacement database. Otherwise the store would adopt it if an
-      // operator later moved the main directory away.
-      await rm(replacementPathOf(this.directory), { recursive: true, force: true }).catch(() => undefined)
-    } catch (error) {
-      await this.db.close().catch(() => undefined)
-      throw toStoreError(error, this.directory)
-    }
+  async prepare(): Promise<void> {
+    await this.migrate()
+    this.blockCount = await this.countBlocks()
+    // Delete any unfinished replacement database. Otherwise the store would adopt it if an
+    // operator later moved the main directory away.
+    await rm(replacementPathOf(this.directory), { recursive: true, force: true }).catch(() => undefined)
   }
 
   /**
@@ -275,7 +278,7 @@ class LevelBackend implements StorageBackend {
           if (!CHAIN_META_KEYS.includes(key)) stored.push(put(key, value))
       await rm(next, { recursive: true, force: true })
       await mkdir(next, { mode: 0o700 })
-      replacement = createLevel(next)
+      replacement = await openDatabase(next)
       await replacement.batch(stored, { sync: true })
       await replacement.close()
       aside = await mkdtemp(`${this.directory}-damaged-`)
@@ -299,17 +302,16 @@ class LevelBackend implements StorageBackend {
       await rm(aside, { recursive: true, force: true })
       return false
     } finally {
-      this.db = createLevel(this.directory)
-      await this.db.open()
+      this.db = await openDatabase(this.directory)
     }
   }
 
   erase(): Promise<void> {
     return this.runExclusive(async () => {
       await this.db.close()
-      await ClassicLevel.destroy(this.directory)
-      this.db = createLevel(this.directory)
-      await this.db.open()
+      await destroyDatabase(this.directory)
+      await mkdir(this.directory, { recursive: true, mode: 0o700 })
+      this.db = await openDatabase(this.directory)
       await this.migrate()
       this.blockCount = 0
     })
@@ -358,6 +360,16 @@ async function diskUsage(directory: string): Promise<{ usedBytes: number | null;
   }
 }
 
+/** LevelDB gives no error number, and on Windows its text is in the language of the system. */
+function isDiskFull(directory: string): boolean {
+  try {
+    const { bavail, bsize } = statfsSync(directory)
+    return bavail * bsize < FULL_DISK_BYTES
+  } catch {
+    return false
+  }
+}
+
 /**
  * Converts any error to a `StoreError`. Also checks `cause`, because LevelDB wraps the reason for a
  * failed open in its own error.
@@ -371,11 +383,7 @@ function toStoreError(error: unknown, directory: string): StoreError {
   }
   const codes = [code, cause?.code]
   const text = `${message ?? String(error)} ${cause?.message ?? ''}`
-  if (codes.includes('LEVEL_LOCKED'))
-    return new StoreError(
-      'denied',
-      `${directory} is in use by another process. Stop that server, or choose another directory with --data.`
-    )
+  if (isLocked(error)) return inUseError(directory)
   if (
     codes.includes('EACCES') ||
     codes.includes('EPERM') ||
@@ -389,7 +397,11 @@ function toStoreError(error: unknown, directory: string): StoreError {
   }
   if (codes.includes('ENOTDIR') || codes.includes('EEXIST'))
     return new StoreError('denied', `${directory} is not a directory. Choose another one with --data.`)
-  if (codes.includes('ENOSPC') || /no space left/i.test(text))
+  if (
+    codes.includes('ENOSPC') ||
+    /no space left|quota exceeded/i.test(text) ||
+    (codes.includes('LEVEL_IO_ERROR') && isDiskFull(directory))
+  )
     return new StoreError('full', `The disk that holds ${directory} is full. Free some space and start again.`)
   if (codes.includes('LEVEL_CORRUPTION'))
     return new StoreError(

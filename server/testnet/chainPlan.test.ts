@@ -1,0 +1,32 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { openLevelStore } from '../../src/platform/server/levelStore'
+import { planChain, writeManifest } from './chainPlan'
+
+const IN_USE = { code: 'bad-data', message: expect.stringContaining('in use by another process') }
+
+async function dataFolder(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorumble-plan-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  return join(folder, 'chain')
+}
+
+it('lets only one of several testnets that start together create the chain', async () => {
+  const data = await dataFolder()
+  const [late, ...plans] = await Promise.all(Array.from({ length: 10 }, () => planChain({ nodes: 1 }, data)))
+  const outcomes = await Promise.allSettled(plans.map(plan => writeManifest(data, plan)))
+  const created = plans.filter((_, i) => outcomes[i].status === 'fulfilled')
+  await expect(writeManifest(data, late)).rejects.toMatchObject(IN_USE)
+  expect(created.map(({ networkId }) => networkId)).toEqual([(await planChain({}, data)).networkId])
+})
+
+it('refuses a folder in which only the last validator of another testnet is running', async () => {
+  const data = await dataFolder()
+  await writeManifest(data, await planChain({}, data))
+  const store = await openLevelStore(join(data, 'node-3', 'node'), null)
+  await expect(planChain({}, data)).rejects.toMatchObject(IN_USE)
+  await store.close()
+  expect(await planChain({}, data)).toMatchObject({ resumed: true })
+})
