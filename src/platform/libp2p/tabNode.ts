@@ -4,6 +4,7 @@ import { webSockets } from '@libp2p/websockets'
 import type { Libp2pOptions } from 'libp2p'
 import { createNode } from './createNode'
 import { withHttpPaths } from './httpPath'
+import { closingOnAbort } from './webSocketAbort'
 import { asError } from './frames'
 import { Libp2pNetwork } from './libp2pNetwork'
 import type { Libp2pNetworkInit } from './libp2pNetwork'
@@ -71,7 +72,7 @@ export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork
     networkId: init.networkId,
     listen: init.webrtc ? ['/webrtc'] : [],
     announce: [],
-    transports: [withHttpPaths(webSockets()), transport, ...(init.webrtc ? [init.webrtc] : [])],
+    transports: [withHttpPaths(closingOnAbort(webSockets())), transport, ...(init.webrtc ? [init.webrtc] : [])],
     gater: {
       // Allow every address. By default, libp2p in a browser refuses to dial private or unencrypted
       // addresses, and the address of a server on a school network is both.

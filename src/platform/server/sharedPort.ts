@@ -10,6 +10,7 @@ import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import type { WebSocket } from 'ws'
+import { ABNORMAL_CLOSURE, closingOnAbort } from '../libp2p/webSocketAbort'
 
 export interface WebSocketUpgrade {
   request: IncomingMessage
@@ -40,7 +41,7 @@ export class SharedPort {
 
   /** The WebSocket transport whose listener receives the upgrades. */
   readonly transport: ReturnType<typeof webSockets> = components => {
-    const transport = webSockets()(components)
+    const transport = closingOnAbort(webSockets())(components)
     const createListener = transport.createListener.bind(transport)
     transport.createListener = options => this.#adopt(createListener(options) as WebSocketListener)
     return transport
@@ -71,6 +72,10 @@ export class SharedPort {
     const onConnection = listener.onWsServerConnection.bind(listener)
     listener.onWsServerConnection = (webSocket, request) => {
       webSocket.on('error', () => webSocket.terminate())
+      // It aborts a connection with a close code that `ws` refuses, which would leave the socket open.
+      const closeGracefully = webSocket.close.bind(webSocket)
+      webSocket.close = (code, reason) =>
+        code === ABNORMAL_CLOSURE ? webSocket.terminate() : closeGracefully(code, reason)
       onConnection(webSocket, request)
     }
     // It waits for all its WebSockets when it closes, but ends only those from its own port.
