@@ -1,12 +1,13 @@
 import { mkdtemp, rm, truncate } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { Worker } from 'node:worker_threads'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { plotSeedAt } from '../../src/agent/plotting'
 import { plotRoot } from '../../src/core/families/spacetime/plot'
 import { toHex } from '../../src/core/encoding/bytes'
 import { plotFolderName } from '../../src/node/plots/plotStorage'
-import { ensurePlots, openServerPlots } from './plotThread'
+import { ensurePlots, openServerPlots, startPlotThread } from './plotThread'
 import { PAGE_FUNCTION } from '../../src/core/plots/leafFunctions'
 
 const owner = new Uint8Array(32).fill(7)
@@ -52,6 +53,20 @@ it(
     second.end()
   }
 )
+
+it('rejects waiting and later calls when the thread dies of an error, and prints the cause', async () => {
+  const errorLog = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  const unref = vi.spyOn(Worker.prototype, 'unref')
+  const { thread, end } = startPlotThread(folder)
+  onTestFinished(() => void vi.restoreAllMocks())
+  const waiting = thread.plots()
+  end()
+  unref.mock.contexts[0].emit('error', new Error('out of memory'))
+  const message = /^The plot thread has failed \(out of memory\)\. Restart/
+  await expect(waiting).rejects.toThrow(message)
+  await expect(thread.free()).rejects.toThrow(message)
+  expect(errorLog.mock.calls).toEqual([[expect.stringMatching(message)]])
+})
 
 it('creates a requested proof-of-space plot only if it does not already exist', async () => {
   const MIB = 1 << 20

@@ -36,10 +36,15 @@ export async function openServerPlots(
   return { cores: availableParallelism(), maxPlotBytes: LARGEST_PLOT_BYTES, ...startPlotThread(folder) }
 }
 
+/** If the thread fails, every call to it rejects, and the rest of the process continues. */
 export function startPlotThread(folder: string): { thread: PlotThread; end: () => void } {
   const { port1, port2 } = new MessageChannel()
   const data: PlotThreadData = { folder, port: port2 }
-  const worker = new Worker(new URL('./plotEntry.mjs', import.meta.url), { workerData: data, transferList: [port2] })
+  const worker = new Worker(new URL('./plotEntry.mjs', import.meta.url), {
+    workerData: data,
+    transferList: [port2],
+    execArgv: []
+  })
   // The plot thread alone must not keep the process alive.
   worker.unref()
   port1.unref()
@@ -50,7 +55,36 @@ export function startPlotThread(folder: string): { thread: PlotThread; end: () =
       port1.on('message', (data: unknown) => (listener as unknown as (event: { data: unknown }) => void)({ data })),
     removeEventListener: () => undefined
   }
-  return { thread: wrap<PlotThread>(endpoint), end: () => void worker.terminate() }
+  const { thread, fail } = failable(wrap<PlotThread>(endpoint))
+  worker.on('error', ({ message }) => {
+    const failure = new Error(`The plot thread has failed (${message}). Restart this node to use its plots again.`)
+    printError(failure.message)
+    fail(failure)
+  })
+  return { thread, end: () => void worker.terminate() }
+}
+
+/** Comlink never settles a call to a thread that has died. After `fail`, such calls reject. */
+function failable(remote: PlotThread): { thread: PlotThread; fail: (failure: Error) => void } {
+  const waiting = new Set<(failure: Error) => void>()
+  let failure: Error | null = null
+  const call = (method: keyof PlotThread, args: unknown[]): Promise<unknown> =>
+    new Promise((resolve, reject) => {
+      if (failure !== null) return reject(failure)
+      waiting.add(reject)
+      const result = Reflect.apply(remote[method], undefined, args) as Promise<unknown>
+      void result.then(resolve, reject).finally(() => waiting.delete(reject))
+    })
+  const thread = new Proxy({} as PlotThread, {
+    get: (_, method: keyof PlotThread | 'then') =>
+      method === 'then' ? undefined : (...args: unknown[]) => call(method, args)
+  })
+  const fail = (error: Error): void => {
+    failure = error
+    for (const reject of waiting) reject(error)
+    waiting.clear()
+  }
+  return { thread, fail }
 }
 
 /**

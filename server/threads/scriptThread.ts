@@ -6,7 +6,7 @@ import type { SandboxMessage } from '../../src/platform/sandbox/serve'
 import { systemClock } from '../../src/platform/systemClock'
 
 function spawn(): SandboxWorker {
-  const worker = new Worker(new URL('./agentEntry.mjs', import.meta.url))
+  const worker = new Worker(new URL('./agentEntry.mjs', import.meta.url), { execArgv: [] })
   worker.unref()
   return {
     post: job => worker.postMessage(job),

@@ -18,7 +18,7 @@ export interface StudentThreadEvents {
 }
 
 export function startStudentThread(room: StudentRoom, events: StudentThreadEvents): StudentThread {
-  const worker = new Worker(new URL('./studentEntry.mjs', import.meta.url), { workerData: room })
+  const worker = new Worker(new URL('./studentEntry.mjs', import.meta.url), { workerData: room, execArgv: [] })
   worker.on('message', (message: FromThread) => events.onMessage(message))
   // The databases stay locked until the thread has exited.
   worker.once('error', error => worker.once('exit', () => events.onCrash(error.message)))

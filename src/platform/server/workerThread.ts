@@ -11,7 +11,8 @@ import type { Thread, ThreadEvents } from '../../core/crypto/computeThread'
  */
 export function workerThreadStarter(entry: URL): (events: ThreadEvents) => Thread {
   return events => {
-    const worker = new Worker(entry)
+    // A thread fails to start with some of the options that it would inherit, such as --input-type.
+    const worker = new Worker(entry, { execArgv: [] })
     // An idle thread must not keep the process alive.
     worker.unref()
     worker.on('message', (verdicts: Uint8Array) => events.answered(verdicts))

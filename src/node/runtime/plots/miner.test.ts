@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { plotSeedAt } from '../../../agent/plotting'
 import { toHex } from '../../../core/encoding/bytes'
 import { configWith } from '../../../core/families/registry'
@@ -14,6 +14,7 @@ import { signerAt, TEST_TIME } from '../../../core/testing/network'
 import { NodeCore } from '../../full/nodeCore'
 import { MemoryFolder } from './memoryFolder'
 import { Miner } from './miner'
+import { MinerLauncher } from './minerLauncher'
 import { PlotService } from './plotService'
 
 const founder = signerAt(0)
@@ -447,5 +448,34 @@ describe('PlotService', () => {
       await thread.answer([{ challenge: challenges[0], difficulty: 0, sampling: { kind: 'full' } }], roots),
       'the abandoned challenge can be retried'
     ).not.toEqual([null])
+  })
+})
+
+describe('a plot thread that fails', () => {
+  const failure = new Error('The thread has failed.')
+
+  it.each(['answer', 'plots'])('in %s is logged once, and the node continues', { tags: 'slow' }, async method => {
+    const { core, miner, thread, run, logged } = await startMiner(new MemoryFolder(), 2)
+    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
+    await waitUntilComplete(thread)
+    if (method === 'answer') await run(5)
+    thread[method] = () => Promise.reject(failure)
+    await run(9)
+    expect(core.tree.final.height).toBe(9)
+    expect(logged.filter(line => line.includes(failure.message))).toHaveLength(1)
+  })
+
+  it('makes commands fail with its message', async () => {
+    const { miner, thread } = await startMiner(new MemoryFolder(), 0)
+    thread.plots = () => Promise.reject(failure)
+    expect(await miner.runCommand(null)).toEqual({ ok: false, code: 'plot-refused', message: failure.message })
+  })
+
+  it('while it opens is ended, and the command fails with its message', async () => {
+    const end = vi.fn()
+    const thread = { useThreads: () => Promise.reject(failure) }
+    const launcher = new MinerLauncher({}, async () => ({ cores: 2, thread, end }))
+    expect(await launcher.runCommand({ kind: 'pause' })).toMatchObject({ ok: false, message: failure.message })
+    expect(end).toHaveBeenCalledOnce()
   })
 })

@@ -62,8 +62,16 @@ export interface MinerHost {
   log(text: string): void
 }
 
+/** The errors of the storage and the plot thread already carry a message for the user. */
+export const plotFailure = (error: unknown): ApiFailure => ({
+  ok: false,
+  code: 'plot-refused',
+  message: (error as Error).message
+})
+
 export class Miner {
   #lastChallengeKey = ''
+  #lastFailure: string | null = null
   #plots: readonly PlotFileView[] = []
   readonly #registerAttempts = new Map<string, number>()
   readonly #counts = { ...ZERO_COUNTS }
@@ -155,7 +163,7 @@ export class Miner {
     if (key === this.#lastChallengeKey) return
     this.#lastChallengeKey = key
     this.#countWins()
-    if (this.#plots.some(({ state }) => state !== 'whole')) void this.#refresh()
+    if (this.#plots.some(({ state }) => state !== 'whole')) this.#inBackground(this.#refresh())
     else this.#register()
     if (!usesProofOfSpace(this.host.core)) return
     // Two challenges are known: one for the next block and one for the block after it. Both are
@@ -177,12 +185,22 @@ export class Miner {
       sampling,
       countedRoots
     }
-    void this.#answerChallenges(
+    const answering = this.#answerChallenges(
       family.name === 'spacetime' ? [next, after] : [after],
       height + 1,
       [...this.#registered(state).keys()],
       Math.min(this.#answerTimeoutMs, READ_TIME_FRACTION * config.blockIntervalMs)
     )
+    this.#inBackground(answering)
+  }
+
+  /** Logs a failure of work that nobody awaits. A failure that repeats at every block is logged once. */
+  #inBackground(work: Promise<void>): void {
+    work.catch((error: unknown) => {
+      const { message } = error as Error
+      if (message !== this.#lastFailure) this.host.log(`The plots cannot be used. ${message}`)
+      this.#lastFailure = message
+    })
   }
 
   #countWins(): void {
@@ -249,7 +267,7 @@ export class Miner {
     )
     if (next === undefined) return
     this.#registerAttempts.set(next.root!, state.height)
-    void this.host
+    const registering = this.host
       .submit({
         kind: 'plot',
         seed: fromHex(next.seed!)!,
@@ -262,22 +280,19 @@ export class Miner {
           result.ok ? `Registering a plot with ${next.leaves} leaves.` : `Could not register the plot: ${result.detail}`
         )
       )
+    this.#inBackground(registering)
   }
 
   // ----------------------------------------------------------------------------------- public API
 
   async runCommand(command: SpaceCommand | null): Promise<ApiResult<SpaceView>> {
-    // Storage errors already carry a message for the user.
-    const failure =
-      command === null
-        ? null
-        : await this.#execute(command).catch((error: unknown): ApiFailure => ({
-            ok: false,
-            code: 'plot-refused',
-            message: (error as Error).message
-          }))
-    if (failure !== null) return failure
-    await this.#refresh()
+    try {
+      const failure = command === null ? null : await this.#execute(command)
+      if (failure !== null) return failure
+      await this.#refresh()
+    } catch (error) {
+      return plotFailure(error)
+    }
     return { ok: true, value: this.#view() }
   }
 

@@ -1,7 +1,7 @@
 /** Starts the proof-of-space miner and its thread when they are first needed, and stops them. */
 import type { Failure, Result } from '../../../bridge/api'
 import type { SpaceCommand, SpaceView } from '../../../bridge/space'
-import { Miner, emptySpaceView } from './miner'
+import { Miner, emptySpaceView, plotFailure } from './miner'
 import type { MinerHost } from './miner'
 import type { PlotThread } from './plotService'
 
@@ -54,8 +54,13 @@ export class MinerLauncher {
 
   /** @param command null to only read the state of the plots */
   async runCommand(command: SpaceCommand | null): Promise<Result<SpaceView>> {
-    // A read must not create the plot folder.
-    const miner = await this.#open(command === null)
+    let miner: Miner | null
+    try {
+      // A read must not create the plot folder.
+      miner = await this.#open(command === null)
+    } catch (error) {
+      return plotFailure(error)
+    }
     if (miner !== null) return miner.runCommand(command)
     return command === null ? { ok: true, value: emptySpaceView(this.#host.core) } : NO_PLOTS
   }
@@ -72,7 +77,11 @@ export class MinerLauncher {
     if (opened === null) return null
     const miner = new Miner(this.#host, opened.thread, opened.cores, opened.maxPlotBytes)
     this.#stopThread = () => opened.end()
-    await miner.open()
+    await miner.open().catch((error: unknown) => {
+      // The next command starts another thread.
+      opened.end()
+      throw error
+    })
     return miner
   }
 }
