@@ -60,7 +60,7 @@ describe('npm start: command line and errors', () => {
     await new Promise<void>(resolve => other.listen(0, '127.0.0.1', resolve))
     const { code, err } = await runMain({ PORT: String((other.address() as AddressInfo).port) })
     await new Promise(resolve => other.close(resolve))
-    expect(err).toMatch(/taken by another program.*PORT=/)
+    expect(err).toMatch(/taken by another program.*--port \d+/)
     expectOneLineError(err)
     expect(code).toBe(1)
   })

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { request as httpRequest } from 'node:http'
 import type { IncomingHttpHeaders } from 'node:http'
-import { connect, createServer } from 'node:net'
+import { connect, createServer, Server } from 'node:net'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -30,7 +30,8 @@ beforeAll(async () => {
   await writeFile(join(dist, 'assets', 'index-B2xYz_9a.js'), SCRIPT)
   await writeFile(join(dist, 'assets', 'core-Qwertz12.wasm'), Buffer.alloc(2000))
   await writeFile(join(dist, '.vite', 'manifest.json'), '{}')
-  await symlink(join(root, 'secret.txt'), join(dist, 'link.txt'))
+  // Windows allows links to files only with special rights.
+  if (process.platform !== 'win32') await symlink(join(root, 'secret.txt'), join(dist, 'link.txt'))
   const handler: ConstructorParameters<typeof FrontServer>[0]['handler'] = async (_, __, path) => {
     if (path === '/throws') throw new Error('a bug')
     return false
@@ -207,9 +208,40 @@ describe('FrontServer: limits and errors', () => {
     const taken = (other.address() as AddressInfo).port
     const second = new FrontServer({ files: new Map(), handler: async () => false, gate: new RelayGate(() => null) })
     await expect(second.listen('127.0.0.1', taken)).rejects.toThrow(StartError)
-    await expect(second.listen('127.0.0.1', taken)).rejects.toThrow(/taken.*PORT=/)
+    await expect(second.listen('127.0.0.1', taken)).rejects.toThrow(/taken.*--port \d+/)
     await expect(second.listen('203.0.113.7', 0)).rejects.toThrow(/HOST.*127\.0\.0\.1/)
     await new Promise(resolve => other.close(resolve))
+  })
+
+  it.each(['0.0.0.0', '::'])('refuses to listen on %s beside another program on 127.0.0.1', async host => {
+    // As on macOS and Windows, the wildcard address does not conflict with the loopback address.
+    const { listen } = Server.prototype
+    const spy = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (wanted, address, done) {
+      return listen.call(this, address === host ? 0 : wanted, '127.0.0.1', done)
+    })
+    onTestFinished(() => spy.mockRestore())
+    const other = createServer().listen(0, '127.0.0.1')
+    await once(other, 'listening')
+    const taken = (other.address() as AddressInfo).port
+    const second = new FrontServer({ files: new Map(), handler: async () => false, gate: new RelayGate(() => null) })
+    onTestFinished(() => second.close())
+    await expect(second.listen(host, taken)).rejects.toThrow(`Port ${taken} is taken`)
+    await new Promise(resolve => other.close(resolve))
+    await expect(second.listen(host, taken)).resolves.toBeGreaterThan(0)
+  })
+
+  it.each([
+    [80, /above 1023, for example --port 8080\.$/],
+    [8080, /reserved port 8080.*--port 28080\.$/],
+    [50_000, /reserved port 50000.*--port 8080\.$/]
+  ])('suggests another port when the system denies port %i', async (denied, message) => {
+    const spy = vi.spyOn(Server.prototype, 'listen').mockImplementation(function () {
+      this.emit('error', Object.assign(new Error('denied'), { code: 'EACCES' }))
+      return this
+    })
+    onTestFinished(() => spy.mockRestore())
+    const second = new FrontServer({ files: new Map(), handler: async () => false, gate: new RelayGate(() => null) })
+    await expect(second.listen('127.0.0.1', denied)).rejects.toThrow(message)
   })
 
   it('explains how to build the page when it is missing', async () => {

@@ -6,6 +6,7 @@ import { createServer } from 'node:http'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
+import { listensEverywhere } from '../address/hostAddresses'
 import { answerPreflight } from './cors'
 import { POST_PATHS } from './endpoints'
 import { frameRedirect } from './framing'
@@ -111,7 +112,10 @@ export class FrontServer {
    * @returns the bound port
    * @throws StartError if the address cannot be bound
    */
-  listen(host: string, port: number): Promise<number> {
+  async listen(host: string, port: number): Promise<number> {
+    // macOS and Windows let a wildcard address share its port with another program on 127.0.0.1,
+    // which would then receive the requests of the teacher and the simulated students.
+    if (port !== 0 && listensEverywhere(host)) await requireFreeOnLoopback(port)
     return new Promise((resolve, reject) => {
       const onListenError = (error: NodeJS.ErrnoException): void => reject(listenError(error, host, port))
       this.server.once('error', onListenError)
@@ -219,15 +223,28 @@ function withDecodedHash(url: string): string | null {
 const hasBody = (request: IncomingMessage): boolean =>
   request.headers['transfer-encoding'] !== undefined || Number(request.headers['content-length'] ?? 0) > MAX_BODY_BYTES
 
+/** @throws StartError if another program is listening there */
+function requireFreeOnLoopback(port: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const probe = createServer().on('connection', (socket: Socket) => socket.destroy())
+    probe.once('error', (error: NodeJS.ErrnoException) =>
+      error.code === 'EADDRINUSE' ? reject(listenError(error, '127.0.0.1', port)) : resolve()
+    )
+    probe.listen(port, '127.0.0.1', () => probe.close(() => resolve()))
+  })
+}
+
 function listenError(error: NodeJS.ErrnoException, host: string, port: number): Error {
   switch (error.code) {
     case 'EADDRINUSE':
       return new StartError(
-        `Port ${port} is taken by another program. Stop that program, or choose another port, for example PORT=${port < 65_535 ? port + 1 : port - 1} npm start.`
+        `Port ${port} is taken by another program. Stop that program, or choose another port, for example --port ${port < 65_535 ? port + 1 : port - 1}.`
       )
     case 'EACCES':
       return new StartError(
-        `This user is not permitted to listen on port ${port}. Choose a port above 1023, for example PORT=8080 npm start.`
+        port <= 1023
+          ? `This user is not permitted to listen on port ${port}. Choose a port above 1023, for example --port 8080.`
+          : `The system has reserved port ${port}, as Windows does with ranges of ports for Hyper-V and WSL. Choose a distant one, for example --port ${port < 18_080 ? 28_080 : 8080}.`
       )
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':

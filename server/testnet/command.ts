@@ -46,7 +46,7 @@ ${formatFlags(TESTNET_FLAGS)}
  * @throws StartError if the arguments are invalid
  */
 export function readTestnetArguments(args: readonly string[]): { options: TestnetOptions; json: boolean } | null {
-  const { flags } = readFlags(TESTNET_FLAGS, args, {}, { helpCommand: 'npm start -- testnet --help' })
+  const { flags } = readFlags(TESTNET_FLAGS, args, process.env, { helpCommand: 'npm start -- testnet --help' })
   if (flags.help) return null
   for (const [name, value] of Object.entries(flags))
     if (value === '') throw new StartError(`--${name} is empty. Give a value, or leave out the option.`)
@@ -95,5 +95,5 @@ function rethrowWithFlagNames(error: unknown): never {
     return Object.hasOwn(TESTNET_FLAGS, flag) ? `--${flag}` : option
   }
   const message = error.message.replaceAll(/^\w+(?= must| is ")|(?<=created with |Omit )\w+/g, asFlag)
-  throw new StartError(message.replace(/PORT=(\d+).*/, '--port $1.'))
+  throw new StartError(message)
 }
