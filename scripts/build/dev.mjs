@@ -4,10 +4,10 @@
  * server on port 8080. Ctrl-C stops both.
  */
 import { spawn } from 'node:child_process'
-import { onNpmExit } from './npmExit.mjs'
+import { onParentExit, PARENT_EXIT_MESSAGE } from '../../server/cli/parentExit.mjs'
 import { ensureInstalled } from './setup.mjs'
 import { root, toolCommand } from './runCommand.mjs'
-import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
+import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../../server/cli/stopSignals.mjs'
 
 const SERVER_PORT = 8080
 
@@ -48,4 +48,7 @@ for (const child of [server, vite]) {
 surviveClosedTerminal()
 // This process must outlive the server, because Windows kills a child when its parent exits.
 for (const signal of STOP_SIGNALS) process.on(signal, () => stopAll(exitCodeFor(signal)))
-onNpmExit(() => stopAll(exitCodeFor('SIGTERM')))
+onParentExit(() => {
+  if (!stopping) console.error(PARENT_EXIT_MESSAGE)
+  stopAll(exitCodeFor('SIGTERM'))
+})

@@ -1,35 +1,45 @@
 // @ts-check
 /**
  * `npm start` installs missing packages, rebuilds the page if it is stale, and runs the server in
- * the foreground. `npm start -- testnet` runs a local testnet instead, and `npm start -- check`
- * checks a protocol.
+ * the foreground. With a subcommand, as in `npm start -- testnet`, it runs that command instead.
  */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
-import { onNpmExit } from './npmExit.mjs'
+import { onParentExit, PARENT_EXIT_MESSAGE } from '../../server/cli/parentExit.mjs'
 import { ensurePageBuilt } from './buildPage.mjs'
 import { ensureInstalled } from './setup.mjs'
 import { root } from './runCommand.mjs'
-import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
+import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../../server/cli/stopSignals.mjs'
+
+const SUBCOMMANDS = ['agent', 'check', 'mine', 'page', 'sim', 'testnet', 'try']
+/** The subcommands that use nothing of the built page. */
+const WITHOUT_PAGE = ['agent', 'check', 'mine', 'sim']
 
 await ensureInstalled()
 
 const args = process.argv.slice(2)
 const onlyPrintsInfo = ['--help', '-h', '--version', '--teacher-url'].some(flag => args.includes(flag))
-const isCheck = args[0] === 'check'
-if (!onlyPrintsInfo && !isCheck) ensurePageBuilt('npm start')
+const [command = ''] = args
+const isSubcommand = SUBCOMMANDS.includes(command)
+if (!onlyPrintsInfo && !WITHOUT_PAGE.includes(command)) ensurePageBuilt('npm start')
 
-const entryPoint = join(root, isCheck || args[0] === 'testnet' ? 'server/cli/command.ts' : 'server/main.ts')
+const entryPoint = join(root, isSubcommand ? 'server/cli/command.ts' : 'server/main.ts')
 // The server shuts down when the IPC channel closes, so also if this process is killed.
 const server = spawn(process.execPath, ['--import', import.meta.resolve('tsx'), entryPoint, ...args], {
-  // The paths of protocols are relative to the folder in which the user ran npm.
-  cwd: isCheck ? process.env.INIT_CWD : root,
+  // Files are relative to the folder in which the user ran npm. The data folder of the server or a
+  // testnet is relative to the checkout.
+  cwd: isSubcommand && command !== 'testnet' ? process.env.INIT_CWD : root,
   stdio: ['inherit', 'inherit', 'inherit', 'ipc']
 })
 surviveClosedTerminal()
+// Whoever read the messages may have ended with npm.
+process.stderr.on('error', () => undefined)
 // This process must outlive the server, because Windows kills a child when its parent exits.
 for (const signal of STOP_SIGNALS) process.on(signal, () => askToStop(server))
-onNpmExit(() => askToStop(server))
+onParentExit(() => {
+  if (server.connected) console.error(PARENT_EXIT_MESSAGE)
+  askToStop(server)
+})
 server.once('error', error => {
   console.error(`The server could not be started: ${error.message}`)
   process.exit(1)

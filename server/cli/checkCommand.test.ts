@@ -51,6 +51,7 @@ describe('the options of quorumble check', () => {
     ['p.js --attacks delay,flood', 'one or more of delay, loss, crash, restart, twins, alter'],
     ['p.js --exercise lok', 'Did you mean lock?'],
     ['p.js --require nodes=11', 'nodes to at most 10'],
+    ['p.js --require goal=log\tnodes=11', 'nodes to at most 10'],
     ['p.js --rnus 5', 'Did you mean --runs?'],
     ['p.js --json --csv', 'either --json or --csv'],
     ['a.js b.js --save c.js', '--save applies to one protocol'],

@@ -17,6 +17,7 @@ import { withWorkbench } from '../threads/workbenchThread'
 import { describeProgress, describeTotals, gradeRecord, replayCommand, reportLines, showStatus } from './checkOutput'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
 import type { FlagTable, FlagValues } from './flags'
+import { splitList } from './optionValues'
 import { StartError } from './startError'
 import { findSubmissions, isFolder, readSubmission } from './submissions'
 
@@ -68,7 +69,7 @@ const exitCodeOf = ({ violation, error }: CheckResult): number =>
 export async function runCheckCommand(args: readonly string[]): Promise<number> {
   try {
     const syntax = { helpCommand: 'quorumble check --help', allowPositionals: true }
-    const { flags, positionals } = readFlags(CHECK_FLAGS, args, {}, syntax)
+    const { flags, positionals } = readFlags(CHECK_FLAGS, args, process.env, syntax)
     if (flags.help) {
       console.log(CHECK_HELP)
       return EXIT.passed
@@ -91,7 +92,7 @@ export async function runCheckCommand(args: readonly string[]): Promise<number> 
 
 function readSearch(flags: Flags): Search {
   const number = (text?: string) => (text !== undefined && /^\d+$/.test(text) ? Number(text) : text)
-  const settings = flags.require?.split(',').map(pair => pair.trim().split('='))
+  const settings = flags.require === undefined ? undefined : splitList(flags.require).map(pair => pair.split('='))
   const given = {
     runs: number(flags.runs),
     seed: number(flags.seed),

@@ -2,14 +2,14 @@
 /** Runs the `quorumble` command as a process, under the conditions of a service or a terminal. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { askToStop } from '../../scripts/build/stopSignals.mjs'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { findFreePort } from '../../src/platform/server/freePort'
+import { askToStop } from './stopSignals.mjs'
 
 const COMMAND = [process.execPath, '--import', 'tsx', fileURLToPath(new URL('command.ts', import.meta.url))]
 /** Runs a command under a user id that has no entry in the password database. It needs no root. */
@@ -72,6 +72,23 @@ describe.skipIf(process.platform === 'win32')('quorumble', { timeout: scaledTime
 
     askToStop(server.child)
     expect(await server.ended).toMatchObject({ code: 0 })
+  })
+
+  it('refuses a second server with --new-network, and frees the folder when the first is killed', async () => {
+    const settings = await serverSettings()
+    const first = start(COMMAND, settings)
+    await first.prints('Quorumble is running')
+    const before = await readdir(settings.QUORUMBLE_DATA)
+    const second = [...COMMAND, '--new-network', '--port', String(await findFreePort())]
+    expect(await start(second, settings).ended).toEqual({
+      code: 1,
+      err: expect.stringMatching(/^\S+ is in use by another process\..*--data\.\n$/)
+    })
+    expect(await readdir(settings.QUORUMBLE_DATA)).toEqual(before)
+
+    first.child.kill('SIGKILL')
+    await first.ended
+    await start(second, settings).prints('Quorumble is running')
   })
 
   it('stops if the channel is closed before the program has loaded', async () => {

@@ -5,9 +5,10 @@
  */
 import '../../src/platform/server/polyfills'
 import { suggestion, withoutPassword } from '../../src/sim/cli/argumentErrors'
+import { reportConsumedFlag } from './flags'
 import { StartError } from './startError'
 import { exitOnStartError, run } from './run'
-import { runUntilShutdown } from './shutdown'
+import { endWithParent, runUntilShutdown } from './shutdown'
 import { DIST } from '../server'
 import { userFolder } from './userFolder'
 
@@ -43,10 +44,12 @@ async function tryAgents(): Promise<void> {
   const { TRY_HELP, readTryOptions, runTry } = await import('./tryCommand')
   const options = await readTryOptions(commandArgs)
   if (options === null) return console.log(TRY_HELP)
+  endWithParent()
   if (!(await runTry(options))) process.exitCode = 1
 }
 
 async function check(): Promise<void> {
+  endWithParent()
   process.exitCode = await (await import('./checkCommand')).runCheckCommand(commandArgs)
 }
 
@@ -62,6 +65,8 @@ async function testnet(): Promise<void> {
 }
 
 async function simulator(): Promise<void> {
+  reportConsumedFlag(Object.keys((await import('../../src/sim/cli/flags')).FLAGS), commandArgs, process.env)
+  endWithParent()
   // The simulator parses `process.argv` itself, so remove the subcommand.
   process.argv.splice(2, 1)
   await import('../../src/sim/cli/main')

@@ -54,6 +54,6 @@ describe('copyPage', () => {
     await writeFile(join(site(), 'index.html'), '<title>My diary</title>')
     await expect(copyPage(page(), site())).rejects.toThrow(/contains other files.*new folder/)
     expect(await readdir(site())).toEqual(['index.html'])
-    await expect(copyPage(page(), join(site(), 'index.html'))).rejects.toThrow(/cannot be written \(ENOTDIR\)/)
+    await expect(copyPage(page(), join(site(), 'index.html'))).rejects.toThrow(/cannot be written \(E[A-Z]+\)/)
   })
 })

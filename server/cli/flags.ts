@@ -3,7 +3,9 @@
  */
 import { parseArgs } from 'node:util'
 import { expandHome } from '../../src/platform/server/homePath'
+import { printError } from '../../src/platform/server/output'
 import { argumentErrorMessage } from '../../src/sim/cli/argumentErrors'
+import { findConsumedFlag } from '../../src/sim/cli/consumedFlags'
 import { StartError } from './startError'
 
 export type Environment = Readonly<Record<string, string | undefined>>
@@ -48,7 +50,8 @@ interface Syntax {
 /**
  * Parses the arguments and fills in absent flags from the environment. With --help, the environment
  * is ignored, so that an invalid variable cannot hide the help.
- * @throws StartError if the arguments do not match the table or a boolean variable is invalid
+ * @throws StartError if the arguments do not match the table, npm has consumed one of them, or a
+ *   boolean variable is invalid
  */
 export function readFlags<Table extends FlagTable>(
   table: Table,
@@ -56,6 +59,7 @@ export function readFlags<Table extends FlagTable>(
   env: Environment,
   syntax: Syntax
 ): { flags: FlagValues<Table>; positionals: string[] } {
+  reportConsumedFlag(flagNames(table), args, env)
   const { values, positionals } = parse(table, args, syntax)
   for (const [name, value] of Object.entries(values)) if (Array.isArray(value)) values[name] = value.join(',')
   if (!values.help)
@@ -65,6 +69,16 @@ export function readFlags<Table extends FlagTable>(
   for (const [name, value] of Object.entries(values))
     if (typeof value === 'string' && PATH_PLACEHOLDER.test(table[name]?.value ?? '')) values[name] = expandHome(value)
   return { flags: values as FlagValues<Table>, positionals }
+}
+
+const flagNames = (table: FlagTable): string[] =>
+  Object.entries(table).flatMap(([name, { negated }]) => (negated ? [`no-${name}`, name] : name))
+
+/** @throws StartError if npm has consumed a flag that was certainly meant for this command */
+export function reportConsumedFlag(names: readonly string[], args: readonly string[], env: Environment): void {
+  const consumed = findConsumedFlag(names, args, env)
+  if (consumed?.isCertain) throw new StartError(consumed.message)
+  if (consumed !== null) printError(`Warning: ${consumed.message}`)
 }
 
 function parse(table: FlagTable, args: readonly string[], { helpCommand, ...syntax }: Syntax) {
@@ -78,8 +92,7 @@ function parse(table: FlagTable, args: readonly string[], { helpCommand, ...synt
   try {
     return parseArgs({ args: [...args], options, ...syntax })
   } catch (error) {
-    const names = Object.entries(table).flatMap(([name, { negated }]) => (negated ? [`no-${name}`, name] : name))
-    throw new StartError(argumentErrorMessage(error as Error, names, helpCommand))
+    throw new StartError(argumentErrorMessage(error as Error, flagNames(table), helpCommand))
   }
 }
 

@@ -33,12 +33,10 @@ export interface MineOptions {
 
 /** @returns null if --help was given */
 export function readMineOptions(args: readonly string[]): MineOptions | null {
-  const { flags, positionals } = readFlags(
-    MINE_FLAGS,
-    args,
-    {},
-    { helpCommand: 'quorumble mine --help', allowPositionals: true }
-  )
+  const { flags, positionals } = readFlags(MINE_FLAGS, args, process.env, {
+    helpCommand: 'quorumble mine --help',
+    allowPositionals: true
+  })
   if (flags.help) return null
   const [file, ...more] = positionals
   if (file === undefined || more.length > 0)

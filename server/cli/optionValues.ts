@@ -85,11 +85,11 @@ export function readPort(text: string | undefined): number {
   const port = Number(text)
   if (!/^\d+$/.test(text))
     throw new StartError(
-      `PORT is "${text}", which is not a number. Give a number from 1 to ${MAX_PORT}, for example PORT=8080.`
+      `PORT is "${text}", which is not a number. Give a number from 1 to ${MAX_PORT}, for example --port 8080.`
     )
   if (port < 1 || port > MAX_PORT)
     throw new StartError(
-      `PORT is ${text}, which is out of range. Give a number from 1 to ${MAX_PORT}, for example PORT=8080.`
+      `PORT is ${text}, which is out of range. Give a number from 1 to ${MAX_PORT}, for example --port 8080.`
     )
   return port
 }
@@ -107,11 +107,14 @@ export function readHost(text: string | undefined): string {
   return host
 }
 
+/** Splits at commas or spaces, because PowerShell passes `a,b` to a script as `a b`. */
+export const splitList = (text: string): string[] => text.trim().split(/\s*,\s*|\s+/)
+
 export function readAllowedHosts(text: string | undefined): string[] {
   if (!text) return []
-  return text.split(',').map(part => {
+  return splitList(text).map(part => {
     // Browsers send an international name in its ASCII form.
-    const name = /[/:]/.test(part) ? '' : domainToASCII(part.trim())
+    const name = /[/:]/.test(part) ? '' : domainToASCII(part)
     if (/^[\w.-]+$/.test(name)) return name
     throw new StartError(
       `--allow-host has "${part}", which is not a host name. Give names without a scheme, port or wildcard, for example --allow-host class.example.`
@@ -148,9 +151,9 @@ export function readLeak(text: string | undefined, authority: string | undefined
  */
 export function readFamily(text: string | undefined): FamilyOption | null {
   if (!text) return null
-  const [kind = '', ...changes] = text.split(',')
+  const [kind = '', ...changes] = splitList(text)
   const [name, mode, ...extraParts] = kind.split(':')
-  const parameters = changes.map(change => /^(\w+)=(\d+)$/.exec(change.trim()))
+  const parameters = changes.map(change => /^(\w+)=(\d+)$/.exec(change))
   if (name && extraParts.length === 0 && parameters.every(found => found !== null))
     return {
       name,
@@ -186,7 +189,8 @@ const PUBLIC_KEY = /^[0-9a-f]{64}$/
 
 export function readInvited(text: string | undefined): Guest[] {
   if (text === undefined) return []
-  return text.split(',').map(part => {
+  // A name may contain spaces, so a space separates two guests only before a key.
+  return text.split(/,|(?<=[^\s,])\s+(?=[0-9a-f]{64}\b)/i).map(part => {
     const [keyText, ...name] = part.split('=')
     const publicKey = cleanPastedHex(keyText!)
     if (!PUBLIC_KEY.test(publicKey))

@@ -108,7 +108,7 @@ describe('readOptions', () => {
   it('detects a flag that npm consumed instead of passing it on, and shows the correct command', () => {
     const start = { npm_lifecycle_event: 'start' }
     expect(() => readOptions([], { ...start, npm_config_new_network: 'true' })).toThrow('npm start -- --new-network')
-    expect(() => readOptions(['9000'], { ...start, npm_config_port: 'true' })).toThrow('npm start -- --port')
+    expect(() => readOptions(['9000'], { ...start, npm_config_port: 'true' })).toThrow('npm start -- … --port')
     expect(() => readOptions([], { ...start, npm_config_re_anchor: 'true', PSModulePath: 'C:' })).toThrow(
       'npm.cmd start -- --re-anchor'
     )

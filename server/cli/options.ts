@@ -144,7 +144,6 @@ export function readOptions(
   dataDirectory: string | null = DEFAULT_DATA_DIRECTORY
 ): ServerOptions | null {
   const env = trimmedEnv(environment)
-  rejectFlagsConsumedByNpm(env)
   const { flags } = readFlags(SERVER_FLAGS, args, env, { helpCommand: 'npm start -- --help', allowNegative: true })
   if (flags.help) return null
   const interval = flags['block-interval']
@@ -206,19 +205,4 @@ function trimmedEnv(env: Environment): Environment {
   return new Proxy(env, {
     get: (values, name: string) => (name === 'QUORUMBLE_PASSPHRASE' ? values[name] : values[name]?.trim())
   })
-}
-
-/**
- * Detects a command such as `npm start --new-network`, in which npm consumes the flag and the
- * server would silently start without it.
- */
-function rejectFlagsConsumedByNpm(env: Environment): void {
-  if (env.npm_lifecycle_event !== 'start') return
-  const consumed = Object.keys(SERVER_FLAGS).find(name => env[`npm_config_${name.replaceAll('-', '_')}`] !== undefined)
-  if (consumed === undefined) return
-  // PowerShell strips `--` from the arguments of a script, and `npm` is a script there.
-  const npm = env.PSModulePath === undefined ? 'npm' : 'npm.cmd'
-  throw new StartError(
-    `npm consumed --${consumed} instead of passing it to the server. Put two dashes before the options: ${npm} start -- --${consumed}`
-  )
 }

@@ -33,7 +33,7 @@ export interface PageOptions {
  */
 export function readPageOptions(args: readonly string[]): PageOptions | null {
   const syntax = { helpCommand: 'quorumble page --help', allowPositionals: true }
-  const { flags, positionals } = readFlags(PAGE_FLAGS, args, {}, syntax)
+  const { flags, positionals } = readFlags(PAGE_FLAGS, args, process.env, syntax)
   if (flags.help) return null
   const [folder, ...more] = positionals
   if (!folder || more.length > 0) throw new StartError('Give exactly one folder: quorumble page <folder>.')

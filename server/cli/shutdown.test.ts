@@ -1,9 +1,9 @@
 /** Plays the events of each platform, including Windows, to a simulated process. */
 import { EventEmitter } from 'node:events'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { askToStop } from '../../scripts/build/stopSignals.mjs'
 import { handleShutdown, STOP_TIMEOUT_MS } from './shutdown'
 import { StartError } from './startError'
+import { askToStop } from './stopSignals.mjs'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -28,7 +28,6 @@ it.each([
   ['Ctrl-C that npm repeats', ['SIGINT', 'SIGINT']],
   ['Ctrl-C that the launching script passes on first', ['disconnect', 'SIGINT']],
   ['Ctrl-Break on Windows', ['SIGBREAK', 'disconnect']],
-  ['a closed terminal or console', ['SIGHUP', 'SIGHUP']],
   ['a process manager', ['SIGTERM']]
 ])('stops once and then exits with code 0 on %s', async (_, events) => {
   const { host, stop } = start(500)
@@ -39,6 +38,16 @@ it.each([
   expect(stop).toHaveBeenCalledOnce()
   expect(host.exit.mock.calls).toEqual([[0]])
   expect(console.error).not.toHaveBeenCalled()
+})
+
+it('stops once on a closed terminal or console, and says how to keep running', async () => {
+  const { host, stop } = start(0)
+  host.emit('SIGHUP')
+  host.emit('SIGHUP')
+  await vi.advanceTimersByTimeAsync(0)
+  expect(stop).toHaveBeenCalledOnce()
+  expect(host.exit.mock.calls).toEqual([[0]])
+  expect(vi.mocked(console.error).mock.calls).toEqual([[expect.stringMatching(/terminal was closed.*setsid/)]])
 })
 
 it('offers to quit a slow shutdown with a second Ctrl-C, which exits with code 130', async () => {

@@ -1,8 +1,8 @@
 /** Turns every way of asking a process to stop into one orderly shutdown and an exit code. */
 import type { EventEmitter } from 'node:events'
-import { onNpmExit } from '../../scripts/build/npmExit.mjs'
-import { exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../../scripts/build/stopSignals.mjs'
+import { hasParentExited, onParentExit, PARENT_EXIT_MESSAGE } from './parentExit.mjs'
 import { StartError } from './startError'
+import { exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
 
 /**
  * Time allowed for the node to shut down and the store to close. After much longer, a process
@@ -14,6 +14,9 @@ export const STOP_TIMEOUT_MS = 8_000
  * and npm forwards it again, so one key press can arrive twice.
  */
 const REPEAT_GRACE_MS = 1000
+
+const HANG_UP_MESSAGE =
+  'Quorumble is stopping, because its terminal was closed (SIGHUP). To keep it running, start it with setsid or as a service. Node ignores nohup.'
 
 /** The parts of `process` that a shutdown uses. */
 interface StoppableProcess extends Pick<EventEmitter, 'on'> {
@@ -39,17 +42,30 @@ export async function runUntilShutdown<Service extends { stop(): Promise<void> }
 /** Calls `stop` when this process is asked to stop, or npm has been terminated, and then exits. */
 export function onShutdown(stop: () => Promise<void>): void {
   surviveClosedTerminal()
-  onNpmExit(handleShutdown(process, stop))
+  const shutDown = handleShutdown(process, stop)
+  onParentExit(() => shutDown(PARENT_EXIT_MESSAGE))
   // The IPC listener alone must not keep an otherwise idle process alive.
   process.channel?.unref()
+}
+
+/** Ends a command that has nothing to save when npm has been terminated or `npm start` asks it to. */
+export function endWithParent(): void {
+  const end = (): never => process.exit(exitCodeFor('SIGTERM'))
+  onParentExit(() => {
+    console.error(PARENT_EXIT_MESSAGE)
+    end()
+  })
+  process.once('disconnect', end)
+  process.channel?.unref()
+  if ((process as StoppableProcess).connected === false) end()
 }
 
 /**
  * Calls `stop` once, on a stop signal or when the launching script closes the IPC channel, and then
  * exits.
- * @returns a function that starts the same shutdown
+ * @returns a function that starts the same shutdown, and prints its reason unless one is under way
  */
-export function handleShutdown(host: StoppableProcess, stop: () => Promise<void>): () => void {
+export function handleShutdown(host: StoppableProcess, stop: () => Promise<void>): (reason: string) => void {
   let stopping = false
   let interrupted = false
   const fail = (reason: unknown): void => {
@@ -60,9 +76,10 @@ export function handleShutdown(host: StoppableProcess, stop: () => Promise<void>
     if (interrupted) console.error('Still shutting down. Press Ctrl-C again to quit at once.')
     host.on('SIGINT', () => host.exit(exitCodeFor('SIGINT')))
   }
-  const shutDown = (): void => {
+  const shutDown = (reason?: string): void => {
     if (stopping) return
     stopping = true
+    if (reason !== undefined) console.error(reason)
     // Timers run before pending signals, so after a busy second the repeat may still be waiting.
     // `setImmediate` lets it through first.
     setTimeout(() => setImmediate(allowForcedExit), REPEAT_GRACE_MS)
@@ -73,7 +90,12 @@ export function handleShutdown(host: StoppableProcess, stop: () => Promise<void>
     stop().then(() => host.exit(0), fail)
   }
   host.on('SIGINT', () => (interrupted = true))
-  for (const event of [...STOP_SIGNALS, 'disconnect']) host.on(event, shutDown)
+  for (const signal of STOP_SIGNALS) host.on(signal, () => shutDown(signal === 'SIGHUP' ? HANG_UP_MESSAGE : undefined))
+  host.on('disconnect', () => {
+    // A script that is killed closes the channel a moment before this process gets another parent.
+    if (!stopping) host.on('exit', () => hasParentExited() && console.error(PARENT_EXIT_MESSAGE))
+    shutDown()
+  })
   // A closed terminal or pipe makes writes fail. Losing the log must not end the node or cut its
   // shutdown short.
   for (const stream of [host.stdout, host.stderr]) stream.on('error', () => undefined)

@@ -71,7 +71,7 @@ export interface TryOptions {
  */
 export async function readTryOptions(args: readonly string[]): Promise<TryOptions | null> {
   const syntax = { helpCommand: 'quorumble try --help', allowPositionals: true }
-  const { flags, positionals } = readFlags(TRY_FLAGS, args, {}, syntax)
+  const { flags, positionals } = readFlags(TRY_FLAGS, args, process.env, syntax)
   if (flags.help) return null
   if (flags.json && flags.csv) throw new StartError('Give either --json or --csv, not both.')
   const settings = {
