@@ -5,7 +5,8 @@
  * emitted code.
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join } from 'node:path'
+import { portableRelative } from './portablePath.mjs'
 
 /**
  * @typedef {{file: string, src?: string, isEntry?: boolean, imports?: string[], dynamicImports?: string[]}}
@@ -56,9 +57,9 @@ export function importClosure(dist, entries, { wasm }) {
  * @returns {string | null} the path relative to `dist`, or null if the build has no such file
  */
 function locate(dist, from, name) {
-  const sibling = relative(dist, join(dist, dirname(from), name))
+  const sibling = portableRelative(dist, join(dist, dirname(from), name))
   if (existsSync(join(dist, sibling))) return sibling
-  return existsSync(join(dist, name)) ? relative(dist, join(dist, name)) : null
+  return existsSync(join(dist, name)) ? portableRelative(dist, join(dist, name)) : null
 }
 
 /**

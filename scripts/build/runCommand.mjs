@@ -1,10 +1,11 @@
 // @ts-check
-/** Runs the repository's tools, each in its own process group, and reports their results. */
+/** Runs the repository's tools and reports their results. */
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { AS_TREE, signalTree } from './processTree.mjs'
 
 /** The repository root. */
 export const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -51,7 +52,7 @@ function readManifest(folder) {
  */
 
 /**
- * Runs a command in the repository root, and kills its whole process group if it times out.
+ * Runs a command in the repository root, and kills it and its descendants if it times out.
  * @param {string[]} command
  * @param {{timeoutMs: number, env?: Record<string, string>, live?: boolean}} options `live` streams
  *   the output, which suits a command that runs alone
@@ -67,7 +68,7 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
       cwd: root,
       env: { ...process.env, ...colours, ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
-      detached: true
+      ...AS_TREE
     })
     /** @type {Buffer[]} */
     const printed = []
@@ -77,23 +78,16 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
     }
     child.stdout.on('data', onOutput)
     child.stderr.on('data', onOutput)
-    const signalGroup = (/** @type {NodeJS.Signals} */ signal) => {
-      try {
-        if (child.pid !== undefined) process.kill(-child.pid, signal)
-      } catch {
-        // The process group has already exited.
-      }
-    }
     let timedOut = false
     /** @type {NodeJS.Timeout | undefined} */
     let graceTimer
     const timeoutTimer = setTimeout(() => {
       timedOut = true
-      signalGroup('SIGTERM')
-      graceTimer = setTimeout(() => signalGroup('SIGKILL'), GRACE_MS)
+      signalTree(child, 'SIGTERM')
+      graceTimer = setTimeout(() => signalTree(child, 'SIGKILL'), GRACE_MS)
     }, timeoutMs)
     const interrupt = () => {
-      signalGroup('SIGTERM')
+      signalTree(child, 'SIGTERM')
       process.exit(130)
     }
     process.once('SIGINT', interrupt)
@@ -116,7 +110,7 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
     })
     child.once('exit', code => {
       // Kill any leftover processes, so that they cannot disturb the next command.
-      signalGroup('SIGKILL')
+      signalTree(child, 'SIGKILL')
       const end = () => settle(code === 0 && !timedOut)
       // A process that has left the group could keep the pipes open indefinitely.
       clearTimeout(graceTimer)

@@ -57,7 +57,7 @@ it('kills a command that times out, together with its descendants', { tags: 'slo
 })
 
 it('finds the executable of an installed package, and throws an error that names a missing package or executable', () => {
-  expect(toolCommand('typescript', 'tsc')[1]).toMatch(/typescript\/bin\/tsc$/)
+  expect(toolCommand('typescript', 'tsc')[1]).toContain(join('typescript', 'bin', 'tsc'))
   expect(() => toolCommand('not-a-package-of-ours')).toThrow(/"not-a-package-of-ours" is not installed/)
   expect(() => toolCommand('typescript', 'nothing')).toThrow(/no program "nothing"/)
 })
@@ -72,6 +72,7 @@ function isRunning(pid: number): boolean {
   try {
     return !/^\d+ \(.*\) Z/.test(readFileSync(`/proc/${pid}/stat`, 'utf8'))
   } catch {
-    return false
+    // Only Linux has this file.
+    return process.platform !== 'linux'
   }
 }

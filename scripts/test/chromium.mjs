@@ -13,6 +13,14 @@ import { installOnDebian, rootPrefix, runInstaller, which } from './systemPackag
 /** The command names that distributions use for Chromium, in order of preference. */
 const SYSTEM_NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
 
+/** Where Google Chrome installs itself on macOS and Windows, which is outside the PATH. */
+const CHROME_PATHS = [
+  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
+  ...[process.env.ProgramFiles, process.env.LOCALAPPDATA].flatMap(folder =>
+    folder === undefined ? [] : join(folder, 'Google', 'Chrome', 'Application', 'chrome.exe')
+  )
+]
+
 /** @param {string} path */
 const isExecutable = path => {
   try {
@@ -36,7 +44,7 @@ export async function findChromium() {
       throw new Error(`CHROMIUM_PATH is "${configured}", which is not an executable. Correct the variable or unset it.`)
     return configured
   }
-  const installed = which(SYSTEM_NAMES)
+  const installed = which(SYSTEM_NAMES) ?? CHROME_PATHS.find(isExecutable)
   if (installed) return installed
   const { chromium } = await import('playwright-core')
   const playwrightPath = chromium.executablePath()

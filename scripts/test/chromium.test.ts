@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { hasUsableSandbox } from './chromium.mjs'
 
-it.each([
+// The stand-ins are shell scripts, and Windows has none of these sandbox errors.
+it.skipIf(process.platform === 'win32').each([
   ['starts', 'exit 0', true],
   ['finds no sandbox', 'echo "FATAL: No usable sandbox!" >&2; exit 134', false],
   [

@@ -26,6 +26,7 @@ export function which(commands) {
  *   null
  */
 export function rootPrefix() {
+  if (process.platform === 'win32') return null
   if (process.getuid?.() === 0) return []
   return spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : null
 }

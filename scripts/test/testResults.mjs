@@ -3,8 +3,8 @@
  * Summarises test runs from their reports. A run that crashed always counts as at least one
  * failure.
  */
-import { relative } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
+import { portableRelative } from '../build/portablePath.mjs'
 
 /**
  * @typedef {{passed: number, failed: number, skipped: number}} Count
@@ -74,7 +74,10 @@ const SLOWEST_FILES = { count: 10, minSeconds: 10 }
  */
 export const describeSlowestFiles = (report, root) =>
   filesOf(report)
-    .map(({ name, startTime, endTime }) => ({ file: relative(root, name), seconds: (endTime - startTime) / 1000 }))
+    .map(({ name, startTime, endTime }) => ({
+      file: portableRelative(root, name),
+      seconds: (endTime - startTime) / 1000
+    }))
     .filter(({ seconds }) => seconds >= SLOWEST_FILES.minSeconds)
     .sort((a, b) => b.seconds - a.seconds)
     .slice(0, SLOWEST_FILES.count)
@@ -108,7 +111,7 @@ const failureComment = message => (message ? `\n  # ${message.split('\n', 1)[0]?
 export const replayCommandsFor = (report, root, command, { wholeFiles = false } = {}) =>
   filesOf(report).flatMap(({ name, status, message, assertionResults }) => {
     const failed = assertionResults.filter(test => test.status === 'failed')
-    const file = `${command} ${relative(root, name)}`
+    const file = `${command} ${portableRelative(root, name)}`
     if (failed.length === 0) return status === 'failed' ? [file + failureComment(message)] : []
     if (wholeFiles)
       return [

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { root } from '../../build/runCommand.mjs'
 
 /** @param browsers the shell commands that the stub runs for `npm run test:browsers` */
@@ -20,27 +20,29 @@ function runCi({ browsers = 'echo "3 passed, 0 failed"', git = 'echo 000000a5' }
   return { status, stdout, lastLine: stdout.trimEnd().split('\n').at(-1) }
 }
 
-it('the CI script adds up the test counts of its three steps, and picks the test shard from the commit hash', () => {
-  const { status, stdout, lastLine } = runCi({})
-  expect([status, lastLine]).toEqual([0, '23 passed, 0 failed'])
-  expect(stdout).toContain('To rerun it: npm run test:all -- --shard 3/8')
-  expect(stdout).toContain('ran run test:all -- --shard 3/8')
-})
+describe.skipIf(process.platform === 'win32')('with bash', () => {
+  it('the CI script adds up the test counts of its three steps, and picks the test shard from the commit hash', () => {
+    const { status, stdout, lastLine } = runCi({})
+    expect([status, lastLine]).toEqual([0, '23 passed, 0 failed'])
+    expect(stdout).toContain('To rerun it: npm run test:all -- --shard 3/8')
+    expect(stdout).toContain('ran run test:all -- --shard 3/8')
+  })
 
-it('the CI script runs the first test shard when there is no git repository to supply a commit hash', () => {
-  expect(runCi({ git: 'exit 128' }).stdout).toContain('ran run test:all -- --shard 1/8')
-})
+  it('the CI script runs the first test shard when there is no git repository to supply a commit hash', () => {
+    expect(runCi({ git: 'exit 128' }).stdout).toContain('ran run test:all -- --shard 1/8')
+  })
 
-it('the CI script’s summary includes the command that reruns a failed step', () => {
-  const { stdout } = runCi({ browsers: 'echo "To replay: this"; echo "1 passed, 2 failed"; exit 1' })
-  expect(stdout.slice(stdout.indexOf('FAIL'))).toContain('To replay: this')
-})
+  it('the CI script’s summary includes the command that reruns a failed step', () => {
+    const { stdout } = runCi({ browsers: 'echo "To replay: this"; echo "1 passed, 2 failed"; exit 1' })
+    expect(stdout.slice(stdout.indexOf('FAIL'))).toContain('To replay: this')
+  })
 
-it.each([
-  ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '21 passed, 2 failed'],
-  ['crashes', 'exit 1', '20 passed, 1 failed'],
-  ['prints no summary', 'true', '20 passed, 1 failed'],
-  ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '23 passed, 1 failed']
-])('the CI script fails but still runs the test shard when an earlier step %s', (_, browsers, lastLine) => {
-  expect(runCi({ browsers })).toMatchObject({ status: 1, lastLine })
+  it.each([
+    ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '21 passed, 2 failed'],
+    ['crashes', 'exit 1', '20 passed, 1 failed'],
+    ['prints no summary', 'true', '20 passed, 1 failed'],
+    ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '23 passed, 1 failed']
+  ])('the CI script fails but still runs the test shard when an earlier step %s', (_, browsers, lastLine) => {
+    expect(runCi({ browsers })).toMatchObject({ status: 1, lastLine })
+  })
 })

@@ -1,10 +1,11 @@
 /** Checks that the repository follows its documented conventions. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, extname, join, relative } from 'node:path'
+import { dirname, extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
 import { WORKER_DEPENDENCIES } from '../../../vite.config'
+import { portableRelative } from '../../build/portablePath.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
@@ -27,7 +28,7 @@ function filesUnder(folder: string): string[] {
   if (!existsSync(join(root, folder))) return []
   return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())
-    .map(entry => relative(root, join(entry.parentPath, entry.name)))
+    .map(entry => portableRelative(root, join(entry.parentPath, entry.name)))
     .sort()
 }
 
@@ -52,7 +53,7 @@ describe('the per-runtime tsconfig files', () => {
   }
   const programs = solution.references.map(({ path }) => {
     const parsed = ts.getParsedCommandLineOfConfigFile(join(root, path), {}, host, undefined, undefined, [svelte])!
-    return { path, parsed, files: new Set(parsed.fileNames.map(file => relative(root, file))) }
+    return { path, parsed, files: new Set(parsed.fileNames.map(file => portableRelative(root, file))) }
   })
 
   it('cover each source file exactly once and exclude tests', () => {
@@ -108,7 +109,7 @@ describe('documentation', () => {
       .filter(target => !/^[a-z][a-z0-9+.-]*:/i.test(target))
     const broken = targets.filter(target => {
       const [file = '', anchor] = target.split('#')
-      const where = file === '' ? path : relative(root, join(root, dirname(path), decodeURIComponent(file)))
+      const where = file === '' ? path : portableRelative(root, join(root, dirname(path), decodeURIComponent(file)))
       if (!existsSync(join(root, where))) return true
       return anchor !== undefined && where.endsWith('.md') && !anchors(where).includes(anchor)
     })

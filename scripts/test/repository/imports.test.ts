@@ -2,10 +2,11 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { cruise, type ICruiseOptions, type ICruiseResult, type IForbiddenRuleType } from 'dependency-cruiser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { portableRelative } from '../../build/portablePath.mjs'
 
 const rules = createRequire(import.meta.url)('../../../.dependency-cruiser.cjs') as {
   forbidden: IForbiddenRuleType[]
@@ -175,7 +176,7 @@ const caseFile = (from: string, index: number) =>
   from.endsWith('/a.ts') ? from.replace('/a.ts', `/case${index}.ts`) : from.replace('/a.', `/case${index}.`)
 const importOf = (from: string, to: string) =>
   /^(src|workers|server)\//.test(to)
-    ? `./${relative(dirname(from), to)}`.replace('./..', '..').replace(/\.ts$/, '')
+    ? `./${portableRelative(dirname(from), to)}`.replace('./..', '..').replace(/\.ts$/, '')
     : to
 
 beforeAll(async () => {
