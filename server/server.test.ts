@@ -140,7 +140,7 @@ describe('startServer', () => {
   }
 
   describe.each(Object.entries(intruders))('refuses %s and moves nothing', (_, intrude) => {
-    beforeEach(async () => void (await mkdir(join(root, 'data', ASIDE), { recursive: true })))
+    beforeEach(() => mkdir(join(root, 'data', ASIDE), { recursive: true }))
 
     it('while a server is running', async () => {
       const first = await startServer(options(), openWith(1), dist())
