@@ -33,6 +33,7 @@ export function nodeMethods(current: () => NodeRuntime, listeners: NodeListeners
     },
     block: async heightOrHash => current().block(heightOrHash),
     transaction: async id => current().transaction(id),
+    transactions: () => current().transactions(),
     account: async publicKeyOrId => current().account(publicKeyOrId),
     submit: async intent => {
       warnOfUnknownFields(intent)

@@ -1,6 +1,6 @@
 /** The public interface of a node that runs in this process. */
 import type { Result, TransactionIntent } from '../../src/bridge/api'
-import type { AgentAccount, TransactionStatus } from '../../src/bridge/lookups'
+import type { AgentAccount, OwnTransaction, TransactionStatus } from '../../src/bridge/lookups'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { BlockDetail } from '../../src/bridge/views/chain'
 import type { Status } from '../../src/bridge/views/status'
@@ -19,9 +19,12 @@ export interface RunningNode {
   /**
    * Reports whether a transaction is pending, final or dropped, and shows its fields, as
    * `GET /api/transactions/<id>` does. It fails with `unknown-transaction` if this node has no
-   * record of the id.
+   * record of the id. A transaction from this node's `submit` stays pending until it is final or can
+   * never execute, so it is safe to submit a dropped one again.
    */
   transaction(id: string): Promise<Result<TransactionStatus>>
+  /** Lists the pending and the latest finished transactions that this node has signed, newest first. */
+  transactions(): OwnTransaction[]
   /** Returns an agent's balance, nonce and status at the latest final block. */
   account(publicKeyOrId: string): Promise<Result<AgentAccount>>
   /**

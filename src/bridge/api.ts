@@ -21,6 +21,7 @@ import type { ArrivalHistory } from './arrivalHistory'
 import type { DiscardedHistory, ResubmissionReport } from './resubmission'
 import type { SpaceView, SpaceCommand } from './space'
 import type { CreatedTestnet } from './testnet'
+import type { OwnTransaction, TransactionStatus } from './lookups'
 import type { Hex } from './hex'
 import type { DryRunRow } from './views/agents'
 import type { BlockDetail } from './views/chain'
@@ -224,6 +225,10 @@ export interface NodeApi {
    */
   past(since: number): Promise<Result<ArrivalHistory>>
   submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
+  /** Reports whether a transaction is pending, final or dropped. A light node knows only its own. */
+  transaction(id: Hex): Promise<Result<TransactionStatus>>
+  /** Lists this node's pending and latest finished transactions, newest first. */
+  transactions(): Promise<Result<OwnTransaction[]>>
   /**
    * Builds a proof of a value and returns it as the text of a proof file (docs/PROTOCOL.md). The
    * proof refers to the latest state that has its own certificate.

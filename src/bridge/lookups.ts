@@ -1,9 +1,12 @@
-/** The results of looking up one transaction or one agent on a full node. */
+/** The results of looking up one transaction or one agent. */
 import type { Hex } from './hex'
 import type { AgentView } from './views/agents'
 import type { TransactionView } from './views/chain'
 
-/** A transaction that is in this node's mempool or in a block that is not final yet. */
+/**
+ * A transaction that is in this node's mempool or in a block that is not final yet. The node that
+ * signed a transaction reports it as pending until it is final or can never be.
+ */
 export interface PendingTransaction {
   id: Hex
   status: 'pending'
@@ -12,6 +15,8 @@ export interface PendingTransaction {
    * not final and may still be abandoned.
    */
   tentative: { height: number; blockHash: Hex } | null
+  /** Why it is delayed, if the node that signed it knows. Do not send it again meanwhile. */
+  message?: string
   /** Omitted only if the transaction has left the mempool during the look-up. */
   transaction?: TransactionView
 }
@@ -33,7 +38,7 @@ export interface FinalTransaction {
  * - `replaced`: a transaction with the same sender and nonce pays more per byte.
  * - `nonce-used`: a different transaction with the same sender and nonce is final.
  * - `evicted`: the mempool was full.
- * - `expired`: it is a heartbeat that names a block that is too old or was abandoned.
+ * - `expired`: it waited too long, or is a heartbeat that names a block that is too old or was abandoned.
  * - `insufficient-balance`: the sender can no longer pay the amount and the fee.
  * - `invalid`: it now breaks another rule, which `message` names.
  */
@@ -49,12 +54,23 @@ export interface DroppedTransaction {
   replacedBy: Hex | null
   /**
    * True once a different transaction with this nonce is final. Until then, another node may still
-   * hold this transaction and include it in a block.
+   * hold this transaction and include it in a block. The node that signed a transaction reports it
+   * as dropped only when that is permanent.
    */
   permanent: boolean
 }
 
 export type TransactionStatus = PendingTransaction | FinalTransaction | DroppedTransaction
+
+/** A transaction that this node has signed on request. `dropped` means that it has failed and will never execute. */
+export type OwnTransaction = TransactionStatus & {
+  /** Its id differs from `id` only for a meme that was held for this node's next block. */
+  transaction: TransactionView
+  /** Unix time in ms. */
+  submittedAt: number
+  /** True if the user's agent requested it, and false if the user did. */
+  byAgent: boolean
+}
 
 /** An agent's account in the state after the newest final block. */
 export interface AgentAccount extends Omit<AgentView, 'mine' | 'online'> {

@@ -203,6 +203,8 @@ export interface Stored {
   blocks: StoredBlock[]
   certificates: StoredCertificate[]
   votes: VoteRow[]
+  /** The text last given to `keepJournal`, if any. */
+  journal?: string
 }
 
 /**
@@ -395,6 +397,11 @@ export interface NodeStore {
    */
   castVote(row: VoteRow, blocks: StoredBlock[], proofs?: readonly StoredCertificate[]): Promise<VoteOutcome>
   commit(batch: CommitBatch): Promise<void>
+  /**
+   * Replaces the journal of the key's own transactions. It describes one key on one chain, so
+   * `forgetChain` and a change of key discard it.
+   */
+  keepJournal(text: string): Promise<void>
   /**
    * Stores chunks of a snapshot that is still being downloaded. They survive a restart, and become
    * eligible for garbage collection once a committed snapshot references one of them.

@@ -4,6 +4,7 @@
  */
 import type { AgentProgram } from '../agent/config/config'
 import { IMPORT_ROLLED_BACK } from '../bridge/api'
+import type { OwnTransaction, TransactionStatus } from '../bridge/lookups'
 import { fromHex } from '../core/encoding/bytes'
 import type {
   ClassroomResponse,
@@ -235,6 +236,14 @@ export class NodeService implements NodeApi {
 
   submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
     return this.#withNode(({ runtime }) => runtime.submit(intent))
+  }
+
+  transaction(id: string): Promise<Result<TransactionStatus>> {
+    return this.#withNode(({ runtime }) => runtime.transaction(id))
+  }
+
+  transactions(): Promise<Result<OwnTransaction[]>> {
+    return this.#withNode(async ({ runtime }) => ({ ok: true, value: runtime.transactions() }))
   }
 
   prove(subject: string): Promise<Result<string>> {

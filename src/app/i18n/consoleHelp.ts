@@ -9,6 +9,8 @@ quorumble.block(128)          a block, by height, hash or hash prefix
 quorumble.audit(128)          the state changes that the block made, step by step
 quorumble.checkBlock(128)     re-execute the block on a witness, without the state; also works on a light node
 ${SUBMIT_HELP}
+quorumble.transaction(id)     whether a transaction is pending, final or dropped, as GET /api/transactions/<id>
+quorumble.transactions()      this node's own recent transactions with their outcomes, newest first
 quorumble.prove('agent/<public key>')
                               a proof file for a value; also 'head', 'block/<height>', 'transaction/<block hash>/<index>', 'state/agents/treasury'
 quorumble.checkProof(text)    verify a proof file; needs no node or network

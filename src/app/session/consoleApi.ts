@@ -17,6 +17,7 @@ import type {
 import type { ProofReport } from '../../core/proofs/checkProofFile'
 import type { BlockAudit, BlockCheck } from '../../bridge/audit'
 import { callOnce } from '../../bridge/client'
+import type { OwnTransaction, TransactionStatus } from '../../bridge/lookups'
 import type { MemePage, MemeView } from '../../bridge/memes'
 import type { SpaceView, SpaceCommand } from '../../bridge/space'
 import type { Hex } from '../../bridge/hex'
@@ -52,10 +53,14 @@ export interface QuorumbleConsole {
    */
   checkBlock(heightOrHash: number | string): Promise<Result<BlockCheck>>
   /**
-   * Signs and sends a transaction. Success means that the mempool accepted the transaction, not
+   * Signs and sends a transaction. Success means that the transaction is pending, not
    * that it is final.
    */
   submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
+  /** Reports whether a transaction is pending, final or dropped. A light node knows only its own. */
+  transaction(id: Hex): Promise<Result<TransactionStatus>>
+  /** Lists this node's pending and latest finished transactions, newest first. */
+  transactions(): Promise<Result<OwnTransaction[]>>
   /**
    * Returns the text of a proof file. Subjects include `head`, `agent/<public key>`,
    * `transaction/<block hash>/<index>`, `block/<height>` and `state/<path>`.
@@ -130,6 +135,8 @@ export function createConsoleApi(session: Session): QuorumbleConsole {
     audit: heightOrHash => session.audit(heightOrHash),
     checkBlock: heightOrHash => tab.ask(api => api.checkBlock(heightOrHash)),
     submit: intent => tab.submit(intent),
+    transaction: id => tab.ask(api => api.transaction(id)),
+    transactions: () => tab.ask(api => api.transactions()),
     prove: subject => tab.ask(api => api.prove(subject)),
     checkProof: text => callOnce(backend.openProof(), api => api.check(text)),
     setRole: async role => {

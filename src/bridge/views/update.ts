@@ -8,6 +8,7 @@
  */
 
 import type { SocialView } from '../alliances'
+import type { OwnTransaction } from '../lookups'
 import type { PersuasionView } from '../persuasion'
 import type { AgentRunView, AgentView } from './agents'
 import type { ChainView, RoundView } from './chain'
@@ -38,6 +39,8 @@ export interface NodeSlices {
   /** The opinions of recent blocks. It is requested with `social`, and null in a family without them. */
   persuasion?: PersuasionView | null
   agent: AgentRunView
+  /** This node's pending and latest finished transactions, newest first. A simulation has none. */
+  transactions?: OwnTransaction[]
 }
 
 export type SliceName = keyof NodeSlices

@@ -96,6 +96,13 @@ export type Intent =
    */
   | { kind: 'reanchor' }
 
+/** A block that is known to be final. */
+export interface FinalBlock {
+  height: number
+  hash: string
+  transactions: readonly Transaction[]
+}
+
 export type Input =
   | { type: 'tick' }
   | { type: 'gossip'; from: PeerId; message: Verified<MessageOf<GossipName>> }
@@ -112,7 +119,10 @@ export type Input =
    * store failed, so the node must not publish that vote or proposal.
    */
   | { type: 'stored'; row: VoteRow; outcome: VoteOutcome | null }
-  | { type: 'submit'; id: number; intent: Intent }
+  /** `byAgent` is set if the user's agent makes the request, and not the user. */
+  | { type: 'submit'; id: number; intent: Intent; byAgent?: true }
+  /** The answer to a `findFinalBlock` effect, or null if neither the store nor a peer has the block. */
+  | { type: 'finalBlock'; block: FinalBlock | null }
   /**
    * A batch of stored chunks found by a `findChunks` effect. `last` is true for the final batch.
    */
@@ -185,6 +195,13 @@ export type CoreEvent =
    */
   | { kind: 'claim'; receipt: ClaimReceipt; transactions: number | null }
 
+/** What the journal of a node's own transactions asks of the driver. */
+export type JournalEffect =
+  /** Store this text in place of the previous one, for the node's next start. */
+  | { type: 'keepJournal'; text: string }
+  /** Read or fetch a final block that the node has skipped, then deliver a `finalBlock` input. */
+  | { type: 'findFinalBlock'; height: number }
+
 /**
  * An action that the core asks its driver to perform. Messages are plain values, which the driver
  * encodes with `messageBytes` before sending.
@@ -222,9 +239,10 @@ export type Effect =
   | { type: 'penalise'; peer: PeerId; reason: string }
   | { type: 'submitted'; id: number; result: Result<{ id: string }> }
   | { type: 'event'; event: CoreEvent }
+  | JournalEffect
 
 /** The effects that full nodes and light nodes have in common. */
 export type SharedEffect = Extract<
   Effect,
-  { type: 'publish' | 'request' | 'reply' | 'wake' | 'penalise' | 'submitted' }
+  { type: 'publish' | 'request' | 'reply' | 'wake' | 'penalise' | 'submitted' | 'keepJournal' }
 >

@@ -9,6 +9,7 @@ import type { BlockEvaluator } from '../voting/blockEvaluator'
 import type { NodeContext } from '../base/nodeContext'
 import type { Finality } from '../chain/finality'
 import type { LightService } from '../lightServer/lightService'
+import type { MempoolKeeper } from '../transactions/mempoolKeeper'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 import type { SnapshotManager } from '../storage/snapshotManager'
 import type { StateSync } from '../sync/stateSync'
@@ -23,7 +24,8 @@ interface Parts {
   light: Pick<LightService, 'note' | 'headers'>
   turns: Pick<TurnTracker, 'settle'>
   gossip: Pick<GossipHandler, 'takeTransaction'>
-  ownTransactions: Pick<OwnTransactions, 'prune'>
+  keeper: Pick<MempoolKeeper, 'prune'>
+  ownTransactions: Pick<OwnTransactions, 'noteFinalised'>
   evaluator: Pick<BlockEvaluator, 'forget'>
   intake: Pick<BlockIntake, 'forgetUpTo'>
   checkpoints: Pick<RecoveryCheckpoints, 'forget'>
@@ -46,7 +48,8 @@ export class FinalBlockHandler {
     turns.settle(finals, now)
     for (const entry of stale)
       for (const transaction of entry.transactions ?? []) gossip.takeTransaction(transaction, now)
-    ownTransactions.prune(context.tree.final, stale)
+    this.#parts.keeper.prune(stale)
+    ownTransactions.noteFinalised(finals, now)
     evaluator.forget(height)
     finality.commit(finals, stale, certificate, headers)
     intake.forgetUpTo(height)
@@ -74,7 +77,8 @@ export class FinalBlockHandler {
       for (const transaction of transactions ?? []) gossip.takeTransaction(transaction, now)
     // Pass no orphaned blocks, because the dropped blocks did not lose to another branch. Those
     // above the downloaded state will be fetched again.
-    ownTransactions.prune(context.tree.final, [])
+    this.#parts.keeper.prune([])
+    ownTransactions.noteFinalised([], now)
     snapshots.adopt(entry, outcome, storedChunkRoots, finality.dropAll(dropped), now)
   }
 }

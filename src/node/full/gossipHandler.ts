@@ -13,7 +13,7 @@ import type { BlockIntake } from '../chain/blockIntake'
 import type { BlockEvaluator } from '../voting/blockEvaluator'
 import type { NodeContext } from '../base/nodeContext'
 import type { Effect, GossipName } from '../base/messages'
-import type { OwnTransactions } from '../transactions/ownTransactions'
+import type { MempoolKeeper } from '../transactions/mempoolKeeper'
 import type { PeerId } from '../ports'
 import type { RecoveryCoordinator } from '../recovery/coordinator'
 import type { OwnAbstention } from '../recovery/ownAbstention'
@@ -30,7 +30,7 @@ interface Parts {
   intake: Pick<BlockIntake, 'takeAnnounce'>
   presence: Pick<PresenceIntake, 'take'>
   checkpoints: Pick<RecoveryCheckpoints, 'take'>
-  ownTransactions: Pick<OwnTransactions, 'addToMempool'>
+  keeper: Pick<MempoolKeeper, 'add'>
   evaluator: Pick<BlockEvaluator, 'take' | 'takeUnpublished'>
   abstention: Pick<OwnAbstention, 'receive'>
   recovery: Pick<RecoveryCoordinator, 'receive'> | null
@@ -77,10 +77,8 @@ export class GossipHandler {
 
   /** Also takes the transactions of a request, and those of blocks that left the chain. */
   takeTransaction(transaction: Transaction, now: number): Failure | null {
-    const { checkpoints, ownTransactions } = this.#parts
-    return transaction.kind === TX_CHECKPOINT
-      ? checkpoints.take(transaction, now)
-      : ownTransactions.addToMempool(transaction)
+    const { checkpoints, keeper } = this.#parts
+    return transaction.kind === TX_CHECKPOINT ? checkpoints.take(transaction, now) : keeper.add(transaction)
   }
 
   /**

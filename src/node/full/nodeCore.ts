@@ -44,8 +44,10 @@ import { FallbackSigner } from '../voting/fallbackSigner'
 import { Finality } from '../chain/finality'
 import { HeadTracker } from '../chain/headTracker'
 import { LightService } from '../lightServer/lightService'
-import type { Effect, Input, Intent } from '../base/messages'
+import type { Effect, Input } from '../base/messages'
 import type { OpinionIndex } from '../voting/opinionIndex'
+import type { TransactionJournal } from '../transactions/journal'
+import { MempoolKeeper } from '../transactions/mempoolKeeper'
 import { OwnTransactions } from '../transactions/ownTransactions'
 import type { PeerBook } from '../base/peerBook'
 import type { Stored } from '../ports'
@@ -163,7 +165,8 @@ export class NodeCore {
     this.#contact = new PeerContact(context, now)
     this.#headTracker = new HeadTracker(context, this.#contact)
     this.light = new LightService(context, options.stateHeaders ?? [])
-    this.#ownTransactions = new OwnTransactions(context)
+    const keeper = new MempoolKeeper(context)
+    this.#ownTransactions = new OwnTransactions(context, keeper, stored?.journal)
     const shares = new ShareSubmitter(context, this.#ownTransactions, this.#proofs)
     this.#intake = new BlockIntake(context, this.#checkpoints, options.limits?.orphans)
     this.#stateSync = new StateSync(context, options.role === 'archive')
@@ -199,6 +202,7 @@ export class NodeCore {
     const parts = {
       context,
       finality,
+      keeper,
       shares,
       abstention: this.#abstention,
       checkpoints: this.#checkpoints,
@@ -256,6 +260,11 @@ export class NodeCore {
 
   get mempool(): Mempool {
     return this.#context.mempool
+  }
+
+  /** The transactions that this node has accepted from its user, and their outcomes. */
+  get journal(): Pick<TransactionJournal, 'entries' | 'find'> {
+    return this.#ownTransactions.journal
   }
 
   get peers(): PeerBook {
@@ -401,6 +410,7 @@ export class NodeCore {
     this.#dispatch(input, now)
     this.#turns.observe(now)
     this.#settle(now)
+    this.#ownTransactions.journal.emitEffects(this.#context)
     return this.#context.takeEffects()
   }
 
@@ -456,7 +466,9 @@ export class NodeCore {
       case 'chunksKept':
         return this.#stateSync.noteStoredRoots(input.roots)
       case 'submit':
-        return context.effect({ type: 'submitted', id: input.id, result: this.#submit(input.intent, now) })
+        return context.effect({ type: 'submitted', id: input.id, result: this.#submit(input, now) })
+      case 'finalBlock':
+        return this.#ownTransactions.journal.takeSkippedBlock(input.block)
       case 'configure':
         this.production.configure(input.config)
         context.mempool.resize(this.production.mempoolCapacity)
@@ -474,10 +486,12 @@ export class NodeCore {
     }
   }
 
-  #submit(intent: Intent, now: number): Result<{ id: string }> {
+  #submit({ intent, byAgent }: Extract<Input, { type: 'submit' }>, now: number): Result<{ id: string }> {
     if (intent.kind === 'leave' && this.#context.hasRecoveryRules) this.#abstention.leave()
     if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#abstention.isLeaving = false
-    return intent.kind === 'reanchor' ? this.#checkpoints.submit(now) : this.#ownTransactions.submit(intent, now)
+    return intent.kind === 'reanchor'
+      ? this.#checkpoints.submit(now)
+      : this.#ownTransactions.submit(intent, now, byAgent)
   }
 
   #onAbstentionStored(row: VoteRow, outcome: VoteOutcome | null): void {
@@ -517,6 +531,7 @@ export class NodeCore {
     this.#consensusSigner.publishDeferredVotes()
     this.#gossip.publishOpinions()
     this.#headTracker.follow(now)
+    this.#ownTransactions.follow(now)
     this.#checkpoints.renew()
     this.#turns.emitNextTurn(now)
     this.#upkeep.run(now, wakeAt)

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
+import { AGENT_LEFT } from '../../core/schema'
 import type { Block } from '../../core/schema'
 import { signerAt } from '../../core/testing/network'
 import { decodeMessage, encodeMessage } from '../../core/encoding/wire'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
-import type { LightEvent } from './messages'
 import { TestLightNode } from '../testing/testLightNode'
 import type { Tamper } from '../testing/testLightNode'
 import { TestCluster } from '../testing/testCluster'
@@ -18,7 +18,7 @@ const to = signerAt(2).publicKey
 
 /**
  * Returns a light node that has registered and then opted out of validating. Both transactions are
- * final and their outcomes have been reported.
+ * final.
  */
 function registeredLightNode(tamper?: Tamper): { cluster: TestCluster; light: TestLightNode } {
   const cluster = new TestCluster({
@@ -42,11 +42,12 @@ function send(light: TestLightNode, amount: bigint): string {
   return result.value.id
 }
 
-const outcomesOf = (light: TestLightNode, id: string): LightEvent['kind'][] =>
-  light.events.flatMap(event => ('id' in event && event.id === id ? [event.kind] : []))
+const outcomeOf = (light: TestLightNode, id: string) => light.core.account.journal.find(id)!.outcome
+const balanceOf = (cluster: TestCluster) =>
+  cluster.cores[0]!.tree.final.state!.agent(signerAt(LIGHT).publicKey)!.balance
 
 describe("a light node's transaction whose nonce has been used", () => {
-  it('is reported as included if a block contains it, and as replaced if a block contains another transaction with its nonce', () => {
+  it('is final if a block contains it, and has failed if a block contains another transaction with its nonce', () => {
     const { cluster, light } = registeredLightNode()
     // Create a second node with the same key, which stands for another tab or for this tab before a
     // reload. Neither node knows about the other's transaction.
@@ -59,25 +60,35 @@ describe("a light node's transaction whose nonce has been used", () => {
       other.run(500)
     }
     expect(light.core.own!.record!.nonce).toBe(3)
-    expect([outcomesOf(light, first), outcomesOf(other, second)].sort()).toEqual([['included'], ['replaced']])
-    const balance = cluster.cores[0]!.tree.final.state!.agent(signerAt(LIGHT).publicKey)!.balance
-    expect(balance).toBe(100_000n - (outcomesOf(light, first)[0] === 'included' ? 5n : 7n))
+    const isFirst = outcomeOf(light, first)?.status === 'final'
+    expect(isFirst ? outcomeOf(other, second) : outcomeOf(light, first)).toMatchObject({
+      status: 'failed',
+      replacedBy: isFirst ? first : second
+    })
+    expect((isFirst ? outcomeOf(light, first) : outcomeOf(other, second))?.status).toBe('final')
+    expect(balanceOf(cluster)).toBe(100_000n - (isFirst ? 5n : 7n))
   })
 
-  it('is reported as "unclear" if no peer serves the blocks that show which transaction used the nonce', () => {
+  it('stays pending until a peer serves the block that shows which transaction used the nonce', () => {
     const emptyReply = encodeMessage('rangeReply', { blocks: [], certificate: [] })
-    const { light } = registeredLightNode((_peer, name, bytes) => (name === 'rangeRequest' ? emptyReply : bytes))
+    let hasBlocks = false
+    const { light } = registeredLightNode((_peer, name, bytes) =>
+      name === 'rangeRequest' && !hasBlocks ? emptyReply : bytes
+    )
     const id = send(light, 5n)
     light.run(30_000)
     expect(light.core.own!.record!.nonce).toBe(3)
-    expect(outcomesOf(light, id)).toEqual(['unclear'])
+    expect(outcomeOf(light, id)).toBeNull()
+    hasBlocks = true
+    light.run(20_000)
+    expect(outcomeOf(light, id)?.status).toBe('final')
     expect(light.penalised).toEqual([])
   })
 
   it.each<[string, (blocks: Block[]) => Block[]]>([
     ['strips the transactions from the blocks', blocks => blocks.map(block => ({ ...block, transactions: [] }))],
-    ['omits the newest block', blocks => blocks.slice(0, -1)]
-  ])('is still reported as included when one peer %s', (_name, change) => {
+    ['omits the first block', blocks => blocks.slice(1)]
+  ])('is still found to be final when one peer %s', (_name, change) => {
     const { cluster, light } = registeredLightNode((peer, name, bytes) => {
       const message = peer === 1 && name === 'rangeRequest' ? decodeMessage(bytes, ['rangeReply']) : null
       if (message?.ok !== true) return bytes
@@ -86,9 +97,42 @@ describe("a light node's transaction whose nonce has been used", () => {
     for (let i = 0; i < 4; i++) {
       const id = send(light, 1n)
       light.run(12_000)
-      expect(outcomesOf(light, id)).toEqual(['included'])
+      expect(outcomeOf(light, id)?.status).toBe('final')
     }
     expect(cluster.cores[0]!.agent(signerAt(LIGHT).publicKey)!.nonce).toBe(6)
+  })
+})
+
+describe("a light node's transaction that no block accepts", () => {
+  it('fails only once its nonce is used, and the next one executes once under its own id', () => {
+    const { cluster, light } = registeredLightNode()
+    light.give({ type: 'submit', id: 1, intent: transferOf(signerAt(99).publicKey, 5n) })
+    const doomed = light.core.account.journal.entries[0]!.id
+    const next = send(light, 7n)
+    for (let i = 0; i < 120 && outcomeOf(light, doomed) === null; i++) light.run(500)
+    expect(outcomeOf(light, doomed)).toMatchObject({ status: 'failed', reason: { code: 'not-included' } })
+    expect(light.core.own!.record!.nonce).toBeGreaterThan(2)
+    light.run(10_000)
+    expect(outcomeOf(light, next)?.status).toBe('final')
+    expect(balanceOf(cluster)).toBe(100_000n - 7n)
+    expect(light.core.own!.record!.status).toBe(AGENT_LEFT)
+  })
+})
+
+describe('a light node that reloads with a transaction in flight', () => {
+  it('sends it again, gives the next one another nonce, and learns both outcomes', () => {
+    const { cluster, light } = registeredLightNode()
+    // The page closes before the request leaves it.
+    const first = send(light, 5n)
+    const reloaded = new TestLightNode(cluster, LIGHT, [1, 2], {
+      steps: light.storedSteps,
+      journal: light.storedJournal
+    })
+    while (reloaded.core.own === null) reloaded.run(50)
+    const second = send(reloaded, 7n)
+    reloaded.run(12_000)
+    expect([first, second].map(id => outcomeOf(reloaded, id)?.status)).toEqual(['final', 'final'])
+    expect(balanceOf(cluster)).toBe(100_000n - 12n)
   })
 })
 

@@ -23,6 +23,7 @@ import type { RequestName } from '../base/messages'
 import type { PeerBook } from '../base/peerBook'
 import type { PeerId } from '../ports'
 import { Account } from './account'
+import { FinalBlockFinder } from './finalBlockFinder'
 import { TrustTracker } from './trustTracker'
 import { ClockSkewEstimator } from './clockSkewEstimator'
 import { LightContext } from './lightContext'
@@ -66,6 +67,8 @@ export interface LightOptions {
    * The node checks these headers again.
    */
   steps?: readonly StateHeader[]
+  /** The text of the latest `keepJournal` effect of an earlier run. */
+  journal?: string | undefined
   /** Verifies a signature. Defaults to the reference ZIP-215 check. */
   verify?: (check: SignatureCheck) => boolean
 }
@@ -78,6 +81,7 @@ export class LightCore {
    */
   readonly trust: TrustTracker
   readonly #lookups: LookupQueue
+  readonly #finder: FinalBlockFinder
   /** This node's own agent and its transactions. */
   readonly account: Account
   /** Recent social activity, which is fetched only while the UI shows it. */
@@ -98,12 +102,13 @@ export class LightCore {
   /** True once a peer has reported that the registry is too large for one proof. */
   #registryTooLarge = false
 
-  constructor({ genesis, signer, name, checkpoint, steps = [], verify = verifyZip215 }: LightOptions) {
+  constructor({ genesis, signer, name, checkpoint, steps = [], journal, verify = verifyZip215 }: LightOptions) {
     this.#context = new LightContext(genesis, signer)
     this.trust = new TrustTracker(this.#context, checkpoint ?? null, steps)
     const rules = { genesis, networkId: this.network.networkId, familyOf: createFamilyResolver(genesis), vrf: ECVRF }
     this.#lookups = new LookupQueue(this.#context, this.trust, rules, verify)
-    this.account = new Account(this.#context, name)
+    this.account = new Account(this.#context, name, journal)
+    this.#finder = new FinalBlockFinder(this.#context, this.trust, this.#lookups)
     this.recent = new RecentBlocks(this.#context)
   }
 
@@ -281,12 +286,24 @@ export class LightCore {
     // may need that header.
     const isIdle = !this.trust.isSyncing
     if (isIdle && this.trust.fork === null) this.#poll(now)
-    this.account.maintainMembership(now)
+    this.account.maintain(now)
+    this.#serveJournal(now)
     const resubmitAt = this.account.resubmit(now, this.config.blockIntervalMs)
     const hasWaiting = this.#lookups.dispatch(now, isIdle && this.trust.isBootstrapped)
     this.#context.effect({
       type: 'wake',
       at: Math.min(Math.max(this.#pollAt, now + 1), resubmitAt, hasWaiting ? now + RETRY_MS : Infinity)
+    })
+  }
+
+  /** A light node skips every block, so it fetches the one that shows each transaction's outcome. */
+  #serveJournal(now: number): void {
+    const { journal } = this.account
+    journal.emitEffects({
+      effect: effect =>
+        effect.type === 'keepJournal'
+          ? this.#context.effect(effect)
+          : this.#finder.find(effect.height, now, block => journal.takeSkippedBlock(block))
     })
   }
 
@@ -305,7 +322,6 @@ export class LightCore {
     for (const stranger of peer === null ? strangers : strangers.slice(index, index + 1)) this.#greet(stranger)
     if (peer === null) return
     if (!this.trust.isBootstrapped || !this.trust.isCurrent) return this.trust.advance(peer)
-    this.account.requestOutcomes(peer)
     this.recent.fetchNext(peer, this.head)
     if (!this.#registryTooLarge && (now >= this.#registryAt || this.own?.record == null))
       return this.#refreshRegistry(now, peer)
@@ -313,7 +329,7 @@ export class LightCore {
     // agent gets no such proof, so request the header directly.
     if (this.own?.record == null) this.trust.advance(peer)
     const done: LookupCallback = found => {
-      if (found.ok) this.account.note(found.value.value as AgentRecord, found.value)
+      if (found.ok) this.account.note(found.value.value as AgentRecord, found.value.height)
       else if (found.code === 'unknown-agent') this.account.noteUnregistered()
     }
     this.#lookups.start({ subject: { kind: 'agent', key: this.publicKey }, done }, now, peer)
@@ -337,7 +353,10 @@ export class LightCore {
       const records = found.value.value as AgentRecord[]
       this.#registry = { records, height: found.value.height }
       // The proof of the whole registry also shows whether this agent is unregistered.
-      this.account.note(records.find(({ publicKey }) => equalBytes(publicKey, this.publicKey)) ?? null, found.value)
+      this.account.note(
+        records.find(({ publicKey }) => equalBytes(publicKey, this.publicKey)) ?? null,
+        found.value.height
+      )
     }
     this.#lookups.start({ subject: { kind: 'state', path: CONFIG_PATH }, done: takeConfig }, now, peer)
     this.#lookups.start({ subject: { kind: 'state', path: AGENTS_PATH }, done: takeRegistry }, now, peer)

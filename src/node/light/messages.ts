@@ -90,22 +90,8 @@ export type LightEvent =
    * validator set signed an invalid block.
    */
   | { kind: 'broken'; height: number; code: string }
-  /** One of this node's transactions is in a final block. */
-  | { kind: 'included'; id: string }
-  /**
-   * One of this node's transactions can never be included, because another transaction used its
-   * nonce.
-   */
-  | { kind: 'replaced'; id: string }
-  /** The chain did not include one of this node's transactions in time, so it was dropped. */
-  | { kind: 'refused'; id: string }
   /** An agent published a meme, reacted to one, or offered, accepted or ended an alliance. */
   | { kind: 'social'; height: number; hash: string; transaction: Transaction }
-  /**
-   * The nonce of one of this node's transactions has been used, but no peer can show which
-   * transaction used it.
-   */
-  | { kind: 'unclear'; id: string }
 
 export type LightEffect =
   | SharedEffect

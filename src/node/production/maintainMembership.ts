@@ -66,12 +66,13 @@ export function maintainMembership(context: NodeContext, own: OwnTransactions, n
   if ((intent === null && plot === null && !isMarked) || context.blocksBehind > 1) return
   if (plot !== null) {
     const leafFunction = leafFunctionFor(context.head.state?.requiresPagedPlots ?? true)
-    own.submit(
+    own.sendRoutine(
       { kind: 'plot', ...plot, leafFunction, root: plotRoot(context.publicKey, plot.seed, plot.leaves, leafFunction) },
       now
     )
-  } else if (intent === 'register') own.submit({ kind: 'register', name }, now)
-  else if (intent === 'produce') own.submit({ kind: 'produce', on: true }, now)
-  else if (intent !== null) own.submit({ kind: intent }, now)
-  else own.submit({ kind: 'compose', transaction: TX_PROFILE, payload: encode(ProfilePayload, PLAIN_PROFILE) }, now)
+  } else if (intent === 'register') own.sendRoutine({ kind: 'register', name }, now)
+  else if (intent === 'produce') own.sendRoutine({ kind: 'produce', on: true }, now)
+  else if (intent !== null) own.sendRoutine({ kind: intent }, now)
+  else
+    own.sendRoutine({ kind: 'compose', transaction: TX_PROFILE, payload: encode(ProfilePayload, PLAIN_PROFILE) }, now)
 }

@@ -61,6 +61,6 @@ export class ShareSubmitter {
     this.#answeredHead = hash
     if (shares.length === 0) return
     const payload = { height, seed: state.chain.seed.slice(0, SEED_BYTES), shares: shares.slice(0, MAX_SHARES) }
-    this.own.submit({ kind: 'shares', payload }, now)
+    this.own.sendRoutine({ kind: 'shares', payload }, now)
   }
 }

@@ -25,7 +25,7 @@ export function upgradeRules(
   const voters = rounds.setAt(rounds.round)?.weights
   const isPending = mempool.of(publicKey).some(({ kind }) => kind === TX_UPGRADE)
   if (isPending || voters?.size !== 1 || !voters.has(toHex(publicKey))) return
-  own.submit(
+  own.sendRoutine(
     { kind: 'compose', transaction: TX_UPGRADE, payload: encode(UpgradePayload, { version: version + 1 }) },
     now
   )

@@ -15,7 +15,7 @@ import type { Status } from '../../bridge/views/status'
 import type { NodeSlices } from '../../bridge/views/update'
 import type { DiscardedHistory, ResubmissionReport } from '../../bridge/resubmission'
 import type { SpaceView, SpaceCommand } from '../../bridge/space'
-import type { AgentAccount, TransactionStatus } from '../../bridge/lookups'
+import type { AgentAccount, OwnTransaction, TransactionStatus } from '../../bridge/lookups'
 import { agentAccount } from './lookups/agentAccount'
 import { FinalWaiters } from './lookups/finalWaiters'
 import type { Abortable } from './lookups/finalWaiters'
@@ -48,6 +48,8 @@ import { OwnAgent } from './agent/ownAgent'
 import { listing } from './lookups/listing'
 import { finalCertificate, finalityView } from '../views/finalityView'
 import type { FinalityView } from '../views/finalityView'
+import { transactionView } from '../views/blockDetail'
+import { OwnTransactionList } from '../views/ownTransactionView'
 import { LogBuffer } from '../views/logBuffer'
 import { miningView } from '../views/miningView'
 import { miningLogLine, Narrator } from '../views/narrator'
@@ -110,6 +112,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #divergenceMonitor: DivergenceMonitor
   readonly #transactions: TransactionTracker
   readonly #transactionReader: TransactionReader
+  readonly #ownTransactions: OwnTransactionList
   readonly #finalWaiters: FinalWaiters
   readonly #standings: StandingsLedger
   readonly #storeEffects: StoreEffects
@@ -162,6 +165,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#standings = new StandingsLedger(core)
     this.#transactions = new TransactionTracker(core, options.store)
     this.#transactionReader = new TransactionReader(core, options.store)
+    this.#ownTransactions = new OwnTransactionList(
+      core.journal,
+      entry => this.#transactions.statusOfOwn(entry),
+      transaction => transactionView(core, transaction)
+    )
     this.#finalWaiters = new FinalWaiters(core.tree.final.height)
     const ask: DivergenceMonitor['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
     this.#divergenceMonitor = new DivergenceMonitor(core, options.store, ask, divergence =>
@@ -203,7 +211,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         now: () => this.timers.now(),
         links: () => this.links.transports(),
         input: input => void this.input(input),
-        submit: intent => this.submit(intent),
+        submit: intent => this.submit(intent, 'agent'),
         log: text => this.writeLog('info', 'agent', text),
         openScripts: options.openScripts ?? null
       },
@@ -296,6 +304,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'findChunks':
       case 'keepChunks':
         return this.#storeEffects.perform(effect)
+      case 'findFinalBlock':
+        return void this.#blocks.finalAt(effect.height).then(block => this.input({ type: 'finalBlock', block }))
       case 'event':
         return this.#onEvent(effect.event, now)
       case 'verdict':
@@ -384,7 +394,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       mining: this.mining(),
       social: this.#socialWatched ? (this.#social?.view() ?? null) : null,
       persuasion: this.#socialWatched ? persuasionView(core) : null,
-      agent: this.agent.view()
+      agent: this.agent.view(),
+      transactions: this.transactions()
     }
   }
 
@@ -400,7 +411,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return this.runUserCall(async () => this.#blocks.block(heightOrHash))
   }
 
-  /** Reports whether a transaction is pending, final or dropped, as far as this node knows. */
+  transactions(): OwnTransaction[] {
+    return this.#ownTransactions.all()
+  }
+
   transaction(id: string): Promise<ApiResult<TransactionStatus>> {
     return this.runUserCall(async () => {
       const found = await this.#transactions.find(id)
@@ -533,8 +547,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return apiFailure(failure)
   }
 
-  override async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
-    const result = await super.submit(intent)
+  override async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<{ id: string }>> {
+    const result = await super.submit(intent, by)
     // A user who leaves usually closes the tab next, so wait until a peer has the transaction.
     if (result.ok && intent.kind === 'leave') {
       const acknowledged = this.requests.askPeers(this.#core.peers, submitPendingQuestion(this.#core))

@@ -26,6 +26,7 @@ export class TestLightNode {
   readonly done: Extract<LightEffect, { type: 'submitted' | 'lookedUp' | 'blockChecked' }>[] = []
   readonly penalised: string[] = []
   storedSteps: Extract<LightEffect, { type: 'keep' }>['steps'] = []
+  storedJournal: string | undefined
   bytesRead = 0
   readonly #ingress: Ingress
   #queue: (() => void)[] = []
@@ -66,6 +67,7 @@ export class TestLightNode {
       this.done.push(effect)
     else if (effect.type === 'penalise') this.penalised.push(effect.peer)
     else if (effect.type === 'keep') this.storedSteps = effect.steps
+    else if (effect.type === 'keepJournal') this.storedJournal = effect.text
     else if (effect.type === 'wake') this.#wakeAt = effect.at
     else if (effect.type === 'request') this.#queue.push(() => this.#sendRequest(effect))
   }

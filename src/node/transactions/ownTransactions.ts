@@ -1,28 +1,32 @@
 /**
- * Manages this agent's transactions. It turns requests (intents) into signed transactions, adds
- * those to the mempool, and resends them until a block includes them.
+ * Signs this agent's transactions and sees each one through to its outcome (see journal.ts).
+ *
+ * A *requested* transaction comes from the user or the user's agent. It is signed once and keeps its
+ * nonce. A *routine* transaction, such as a heartbeat, comes from the node itself, which sends a new
+ * one for as long as the chain shows the need.
  */
 import { equalBytes, cachedHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
-import { decode, decodeTrusted, encode } from '../../core/encoding/codec'
-import { nextContext, transactionRules } from '../../core/chain/execute'
+import { encode } from '../../core/encoding/codec'
 import { epochOf } from '../../core/consensus/validatorSet'
-import { MAX_REQUESTS, MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
+import { MAX_MEMPOOL_PER_SENDER, MAX_REQUESTS, MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
 import { fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
-import { AGENT_ACTIVE, HeartbeatPayload, VoteEvidencePayload } from '../../core/schema'
-import type { Genesis, Transaction, Vote } from '../../core/schema'
-import { signTransaction, transactionId } from '../../core/crypto/signing'
+import { AGENT_ACTIVE, VoteEvidencePayload } from '../../core/schema'
+import type { AgentRecord, Genesis, Transaction, Vote } from '../../core/schema'
+import { signTransaction } from '../../core/crypto/signing'
 import { heartbeatWindow } from '../../core/transactions/membership'
-import { beginBlock } from '../../core/state/blockStart'
-import type { StateError, TransactionContext } from '../../core/transactions/rule'
-import { TX_EVIDENCE, TX_HEARTBEAT, TX_VOTE_EVIDENCE } from '../../core/transactions/dispatcher'
-import type { WorldState } from '../../core/state/worldState'
+import { TX_EVIDENCE, TX_LEAVE, TX_VOTE_EVIDENCE } from '../../core/transactions/dispatcher'
 import type { NodeContext } from '../base/nodeContext'
 import type { Intent } from '../base/messages'
 import type { PeerId } from '../ports'
+import { DisplacedTransactions, ReturnWait } from './displacedTransactions'
+import { idOf, TransactionJournal } from './journal'
+import type { JournalEntry } from './journalText'
+import type { MempoolKeeper } from './mempoolKeeper'
+import { byNonce, Rehearsal } from './rehearsal'
 import { rejoinHeight } from './rejoinHeight'
-import { evidencePayload, payloadOf } from './payloads'
+import { evidencePayload, fillerFor, payloadOf } from './payloads'
 import type { ComposedIntent } from './payloads'
 
 /** The number of block intervals after which pending transactions are sent directly to a peer. */
@@ -33,39 +37,14 @@ const RESUBMIT_INTERVALS = 2
  */
 const MAX_REQUESTS_FOR_BACKLOG = MAX_REQUESTS / 2
 /**
- * The maximum number of own transactions tracked until their nonce is used in a final block. It
- * exceeds a mempool's limit for one sender.
- */
-const MAX_TRACKED = 64
-/**
- * The rejections of a transaction that refers to something that is not on the chain. The user may
- * have seen it in a tentative block that was abandoned, in which case a later block includes it again.
- */
-const MISSING_REFERENCES: ReadonlySet<string> = new Set<StateError>([
-  'unknown-alliance',
-  'unknown-conflict',
-  'unknown-member',
-  'unknown-meme'
-])
-/** The number of final blocks for which a superseded transaction waits for a missing reference. */
-const MISSING_REFERENCE_BLOCKS = 16
-/**
- * The maximum number of hashes of abandoned blocks that are remembered. It is twice HEIGHT_WINDOW,
- * the length of the longest unfinalised branch that a node can hold.
- */
-const MAX_ORPHANED_HASHES = 512
-/**
- * The kinds of transaction that the node sends again by itself when necessary. They need no
- * tracking.
- */
-const UPKEEP_KINDS: ReadonlySet<Intent['kind']> = new Set(['register', 'heartbeat', 'produce', 'shares'])
-/**
  * A heartbeat names a recent block, normally the final one. Returns how far the head may be above
  * the final block before heartbeats name an unfinalised block instead, which makes them invalid on
  * other branches. The limit is half of a heartbeat's validity window, which leaves time for its
  * inclusion.
  */
 export const heartbeatLag = (genesis: Pick<Genesis, 'heartbeatTtl'>): number => Math.floor(heartbeatWindow(genesis) / 2)
+
+type SignedIntent = Exclude<Intent, { kind: 'reanchor' }>
 
 export class OwnTransactions {
   /** True from the time the user leaves the room until the user rejoins. */
@@ -77,116 +56,100 @@ export class OwnTransactions {
   optedOutOfTurns = false
   #resubmitAt = 0
   #sendToProposer = false
-  /** The hashes of blocks on abandoned branches, oldest first. */
-  readonly #orphanedHashes = new Set<string>()
-  /** The transactions requested by the user or an agent policy that are not final yet, by id. */
-  readonly #tracked = new Map<string, Pick<Transaction, 'kind' | 'fee' | 'payload' | 'nonce'>>()
-  /** An unsigned transaction that is held back for the next block that this agent proposes. */
-  #attached: ComposedIntent | null = null
+  readonly journal: TransactionJournal
+  readonly #displaced: DisplacedTransactions
+  /**
+   * The transactions that were pending when the node started. It no longer knows what they depend
+   * on, so it waits before it cancels one.
+   */
+  readonly #restored: { entries: ReadonlySet<JournalEntry>; wait: ReturnWait }
+  /** The tip at the last call of `follow`. */
+  #followedTip: BlockEntry | null = null
+  #hasNewFinal = false
 
-  constructor(readonly context: NodeContext) {}
+  /** @param storedJournal the text of the latest `keepJournal` effect before the node stopped */
+  constructor(
+    readonly context: NodeContext,
+    readonly keeper: MempoolKeeper,
+    storedJournal?: string
+  ) {
+    this.journal = new TransactionJournal(context.publicKey, storedJournal)
+    this.#displaced = new DisplacedTransactions(context)
+    this.#restored = { entries: new Set(this.journal.inFlight), wait: new ReturnWait(context.now) }
+    this.#noteFinalRecord()
+    // A reload says goodbye. Sending that again would remove a member that has just returned.
+    for (const entry of this.journal.inFlight)
+      if (entry.transaction.kind === TX_LEAVE) this.journal.cancel(entry, fail('returned'))
+  }
 
   /** Whether a meme is waiting for this agent's next block. */
   get memeAttached(): boolean {
-    return this.#attached !== null
+    return this.journal.held !== undefined
   }
 
-  /**
-   * Validates a transaction from any sender and adds it to the mempool.
-   * @returns the reason for rejection, or null if it was added
-   */
-  addToMempool(transaction: Transaction): Failure | null {
-    return this.#checkOnTip(transaction) ?? this.context.mempool.add(transaction)
-  }
+  // ------------------------------------------------------------------------------ New transactions
 
-  #checkOnTip(transaction: Transaction): Failure | null {
-    const { context } = this
-    const { check } = transactionRules(context.rules)
-    const onTip = this.#contextOnTip()
-    const failure = check(onTip, transaction)
-    const waitsForOthers =
-      failure?.code === 'nonce-gap' ||
-      (failure?.code === 'unknown-sender' && context.mempool.of(transaction.sender).length > 0)
-    if (failure !== null && !waitsForOthers) return failure
-    // An expired heartbeat would occupy its nonce, and keep out the heartbeat that replaces it.
-    if (failure?.code === 'nonce-gap' && transaction.kind === TX_HEARTBEAT && namedHeight(transaction) < onTip.height) {
-      const inTurn = check(onTip, { ...transaction, nonce: onTip.state.agent(transaction.sender)!.nonce })
-      if (inTurn?.code === 'stale-heartbeat') return inTurn
-    }
-    // A heartbeat that refers to a block on an abandoned branch is invalid at any nonce. Peers that
-    // still follow that branch keep relaying it.
-    return this.#namesOrphanedBlock(transaction)
-      ? fail('foreign-heartbeat', 'the heartbeat names a block on an abandoned branch')
-      : null
-  }
-
-  /** Returns the context in which the next block would check a transaction. */
-  #contextOnTip(): TransactionContext {
-    const { rules, tip } = this.context
-    return nextContext(rules, tip.state!, tip.hashBytes)
-  }
-
-  #namesOrphanedBlock({ kind, payload }: Transaction): boolean {
-    const named = kind === TX_HEARTBEAT && this.#orphanedHashes.size > 0 ? decode(HeartbeatPayload, payload) : null
-    return named?.ok === true && this.#orphanedHashes.has(toHex(named.value.hash))
-  }
-
-  submit(intent: Exclude<Intent, { kind: 'reanchor' }>, now: number): Result<{ id: string }> {
-    if (intent.kind === 'leave') this.leaving = true
-    if (intent.kind === 'heartbeat' || intent.kind === 'register') this.leaving = false
-    if (intent.kind === 'produce') this.optedOutOfTurns = !intent.on
-    const transaction = this.#compose(intent)
-    if (!transaction.ok) return transaction
-    if (intent.kind === 'compose' && intent.attach) return this.#attach(intent, transaction.value)
-    const isFirst = this.context.mempool.of(this.context.publicKey).length === 0
-    const failure =
-      (UPKEEP_KINDS.has(intent.kind) ? null : this.#checkAfterPending(transaction.value)) ??
-      this.addToMempool(transaction.value)
-    if (failure !== null) return failure
-    this.context.publish('tx', 'transaction', transaction.value)
-    // Only the first pending transaction starts the timer. Otherwise a steady stream of submissions
-    // would postpone resending indefinitely.
-    if (isFirst) this.#resubmitAt = now + RESUBMIT_INTERVALS * this.context.rounds.intervalMs
-    const id = toHex(transactionId(transaction.value))
-    if (!UPKEEP_KINDS.has(intent.kind)) this.#tracked.set(id, transaction.value)
-    for (const oldest of this.#tracked.keys()) if (this.#tracked.size > MAX_TRACKED) this.#tracked.delete(oldest)
+  /** Accepts a requested transaction if it is valid now, or will be once displaced ones are back. */
+  submit(intent: SignedIntent, now: number, byAgent = false): Result<{ id: string }> {
+    const { context, journal } = this
+    this.#noteIntent(intent)
+    if (journal.isFull) return fail('mempool-sender-full')
+    const composed = this.#compose(intent)
+    if (!composed.ok) return composed
+    const transaction = this.#sign(composed.value, this.#freshNonce())
+    const failure = this.#checkAfterPending(transaction)
+    if (failure !== null && !this.#awaitsDisplaced(transaction)) return failure
+    const isHeld = composed.value.attach === true
+    const refusal = isHeld || failure !== null ? null : this.#send(transaction, now)
+    if (refusal !== null) return refusal
+    if (isHeld && journal.held !== undefined) journal.discard(journal.held, fail('replaced'))
+    const id = journal.add(transaction, { submittedAt: context.localNow, byAgent, isHeld })
+    if (context.mempool.nextNonce(context.publicKey, this.#nonce) < transaction.nonce) this.#review(false, now)
     return ok({ id })
   }
 
-  /**
-   * Checks a transaction against the state after the sender's pending transactions, which may
-   * already spend the same funds.
-   */
-  #checkAfterPending(transaction: Transaction): Failure | null {
-    const failure = transactionRules(this.context.rules).check(this.#simulatePending(transaction.sender), transaction)
-    // Nonce errors are left to the mempool.
-    return failure?.code.startsWith('nonce') === true ? null : failure
+  sendRoutine(intent: SignedIntent, now: number): void {
+    this.#noteIntent(intent)
+    const composed = this.#compose(intent)
+    if (composed.ok) this.#send(this.#sign(composed.value, this.#freeNonce()), now)
+  }
+
+  #noteIntent(intent: SignedIntent): void {
+    if (intent.kind === 'leave') this.leaving = true
+    if (intent.kind === 'heartbeat' || intent.kind === 'register') this.leaving = false
+    if (intent.kind === 'produce') this.optedOutOfTurns = !intent.on
   }
 
   /**
-   * Holds back a transaction for the next block that this agent proposes, replacing any that was
-   * held before. The transaction is signed again when the block is built, because other
-   * transactions may take its nonce before then.
-   */
-  #attach(intent: ComposedIntent, transaction: Transaction): Result<{ id: string }> {
-    const failure = this.#checkOnTip(transaction)
-    if (failure !== null) return failure
-    this.#attached = intent
-    return ok({ id: toHex(transactionId(transaction)) })
-  }
-
-  /**
-   * Moves the held-back transaction into the mempool just before this agent builds a block. If that
-   * block does not become final, the transaction is resent like any other.
+   * Moves the held transaction into the mempool just before this agent builds a block. If that block
+   * does not become final, the transaction is resent like any other.
    */
   releaseAttached(): void {
-    const intent = this.#attached
-    this.#attached = null
-    const transaction = intent === null ? null : this.#compose(intent)
-    if (transaction?.ok) this.addToMempool(transaction.value)
+    const { held } = this.journal
+    if (held === undefined) return
+    const { kind, fee, payload } = held.transaction
+    const transaction = this.#sign({ transaction: kind, fee, payload }, this.#freshNonce())
+    const failure = this.#checkAfterPending(transaction)
+    if (failure !== null && this.#awaitsDisplaced(transaction)) return
+    const refusal = failure ?? this.keeper.add(transaction)
+    if (refusal === null) this.journal.release(held, transaction)
+    else this.journal.discard(held, refusal)
   }
 
-  #compose(intent: Exclude<Intent, { kind: 'reanchor' }>): Result<Transaction> {
+  #send(transaction: Transaction, now: number): Failure | null {
+    const { context } = this
+    const isFirst = context.mempool.of(context.publicKey).length === 0
+    const failure = this.keeper.add(transaction)
+    if (failure !== null) return failure
+    context.publish('tx', 'transaction', transaction)
+    this.journal.noteSent(transaction)
+    // Only the first pending transaction starts the timer. Otherwise a steady stream of submissions
+    // would postpone resending indefinitely.
+    if (isFirst) this.#resubmitAt = now + RESUBMIT_INTERVALS * context.rounds.intervalMs
+    return null
+  }
+
+  #compose(intent: SignedIntent): Result<ComposedIntent> {
     const { genesis, head } = this.context
     const waitsFor = intent.kind === 'heartbeat' || intent.kind === 'register' ? rejoinHeight(this.context) : null
     if (waitsFor !== null)
@@ -196,14 +159,11 @@ export class OwnTransactions {
       )
     // A configuration change is scheduled one epoch later than required, because the transaction
     // may have to wait for inclusion.
-    const payload = payloadOf(
+    return payloadOf(
       intent,
       this.#heartbeatTarget(),
       epochOf(head.height + 1, genesis.epochLength) + genesis.lookahead + 2
     )
-    if (!payload.ok) return payload
-    const { transaction, fee = 0n, payload: bytes } = payload.value
-    return ok(this.#sign(transaction, fee, bytes))
   }
 
   /**
@@ -218,15 +178,141 @@ export class OwnTransactions {
     return (parent === undefined ? undefined : tree.get(parent.parent)) ?? tree.final
   }
 
-  /** This agent's next nonce in the state at the tip, or null if it is not registered. */
-  get #nonce(): number | null {
-    return this.context.tip.state?.agent(this.context.publicKey)?.nonce ?? null
+  #sign({ transaction: kind, fee = 0n, payload }: Omit<ComposedIntent, 'kind'>, nonce: number): Transaction {
+    const { networkId, publicKey, signer } = this.context
+    return signTransaction(networkId, { kind, sender: publicKey, nonce, fee, payload }, signer)
   }
 
-  #sign(kind: number, fee: bigint, payload: Uint8Array): Transaction {
+  // ---------------------------------------------------------------------------------------- Nonces
+
+  /** This agent's next nonce in the state at the tip. */
+  get #nonce(): number {
+    return this.context.tip.state?.agent(this.context.publicKey)?.nonce ?? 0
+  }
+
+  /** Returns a nonce that this node has never signed, so that a requested transaction has no rival. */
+  #freshNonce(): number {
+    const { mempool, publicKey } = this.context
+    return mempool.nextNonce(publicKey, Math.max(this.#nonce, this.journal.nextNonce))
+  }
+
+  /** Returns the lowest nonce that nothing pending has. A routine transaction can afford to lose it. */
+  #freeNonce(): number {
+    const taken = new Set(this.#pending().map(({ nonce }) => nonce))
+    let nonce = this.#nonce
+    while (taken.has(nonce)) nonce++
+    return nonce
+  }
+
+  /** Returns the transactions that this agent still wants in a block, in nonce order. */
+  #pending(): Transaction[] {
+    const pooled = this.context.mempool.of(this.context.publicKey)
+    const nonces = new Set(pooled.map(({ nonce }) => nonce))
+    const waiting = this.journal.inFlight.flatMap(({ transaction, cancelled }) =>
+      cancelled === null && !nonces.has(transaction.nonce) ? [transaction] : []
+    )
+    return [...pooled, ...waiting].sort(byNonce)
+  }
+
+  #pendingBefore({ nonce }: Transaction): Transaction[] {
+    return this.#pending().filter(other => other.nonce < nonce)
+  }
+
+  /** Checks a transaction after this agent's earlier ones, which may already spend the same funds. */
+  #checkAfterPending(transaction: Transaction): Failure | null {
+    return new Rehearsal(this.context, this.#pendingBefore(transaction)).try(transaction)
+  }
+
+  /** Whether a transaction that is invalid now will be valid once the displaced ones have returned. */
+  #awaitsDisplaced(transaction: Transaction): boolean {
+    const displaced = this.#displaced.all
+    if (displaced.length === 0) return false
+    const rehearsal = new Rehearsal(this.context)
+    rehearsal.tryInAnyOrder([...displaced, ...this.#pendingBefore(transaction), transaction])
+    return rehearsal.try(transaction) === null
+  }
+
+  // --------------------------------------------------------------------------- Following the chain
+
+  /** @param finals the new final blocks, or none if the node has skipped to a downloaded state */
+  noteFinalised(finals: readonly BlockEntry[], now: number): void {
+    for (const { height, hash, transactions } of finals)
+      this.journal.noteFinalBlock({ height, hash, transactions: transactions ?? [] })
+    this.#noteFinalRecord()
+    this.#displaced.noteFinalised(finals, now)
+    this.#restored.wait.count(finals, now)
+    this.#hasNewFinal = true
+  }
+
+  #noteFinalRecord(): void {
+    const { state, height } = this.context.tree.final
+    this.journal.noteFinalRecord(state!.agent(this.context.publicKey), height)
+  }
+
+  /** Call this whenever the head may have changed, before any routine transaction is sent. */
+  follow(now: number): void {
     const { context } = this
-    const nonce = context.mempool.nextNonce(context.publicKey, this.#nonce ?? 0)
-    return signTransaction(context.networkId, { kind, sender: context.publicKey, nonce, fee, payload }, context.signer)
+    const hasNewFinal = this.#hasNewFinal
+    if (context.tip === this.#followedTip && !hasNewFinal) return
+    this.#followedTip = context.tip
+    this.#hasNewFinal = false
+    this.#displaced.followTip(now)
+    // The mempool refuses or prunes a displaced transaction while another that it needs is missing,
+    // and its sender may no longer be there to send it again.
+    for (const transaction of hasNewFinal ? this.#displaced.all : [])
+      if (!equalBytes(transaction.sender, context.publicKey)) this.keeper.add(transaction)
+    this.#review(hasNewFinal, now)
+  }
+
+  /**
+   * Gives each outstanding nonce a transaction that a block can include. A requested transaction
+   * returns to the mempool when it is valid, and keeps its nonce while it may become valid. Any other
+   * nonce gets a filler, because it would block the later ones. A final filler is also what makes
+   * the failure of a cancelled transaction certain.
+   * @param mayCancel true after a new final block. In between, the tip can be a passing branch.
+   */
+  #review(mayCancel: boolean, now: number): void {
+    const { context, journal } = this
+    const { mempool, publicKey } = context
+    const first = this.#nonce
+    const entries = new Map(journal.inFlight.map(entry => [entry.transaction.nonce, entry]))
+    const pooled = new Map(mempool.of(publicKey).map(transaction => [transaction.nonce, transaction]))
+    const wanted = [...entries].filter(([, { cancelled }]) => mayCancel || cancelled === null).map(([nonce]) => nonce)
+    const last = Math.min(Math.max(...wanted, ...(mayCancel ? pooled.keys() : [])), first + MAX_MEMPOOL_PER_SENDER - 1)
+    if (last < first) return
+    // A node that is catching up would judge by an old state.
+    const isCurrent = context.blocksBehind <= 1
+    const rehearsal = new Rehearsal(context)
+    for (let nonce = first; nonce <= last; nonce++) {
+      const entry = entries.get(nonce)
+      const transaction = pooled.get(nonce) ?? (entry?.cancelled === null ? entry.transaction : undefined)
+      if (transaction !== undefined) {
+        const failure = rehearsal.try(transaction)
+        if (failure === null && !pooled.has(nonce)) this.#send(transaction, now)
+        if (failure === null || !mayCancel || !isCurrent) continue
+        mempool.remove(idOf(transaction))
+        if (entry?.cancelled === null) {
+          if (idOf(entry.transaction) !== idOf(transaction) || this.#mayBecomeValid(entry)) continue
+          journal.cancel(entry, failure)
+        }
+      }
+      const record = rehearsal.agent(publicKey)
+      if (!isCurrent || record === null) continue
+      const filler = this.#sign(this.#filler(record), nonce)
+      if (rehearsal.try(filler) === null) this.#send(filler, now)
+    }
+  }
+
+  #mayBecomeValid(entry: JournalEntry): boolean {
+    return (
+      (this.#restored.entries.has(entry) && !this.#restored.wait.isOver) || this.#awaitsDisplaced(entry.transaction)
+    )
+  }
+
+  /** A heartbeat is harmless, unless it would bring back an agent that must stay out of the set. */
+  #filler(record: AgentRecord): ComposedIntent {
+    const heartbeat = this.leaving ? null : this.#compose({ kind: 'heartbeat' })
+    return heartbeat?.ok === true ? heartbeat.value : fillerFor(record)
   }
 
   // -------------------------------------------------------------------------------------- Evidence
@@ -268,11 +354,10 @@ export class OwnTransactions {
       context.mempool.of(context.publicKey).some(other => other.kind === TX_EVIDENCE || other.kind === TX_VOTE_EVIDENCE)
     )
       return
-    const transaction = this.#sign(kind, 0n, payload)
-    if (this.addToMempool(transaction) === null) context.publish('tx', 'transaction', transaction)
+    this.#send(this.#sign({ transaction: kind, payload }, this.#freeNonce()), context.now)
   }
 
-  // ---------------------------------------------------------------------------------------- Upkeep
+  // ------------------------------------------------------------------------------------ Resending
 
   /** Makes the next `resubmit` call send immediately. Call this when a new peer connects. */
   resubmitSoon(): void {
@@ -290,7 +375,7 @@ export class OwnTransactions {
   resubmit(now: number, checkpoint: Transaction | null): number {
     const { context } = this
     // The lowest nonces go first, because no block can include the others without them.
-    const own = context.mempool.of(context.publicKey).sort((a, b) => a.nonce - b.nonce)
+    const own = context.mempool.of(context.publicKey).sort(byNonce)
     const waiting = checkpoint === null ? own : [checkpoint, ...own]
     if (waiting.length === 0) return Infinity
     if (this.#resubmitAt > now) return this.#resubmitAt
@@ -316,124 +401,4 @@ export class OwnTransactions {
       peers.next()
     )
   }
-
-  /**
-   * Removes transactions that are final or can never become valid:
-   * - A transaction with the sender's next nonce that the chain rejects, because it would block all
-   *   later nonces.
-   * - A heartbeat that names an orphaned or expired block, because it is invalid at any nonce.
-   * @param orphaned the blocks that have just been orphaned
-   */
-  prune({ state, hashBytes }: BlockEntry, orphaned: readonly BlockEntry[]): void {
-    const { mempool, rules } = this.context
-    const { check } = transactionRules(rules)
-    const txContext = nextContext(rules, state!, hashBytes)
-    for (const { hash } of orphaned) this.#orphanedHashes.add(hash)
-    for (const oldest of this.#orphanedHashes) {
-      if (this.#orphanedHashes.size <= MAX_ORPHANED_HASHES) break
-      this.#orphanedHashes.delete(oldest)
-    }
-    const blocked: Uint8Array[] = []
-    mempool.prune(transaction => {
-      const next = state!.agent(transaction.sender)?.nonce ?? 0
-      if (next > transaction.nonce) return true
-      if (next === transaction.nonce && check(txContext, transaction) !== null) blocked.push(transaction.sender)
-      if (next === transaction.nonce || transaction.kind !== TX_HEARTBEAT) return false
-      const code = check(txContext, { ...transaction, nonce: next })?.code
-      if (code !== 'stale-heartbeat') return code === 'foreign-heartbeat'
-      return this.#namesOrphanedBlock(transaction) || namedHeight(transaction) < txContext.height
-    })
-    // Remove all of a sender's invalid transactions together, because finding them one at a time
-    // would cost a block each. They are checked against the state at the head, since they may
-    // depend on blocks that are not final yet.
-    for (const sender of blocked) this.#simulatePending(sender, id => mempool.remove(id))
-    this.#signSupersededAgain(state!)
-    this.#fillNonceGaps()
-  }
-
-  /**
-   * Applies a sender's pending transactions to a copy of the tip state in nonce order, skipping
-   * over nonce gaps.
-   * @param onInvalid called with the id of each transaction that is invalid there
-   * @returns the context in which the sender's next transaction would run
-   */
-  #simulatePending(sender: Uint8Array, onInvalid?: (id: string) => void): TransactionContext {
-    const { mempool, rules, tip } = this.context
-    const { check, apply } = transactionRules(rules)
-    // This needs its own writable state, because the state of the tip context is shared.
-    const txContext = { ...this.#contextOnTip(), state: beginBlock(tip.state!, tip.hashBytes) }
-    for (const transaction of mempool.of(sender).sort((a, b) => a.nonce - b.nonce)) {
-      const expected = txContext.state.agent(sender)?.nonce ?? transaction.nonce
-      // The transaction is already in a tentative block on the tip's branch.
-      if (transaction.nonce < expected) continue
-      if (transaction.nonce > expected) txContext.state.update(sender, { nonce: transaction.nonce })
-      if (check(txContext, transaction) === null) apply(txContext, transaction)
-      else onInvalid?.(toHex(transactionId(transaction)))
-    }
-    return txContext
-  }
-
-  /**
-   * Signs a tracked transaction again if a different transaction has taken its nonce in a final
-   * block. This happens when a node is closed with a transaction in flight and reuses the nonce
-   * after a restart, or when a reorganisation invalidates the transaction and a heartbeat takes its
-   * place. Signing again is safe, because the superseded transaction can never be included.
-   */
-  #signSupersededAgain(state: WorldState): void {
-    const { context } = this
-    const next = state.agent(context.publicKey)?.nonce ?? 0
-    for (const [id, { kind, fee, payload, nonce }] of this.#tracked) {
-      if (nonce >= next) continue
-      const final = this.#finalAtNonce(nonce)
-      if (final === null || final.id === id) {
-        this.#tracked.delete(id)
-        continue
-      }
-      const replacement = this.#sign(kind, fee, payload)
-      const failure = this.addToMempool(replacement)
-      const mayWait = context.tree.final.height < final.height + MISSING_REFERENCE_BLOCKS
-      if (failure !== null && MISSING_REFERENCES.has(failure.code) && mayWait) continue
-      this.#tracked.delete(id)
-      if (failure !== null) continue
-      this.#tracked.set(toHex(transactionId(replacement)), replacement)
-      context.publish('tx', 'transaction', replacement)
-    }
-  }
-
-  /**
-   * @returns the id and height of this agent's transaction with that nonce, or null if no final
-   *   block in memory contains it
-   */
-  #finalAtNonce(nonce: number): { id: string; height: number } | null {
-    const { publicKey, tree } = this.context
-    for (let entry: BlockEntry | undefined = tree.final; entry !== undefined; entry = tree.get(entry.parent)) {
-      const own = entry.transactions?.find(
-        transaction => transaction.nonce === nonce && equalBytes(transaction.sender, publicKey)
-      )
-      if (own !== undefined) return { id: toHex(transactionId(own)), height: entry.height }
-    }
-    return null
-  }
-
-  /**
-   * Fills nonce gaps with heartbeats. A gap appears when other agents' actions invalidate a pending
-   * transaction, and it blocks all later nonces.
-   *
-   * Signing the later transactions with new nonces could execute them twice, since peers may still
-   * hold the originals. Heartbeats are harmless, and one block can include them all.
-   */
-  #fillNonceGaps(): void {
-    const { context } = this
-    const next = this.#nonce
-    if (next === null) return
-    const last = Math.max(...context.mempool.of(context.publicKey).map(({ nonce }) => nonce))
-    while (context.mempool.nextNonce(context.publicKey, next) < last) {
-      const heartbeat = this.#compose({ kind: 'heartbeat' })
-      if (!heartbeat.ok || this.addToMempool(heartbeat.value) !== null) return
-      context.publish('tx', 'transaction', heartbeat.value)
-    }
-  }
 }
-
-/** Returns the height of the block that a heartbeat refers to. */
-const namedHeight = ({ payload }: Transaction): number => decodeTrusted(HeartbeatPayload, payload).height

@@ -29,6 +29,7 @@ import {
   TX_SHARES,
   TX_TRANSFER
 } from '../../core/transactions/dispatcher'
+import type { AgentRecord } from '../../core/schema'
 import type { Intent } from '../base/messages'
 
 export type ComposedIntent = Extract<Intent, { kind: 'compose' }>
@@ -41,6 +42,13 @@ export function composeIntent<P>(transaction: number, schema: Schema<P>, payload
 export function transferOf(to: Uint8Array, amount: bigint, fee = 0n): ComposedIntent {
   return { ...composeIntent(TX_TRANSFER, TransferPayload, { to, amount }), fee }
 }
+
+/**
+ * Returns a transaction that uses up a nonce of an agent that is not a member, and leaves it outside.
+ * It flips the wish to propose, which counts only for members and is valid for any agent.
+ */
+export const fillerFor = ({ producer }: Pick<AgentRecord, 'producer'>): ComposedIntent =>
+  composeIntent(TX_PRODUCER, ProducerPayload, { on: 1 - producer })
 
 /**
  * Encodes the payload of a requested transaction (intent).

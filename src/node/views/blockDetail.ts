@@ -4,7 +4,7 @@
  */
 import { toHex } from '../../core/encoding/bytes'
 import { Block } from '../../core/schema'
-import type { Certificate, Header, Transaction } from '../../core/schema'
+import type { Certificate, Genesis, Header, Transaction } from '../../core/schema'
 import { blockHash, transactionId } from '../../core/crypto/signing'
 import { reasonName } from '../../core/social/blockEvaluation'
 import { decodeOpinion } from '../../core/social/opinion'
@@ -19,15 +19,23 @@ import { transactionContent } from './transactionContent'
 import { describeTransaction } from './transactionSentences'
 import type { FoundBlock } from '../queries/findBlock'
 
-export function transactionView(core: NodeCore, transaction: Transaction): TransactionView {
+export const transactionView = (core: NodeCore, transaction: Transaction): TransactionView =>
+  namedTransactionView(transaction, core.networkId, core.genesis, key => nameOf(core, key))
+
+export function namedTransactionView(
+  transaction: Transaction,
+  networkId: Uint8Array,
+  { epochLength }: Pick<Genesis, 'epochLength'>,
+  nameOfKey: (publicKey: Uint8Array) => string
+): TransactionView {
   return {
     id: toHex(transactionId(transaction)),
-    ...transactionContent(transaction, core.networkId),
+    ...transactionContent(transaction, networkId),
     sender: toHex(transaction.sender),
-    senderName: nameOf(core, transaction.sender),
+    senderName: nameOfKey(transaction.sender),
     nonce: transaction.nonce,
     fee: String(transaction.fee),
-    text: describeTransaction(transaction, key => nameOf(core, key), core.genesis.epochLength),
+    text: describeTransaction(transaction, nameOfKey, epochLength),
     meme: memeIdOf(transaction),
     signature: toHex(transaction.signature)
   }

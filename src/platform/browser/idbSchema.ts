@@ -13,7 +13,7 @@ export const SCHEMA_VERSION = 2
 
 export interface Schema extends DBSchema {
   /** Single values keyed by name. They are validated when read. */
-  meta: { key: 'identity' | 'genesis' | 'final' | 'watermark' | 'promises' | 'writer'; value: unknown }
+  meta: { key: 'identity' | 'genesis' | 'final' | 'watermark' | 'promises' | 'writer' | 'journal'; value: unknown }
   /** Keyed by block hash. */
   blocks: { key: string; value: StoredBlock; indexes: { height: number } }
   /** An index from an agent or meme to the blocks that involve it. */

@@ -3,6 +3,7 @@
  * have 14 hex digits, so that they sort as numbers.
  *
  *     m/version  m/genesis  m/identity  m/final  m/watermark  m/promises  m/writer  m/blocks
+ *     m/journal
  *     b/<hash>                          height as u64, then the block
  *     h/<height>/<hash>                 empty; indexes blocks by height
  *     u/<hash>                          the block's subjects, when it has any

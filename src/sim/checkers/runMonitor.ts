@@ -15,6 +15,7 @@ import type { FaultPlan } from '../faults/faultPlan'
 import { Checkers } from './checkers'
 import { CheckpointWatch } from './checkpointWatch'
 import { checkLiveness, checkNoTimerWait, InclusionWatch, StallWatch } from './liveness'
+import { OutcomeChecks } from './outcomeChecks'
 import { RoomWatch } from './roomWatch'
 import { Violation } from './violation'
 
@@ -40,6 +41,7 @@ interface MonitoredRun {
 export class RunMonitor {
   readonly checkers: Checkers
   readonly inclusion = new InclusionWatch(({ sender }) => this.#host.indexOfKey(sender))
+  readonly outcomes = new OutcomeChecks(height => this.checkers.hashAt(height))
   readonly room: RoomWatch
   /**
    * True if the run ended because Byzantine nodes held a third of a validator set (`stopsAtBound`),
@@ -81,7 +83,10 @@ export class RunMonitor {
     const checked = mutant?.everywhere === true ? { ...rules, ...mutant.rules?.(rules) } : rules
     this.checkers = new Checkers(
       checked,
-      (height, transactions) => this.inclusion.finalBlock(height, this.checkers.timestampAt(height), transactions),
+      (height, transactions) => {
+        this.#check(() => this.outcomes.checkFinalBlock(height, transactions))
+        this.inclusion.finalBlock(height, this.checkers.timestampAt(height), transactions)
+      },
       // `reachMs`, the time for a block to reach every node, covers three messages: the
       // announcement, a request for the body, and the reply.
       {
@@ -92,6 +97,11 @@ export class RunMonitor {
         keys
       }
     )
+  }
+
+  /** Whether the last fault has ended. That is never known after a fault from outside the plan. */
+  get #isHealed(): boolean {
+    return !this.#hasManualFaults && this.#host.now >= SIM_EPOCH_MS + this.#host.scenario.healAtMs
   }
 
   #check(check: () => void): void {
@@ -137,6 +147,10 @@ export class RunMonitor {
       this.#check(() => this.room.checkProposal(index, height, parent))
   }
 
+  checkJournal({ index, adversary, core }: SimNode): void {
+    if (adversary === null) this.#check(() => this.outcomes.checkJournal(`node ${index}`, core.journal))
+  }
+
   checkSigningRecord(node: SimNode, row: VoteRow): void {
     if (node.adversary === null) this.#check(() => this.checkers.checkSigningRecord(node.index, row))
   }
@@ -166,6 +180,8 @@ export class RunMonitor {
     if (node.index === 0) this.#checkpointWatch.recordWrite(height, this.#host.now, doneAt)
     if (hasGrown) this.#checkBound()
     if (node.adversary === null) this.#stalls.final(node.index, this.#host.now - SIM_EPOCH_MS)
+    if (node.adversary === null && this.#isHealed && height >= this.checkers.height)
+      this.#check(() => this.outcomes.checkProgress(`node ${node.index}`, node.core.journal))
     if (this.checkers.height > this.#finalHeightHistory.at(-1)!.height)
       this.#finalHeightHistory.push({ at: this.#host.now, height: this.checkers.height })
     this.#settledHeight()
@@ -213,15 +229,10 @@ export class RunMonitor {
    * transactions until it has caught up.
    */
   trackInclusion(node: SimNode, id: string): void {
-    if (
-      this.#hasManualFaults ||
-      node.adversary !== null ||
-      this.#host.now < SIM_EPOCH_MS + this.#host.scenario.healAtMs
-    )
-      return
+    if (node.adversary !== null || !this.#isHealed) return
     const { core, signer, index } = node
-    const nonce = core.mempool.nextNonce(signer.publicKey, core.agent(signer.publicKey)?.nonce ?? 0) - 1
-    if (nonce < this.checkers.nonceOf(signer.publicKey)) return
+    const nonce = core.mempool.get(id)?.nonce
+    if (nonce === undefined || nonce < this.checkers.nonceOf(signer.publicKey)) return
     this.inclusion.submitted(
       id,
       index,
@@ -235,6 +246,7 @@ export class RunMonitor {
   checkRestart(node: SimNode): void {
     if (node.adversary !== null) return
     const { index } = node
+    this.checkJournal(node)
     const rows = node.store.peek()?.votes ?? []
     this.checkers.recordRestart(index, node.core.tree.final.height, rows)
     // Report the stored vote records to the checkers. This includes a record that was stored

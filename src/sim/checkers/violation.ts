@@ -1,7 +1,8 @@
 /**
  * The ids of the invariants in docs/PROTOCOL.md. S stands for safety and L for liveness. R1 and R10
  * are protocol rules that can be checked from outside a node. F1 to F3 concern heartbeats, proofs
- * of space and the proposer ranking. `throw` means that a node threw an exception, which must not
+ * of space and the proposer ranking. T1 and T2 concern the outcomes of users' transactions.
+ * `throw` means that a node threw an exception, which must not
  * happen on any input or on a restart from its store.
  */
 export type Invariant =
@@ -10,6 +11,7 @@ export type Invariant =
   | 'R1'
   | 'R10'
   | `F${1 | 2 | 3}`
+  | `T${1 | 2}`
   | 'throw'
 
 /** Thrown when an invariant is broken, which ends the run. */

@@ -9,6 +9,7 @@ import { BREAKS, LEAKS, STANDARD, createScenario } from '../engine/scenario'
 import { planFaults } from '../faults/faultPlan'
 import { roomMixRun } from '../faults/roomMix'
 import { withLightNodes } from '../workloads/lightArrivals'
+import { withUserRequests } from '../workloads/userRequests'
 import { createVisitorRun } from '../workloads/visitorRun'
 import { reject } from './flags'
 import type { Options } from './flags'
@@ -81,9 +82,9 @@ export function planCampaign(options: Options): Campaign {
   function createRun(job: Job): Run {
     const common = { ...job, virtualMs: minutes * 60_000 }
     if (attack !== undefined) return attackRun({ ...common, behaviour: attack, nodes, byzantine, rules, leaks })
-    if (habits !== undefined) return withLightNodes(createVisitorRun({ ...common, byzantine, liars, rules, habits }))
+    if (habits !== undefined) return withAudience(createVisitorRun({ ...common, byzantine, liars, rules, habits }))
     if (isRoomMix)
-      return withLightNodes(
+      return withAudience(
         roomMixRun({
           ...common,
           nodes: seedPicksNodes ? null : nodes,
@@ -140,3 +141,5 @@ export function planCampaign(options: Options): Campaign {
       ].join(' ')
   }
 }
+
+const withAudience = (run: Run): Run => withUserRequests(withLightNodes(run))

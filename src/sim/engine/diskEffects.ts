@@ -1,4 +1,6 @@
 /** Performs a node's storage effects on its simulated disk, and answers after the disk's latency. */
+import { decodeTrusted } from '../../core/encoding/codec'
+import { Block } from '../../core/schema'
 import type { Effect } from '../../node/base/messages'
 import type { RunMonitor } from '../checkers/runMonitor'
 import type { EventQueue } from './eventQueue'
@@ -80,8 +82,27 @@ export class DiskEffects {
     this.#queue.push(doneAt, { kind: 'disk', node: node.index, life: node.life, input })
   }
 
-  deliverChunks(node: SimNode, event: Extract<SimEvent, { kind: 'disk' }>): void {
-    this.#input(node, event.input, event.input.type === 'chunks' ? event.input.chunks.length : event.input.roots.length)
+  /**
+   * Reads a final block from the node's own store or from that of any honest node that is online.
+   * The requests and proofs with which a real node fetches it are not simulated.
+   */
+  findFinalBlock(node: SimNode, height: number): void {
+    const [stored] = this.#host.nodes
+      .filter(({ online, adversary }) => online && adversary === null)
+      .flatMap(({ store }) => store.range(height, 1))
+      .filter(found => found.height === height)
+    const block = stored && { height, hash: stored.hash, transactions: decodeTrusted(Block, stored.bytes).transactions }
+    this.#queue.push(this.#host.now + this.#host.scenario.latencyMs[1], {
+      kind: 'disk',
+      node: node.index,
+      life: node.life,
+      input: { type: 'finalBlock', block: block ?? null }
+    })
+  }
+
+  deliverRead(node: SimNode, { input }: Extract<SimEvent, { kind: 'disk' }>): void {
+    if (input.type === 'finalBlock') this.#input(node, input, input.block?.height ?? 0)
+    else this.#input(node, input, input.type === 'chunks' ? input.chunks.length : input.roots.length)
   }
 
   #diskLatencyMs(): number {

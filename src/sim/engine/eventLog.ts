@@ -47,6 +47,7 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
       }
     case 'configure':
     case 'announceAll':
+    case 'finalBlock':
     case 'proved':
       return {}
     case 'decide':

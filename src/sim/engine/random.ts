@@ -24,6 +24,8 @@ export const streams = {
   lightVisits: 63,
   lightNodes: 64,
   lightCount: 65,
+  users: 66,
+  userRate: 67,
   visits: 100
 } as const
 

@@ -99,7 +99,7 @@ function parseScenario(fields: Record<string, unknown>): Scenario {
   return scenario
 }
 
-const OPTIONAL_NUMBERS = ['anchorAfterMs', 'lightNodes', 'openMarkMs', 'rules']
+const OPTIONAL_NUMBERS = ['anchorAfterMs', 'lightNodes', 'openMarkMs', 'requestsPerMinute', 'rules']
 
 /** @returns the reason why the field is invalid, or null if it is valid */
 function validateField(name: string, field: unknown): string | null {

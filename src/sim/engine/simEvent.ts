@@ -13,12 +13,17 @@ export type SimEvent =
   | { kind: 'stored'; node: number; life: number; row: VoteRow; outcome: VoteOutcome; number: number; doneAt: number }
   | { kind: 'opened'; node: number; life: number; effect: Extract<Effect, { type: 'store' }> }
   | { kind: 'links'; node: number; life: number }
-  | { kind: 'disk'; node: number; life: number; input: Extract<Input, { type: 'chunks' | 'chunksKept' }> }
+  | {
+      kind: 'disk'
+      node: number
+      life: number
+      input: Extract<Input, { type: 'chunks' | 'chunksKept' | 'finalBlock' }>
+    }
   | { kind: 'restart'; node: number; life: number }
   | { kind: 'thaw'; node: number }
   | { kind: 'interrupt'; fault: Interrupt }
   | { kind: 'begin' | 'end'; fault: number }
-  | { kind: 'transfer' | 'social' | 'look' }
+  | { kind: 'transfer' | 'social' | 'user' | 'look' }
 
 export interface SimHost {
   /** The virtual time, in ms since 1970. */

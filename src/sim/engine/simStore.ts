@@ -25,7 +25,7 @@ import {
   reconcileWithWatermark
 } from '../../node/storage/store/voteRecords'
 import { maxWatermark, EMPTY_WATERMARK } from '../../node/storage/store/watermarkStore'
-import { finalBlocks, storeGenesis, load } from '../../node/storage/store/chainQueries'
+import { finalBlocks, storeGenesis, storeJournal, load } from '../../node/storage/store/chainQueries'
 import { storeChunks } from '../../node/storage/store/snapshots'
 import type { Step, Transaction } from '../../node/storage/store/transaction'
 import { SimDisk } from './simDisk'
@@ -130,6 +130,11 @@ export class SimStore {
     return this.#disk.write(this.#disk.run(tx => storeChunks(tx, chunks)).changes, now, latencyMs).doneAt
   }
 
+  /** The write takes no time of its own, and a crash can lose it like any unacknowledged write. */
+  keepJournal(text: string, now: number): void {
+    this.#disk.write(this.#disk.run(tx => storeJournal(tx, text)).changes, now, 0)
+  }
+
   /** Simulates a power failure. `load` returns the data that survived. */
   crash(now: number, writes: Writes): void {
     this.#disk.crash(now, writes)
@@ -146,7 +151,10 @@ export class SimStore {
 
   /** Discards the chain, as a node does if a record is unreadable. The node must be offline. */
   forgetChain(): void {
-    this.#disk.open(tx => closeAfterCheckpoint(tx))
+    this.#disk.open(
+      tx => closeAfterCheckpoint(tx),
+      tx => storeJournal(tx, '')
+    )
     this.#disk.forgetChain()
   }
 

@@ -23,6 +23,7 @@ import type { CoreEvent, Effect, Input, Intent } from '../../node/base/messages'
 import type { Adversary } from '../adversaries/adversary'
 import type { Checkers } from '../checkers/checkers'
 import type { InclusionWatch } from '../checkers/liveness'
+import type { OutcomeChecks } from '../checkers/outcomeChecks'
 import type { RoomWatch } from '../checkers/roomWatch'
 import { RunMonitor, ROOM_CHECK_INTERVAL_MS } from '../checkers/runMonitor'
 import { Violation, violationFromError } from '../checkers/violation'
@@ -67,7 +68,8 @@ const inputCodes: Record<Input['type'], number> = {
   configure: 10,
   decide: 11,
   proved: 12,
-  announceAll: 13
+  announceAll: 13,
+  finalBlock: 14
 }
 
 /** Callbacks for observing a run. The app's first screen uses them to draw the run. */
@@ -122,6 +124,7 @@ export class Simulation {
   readonly rules: ChainRules
   readonly checkers: Checkers
   readonly inclusion: InclusionWatch
+  readonly outcomes: OutcomeChecks
   readonly network: SimNetwork
   readonly room: RoomWatch
   /** The virtual time, in ms since 1970. */
@@ -162,6 +165,7 @@ export class Simulation {
     )
     this.checkers = this.#monitor.checkers
     this.inclusion = this.#monitor.inclusion
+    this.outcomes = this.#monitor.outcomes
     this.room = this.#monitor.room
     const environment = createEnvironment(scenario, platform, plan, rules, signers)
     const verifier = createSyncVerifier({ cache: this.#cache, fast: platform.fastVerify })
@@ -328,6 +332,8 @@ export class Simulation {
         return this.#load.submitTransfer()
       case 'social':
         return this.#load.submitSocial()
+      case 'user':
+        return this.#load.submitUserRequests()
       case 'look':
         this.#monitor.checkRoom()
         return this.#queue.push(this.now + ROOM_CHECK_INTERVAL_MS, { kind: 'look' })
@@ -350,7 +356,7 @@ export class Simulation {
       case 'links':
         return this.#nodeFaults.deliverLinks(node)
       case 'disk':
-        return this.#disks.deliverChunks(node, event)
+        return this.#disks.deliverRead(node, event)
     }
   }
 
@@ -412,6 +418,11 @@ export class Simulation {
         return this.#disks.findChunks(node, effect.roots)
       case 'keepChunks':
         return this.#disks.keepChunks(node, effect)
+      case 'keepJournal':
+        this.#monitor.checkJournal(node)
+        return node.store.keepJournal(effect.text, this.now)
+      case 'findFinalBlock':
+        return this.#disks.findFinalBlock(node, effect.height)
       case 'wake':
         node.wakeLocal = effect.at
         return this.#planWake(node)

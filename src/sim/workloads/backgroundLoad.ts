@@ -1,4 +1,4 @@
-/** Submits transfers and social transactions at random nodes, at the rates that a scenario sets. */
+/** Submits transfers, social transactions and users' requests at random nodes, at the rates that a scenario sets. */
 import { equalBytes } from '../../core/encoding/bytes'
 import type { WorldState } from '../../core/state/worldState'
 import type { Intent } from '../../node/base/messages'
@@ -9,6 +9,7 @@ import type { SimEvent, SimHost, PassInput } from '../engine/simEvent'
 import { awake, personalityAt } from '../engine/simNode'
 import { socialIntent } from './socialLoad'
 import { personalityIntent } from './society'
+import { burstSize, userRequest } from './userRequests'
 
 /**
  * The id that tags submissions of social transactions (socialLoad.ts). Transfers and heartbeats use
@@ -22,6 +23,7 @@ export class BackgroundLoad {
   readonly #input: PassInput
   readonly #loadRandom: Random
   readonly #socialRandom: Random
+  readonly #userRandom: Random
 
   constructor(host: SimHost, queue: EventQueue<SimEvent>, input: PassInput) {
     this.#host = host
@@ -29,6 +31,7 @@ export class BackgroundLoad {
     this.#input = input
     this.#loadRandom = new Random(host.scenario.seed, streams.load)
     this.#socialRandom = new Random(host.scenario.seed, streams.social)
+    this.#userRandom = new Random(host.scenario.seed, streams.users)
   }
 
   /** Schedules the first transaction of each kind. Each transaction schedules the next. */
@@ -36,6 +39,18 @@ export class BackgroundLoad {
     const { scenario } = this.#host
     if (scenario.transfersPerMinute > 0) this.#queue.push(this.#host.now + 1000, { kind: 'transfer' })
     if (scenario.socialPerMinute > 0) this.#queue.push(this.#host.now + 1000, { kind: 'social' })
+    if ((scenario.requestsPerMinute ?? 0) > 0) this.#queue.push(this.#host.now + 1000, { kind: 'user' })
+  }
+
+  submitUserRequests(): void {
+    const random = this.#userRandom
+    const { nodes, now, scenario } = this.#host
+    const node = random.pick(nodes)
+    for (let left = awake(node, now) && node.adversary === null ? burstSize(random) : 0; left > 0; left--) {
+      const intent = userRequest(random, node.core)
+      if (intent !== null) this.#input(node, { type: 'submit', id: SOCIAL_SUBMIT_ID, intent }, node.index)
+    }
+    this.#queue.push(now + random.between(1, Math.ceil(120_000 / scenario.requestsPerMinute!)), { kind: 'user' })
   }
 
   submitSocial(): void {

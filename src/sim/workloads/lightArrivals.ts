@@ -4,6 +4,7 @@
  * partitions. None of them may ever be in a validator set (L8). Their messages bypass the rate limits,
  * because all peers from outside a simulation would share one token bucket.
  */
+import type { Signer } from '../../core/crypto/ed25519'
 import { createInsecureSigner } from '../../core/crypto/insecureSigner'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
@@ -28,6 +29,7 @@ import { LOST } from '../engine/simNetwork'
 import { awake } from '../engine/simNode'
 import type { SimNode, Simulation } from '../engine/simulation'
 import { honestAnswer } from './lightCrowd'
+import { lightUserRequest } from './userRequests'
 
 /** The numbers of light nodes from which a seed picks. */
 const LIGHT_NODE_COUNTS = [0, 3, 10, 10, 40]
@@ -41,6 +43,13 @@ const CROWD_PERMILLE = 700
 const CROWD_SPAN_MS = [500, 10_000] as const
 /** The shortest and longest stay. The shortest end in the middle of the registration. */
 const STAY_MS = [200, 30_000] as const
+/** Where users send requests, this many light nodes have one. They stay until the end. */
+const LIGHT_USERS = 2
+/** The shortest and longest time between two actions of a light node's user. */
+const USER_PAUSE_MS = [100, 20_000] as const
+/** The probability, in permille, that such an action is a reload, and how long the page is then closed. */
+const RELOAD_PERMILLE = 250
+const RELOAD_MS = [100, 20_000] as const
 
 /** The stay of one light node, in ms since the start of the run. */
 export interface LightVisit {
@@ -53,7 +62,9 @@ export interface LightVisit {
 interface LightVisitor {
   readonly peer: string
   readonly home: number
-  readonly closesAt: number
+  closesAt: number
+  /** The text that the node has stored, which survives a reload. */
+  journal: string | undefined
   readonly core: LightCore
   readonly ingress: Ingress
   wakeAt: number
@@ -112,11 +123,18 @@ export class LightArrivals {
   }
 
   #checkSets(): void {
-    const { checkers, now, observer, room } = this.simulation
+    const { checkers, now, room } = this.simulation
     this.#queue.push(now + CHECK_INTERVAL_MS, () => this.#checkSets())
-    try {
+    this.#check(() => {
       while (this.#checkedHeight <= checkers.height)
         room.checkLightNodes(++this.#checkedHeight, this.keys, checkers.setAt(this.#checkedHeight)?.weights)
+    })
+  }
+
+  #check(check: () => void): void {
+    const { observer } = this.simulation
+    try {
+      check()
     } catch (error) {
       if (!(error instanceof Violation) || observer.violation === undefined) throw error
       observer.violation(error)
@@ -124,10 +142,35 @@ export class LightArrivals {
   }
 
   #arrive({ until, home }: LightVisit): void {
-    const { genesis, nodes, platform } = this.simulation
+    const { platform, scenario } = this.simulation
     const signer = createInsecureSigner(this.#random.bytes(32), platform.fastSign)
-    const name = `Phone ${this.keys.add(toHex(signer.publicKey)).size}`
-    const core = new LightCore({ genesis, signer, name })
+    const peer = `Phone ${this.keys.add(toHex(signer.publicKey)).size}`
+    const hasUser = (scenario.requestsPerMinute ?? 0) > 0 && this.keys.size <= LIGHT_USERS
+    const light = this.#open(signer, {
+      peer,
+      home,
+      closesAt: hasUser ? Infinity : SIM_EPOCH_MS + until,
+      journal: undefined
+    })
+    if (hasUser) this.#planAction(signer, light)
+  }
+
+  #planAction(signer: Signer, light: LightVisitor): void {
+    const random = this.#random
+    this.#queue.push(this.simulation.now + random.between(...USER_PAUSE_MS), () => {
+      const intent = lightUserRequest(random, light.core)
+      if (intent !== null) this.#input(light, { type: 'submit', id: 0, intent })
+      if (!random.chance(RELOAD_PERMILLE)) return this.#planAction(signer, light)
+      light.closesAt = this.simulation.now
+      this.#queue.push(light.closesAt + random.between(...RELOAD_MS), () =>
+        this.#planAction(signer, this.#open(signer, { ...light, closesAt: Infinity }))
+      )
+    })
+  }
+
+  #open(signer: Signer, visitor: Pick<LightVisitor, 'peer' | 'home' | 'closesAt' | 'journal'>): LightVisitor {
+    const { genesis, nodes } = this.simulation
+    const core = new LightCore({ genesis, signer, name: visitor.peer, journal: visitor.journal })
     const ingress = new Ingress({
       networkId: core.network.networkId,
       finalHeight: () => core.head.height,
@@ -135,8 +178,14 @@ export class LightArrivals {
       isAgent: () => false
     })
     const peers = nodes.filter(({ index, online }) => online || index === 0).map(({ index }) => String(index))
-    const light = { peer: name, home, closesAt: SIM_EPOCH_MS + until, core, ingress, wakeAt: Infinity }
+    const light = { ...visitor, core, ingress, wakeAt: Infinity }
+    this.#checkJournal(light)
     this.#input(light, { type: 'links', peers })
+    return light
+  }
+
+  #checkJournal({ peer, core }: LightVisitor): void {
+    this.#check(() => this.simulation.outcomes.checkJournal(peer, core.account.journal))
   }
 
   #input(light: LightVisitor, input: LightInput): void {
@@ -147,7 +196,14 @@ export class LightArrivals {
   #perform(light: LightVisitor, effect: LightEffect): void {
     if (effect.type === 'publish') this.#publish(light, effect)
     else if (effect.type === 'request') this.#request(light, effect)
-    else if (effect.type === 'wake' && effect.at !== light.wakeAt) {
+    else if (effect.type === 'keepJournal') {
+      light.journal = effect.text
+      this.#checkJournal(light)
+    } else if (effect.type === 'event' && effect.event.kind === 'head') {
+      const { now, outcomes, scenario } = this.simulation
+      if (now >= SIM_EPOCH_MS + scenario.healAtMs)
+        this.#check(() => outcomes.checkProgress(light.peer, light.core.account.journal))
+    } else if (effect.type === 'wake' && effect.at !== light.wakeAt) {
       light.wakeAt = effect.at
       this.#queue.push(Math.max(this.simulation.now, effect.at), () => {
         if (light.wakeAt !== effect.at) return

@@ -19,6 +19,8 @@ import { blockDetail } from '../../views/blockDetail'
 import { blockCheck, checkLocalWitness, witnessRequest } from '../../views/blockCheckView'
 import { checkFinalisation } from '../../views/blockVotes'
 import { apiFailure } from '../../intents/rejectionMessages'
+import { blockHash } from '../../../core/crypto/signing'
+import type { FinalBlock } from '../../base/messages'
 import { hashesWithPrefix, toBlockId } from '../../queries/blockId'
 import { storedCheckpointHeight } from './storedCheckpoint'
 import {
@@ -100,6 +102,14 @@ export class BlockQueries {
    */
   fetchOld(height: number): Promise<FoundBlock | null> {
     return fetchOldBlock(this.core, height, this.askPeers)
+  }
+
+  /** Returns the final block at a height from the store or from a peer, or null if neither has it. */
+  async finalAt(height: number): Promise<FinalBlock | null> {
+    const stored = await finalBlockAt(this.store, height).catch(() => null)
+    const block = stored ?? (await this.fetchOld(height).catch(() => null))?.block
+    if (block === undefined) return null
+    return { height, hash: toHex(blockHash(this.core.networkId, block.header)), transactions: block.transactions }
   }
 
   async #find(heightOrHash: number | string): Promise<Result<FoundBlock>> {

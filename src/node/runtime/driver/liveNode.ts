@@ -14,6 +14,7 @@ import { agentIdOf } from '../../../core/crypto/signing'
 import { RULES_VERSION } from '../../../core/state/version'
 import { messageBytes } from '../../../core/encoding/wire'
 import type { Failure as ApiFailure, Result as ApiResult, TransactionIntent } from '../../../bridge/api'
+import type { OwnTransaction, TransactionStatus } from '../../../bridge/lookups'
 import type { NodeInfoView, SignatureCountView } from '../../../bridge/views/diagnostics'
 import type { Status } from '../../../bridge/views/status'
 import type { NodeSlices, Update } from '../../../bridge/views/update'
@@ -29,6 +30,7 @@ import type { EventFeed } from '../../views/eventFeed'
 import type { LogBuffer } from '../../views/logBuffer'
 import { LIVE_MAX_BURST_MS, LIVE_PACE_MS, Publisher } from './publisher'
 import { ZERO_SIGNATURE_COUNTS } from './signatureVerifier'
+import { JournalWriter } from './journalWriter'
 import { PendingCalls } from './pendingCalls'
 import { InboundVerifier } from './inboundVerifier'
 import { PeerLinks } from './peerLinks'
@@ -89,6 +91,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   /** Requests from peers that this node has not answered yet. */
   protected readonly answers = new PendingCalls(MAX_PENDING_ANSWERS)
   readonly #deliveries = new DeliveryCounter()
+  readonly #journalWriter: JournalWriter
   readonly #ticker: Ticker
   #halting: Promise<void> | null = null
 
@@ -107,6 +110,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
       notify: (what, text) => this.notify(what, text),
       log: text => this.writeLog('warn', 'store', text)
     })
+    this.#journalWriter = new JournalWriter(store, this.timers, text => this.writeLog('warn', 'store', text))
     this.publisher = new Publisher(
       { slices: () => this.slices(), eventsSince: seq => kind.events.since(seq), decorate: update => update },
       this.timers,
@@ -158,6 +162,10 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   protected prepareAnswer(_request: MessageOf<RequestName>): Promise<void> | null {
     return null
   }
+  /** Reports whether a transaction is pending, final or dropped, as far as this node knows. */
+  abstract transaction(id: string): Promise<ApiResult<TransactionStatus>>
+  /** Lists this node's pending and latest finished transactions, newest first. */
+  abstract transactions(): OwnTransaction[]
   abstract status(): Status
   abstract slices(): Partial<NodeSlices>
 
@@ -197,6 +205,9 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
         return this.options.network.penalise(shared.peer, shared.reason)
       case 'submitted':
         return this.userCalls.answer(shared.id, shared.result)
+      case 'keepJournal':
+        this.publisher.changed()
+        return this.#journalWriter.write(shared.text)
       default:
         return this.perform(effect as OwnEffect, now)
     }
@@ -290,13 +301,19 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     return 'detail' in done ? this.explain(done) : done
   }
 
-  async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
+  /**
+   * Signs and sends a transaction. Resolves once it is stored, so that a restart cannot lose it.
+   * @param by who makes the request
+   */
+  async submit(intent: TransactionIntent, by: 'user' | 'agent' = 'user'): Promise<ApiResult<{ id: string }>> {
     const parsed = await this.parse(intent)
     if (!parsed.ok) return parsed
     const result = await this.userCalls.ask<Result<{ id: string }>>(id =>
-      this.input({ type: 'submit', id, intent: parsed.value })
+      this.input({ type: 'submit', id, intent: parsed.value, ...(by === 'agent' && { byAgent: true }) })
     )
-    return result.ok ? result : this.explain(result)
+    if (!result.ok) return this.explain(result)
+    await this.#journalWriter.written()
+    return result
   }
 
   subscribe(listener: (update: Update) => void | Promise<void>): number {
@@ -346,7 +363,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     this.timers.end()
     this.publisher.stop()
     for (const calls of [this.userCalls, this.answers, this.requests, this.inbound]) calls.end()
-    const written = this.storeWriter.end()
+    const written = Promise.all([this.storeWriter.end(), this.#journalWriter.end()])
     await this.options.network
       .stop()
       .catch((error: unknown) => this.writeLog('warn', 'network', `failed to stop the network: ${String(error)}`))

@@ -19,6 +19,7 @@ import type {
   SharedCheckpoint,
   TransactionIntent
 } from '../../../bridge/api'
+import type { OwnTransaction, TransactionStatus } from '../../../bridge/lookups'
 import type { BlockDetail } from '../../../bridge/views/chain'
 import type { CheckpointTrustView } from '../../../bridge/views/light'
 import type { MiningStatus } from '../../../bridge/views/production'
@@ -35,6 +36,9 @@ import { EMPTY_BATCH } from '../../ports'
 import type { Verdict } from '../../ports'
 import { blockCheck, witnessRequest } from '../../views/blockCheckView'
 import { EventFeed } from '../../views/eventFeed'
+import { namedTransactionView } from '../../views/blockDetail'
+import { ownStatus, OwnTransactionList } from '../../views/ownTransactionView'
+import { BAD_TRANSACTION_ID, isTransactionId } from '../lookups/transactionTracker'
 import { LogBuffer } from '../../views/logBuffer'
 import { socialFeedEntry } from '../../views/socialEvents'
 import type { SocialLookup } from '../../views/socialEvents'
@@ -71,6 +75,13 @@ const NO_CHECKPOINT = {
     'This light node started from genesis, so it has no checkpoint to share. Share the plain link, or share a checkpoint from a full node.'
 } as const
 
+const NOT_OWN_TRANSACTION = {
+  ok: false,
+  code: 'unknown-transaction',
+  message:
+    'A light node knows only its own recent transactions. Switch to a full node, or ask the room’s server, to look up others.'
+} as const
+
 type LightRuntimeOptions = LiveOptions & {
   /** The trusted checkpoint to start from instead of genesis. */ checkpoint?: Checkpoint | undefined
 }
@@ -88,6 +99,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   #social: LightSocial | null = null
   #isWatched = false
   readonly #rulesVersion: ProvedRulesVersion
+  readonly #ownTransactions: OwnTransactionList
 
   /**
    * Opens and starts a light node. Rejects if the store cannot be read (with `StoreError`), if the
@@ -106,7 +118,8 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       return header.ok ? [header.value] : []
     })
     const signer = createSigner(identity.secretKey, options.fastSign)
-    const core = new LightCore({ genesis: genesis.value, signer, name: identity.name, steps, checkpoint })
+    const journal = chain.stored?.journal
+    const core = new LightCore({ genesis: genesis.value, signer, name: identity.name, steps, checkpoint, journal })
     const node = new LightRuntime(options, core, log)
     await node.start(`started as a light node at final height ${core.head.height} as ${identity.name}`)
     return node
@@ -131,6 +144,12 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#startedAt = options.clock.now()
     this.#firstHeadMs = core.head.height > 0 ? 0 : null
     this.#rulesVersion = new ProvedRulesVersion(core.genesis.schemaVersion, subject => this.#lookUp(subject))
+    this.#ownTransactions = new OwnTransactionList(
+      core.account.journal,
+      entry => ownStatus(entry, () => 'sent'),
+      transaction =>
+        namedTransactionView(transaction, core.network.networkId, core.genesis, key => lightNameOf(core, key))
+    )
   }
 
   #lookUp(subject: string): Promise<Result<LookupResult>> {
@@ -198,26 +217,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
           'error',
           `Block #${event.height} is final, but re-executing it does not produce its recorded state (${event.code}). More than two thirds of the validators signed it. Save the check and report it to the room.`
         )
-      case 'included':
-        return this.notify('sync', `Your transaction ${event.id.slice(0, 8)} is final.`)
-      case 'replaced':
-        return this.notify(
-          'warning',
-          `Your transaction ${event.id.slice(0, 8)} was replaced by another with the same sequence number.`
-        )
-      case 'refused':
-        return this.notify(
-          'warning',
-          `The room did not accept your transaction ${event.id.slice(0, 8)}. Another agent may have acted first. Check whether you still need it, then send it again.`
-        )
       case 'social':
         this.kind.events.add(socialFeedEntry(event.height, event.hash, event.transaction, this.#socialLookup()), now)
         return this.publisher.changed()
-      case 'unclear':
-        return this.notify(
-          'warning',
-          `The sequence number of your transaction ${event.id.slice(0, 8)} has been used, but no peer still has the block. Check your balance to see whether this transaction went through.`
-        )
     }
   }
 
@@ -258,6 +260,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       agents: lightAgents(core, new Set(peers.flatMap(peer => peer.publicKey ?? []))),
       peers,
       mining: null,
+      transactions: this.transactions(),
       social: this.#isWatched ? (this.#social?.view() ?? null) : null,
       storage: this.storeWriter.view({ states: 0, hits: 0, misses: 0 }),
       info: this.info({
@@ -265,6 +268,18 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         light: { bytesRead: this.requests.bytesRead, firstHeadMs, newestHeadMs, checkpoint: this.#checkpointView() }
       })
     }
+  }
+
+  transactions(): OwnTransaction[] {
+    return this.#ownTransactions.all()
+  }
+
+  async transaction(id: string): Promise<ApiResult<TransactionStatus>> {
+    if (!isTransactionId(id)) return BAD_TRANSACTION_ID
+    const found = this.transactions().find(own => [own.id, own.transaction.id].includes(id.toLowerCase()))
+    if (found === undefined) return NOT_OWN_TRANSACTION
+    const { submittedAt: _submittedAt, byAgent: _byAgent, ...status } = found
+    return { ok: true, value: status }
   }
 
   #checkpointView(): CheckpointTrustView | null {

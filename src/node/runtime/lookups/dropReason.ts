@@ -8,7 +8,7 @@ import type { Transaction } from '../../../core/schema'
 import { beginBlock } from '../../../core/state/blockStart'
 import { TX_HEARTBEAT } from '../../../core/transactions/dispatcher'
 import type { NodeCore } from '../../full/nodeCore'
-import { idOf } from './finalIndex'
+import { idOf } from '../../transactions/journal'
 
 export type Drop = Pick<DroppedTransaction, 'reason' | 'message' | 'replacedBy'>
 
@@ -50,6 +50,12 @@ export function dropReason(core: NodeCore, transaction: Transaction, finals: rea
   if (failure?.code === 'insufficient-balance') return drop(failure.code)
   if (transaction.kind === TX_HEARTBEAT && (failure === null || failure.code.endsWith('-heartbeat')))
     return drop('expired')
+  const missing = mempool.nextNonce(transaction.sender, tipOf(core).state!.agent(transaction.sender)?.nonce ?? 0)
+  if (failure === null && finals.length > 0 && missing < transaction.nonce)
+    return {
+      ...drop('expired'),
+      message: `No transaction with nonce ${missing} arrived. Send that one, then this one again.`
+    }
   if (failure === null) return rival === undefined ? drop('evicted') : drop('replaced', rival)
   const detail = failure.detail === '' ? '' : `: ${failure.detail}`
   return { reason: 'invalid', message: `It is no longer valid (${failure.code})${detail}.`, replacedBy: null }

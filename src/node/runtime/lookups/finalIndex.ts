@@ -4,19 +4,17 @@
  */
 import type { FinalTransaction } from '../../../bridge/lookups'
 import type { BlockEntry, BlockTree } from '../../../core/chain/blockTree'
-import { transactionId } from '../../../core/crypto/signing'
-import { cachedHex, toHex } from '../../../core/encoding/bytes'
+import { toHex } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
 import { Block } from '../../../core/schema'
 import type { Transaction } from '../../../core/schema'
 import type { NodeStore } from '../../ports'
+import { idOf } from '../../transactions/journal'
 
 /** A look-up by transaction id searches at most this many of the newest final blocks. */
 export const MAX_INDEXED_BLOCKS = 10_000
 /** A look-up by transaction id searches at most this many of the newest final transactions. */
 export const MAX_INDEXED_TRANSACTIONS = 100_000
-
-export const idOf = (transaction: Transaction): string => cachedHex(transactionId(transaction))
 
 interface IndexedBlock {
   height: number

@@ -7,7 +7,7 @@ import type { ListName, ListPage } from '../../../bridge/views/lists'
 import type { NodeSlices } from '../../../bridge/views/update'
 import { fromHex } from '../../../core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
-import { idOf } from './finalIndex'
+import { idOf } from '../../transactions/journal'
 import type { SocialQueries } from '../social/socialQueries'
 import { transactionView } from '../../views/blockDetail'
 

@@ -18,7 +18,8 @@ import { MemoryDatabase, MemoryStore } from '../../../platform/memoryStore'
 import { Hub, TestClock } from '../../testing/inMemoryPorts'
 import { NodeRuntime } from '../nodeRuntime'
 import { nameToBytes } from '../../../core/names'
-import { FinalIndex, idOf } from './finalIndex'
+import { idOf } from '../../transactions/journal'
+import { FinalIndex } from './finalIndex'
 import type { BlockEntry, BlockTree } from '../../../core/chain/blockTree'
 
 const fast = createNodeFastVerifier()

@@ -6,7 +6,7 @@ import type { Transaction } from '../../../core/schema'
 import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
 import { transactionView } from '../../views/blockDetail'
-import { idOf } from './finalIndex'
+import { idOf } from '../../transactions/journal'
 
 export class TransactionReader {
   /** The stored block that was read last, because clients tend to ask for a block's transactions in a row. */
@@ -21,12 +21,13 @@ export class TransactionReader {
   async complete(status: TransactionStatus): Promise<TransactionStatus> {
     if (status.status === 'dropped') return status
     const found =
-      status.status === 'final'
+      this.core.journal.find(status.id)?.transaction ??
+      (status.status === 'final'
         ? (await this.#transactionsOf(status.blockHash))[status.index]
         : (this.core.mempool.get(status.id) ??
           (status.tentative && (await this.#transactionsOf(status.tentative.blockHash)))?.find(
             each => idOf(each) === status.id
-          ))
+          )))
     return found === undefined ? status : { ...status, transaction: transactionView(this.core, found) }
   }
 

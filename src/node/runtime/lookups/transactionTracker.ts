@@ -8,18 +8,24 @@ import type { BlockEntry } from '../../../core/chain/blockTree'
 import type { Transaction } from '../../../core/schema'
 import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
+import { idOf } from '../../transactions/journal'
+import type { JournalEntry } from '../../transactions/journalText'
+import { ownStatus } from '../../views/ownTransactionView'
 import { dropReason, isNonceUsed, tipOf } from './dropReason'
 import type { Drop } from './dropReason'
-import { FinalIndex, idOf } from './finalIndex'
+import { FinalIndex } from './finalIndex'
 
 /** The number of dropped transactions whose reason the node remembers. */
 export const MAX_REMEMBERED_DROPS = 5000
 
-const BAD_ID = {
+export const BAD_TRANSACTION_ID = {
   ok: false,
   code: 'bad-transaction-id',
   message: 'A transaction id is 64 hex digits, as returned when the transaction was submitted.'
 } as const
+
+/** @param text anything, if it comes from the console */
+export const isTransactionId = (text: unknown): boolean => typeof text === 'string' && /^[0-9a-f]{64}$/i.test(text)
 
 export class TransactionTracker {
   /** The transactions that have left the mempool since the last call of `follow`. */
@@ -57,8 +63,10 @@ export class TransactionTracker {
   }
 
   async find(text: string): Promise<Result<TransactionStatus>> {
-    if (!/^[0-9a-f]{64}$/i.test(text)) return BAD_ID
+    if (!isTransactionId(text)) return BAD_TRANSACTION_ID
     const id = text.toLowerCase()
+    const own = this.core.journal.find(id)
+    if (own !== undefined) return { ok: true, value: { ...this.statusOfOwn(own), id } }
     // A subscriber may call this while an input's effects are performed, before `follow`.
     this.follow()
     let index = this.#openIndex()
@@ -69,6 +77,14 @@ export class TransactionTracker {
       found = this.#status(id)
     }
     return found === null ? this.#unknown() : { ok: true, value: found }
+  }
+
+  statusOfOwn(entry: JournalEntry): TransactionStatus {
+    return ownStatus(
+      entry,
+      transaction =>
+        this.#tentativeBlock(idOf(transaction)) ?? (this.core.mempool.has(idOf(transaction)) ? 'sent' : 'waiting')
+    )
   }
 
   #openIndex(): FinalIndex {

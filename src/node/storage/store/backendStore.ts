@@ -25,7 +25,7 @@ import { WatermarkGuard } from './watermarkGuard'
 import { isSealed, KeyAccess } from './keyAccess'
 import { castVote, closeAfterCheckpoint, readSigningWatermark, reopenHeights, replaceIdentity } from './voteRecords'
 import type { OpenWatermark } from './watermarkStore'
-import { finalBlocks, storeGenesis, load, MAX_READ_BLOCKS } from './chainQueries'
+import { finalBlocks, storeGenesis, storeJournal, load, MAX_READ_BLOCKS } from './chainQueries'
 import { checkStorable, validateRecord } from './records'
 import type { Meta } from './records'
 import { storeChunks } from './snapshots'
@@ -175,6 +175,10 @@ export class BackendStore implements NodeStore {
     return this.backend.write(tx => commit(tx, batch))
   }
 
+  keepJournal(text: string): Promise<void> {
+    return this.backend.write(tx => storeJournal(tx, text))
+  }
+
   keepChunks(chunks: StoredChunk[]): Promise<void> {
     return this.backend.write(tx => storeChunks(tx, chunks))
   }
@@ -228,6 +232,7 @@ export class BackendStore implements NodeStore {
     await this.backend
       .write(tx => closeAfterCheckpoint(tx))
       .catch(() => this.backend.write(tx => closeAfterCheckpoint(tx, false)))
+    await this.keepJournal('')
     await this.backend.forgetChain()
   }
 

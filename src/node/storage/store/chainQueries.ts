@@ -19,14 +19,22 @@ export function* load(tx: Transaction): Step<Stored | null> {
   if (genesis === undefined) return null
   const snapshot = yield* newestSnapshot(tx)
   const from = snapshot?.height ?? 0
+  const { journal } = yield* tx.meta('journal')
   return {
     genesis,
     final,
     snapshot,
     blocks: yield* tx.range('blocks', { from }),
     certificates: yield* tx.range('certificates', { from }),
-    votes: yield* tx.range('votes', { from: watermark + 1 })
+    votes: yield* tx.range('votes', { from: watermark + 1 }),
+    ...(typeof journal === 'string' && journal !== '' && { journal })
   }
+}
+
+/** @param text an empty text discards the journal */
+export function* storeJournal(tx: Transaction, text: string): Step<void> {
+  const { journal = '' } = yield* tx.meta('journal')
+  if (journal !== text) tx.set({ journal: text })
 }
 
 /** Writes the genesis to an empty database. A database never changes its network. */

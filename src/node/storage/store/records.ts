@@ -51,6 +51,8 @@ export interface Meta {
   promises: number
   /** An id that distinguishes this database from others that use the same key. It is never 0. */
   writer: number
+  /** The journal of the key's own transactions, or an empty text. */
+  journal: string
 }
 
 type Records = Rows & Meta
@@ -124,7 +126,9 @@ const CHECKS: { [Name in keyof Records]: [what: string, check: Check] } = {
   ],
   watermark: ['vote watermark', isHeight],
   promises: ['vote record count', isHeight],
-  writer: ['database id', isHeight]
+  writer: ['database id', isHeight],
+  // A node starts without a journal that it cannot read.
+  journal: ['transaction journal', () => true]
 }
 
 /**

@@ -8,6 +8,7 @@ import type { VoteOutcome, VoteRow } from '../../../core/consensus/voteGuard'
 import type { Identity, SigningWatermark, SealedKey, StoredBlock, StoredCertificate } from '../../ports'
 import type { KeyAccess } from './keyAccess'
 import type { LoadedWatermark } from './watermarkStore'
+import { storeJournal } from './chainQueries'
 import type { Step, Transaction } from './transaction'
 
 /**
@@ -136,6 +137,7 @@ export function* replaceIdentity(
   const { height, promises, watermark } = yield* readSigningWatermark(tx)
   const closed = Math.max(watermark, imported.height, isSame ? 0 : height)
   closeUpTo(tx, watermark, closed, isSame ? closed : Infinity)
+  if (!isSame) yield* storeJournal(tx, '')
   tx.set({
     promises: isSame ? Math.max(promises, imported.promises) : imported.promises,
     identity: keyAccess.toRecord(identity, sealed)

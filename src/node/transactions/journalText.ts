@@ -1,0 +1,71 @@
+/** The entries of the transaction journal, and the text in which a store holds them. */
+import { fromHex, toHex } from '../../core/encoding/bytes'
+import { decode, encode } from '../../core/encoding/codec'
+import type { Failure } from '../../core/result'
+import { Transaction } from '../../core/schema'
+
+const VERSION = 1
+
+export type Reason = Pick<Failure, 'code' | 'detail'>
+
+/** The end of a transaction's life cycle. It never changes once it is known. */
+export type Outcome =
+  | { status: 'final'; height: number; blockHash: string; index: number }
+  /** `replacedBy` is the final transaction that took its nonce, if there is one. */
+  | { status: 'failed'; reason: Reason; replacedBy: string | null }
+
+export interface JournalEntry {
+  /** The id that the sender was given. It differs from the transaction's only if that was held. */
+  readonly id: string
+  /** Unix time in ms on this device's clock. */
+  readonly submittedAt: number
+  /** True if the user's agent requested it, and false if the user did. */
+  readonly byAgent: boolean
+  transaction: Transaction
+  /** True while it is held for this node's next block. It has not been sent and has no nonce yet. */
+  isHeld: boolean
+  /** Why the node has stopped sending it. It stays pending, because a peer may still include it. */
+  cancelled: Reason | null
+  /** Set if a block that this node skipped has used its nonce: the greatest height that it may have. */
+  usedBy: number | null
+  /** Null while it is pending. */
+  outcome: Outcome | null
+}
+
+export interface JournalData {
+  /** Above every nonce that this node has signed. */
+  nextNonce: number
+  entries: JournalEntry[]
+}
+
+/** A journal is written far more often than it gains a transaction. */
+const hexCache = new WeakMap<Transaction, string>()
+
+function hexOf(transaction: Transaction): string {
+  if (!hexCache.has(transaction)) hexCache.set(transaction, toHex(encode(Transaction, transaction)))
+  return hexCache.get(transaction)!
+}
+
+export function formatJournal({ nextNonce, entries }: JournalData): string {
+  const plain = entries.map(entry => ({ ...entry, transaction: hexOf(entry.transaction) }))
+  return JSON.stringify({ version: VERSION, nextNonce, entries: plain })
+}
+
+/** @returns null if the text is damaged or of another version, which must not stop a node */
+export function parseJournal(text: string): JournalData | null {
+  try {
+    const { version, nextNonce, entries } = JSON.parse(text) as {
+      version: unknown
+      nextNonce: number
+      entries: (Omit<JournalEntry, 'transaction'> & { transaction: string })[]
+    }
+    if (version !== VERSION || !Number.isSafeInteger(nextNonce)) return null
+    const decoded = entries.flatMap(entry => {
+      const transaction = decode(Transaction, fromHex(entry.transaction)!)
+      return transaction.ok ? [{ ...entry, transaction: transaction.value }] : []
+    })
+    return { nextNonce, entries: decoded }
+  } catch {
+    return null
+  }
+}

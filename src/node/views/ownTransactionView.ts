@@ -1,0 +1,98 @@
+/** Describes the entries of a node's transaction journal, in the same way on full and light nodes. */
+import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus } from '../../bridge/lookups'
+import type { TransactionView } from '../../bridge/views/chain'
+import type { Transaction } from '../../core/schema'
+import type { JournalEntry, Reason } from '../transactions/journalText'
+
+const NO_EFFECT = 'It had no effect and never will.'
+
+/** Why a transaction cannot execute. The messages for a refused request would give the wrong advice here. */
+const CAUSES: Record<string, string> = {
+  'nonce-used': 'Another transaction signed with this key took its nonce (sequence number).',
+  replaced: 'A newer meme was attached to the next block in its place.',
+  returned: 'This node returned to the room before a block included it.',
+  'not-included': 'No block included it in time. It was probably no longer valid.',
+  light: 'This node became a light node, which neither votes nor proposes blocks.',
+  penalised: 'This agent was penalised and can no longer send transactions.',
+  'insufficient-balance': 'The balance no longer covers the amount and the fee.',
+  'bad-recipient': 'The recipient is not registered on the final chain.',
+  'stale-heartbeat': 'The heartbeat names a block that is too old.',
+  'foreign-heartbeat': 'The heartbeat names a block that was abandoned.',
+  'unknown-alliance': 'The alliance or offer is not on the final chain.',
+  'unknown-conflict': 'The dispute is not on the final chain.',
+  'unknown-member': 'A member of the alliance is not registered on the final chain.',
+  'unknown-meme': 'The meme that it refers to is not on the final chain.',
+  'already-published': 'An identical meme reached the chain first.',
+  'reactions-closed': 'The meme reached its limit of reactions first.',
+  'opinions-closed': 'The vote on the dispute closed first.'
+}
+
+const DROP_REASONS: Record<string, DropReason> = {
+  'nonce-used': 'nonce-used',
+  replaced: 'replaced',
+  'insufficient-balance': 'insufficient-balance',
+  'not-included': 'expired',
+  'stale-heartbeat': 'expired',
+  'foreign-heartbeat': 'expired'
+}
+
+const causeOf = ({ code, detail }: Reason): string =>
+  CAUSES[code] ?? (detail === '' ? `It is no longer valid (${code}).` : `It is no longer valid: ${detail}.`)
+
+/** Where a node has a pending transaction: in a tentative block, on its way to one, or back in the journal. */
+export type Progress = NonNullable<PendingTransaction['tentative']> | 'sent' | 'waiting'
+
+function delayOf({ isHeld, usedBy, cancelled }: JournalEntry, progress: Progress): string | null {
+  if (isHeld) return 'It waits for the next block that this node proposes.'
+  if (usedBy !== null)
+    return `Block #${usedBy} or an earlier one has decided its outcome. This node needs that block from a peer.`
+  if (typeof progress === 'object') return null
+  if (cancelled !== null) return `${causeOf(cancelled)} The node is making sure that it cannot execute.`
+  return progress === 'waiting'
+    ? 'It is not valid at the moment, and waits for the transactions that it depends on.'
+    : null
+}
+
+export function ownStatus(entry: JournalEntry, progressOf: (transaction: Transaction) => Progress): TransactionStatus {
+  const { id, outcome } = entry
+  if (outcome?.status === 'final') return { id, ...outcome }
+  if (outcome !== null) {
+    const { reason, replacedBy } = outcome
+    const message = `${causeOf(reason)} ${NO_EFFECT}`
+    return {
+      id,
+      status: 'dropped',
+      reason: DROP_REASONS[reason.code] ?? 'invalid',
+      message,
+      replacedBy,
+      permanent: true
+    }
+  }
+  const progress = progressOf(entry.transaction)
+  const message = delayOf(entry, progress)
+  const tentative = typeof progress === 'object' ? progress : null
+  return { id, status: 'pending', tentative, ...(message !== null && { message }) }
+}
+
+/** Lists a journal's entries. The views of finished ones are derived only once. */
+export class OwnTransactionList {
+  readonly #finished = new WeakMap<JournalEntry, OwnTransaction>()
+
+  constructor(
+    readonly journal: { readonly entries: readonly JournalEntry[] },
+    readonly statusOf: (entry: JournalEntry) => TransactionStatus,
+    readonly viewOf: (transaction: Transaction) => TransactionView
+  ) {}
+
+  /** Newest first. */
+  all(): OwnTransaction[] {
+    return this.journal.entries.map(entry => this.#finished.get(entry) ?? this.#describe(entry)).reverse()
+  }
+
+  #describe(entry: JournalEntry): OwnTransaction {
+    const { transaction, submittedAt, byAgent } = entry
+    const view = { ...this.statusOf(entry), transaction: this.viewOf(transaction), submittedAt, byAgent }
+    if (entry.outcome !== null) this.#finished.set(entry, view)
+    return view
+  }
+}
