@@ -174,7 +174,9 @@ export const ENDPOINTS: readonly Endpoint[] = [
 |---|---|
 | \`pending\` | It is in the mempool, or in the block that \`tentative\` names. That block is not final and may be abandoned. |
 | \`final\` | It succeeded, at position \`index\` of the final block \`height\`. |
-| \`dropped\` | This node removed it from its mempool. The \`reason\` is \`replaced\`, \`nonce-used\`, \`evicted\`, \`expired\`, \`insufficient-balance\` or \`invalid\`. Another node may still include it, unless \`permanent\` is true: then a different transaction with its nonce is final. |
+| \`dropped\` | This node removed it from its mempool. The \`reason\` is \`replaced\`, \`nonce-used\`, \`evicted\`, \`expired\`, \`insufficient-balance\` or \`invalid\`. Another node may still include it, unless \`permanent\` is true: then a different transaction with its nonce is final, and it is safe to send the payment again. |
+
+A transaction that this node signed itself stays \`pending\`, with a \`message\` if it is delayed, until it is final or permanently dropped.
 
 The search covers the latest ${count(MAX_INDEXED_BLOCKS)} final blocks or ${count(MAX_INDEXED_TRANSACTIONS)} final transactions, whichever is less, as far as the node stores those blocks. That also holds after a restart. A 404 names the heights that were searched, and does not prove that the transaction is not in an older block. The node remembers the last ${count(MAX_REMEMBERED_DROPS)} dropped transactions until it restarts or skips blocks to catch up. It does not remember transactions that it rejected on submission.`,
     example: '/api/transactions/<id>'

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../../src/core/limits'
 import { signTransaction } from '../library/library'
 import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet'
@@ -65,6 +65,28 @@ describe("a testnet's transactions", TESTNET_TEST, () => {
     await net.transfer({ from: bob, to: alice, amount: 2000 })
     await advance(net, 3)
     expect(await balances(net)).toEqual(['2000', '0', '1000'])
+  })
+
+  it('pays once, and resolves, when a node pays just after a restart that left it behind the chain', async () => {
+    const net = await testnet()
+    const [alice, bob] = net.accounts
+    const payer = net.nodes[3]!
+    const { id } = (await payer.submit({ kind: 'transfer', to: alice.publicKey, amount: '1' })).value
+    await vi.waitUntil(async () => (await net.nodes[0]!.transaction(id)).ok, { interval: 1, ...TESTNET_TEST })
+    await net.crash(3)
+    await advance(net, 3)
+    await net.partition([0, 1, 2], [3])
+    await net.restart(3)
+    const second = net.transfer({ from: payer, to: bob, amount: 777 })
+    await vi.waitUntil(() => payer.transactions().length === 2, TESTNET_TEST)
+    await net.heal()
+    const receipt = await second
+    await advance(net, 5)
+    expect(await balances(net)).toEqual(['1001', '1777', '1000'])
+    expect(payer.transactions()).toMatchObject([
+      { id: receipt.id, status: 'final', height: receipt.height },
+      { id, status: 'final' }
+    ])
   })
 
   it('submits other kinds from accounts and nodes, beside transactions signed elsewhere', async () => {

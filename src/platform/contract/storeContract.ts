@@ -171,6 +171,23 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.identity(() => key(2))).toEqual(key(9, 'Fern'))
       })
 
+      it('keeps the journal of its transactions until the key is replaced or the chain is discarded', async () => {
+        const database = newDatabaseName()
+        const first = await open(database)
+        await first.identity(() => key(1))
+        await first.init(GENESIS)
+        await first.keepJournal('older')
+        await first.keepJournal('newer')
+        const store = await reopen(database, first)
+        await store.replaceIdentity(key(1, 'Renamed'), EMPTY_WATERMARK)
+        expect((await store.load())?.journal).toBe('newer')
+        await store.replaceIdentity(key(9), EMPTY_WATERMARK)
+        expect((await store.load())?.journal).toBeUndefined()
+        await store.keepJournal('newest')
+        await store.forgetChain()
+        expect((await store.load())?.journal).toBeUndefined()
+      })
+
       it('rejects a key that is not 32 bytes long and keeps the old key', async () => {
         const store = await open(newDatabaseName())
         await store.identity(() => key(1))

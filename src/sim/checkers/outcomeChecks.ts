@@ -24,6 +24,7 @@ interface Accepted {
   sender: string
   transaction: Transaction
   outcome: JournalEntry['outcome']
+  mayBeRevoked?: true
 }
 
 export class OutcomeChecks {
@@ -42,8 +43,7 @@ export class OutcomeChecks {
 
   /** Takes the next block of the reference chain. */
   checkFinalBlock(height: number, transactions: readonly Transaction[]): void {
-    // A forced restart has replaced final blocks, which voids all earlier outcomes.
-    if (height <= this.#height) for (const known of [this.#accepted, this.#acceptedFrom, this.#executed]) known.clear()
+    if (height <= this.#height) this.#rewind(height)
     this.#height = height
     for (const [index, transaction] of transactions.entries()) {
       const id = idOf(transaction)
@@ -52,6 +52,12 @@ export class OutcomeChecks {
       if (accepted === undefined) this.#checkIsNoCopy(transaction)
       else this.#compare(id, accepted)
     }
+  }
+
+  /** A forced restart has replaced the final blocks from this height on, and with them their outcomes. */
+  #rewind(from: number): void {
+    for (const [id, { height }] of this.#executed) if (height >= from) this.#executed.delete(id)
+    for (const accepted of this.#accepted.values()) accepted.mayBeRevoked = true
   }
 
   #checkIsNoCopy({ kind, sender, nonce, payload }: Transaction): void {
@@ -98,10 +104,10 @@ export class OutcomeChecks {
     return accepted
   }
 
-  #compare(id: string, { sender, outcome }: Accepted): void {
+  #compare(id: string, { sender, outcome, mayBeRevoked }: Accepted): void {
     const executed = this.#executed.get(id)
     const claim = `${sender} reported transaction ${id.slice(0, 8)} as`
-    if (outcome?.status === 'failed' && executed !== undefined)
+    if (outcome?.status === 'failed' && executed !== undefined && !mayBeRevoked)
       throw new Violation('T1', `${claim} failed, but block ${executed.height} executed it`)
     // If the node has another final block there, S1 reports that.
     if (outcome?.status !== 'final' || this.hashAt(outcome.height) !== outcome.blockHash) return
@@ -109,7 +115,7 @@ export class OutcomeChecks {
       throw new Violation('T1', `${claim} number ${outcome.index} of block ${outcome.height}, where it is not`)
   }
 
-  /** Call this for each new block that a node sees become final while the network is good. */
+  /** Call this for each final block that a node sees, if it was proposed after the last fault. */
   checkProgress(sender: string, journal: Journal): void {
     const pending = this.#pending.get(journal)
     for (const [id, waited] of pending ?? []) {

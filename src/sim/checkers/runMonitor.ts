@@ -180,7 +180,9 @@ export class RunMonitor {
     if (node.index === 0) this.#checkpointWatch.recordWrite(height, this.#host.now, doneAt)
     if (hasGrown) this.#checkBound()
     if (node.adversary === null) this.#stalls.final(node.index, this.#host.now - SIM_EPOCH_MS)
-    if (node.adversary === null && this.#isHealed && height >= this.checkers.height)
+    // Tentative blocks become final in a rush after a stall, and could not include anything newer.
+    const isFresh = this.checkers.timestampAt(height) >= SIM_EPOCH_MS + this.#host.scenario.healAtMs
+    if (node.adversary === null && this.#isHealed && isFresh && height >= this.checkers.height)
       this.#check(() => this.outcomes.checkProgress(`node ${node.index}`, node.core.journal))
     if (this.checkers.height > this.#finalHeightHistory.at(-1)!.height)
       this.#finalHeightHistory.push({ at: this.#host.now, height: this.checkers.height })

@@ -200,8 +200,8 @@ export class LightArrivals {
       light.journal = effect.text
       this.#checkJournal(light)
     } else if (effect.type === 'event' && effect.event.kind === 'head') {
-      const { now, outcomes, scenario } = this.simulation
-      if (now >= SIM_EPOCH_MS + scenario.healAtMs)
+      const { outcomes, scenario } = this.simulation
+      if (effect.event.state.timestamp >= SIM_EPOCH_MS + scenario.healAtMs)
         this.#check(() => outcomes.checkProgress(light.peer, light.core.account.journal))
     } else if (effect.type === 'wake' && effect.at !== light.wakeAt) {
       light.wakeAt = effect.at

@@ -9,7 +9,7 @@ import { VerificationCache } from '../../../core/crypto/verificationCache'
 import { createAsyncVerifier } from '../../../core/crypto/verifier'
 import { toHex } from '../../../core/encoding/bytes'
 import { encode } from '../../../core/encoding/codec'
-import { RETAINED_FINAL_BLOCKS } from '../../../core/limits'
+import { RECENT_HASHES, RETAINED_FINAL_BLOCKS } from '../../../core/limits'
 import { Genesis, RegisterPayload, Transaction, TransferPayload } from '../../../core/schema'
 import { TEST_TIME } from '../../../core/testing/network'
 import { TX_REGISTER, TX_TRANSFER } from '../../../core/transactions/dispatcher'
@@ -19,6 +19,7 @@ import { Hub, TestClock } from '../../testing/inMemoryPorts'
 import { NodeRuntime } from '../nodeRuntime'
 import { nameToBytes } from '../../../core/names'
 import { idOf } from '../../transactions/journal'
+import { NONCE_GAP_BLOCKS } from '../../transactions/mempoolKeeper'
 import { FinalIndex } from './finalIndex'
 import type { BlockEntry, BlockTree } from '../../../core/chain/blockTree'
 
@@ -66,7 +67,10 @@ class Room {
 
   async finalise(blocks: number): Promise<void> {
     const target = this.node.status().finalHeight + blocks
-    while (this.node.status().finalHeight < target) await this.clock.runFor(1000)
+    for (let seconds = 0; this.node.status().finalHeight < target; seconds++) {
+      if (seconds > 30 * blocks) throw new Error(`block ${target} did not become final`)
+      await this.clock.runFor(1000)
+    }
   }
 
   async handIn(from: number, kind: number, payload: Uint8Array, nonce: number, fee: bigint): Promise<string> {
@@ -148,6 +152,50 @@ describe('look-ups on a node', () => {
     await room.finalise(3)
     expect(await room.lookUp(id)).toMatchObject({ status: 'dropped', reason: 'insufficient-balance', permanent: false })
   })
+
+  it('refuses fees behind a nonce gap that the sender cannot pay together', async () => {
+    const half = BigInt((await room.account(keyOf(ALICE))).balance) / 2n
+    await room.transfer(ALICE, 5, 1n, half)
+    await expect(room.transfer(ALICE, 6, 1n, half + 1n)).rejects.toThrow('insufficient-balance')
+    await room.transfer(ALICE, 6, 1n, half)
+  })
+
+  it('drops a transaction whose missing nonce never arrives, and names that nonce', { tags: 'slow' }, async () => {
+    const id = await room.transfer(ALICE, 2, 5n)
+    await room.finalise(NONCE_GAP_BLOCKS - 2)
+    expect((await room.lookUp(id)).status).toBe('pending')
+    await room.finalise(4)
+    expect(await room.lookUp(id)).toMatchObject({
+      status: 'dropped',
+      reason: 'expired',
+      permanent: false,
+      message: expect.stringContaining('nonce 1 ')
+    })
+  })
+
+  it('has stored its own transaction when `submit` resolves, and lists it with its outcome', async () => {
+    const { id } = valueOf(await room.node.submit({ kind: 'transfer', to: keyOf(ALICE), amount: '5' }))
+    expect((await new MemoryStore(room.databases.get(FOUNDER)).load()).journal).toContain(id)
+    expect(room.node.transactions()).toMatchObject([{ id, status: 'pending', byAgent: false }])
+    await room.node.stop()
+    await room.open()
+    await room.finalise(3)
+    const { height } = await room.lookUp(id)
+    expect(room.node.transactions()).toMatchObject([{ id, status: 'final', height, transaction: { kind: 'transfer' } }])
+  })
+
+  it.each(['{"version":1', '{"version":2}', '{"version":1,"nextNonce":3,"entries":[{}]}'])(
+    'starts and sends although its stored journal is %s',
+    async text => {
+      await room.node.stop()
+      await new MemoryStore(room.databases.get(FOUNDER)).keepJournal(text)
+      await room.open()
+      await room.finalise(2)
+      const { id } = valueOf(await room.node.submit({ kind: 'transfer', to: keyOf(ALICE), amount: '5' }))
+      await room.finalise(3)
+      expect((await room.lookUp(id)).status).toBe('final')
+    }
+  )
 
   it('reports the eviction of a transaction from a full mempool', async () => {
     valueOf(await room.node.agent.run({ toml: 'max_transactions = 6', script: null }))
@@ -269,6 +317,27 @@ describe('look-ups with two validators', () => {
     expect(found).toMatchObject({ status: 'pending', tentative: { height: expect.any(Number) } })
     expect(await room.account(keyOf(ALICE))).toMatchObject({ balance: before.balance, nonce: 1, nextNonce: 2 })
   })
+})
+
+it('asks peers for the skipped block in which its own transaction became final', { tags: 'slow' }, async () => {
+  await openRoom([FOUNDER])
+  // Alice and Bob never vote, so they must be absent before a fourth agent completes a committee.
+  await room.finalise(20)
+  const server = room.node
+  const tab = await room.open(COFOUNDER)
+  await room.finalise(4)
+  const { id } = valueOf(await tab.submit({ kind: 'transfer', to: keyOf(ALICE), amount: '5' }))
+  await room.clock.runFor(100)
+  await tab.stop()
+  room.node = server
+  await room.finalise(RECENT_HASHES + 80)
+  const { height } = await room.lookUp(id)
+  await room.open(COFOUNDER)
+  expect((await room.lookUp(id)).status).toBe('pending')
+  await room.clock.runFor(20_000)
+  expect(room.node.counters.stateSync).toBeGreaterThan(0)
+  expect(await room.lookUp(id)).toMatchObject({ status: 'final', height })
+  await Promise.all([server.stop(), room.node.stop()])
 })
 
 describe('the index of final transactions', () => {
