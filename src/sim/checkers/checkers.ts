@@ -26,6 +26,7 @@ import type { CheckerOptions } from './checkerOptions'
 import { checkLimits } from './limitChecks'
 import { ReferenceChain } from './referenceChain'
 import { ReferenceValidators } from './referenceValidators'
+import { ReportedFinals } from './reportedFinals'
 import { SigningChecks } from './signingChecks'
 import { SigningHistory } from './signingHistory'
 import { StorageChecks, blockOf } from './storageChecks'
@@ -36,6 +37,7 @@ export class Checkers {
   readonly #rules: ChainRules
   readonly #chain: ReferenceChain
   readonly #validators: ReferenceValidators
+  readonly #reported: ReportedFinals
   readonly #signingRecords = new SigningHistory()
   readonly #blocks: BlockChecks
   readonly #signing: SigningChecks
@@ -52,6 +54,8 @@ export class Checkers {
    * finalised them.
    */
   readonly #expectedHashes = new Map<number, string>()
+  /** Whether the operator has asked for a forced restart, or has enabled automatic ones. */
+  #mayForceRestart = false
 
   /**
    * @param rules must have no execution cache, so that the checkers execute every block themselves
@@ -67,6 +71,7 @@ export class Checkers {
     this.#nodes = new Map(keys.map((publicKey, node) => [cachedHex(publicKey), node]))
     this.#chain = new ReferenceChain(rules)
     this.#validators = new ReferenceValidators(this.#chain, rules.genesis.epochLength)
+    this.#reported = new ReportedFinals(this.#chain)
     this.#blocks = new BlockChecks(rules, this.#chain, options)
     this.#signing = new SigningChecks(rules, this.#signingRecords)
     this.#certificates = new CertificateChecks(rules, this.#validators, this.#signingRecords, keys, options)
@@ -240,6 +245,11 @@ export class Checkers {
       )
   }
 
+  /** Checks a block that a node shows to its user as final, whether or not it has stored it. */
+  checkReportedFinal(node: number, { height, hash }: { height: number; hash: string }): void {
+    this.#reported.check(node, height, hash)
+  }
+
   /** Returns true if `checkRanking` has already run for this node's current final block. */
   isRankingChecked(node: number, { tree }: Pick<NodeCore, 'tree'>): boolean {
     return this.#rankingCheckedAt[node] === tree.final.hash
@@ -290,15 +300,25 @@ export class Checkers {
 
   /**
    * Records that a node's storage was wiped or restored from an old backup. If the node is the
-   * authority, blocks that no other node had finalised are removed from the reference chain. The
-   * other nodes cannot know those blocks, so the authority may finalise different blocks at those
-   * heights.
+   * authority, blocks that no other node had finalised are removed from the reference chain. Only
+   * a forced restart may replace those that were reported as final.
    */
   recordStorageLoss(node: number): void {
+    this.#forgetUnshared(node)
+    if (this.#mayForceRestart) this.#reported.forgetLost()
+  }
+
+  #forgetUnshared(node: number): void {
     const { genesis } = this.#rules
     const key = [...this.#nodes].find(([, index]) => index === node)?.[0]
     if (key !== toHex(genesis.authority) || genesis.schemaVersion < LEAVING_RULES) return
     this.#forgetAbove(Math.max(0, ...[...this.#finalHeights].map(([index, height]) => (index === node ? 0 : height))))
+  }
+
+  /** Gives up the guarantee for blocks that only the authority's lost database held. */
+  allowForcedRestart(): void {
+    this.#mayForceRestart = true
+    this.#reported.forgetLost()
   }
 
   /**
@@ -324,7 +344,7 @@ export class Checkers {
   recordRestart(node: number, finalHeight: number, voteRecords: readonly VoteRow[] = []): void {
     // A checkpoint is published only after it is stored, so a checkpoint that was lost in the crash
     // never reached another node.
-    if (this.#validators.hasCheckpointAbove(finalHeight)) this.recordStorageLoss(node)
+    if (this.#validators.hasCheckpointAbove(finalHeight)) this.#forgetUnshared(node)
     this.#finalHeights.set(node, finalHeight)
     this.#signing.recordRestart(node, voteRecords)
   }

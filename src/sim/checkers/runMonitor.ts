@@ -5,7 +5,7 @@
 import type { ChainRules } from '../../core/chain/execute'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import { equalBytes, toHex } from '../../core/encoding/bytes'
-import type { CoreEvent, Effect } from '../../node/base/messages'
+import type { CoreEvent, Effect, Input } from '../../node/base/messages'
 import type { CommitBatch } from '../../node/ports'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS } from '../engine/simGenesis'
@@ -97,6 +97,7 @@ export class RunMonitor {
         keys
       }
     )
+    if (scenario.anchorAfterMs != null) this.checkers.allowForcedRestart()
   }
 
   /** Whether the last fault has ended. That is never known after a fault from outside the plan. */
@@ -115,19 +116,26 @@ export class RunMonitor {
     }
   }
 
-  /** Checks the effects of a timer, before they are performed. */
-  checkTick({ index, core, clock }: SimNode, effects: Effect[]): void {
-    if (this.#isFaultFree)
+  /** Checks the effects of an input, before they are performed. */
+  checkInput({ index, core, clock }: SimNode, input: Input, effects: Effect[]): void {
+    if (input.type === 'submit' && input.intent.kind === 'reanchor') this.checkers.allowForcedRestart()
+    if (input.type === 'tick' && this.#isFaultFree)
       this.#check(() => checkNoTimerWait(index, core, effects, core.roomTime(clock.at(this.#host.now))))
   }
 
   /** Checks a node after it has handled an input. */
   checkNode({ index, core, adversary }: SimNode): void {
     this.checkers.checkLimits(index, core)
-    if (adversary === null && !this.checkers.isRankingChecked(index, core)) this.#checkRanks(index, core)
+    if (adversary === null && !this.checkers.isRankingChecked(index, core)) this.#checkNewFinal(index, core)
   }
 
-  #checkRanks(index: number, core: SimNode['core']): void {
+  checkEvent({ index, adversary }: SimNode, event: CoreEvent): void {
+    if (adversary === null && event.kind === 'final') this.#check(() => this.checkers.checkReportedFinal(index, event))
+  }
+
+  /** A restart and a downloaded state change the final block without an event. */
+  #checkNewFinal(index: number, core: SimNode['core']): void {
+    this.#check(() => this.checkers.checkReportedFinal(index, core.tree.final))
     this.#check(() => this.checkers.checkRanking(index, core))
   }
 

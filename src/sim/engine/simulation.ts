@@ -369,7 +369,7 @@ export class Simulation {
     this.#log.add(since, node.index, inputCodes[input.type], word)
     if (this.#log.sink !== null) this.#log.sink({ t: since, n: node.index, k: input.type, ...idsOf(input, word) })
     const effects = this.#handle(node, input)
-    if (input.type === 'tick') this.#monitor.checkTick(node, effects)
+    this.#monitor.checkInput(node, input, effects)
     for (const effect of effects) this.#perform(node, effect)
     if (node.adversary?.isActive === true) this.#runAdversary(node, node.adversary)
     this.#monitor.checkNode(node)
@@ -451,6 +451,7 @@ export class Simulation {
   }
 
   #emitEvent(node: SimNode, event: CoreEvent): void {
+    this.#monitor.checkEvent(node, event)
     if (event.kind === 'anchored' && this.#monitor.recordRecoveryCheckpoint(node, event)) {
       this.checkpoints++
       this.#planInterrupt('checkpoint')
