@@ -1,7 +1,7 @@
 /** The actions that the consensus rules emit. The node performs them and feeds the results back. */
 import type { BlockEntry } from '../chain/blockTree'
 import type { Turn } from '../families/family'
-import type { Certificate, Vote } from '../schema'
+import type { Certificate, Transaction, Vote } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
 import type { AbstentionRange } from './abstention'
 import type { VoteRow } from './voteGuard'
@@ -10,6 +10,8 @@ import type { VoteRow } from './voteGuard'
 export type ConsensusAction =
   | { do: 'propose'; parent: BlockEntry; turn: Turn; tentative: boolean }
   | { do: 'store'; row: VoteRow; entry: BlockEntry }
+  /** The authority must store its recovery checkpoint, which finalises `entry`, and then apply it (R14). */
+  | { do: 'storeCheckpoint'; entry: BlockEntry; checkpoint: Transaction }
   /** This validator must sign and send its status in the fallback of this height (R18). */
   | { do: 'fallbackStatus'; height: number }
   | { do: 'notarised'; entry: BlockEntry; certificate: Certificate }

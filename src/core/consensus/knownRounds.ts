@@ -35,6 +35,11 @@ export class KnownRounds {
   protected actions: ConsensusAction[] = []
   /** Whether an input of the rules has changed since they were last evaluated. */
   protected dirty = true
+  /**
+   * The unfinalised blocks that this node's own checkpoint is about to finalise, or null unless such
+   * a checkpoint is being stored.
+   */
+  protected checkpointBranch: ReadonlySet<string> | null = null
   readonly #selfHex: string
 
   constructor(
@@ -234,9 +239,10 @@ export class KnownRounds {
 
   /**
    * Returns whether the block tree must keep this block. It must if the block has a quorum
-   * certificate, this node has voted for the block, or the fallback needs it.
+   * certificate, this node has voted for the block, or the fallback or a checkpoint needs it.
    */
   readonly isWanted = (height: number, hash: string): boolean => {
+    if (this.checkpointBranch?.has(hash) === true) return true
     const record = this.peek(height)
     if (record === undefined) return false
     return (

@@ -36,7 +36,7 @@ import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits'
 import type { Family, RoundClock, Turn } from '../families/family'
 import { VOTE_NOTARISE } from '../schema'
-import type { Certificate, Header, ValidatorEntry } from '../schema'
+import type { Certificate, Header, Transaction, ValidatorEntry } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
 import type { ConsensusAction } from './consensusAction'
 import { stepToRow } from './fallbackMessages'
@@ -170,6 +170,21 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
+   * Asks the node to store a checkpoint that it has signed for `entry`, and suspends every rule
+   * until `applyCheckpoint`.
+   */
+  storeCheckpoint(entry: BlockEntry, checkpoint: Transaction): void {
+    this.checkpointBranch = new Set(this.tree.path(this.tree.final, entry).map(({ hash }) => hash))
+    this.actions.push({ do: 'storeCheckpoint', entry, checkpoint })
+    this.dirty = true
+  }
+
+  /** Whether the final block must stay as it is, because this node's checkpoint is being stored. */
+  get isSuspended(): boolean {
+    return this.checkpointBranch !== null
+  }
+
+  /**
    * Applies a recovery checkpoint, which finalises `entry` and replaces the validator set from the
    * next height. The caller must have verified the authority's signature, executed the block and
    * checked that it descends from this node's final block.
@@ -182,6 +197,7 @@ export class RankedRounds extends KnownRounds {
     now: number
   ): void {
     this.dirty = true
+    this.checkpointBranch = null
     if (entry.height > this.tree.final.height) {
       // A node that is catching up may have missed earlier recovery checkpoints. It may therefore
       // have counted votes against validator sets that those checkpoints replaced.
@@ -322,10 +338,7 @@ export class RankedRounds extends KnownRounds {
     if (!this.isDue(now)) return { actions: [], wakeAt: this.#wakeAt }
     this.dirty = false
     this.#wakeAt = Infinity
-    this.#finaliseKnown()
-    const isActive = this.#isTimeReached(this.#passiveUntil, now)
-    this.#enterNewest(now, isActive)
-    if (isActive) this.#takePart(now)
+    if (!this.isSuspended) this.#applyRules(now)
     const actions = this.actions
     this.actions = []
     // Performing the actions may enable further rules.
@@ -333,7 +346,11 @@ export class RankedRounds extends KnownRounds {
     return { actions, wakeAt: this.#wakeAt }
   }
 
-  #takePart(now: number): void {
+  #applyRules(now: number): void {
+    this.#finaliseKnown()
+    const isActive = this.#isTimeReached(this.#passiveUntil, now)
+    this.#enterNewest(now, isActive)
+    if (!isActive) return
     this.#finaliseKnown()
     this.#propose(now)
     this.#notarise(now)

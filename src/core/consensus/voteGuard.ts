@@ -46,7 +46,8 @@ export const KEY_IN_USE: VoteOutcome = { ok: false, code: 'key-in-use', existing
 
 /**
  * Decides whether `row` may be stored and signed.
- * @param rows All of this identity's stored rows at `row.height`, in any order.
+ * @param rows All of this identity's stored rows at `row.height`, in any order. For an abstention,
+ *   they include those of greater heights.
  * @param watermark Heights at or below it are closed, because their rows may have been pruned.
  * @returns The outcome. A row that is already stored is admitted, since signing the same bytes
  *   again is harmless.

@@ -30,6 +30,8 @@ export class Finality {
    * certificate is written again when its block becomes final.
    */
   #lastNotarisation: { proof: Certificate; bytes: Uint8Array } | null = null
+  /** The block that `storeCheckpoint` last wrote as final, ahead of the tree. */
+  #checkpointed: BlockEntry | null = null
 
   constructor(
     readonly context: NodeContext,
@@ -82,6 +84,28 @@ export class Finality {
     this.#lastNotarisation = { proof, bytes: this.#bytesOf(proof) }
     const certificates = [{ kind: 'notarise' as const, height, hash, bytes: this.#lastNotarisation.bytes }]
     this.context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, certificates } })
+  }
+
+  /**
+   * Writes this node's own checkpoint, with its block as the final one, before the checkpoint takes
+   * effect in memory. A node that restarts after this write continues from the checkpoint.
+   */
+  storeCheckpoint(entry: BlockEntry, checkpoint: Transaction): void {
+    const { tree } = this.context
+    const blocks = tree.path(tree.final, entry).filter(({ hash }) => !this.#stored.has(hash))
+    const removeBlocks = [...this.#stored].filter(hash => {
+      const other = tree.get(hash)
+      if (other === undefined || other.height <= tree.final.height) return false
+      return !tree.isAncestor(other, entry) && !tree.isAncestor(entry, other)
+    })
+    for (const { hash } of blocks) this.#stored.add(hash)
+    for (const hash of removeBlocks) this.#stored.delete(hash)
+    this.#checkpointed = entry
+    const final = this.checkpoints.finalPointer(entry, checkpoint)
+    this.context.effect({
+      type: 'commit',
+      batch: { ...EMPTY_BATCH, blocks: blocks.map(storedBlock), final, removeBlocks }
+    })
   }
 
   #bytesOf(proof: Certificate): Uint8Array {
@@ -137,7 +161,7 @@ export class Finality {
     // Use the last block of this batch, not the tree's final block. If a recovery checkpoint and
     // then a certificate have each finalised blocks, the tree is already further ahead, and the
     // certificate's blocks belong to the next batch.
-    const { height, hash } = finals.at(-1)!
+    const last = finals.at(-1)!
     const certificates = [
       ...(certificate === null ? [] : [certificate]),
       ...finals.flatMap(entry => this.context.rounds.peek(entry.height)?.notarisations.get(entry.hash) ?? [])
@@ -151,7 +175,7 @@ export class Finality {
         hash: toHex(proof.hash),
         bytes: this.#bytesOf(proof)
       })),
-      final: { height, hash, ...this.checkpoints.finalPointerFields() },
+      final: last === this.#checkpointed ? null : this.checkpoints.finalPointer(last),
       removeBlocks: stale.filter(entry => this.#stored.has(entry.hash)).map(entry => entry.hash)
     }
     for (const entry of [...finals, ...stale]) this.#stored.delete(entry.hash)

@@ -80,6 +80,7 @@ describe('the validator set after a recovery checkpoint', () => {
     const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 2, parameters })
     cluster.run(2000 * (STAKE_MATURITY_BLOCKS + 4))
     cluster.submit(0, { kind: 'reanchor' })
+    cluster.run(200)
     expect(
       cluster.cores[0]!.presence(cluster.now),
       'both nodes are online, but only the one with stake should be a validator'

@@ -3,7 +3,8 @@
  *
  * Only the authority named in the genesis may sign a checkpoint, which declares a block final and
  * names the validators that follow it. A node rejects a checkpoint whose block does not descend
- * from its own final block, so it never reverts a final block.
+ * from its own final block, so it never reverts a final block. The authority's own checkpoint takes
+ * effect only once it is stored, because a crash would otherwise take back final blocks.
  */
 import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -20,6 +21,7 @@ import { isAuthority } from '../../core/transactions/rule'
 import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import type { NodeContext } from '../base/nodeContext'
 import { EMPTY_BATCH } from '../ports'
+import type { FinalPointer } from '../ports'
 
 /**
  * The maximum number of recovery checkpoints that can wait for their block to arrive. It allows one
@@ -45,6 +47,13 @@ export interface AcceptedCheckpoint {
   validatorCount: number
 }
 
+/** A checkpoint whose block this node has executed, and which descends from its final block. */
+interface ApplicableCheckpoint {
+  transaction: Transaction
+  payload: CheckpointPayload
+  entry: BlockEntry
+}
+
 export class RecoveryCheckpoints {
   /** The newest checkpoint that is in effect on this node and not yet included in a final block. */
   active: Transaction | null = null
@@ -55,6 +64,10 @@ export class RecoveryCheckpoints {
   readonly #pending = new Map<string, { height: number; transaction: Transaction }>()
   /** A checkpoint that this node has signed but cannot publish until it is stored. */
   #unpublished: Transaction | null = null
+  /** The unpublished checkpoint, if it has not taken effect yet. */
+  #signed: ApplicableCheckpoint | null = null
+  /** The id of the operator's request that is answered when `#signed` takes effect. */
+  #requestId: number | null = null
   /**
    * An upper bound on the heights of all recovery checkpoints that this node has seen. A node whose
    * final block has reached this height has applied all those checkpoints.
@@ -81,11 +94,11 @@ export class RecoveryCheckpoints {
   }
 
   /**
-   * Returns the fields that save the active recovery checkpoint in the store's record of the final
-   * block. The `anchor` field is omitted once a final block includes the checkpoint.
+   * Returns the store's record of a final block, which also saves a recovery checkpoint that no final
+   * block includes yet.
    */
-  finalPointerFields(): { anchor?: string } {
-    return this.active === null ? {} : { anchor: toHex(encode(Transaction, this.active)) }
+  finalPointer({ height, hash }: BlockEntry, checkpoint = this.active): FinalPointer {
+    return { height, hash, ...(checkpoint === null ? {} : { anchor: toHex(encode(Transaction, checkpoint)) }) }
   }
 
   /**
@@ -99,17 +112,12 @@ export class RecoveryCheckpoints {
     const payload = transaction?.ok === true ? decode(CheckpointPayload, transaction.value.payload) : null
     if (transaction?.ok !== true || payload?.ok !== true) return
     const { genesis, hasRecoveryRules, publicKey, tree } = this.context
-    this.#activate(transaction.value, payload.value, tree.final, now)
+    this.#activate({ transaction: transaction.value, payload: payload.value, entry: tree.final }, now)
     if (hasRecoveryRules && isAuthority(genesis, publicKey)) this.#unpublished = transaction.value
   }
 
-  /** @param entry the block that the checkpoint finalises, or a descendant of it */
-  #activate(
-    transaction: Transaction,
-    { height, hash, validators }: CheckpointPayload,
-    entry: BlockEntry,
-    now: number
-  ): void {
+  /** At start-up, `entry` may be a descendant of the block that the checkpoint finalises. */
+  #activate({ transaction, payload: { height, hash, validators }, entry }: ApplicableCheckpoint, now: number): void {
     this.newestHeight = Math.max(this.newestHeight, height)
     this.last = { height, validatorCount: validators.length }
     this.#appliedHash = toHex(hash)
@@ -180,12 +188,36 @@ export class RecoveryCheckpoints {
     return waiting.map(({ transaction }) => this.take(transaction, now)).includes(null)
   }
 
+  /** Applies a checkpoint that a peer has sent or a block includes. */
   take(transaction: Transaction, now: number): Failure | null {
+    const { context } = this
+    const checked = this.#check(transaction)
+    if (checked?.ok !== true) return checked
+    const { entry } = checked.value
+    const wasFinal = entry === context.tree.final
+    this.#activate(checked.value, now)
+    // The checkpointed block is already final, so no commit will follow to store the checkpoint.
+    // Store it here, because the new validator set must be saved before this node votes under it.
+    if (wasFinal) context.effect({ type: 'commit', batch: { ...EMPTY_BATCH, final: this.finalPointer(entry) } })
+    this.#reportApplied(checked.value)
+    return null
+  }
+
+  #reportApplied({ entry: { height, hash }, payload }: ApplicableCheckpoint): void {
+    this.context.upkeepAt = 0
+    this.context.event({ kind: 'anchored', height, hash, validators: payload.validators.length })
+  }
+
+  /**
+   * Decides whether a checkpoint can take effect now, and retains one that may do so later.
+   * @returns null if it only renews the active checkpoint
+   */
+  #check(transaction: Transaction): Result<ApplicableCheckpoint> | null {
     const { context } = this
     const payload = decode(CheckpointPayload, transaction.payload)
     if (!payload.ok) return payload
     if (!isAuthority(context.genesis, transaction.sender)) return fail('not-authority')
-    const { height, hash, validators } = payload.value
+    const { height, hash } = payload.value
     const key = toHex(hash)
     if (this.#appliedHash === key) {
       // The incoming recovery checkpoint may be the active one, signed again with a higher nonce
@@ -201,22 +233,12 @@ export class RecoveryCheckpoints {
     if (finalThere !== null && finalThere !== key) return this.#reject(height, key)
     if (height < final.height) return fail('below-final')
     const entry = context.tree.get(key)
-    if (entry === undefined || context.tree.stateOf(entry) === null) {
+    if (entry === undefined || context.tree.stateOf(entry) === null || this.#signed !== null) {
       if (this.#pending.size < MAX_PENDING) this.#pending.set(key, { height, transaction })
       return fail('unknown-parent')
     }
     if (!context.tree.isAncestor(final, entry)) return this.#reject(height, key)
-    this.#activate(transaction, payload.value, entry, now)
-    // The checkpointed block is already final, so no commit will follow to store the checkpoint.
-    // Store it here, because the new validator set must be saved before this node votes under it.
-    if (entry === final)
-      context.effect({
-        type: 'commit',
-        batch: { ...EMPTY_BATCH, final: { height, hash: key, ...this.finalPointerFields() } }
-      })
-    context.upkeepAt = 0
-    context.event({ kind: 'anchored', height, hash: key, validators: validators.length })
-    return null
+    return ok({ transaction, payload: payload.value, entry })
   }
 
   #reject(height: number, hash: string): Failure {
@@ -246,23 +268,30 @@ export class RecoveryCheckpoints {
   }
 
   /**
-   * Signs and applies a recovery checkpoint as the authority. The checkpoint finalises a block and
-   * makes the recently seen agents the new validators. In a room whose rules include automatic
-   * recovery, it is published only after it is stored (see `publishStored`). Otherwise the
-   * authority could lose the checkpoint in a crash and then sign a conflicting one.
-   * @param request defaults to this node's head, with no agent excluded
+   * Signs a recovery checkpoint as the authority, and starts to store it. The checkpoint finalises a
+   * block and makes the recently seen agents the new validators. Consensus is suspended until
+   * `publishStored`, so that nothing can contradict what is being written.
    */
-  submit(
-    now: number,
-    request: CheckpointRequest = { target: this.context.head, without: new Set() }
-  ): Result<{ id: string }> {
+  submit(now: number, request: CheckpointRequest): Result<{ id: string }> {
+    if (this.hasUnpublished) return fail('duplicate', 'the previous checkpoint is still being stored')
     const transaction = this.#compose(now, request)
     if (!transaction.ok) return transaction
-    const failure = this.take(transaction.value, now)
-    if (failure !== null) return failure
+    const checked = this.#check(transaction.value) ?? fail('duplicate', 'that block already has a checkpoint')
+    if (!checked.ok) return checked
+    this.#signed = checked.value
     this.#unpublished = transaction.value
-    if (!this.context.hasRecoveryRules) this.publishStored()
+    this.context.rounds.storeCheckpoint(checked.value.entry, transaction.value)
     return ok({ id: toHex(transactionId(transaction.value)) })
+  }
+
+  /**
+   * Forces a restart at this node's head with everyone who is present. The operator's request is
+   * answered once the checkpoint has taken effect.
+   */
+  force(requestId: number, now: number): void {
+    const result = this.submit(now, { target: this.context.head, without: new Set() })
+    if (result.ok) this.#requestId = requestId
+    else this.context.effect({ type: 'submitted', id: requestId, result })
   }
 
   /**
@@ -278,14 +307,32 @@ export class RecoveryCheckpoints {
     return this.#unpublished !== null
   }
 
+  /** The first round of the validators that the unpublished checkpoint names. */
+  get firstRound(): number {
+    return this.#signed === null ? this.context.rounds.round : this.#signed.entry.height + 1
+  }
+
   /**
-   * Publishes this node's checkpoint. Call it once the checkpoint and all writes queued with it are
-   * stored.
+   * Applies and publishes this node's checkpoint. Call it once the checkpoint and all writes queued
+   * with it are stored.
    */
   publishStored(): void {
     if (this.#unpublished === null) return
+    this.applySigned()
     this.context.publish('tx', 'transaction', this.#unpublished)
     this.#unpublished = null
+  }
+
+  /** Lets the checkpoint that `submit` has signed take effect on this node, if it has not yet. */
+  applySigned(): void {
+    const { context } = this
+    const [signed, id] = [this.#signed, this.#requestId]
+    if (signed === null) return
+    this.#signed = this.#requestId = null
+    this.#activate(signed, context.now)
+    this.#reportApplied(signed)
+    if (id !== null)
+      context.effect({ type: 'submitted', id, result: ok({ id: toHex(transactionId(signed.transaction)) }) })
   }
 
   #compose(now: number, { target, without }: CheckpointRequest): Result<Transaction> {

@@ -3,6 +3,7 @@ import type { ConsensusAction } from '../../core/consensus/rankedRounds'
 import { assert } from '../../core/result'
 import type { BlockEvaluator } from '../voting/blockEvaluator'
 import type { NodeContext } from '../base/nodeContext'
+import type { Finality } from '../chain/finality'
 import type { FallbackSigner } from '../voting/fallbackSigner'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 import type { Production } from '../production/production'
@@ -19,6 +20,7 @@ interface Parts {
   context: NodeContext
   consensusSigner: Pick<ConsensusSigner, 'propose' | 'vote'>
   fallbackSigner: Pick<FallbackSigner, 'store' | 'publish'>
+  finality: Pick<Finality, 'storeCheckpoint'>
   production: Pick<Production, 'notarised'>
   ownTransactions: Pick<OwnTransactions, 'releaseAttached' | 'reportBlocks' | 'reportVotes'>
   evaluator: Pick<BlockEvaluator, 'noteEquivocation'>
@@ -60,6 +62,8 @@ export class ConsensusLoop {
         return action.row.kind === 'fallback'
           ? fallbackSigner.store(action.row, action.entry)
           : consensusSigner.vote(action.row, action.entry)
+      case 'storeCheckpoint':
+        return this.#parts.finality.storeCheckpoint(action.entry, action.checkpoint)
       case 'fallbackStatus':
         return fallbackSigner.publish(action.height)
       case 'notarised': {

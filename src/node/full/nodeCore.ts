@@ -44,7 +44,7 @@ import { FallbackSigner } from '../voting/fallbackSigner'
 import { Finality } from '../chain/finality'
 import { HeadTracker } from '../chain/headTracker'
 import { LightService } from '../lightServer/lightService'
-import type { Effect, Input } from '../base/messages'
+import type { Effect, Input, Intent } from '../base/messages'
 import type { OpinionIndex } from '../voting/opinionIndex'
 import type { TransactionJournal } from '../transactions/journal'
 import { MempoolKeeper } from '../transactions/mempoolKeeper'
@@ -466,7 +466,12 @@ export class NodeCore {
       case 'chunksKept':
         return this.#stateSync.noteStoredRoots(input.roots)
       case 'submit':
-        return context.effect({ type: 'submitted', id: input.id, result: this.#submit(input, now) })
+        if (input.intent.kind === 'reanchor') return this.#checkpoints.force(input.id, now)
+        return context.effect({
+          type: 'submitted',
+          id: input.id,
+          result: this.#submit(input.intent, now, input.byAgent)
+        })
       case 'finalBlock':
         return this.#ownTransactions.journal.takeSkippedBlock(input.block)
       case 'configure':
@@ -486,12 +491,10 @@ export class NodeCore {
     }
   }
 
-  #submit({ intent, byAgent }: Extract<Input, { type: 'submit' }>, now: number): Result<{ id: string }> {
+  #submit(intent: Exclude<Intent, { kind: 'reanchor' }>, now: number, byAgent?: boolean): Result<{ id: string }> {
     if (intent.kind === 'leave' && this.#context.hasRecoveryRules) this.#abstention.leave()
     if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#abstention.isLeaving = false
-    return intent.kind === 'reanchor'
-      ? this.#checkpoints.submit(now)
-      : this.#ownTransactions.submit(intent, now, byAgent)
+    return this.#ownTransactions.submit(intent, now, byAgent)
   }
 
   #onAbstentionStored(row: VoteRow, outcome: VoteOutcome | null): void {
@@ -519,7 +522,7 @@ export class NodeCore {
    * are due. Usually neither is due, because most inputs are votes that complete no quorum.
    */
   #settle(now: number): void {
-    this.#finalBlocks.adoptState(now)
+    if (!this.rounds.isSuspended) this.#finalBlocks.adoptState(now)
     this.#catchUp.takeBuffered(now)
     this.#writeSnapshot(now)
     this.#contact.delayVotingUntilSynced(now)

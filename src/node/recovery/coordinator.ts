@@ -90,6 +90,8 @@ export class RecoveryCoordinator {
    * confirmation shows that the checkpoint is stored too.
    */
   #marker: number | null = null
+  /** When to write the placeholder again after the store has failed. */
+  #markerAt = 0
 
   constructor(
     readonly context: NodeContext,
@@ -154,7 +156,7 @@ export class RecoveryCoordinator {
 
   onStored(row: VoteRow, outcome: VoteOutcome | null): void {
     const isMarker = abstentionFromRows([row]).serial === this.#marker
-    if (isMarker) this.#marker = null
+    if (isMarker) [this.#marker, this.#markerAt] = [null, outcome?.ok === true ? 0 : this.context.now + POLL_MS]
     if (outcome?.ok !== true) return
     this.#due.at = 0
     this.#storedUpTo = Math.max(this.#storedUpTo, row.height)
@@ -198,15 +200,16 @@ export class RecoveryCoordinator {
   }
 
   /**
-   * Ensures that the checkpoint is stored before it is published. An authority that lost a
-   * published checkpoint in a crash could sign a conflicting one.
+   * Ensures that the checkpoint is stored before it takes effect and is published. An authority
+   * that lost such a checkpoint in a crash could sign a conflicting one.
    */
   #persistCheckpoint(now: number): number {
     const { rounds } = this.context
     // Wait while the consensus rounds have pending actions, because one of them may be the write of
     // the checkpoint.
     if (this.#marker === null && rounds.isDue(now)) return now + 1
-    this.#marker ??= this.own.storeMarker(rounds.round)
+    if (now < this.#markerAt && this.#markerAt <= now + POLL_MS) return this.#markerAt
+    this.#marker ??= this.own.storeMarker(this.checkpoints.firstRound)
     return Infinity
   }
 

@@ -124,7 +124,7 @@ describe('StoreWriter', () => {
     }
   })
 
-  it.each(['notarise', 'finalise', 'fallback'] as const)(
+  it.each(['notarise', 'finalise', 'fallback', 'rest'] as const)(
     'does not store a %s record before the final block queued ahead of it',
     async kind => {
       const { store, writer, timers } = await setUpFailing('commit', 'unavailable', 'unavailable')

@@ -154,10 +154,11 @@ export class StoreWriter {
   /**
    * Whether the queued batches must be written before this record. A finalise vote and a step of the
    * fallback depend on a certificate. A notarisation may depend on a new final block, without which
-   * the node would have waited for the fallback (R18).
+   * the node would have waited for the fallback (R18). The record of an abstention may confirm a
+   * checkpoint to the authority, or end the abstention because of one (R14).
    */
   #dependsOnQueue({ kind }: VoteRow): boolean {
-    if (kind === 'notarise') return this.#queue.some(({ final }) => final !== null)
+    if (kind === 'notarise' || kind === 'rest') return this.#queue.some(({ final }) => final !== null)
     return kind === 'finalise' || kind === 'fallback'
   }
 

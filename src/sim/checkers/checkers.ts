@@ -304,6 +304,7 @@ export class Checkers {
    * a forced restart may replace those that were reported as final.
    */
   recordStorageLoss(node: number): void {
+    if (this.#rules.genesis.schemaVersion < LEAVING_RULES) return
     this.#forgetUnshared(node)
     if (this.#mayForceRestart) this.#reported.forgetLost()
   }
@@ -311,7 +312,7 @@ export class Checkers {
   #forgetUnshared(node: number): void {
     const { genesis } = this.#rules
     const key = [...this.#nodes].find(([, index]) => index === node)?.[0]
-    if (key !== toHex(genesis.authority) || genesis.schemaVersion < LEAVING_RULES) return
+    if (key !== toHex(genesis.authority)) return
     this.#forgetAbove(Math.max(0, ...[...this.#finalHeights].map(([index, height]) => (index === node ? 0 : height))))
   }
 
@@ -338,13 +339,19 @@ export class Checkers {
   }
 
   /**
+   * Records the final height that a crash has left in a node's store. A checkpoint is published only
+   * after it is stored, so one that was lost in the crash never reached another node.
+   */
+  recordCrash(node: number, finalHeight: number): void {
+    if (this.#validators.hasCheckpointAbove(finalHeight)) this.#forgetUnshared(node)
+  }
+
+  /**
    * Records that a node has restarted from its stored data. It may have lost final blocks, and must
    * then finalise the same blocks again.
    */
   recordRestart(node: number, finalHeight: number, voteRecords: readonly VoteRow[] = []): void {
-    // A checkpoint is published only after it is stored, so a checkpoint that was lost in the crash
-    // never reached another node.
-    if (this.#validators.hasCheckpointAbove(finalHeight)) this.#forgetUnshared(node)
+    this.recordCrash(node, finalHeight)
     this.#finalHeights.set(node, finalHeight)
     this.#signing.recordRestart(node, voteRecords)
   }

@@ -7,6 +7,7 @@ import { expect, it } from 'vitest'
 import { RECOVERY_MUTANTS } from './recoveryMutants'
 import {
   forgetCheckpoint,
+  loseCheckpointInCrash,
   partitionWithClones,
   replayReleasedGoodbye,
   restartBelowOwnVote,
@@ -25,6 +26,7 @@ const FAULTS = {
   'forgotten-release': mutant => replayReleasedGoodbye({ mutant }).pass(30),
   'forgotten-checkpoint': mutant => forgetCheckpoint(store => store.wipe(true), { mutant }).pass(30),
   'abstention-above-round': mutant => restartBelowOwnVote({ mutant }),
+  'final-before-stored': mutant => loseCheckpointInCrash({ mutant }),
   'checkpoint-before-stored'(mutant) {
     const room = roomOfFour(mutant)
     for (const node of [2, 3]) room.sim.crash(node, null)

@@ -49,6 +49,14 @@ class PublishesUnstored extends RecoveryCoordinator {
   }
 }
 
+class AppliesUnstored extends RecoveryCoordinator {
+  override tick(now: number): number {
+    const next = super.tick(now)
+    if (!this.context.rounds.isDue(now)) this.checkpoints.applySigned()
+    return next
+  }
+}
+
 export const RECOVERY_MUTANTS: readonly Mutant[] = [
   {
     name: 'forced-restart-by-default',
@@ -85,5 +93,11 @@ export const RECOVERY_MUTANTS: readonly Mutant[] = [
     breaks: 'a checkpoint is published before it is stored',
     finds: ['S5'],
     coordinator: PublishesUnstored
+  },
+  {
+    name: 'final-before-stored',
+    breaks: 'the authority reports blocks as final by a checkpoint that it has not stored',
+    finds: ['S1'],
+    coordinator: AppliesUnstored
   }
 ]

@@ -4,7 +4,10 @@
  */
 import type { ChainRules } from '../../core/chain/execute'
 import type { VoteRow } from '../../core/consensus/voteGuard'
-import { equalBytes, toHex } from '../../core/encoding/bytes'
+import { epochOf } from '../../core/consensus/validatorSet'
+import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
+import { CheckpointPayload, Transaction } from '../../core/schema'
+import { validatorSet } from '../../core/state/worldState'
 import type { CoreEvent, Effect, Input } from '../../node/base/messages'
 import type { CommitBatch } from '../../node/ports'
 import type { Scenario } from '../engine/scenario'
@@ -143,8 +146,8 @@ export class RunMonitor {
     this.#check(() => this.checkers.checkPublished(node.index, node.core.publicKey, message))
   }
 
-  checkAuthorityPublished({ core }: SimNode, message: Published): void {
-    if (message.kind === 'transaction' && core.tree.final.state!.knowsLeaving)
+  checkAuthorityPublished(message: Published): void {
+    if (message.kind === 'transaction')
       this.#check(() => this.#checkpointWatch.checkPublished(message.value, this.#host.now))
   }
 
@@ -201,14 +204,19 @@ export class RunMonitor {
   }
 
   /**
-   * Registers a recovery checkpoint with the checkers. It takes effect at the authority before it
-   * is published and before the final block is written.
-   * @returns false if the event does not come from the authority, or names no validator set
+   * Registers the recovery checkpoint that the authority is about to write with its final block. The
+   * checkpoint takes effect only after that write.
+   * @returns false if the batch holds no new checkpoint of the authority
    */
-  recordRecoveryCheckpoint(node: SimNode, { height, hash }: Extract<CoreEvent, { kind: 'anchored' }>): boolean {
-    const set = node.core.rounds.setAt(height + 1)
-    if (set === null || !equalBytes(node.signer.publicKey, this.#host.rules.genesis.authority)) return false
-    this.checkers.recordRecoveryCheckpoint({ height, hash, set })
+  recordRecoveryCheckpoint(node: SimNode, { final }: CommitBatch): boolean {
+    const { authority, epochLength } = this.#host.rules.genesis
+    if (final?.anchor === undefined || !equalBytes(node.signer.publicKey, authority)) return false
+    const { height, hash, validators } = CheckpointPayload.deserialize(
+      Transaction.deserialize(fromHex(final.anchor)!).payload
+    )
+    if (toHex(hash) !== final.hash) return false
+    const set = validatorSet(epochOf(height + 1, epochLength), validators)
+    this.checkers.recordRecoveryCheckpoint({ height, hash: final.hash, set })
     this.#checkBound()
     return true
   }
@@ -250,6 +258,11 @@ export class RunMonitor {
       Math.max(...this.#host.nodes.map(each => each.core.head().height)),
       this.#host.now
     )
+  }
+
+  recordCrash({ index, signer, store }: SimNode): void {
+    if (equalBytes(signer.publicKey, this.#host.rules.genesis.authority))
+      this.checkers.recordCrash(index, store.peek()?.final.height ?? 0)
   }
 
   /** Checks what a node has found in its store after a restart. */

@@ -7,6 +7,7 @@ import type { VoteRow } from '../../core/consensus/voteGuard'
 import { replyTo } from '../../node/base/messages'
 import type { Effect, Input } from '../../node/base/messages'
 import type { NodeCore } from '../../node/full/nodeCore'
+import { STORED_CHECKPOINT_REVISION } from './recoveryRevision'
 
 /** Maximum requests that await a recorded reply. A node has far fewer pending at one time. */
 const MAX_OPEN_REQUESTS = 1024
@@ -49,8 +50,27 @@ export class EarlierRecording {
   #unconfirmed: string | null = null
   #lastFinaliseVote: VoteRow | null = null
 
-  constructor(hashOf: (effect: Effect) => string) {
+  /** @param revision the recording's `RECOVERY_REVISION`, or 0 if it has none */
+  constructor(
+    hashOf: (effect: Effect) => string,
+    readonly revision: number
+  ) {
     this.#hashOf = hashOf
+  }
+
+  /**
+   * Gives a recorded input to the replayed node. If the recorded node applied its own checkpoint
+   * without waiting for the store, the write is confirmed in the same step, so that the replay
+   * builds the same block next.
+   */
+  handle(core: NodeCore, input: Input, now: number): Effect[] {
+    const effects = core.handle(this.#adapt(input), now)
+    if (!core.rounds.isSuspended || this.revision >= STORED_CHECKPOINT_REVISION) return effects
+    const confirmations = core
+      .handle({ type: 'tick' }, now)
+      .flatMap(effect => (effect.type === 'store' && effect.row.kind === 'rest' ? [effect.row] : []))
+      .flatMap(row => core.handle({ type: 'stored', row, outcome: { ok: true } }, now))
+    return [...effects, ...confirmations]
   }
 
   /**
@@ -58,7 +78,7 @@ export class EarlierRecording {
    * extra request every recorded reply carries the wrong id. A reply therefore goes to the oldest
    * open request that it can answer.
    */
-  adapt(input: Input): Input {
+  #adapt(input: Input): Input {
     if (input.type === 'stored' && input.row.kind === 'finalise') this.#lastFinaliseVote = input.row
     if (input.type !== 'reply') return input
     const { from, result } = input

@@ -177,7 +177,10 @@ export function playBack(lines: Iterable<string>, { node = 0, verifier, ...optio
       playback = {
         core: openRecordedNode(step, options),
         steps: 0,
-        earlier: step.recoveryRevision === RECOVERY_REVISION ? null : new EarlierRecording(hashOf),
+        earlier:
+          step.recoveryRevision === RECOVERY_REVISION
+            ? null
+            : new EarlierRecording(hashOf, Number(step.recoveryRevision ?? 0)),
         difference: null
       }
     else if (playback === null) throw new Error('The recording lacks its header line.')
@@ -235,7 +238,7 @@ function replayStep(playback: Progress, step: Record<string, unknown>, verifier:
   const { core, earlier } = playback
   playback.steps++
   const input = inputOf(core, fromPlain(step.input) as Input, verifier)
-  const effects = core.handle(earlier?.adapt(input) ?? input, Number(step.t))
+  const effects = earlier?.handle(core, input, Number(step.t)) ?? core.handle(input, Number(step.t))
   const recorded = step.effects as string[]
   const effect = earlier?.compare(effects, recorded) ?? firstDifference(effects.map(hashOf), recorded)
   if (effect !== -1) playback.difference ??= { step: playback.steps, effect }

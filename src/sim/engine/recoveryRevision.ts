@@ -5,3 +5,6 @@
  * version, because it says nothing about which blocks are valid.
  */
 export const RECOVERY_REVISION = 4
+
+/** The first revision in which the authority's checkpoint takes effect only once it is stored. */
+export const STORED_CHECKPOINT_REVISION = 4

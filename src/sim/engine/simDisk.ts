@@ -69,13 +69,13 @@ export class SimDisk {
   }
 
   /**
-   * Cuts the power. `writes` decides which pending writes survive, and the next `open` exposes the
-   * result.
+   * Cuts the power. `writes` decides which pending writes survive.
    */
   crash(now: number, writes: Writes): void {
     if (writes === 'kept') this.#flush(() => true)
     if (writes === 'torn') this.#flush(({ doneAt }) => doneAt <= now)
     this.#journal = []
+    this.#view = new MemoryTables(this.#durable)
     this.#busyUntil = now
   }
 

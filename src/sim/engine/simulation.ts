@@ -406,13 +406,14 @@ export class Simulation {
   #perform(node: SimNode, effect: Effect): void {
     switch (effect.type) {
       case 'publish':
-        if (node.index === 0) this.#watchAuthority(node, effect.message)
+        if (node.index === 0) this.#watchAuthority(effect.message)
         return this.#transport.publish(node, effect.topic, effect.message)
       case 'request':
         return this.#transport.sendRequest(node, effect)
       case 'store':
         return this.#disks.storeOnceOpen(node, effect)
       case 'commit':
+        if (this.#monitor.recordRecoveryCheckpoint(node, effect.batch)) this.#planInterrupt('checkpoint')
         return this.#disks.commit(node, effect)
       case 'findChunks':
         return this.#disks.findChunks(node, effect.roots)
@@ -445,17 +446,14 @@ export class Simulation {
     }
   }
 
-  #watchAuthority(node: SimNode, message: Extract<Effect, { type: 'publish' }>['message']): void {
+  #watchAuthority(message: Extract<Effect, { type: 'publish' }>['message']): void {
     if (message.kind === 'rest' && message.value.what === ABSTENTION_CALL) this.#planInterrupt('call')
-    this.#monitor.checkAuthorityPublished(node, message)
+    this.#monitor.checkAuthorityPublished(message)
   }
 
   #emitEvent(node: SimNode, event: CoreEvent): void {
     this.#monitor.checkEvent(node, event)
-    if (event.kind === 'anchored' && this.#monitor.recordRecoveryCheckpoint(node, event)) {
-      this.checkpoints++
-      this.#planInterrupt('checkpoint')
-    }
+    if (event.kind === 'anchored' && equalBytes(node.signer.publicKey, this.genesis.authority)) this.checkpoints++
     this.observer.event?.(node.index, event, this.now)
     if (this.#log.sink !== null && 'hash' in event)
       this.#log.sink({

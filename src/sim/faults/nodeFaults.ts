@@ -57,6 +57,7 @@ export class NodeFaults implements FaultTarget {
     node.life++
     node.requests.clear()
     node.store.crash(this.#host.now, writes)
+    this.#monitor.recordCrash(node)
     this.#announceLinks()
     return true
   }

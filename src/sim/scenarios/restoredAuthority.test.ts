@@ -70,12 +70,13 @@ describe.each(Object.entries(DATA_LOSSES))('an authority that %s', (_, lose) => 
 it('an authority that restarts with an unpublished checkpoint raises its watermark before it publishes the checkpoint', () => {
   const room = roomWithBackup({ diskMs: [300, 300], latencyMs: [10, 20] })
   for (const node of [2, 3]) room.sim.crash(node, null)
-  for (let step = 0; step < 1000 && room.checkpoints.length === 0; step++) room.pass(0.02)
+  for (let step = 0; step < 1000 && !room.core(0).rounds.isSuspended; step++) room.pass(0.02)
   room.sim.crash(0, null, 'kept')
   room.pass(3)
-  const hasPublished = () => room.height(1) >= room.checkpoints[0]
   room.join([0])
-  expect(room.checkpoints).toEqual([room.height(0)])
+  const { height } = room.core(0).lastCheckpoint
+  const hasPublished = () => room.height(1) >= height
+  expect(room.height(0)).toBe(height)
   room.pass(0.25)
   expect(hasPublished()).toBe(false)
   room.pass(2)

@@ -3,13 +3,14 @@
  * survive these faults. The mutant tests show that deliberately broken rules do not.
  */
 import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
+import type { VoteRow } from '../../core/consensus/voteGuard'
 import { VOTE_FINALISE } from '../../core/schema'
 import type { MessageOf } from '../../core/encoding/wire'
 import type { GossipName, Input } from '../../node/base/messages'
 import { EMPTY_BATCH } from '../../node/ports'
 import type { Scenario } from '../engine/scenario'
 import type { SimStore } from '../engine/simStore'
-import type { Fault } from '../faults/faultPlan'
+import type { Fault, Writes } from '../faults/faultPlan'
 import { defaultRoom, range } from './defaultRoom'
 
 type Room = ReturnType<typeof defaultRoom>
@@ -24,6 +25,55 @@ export function votingRoom(count: number, changes: Changes = {}, spareNodes = 0)
   room.pass(24)
   const { validators } = room.core(0).presence(room.sim.now)
   if (validators !== count) throw new Error(`The room has ${validators} validators instead of ${count}.`)
+  return room
+}
+
+/** Runs the room in steps of a millisecond until the condition holds. */
+export function passUntil(room: Pick<Room, 'pass'>, isDone: () => boolean, maxSeconds = 60): void {
+  for (let ms = 0; !isDone(); ms++) {
+    if (ms === maxSeconds * 1000) throw new Error(`${String(isDone)} did not hold within ${maxSeconds} s.`)
+    room.pass(0.001)
+  }
+}
+
+/**
+ * Makes a node's store give up on these vote records, until the node restarts.
+ * @returns a function that repairs the store
+ */
+export function failWrites(room: Room, node: number, fails: (row: VoteRow) => boolean): () => void {
+  const core = room.core(node)
+  const handle = core.handle.bind(core)
+  core.handle = (input, now) =>
+    handle(input, now).flatMap(effect =>
+      effect.type === 'store' && fails(effect.row)
+        ? core.handle({ type: 'stored', row: effect.row, outcome: null }, now)
+        : effect
+    )
+  return () => (core.handle = handle)
+}
+
+/**
+ * Crashes the authority while it writes a checkpoint for its own tentative blocks, which relies on
+ * the goodbye of node 1. Then lets all validators return.
+ */
+export function loseCheckpointInCrash(changes: Changes = {}, writes: Writes = 'lost'): Room {
+  const room = votingRoom(4, { diskMs: [20, 20], ...changes })
+  const before = room.height(0)
+  const partition = room.sim.partition([2, 3])
+  room.sim.submit(1, { kind: 'leave' })
+  const repair = failWrites(room, 0, ({ kind }) => kind === 'rest')
+  room.pass(0.3)
+  room.sim.crash(1, null, 'kept')
+  room.pass(20)
+  repair()
+  const { store } = room.sim.nodes[0]!
+  passUntil(room, () => room.core(0).rounds.isSuspended || room.checkpoints.length > 0)
+  room.pass(0.005)
+  if (store.peek()!.final.height < before + 4) throw new Error('The checkpoint should finalise tentative blocks.')
+  room.sim.crash(0, 1000, writes)
+  room.sim.heal(partition)
+  room.join([1])
+  room.pass(40)
   return room
 }
 

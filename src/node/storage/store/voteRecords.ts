@@ -48,7 +48,8 @@ export function* castVote(
   // One query returns both this height's records and the highest record, and there is usually
   // nothing above this height.
   const atOrAbove = yield* tx.range('votes', { from: row.height })
-  const rows = atOrAbove.filter(({ height }) => height === row.height)
+  // The record that confirms a checkpoint also ends an abstention, and may have a greater height.
+  const rows = row.kind === 'rest' ? atOrAbove : atOrAbove.filter(({ height }) => height === row.height)
   const known = signingWatermarkOf(atOrAbove.at(-1), before, watermark)
   const outcome = admit(rows, watermark, row)
   if (!outcome.ok) return { outcome, known }
