@@ -10,6 +10,8 @@ import type { VoteRow } from './voteGuard'
 export type ConsensusAction =
   | { do: 'propose'; parent: BlockEntry; turn: Turn; tentative: boolean }
   | { do: 'store'; row: VoteRow; entry: BlockEntry }
+  /** Repeats the write of a vote or proposal record that failed. */
+  | { do: 'storeAgain'; row: VoteRow }
   /** The authority must store its recovery checkpoint, which finalises `entry`, and then apply it (R14). */
   | { do: 'storeCheckpoint'; entry: BlockEntry; checkpoint: Transaction }
   /** This validator must sign and send its status in the fallback of this height (R18). */

@@ -87,6 +87,9 @@ const MAX_ARRIVAL_LAG = 1
 /** A validator repeats its status in the fallback after this many slots, in case it was lost. */
 const FALLBACK_REPEAT_SLOTS = 2
 
+/** A record that the store has given up on is written again after this many slots. */
+const REWRITE_SLOTS = 2
+
 export interface RankedRoundsOptions {
   /** This node's public key. The node need not be a validator or even registered. */
   self: Uint8Array
@@ -121,6 +124,9 @@ export class RankedRounds extends KnownRounds {
   #abstention: AbstentionRange | null = null
   /** When this validator next repeats its status in the fallback (ms). */
   #fallbackRepeatAt = 0
+  /** The votes and proposals that the store has given up on, and when they are written again (ms). */
+  #failedWrites: VoteRow[] = []
+  #rewriteAt = Infinity
 
   constructor(tree: BlockTree, options: RankedRoundsOptions, now: number) {
     super(tree, options.self)
@@ -352,6 +358,8 @@ export class RankedRounds extends KnownRounds {
     this.#enterNewest(now, isActive)
     if (!isActive) return
     this.#finaliseKnown()
+    this.#finalisePrevious()
+    this.#repeatFailedWrites(now)
     this.#propose(now)
     this.#notarise(now)
     this.#wantBodies(now)
@@ -699,6 +707,31 @@ export class RankedRounds extends KnownRounds {
     })
   }
 
+  /** Notes that the store failed to write the record of a vote or proposal, which still binds this node. */
+  noteFailedWrite(row: VoteRow): void {
+    this.#failedWrites.push(row)
+    this.dirty = true
+  }
+
+  /**
+   * Writes failed records again for as long as they can help. The rules never choose a vote or a
+   * proposal twice, so a room that needs one would otherwise halt.
+   */
+  #repeatFailedWrites(now: number): void {
+    if (this.#failedWrites.length === 0) return
+    this.#rewriteAt = Math.min(this.#rewriteAt, now + REWRITE_SLOTS * this.tree.final.state!.config.slotMs)
+    if (!this.#isTimeReached(this.#rewriteAt, now)) return
+    this.#rewriteAt = Infinity
+    const useful = this.#failedWrites.filter(({ kind, height }) =>
+      kind === 'finalise' ? height > this.tree.final.height : height >= this.#round
+    )
+    const isDue = ({ kind, height }: VoteRow): boolean =>
+      kind === 'propose' ? height === this.#round : this.#mayVote(height)
+    for (const row of useful.filter(isDue)) this.actions.push({ do: 'storeAgain', row })
+    this.#failedWrites = useful.filter(row => !isDue(row))
+    this.#repeatFailedWrites(now)
+  }
+
   #resendVotes({ height, ownNotarisations, ownFinalisation }: RoundRecord): void {
     for (const entry of this.tree.at(height)) {
       if (ownNotarisations.has(entry.hash)) this.#store('notarise', entry)
@@ -732,15 +765,31 @@ export class RankedRounds extends KnownRounds {
 
   #leave(record: RoundRecord): void {
     record.left = true
-    const winner = [...record.notarisations.keys()]
-      .map(hash => this.tree.get(hash))
-      .find(entry => entry !== undefined && this.tree.stateOf(entry) !== null)
+    const winner = this.#winnerOf(record)
     if (winner === undefined) return
     this.actions.push({ do: 'notarised', entry: winner, certificate: record.notarisations.get(winner.hash)! })
     this.#finalise(record, winner)
   }
 
+  /** Returns the first executed block of the round that this node saw notarised. */
+  #winnerOf({ height, notarisations }: RoundRecord): BlockEntry | undefined {
+    return [...notarisations.keys()]
+      .map(hash => this.tree.get(hash))
+      .find(entry => entry?.height === height && this.tree.stateOf(entry) !== null)
+  }
+
   // ---------------------------------------------------------------------------------- R5: finalise
+
+  /**
+   * Casts the finalisation of the previous round if an abstention prevented it when the round ended.
+   * No later round can make up for it at the end of the look-ahead (R18).
+   */
+  #finalisePrevious(): void {
+    const record = this.peek(this.#round - 1)
+    if (record?.left !== true || record.ownFinalisation !== null || record.height <= this.tree.final.height) return
+    const winner = this.#winnerOf(record)
+    if (winner !== undefined) this.#finalise(record, winner)
+  }
 
   /**
    * Votes to finalise the round's winner, provided that this node notarised no other block in the

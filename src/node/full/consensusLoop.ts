@@ -18,7 +18,7 @@ const MAX_PASSES = 1000
 
 interface Parts {
   context: NodeContext
-  consensusSigner: Pick<ConsensusSigner, 'propose' | 'vote'>
+  consensusSigner: Pick<ConsensusSigner, 'propose' | 'vote' | 'storeAgain'>
   fallbackSigner: Pick<FallbackSigner, 'store' | 'publish'>
   finality: Pick<Finality, 'storeCheckpoint'>
   production: Pick<Production, 'notarised'>
@@ -62,6 +62,8 @@ export class ConsensusLoop {
         return action.row.kind === 'fallback'
           ? fallbackSigner.store(action.row, action.entry)
           : consensusSigner.vote(action.row, action.entry)
+      case 'storeAgain':
+        return consensusSigner.storeAgain(action.row)
       case 'storeCheckpoint':
         return this.#parts.finality.storeCheckpoint(action.entry, action.checkpoint)
       case 'fallbackStatus':

@@ -234,6 +234,8 @@ export class NodeCore {
   /** Restores the checkpoint, certificates and own votes that were not final when the node stopped. */
   #restore(stored: Stored | null, now: number): void {
     const rows = stored?.votes ?? []
+    // The abstention comes first, because the checkpoint may end it.
+    this.#abstention.restore(rows)
     this.#checkpoints.restore(stored?.final.anchor, now)
     for (const { kind, bytes } of stored?.certificates ?? []) {
       const certificate = kind === 'fallback' ? null : decode(Certificate, bytes)
@@ -241,7 +243,6 @@ export class NodeCore {
     }
     for (const row of rows) if (row.kind !== 'rest' && row.kind !== 'fallback') this.#consensusSigner.restore(row)
     if (stored !== null) this.#fallbackSigner.restore(stored)
-    this.#abstention.restore(rows)
   }
 
   // --------------------------------------------------------------------------------------- queries

@@ -41,6 +41,8 @@ export class OwnAbstention {
   isLeaving = false
   #serial = 0
   #repeatAt = 0
+  /** The newest record if the store failed to write it, and when to try again. */
+  #failed: { row: VoteRow; retryAt: number } | null = null
   /**
    * The ids of this node's pending requests for permission to vote again. Matching replies by id
    * stops a reply about an earlier abstention from ending the current one.
@@ -143,6 +145,7 @@ export class OwnAbstention {
   }
 
   #store(abstention: AbstentionRange): void {
+    this.#failed = null
     this.context.effect({
       type: 'store',
       row: abstentionToRow(abstention, ++this.#serial, this.context.genesis),
@@ -152,7 +155,8 @@ export class OwnAbstention {
 
   onStored(row: VoteRow, outcome: VoteOutcome | null): void {
     const { rounds, tree } = this.context
-    const { abstention } = abstentionFromRows([row])
+    const { abstention, serial } = abstentionFromRows([row])
+    if (outcome === null && serial === this.#serial) this.#failed = { row, retryAt: Infinity }
     if (outcome === null || abstention === null || !isSame(abstention, rounds.abstention)) return
     if (outcome.ok) return this.#announce((this.stored = abstention))
     // The store rejected the write because the key may no longer sign at that height. The new
@@ -173,10 +177,28 @@ export class OwnAbstention {
   /**
    * Resends an abstention that the authority asked for, in case the authority restarted and lost
    * it. If the node abstains because its user left earlier, it asks for permission to vote again
-   * instead.
+   * instead. It also repeats a failed write.
    * @returns when to call again
    */
   tick(now: number): number {
+    return Math.min(this.#repeatFailedWrite(now), this.#repeatMessage(now))
+  }
+
+  /**
+   * An abstention binds this node from the start of its write, because the store may hold it despite
+   * an error. Only a stored one is sent, and so can be released.
+   */
+  #repeatFailedWrite(now: number): number {
+    const failed = this.#failed
+    if (failed === null) return Infinity
+    failed.retryAt = Math.min(failed.retryAt, now + REPEAT_MS)
+    if (now < failed.retryAt) return failed.retryAt
+    this.#failed = null
+    this.context.effect({ type: 'store', row: failed.row, blocks: [] })
+    return Infinity
+  }
+
+  #repeatMessage(now: number): number {
     const { stored, context } = this
     if (stored === null || this.active === null || this.isLeaving || this.#isAuthority) return Infinity
     // Room time may have stepped back since the last message.

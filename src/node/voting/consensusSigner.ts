@@ -87,9 +87,23 @@ export class ConsensusSigner {
     this.production.built(at, toHex(hash), built, now)
     const signature = context.signer.sign(proposalBytes(context.networkId, hash))
     const entry = { ...rootEntry(hash, built.header, built.state, signature, built.transactions), seenAt: now }
+    for (const [key, { height }] of this.#proposals)
+      if (height <= context.tree.final.height) this.#proposals.delete(key)
     this.#proposals.set(entry.hash, entry)
+    this.#storeProposal(entry)
+  }
+
+  #storeProposal(entry: BlockEntry): void {
     const row = { kind: 'propose' as const, height: entry.height, hash: entry.hash, parent: entry.parent }
-    context.effect({ type: 'store', row, blocks: [storedBlock(entry)] })
+    this.context.effect({ type: 'store', row, blocks: [storedBlock(entry)] })
+  }
+
+  /** Repeats a failed write with the same record, because the store may hold it all the same. */
+  storeAgain(row: VoteRow): void {
+    const entry = row.kind === 'propose' ? this.#proposals.get(row.hash) : this.context.tree.get(row.hash)
+    if (entry === undefined) return
+    if (row.kind === 'propose') this.#storeProposal(entry)
+    else this.vote(row, entry)
   }
 
   /**
@@ -100,7 +114,8 @@ export class ConsensusSigner {
   takeStored(row: VoteRow, outcome: VoteOutcome | null, now: number): void {
     const { context } = this
     const proposal = this.#proposals.get(row.hash)
-    this.#proposals.delete(row.hash)
+    if (outcome === null) context.rounds.noteFailedWrite(row)
+    else this.#proposals.delete(row.hash)
     this.finality.noteWritten(row, outcome?.ok === true)
     if (outcome === null || !outcome.ok) {
       if (row.kind === 'propose') this.turns.failed(row, outcome?.code ?? 'store-failed', now)
