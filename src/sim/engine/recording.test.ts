@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
@@ -143,6 +145,14 @@ describe('recording a live node', () => {
     expect(legacyLines).not.toEqual(lines)
     expect(replay(secret, legacyLines, 0).difference).toBeNull()
     expect(replay(secret, legacyLines, 0).core.agent(guest)).not.toBeNull()
+  })
+
+  it('replays an automatic and a forced checkpoint that release 83bdf80b applied before storing them', () => {
+    const file = new URL('../../../vectors/released/83bdf80b/recording/recovery.jsonl.br', import.meta.url)
+    const lines = brotliDecompressSync(readFileSync(file)).toString().split('\n')
+    const { core, earlierRelease } = replay(new Uint8Array(32).fill(1), lines, 0)
+    expect(core.tree.final.hash).toBe('0ec92bbb47c66806e06875f03b691fc7f95d78c0d4eee9714b0d6c92583a4379')
+    expect(earlierRelease?.chain).toEqual({ kind: 'same' })
   })
 
   it('rejects input that is not a recording', () => {
