@@ -7,7 +7,8 @@
 /** Tests are never bundled, so they may import whatever they test. */
 const TESTS = '[.]test[.]ts$'
 /** The simulator's command-line entry points, which start threads and print output. */
-const SIM_DRIVERS = '^src/sim/(cli/main|cli/fuzz|testing/(countedRoom|defaultRoom|userRoom|recoverySchedules))[.]ts$'
+const SIM_DRIVERS =
+  '^src/sim/(cli/main|cli/fuzz|testing/(countedRoom|defaultRoom|userRoom|randomRecoveries|recoverySchedules))[.]ts$'
 
 const npm = (/** @type {string[]} */ ...names) => names.map(name => `^node_modules/${name}`)
 /**
