@@ -18,10 +18,12 @@ export function fail(code: string, detail = ''): Failure {
   return { ok: false, code, detail }
 }
 
+export class AssertionFailure extends Error {}
+
 /**
  * Throws if a condition that only a bug can violate is false. Assertions stay enabled in
  * production.
  */
 export function assert(condition: unknown, message: string): asserts condition {
-  if (!condition) throw new Error(`assertion failed: ${message}`)
+  if (!condition) throw new AssertionFailure(`assertion failed: ${message}`)
 }

@@ -4,6 +4,7 @@
  */
 import { cachedHex } from '../encoding/bytes'
 import { memo } from '../memo'
+import { assert } from '../result'
 import type { Vote } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
 import { byVoter } from './certificates'
@@ -17,6 +18,8 @@ const voterIndicesOf = memo(
     new Map([...weights.keys()].sort().map((voter, voterIndex) => [voter, voterIndex]))
 )
 
+const totalOf = memo((weights: ValidatorSet['weights']) => [...weights.values()].reduce((sum, each) => sum + each, 0))
+
 export class Ballot {
   /** The votes in order of arrival. */
   readonly votes: Vote[] = []
@@ -25,6 +28,9 @@ export class Ballot {
    * when its vote was counted.
    */
   weight = 0
+  readonly #weights: ValidatorSet['weights']
+  /** The weight of the first set, plus that of the votes that were counted against another. */
+  #maxWeight: number
   readonly #voterIndices: ReadonlyMap<string, number>
   /** Maps each voter index to the position of that voter's vote in `votes`. */
   readonly #positions: (number | undefined)[]
@@ -42,6 +48,8 @@ export class Ballot {
    * @param now The local time in ms.
    */
   constructor(set: ValidatorSet, now: number) {
+    this.#weights = set.weights
+    this.#maxWeight = totalOf(set.weights)
     this.#voterIndices = voterIndicesOf(set.weights)
     this.#positions = new Array<undefined>(this.#voterIndices.size)
     this.#firstVoteAt = now
@@ -73,10 +81,13 @@ export class Ballot {
   /** @param voter The voter's public key in hex. It must not have a vote in this ballot yet. */
   add(vote: Vote, voter: string, weight: number, now: number): void {
     const voterIndex = this.#voterIndices.get(voter)
+    assert(voterIndex === undefined || this.#positions[voterIndex] === undefined, 'a voter counts once')
     if (voterIndex !== undefined) this.#positions[voterIndex] = this.votes.length
     this.votes.push(vote)
     this.#offsetsMs.push((now - this.#firstVoteAt) | 0)
     this.weight += weight
+    if (weight !== this.#weights.get(voter)) this.#maxWeight += weight
+    assert(this.weight <= this.#maxWeight, 'the counted weight never exceeds that of the validator set')
   }
 
   /**

@@ -14,6 +14,7 @@
  * requests, and a node holds one entry per validator however many views pass.
  */
 import { cachedHex, fromHex } from '../encoding/bytes'
+import { assert } from '../result'
 import type { FallbackCertificate, FallbackStatus } from '../schema'
 import { isQuorum } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
@@ -111,7 +112,9 @@ export class Fallback {
 
   /** Applies the rules. @returns the steps that the caller must store, and then sign */
   advance(round: FallbackRound, now: number): FallbackStep[] {
+    const view = this.#view
     this.#changeView(round, now)
+    assert(view <= this.#view && this.#view <= this.readyFor, 'a view never falls, and follows readiness for it')
     this.decided ??= this.#committedByQuorum(round.set)
     if (this.#view === 0) return []
     const steps = [this.#prepare(round), this.#commit(round)].filter(step => step !== null)
@@ -120,6 +123,7 @@ export class Fallback {
   }
 
   #take(step: FallbackStep): void {
+    assert(step.view > (this.#taken.get(step.phase)?.view ?? 0), 'a validator takes each step once per view, in order')
     this.#taken.set(step.phase, step)
     if (step.phase === 'commit') this.#lock = step
   }

@@ -7,6 +7,7 @@ import type { Genesis, Header, Vote } from '../schema'
 import { LONE_RULES, RULES_VERSION } from '../state/version'
 import { addBlock, certificateFor, createNetwork, makeBlock, signerAt, TEST_TIME, voteFor } from '../testing/network'
 import type { TestNetwork } from '../testing/network'
+import { GOODBYE } from './abstention'
 import { fadedTaste } from './roundBackoff'
 import { RankedRounds, TENTATIVE_AFTER_SLOTS } from './rankedRounds'
 import type { ConsensusAction } from './rankedRounds'
@@ -135,6 +136,35 @@ const actionsOfKind = (actions: ConsensusAction[], kind: ConsensusAction['do']) 
   actions.filter(action => action.do === kind)
 const notarise = (block: BlockEntry) => `notarise:${block.hash}`
 const finalise = (block: BlockEntry) => `finalise:${block.hash}`
+
+describe('a finalisation that an abstention prevented (R13, R18)', () => {
+  it.each([4, 40])('is cast once the abstention ends, by one of %i validators', size => {
+    const node = new TestNode(0, size)
+    const { network, rounds } = node
+    const block = node.receive(makeBlock(network, network.tree.final, { rank: 0 }))
+    node.advance(START)
+    rounds.beginAbstention(GOODBYE)
+    rounds.addCertificate(certificateFor(network, network.signers.slice(1), block))
+    node.advance(START)
+    expect([rounds.round, node.storedVotes()]).toEqual([2, [notarise(block)]])
+    rounds.setAbstention(null)
+    node.advance(START)
+    expect(node.storedVotes()).toEqual([notarise(block), finalise(block)])
+  })
+})
+
+describe('a certificate that gives a block another height', () => {
+  it.each([VOTE_NOTARISE, VOTE_FINALISE])('has no effect and fails no assertion (kind %i)', kind => {
+    const { node, r0, certificate } = setUpRound()
+    node.rounds.addCertificate(certificateFor(node.network, node.network.signers, node.receive(r0), VOTE_FINALISE))
+    node.advance(START)
+    expect(node.rounds.addCertificate(certificate({ ...r0, height: 2 }, kind))).toBeNull()
+    const next = node.receive(makeBlock(node.network, node.network.tree.final, { rank: 0 }))
+    node.rounds.addCertificate(certificate(next))
+    node.advance(START)
+    expect([node.network.tree.final.height, node.storedVotes(2)]).toEqual([1, [finalise(next)]])
+  })
+})
 
 describe('a sole validator (R3)', () => {
   const alone = (schemaVersion: number) => {

@@ -35,6 +35,7 @@ import { cachedHex } from '../encoding/bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits'
 import type { Family, RoundClock, Turn } from '../families/family'
+import { assert } from '../result'
 import { VOTE_NOTARISE } from '../schema'
 import type { Certificate, Header, Transaction, ValidatorEntry } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
@@ -180,6 +181,8 @@ export class RankedRounds extends KnownRounds {
    * until `applyCheckpoint`.
    */
   storeCheckpoint(entry: BlockEntry, checkpoint: Transaction): void {
+    assert(!this.isSuspended, 'the authority stores one checkpoint at a time')
+    assert(this.tree.isAncestor(this.tree.final, entry), 'a checkpoint extends the final chain')
     this.checkpointBranch = new Set(this.tree.path(this.tree.final, entry).map(({ hash }) => hash))
     this.actions.push({ do: 'storeCheckpoint', entry, checkpoint })
     this.dirty = true
@@ -202,6 +205,7 @@ export class RankedRounds extends KnownRounds {
     isCarriedBy: (entry: BlockEntry) => boolean,
     now: number
   ): void {
+    assert(this.tree.isAncestor(this.tree.final, entry), 'a checkpoint extends the final chain')
     this.dirty = true
     this.checkpointBranch = null
     if (entry.height > this.tree.final.height) {
@@ -231,6 +235,7 @@ export class RankedRounds extends KnownRounds {
    *   block behind need it.
    */
   reroot(certificate: Certificate | null, now: number): void {
+    assert(!this.isSuspended, 'no state is adopted while a checkpoint is being stored')
     const { final } = this.tree
     this.dirty = true
     this.pendingCheckpoint.drop()
@@ -606,9 +611,7 @@ export class RankedRounds extends KnownRounds {
       }
       if (this.isLastKnown(this.#round)) return this.#notariseAgreed(record, entry, now)
       best = entry
-      if (record.ownNotarisations.has(entry.hash)) continue
-      record.ownNotarisations.add(entry.hash)
-      this.#store('notarise', entry)
+      if (!record.ownNotarisations.has(entry.hash)) this.#vote('notarise', record, entry)
     }
   }
 
@@ -656,9 +659,7 @@ export class RankedRounds extends KnownRounds {
     const isAgreed = ({ hash }: BlockEntry): boolean =>
       hash === fallback.decided || 3 * record.weightOf(VOTE_NOTARISE, hash) >= set.total
     const agreed = ranked.find(entry => isAgreed(entry) && isValid(entry))
-    if (agreed === undefined) return
-    record.ownNotarisations.add(agreed.hash)
-    this.#store('notarise', agreed)
+    if (agreed !== undefined) this.#vote('notarise', record, agreed)
   }
 
   protected get disqualifies(): boolean {
@@ -693,6 +694,22 @@ export class RankedRounds extends KnownRounds {
 
   #wantedAt(entry: BlockEntry, parent: BlockEntry): number {
     return this.timeOf(entry, parent) - this.#slotOn(parent) / 2
+  }
+
+  /** Casts a new vote, which binds this node from now on. */
+  #vote(kind: 'notarise' | 'finalise', record: RoundRecord, entry: BlockEntry): void {
+    assert(entry.height === record.height && entry.height > this.tree.final.height, 'a vote is for an open round')
+    assert(this.#mayVote(entry.height), 'only a validator that does not abstain votes (R13)')
+    assert(record.ownFinalisation === null, 'no vote follows a finalisation (R5)')
+    if (kind === 'notarise') {
+      assert(!record.left, 'a validator notarises nothing in a round that it has left (R5)')
+      record.ownNotarisations.add(entry.hash)
+    } else {
+      assert(record.notarisations.has(entry.hash), 'only a notarised block is finalised (R5)')
+      assert(this.mayFinalise(record, entry.hash), 'a validator never finalises after notarising another block (R5)')
+      record.ownFinalisation = entry.hash
+    }
+    this.#store(kind, entry)
   }
 
   /**
@@ -759,6 +776,7 @@ export class RankedRounds extends KnownRounds {
   }
 
   #enter(height: number, now: number): void {
+    assert(height > this.tree.final.height, 'a round lies above the final block')
     this.#round = height
     this.record(height).enteredAt = now
   }
@@ -800,8 +818,7 @@ export class RankedRounds extends KnownRounds {
     if (height <= this.tree.final.height || !this.#mayVote(height)) return
     if (record.ownFinalisation !== null || !this.mayFinalise(record, winner.hash) || !this.followsCheckpoint(winner))
       return
-    record.ownFinalisation = winner.hash
-    this.#store('finalise', winner)
+    this.#vote('finalise', record, winner)
   }
 
   /**
@@ -830,13 +847,16 @@ export class RankedRounds extends KnownRounds {
     )
     for (const { finalisation } of known.sort((a, b) => b.height - a.height)) {
       const entry = this.tree.get(cachedHex(finalisation!.hash))
-      if (entry === undefined || this.tree.stateOf(entry) === null) continue
+      // A Byzantine quorum can sign a block's hash with another height.
+      if (entry?.height !== finalisation!.height || this.tree.stateOf(entry) === null) continue
       this.#makeFinal(entry, finalisation)
       return
     }
   }
 
   #makeFinal(entry: BlockEntry, certificate: Certificate | null): void {
+    assert(entry.height > this.tree.final.height, 'the final height only rises (S2)')
+    assert(!this.isSuspended, 'nothing becomes final while a checkpoint is being stored (R14)')
     const { finals, stale } = this.tree.finalise(entry)
     for (const final of finals) this.learnSets(final)
     this.actions.push({ do: 'finalised', entry, certificate, finals, stale })

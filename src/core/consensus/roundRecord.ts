@@ -4,6 +4,7 @@
  */
 import { equalBytes, cachedHex, toHex } from '../encoding/bytes'
 import { MAX_PROPOSALS_PER_HEIGHT } from '../limits'
+import { assert } from '../result'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import type { BlockTree } from '../chain/blockTree'
 import type { Turn } from '../families/family'
@@ -87,6 +88,7 @@ export class RoundRecord {
     tree: Pick<BlockTree, 'get'>,
     now: number
   ): Certificate | null | 'duplicate' | 'too-many' {
+    assert(vote.height === this.height, 'a vote counts only at its own height')
     const votes = vote.kind === VOTE_NOTARISE ? this.notarise : this.finalise
     const hash = cachedHex(vote.hash)
     const voter = cachedHex(vote.voter)

@@ -8,6 +8,7 @@ import { equalBytes, toHex } from '../../core/encoding/bytes'
 import { GOODBYE, abstentionFromRows, abstentionToRow, forbidsVoteAt } from '../../core/consensus/abstention'
 import type { AbstentionRange } from '../../core/consensus/abstention'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import { assert } from '../../core/result'
 import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEASE_REQUEST } from '../../core/schema'
 import type { AbstentionMessage as RestMessage } from '../../core/schema'
 import { signAbstention } from '../../core/crypto/signing'
@@ -166,6 +167,8 @@ export class OwnAbstention {
   }
 
   #announce(abstention: AbstentionRange): void {
+    assert(isSame(abstention, this.stored), 'an abstention is stored before it is sent (R6)')
+    assert(this.context.rounds.abstention !== null, 'a validator sends an abstention only while it abstains (R13)')
     if (!this.#isAuthority)
       publishAbstentionMessage(this.context, {
         what: ABSTENTION_BEGIN,

@@ -6,6 +6,7 @@ import { createSigner } from '../../../core/crypto/ed25519'
 import { VerificationCache } from '../../../core/crypto/verificationCache'
 import { createAsyncVerifier } from '../../../core/crypto/verifier'
 import { createGenesis } from '../../../core/chain/genesis'
+import { assert } from '../../../core/result'
 import { Genesis } from '../../../core/schema'
 import { TEST_TIME } from '../../../core/testing/network'
 import { encodeMessage, MESSAGES } from '../../../core/encoding/wire'
@@ -90,6 +91,20 @@ class GuestNetwork {
     this.network = { ...inner, start: async handlers => inner.start((this.handlers = handlers)), ...changes(inner) }
   }
 }
+
+it('halts a node that fails an assertion on a peer’s message, and raises an uncaught error', async () => {
+  const room = new LiveRoom(FOUNDERS)
+  const failing = await room.full(0, {
+    onInput: input => assert(input.type !== 'gossip' || input.message.kind !== 'vote', 'a test invariant')
+  })
+  const other = await room.full(1)
+  await expect(room.clock.runFor(6000)).rejects.toThrow(/stopped because of a bug \(assertion failed: a test invariant/)
+  const { published } = failing.counters
+  await room.clock.runFor(6000)
+  expect(failing.counters.published).toBe(published)
+  expect(await failing.submit(TRANSFER)).toMatchObject({ code: 'stopped' })
+  for (const node of [failing, other]) await node.stop()
+})
 
 describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
   let room: LiveRoom

@@ -9,6 +9,7 @@ import type { MessageOf } from '../../../core/encoding/wire'
 import { toHex } from '../../../core/encoding/bytes'
 import type { FastSign } from '../../../core/crypto/ed25519'
 import type { AsyncVerifier } from '../../../core/crypto/verifier'
+import { AssertionFailure } from '../../../core/result'
 import type { Failure, Result } from '../../../core/result'
 import { agentIdOf } from '../../../core/crypto/signing'
 import { RULES_VERSION } from '../../../core/state/version'
@@ -174,10 +175,30 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   protected input(input: SharedInput | OwnInput): (SharedEffect | OwnEffect)[] {
     if (this.#halting !== null) return []
     const now = this.timers.now()
-    const effects = this.kind.handle(input, now)
+    const effects = this.#handle(input, now)
     for (const effect of effects) this.#perform(effect, now)
     if (!this.isRoutine(input, effects)) this.publisher.changed()
     return effects
+  }
+
+  /**
+   * A core that has failed an assertion must not sign anything more, so the node halts. The error is
+   * thrown from a timer, because libp2p and pending calls would swallow it. It then ends a server,
+   * and a tab shows it with a button to restart.
+   */
+  #handle(input: SharedInput | OwnInput, now: number): (SharedEffect | OwnEffect)[] {
+    try {
+      return this.kind.handle(input, now)
+    } catch (error) {
+      if (!(error instanceof AssertionFailure)) throw error
+      const text = `The node has stopped because of a bug (${error.message}). Restart it, and report this message.`
+      this.writeLog('error', 'node', text)
+      void this.halt()
+      this.options.clock.after(0, () => {
+        throw new Error(text, { cause: error })
+      })
+      return []
+    }
   }
 
   /**
