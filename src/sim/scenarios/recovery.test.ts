@@ -206,7 +206,7 @@ it('a lagging node switches to a recovery checkpoint’s validator set before it
   const target = server.head()
   const [first, ...above] = server.tree.path(base, target)
   room.sim.submit(0, { kind: 'reanchor' })
-  for (let step = 0; step < 300 && server.tree.final === target; step++) room.pass(0.1)
+  for (let step = 0; step < 300 && server.tree.final.height <= target.height; step++) room.pass(0.1)
   const carrier = server.tree.final
   expect(carrier.parent).toBe(target.hash)
   expect(lagging.rounds.setAt(carrier.height).total).toBe(4)
