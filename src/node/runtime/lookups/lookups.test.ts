@@ -44,7 +44,7 @@ class Room {
 
   constructor(readonly founders: number[]) {}
 
-  async open(index = FOUNDER): Promise<NodeRuntime> {
+  async open(index = FOUNDER, role = 'archive'): Promise<NodeRuntime> {
     const founders = this.founders.map(each => ({ publicKey: signerOf(each).publicKey, name: `Founder ${each}` }))
     const genesis = createGenesis({ name: 'look-ups', time: TEST_TIME, salt: new Uint8Array(32), founders })
     if (!this.databases.has(index)) this.databases.set(index, new MemoryDatabase())
@@ -53,7 +53,7 @@ class Room {
       network: this.hub.member(`peer ${index}`),
       identity: { secretKey: secretOf(index), name: `Founder ${index}` },
       genesis: encode(Genesis, genesis),
-      role: 'archive',
+      role,
       clock: this.clock,
       verifier: createAsyncVerifier({
         cache: new VerificationCache(),
@@ -324,7 +324,7 @@ it('asks peers for the skipped block in which its own transaction became final',
   // Alice and Bob never vote, so they must be absent before a fourth agent completes a committee.
   await room.finalise(20)
   const server = room.node
-  const tab = await room.open(COFOUNDER)
+  const tab = await room.open(COFOUNDER, 'full')
   await room.finalise(4)
   const { id } = valueOf(await tab.submit({ kind: 'transfer', to: keyOf(ALICE), amount: '5' }))
   await room.clock.runFor(100)
@@ -332,7 +332,7 @@ it('asks peers for the skipped block in which its own transaction became final',
   room.node = server
   await room.finalise(RECENT_HASHES + 80)
   const { height } = await room.lookUp(id)
-  await room.open(COFOUNDER)
+  await room.open(COFOUNDER, 'full')
   expect((await room.lookUp(id)).status).toBe('pending')
   await room.clock.runFor(20_000)
   expect(room.node.counters.stateSync).toBeGreaterThan(0)
