@@ -5,6 +5,7 @@ import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { AS_TREE, signalTree } from '../../scripts/build/processTree.mjs'
 import { programFile } from '../../scripts/build/testPrograms.mjs'
 import { scaleBlockInterval, waitFor } from './wait'
 
@@ -112,13 +113,13 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       // The IPC channel closes if this process is killed, which lets the server notice.
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       // Use a separate process group, so that SIGKILL also reaches the child processes.
-      detached: true
+      ...AS_TREE
     }
   )
   const output = collectOutput(child)
   const exit = new Promise<void>(resolve => child.once('exit', () => resolve()))
   const kill = async (signal: NodeJS.Signals = 'SIGKILL') => {
-    signalGroup(child, signal)
+    signalTree(child, signal)
     await exit
     // The launcher has exited, but the server that it spawned is gone only once the port is free.
     await waitFor(
@@ -128,7 +129,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       STOP_TIMEOUT_MS
     )
   }
-  const killOnExit = () => signalGroup(child, 'SIGKILL')
+  const killOnExit = () => signalTree(child, 'SIGKILL')
   process.once('exit', killOnExit)
   void exit.then(() => process.off('exit', killOnExit))
 
@@ -166,19 +167,10 @@ function collectOutput(child: ChildProcess): () => string {
   return () => text
 }
 
-function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
-  if (child.pid === undefined) return
-  try {
-    process.kill(-child.pid, signal)
-  } catch {
-    // The process group has already exited.
-  }
-}
-
 async function terminateOrKill(child: ChildProcess, exit: Promise<void>): Promise<void> {
-  signalGroup(child, 'SIGTERM')
-  const timer = setTimeout(() => signalGroup(child, 'SIGKILL'), STOP_TIMEOUT_MS)
+  signalTree(child, 'SIGTERM')
+  const timer = setTimeout(() => signalTree(child, 'SIGKILL'), STOP_TIMEOUT_MS)
   await exit
   clearTimeout(timer)
-  signalGroup(child, 'SIGKILL')
+  signalTree(child, 'SIGKILL')
 }

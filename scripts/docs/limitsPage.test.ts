@@ -3,9 +3,10 @@
  * to date.
  */
 import { readdirSync, readFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
+import { portableRelative } from '../build/portablePath.mjs'
 import { ConstantReader } from './constantReader'
 import { renderLimitsPage } from './limitsPage'
 
@@ -18,7 +19,7 @@ function sources(): string[] {
   return ['src', 'workers', 'server']
     .flatMap(folder => readdirSync(join(root, folder), { recursive: true, withFileTypes: true }))
     .filter(entry => entry.isFile() && /\.(ts|svelte)$/.test(entry.name))
-    .map(entry => relative(root, join(entry.parentPath, entry.name)))
+    .map(entry => portableRelative(root, join(entry.parentPath, entry.name)))
     .filter(path => !SKIPPED.test(path))
     .sort()
 }

@@ -34,7 +34,7 @@ describe('loadOrCreateTeacherSecret', () => {
   // Permissions would not stop a test that runs as root.
   it.each([
     ['read', () => mkdir(path())],
-    ['written', () => symlink(join(folder, 'missing', 'file'), path())]
+    ['written', () => symlink(join(folder, 'missing', 'file'), path(), 'junction')]
   ])('names a file that cannot be %s', async (verb, obstruct) => {
     await obstruct()
     const loading = loadOrCreateTeacherSecret(folder)

@@ -4,6 +4,7 @@ import { decode, encode } from '../../core/encoding/codec'
 import type { Failure } from '../../core/result'
 import { Transaction } from '../../core/schema'
 
+/** The version of the stored text. A node starts with an empty journal if it finds another. */
 const VERSION = 1
 
 export type Reason = Pick<Failure, 'code' | 'detail'>

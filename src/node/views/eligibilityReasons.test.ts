@@ -38,5 +38,5 @@ it('defines the sentences for the reason codes in only one file', () => {
       .map(name => join(root, folder, name))
   )
   const definingFiles = files.filter(file => /'(store-doubtful|not-synced|no-turn)':/.test(readFileSync(file, 'utf8')))
-  expect(definingFiles.map(file => file.slice(root.length + 1))).toEqual(['src/node/views/eligibilityReasons.ts'])
+  expect(definingFiles.map(file => file.slice(root.length + 1))).toEqual([join('src/node/views/eligibilityReasons.ts')])
 })

@@ -24,6 +24,7 @@ import { describeLinkedRun } from '../lab/linkRun'
 import { LogComparison } from '../engine/logComparison'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { argumentErrorMessage } from './argumentErrors'
+import { findConsumedFlag } from './consumedFlags'
 import { planCampaign } from './campaign'
 import { FLAGS, UsageError, helpText, readOptions } from './flags'
 import type { FlawedRule } from '../flawedRules/flawedRule'
@@ -73,6 +74,8 @@ function checkUsage<T>(work: () => T): T {
   }
 }
 
+const consumed = findConsumedFlag(Object.keys(FLAGS), process.argv.slice(2), process.env)
+if (consumed?.isCertain) exitWithError(consumed.message)
 const options = checkUsage(() => readOptions(parseArgs({ options: FLAGS }).values))
 if (options.help) {
   console.log(helpText())
