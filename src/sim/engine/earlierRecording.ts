@@ -91,11 +91,11 @@ export class EarlierRecording {
   }
 
   /**
-   * Compares the effects of one step, apart from its wake-up.
+   * Compares the effects of one step, apart from its wake-up and the journal, which earlier releases lack.
    * @returns the index of the first effect that differs, or -1
    */
   compare(allEffects: readonly Effect[], recorded: readonly string[]): number {
-    const effects = allEffects.filter(({ type }) => type !== 'wake')
+    const effects = allEffects.filter(({ type }) => type !== 'wake' && type !== 'keepJournal')
     const hashes = effects.map(this.#hashOf)
     for (const hash of recorded) if (!hashes.includes(hash)) this.#unmatched.add(hash)
     effects.forEach((effect, i) => {
