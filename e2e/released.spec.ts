@@ -120,3 +120,53 @@ describe('browser data from release de6050d3', () => {
       await page.getByText('Zoë').first().waitFor()
     }))
 })
+
+describe('browser data from release 83bdf80b', () => {
+  useProfile('83bdf80b', 1_798_583_700_000)
+  const DISAGREEMENT = 'Node 0 decided “b1”, but node 1 decided “a1”.'
+  const openFile = (name: string) => page.getByLabel('Open file').setInputFiles(sample(`83bdf80b/workbench/${name}`))
+
+  it('restores the chaos room with its bots and the reached goal, and continues its chain', () =>
+    report('released-chaos-room', async () => {
+      const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 4, START_MS)
+      expect(status).toMatchObject({ name: 'Vole-64', family: 'chaos', quorum: { validators: 4 } })
+      expect(await hashAt(page, 4)).toBe('f265dc80c1041bde6f229553549c28c46a88a4b423bf49a7a1cf152295813330')
+      await showScreen(page, '#/alliances?open=standings')
+      await page.locator('li.done[data-goal="ally"]').waitFor()
+      await waitForStatus(page, 'new final blocks', each => each.finalHeight > status.finalHeight + 2, START_MS)
+    }))
+
+  it('restores the workbench’s draft and its stored counterexample', () =>
+    report('released-draft', async () => {
+      await showScreen(page, '#/lab/workbench')
+      const editor = page.locator('.cm-content')
+      await editor.press('ControlOrMeta+End')
+      await expect.poll(() => editor.innerText(), { timeout: scaleTimeout(5000) }).toContain('// A draft by Zoë.')
+      await showScreen(page, '#/lab/workbench/paxos/broken-promise')
+      await page.getByText(/^Replayed the saved counterexample/).waitFor()
+      await page.getByText(DISAGREEMENT).first().waitFor()
+    }))
+
+  it('replays the counterexamples in the workbench’s files and link', () =>
+    report('released-workbench', async () => {
+      await showScreen(page, '#/lab/workbench')
+      await openFile('counterexample.js')
+      await page.getByText(/^Step \d+ of 203/).waitFor()
+      await openFile('paxos-broken-promise.js')
+      await page.getByText(DISAGREEMENT).first().waitFor()
+
+      await showScreen(page, '#/lab/lessons')
+      await showScreen(page, (await readFile(sample('83bdf80b/workbench/link.txt'), 'utf8')).trim())
+      await page.getByText(/^Step 47 of 47/).waitFor()
+      await page.getByText(DISAGREEMENT).first().waitFor()
+    }))
+
+  it('opens the saved class', () =>
+    report('released-third-class', async () => {
+      await showScreen(page, '#/class/past')
+      await page.getByLabel('Open a saved class').setInputFiles(sample('83bdf80b/class/quorumble-class.json'))
+      await page.getByText('Replay: the class as it was').waitFor()
+      await page.getByRole('slider').press('End')
+      await page.getByText('Is block 5 final?').first().waitFor()
+    }))
+})

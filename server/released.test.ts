@@ -1,9 +1,9 @@
 /**
- * Checks that the server and the miner can open the data of releases 9675733 and de6050d3, and
+ * Checks that the server and the miner can open the data of the releases since 9675733, and
  * still provide their HTTP interfaces.
  */
 import '../src/platform/server/polyfills'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '../scripts/test/timeouts.mjs'
@@ -17,13 +17,16 @@ import { openNode } from './node/openNode'
 import { readOptions } from './cli/options'
 import { startServer } from './server'
 import { signTransaction } from './library/signTransaction'
-import { fieldsOf, RELEASE_9675733, RELEASE_DE6050D3, scratchFolder } from './testing/released'
+import { fieldsOf, RELEASE_83BDF80B, RELEASE_9675733, RELEASE_DE6050D3, scratchFolder } from './testing/released'
 import { exportOrImport } from './cli/exportImport'
 
 const PASSPHRASE = 'correct horse battery staple'
 const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
 
-/** What each release wrote. `rooms` has the last final block of each data folder. */
+/**
+ * What each release wrote. `rooms` has the last final block of each data folder.
+ * `roomOfResponse` names the room that gave a saved response, if that is not the vision room.
+ */
 const RELEASES = [
   {
     release: '9675733',
@@ -57,6 +60,7 @@ const RELEASES = [
     serverPlot: { registeredAt: 6 },
     miner: { name: 'Vole-27', port: '8322', plot: { name: '546518989322ca53-32768.plot', registeredAt: 8 } },
     responses: 10,
+    roomOfResponse: {},
     exported: { height: 85, hash: '3adca115c0982cc8b4af6b160890c8069a3279fa253d16d7c2909ac1e0eac035' },
     agentId: '428a66b9664dfe59f63baf1c4b4ce5b7048bf2ce',
     keys: [
@@ -83,6 +87,7 @@ const RELEASES = [
     serverPlot: { name: 'af7a7253c6e7647b-32768.plot' },
     miner: { name: 'Onyx-79', port: '18722', plot: { name: '60c5a6c6a5be9d41-32768.plot', registeredAt: 16 } },
     responses: 14,
+    roomOfResponse: { 'api-class.json': 'midnight-class' },
     exported: { height: 13, hash: '01371a220d288f0b30cfb61cd2b007d98634000f61292a2f3c78a1523186f2b0' },
     agentId: '958cd94ebbc0a428774d093dac42b887e093eb79',
     keys: [
@@ -90,6 +95,38 @@ const RELEASES = [
       ['tab.key', 'Fern-62', 5],
       ['testnet-alice.key', 'Alice', 0]
     ]
+  },
+  {
+    release: '83bdf80b',
+    samples: RELEASE_83BDF80B,
+    tags: ['slow'],
+    rooms: {
+      'midnight-class': { height: 14, hash: 'c41d9488b176c022cb61bbfb8b29ce1c123acc10cff3f8c57a8bf0953fd02797' },
+      'chaos-bots': { height: 22, hash: 'a215f4dd569000780377b6c874d5c3773016fe103455f4f044bf188a59c91d5a' },
+      'spacetime-plot': { height: 11, hash: 'a6a15e1e232cd38bdd94193e3a5cd17b4c199ff96bfb91456fe7aa1c9474e64c' },
+      vision: { height: 7, hash: 'c00d2485cac90eb7292248166fc7ba4a1554d77e70ed06a80b6b4b701ec8d8f0' }
+    },
+    secret: 'oawfl2fUpclUiR4opthi_w',
+    students: ['Zoë'],
+    question: { text: 'Is block 5 final?', answers: 1 },
+    serverPlot: { name: '8359da29c4e824e8-32768.plot', registeredAt: 7 },
+    responses: 10,
+    roomOfResponse: {
+      'api-agents.json': 'chaos-bots',
+      'api-alliances.json': 'chaos-bots',
+      'api-blocks-final.json': 'chaos-bots',
+      'api-bootstrap.json': 'chaos-bots',
+      'api-class.json': 'midnight-class',
+      'api-memes.json': 'chaos-bots',
+      'api-mining-status.json': 'chaos-bots',
+      'api-space.json': 'spacetime-plot',
+      'api-status.json': 'chaos-bots'
+    },
+    // Later blocks lack the kinds of transaction that this one has.
+    routes: { 'api-blocks-final.json': '/api/blocks/22' },
+    // Only a server that has heard from peers has these. The test of the API's description covers them.
+    needsPeers: /^\.(peers\[|opinions\[|notarisation[.:]|backups\[|network_height:|candidates\[\]\.setback)/,
+    keys: [['ada.key', 'Ada', 0]]
   }
 ]
 
@@ -98,7 +135,7 @@ beforeAll(() => {
 })
 afterAll(() => vi.restoreAllMocks())
 
-/** Starts a server on a data folder, and waits until it has finalised a block after `final`. */
+/** Starts a server on a data folder, and waits until it has found `final` and finalised a new block. */
 async function resume(data, final, environment = {}) {
   const server = await startServer(
     { ...readOptions(['--data', data, '--host', '127.0.0.1'], environment), port: 0 },
@@ -109,7 +146,8 @@ async function resume(data, final, environment = {}) {
   const url = `http://127.0.0.1:${server.port}`
   const get = async path => (await fetch(new URL(path, url))).json()
   expect(await get(`/api/blocks/${final.height}`)).toMatchObject({ ...final, status: 'final' })
-  await expect.poll(async () => (await get('/api/status')).finalHeight, POLL).toBeGreaterThan(final.height)
+  const { finalHeight } = await get('/api/status')
+  await expect.poll(async () => (await get('/api/status')).finalHeight, POLL).toBeGreaterThan(finalHeight)
   return { ...server, url, get }
 }
 
@@ -135,6 +173,7 @@ for (const expected of RELEASES)
     const { samples, rooms } = expected
     const resumeSample = (name, environment) =>
       resume(join(samples.unpack(`server/${name}.tar.gz`), 'data'), rooms[name], environment)
+    const has = name => existsSync(samples.path(name))
     beforeAll(() => samples.setClock())
 
     it('resumes a room of the "midnight" consensus family, and restores the saved class and the teacher’s secret', async () => {
@@ -160,7 +199,18 @@ for (const expected of RELEASES)
         })
       })
 
-    it('resumes a proof-of-space room from the stored plot files, and a separate miner catches up with the chain', async () => {
+    if ('chaos-bots' in rooms)
+      it('resumes a chaos room with the agents, memes, reactions and alliances of its bots', async () => {
+        const { get } = await resumeSample('chaos-bots')
+        const released = name => JSON.parse(samples.text(`http/api-${name}.json`)).items
+        const expectItems = async (name, pick) =>
+          expect((await get(`/api/${name}`)).items.map(pick)).toEqual(expect.arrayContaining(released(name).map(pick)))
+        await expectItems('agents', ({ publicKey, name }) => ({ publicKey, name }))
+        await expectItems('memes', ({ id, content, reactedBy }) => ({ id, content, reactedBy }))
+        await expectItems('alliances', ({ id, members, terms }) => ({ id, members, terms }))
+      })
+
+    it('resumes a proof-of-space room from the stored plot files, and any separate miner catches up with the chain', async () => {
       const { port, get } = await resumeSample('spacetime-plot')
       await expect
         .poll(async () => (await get('/api/space')).plots, POLL)
@@ -175,6 +225,7 @@ for (const expected of RELEASES)
             ...expected.serverPlot
           }
         ])
+      if (expected.miner === undefined) return
 
       const file = join(samples.unpack('miner/miner.tar.gz'), 'miner', 'miner.json')
       writeFileSync(file, readFileSync(file, 'utf8').replace(expected.miner.port, String(port)))
@@ -188,7 +239,8 @@ for (const expected of RELEASES)
 
     it('resumes a room of the vision consensus family, and accepts a transaction signed with a key file from that release', async () => {
       const { url, get, networkId } = await resumeSample('vision')
-      const [lighthouse, ada] = (await get('/api/agents')).items
+      const agent = async name => (await get('/api/agents')).items.find(each => each.name === name)
+      const [lighthouse, ada] = [await agent('Lighthouse'), await agent('Ada')]
       const signed = signTransaction({
         key: samples.text('keys/ada.key'),
         networkId,
@@ -197,39 +249,55 @@ for (const expected of RELEASES)
       })
       expect(signed).toMatchObject({ ok: true })
       expect((await fetch(`${url}/api/transactions`, { method: 'POST', body: signed.value })).status).toBe(202)
-      await expect
-        .poll(async () => (await get('/api/agents')).items[1], POLL)
-        .toMatchObject({ name: 'Ada', nonce: Number(ada.nonce) + 1 })
+      await expect.poll(() => agent('Ada'), POLL).toMatchObject({ name: 'Ada', nonce: Number(ada.nonce) + 1 })
     })
 
-    it('still serves every HTTP response field and metric that the release served', async () => {
-      const { url, get } = await resumeSample('vision')
+    it('still serves every HTTP response field that the release served', async () => {
+      const servers = {}
       const responses = readdirSync(samples.path('http')).filter(name => /^(api-.+|healthz)\.json$/.test(name))
       expect(responses).toHaveLength(expected.responses)
       for (const name of responses) {
         const response = JSON.parse(samples.text(`http/${name}`))
-        const route = routeOf(name, response)
-        const server = route === '/api/class' ? await resumeSample('midnight-class') : { get }
-        await expectFields(() => server.get(route), fieldsOf(response), route)
+        const room = expected.roomOfResponse[name] ?? 'vision'
+        const route = expected.routes?.[name] ?? routeOf(name, response)
+        const server = (servers[room] ??= await resumeSample(room))
+        const fields = fieldsOf(response).filter(field => !expected.needsPeers?.test(field))
+        await expectFields(() => server.get(route), fields, route)
       }
-      // The runtime's own metrics differ between operating systems and Node versions.
-      const metricsOf = text => text.match(/^# TYPE (?!process_|nodejs_).+$/gm)
-      // Releases declared one counter as a gauge. Its name and value, which queries use, are the same.
-      const released = samples.text('http/metrics.txt').replaceAll('_total gauge', '_total counter')
-      expect(metricsOf(await (await fetch(`${url}/metrics`)).text())).toEqual(
-        expect.arrayContaining(metricsOf(released))
-      )
     })
 
-    if (samples === RELEASE_DE6050D3)
-      it('still describes the routes and streams the blocks that the release did', async () => {
-        const { url, get } = await resumeSample('vision')
+    if (has('http/metrics.txt'))
+      it('still serves every metric that the release served', async () => {
+        const { url } = await resumeSample('vision')
+        // The runtime's own metrics differ between operating systems and Node versions.
+        const metricsOf = text => text.match(/^# TYPE (?!process_|nodejs_).+$/gm)
+        // Releases declared one counter as a gauge. Its name and value, which queries use, are the same.
+        const released = samples.text('http/metrics.txt').replaceAll('_total gauge', '_total counter')
+        expect(metricsOf(await (await fetch(`${url}/metrics`)).text())).toEqual(
+          expect.arrayContaining(metricsOf(released))
+        )
+      })
+
+    if (has('http/openapi.json'))
+      it('still describes the routes and fields that the release did', async () => {
+        const { get } = await resumeSample('vision')
         const operationsOf = ({ paths }) =>
           Object.entries(paths).flatMap(([path, methods]) => Object.keys(methods).map(method => `${method} ${path}`))
-        expect(operationsOf(await get('/api/openapi.json'))).toEqual(
-          expect.arrayContaining(operationsOf(JSON.parse(samples.text('http/openapi.json'))))
-        )
+        const propertiesOf = ({ components }) =>
+          fieldsOf(components.schemas).flatMap(
+            field => /^\.(\w+).*\.properties\.(\w+)$/.exec(field)?.slice(1).join('.') ?? []
+          )
+        const [current, released] = [await get('/api/openapi.json'), JSON.parse(samples.text('http/openapi.json'))]
+        for (const namesOf of [operationsOf, propertiesOf]) {
+          const names = new Set(namesOf(current))
+          expect(namesOf(released)).not.toEqual([])
+          expect(namesOf(released).filter(name => !names.has(name))).toEqual([])
+        }
+      })
 
+    if (has('http/api-blocks-stream.txt'))
+      it('still streams the blocks that the release did', async () => {
+        const { url } = await resumeSample('vision')
         const released = samples.text('http/api-blocks-stream.txt')
         const idsOf = text => text.match(/^id: .+$/gm) ?? []
         const blocksOf = text => [...text.matchAll(/^data: (.+)\n/gm)].map(([, block]) => JSON.parse(block))
@@ -246,15 +314,16 @@ for (const expected of RELEASES)
         )
       })
 
-    it.each([
-      ['vision-with-key.node', {}],
-      ['vision-with-sealed-key.node', { QUORUMBLE_PASSPHRASE: PASSPHRASE }]
-    ])('imports the node export file %s, including its key, and continues the chain', async (name, environment) => {
-      const data = scratchFolder()
-      await exportOrImport(readOptions(['--data', data, '--import', samples.path(`nodes/${name}`)], environment))
-      const { get } = await resume(data, expected.exported)
-      expect((await get('/api/status')).agentId).toBe(expected.agentId)
-    })
+    if (has('nodes'))
+      it.each([
+        ['vision-with-key.node', {}],
+        ['vision-with-sealed-key.node', { QUORUMBLE_PASSPHRASE: PASSPHRASE }]
+      ])('imports the node export file %s, including its key, and continues the chain', async (name, environment) => {
+        const data = scratchFolder()
+        await exportOrImport(readOptions(['--data', data, '--import', samples.path(`nodes/${name}`)], environment))
+        const { get } = await resume(data, expected.exported)
+        expect((await get('/api/status')).agentId).toBe(expected.agentId)
+      })
 
     it.each(expected.keys)(
       'reads the key file %s, including the height up to which the key has signed',
@@ -266,14 +335,15 @@ for (const expected of RELEASES)
       }
     )
 
-    it('verifies that release’s proof file', () => {
-      const parsed = parseProofFile(samples.text('proofs/proof-agent.json'))
-      expect(parsed).toMatchObject({ ok: true })
-      expect(
-        checkProof(parsed.value, createSyncVerifier({ cache: new VerificationCache(), fast: null }))
-      ).toMatchObject({
-        ok: true,
-        failed: null
+    if (has('proofs'))
+      it('verifies that release’s proof file', () => {
+        const parsed = parseProofFile(samples.text('proofs/proof-agent.json'))
+        expect(parsed).toMatchObject({ ok: true })
+        expect(
+          checkProof(parsed.value, createSyncVerifier({ cache: new VerificationCache(), fast: null }))
+        ).toMatchObject({
+          ok: true,
+          failed: null
+        })
       })
-    })
   })

@@ -1,16 +1,15 @@
 /** @module-tag slow */
-/** Checks that the testnets of release de6050d3 resume from their data folders. */
+/** Checks that the testnets of earlier releases resume from their data folders. */
 import { join } from 'node:path'
-import { beforeAll, expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { startTestnet } from '../library/library'
-import { fieldsOf, RELEASE_DE6050D3 as samples } from '../testing/released'
+import { fieldsOf, RELEASE_83BDF80B, RELEASE_DE6050D3 } from '../testing/released'
 import { advance, balances, TESTNET_TEST } from '../testing/testnet'
 import { summarise } from './commandOutput'
 
-beforeAll(() => samples.setClock())
-
-async function resume(name, final) {
+async function resume(samples, name, final) {
+  onTestFinished(samples.setClock())
   const data = join(samples.unpack(`testnet/${name}.tar.gz`), 'data')
   const net = await startTestnet({ data, timeoutMs: scaledTimeout(60_000) })
   onTestFinished(() => net.stop())
@@ -19,32 +18,39 @@ async function resume(name, final) {
   return net
 }
 
-it('resumes a stopped testnet with its keys, balances and receipts', TESTNET_TEST, async () => {
-  const net = await resume('midnight', {
-    height: 12,
-    hash: '0d0272edc608791e521c7496f90ddd4ca79af1220a45804c5b17d9b4a20955c1'
-  })
-  const [alice, bob] = net.accounts
-  expect(alice.secretKey).toBe(JSON.parse(samples.text('keys/testnet-alice.key')).secretKey)
-  expect(await balances(net)).toEqual(['999998750', '1000001240', '1000000000'])
-  const receipts = JSON.parse(samples.text('testnet/midnight-receipts.json'))
-  for (const { id, height, blockHash, index } of receipts)
-    expect(await net.nodes[1].transaction(id)).toMatchObject({ value: { status: 'final', height, blockHash, index } })
+it.each([
+  ['de6050d3', RELEASE_DE6050D3, 12, '0d0272edc608791e521c7496f90ddd4ca79af1220a45804c5b17d9b4a20955c1'],
+  ['83bdf80b', RELEASE_83BDF80B, 6, '0af8a0794a87454269ed4e566cd668ca28679b4c6fd6c3553a3c4c460b89e46e']
+])(
+  'resumes a stopped testnet of %s with its keys, balances and receipts',
+  TESTNET_TEST,
+  async (_, samples, height, hash) => {
+    const net = await resume(samples, 'midnight', { height, hash })
+    const [alice, bob] = net.accounts
+    // Both testnets have the same seed.
+    expect(alice.secretKey).toBe(JSON.parse(RELEASE_DE6050D3.text('keys/testnet-alice.key')).secretKey)
+    expect(await balances(net)).toEqual(['999998750', '1000001240', '1000000000'])
+    const receipts = JSON.parse(samples.text('testnet/midnight-receipts.json'))
+    for (const { id, blockHash, index, ...rest } of receipts)
+      expect(await net.nodes[1].transaction(id)).toMatchObject({
+        value: { status: 'final', height: rest.height, blockHash, index, transaction: { fields: rest.fields ?? {} } }
+      })
 
-  const receipt = await net.transfer({ from: alice, to: bob, amount: 750 })
-  expect(fieldsOf(receipt)).toEqual(expect.arrayContaining(fieldsOf(receipts[0])))
-  expect(await balances(net)).toEqual(['999998000', '1000001990', '1000000000'])
-})
+    const receipt = await net.transfer({ from: alice, to: bob, amount: 750 })
+    expect(fieldsOf(receipt)).toEqual(expect.arrayContaining(fieldsOf(receipts[0])))
+    expect(await balances(net)).toEqual(['999998000', '1000001990', '1000000000'])
+  }
+)
 
 it('resumes a killed testnet with recovery, and prints the same keys and fields', TESTNET_TEST, async () => {
-  const net = await resume('chaos-recovery-killed', {
+  const net = await resume(RELEASE_DE6050D3, 'chaos-recovery-killed', {
     height: 10,
     hash: '00b4e0ba88c35401c790f30e4a9731887cf6fc78c869a56edce7d2a8cb53eabb'
   })
   await advance(net, 3)
   await net.checkAgreement()
 
-  const released = JSON.parse(samples.text('testnet/json-line.json'))
+  const released = JSON.parse(RELEASE_DE6050D3.text('testnet/json-line.json'))
   const summary = await summarise(net, '127.0.0.1')
   expect(fieldsOf(summary)).toEqual(expect.arrayContaining(fieldsOf(released)))
   expect(summary).toMatchObject({

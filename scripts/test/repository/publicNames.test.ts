@@ -14,6 +14,8 @@ import { EXERCISE_PART, LESSONS } from '../../../src/app/features/lab/lessons/ou
 import { LEVELS } from '../../../src/app/features/lab/levels/levels'
 import { parseLabPath } from '../../../src/app/features/lab/labRoutes'
 import { parseRoute } from '../../../src/app/shell/routes'
+import { EXERCISES } from '../../../src/bridge/exercises'
+import { REFERENCE_PROTOCOLS } from '../../../src/bridge/referenceProtocols'
 import { FAMILIES } from '../../../src/core/families/registry'
 import { MESSAGES } from '../../../src/core/encoding/wire'
 import { FLAWED_RULES } from '../../../src/sim/flawedRules/index'
@@ -49,6 +51,9 @@ function collectFromTables(add) {
     mutants: [...MUTANTS, ...RECOVERY_MUTANTS].map(({ name }) => name),
     flawedRules: FLAWED_RULES.map(({ id }) => id),
     visitors: HABIT_NAMES,
+    // These ids are part of addresses, and of the keys under which drafts are stored.
+    exercises: EXERCISES.map(({ id }) => id),
+    protocols: REFERENCE_PROTOCOLS.flatMap(({ id, bugs }) => [id, ...bugs.map(bug => `${id}/${bug.id}`)]),
     // A user's progress through the lab levels is stored in localStorage under these names.
     levels: LEVELS.map(({ name }) => name),
     lessons: [...LESSONS, ...EXERCISE_PART.exercises].map(({ storedName }) => storedName)
@@ -121,9 +126,18 @@ it.each([
   expect(parseRoute(`#/${path}`).screen).not.toBe(parseRoute('#/no-such-screen').screen)
 })
 
-it.each(['levels', 'level/20', 'lessons', 'lesson/12', 'rules', 'rule/leader-only', 'rule/leader-only/19', 'room'])(
-  'the app still recognises the URL route #/lab/%s',
-  path => {
-    expect(parseLabPath(path)).not.toEqual(parseLabPath('no-such-page'))
-  }
-)
+it.each([
+  'levels',
+  'level/20',
+  'lessons',
+  'lesson/12',
+  'rules',
+  'rule/leader-only',
+  'rule/leader-only/19',
+  'room',
+  'workbench',
+  'workbench/raft/figure-8',
+  'exercise/leader'
+])('the app still recognises the URL route #/lab/%s', path => {
+  expect(parseLabPath(path)).not.toEqual(parseLabPath('no-such-page'))
+})

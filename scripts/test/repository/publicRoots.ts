@@ -157,6 +157,8 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     guide: ['data', 'src/app/features/agent/guideProgress.ts', 'GuideProgress'],
     agents: ['data', 'src/app/session/node/agentPrograms.ts', 'RememberedProgram'],
     agentDraft: ['data', 'src/app/features/agent/agentWorkbench.svelte.ts', 'Draft'],
+    protocolDraft: ['data', 'src/app/features/lab/workbench/protocolDraft.svelte.ts', 'StoredDraft'],
+    labDrafts: ['data', 'src/app/features/lab/customRules/rulesDraft.svelte.ts', 'SavedDraft'],
     memeDraft: ['data', 'src/app/features/memes/studio/draft.ts', 'Draft']
   },
   network: {

@@ -1,0 +1,87 @@
+/**
+ * Checks that `check` and `try` accept the files of release 83bdf80b, and print what it printed.
+ * @module-tag slow
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it, vi } from 'vitest'
+import { runCheckCommand } from './cli/checkCommand'
+import { readTryOptions, runTry } from './cli/tryCommand'
+import { checkProtocol } from './library/library'
+import { fieldsOf, RELEASE_83BDF80B as samples, scratchFolder } from './testing/released'
+
+async function capture(run) {
+  let out = ''
+  const spies = [
+    vi.spyOn(console, 'log').mockImplementation(line => (out += `${line}\n`)),
+    vi.spyOn(console, 'error').mockImplementation(() => undefined),
+    vi.spyOn(process.stdout, 'write').mockImplementation(text => Boolean((out += String(text))))
+  ]
+  const result = await run().finally(() => spies.forEach(spy => spy.mockRestore()))
+  return { result, out }
+}
+
+describe('quorumble check', () => {
+  const check = (name, ...flags) => capture(() => runCheckCommand([samples.path(`workbench/${name}`), ...flags]))
+
+  it.each([
+    ['check-violation.json', [], 1],
+    ['check-clean.json', ['--attacks', 'delay,loss,restart', '--runs', '200'], 0]
+  ])('gives the result in %s', async (name, flags, exitCode) => {
+    const { result, out } = await check('protocol.js', '--json', ...flags)
+    expect(result).toBe(exitCode)
+    expect(JSON.parse(out)).toMatchObject(JSON.parse(samples.text(`workbench/${name}`)))
+  })
+
+  it.each([
+    ['counterexample.js', { violation: 'termination' }],
+    ['paxos-broken-promise.js', { violation: 'agreement', summary: 'Node 0 decided “b1”, but node 1 decided “a1”.' }]
+  ])('replays the counterexample in %s', async (name, expected) => {
+    const { out } = await check(name, '--json')
+    expect(JSON.parse(out)).toMatchObject({ ...expected, replayed: 'failed' })
+  })
+
+  it('gives a folder of submissions the same grades', async () => {
+    const file = join(scratchFolder(), 'grades.csv')
+    expect((await check('submissions', '--exercise', 'leader', '--runs', '100', '--out', file)).result).toBe(2)
+    const withoutPaths = table => table.replaceAll(/"[^"]*leader\.js"/g, '')
+    expect(withoutPaths(readFileSync(file, 'utf8'))).toBe(withoutPaths(samples.text('workbench/grades.csv')))
+  })
+
+  it('gives a protocol every member of `node` that the release had', async () => {
+    const source = `export const model = 'byzantine', nodes = 4, goal = 'log'
+      export function start(node) {
+        const { id, n, f, now, state, disk } = node
+        const signed = node.sign({ id })
+        const types = [id, n, f, now, node.random(), signed.signer, state, disk, signed.data, node.nextValue()]
+        const methods = [node.send, node.broadcast, node.setTimer, node.clearTimer, node.decide]
+        throw new Error([...types, ...methods].map(each => (typeof each)[0]).join('') + ('signature' in signed) + node.verify(signed))
+      }
+      export function receive() {}`
+    expect((await checkProtocol(source, { runs: 1 })).error.message).toContain('nnnnnnooosffffftruetrue')
+  })
+})
+
+describe('quorumble try', () => {
+  const rank = format =>
+    capture(async () => {
+      const files = ['toml', 'js'].map(extension => samples.path(`agents/listener.${extension}`))
+      return runTry(await readTryOptions([...files, '--seeds', '2', '--blocks', '20', format]))
+    })
+
+  // The scores depend on the bots and presets, which may change.
+  it('ranks the agent, and prints every field', async () => {
+    const { result, out } = await rank('--json')
+    expect(result).toBe(true)
+    const [printed, released] = [JSON.parse(out), JSON.parse(samples.text('agents/try.json'))]
+    expect(fieldsOf(printed)).toEqual(expect.arrayContaining(fieldsOf(released)))
+    const listener = printed.ranking.find(({ name }) => name === 'listener')
+    expect(listener).toMatchObject({ kind: 'file', problem: null })
+    expect(listener.memes).toBeGreaterThan(0)
+  })
+
+  it('prints a table that starts with the same columns', async () => {
+    const [header] = samples.text('agents/try.csv').split(/\r?\n/)
+    expect((await rank('--csv')).out.slice(0, header.length)).toBe(header)
+  })
+})
