@@ -6,29 +6,31 @@
 import type { Limitation } from '../../bridge/views/diagnostics'
 
 /**
- * The two names of the local network permission: the one in Chrome 142, and the one used since
- * Chrome split that permission in two. Other browsers support neither.
+ * The permissions for a server on the local network and on this device. Their former common name,
+ * `local-network-access`, must not be queried: that crashes the tab in some versions of Chrome.
  */
-const PERMISSION_NAMES = ['local-network-access', 'local-network']
-const LOCAL_NAME = /^(?:localhost|[^.]+|.+\.(?:localhost|local|lan|home\.arpa))$/i
-const LOCAL_IP4 = /^(?:127|10|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\./
-const LOCAL_IP6 = /^(?:::1$|f[cd]|fe[89ab])/i
+type LocalPermission = 'local-network' | 'loopback-network'
 
-function isLocal(host: string): boolean {
-  if (host.includes(':')) return LOCAL_IP6.test(host)
-  return /^[\d.]+$/.test(host) ? LOCAL_IP4.test(host) : LOCAL_NAME.test(host)
+const LOOPBACK = /^(?:127(?:\.\d+){3}|::1|(?:.+\.)?localhost)$/i
+const LOCAL_NAME = /^(?:[^.]+|.+\.(?:local|lan|home\.arpa))$/i
+const LOCAL_IP4 = /^(?:10|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\./
+const LOCAL_IP6 = /^(?:f[cd]|fe[89ab])/i
+
+/** @returns null for a host on the internet */
+function permissionFor(host: string): LocalPermission | null {
+  if (LOOPBACK.test(host)) return 'loopback-network'
+  const pattern = host.includes(':') ? LOCAL_IP6 : /^[\d.]+$/.test(host) ? LOCAL_IP4 : LOCAL_NAME
+  return pattern.test(host) ? 'local-network' : null
 }
 
 /**
- * Whether a page from the internet has to reach a relay on the local network.
+ * Returns the permissions that a page needs to reach these relays. Only a page from the internet needs any.
  * @param origin the page's origin
  * @param relays multiaddrs such as `/ip4/192.168.0.7/tcp/8080/ws`
  */
-export function needsLocalNetworkAccess(origin: string, relays: readonly string[]): boolean {
-  return (
-    relays.some(relay => isLocal(relay.split('/')[2] ?? '')) &&
-    !isLocal(new URL(origin).hostname.replaceAll(/[[\]]/g, ''))
-  )
+export function neededPermissions(origin: string, relays: readonly string[]): LocalPermission[] {
+  const needed = new Set(relays.flatMap(relay => permissionFor(relay.split('/')[2] ?? '') ?? []))
+  return needed.size > 0 && permissionFor(new URL(origin).hostname.replaceAll(/[[\]]/g, '')) === null ? [...needed] : []
 }
 
 /**
@@ -40,23 +42,20 @@ export async function checkLocalNetworkPermission(
   relays: readonly string[],
   permissions: Pick<Permissions, 'query'> | undefined
 ): Promise<Limitation | null> {
-  if (permissions === undefined || !needsLocalNetworkAccess(origin, relays)) return null
-  const states = await Promise.all(
-    PERMISSION_NAMES.map(name =>
-      permissions.query({ name: name as PermissionName }).then(
-        ({ state }) => state,
-        () => null
-      )
-    )
-  )
-  const known = states.filter(state => state !== null)
-  if (known.length === 0 || known.includes('granted')) return null
-  return {
-    what: 'Local network',
-    effect:
-      'This page was loaded from the internet, but the room’s server is on your local network. The browser needs your permission to connect to it.',
-    remedy: known.includes('denied')
-      ? 'Press the icon beside the address, allow access to the local network, and reload the page.'
-      : 'Press “Allow” when the browser asks for access to the local network.'
+  if (permissions === undefined) return null
+  for (const name of neededPermissions(origin, relays)) {
+    const status = await permissions.query({ name: name as PermissionName }).catch(() => null)
+    if (status === null || status.state === 'granted') continue
+    const [place, target] =
+      name === 'local-network' ? ['your local network', 'the local network'] : ['this device', 'this device']
+    return {
+      what: 'Local network',
+      effect: `This page was loaded from the internet, but the room’s server is on ${place}. The browser needs your permission to connect to it.`,
+      remedy:
+        status.state === 'denied'
+          ? `Press the icon beside the address, allow access to ${target}, and reload the page.`
+          : `Press “Allow” when the browser asks for access to ${target}.`
+    }
   }
+  return null
 }
