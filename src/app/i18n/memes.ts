@@ -53,6 +53,7 @@ export const memeText = {
     startOver: 'Start over',
     save: 'Save as PNG',
     saved: 'Saved as a picture on this device.',
+    notSaved: 'This browser cannot save your draft. Publish it or save it as a picture before you close the page.',
     layers: 'Layers',
     layersHint:
       'Arrow keys move the selected layer, + and − resize it, [ and ] rotate it, Alt+↑ and Alt+↓ reorder it, and Delete removes it. Hold Shift for steps ten times as large.',

@@ -64,11 +64,6 @@ export const workbenchText = {
   showDraft: 'Show my draft',
   replaced: 'The code that was here is kept under Earlier versions.',
   undo: 'Undo',
-  earlier: 'Earlier versions',
-  earlierSummary: (versions: number) => `${versions} kept`,
-  version: (at: number, lines: number) =>
-    `${new Date(at).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' })}, ${plural(lines, 'line')}`,
-  restore: 'Restore',
   openProblems: {
     damagedLink:
       'This link is damaged or cut short, so its code was not opened. Ask for the link again, or for a file.',

@@ -1,9 +1,15 @@
-/** An in-memory `localStorage` for tests, with only `getItem` and `setItem`. */
-export function fakeStorage(items = new Map<string, string>()): Storage & { items: Map<string, string> } {
+/** An in-memory `localStorage` for tests, with only `getItem` and `setItem`. It refuses writes while `isFull` is set. */
+export function fakeStorage(
+  items = new Map<string, string>()
+): Storage & { items: Map<string, string>; isFull: boolean } {
   const storage = {
     items,
+    isFull: false,
     getItem: (key: string) => items.get(key) ?? null,
-    setItem: (key: string, value: string) => void items.set(key, value)
+    setItem: (key: string, value: string) => {
+      if (storage.isFull) throw new Error('QuotaExceededError')
+      items.set(key, value)
+    }
   }
   return storage as unknown as Storage & typeof storage
 }

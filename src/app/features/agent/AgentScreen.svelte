@@ -7,6 +7,7 @@
   import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
   import type { DryRunRow } from '../../../bridge/views/agents'
   import { agentText } from '../../i18n/agent'
+  import { draftText } from '../../i18n/drafts'
   import { copyText } from '../../ui/clipboard'
   import { useApp } from '../../shell/appContext'
   import { pickedFiles } from '../../ui/pickedFiles'
@@ -19,6 +20,7 @@
   import { t } from '../../i18n'
   import Disclosure from '../../ui/Disclosure.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
+  import EarlierVersions from '../../ui/EarlierVersions.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
   import SocialActivity from './SocialActivity.svelte'
   import AgentActivity from './AgentActivity.svelte'
@@ -91,7 +93,7 @@
     try {
       files = new Map(await Promise.all(PRESETS.map(async name => [name, await fetchText(`${name}.toml`)] as const)))
       // Start a new user with the basic preset, so that one tap runs an agent.
-      if (!workbench.resumed && workbench.draft.toml === '') workbench.change({ toml: files.get('basic')! }, 'preset')
+      if (!workbench.resumed && workbench.draft.toml === '') workbench.replace({ toml: files.get('basic')! }, 'preset')
     } catch {
       hasLoadFailed = true
     }
@@ -99,12 +101,12 @@
   onMount(() => void loadPresets())
 
   function choosePreset(name: PresetName) {
-    workbench.change({ toml: files.get(name) ?? workbench.draft.toml, scripted: false }, `preset ${name}`)
+    workbench.replace({ toml: files.get(name) ?? workbench.draft.toml, scripted: false }, `preset ${name}`)
   }
 
   async function loadExample(name: ExampleName) {
     try {
-      workbench.change({ script: await fetchText(`${name}.js`), scripted: true }, `example ${name}`)
+      workbench.replace({ script: await fetchText(`${name}.js`), scripted: true }, `example ${name}`)
     } catch {
       hasLoadFailed = true
     }
@@ -204,7 +206,7 @@
       else if (file.size > MAX_AGENT_FILE_BYTES) failure = text.tooLong(file.name)
       else if (content === null) failure = notUnicodeMessage(file.name)
       else {
-        workbench.change(isScript ? { script: content, scripted: true } : { toml: content }, `import ${file.name}`)
+        workbench.replace(isScript ? { script: content, scripted: true } : { toml: content }, `import ${file.name}`)
         view = isScript ? 'script' : 'toml'
         announcer.announceNow(text.imported(file.name))
       }
@@ -212,7 +214,7 @@
   }
 
   function openSharedAgent({ toml, script }: AgentProgram) {
-    workbench.change(script === null ? { toml, scripted: false } : { toml, script, scripted: true }, 'shared')
+    workbench.replace(script === null ? { toml, scripted: false } : { toml, script, scripted: true }, 'shared')
     view = script === null ? 'form' : 'script'
     router.go('#/agent?open=editor')
   }
@@ -264,7 +266,6 @@
                   >{text.import}<input
                     class="visually-hidden"
                     type="file"
-                    accept=".toml,.js,.txt"
                     multiple
                     onchange={event => importFiles(pickedFiles(event.currentTarget))}
                   /></label
@@ -297,6 +298,11 @@
               {/if}
             </div>
           </Disclosure>
+          <EarlierVersions
+            versions={workbench.earlier}
+            describe={({ value }) => draftText.lines(`${value.toml.trim()}\n${value.script}`)}
+            onrestore={({ value }) => workbench.restore(value)}
+          />
         </div>
 
         <div class={['problems', !isEditorOpen && problemCount === 0 && 'visually-hidden']} aria-live="polite">
@@ -345,9 +351,10 @@
             {:else if starting}{t.start.heading}: {t.start.steps[session.tab.step]}.
             {:else if !session.live}{agentText.runJoinNote}{workbench.draft.scripted ? ` ${agentText.dryRunLive}` : ''}
             {:else if !isAlreadyRunning && session.node.round}{agentText.runNote(session.node.round.height)}
-            {:else}{workbench.isPersisted ? text.saved : text.notSaved}{/if}
+            {:else if workbench.isPersisted}{text.saved}{/if}
           </p>
         </footer>
+        {#if !workbench.isPersisted}<p class="caution small" role="status">{text.notSaved}</p>{/if}
         {#if failure !== '' || session.tab.phase === 'failed'}<p class="failure" role="alert">
             {failure !== '' ? failure : session.tab.failure?.message}
           </p>{/if}

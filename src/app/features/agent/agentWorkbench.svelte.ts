@@ -1,7 +1,7 @@
 /**
  * Holds the agent draft that the form, the TOML editor and the script editor share. The TOML text
  * is the source of truth, and the form reads from it and writes to it, so the editors cannot
- * disagree. Changes can be undone, and the draft survives a reload.
+ * disagree. Changes can be undone, and the draft and its earlier versions survive a reload.
  */
 import type { PresetName } from '../../../agent/config/presets'
 import { configKeyPath } from '../../../agent/config/schema'
@@ -10,7 +10,8 @@ import type { ConfigKey } from '../../../agent/config/schema'
 import { changeValue, parseConfig } from '../../../agent/config/toml'
 import type { Problem } from '../../../agent/config/toml'
 import type { RememberedProgram } from '../../session/node/agentPrograms'
-import { loadJson, saveJson, onStorageChange } from '../../session/browserStorage'
+import type { Version } from '../../session/drafts/draftHistory.svelte'
+import { SavedDraft } from '../../session/drafts/savedDraft.svelte'
 
 const STORAGE_KEY = 'quorumble.agentDraft'
 /** Maximum depth of the undo stack. */
@@ -22,8 +23,7 @@ const COALESCE_WINDOW_MS = 1500
  * one undo step.
  */
 const OTHER_TAB_CHANGE = 'elsewhere'
-/** Longest draft that is restored from storage. */
-const MAX_DRAFT_CHARS = 100_000
+const UNDO_CHANGE = 'undo'
 
 /** A configuration problem or script syntax error that an editor highlights. */
 export type EditorProblem = Omit<Problem, 'key'>
@@ -54,7 +54,7 @@ export class Workbench {
    */
   #fieldEdit = { before: '', after: '' }
   #lastChange = { kind: '', at: -Infinity }
-  readonly #storage: Storage | null
+  readonly #saved: SavedDraft<Draft>
   readonly #now: () => number
 
   /**
@@ -62,9 +62,9 @@ export class Workbench {
    * @param now the clock used to group edits into undo steps
    */
   constructor(storage: Storage | null, now: () => number = () => Date.now()) {
-    this.#storage = storage
+    this.#saved = new SavedDraft(storage, STORAGE_KEY, parseDraft, EMPTY)
     this.#now = now
-    const stored = readStored(storage)
+    const stored = this.#saved.load()
     this.resumed = stored !== null
     this.draft = stored ?? EMPTY
   }
@@ -74,8 +74,8 @@ export class Workbench {
    * @returns a function that stops syncing
    */
   readonly follow = (): (() => void) =>
-    onStorageChange(STORAGE_KEY, () => {
-      const draft = readStored(this.#storage)
+    this.#saved.onChange(() => {
+      const draft = this.#saved.load()
       if (draft === null) return
       if (this.#lastChange.kind !== OTHER_TAB_CHANGE)
         this.undoStack = [...this.undoStack, this.draft].slice(-MAX_UNDO_STEPS)
@@ -84,7 +84,11 @@ export class Workbench {
     })
 
   get isPersisted(): boolean {
-    return this.#storage !== null
+    return this.#saved.isSaved
+  }
+
+  get earlier(): readonly Version<Draft>[] {
+    return this.#saved.history.versions
   }
 
   /** @param kind changes of the same kind in quick succession form one undo step */
@@ -99,17 +103,31 @@ export class Workbench {
     this.#save(next)
   }
 
+  /** Takes text from a preset, an example, a file or a link. The user's own moves to the earlier versions. */
+  replace(change: Partial<Draft>, kind: string): void {
+    this.#saved.makeWayFor({ ...this.draft, ...change }, this.draft)
+    this.change(change, kind)
+  }
+
+  restore(draft: Draft): void {
+    this.#saved.history.keep(this.draft)
+    this.#lastChange = { kind: '', at: -Infinity }
+    this.change(draft, 'restore')
+  }
+
   undo(): void {
     const before = this.undoStack.at(-1)
     if (before === undefined) return
     this.undoStack = this.undoStack.slice(0, -1)
-    this.#lastChange = { kind: '', at: -Infinity }
+    // There is no redo, and one step may hold minutes of typing or all of another tab's work.
+    if (this.#lastChange.kind !== UNDO_CHANGE) this.#saved.history.keep(this.draft)
+    this.#lastChange = { kind: UNDO_CHANGE, at: -Infinity }
     this.#save(before)
   }
 
   #save(draft: Draft): void {
     this.draft = draft
-    saveJson(this.#storage, STORAGE_KEY, draft)
+    this.#saved.save(draft)
   }
 
   /** Call this when a form field receives the focus, so that `revertEdit` can restore the text. */
@@ -158,9 +176,7 @@ export class Workbench {
   }
 }
 
-function readStored(storage: Storage | null): Draft | null {
-  const { toml, script, scripted } = (loadJson(storage, STORAGE_KEY) ?? {}) as Record<string, unknown>
-  if (typeof toml !== 'string' || typeof script !== 'string' || toml.length + script.length > MAX_DRAFT_CHARS)
-    return null
-  return { toml, script, scripted: scripted === true }
+function parseDraft(stored: unknown): Draft | null {
+  const { toml, script, scripted } = (stored ?? {}) as Record<string, unknown>
+  return typeof toml === 'string' && typeof script === 'string' ? { toml, script, scripted: scripted === true } : null
 }

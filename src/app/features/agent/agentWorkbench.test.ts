@@ -77,17 +77,38 @@ describe('agent drafts', () => {
     expect(reloaded.program).toEqual({ toml: TEXT, script: 'x', peers: [] })
   })
 
-  it('does not restore an agent draft from malformed or oversized stored data', () => {
-    for (const text of [
-      '3',
-      '{',
-      '{"toml":1}',
-      '{"toml":"","script":null}',
-      JSON.stringify({ toml: '#'.repeat(200_000), script: '' })
-    ]) {
+  it('does not restore an agent draft from malformed stored data', () => {
+    for (const text of ['3', '{', '{"toml":1}', '{"toml":"","script":null}']) {
       items.set('quorumble.agentDraft', text)
       expect(createWorkbench().resumed).toBe(false)
     }
+  })
+
+  it('restores a draft of any size that the storage took', () => {
+    const script = '// a long script\n'.repeat(60_000)
+    createWorkbench().change({ script }, 'script')
+    expect(createWorkbench().draft.script).toHaveLength(script.length)
+  })
+
+  it('keeps the user’s text beyond a reload, however many presets and examples replace it', () => {
+    createWorkbench().change({ toml: TEXT, script: 'mine' }, 'toml')
+    for (let count = 0; count < 200; count++)
+      createWorkbench().replace(count % 2 === 0 ? { toml: `# ${count}` } : { script: `// ${count}` }, 'preset')
+    const workbench = createWorkbench()
+    expect(workbench.earlier).toMatchObject([{ value: { toml: TEXT, script: 'mine' } }])
+    workbench.change({ script: 'newer' }, 'script')
+    workbench.restore(workbench.earlier[0]!.value)
+    expect(workbench.draft.script).toBe('mine')
+    expect(workbench.earlier.map(({ value }) => value.script)).toEqual(['newer', 'mine'])
+  })
+
+  it('keeps the text that a series of undos takes away', () => {
+    const workbench = createWorkbench()
+    workbench.change({ toml: TEXT }, 'toml')
+    workbench.change({ script: 'mine' }, 'script')
+    workbench.undo()
+    workbench.undo()
+    expect(createWorkbench().earlier).toMatchObject([{ value: { toml: TEXT, script: 'mine' } }])
   })
 
   it('undoes one change to a draft at a time, and treats continuous typing as one change', () => {

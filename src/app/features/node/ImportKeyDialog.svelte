@@ -72,7 +72,7 @@
         autocomplete="off"
         aria-describedby="key-error"></textarea>
       <label for="key-file">{nodeText.importFile}</label>
-      <input id="key-file" type="file" accept=".json,application/json,text/plain" onchange={readFile} />
+      <input id="key-file" type="file" onchange={readFile} />
       <p id="key-error" class="error" role="alert">{error}</p>
       <div class="actions">
         <button class="button danger" type="submit" disabled={text.trim() === ''}>{nodeText.importDo}</button>

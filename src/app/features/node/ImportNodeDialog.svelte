@@ -67,7 +67,6 @@
       <input
         id="node-file"
         type="file"
-        accept=".node,application/octet-stream"
         required
         onclick={event => ((event.currentTarget.value = ''), (file = null))}
         onchange={event => (file = event.currentTarget.files?.[0] ?? null)}

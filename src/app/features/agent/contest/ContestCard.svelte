@@ -150,7 +150,6 @@
         >{text.rankFiles}<input
           class="visually-hidden"
           type="file"
-          accept=".toml,.js,.mjs,.txt"
           multiple
           onchange={event => rankFiles(pickedFiles(event.currentTarget))}
         /></label

@@ -13,7 +13,7 @@
   } from '@codemirror/language'
   import { toml } from '@codemirror/legacy-modes/mode/toml'
   import { lintGutter, setDiagnostics, type Diagnostic } from '@codemirror/lint'
-  import { Compartment, EditorState, type Text } from '@codemirror/state'
+  import { Annotation, Compartment, EditorState, type Text } from '@codemirror/state'
   import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view'
   import { tags } from '@lezer/highlight'
   import type { EditorProblem } from '../agentWorkbench.svelte'
@@ -103,6 +103,9 @@
     '.cm-matchingBracket': { backgroundColor: 'var(--accent-soft)', outline: '1px solid var(--edge)' }
   })
   const readOnlyCompartment = new Compartment()
+  const historyCompartment = new Compartment()
+  /** Marks a change that came through `value`, and not from the user. */
+  const replacement = Annotation.define<true>()
 
   /** @returns whether there was a selection to replace */
   function replaceSelection(editor: EditorView, text: string): boolean {
@@ -152,7 +155,7 @@
           extensions: [
             lineNumbers(),
             lintGutter(),
-            history(),
+            historyCompartment.of(history()),
             drawSelection(),
             bracketMatching(),
             highlightActiveLine(),
@@ -172,7 +175,8 @@
               autocapitalize: 'off'
             }),
             EditorView.updateListener.of(update => {
-              if (update.docChanged) onchange(update.state.doc.toString())
+              const isEdit = update.transactions.some(each => each.docChanged && !each.annotation(replacement))
+              if (isEdit) onchange(update.state.doc.toString())
               if (
                 language === 'javascript' &&
                 (update.docChanged || syntaxTree(update.startState) !== syntaxTree(update.state))
@@ -202,8 +206,15 @@
     const text = value
     // The user's own edits come back through `value` unchanged. Replace the document only if it was
     // changed elsewhere.
-    if (view !== null && view.state.doc.toString() !== text)
-      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } })
+    if (view === null || view.state.doc.eq(view.state.toText(text))) return
+    // Another text starts with an empty history. An undo would otherwise bring the previous text back
+    // as if the user had typed it, and it would be saved over their draft.
+    view.dispatch({
+      changes: { from: 0, to: view.state.doc.length, insert: text },
+      annotations: replacement.of(true),
+      effects: historyCompartment.reconfigure([])
+    })
+    view.dispatch({ effects: historyCompartment.reconfigure(history()) })
   })
   $effect(() => {
     const currentProblems = problems

@@ -2,7 +2,9 @@
   import { messageOf } from '../../../../bridge/errorMessage'
   import { scriptWithCastNames } from '../../../../bridge/labLink'
   import { t } from '../../../i18n'
+  import { draftText } from '../../../i18n/drafts'
   import { labText } from '../../../i18n/lab'
+  import EarlierVersions from '../../../ui/EarlierVersions.svelte'
   import CodeEditor from '../../agent/editor/CodeEditor.svelte'
   import type { Lab } from '../labState.svelte'
   import { exampleOf, type ExampleName } from './examples'
@@ -60,19 +62,17 @@
     draft.setRunning(lab.script.own?.text ?? '')
   }
 
-  /** The user's script that an example has replaced. A phone has no key for undoing that. */
-  let replaced = $state<string | null>(null)
+  /** Whether an example has just replaced the user's script. */
+  let isReplaced = $state(false)
 
   function showExample(name: ExampleName) {
-    const { names } = lab.trace!.room
-    if (draft.text.trim() !== '' && !EXAMPLES.some(each => exampleOf(each, names) === draft.text)) replaced = draft.text
-    draft.text = exampleOf(name, names)
+    if (draft.showExample(exampleOf(name, lab.trace!.room.names))) isReplaced = true
     rejection = null
   }
 
-  function restore() {
-    draft.text = replaced!
-    replaced = null
+  function restore({ value }: { value: string }) {
+    draft.restore(value)
+    isReplaced = false
   }
 
   function onkeydown(event: KeyboardEvent) {
@@ -91,7 +91,8 @@
     {#each EXAMPLES as name (name)}
       <button class="button" type="button" onclick={() => showExample(name)}>{text.examples[name]}</button>
     {/each}
-    {#if replaced !== null}<button class="link" type="button" onclick={restore}>{text.restore}</button>{/if}
+    {#if isReplaced}<button class="link" type="button" onclick={() => restore(draft.earlier[0]!)}>{text.restore}</button
+      >{/if}
   </div>
   <CodeEditor
     value={draft.text}
@@ -111,6 +112,7 @@
     {/if}
   </div>
   <p class="muted small">{draft.isPersisted ? text.saved : text.notSaved} {text.note}</p>
+  <EarlierVersions versions={draft.earlier} describe={({ value }) => draftText.lines(value)} onrestore={restore} />
 </section>
 
 <style>

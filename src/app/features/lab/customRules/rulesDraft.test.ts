@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { fakeStorage } from '../../../testing/fakeStorage'
 import { RulesDraft } from './rulesDraft.svelte'
 
+const earlierIn = (storage: Storage) => new RulesDraft(storage, '').earlier.map(({ value }) => value)
+
 describe('the draft of custom rules', () => {
   it('follows its script into a run, and is offered again in a fresh lab', () => {
     const storage = fakeStorage()
@@ -23,6 +25,39 @@ describe('the draft of custom rules', () => {
     shared.setRunning('')
     expect([shared.text, new RulesDraft(storage, '').text]).toEqual(['mine', 'mine'])
     expect(new RulesDraft(storage, 'theirs').text).toBe('theirs, edited')
+  })
+
+  it('keeps the user’s script beyond a reload when examples replace it', () => {
+    const storage = fakeStorage()
+    const draft = new RulesDraft(storage, '')
+    expect(draft.showExample('first example')).toBe(false)
+    draft.text = 'mine'
+    expect([draft.showExample('first example'), draft.showExample('second example')]).toEqual([true, false])
+    expect(earlierIn(storage)).toEqual(['mine'])
+  })
+
+  it('keeps a script that has run when later links push it out', () => {
+    const storage = fakeStorage()
+    const draft = new RulesDraft(storage, '')
+    draft.text = 'mine'
+    draft.setRunning('mine')
+    for (let link = 0; link < 12; link++) new RulesDraft(storage, `link ${link}`).text = `link ${link}, edited`
+    expect(earlierIn(storage)).toContain('mine')
+  })
+
+  it('keeps what another tab has written', () => {
+    const storage = fakeStorage()
+    const [one, other] = [new RulesDraft(storage, ''), new RulesDraft(storage, '')]
+    for (const text of ['o', 'other']) other.text = text
+    for (const text of ['on', 'one']) one.text = text
+    expect(earlierIn(storage)).toEqual(['other'])
+  })
+
+  it('outlives its screen while the storage is full, and says so', () => {
+    const storage = fakeStorage()
+    storage.isFull = true
+    new RulesDraft(storage, '').text = 'mine'
+    expect(new RulesDraft(storage, '')).toMatchObject({ text: 'mine', isPersisted: false })
   })
 
   it('outlives its screen without storage', () => {

@@ -2,16 +2,17 @@
   import { onDestroy, untrack, type Snippet } from 'svelte'
   import type { CheckOptions, CheckResult, FaultModel } from '../../../../bridge/workbench'
   import { WorkbenchClient } from '../../../../bridge/workbenchClient'
+  import { draftText } from '../../../i18n/drafts'
   import { workbenchText as text } from '../../../i18n/workbench'
   import { browserStorage } from '../../../session/browserStorage'
   import { useApp } from '../../../shell/appContext'
   import DisclosureList from '../../../ui/DisclosureList.svelte'
+  import EarlierVersions from '../../../ui/EarlierVersions.svelte'
   import type { EditorProblem } from '../../agent/agentWorkbench.svelte'
   import CodeEditor from '../../agent/editor/CodeEditor.svelte'
   import { pauseDemo } from '../pauseDemo'
   import ApiReference from './ApiReference.svelte'
   import DraftActions from './DraftActions.svelte'
-  import EarlierVersions from './EarlierVersions.svelte'
   import { ProtocolDraft } from './protocolDraft.svelte'
   import { ProtocolRuns } from './protocolRuns.svelte'
   import ResultPane from './ResultPane.svelte'
@@ -172,7 +173,11 @@
     <DisclosureList>
       <ApiReference />
       {#if options === undefined}<SearchSettings bind:this={settings} {model} firstSeed={planted?.seed} />{/if}
-      {#if draft.earlier.length > 0}<EarlierVersions versions={draft.earlier} onrestore={restore} />{/if}
+      <EarlierVersions
+        versions={draft.earlier}
+        describe={({ source }) => draftText.lines(source)}
+        onrestore={({ source }) => restore(source)}
+      />
     </DisclosureList>
   </div>
 </div>

@@ -4,31 +4,27 @@
  */
 import type { Scenario } from '../../../../bridge/workbench'
 import { parseScenario } from '../../../../bridge/workbenchScenario'
-import { loadFields, onStorageChange, saveJson } from '../../../session/browserStorage'
+import { loadJson, onStorageChange } from '../../../session/browserStorage'
+import { MAX_EARLIER_VERSIONS } from '../../../session/drafts/draftHistory.svelte'
+import { isUnsaved, loadDraft, saveDraft } from '../../../session/drafts/draftStorage'
 
 const STORAGE_PREFIX = 'quorumble.protocolDraft.'
-/** How many earlier versions of one draft are kept. The oldest is dropped first. */
-const MAX_EARLIER_VERSIONS = 20
 
 interface Version {
   source: string
   /** When it was replaced, in milliseconds since the epoch. */
   at: number
+  isCopy?: boolean
 }
 
 interface StoredDraft {
   /** Null while the code is unchanged, so that a later release can improve the original. */
   source: string | null
+  /** Whether the code is a file's, unedited. Such versions are the first to be dropped. */
+  isCopy: boolean
   scenario: Scenario | null
   /** Newest first. */
   earlier: Version[]
-}
-
-/** The drafts that the storage refused. They last until the tab closes. */
-const unsaved = new Map<string, StoredDraft>()
-
-function confirmLeaving(event: Event): void {
-  if ([...unsaved.values()].some(({ source }) => source !== null)) event.preventDefault()
 }
 
 const isVersion = (value: Partial<Version> | null): value is Version =>
@@ -69,8 +65,8 @@ export class ProtocolDraft {
     this.scenario = scenario
     this.earlier = earlier
     this.isPreview = false
-    this.isSaved = this.#storage !== null && !unsaved.has(this.#key)
-    if (!unsaved.has(this.#key)) this.#lastStored = source
+    this.isSaved = this.#storage !== null && !isUnsaved(this.#storage, this.#key)
+    if (!isUnsaved(this.#storage, this.#key)) this.#lastStored = source
   }
 
   /**
@@ -88,54 +84,69 @@ export class ProtocolDraft {
   }
 
   edit(source: string): void {
-    if (source !== this.source) this.#save(source, this.isPreview)
+    if (source !== this.source) this.#save(source, this.isPreview, false)
   }
 
   /** @returns whether the user's own code was moved to the earlier versions */
   replace(source: string, scenario: Scenario | null): boolean {
-    const displaced = this.#current().source
+    const { source: displaced, isCopy, earlier } = this.#current()
+    const isOwn = [{ source: displaced, isCopy }, ...earlier].some(
+      each => each.source === source && each.isCopy !== true
+    )
     this.scenario = scenario
-    this.#save(source, true)
+    this.#save(source, true, !isOwn)
     return displaced !== null && displaced !== source
   }
 
   remember(scenario: Scenario): void {
     if (!this.isPreview) this.load()
     this.scenario = scenario
-    if (!this.isPreview) this.#save(this.source, false)
+    if (!this.isPreview) this.#save(this.source, false, this.#current().isCopy)
   }
 
-  #save(source: string, keepsCurrent: boolean): void {
-    const [stored, current] = [this.#stored(), this.#current()]
+  #save(source: string, keepsCurrent: boolean, isCopy: boolean): void {
+    const [stored, current] = [parseDraft(loadJson(this.#storage, this.#key)), this.#current()]
     // A tab that was frozen, or could not save, may have missed another tab's change.
-    const displaced = [keepsCurrent ? current.source : null, stored.source === this.#lastStored ? null : stored.source]
-    const added = displaced.flatMap(each => (each === null || each === source ? [] : { source: each, at: Date.now() }))
-    const earlier = [...added, ...current.earlier, ...stored.earlier]
-      .filter((version, index, all) => all.findIndex(each => each.source === version.source) === index)
-      .slice(0, MAX_EARLIER_VERSIONS)
-    const draft: StoredDraft = { source: source === this.original ? null : source, scenario: this.scenario, earlier }
+    const displaced = [...(keepsCurrent ? [current] : []), ...(stored.source === this.#lastStored ? [] : [stored])]
+    const added = displaced.flatMap(each =>
+      each.source === null || each.source === source ? [] : { source: each.source, at: Date.now(), isCopy: each.isCopy }
+    )
+    const earlier = withinLimit([...added, ...current.earlier, ...stored.earlier])
+    const draft: StoredDraft = {
+      source: source === this.original ? null : source,
+      isCopy,
+      scenario: this.scenario,
+      earlier
+    }
     this.source = source
     this.earlier = earlier
     this.isPreview = false
-    this.isSaved = saveJson(this.#storage, this.#key, draft)
+    this.isSaved = saveDraft(this.#storage, this.#key, draft, draft.source !== null || earlier.length > 0)
     this.#lastStored = this.isSaved ? draft.source : stored.source
-    if (this.isSaved) unsaved.delete(this.#key)
-    else {
-      unsaved.set(this.#key, draft)
-      if ('addEventListener' in globalThis) addEventListener('beforeunload', confirmLeaving)
-    }
   }
 
   #current(): StoredDraft {
-    return unsaved.get(this.#key) ?? this.#stored()
+    return parseDraft(loadDraft(this.#storage, this.#key))
   }
+}
 
-  #stored(): StoredDraft {
-    const { source, scenario, earlier } = loadFields(this.#storage, this.#key)
-    return {
-      source: typeof source === 'string' ? source : null,
-      scenario: parseScenario(scenario),
-      earlier: Array.isArray(earlier) ? earlier.filter(isVersion) : []
-    }
+function parseDraft(stored: unknown): StoredDraft {
+  const { source, isCopy, scenario, earlier } = (stored ?? {}) as Record<string, unknown>
+  return {
+    source: typeof source === 'string' ? source : null,
+    isCopy: isCopy === true,
+    scenario: parseScenario(scenario),
+    earlier: Array.isArray(earlier) ? earlier.filter(isVersion) : []
   }
+}
+
+/** Drops repeated versions, and then the oldest. Opening a class's files must not push out the user's own code. */
+function withinLimit(versions: readonly Version[]): Version[] {
+  const kept = versions.filter((version, index) => versions.findIndex(each => each.source === version.source) === index)
+  while (kept.length > MAX_EARLIER_VERSIONS) {
+    // The newest version stays even if it is a copy, because Undo restores it.
+    const oldestCopy = kept.findLastIndex(({ isCopy }) => isCopy)
+    kept.splice(oldestCopy > 0 ? oldestCopy : -1, 1)
+  }
+  return kept
 }

@@ -31,6 +31,18 @@ describe('a protocol draft', () => {
     expect(earlierOf(new ProtocolDraft(storage, 'raft', 'original'))).toEqual(['second file', 'first file'])
   })
 
+  it('keeps the user’s own code however many files are opened after it', () => {
+    const storage = fakeStorage()
+    new ProtocolDraft(storage, 'raft', 'original').edit('mine')
+    for (let file = 0; file < 200; file++) {
+      const draft = new ProtocolDraft(storage, 'raft', 'original')
+      draft.replace(`file ${file}`, null)
+      draft.remember(SCENARIO)
+    }
+    const earlier = earlierOf(new ProtocolDraft(storage, 'raft', 'original'))
+    expect([earlier.length, earlier[0], earlier.at(-1)]).toEqual([20, 'file 198', 'mine'])
+  })
+
   it('stores a link’s code only once it is edited, and keeps the draft that it replaces', () => {
     const storage = fakeStorage()
     const draft = new ProtocolDraft(storage, 'raft', 'original')
@@ -53,12 +65,10 @@ describe('a protocol draft', () => {
 
   it('outlives the screen while the storage is full, says so, and saves once there is room', () => {
     const storage = fakeStorage()
-    const full = fakeStorage(storage.items)
-    full.setItem = () => {
-      throw new Error('QuotaExceededError')
-    }
     new ProtocolDraft(storage, 'full', 'original').edit('saved')
-    new ProtocolDraft(full, 'full', 'original').edit('unsaved')
+    storage.isFull = true
+    new ProtocolDraft(storage, 'full', 'original').edit('unsaved')
+    storage.isFull = false
     const reopened = new ProtocolDraft(storage, 'full', 'original')
     expect(reopened).toMatchObject({ source: 'unsaved', isSaved: false })
     reopened.edit('saved again')

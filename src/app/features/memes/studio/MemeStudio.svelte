@@ -5,6 +5,8 @@
   import { audienceText } from '../../../i18n/memeAudience'
   import { memeText } from '../../../i18n/memes'
   import { useApp } from '../../../shell/appContext'
+  import DisclosureList from '../../../ui/DisclosureList.svelte'
+  import EarlierVersions from '../../../ui/EarlierVersions.svelte'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'
   import { memeHref } from '../../../shell/routes'
   import { saveFile } from '../../../ui/saveFile'
@@ -82,6 +84,7 @@
           studio.remix(result.value.content, parent, result.value.tags)
       })
   })
+  $effect(studio.follow)
   $effect(() => () => studio.flush())
 
   async function publish(attach: boolean) {
@@ -216,6 +219,7 @@
     {/if}
     {#if studio.backdrop}<p class="muted small">{memeText.picture.inUse}</p>{/if}
     {#if failure !== ''}<p role="alert" class="error">{failure}</p>{/if}
+    {#if !studio.isSaved}<p class="caution small" role="status">{text.notSaved}</p>{/if}
   </div>
 
   <div class="side card stack far">
@@ -243,6 +247,15 @@
   <div class="publish stack far" tabindex="-1" bind:this={panels}>
     {#if inspection?.ok && !classModeration.studioLocked}<ForecastPanel {studio} inspection={inspection.value} />{/if}
     <PublishPanel {studio} {inspection} />
+    {#if studio.earlier.length > 0}
+      <DisclosureList>
+        <EarlierVersions
+          versions={studio.earlier}
+          describe={({ value }) => text.kind[value.kind]}
+          onrestore={({ value }) => studio.restore(value)}
+        />
+      </DisclosureList>
+    {/if}
   </div>
 </div>
 

@@ -3,7 +3,7 @@
  * an older build or the user may have stored something else under the same key.
  */
 import type { MemeLayer, MemePicture, TextStyle } from '../../../../bridge/memes'
-import { loadJson, saveJson, onStorageChange } from '../../../session/browserStorage'
+import { SavedDraft } from '../../../session/drafts/savedDraft.svelte'
 import { LAYERS_MAX } from './pictureEdits'
 
 export type MemeKind = 'picture' | 'text' | 'ascii'
@@ -54,9 +54,8 @@ function isPicture(value: unknown): value is MemePicture {
   )
 }
 
-/** Returns the saved draft, or null if there is none or it is malformed. */
-export function readDraft(storage: Storage | null): Draft | null {
-  const raw = loadJson(storage, STORAGE_KEY) as Partial<Draft> | null
+function parseDraft(stored: unknown): Draft | null {
+  const raw = (stored ?? null) as Partial<Draft> | null
   if (
     raw === null ||
     !isPicture(raw.picture) ||
@@ -68,9 +67,5 @@ export function readDraft(storage: Storage | null): Draft | null {
   return raw.parent === null || isText(raw.parent) ? (raw as Draft) : null
 }
 
-/** Calls `listener` when another tab saves a draft. Returns a function that unsubscribes. */
-export const onDraftSaved = (listener: () => void): (() => void) => onStorageChange(STORAGE_KEY, listener)
-
-export function saveDraft(storage: Storage | null, draft: Draft): void {
-  saveJson(storage, STORAGE_KEY, draft)
-}
+export const openSavedDraft = (storage: Storage | null, blank: Draft): SavedDraft<Draft> =>
+  new SavedDraft(storage, STORAGE_KEY, parseDraft, blank)

@@ -4,10 +4,12 @@
  */
 import type { MemeContentView, MemeDraft, MemeLayer, MemePicture } from '../../../../bridge/memes'
 import { memeText } from '../../../i18n/memes'
+import type { Version } from '../../../session/drafts/draftHistory.svelte'
+import type { SavedDraft } from '../../../session/drafts/savedDraft.svelte'
 import { STICKERS, stickerOf } from '../art/stickers'
 import { TEMPLATES, templateOf } from '../art/templates'
 import { PAPER, INK } from '../art/shapes'
-import { saveDraft, readDraft, onDraftSaved } from './draft'
+import { openSavedDraft } from './draft'
 import type { Draft, MemeKind } from './draft'
 import { addLayer, applyTemplate, changeLayer, LAYERS_MAX, removeLayer, reorderLayer } from './pictureEdits'
 import type { LayerChange } from './pictureEdits'
@@ -57,13 +59,20 @@ export class StudioState {
    */
   #gesture = ''
   #autosaveTimer: ReturnType<typeof setTimeout> | undefined
-  readonly #storage: Storage | null
+  readonly #saved: SavedDraft<Draft>
 
   constructor(storage: Storage | null) {
-    this.#storage = storage
-    this.draft = readDraft(storage) ?? initialDraft()
+    this.#saved = openSavedDraft(storage, initialDraft())
+    this.draft = this.#saved.load() ?? initialDraft()
   }
 
+  /** False if the storage is blocked or full. */
+  get isSaved(): boolean {
+    return this.#saved.isSaved
+  }
+  get earlier(): readonly Version<Draft>[] {
+    return this.#saved.history.versions
+  }
   get picture(): MemePicture {
     return this.draft.picture
   }
@@ -119,7 +128,7 @@ export class StudioState {
     if (this.#autosaveTimer === undefined) return
     clearTimeout(this.#autosaveTimer)
     this.#autosaveTimer = undefined
-    saveDraft(this.#storage, this.draft)
+    this.#saved.save(this.draft)
   }
 
   /**
@@ -127,9 +136,9 @@ export class StudioState {
    * draft that was replaced. Returns a function that unsubscribes.
    */
   readonly follow = (): (() => void) =>
-    onDraftSaved(() => {
-      const draft = readDraft(this.#storage)
-      if (draft === null || this.#autosaveTimer !== undefined) return
+    this.#saved.onChange(() => {
+      const draft = this.#autosaveTimer === undefined ? this.#saved.load() : null
+      if (draft === null) return
       if (this.#gesture !== OTHER_TAB_GESTURE) this.#undoStack = [...this.#undoStack, this.draft].slice(-MAX_UNDO_STEPS)
       this.#gesture = OTHER_TAB_GESTURE
       this.#redoStack = []
@@ -140,6 +149,7 @@ export class StudioState {
   undo(): void {
     const before = this.#undoStack.at(-1)
     if (!before) return
+    if (this.#gesture === OTHER_TAB_GESTURE) this.#saved.history.keep(this.draft)
     this.#undoStack = this.#undoStack.slice(0, -1)
     this.#redoStack = [this.draft, ...this.#redoStack]
     this.#gesture = ''
@@ -156,9 +166,21 @@ export class StudioState {
   }
 
   startOver(): void {
-    this.selected = -1
     this.backdrop = null
-    this.change(initialDraft())
+    this.#replace(initialDraft())
+  }
+
+  restore(draft: Draft): void {
+    this.#saved.history.keep(this.draft)
+    this.selected = -1
+    this.change(draft)
+  }
+
+  /** The user's own draft moves to the earlier versions. */
+  #replace(change: Partial<Draft>): void {
+    this.#saved.makeWayFor({ ...this.draft, ...change }, this.draft)
+    this.selected = -1
+    this.change(change)
   }
 
   setKind(kind: MemeKind): void {
@@ -247,10 +269,13 @@ export class StudioState {
     this.selected = index + by
   }
 
-  /** Starts the draft from an existing meme and records that meme as its parent. */
+  /**
+   * Starts the draft from an existing meme and records that meme as its parent. A remix of that meme
+   * is continued instead, because a reload opens the same address again.
+   */
   remix(content: MemeContentView, parent: string, tags: readonly string[]): void {
-    this.selected = -1
-    this.change({
+    if (this.draft.parent === parent) return
+    this.#replace({
       ...(content.format === 'picture'
         ? { kind: 'picture', picture: content.picture }
         : { kind: content.format, [content.format]: content.text }),

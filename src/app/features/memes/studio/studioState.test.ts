@@ -7,12 +7,12 @@ afterEach(() => void vi.useRealTimers())
 
 describe('StudioState', () => {
   it('starts with a picture based on the first template', () => {
-    const { content } = new StudioState(null)
+    const { content } = new StudioState(fakeStorage())
     expect(content).toMatchObject({ format: 'picture', picture: { template: 1 } })
   })
 
   it('undoes and redoes all the changes from one user gesture as a single step', () => {
-    const studio = new StudioState(null)
+    const studio = new StudioState(fakeStorage())
     const before = studio.draft
     studio.addSticker(3)
     const index = studio.selected
@@ -30,7 +30,7 @@ describe('StudioState', () => {
   })
 
   it('undoes typed text one word at a time', () => {
-    const studio = new StudioState(null)
+    const studio = new StudioState(fakeStorage())
     const type = (text: string, put: (written: string) => void) => {
       for (let i = 1; i <= text.length; i++) put(text.slice(0, i))
     }
@@ -66,8 +66,25 @@ describe('StudioState', () => {
     }
   })
 
+  it('keeps the user’s draft beyond a reload, however many remixes and fresh starts replace it', () => {
+    const storage = fakeStorage()
+    const visit = (act: (studio: StudioState) => void) => {
+      const studio = new StudioState(storage)
+      act(studio)
+      studio.flush()
+    }
+    visit(studio => studio.change({ caption: 'mine' }))
+    for (let count = 0; count < 200; count++)
+      visit(studio => studio.remix({ format: 'text', text: 'theirs' }, `meme ${count}`, []))
+    visit(studio => studio.change({ caption: 'my remix' }))
+    visit(studio => studio.remix({ format: 'text', text: 'theirs' }, 'meme 199', []))
+    expect(new StudioState(storage).draft.caption).toBe('my remix')
+    visit(studio => studio.startOver())
+    expect(new StudioState(storage).earlier.map(({ value }) => value.caption)).toEqual(['my remix', 'mine'])
+  })
+
   it('starts a remix from the original meme’s content and references the original', () => {
-    const studio = new StudioState(null)
+    const studio = new StudioState(fakeStorage())
     studio.remix({ format: 'text', text: 'hello' }, 'ab'.repeat(32), ['fork'])
     expect(studio.memeDraft).toEqual({
       content: { format: 'text', text: 'hello' },

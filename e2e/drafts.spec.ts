@@ -1,0 +1,164 @@
+/** Tests that no editor loses what the user has written. */
+import type { BrowserContext, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { audit } from './support/axe'
+import { sharedBrowser } from './support/chromium'
+import { openDisclosure } from './support/disclosure'
+import { consoleOf, openPage, showScreen } from './support/page'
+import { startStaticServer, type StaticServer } from './support/staticServer'
+import { scaleTimeout } from './support/wait'
+
+let host: StaticServer
+let context: BrowserContext
+
+const newContext = async () =>
+  (await sharedBrowser()).newContext({ reducedMotion: 'reduce', permissions: ['clipboard-read', 'clipboard-write'] })
+
+beforeAll(async () => {
+  host = await startStaticServer('/')
+})
+beforeEach(async () => {
+  context = await newContext()
+})
+afterEach(async () => {
+  const uncaught = context.pages().flatMap(page => consoleOf(page).filter(line => line.startsWith('uncaught')))
+  await context.close()
+  expect(uncaught).toEqual([])
+})
+afterAll(() => host?.stop())
+
+const visit = (hash: string) => openPage(context, host.url + hash)
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const editor = (page: Page) => page.locator('.cm-content')
+const shows = (page: Page, text: string) => editor(page).filter({ hasText: text }).waitFor()
+
+async function write(page: Page, text: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a')
+  await page.keyboard.insertText(text)
+  await shows(page, text)
+}
+
+async function restoreNewest(page: Page): Promise<void> {
+  const versions = await openDisclosure(page, 'Earlier versions')
+  expect(await audit(page, 'earlier versions')).toEqual([])
+  await versions.getByRole('button', { name: 'Restore' }).first().click()
+}
+
+/** Fills localStorage until not one more character fits. */
+const fillStorage = (page: Page) =>
+  page.evaluate(() => {
+    let filler = ''
+    for (let size = 2 ** 23; size >= 1; size /= 2)
+      try {
+        localStorage.setItem('filler', filler + 'x'.repeat(size))
+        filler += 'x'.repeat(size)
+      } catch {
+        // This size does not fit, so the next is tried.
+      }
+  })
+
+describe('a draft in the workbench', () => {
+  const EXERCISE = '#/lab/exercise/leader'
+
+  it('is not replaced by an undo after a classmate’s link', async () => {
+    const classmate = await newContext()
+    const theirs = await openPage(classmate, host.url + EXERCISE)
+    // An editor converts these line ends, which must not count as an edit of the link's code.
+    const file = { name: 'theirs.js', mimeType: 'text/javascript', buffer: Buffer.from('// theirs\r\n// more\r\n') }
+    await theirs.getByLabel('Open file').setInputFiles(file)
+    await shows(theirs, '// theirs')
+    await theirs.getByText('Your changes are saved').waitFor()
+    await button(theirs, 'Copy link').click()
+    const link = await theirs.evaluate(() => navigator.clipboard.readText())
+    await classmate.close()
+
+    const page = await visit(EXERCISE)
+    await write(page, '// mine')
+    await page.goto(link)
+    await shows(page, '// theirs')
+    await editor(page).press('ControlOrMeta+z')
+    await page.getByRole('link', { name: 'Show my draft' }).click()
+    await shows(page, '// mine')
+    await editor(page).press('ControlOrMeta+z')
+    expect(await editor(page).innerText()).toBe('// mine')
+
+    await write(page, '// a slip')
+    await editor(page).press('ControlOrMeta+z')
+    await page.reload()
+    await shows(page, '// mine')
+  })
+
+  it('is not replaced by an undo in a tab that only watched', async () => {
+    const [watching, writing] = [await visit(EXERCISE), await visit(EXERCISE)]
+    await editor(watching).waitFor()
+    await write(writing, '// mine')
+    await shows(watching, '// mine')
+    await editor(watching).press('ControlOrMeta+z')
+    expect(await editor(watching).innerText()).toBe('// mine')
+  })
+})
+
+describe('an agent’s draft', () => {
+  async function showScript(page: Page): Promise<void> {
+    await showScreen(page, '#/agent?open=editor')
+    await page.locator('label', { has: page.getByRole('radio', { name: 'Script' }) }).click()
+  }
+
+  it('can be restored after an example and a reload', async () => {
+    const page = await visit('#/agent')
+    await showScript(page)
+    await write(page, '// mine')
+    await page
+      .getByRole('group', { name: /example/i })
+      .getByRole('button')
+      .first()
+      .click()
+    await shows(page, 'decide')
+    await page.reload()
+    await restoreNewest(page)
+    await showScript(page)
+    await shows(page, '// mine')
+  })
+
+  it('outlives its screen in a full storage, with a warning and a question before leaving', async () => {
+    const page = await visit('#/agent')
+    await showScript(page)
+    await fillStorage(page)
+    await write(page, '// mine')
+    await page.getByText('This browser cannot save drafts').waitFor()
+    await showScreen(page, '#/learn')
+    await showScript(page)
+    await shows(page, '// mine')
+    const asked = page.waitForEvent('dialog')
+    await page.close({ runBeforeUnload: true })
+    expect((await asked).type()).toBe('beforeunload')
+    await (await asked).dismiss()
+  })
+})
+
+it('restores custom rules that another tab has overwritten', async () => {
+  const [one, other] = [await visit('#/lab'), await visit('#/lab')]
+  for (const page of [one, other]) {
+    await page.getByRole('button', { name: /^Rules:/ }).click()
+    await page.getByRole('button', { name: 'Write your own rules' }).click()
+  }
+  await write(one, '// first')
+  await other.waitForFunction(() => localStorage.getItem('quorumble.labDrafts')?.includes('// first'))
+  await write(other, '// second')
+  await restoreNewest(other)
+  await shows(other, '// first')
+})
+
+it('shows a meme’s draft in a second tab, and restores it after a fresh start and a reload', async () => {
+  const [one, other] = [await visit('#/memes'), await visit('#/memes')]
+  const caption = (page: Page) => page.getByLabel(/^Caption/)
+  await caption(other).waitFor()
+  await caption(one).fill('mine')
+  await expect.poll(() => caption(other).inputValue(), { timeout: scaleTimeout(10_000) }).toBe('mine')
+  await one.close()
+  await button(other, 'Start over').click()
+  await other.reload()
+  expect(await caption(other).inputValue()).toBe('')
+  await restoreNewest(other)
+  expect(await caption(other).inputValue()).toBe('mine')
+})
