@@ -95,7 +95,7 @@ export const memeText = {
     },
     same: 'Every node calculates the same score for the same meme.',
     locked: 'The teacher has turned off publishing for now. Your draft is saved.',
-    needsNode: 'Join the room as a node to see this meme’s score and publish it. Your draft is saved.',
+    needsNode: 'Join the room as a node to see this meme’s score and publish it.',
     ratedLater: 'This device cannot score memes. The full nodes will score yours once you publish it.',
     caption: 'Caption',
     captionHint: 'The caption is optional. Screen readers read it out with the picture.',
