@@ -2,8 +2,9 @@
  * Tracks this node's turns to propose a block: whether it is in sync and may use them, when the
  * next one is due, and the outcome of each.
  */
-import { toHex } from '../../core/encoding/bytes'
+import { fromHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
+import { isCertainToWithhold } from '../../core/consensus/nonVoters'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import type { Turn } from '../../core/families/family'
 import { ClaimLedger } from './claimLedger'
@@ -35,13 +36,17 @@ export class TurnTracker {
     const { head, peers, rounds, tree } = this.context
     const voters = rounds.setAt(rounds.round)?.weights
     const reportsHeights = (publicKey: Uint8Array): boolean => this.context.agent(publicKey) !== null
-    const solo = voters?.size === 1 && rounds.isValidator(rounds.round)
+    const parent = rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final
+    const self = toHex(this.context.publicKey)
+    const solo =
+      voters?.has(self) === true &&
+      [...voters.keys()].every(voter => voter === self || isCertainToWithhold(tree, parent, fromHex(voter)!))
     const leads = peers.leads(tree.final.height, reportsHeights, publicKey => voters?.has(publicKey) ?? false)
     return {
       localHeight: head.height,
       tipHash: head.hash,
-      // If this node is the only validator, nothing becomes final without it. It therefore counts
-      // as in sync whatever its peers report.
+      // If this node is the only validator that votes (R19), nothing becomes final without it. It
+      // therefore counts as in sync whatever its peers report.
       leads: solo ? leads.map(() => 0) : leads,
       solo
     }

@@ -3,15 +3,18 @@
  *
  * When a round is stuck, the authority calls on the validators to abstain. Once enough of them do,
  * the old validator sets can finalise nothing more, and the authority signs a checkpoint that names
- * a new set. Timeouts decide when it tries, but only the abstentions decide whether it is safe.
+ * a new set. Timeouts decide when it tries, but only the abstentions, or a set's
+ * non-voters (R19), decide whether it is safe.
  */
-import { cachedHex, toHex } from '../../core/encoding/bytes'
+import { cachedHex, fromHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { blocksQuorum, recoveryModeOf } from '../../core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../core/consensus/recoveryMode'
 import { GOODBYE, abstentionFromRows, highestStartUpTo } from '../../core/consensus/abstention'
+import { isCertainToWithhold } from '../../core/consensus/nonVoters'
 import { lastVoteHeight } from '../../core/consensus/validatorSet'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import { assert } from '../../core/result'
 import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEASE_REQUEST } from '../../core/schema'
 import type { AbstentionMessage as RestMessage } from '../../core/schema'
 import { isQuorum } from '../../core/state/worldState'
@@ -219,7 +222,7 @@ export class RecoveryCoordinator {
     const overdueAt = Math.max(start + OVERDUE_SLOTS * this.#slotMs, this.#awakeSince + SILENCE_SLOTS * this.#slotMs)
     const isStuck = now >= overdueAt && (this.#isLongStalled(now) || !this.#hasQuorum(now))
     const mayRecover = !this.#isHealing(now) && isStuck
-    if (mayRecover && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now)))
+    if (mayRecover && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now), now))
       this.#recover(now)
     else this.#endCall()
     if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs))
@@ -298,9 +301,31 @@ export class RecoveryCoordinator {
     return [...rounds.possibleSets(rounds.round), ...rounds.possibleSets(rounds.round + 1)]
   }
 
-  #isEnough(counts: (validator: string) => boolean): boolean {
+  /** Whether the old sets can finalise nothing more if the validators that `abstains` selects do. */
+  #isEnough(abstains: (validator: string) => boolean, now: number): boolean {
     const sets = this.setsToBlock()
-    return sets.length > 0 && sets.every(set => blocksQuorum(this.mode, weightOf(set, counts), set.total))
+    return (
+      (sets.length > 0 && sets.every(set => blocksQuorum(this.mode, weightOf(set, abstains), set.total))) ||
+      this.#isBlockedByNonVoters(abstains, now)
+    )
+  }
+
+  /**
+   * Whether non-voters (R19) keep this round from ever getting a certificate. Their weight is not
+   * added to that of the abstentions, which still allow a certificate in this round, and its block
+   * could make a non-voter active again.
+   */
+  #isBlockedByNonVoters(abstains: (validator: string) => boolean, now: number): boolean {
+    const { rounds, tree } = this.context
+    const set = rounds.setAt(rounds.round)
+    const [parent] = rounds.notarisedAt(rounds.round - 1)
+    if (set === null || parent === undefined) return false
+    // A full node of an earlier release ignores R19, so any sign of one overrides its record.
+    const isSilent = (validator: string): boolean =>
+      !this.#hasVoted(validator) && (abstains(validator) || !this.#isPresent(validator, now))
+    const withholds = (validator: string): boolean =>
+      isSilent(validator) && isCertainToWithhold(tree, parent, fromHex(validator)!)
+    return blocksQuorum(this.mode, weightOf(set, withholds), set.total)
   }
 
   #recover(now: number): void {
@@ -331,8 +356,16 @@ export class RecoveryCoordinator {
     const silent = validators.filter(validator => !this.#abstains(validator))
     const isAnswerExpected =
       now < call.startedAt + this.#slotMs && silent.some(validator => this.#isPresent(validator, now))
-    if (!isAnswerExpected && this.#isEnough(validator => this.#abstains(validator)))
-      this.#checkpoint(now, target, [...silent, ...call.idle])
+    if (isAnswerExpected || !this.#isEnough(validator => this.#abstains(validator), now)) return
+    assert(
+      this.mode !== 'none' && own.stored !== null && own.stored.until >= round,
+      'an automatic checkpoint needs a recovery mode and the authority’s own stored abstention'
+    )
+    assert(
+      target.height >= round && round > (this.checkpoints.last?.height ?? 0),
+      'an automatic checkpoint must be at or above the blocked round, and above every earlier checkpoint'
+    )
+    this.#checkpoint(now, target, [...silent, ...call.idle])
   }
 
   #endCall(): void {

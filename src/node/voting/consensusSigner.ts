@@ -9,6 +9,7 @@ import { alwaysWanted, hashBytesOf, rootEntry } from '../../core/chain/blockTree
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { buildBlock } from '../../core/chain/execute'
 import { prioritiseDuties } from '../../core/chain/dutyPriority'
+import { mustWithholdVote } from '../../core/consensus/nonVoters'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import type { Turn } from '../../core/families/family'
 import { assert } from '../../core/result'
@@ -64,6 +65,8 @@ export class ConsensusSigner {
   }
 
   vote(row: VoteRow, entry: BlockEntry): void {
+    const { publicKey, tree } = this.context
+    if (row.kind === 'notarise' && mustWithholdVote(tree, tree.get(entry.parent) ?? tree.final, publicKey)) return
     if (row.kind === 'finalise') this.finality.storeNotarisation(entry)
     this.finality.storeVote(row, entry)
   }

@@ -5,7 +5,10 @@
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '../../agent/config/config'
 import { toHex } from '../../core/encoding/bytes'
+import { nameToBytes } from '../../core/names'
 import { AGENT_LEFT } from '../../core/schema'
+import { hasLightMark, signLightRegistration } from '../../core/transactions/lightRegistration'
+import type { Input } from '../../node/base/messages'
 import type { FaultPlan } from '../faults/faultPlan'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import { LightArrivals } from '../workloads/lightArrivals'
@@ -78,4 +81,28 @@ describe('L8: a crowd of light nodes', () => {
     room.run(110)
     expect(room.statuses()).toEqual(allLeft(20))
   })
+})
+
+it.each([
+  ['its registration is final', 2, 10],
+  ['only its registration has reached the server', 1, 0]
+])('a light tab that switches to a full node when %s loses its mark and votes', (_, sent, seconds) => {
+  const room = defaultRoom(4)
+  const { signer } = room.sim.nodes[3]!
+  room.join([1, 2])
+  room.pass(10)
+  for (const value of signLightRegistration(room.sim.rules.networkId, nameToBytes('Phone'), signer).slice(0, sent))
+    room.sim.give(0, { type: 'gossip', from: '3', message: { kind: 'transaction', value } } as Extract<
+      Input,
+      { type: 'gossip' }
+    >)
+  room.pass(seconds)
+  room.join([3])
+  room.pass(40)
+  expect(hasLightMark(room.core(0).agent(signer.publicKey)!)).toBe(false)
+  expect(room.core(0).rounds.setAt(room.height(0) + 1)!.total).toBe(4)
+  // Without one of the others, every quorum needs this tab.
+  room.sim.crash(1, null)
+  expect(room.growth(0, 12)).toBeGreaterThan(2)
+  expect(room.checkpoints).toEqual([])
 })
