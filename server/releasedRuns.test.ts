@@ -60,11 +60,12 @@ describe('a server recording from release 9e61ab7', { tags: 'slow' }, () => {
       '#184, 0507e351a61908adae7114bf8996b13dddf2e248ddd0de89c8ce74cf03abe440',
       '6 of the steps, first in step 406 (requests to peers, log events)'
     ],
-    // The last four blocks become final through a reply whose request now has another id.
+    // The last four blocks become final through a reply whose request now has another id. Later, the node
+    // fills a nonce gap at another moment, so its tentative blocks differ.
     [
       'midnight-without-quorum',
       '#124, c70c47a9e5d1a37bac07cd5238be818403ce121bf54eb39424d02ac47b58a54a',
-      '843 of the steps, first in step 181 (requests to peers)'
+      '1167 of the steps, first in step 181 (requests to peers, stored votes, gossip, verdicts on gossip, replies to peers, log events)'
     ]
   ])('(%s) reaches the recorded final block, and names what differs', async (name, final, steps) => {
     expect(await replay(await folderWithKey(name), recording(name))).toContain(
