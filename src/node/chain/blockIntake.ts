@@ -18,7 +18,8 @@ interface Orphan {
   hash: Uint8Array
   /** The parent's hash in hex. */
   parent: string
-  from: PeerId
+  /** The peer that supplied it on request. Unlike one that forwards gossip, that peer has the parent. */
+  supplier?: PeerId
 }
 
 /** Limits the total number of orphans, and the number of distinct missing parents per proposer. */
@@ -66,7 +67,7 @@ export class BlockIntake {
     const added = tree.add(hash, header, announce.signature, body ?? null, now, isWanted)
     if (!added.ok) {
       if (added.code !== 'unknown-parent') return added
-      return this.#keepOrphan({ announce, hash, parent: cachedHex(header.parent), from })
+      return this.#keepOrphan({ announce, hash, parent: cachedHex(header.parent) })
     }
     if (known === undefined) this.onAdded(added.value, from, now)
     if (body === undefined) this.#noteBodiless(cachedHex(hash), { height: header.height, from })
@@ -83,8 +84,12 @@ export class BlockIntake {
    *   when a certificate proves all these blocks.
    */
   takeBlocks(blocks: readonly Block[], from: PeerId, now: number, isWanted?: Wanted): void {
-    for (const { header, signature, transactions } of blocks)
+    for (const { header, signature, transactions } of blocks) {
       this.takeAnnounce({ header, signature, parentCertificate: [], body: [transactions] }, from, now, isWanted)
+      const orphan =
+        this.#orphans.size === 0 ? undefined : this.#orphans.get(cachedHex(blockHash(this.context.networkId, header)))
+      if (orphan !== undefined) orphan.supplier = from
+    }
   }
 
   /**
@@ -113,11 +118,15 @@ export class BlockIntake {
   }
 
   /**
-   * Returns the peer that announced a block without its body, and so should be able to supply the
-   * body.
+   * Returns a peer that should have a missing block: the one that announced it without its body, or
+   * the one that supplied its child.
    */
-  announcerOf(hash: string): PeerId | null {
-    return this.#bodiless.get(hash)?.from ?? null
+  sourceOf(hash: string): PeerId | null {
+    const announcer = this.#bodiless.get(hash)?.from
+    if (announcer !== undefined) return announcer
+    for (const { parent, supplier } of this.#orphans.values())
+      if (parent === hash && supplier !== undefined) return supplier
+    return null
   }
 
   /**

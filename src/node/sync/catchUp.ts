@@ -96,7 +96,7 @@ export class CatchUp {
 
   /**
    * Chooses which peer to ask for each block body. The first request goes to the peer that
-   * announced the block, because other peers may not have the body yet. Later requests go to the
+   * announced the block or supplied its child, because other peers may not have the body yet. Later requests go to the
    * peers in round-robin order.
    */
   #assignPeers(due: readonly string[]): Map<PeerId, string[]> {
@@ -104,8 +104,8 @@ export class CatchUp {
     const asked = new Map<PeerId, string[]>()
     let next: PeerId | null = null
     for (const hash of due) {
-      const announcer = this.#bodyRequests.has(hash) ? null : this.intake.announcerOf(hash)
-      const peer = announcer !== null && peers.isAvailable(announcer) ? announcer : (next ??= peers.next())
+      const source = this.#bodyRequests.has(hash) ? null : this.intake.sourceOf(hash)
+      const peer = source !== null && peers.isAvailable(source) ? source : (next ??= peers.next())
       if (peer !== null) asked.set(peer, [...(asked.get(peer) ?? []), hash])
     }
     return asked
