@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { openLevelStore } from '../../src/platform/server/levelStore'
-import { planChain, writeManifest } from './chainPlan'
+import { lockChain, planChain, writeManifest } from './chainPlan'
 
 const IN_USE = { code: 'bad-data', message: expect.stringContaining('in use by another process') }
 
@@ -16,7 +16,12 @@ async function dataFolder(): Promise<string> {
 it('lets only one of several testnets that start together create the chain', async () => {
   const data = await dataFolder()
   const [late, ...plans] = await Promise.all(Array.from({ length: 10 }, () => planChain({ nodes: 1 }, data)))
-  const outcomes = await Promise.allSettled(plans.map(plan => writeManifest(data, plan)))
+  const outcomes = await Promise.allSettled(
+    plans.map(async plan => {
+      const unlock = await lockChain(data)
+      await writeManifest(data, plan).finally(unlock)
+    })
+  )
   const created = plans.filter((_, i) => outcomes[i].status === 'fulfilled')
   await expect(writeManifest(data, late)).rejects.toMatchObject(IN_USE)
   expect(created.map(({ networkId }) => networkId)).toEqual([(await planChain({}, data)).networkId])

@@ -48,7 +48,7 @@ export async function planChain(given: Partial<ChainSettings>, data: string | un
         `The testnet in ${data} was created with ${name} ${show(before)}, not ${show(value)}. Omit ${name} to resume it, or choose another data folder.`
       )
   }
-  // Every store is checked before any is opened, because the other testnet may have crashed a node.
+  // A testnet of an earlier release locks only the stores of its running nodes.
   for (let index = 0; index < stored.settings.nodes; index++)
     if (await isDatabaseInUse(storeDirectory(join(data!, `node-${index}`)))) throw inUse(data!)
   return stored
@@ -95,12 +95,19 @@ async function readManifest(data: string): Promise<ChainPlan | null> {
 }
 
 /**
- * Stores a new chain's settings and genesis, so that the next start resumes it.
+ * Keeps other testnets out of the folder, even while all its nodes are crashed.
+ * @returns a function that releases it
+ * @throws TestnetError if another testnet has it
+ */
+export const lockChain = (data: string): Promise<() => Promise<void>> =>
+  lockFolder(data).catch(() => Promise.reject(inUse(data)))
+
+/**
+ * Stores a new chain's settings and genesis, so that the next start resumes it. Lock the folder first.
  * @throws TestnetError if that fails, or if another testnet has taken the folder since `planChain`
  */
 export async function writeManifest(data: string, { settings, genesis }: ChainPlan): Promise<void> {
   const file = join(data, MANIFEST)
-  const unlock = await lockFolder(data).catch(() => Promise.reject(inUse(data)))
   try {
     if (existsSync(file)) throw inUse(data)
     await writeFile(`${file}.new`, JSON.stringify({ settings, genesis: toHex(genesis) }, null, 2), { flush: true })
@@ -111,7 +118,5 @@ export async function writeManifest(data: string, { settings, genesis }: ChainPl
       'bad-data',
       `${file} cannot be written (${(error as Error).message}). Choose another data folder.`
     )
-  } finally {
-    await unlock()
   }
 }

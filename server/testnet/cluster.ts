@@ -25,6 +25,8 @@ export class Cluster {
    * `fresh` lists the blocks that no node had finalised before.
    */
   onFinal: (fresh: readonly BlockEntry[]) => void = () => undefined
+  /** Releases the data folder, once it is locked. */
+  unlock: (() => Promise<void>) | null = null
   readonly #hub = new InProcessHub()
   /** The clock of all nodes in this testnet. */
   readonly clock: Clock = this.#hub.tasks

@@ -226,6 +226,7 @@ export class RunningTestnet implements Testnet {
       await Promise.all(this.#cluster.validators.map(validator => validator.stop()))
     } finally {
       this.#cluster.computeThread?.end()
+      await this.#cluster.unlock?.()
       await this.#cluster.gateway.close()
     }
   }

@@ -44,6 +44,8 @@ describe('startTestnet', TESTNET_TEST, () => {
     const first = await testnet({ data, nodes: 2, seed: 7 })
     const receipt = await first.transfer({ from: first.accounts[0], to: first.accounts[1], amount: 1 })
     await expect(startTestnet({ data })).rejects.toMatchObject({ code: 'bad-data' })
+    for (const node of [0, 1]) await first.crash(node)
+    await expect(startTestnet({ data })).rejects.toMatchObject({ code: 'bad-data' })
     await first.stop()
     await expect(startTestnet({ data, seed: 8 })).rejects.toThrow("was created with seed '7', not '8'")
     await expect(startTestnet({ data, nodes: 4 })).rejects.toThrow('was created with nodes 2, not 4')

@@ -1,7 +1,7 @@
 /** Starts the parts of a testnet in order, and stops them again if any fails. */
 import { StartError } from '../cli/startError'
 import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
-import { planChain, writeManifest } from './chainPlan'
+import { lockChain, planChain, writeManifest } from './chainPlan'
 import { Cluster } from './cluster'
 import { openGateway } from './gateway'
 import { RunningTestnet } from './runningTestnet'
@@ -28,6 +28,7 @@ export async function startTestnet(options: TestnetOptions): Promise<Testnet> {
   cluster = new Cluster(plan, data, gateway)
   const testnet = new RunningTestnet(cluster, timeoutMs ?? defaultTimeoutMs)
   try {
+    if (data !== undefined) cluster.unlock = await lockChain(data)
     if (data !== undefined && !plan.resumed) await writeManifest(data, plan)
     await testnet.start(Math.max(timeoutMs ?? 0, defaultTimeoutMs))
   } catch (error) {
