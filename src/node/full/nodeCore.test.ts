@@ -81,7 +81,7 @@ describe('a cluster of nodes', () => {
     }
   })
 
-  it('finalises both transfers when a restarted node gives a new transfer the nonce of one that is still pending', () => {
+  it('finalises both transfers when a node restarts and pays while an earlier transfer is still pending', () => {
     const cluster = new Cluster(3)
     cluster.run(3000)
     const to = signerAt(1).publicKey

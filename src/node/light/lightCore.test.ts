@@ -56,7 +56,7 @@ describe('a light node', () => {
     ])
     light.run(20_000)
     expect(light.core.own!.record).toMatchObject({ balance: 98_765n, nonce: 4 })
-    expect(light.events.filter(({ kind }) => kind === 'included')).toHaveLength(4)
+    expect(light.core.account.journal.entries.map(({ outcome }) => outcome?.status)).toEqual(['final', 'final'])
     expect(cluster.cores[0]!.tree.final.state!.agent(to)!.balance - before).toBeGreaterThanOrEqual(1235n)
     for (const set of cluster.cores[0]!.tree.final.state!.sets)
       expect(set.weights.has(toHex(signerAt(LIGHT).publicKey))).toBe(false)

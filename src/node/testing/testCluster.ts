@@ -26,6 +26,7 @@ const LATENCY_MS = 20
 class TestStore {
   final = { height: 0, hash: '' }
   snapshot: LoadedSnapshot | null = null
+  journal = ''
   readonly chunks = new Map<string, Uint8Array>()
   readonly rows: VoteRow[] = []
   readonly blocks = new Map<string, StoredBlock>()
@@ -51,7 +52,8 @@ class TestStore {
       snapshot: this.snapshot,
       blocks,
       certificates: this.certificates,
-      votes: this.rows.filter(row => row.height > this.final.height)
+      votes: this.rows.filter(row => row.height > this.final.height),
+      journal: this.journal
     }
   }
 }
@@ -145,6 +147,7 @@ export class TestCluster {
     else if (effect.type === 'event') this.events[node]!.push(effect.event)
     else if (effect.type === 'submitted') this.submitted.push(effect)
     else if (effect.type === 'commit') this.stores[node]!.commit(effect)
+    else if (effect.type === 'keepJournal') this.stores[node]!.journal = effect.text
     else if (effect.type === 'keepChunks') {
       for (const { root, bytes } of effect.chunks) this.stores[node]!.chunks.set(root, bytes)
       this.#later(
