@@ -13,7 +13,7 @@ import type { NodeContext } from '../base/nodeContext'
  * to return. The count starts again whenever one does. An own transaction that depends on them
  * holds up the node's heartbeats meanwhile, so this is half of a heartbeat's default lifetime.
  */
-export const RETURN_BLOCKS = 8
+const RETURN_BLOCKS = 8
 /** The most transactions of abandoned blocks that a node remembers. Each final block costs a check of each. */
 const MAX_DISPLACED_TRANSACTIONS = 2048
 /** These kinds name their branch, so they do not return on another. */

@@ -19,9 +19,9 @@ import type { JournalEntry, Outcome, Reason } from './journalText'
  * The number of its own finished transactions that a node lists, for its user and again for its agent.
  * As many can be pending, so one block cannot push out an outcome before it is seen.
  */
-export const MAX_FINISHED_TRANSACTIONS = MAX_MEMPOOL_PER_SENDER
+const MAX_FINISHED_TRANSACTIONS = MAX_MEMPOOL_PER_SENDER
 /** The most skipped blocks that a node fetches to find the outcome of one of its transactions. */
-export const MAX_SEARCHED_BLOCKS = 1024
+const MAX_SEARCHED_BLOCKS = 1024
 /** The number of final blocks after which a node asks again for a block that no peer supplied. */
 const SEARCH_RETRY_BLOCKS = 8
 
