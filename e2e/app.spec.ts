@@ -542,7 +542,7 @@ describe('several tabs', () => {
       await sender.getByText('“1,000” could mean 1000 or 1.').waitFor()
       await sender.getByLabel('Amount').fill('2.5')
       await sender.getByRole('button', { name: 'Send' }).click()
-      await sender.getByText(`Sent to the network: 2.5 to ${to!.name}`).waitFor()
+      await sender.getByRole('region', { name: 'Transfer' }).getByText('Final in block').waitFor()
       const sentence = `${from!.name} sends 2.5 to ${to!.name}`
       await waitFor(
         `"${sentence}" to become final in the recipient’s tab`,

@@ -84,7 +84,6 @@ describe('a dispute between agents', () => {
           }
         )
         expect(sent).toMatchObject({ ok: true })
-        await waitForFinalEvent(other, 'offered you an alliance')
         await other.getByRole('button', { name: 'Accept' }).click()
         await waitForFinalEvent(other, 'You formed an alliance')
       }

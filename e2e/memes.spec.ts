@@ -10,7 +10,7 @@ import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { openDisclosure } from './support/disclosure'
-import { status, waitForFinalEvent, waitForStatus } from './support/node'
+import { status, waitForStatus } from './support/node'
 import { consoleOf, hideTab, openPage, showScreen, showTab, watchRequests } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
@@ -188,7 +188,7 @@ describe('memes', () => {
           'Finish line'
         )
       }
-      await author.getByTestId('progress').getByRole('link').click()
+      await author.getByTestId('progress').getByRole('link', { name: 'See it' }).click()
       await author.getByRole('link', { name: /^block #/ }).click()
       await author.getByRole('link', { name: /publishes a meme \(template\)/ }).waitFor()
     }))
@@ -202,7 +202,7 @@ describe('memes', () => {
       await author.getByRole('button', { name: /^The line/ }).click()
       await author.getByRole('button', { name: 'Attach to my next block' }).click()
       await waitForProgress(author, /Final in block/)
-      await author.getByTestId('progress').getByRole('link').click()
+      await author.getByTestId('progress').getByRole('link', { name: 'See it' }).click()
       const { name } = await status(author)
       await author.getByRole('link', { name: /^block #/ }).click()
       await author.getByText(/publishes a meme/).waitFor()
@@ -368,7 +368,6 @@ describe('alliances', () => {
         await page.getByRole('link', { name: 'Allies' }).click()
       }
       await proposer.getByRole('button', { name: `Propose to ${name}` }).click()
-      await waitForFinalEvent(target, 'offered you an alliance')
       await target.getByRole('button', { name: 'Accept' }).click()
       await openDisclosure(watcher, 'Other alliances')
       await watcher.locator('[data-alliance][data-status="active"]').waitFor()

@@ -7,7 +7,7 @@ import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
-import { joinTab, status, waitForFinalEvent } from './support/node'
+import { joinTab, status } from './support/node'
 import { showTab, hideTab, openPage } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
@@ -117,7 +117,6 @@ describe('a newcomer', () => {
       const card = page.getByRole('dialog', { name: friendName })
       await card.getByRole('button', { name: 'Propose an alliance' }).click()
       await showTab(friend)
-      await waitForFinalEvent(friend, 'offered you an alliance')
       await friend.getByRole('button', { name: `Answer ${ownName}` }).click()
       await friend.getByRole('button', { name: 'Accept' }).click()
       await card.getByText('You are allies.').waitFor()

@@ -128,7 +128,7 @@ describe('a teacher', () => {
         await anna.evaluate(() => void (location.hash = '#/memes'))
         await press(anna, /^Finish line/)
         await press(anna, 'Publish')
-        await anna.getByTestId('progress').getByRole('link').waitFor()
+        await anna.getByTestId('progress').getByRole('link', { name: 'See it' }).waitFor()
       })
       await tabTo(teacher, teacher.locator('summary', { hasText: 'Memes' }))
       await teacher.keyboard.press('Enter')

@@ -220,10 +220,7 @@ export const hashAt = (page: Page, height: number): Promise<string | null> =>
 export const logOf = async (page: Page): Promise<string> =>
   JSON.stringify(await page.evaluate(() => window.quorumble!.log()))
 
-/**
- * Waits until the node logs an event, which it does once the event's block is final. The screen shows
- * it earlier, but a button from a tentative block can disappear while a test presses it.
- */
+/** Waits until the node logs an event, which it does once the event's block is final. */
 export async function waitForFinalEvent(page: Page, text: string): Promise<void> {
   await waitFor(`"${text}" in the log`, async () => (await logOf(page)).includes(text), Boolean, FINAL_EVENT_MS)
 }

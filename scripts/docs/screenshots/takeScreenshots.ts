@@ -219,7 +219,7 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await page.evaluate(() => scrollTo(0, 0))
   await camera.take(page, 'memes', 'main canvas, main svg')
   await page.getByRole('button', { name: 'Publish' }).click()
-  await page.getByTestId('progress').getByRole('link').waitFor({ timeout: TIMEOUT_MS })
+  await page.getByTestId('progress').getByRole('link', { name: 'See it' }).waitFor({ timeout: TIMEOUT_MS })
   await goTo(page, '#/memes/gallery')
   await camera.take(page, 'gallery', 'main canvas, main svg')
   await goTo(page, '#/')

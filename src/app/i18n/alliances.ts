@@ -41,7 +41,6 @@ export const allianceText = {
     joining: 'A bot is joining. It appears here once a block has registered it.'
   },
   waiting: {
-    forBlock: 'Your offer is waiting to be included in a block.',
     forYou: 'Waiting for your answer.',
     forOthers: (names: string) => `Waiting for ${names} to sign.`,
     offline: (names: string, count: number) => `${names} ${count === 1 ? 'is' : 'are'} offline.`,
@@ -114,7 +113,6 @@ export const allianceText = {
     rewardShare: 'Share of rewards, %',
     penalty: 'Reputation lost for breaking it, out of 1000',
     send: 'Sign and propose',
-    sent: (names: string) => `Your offer was sent to ${names}. The alliance starts when all members have signed.`,
     noAgents: 'Choose at least one other member.'
   },
   terms: {
@@ -168,12 +166,7 @@ export const allianceText = {
     breakDo: 'Break it',
     keep: 'Keep it',
     pool: 'This alliance is a mining pool: when a member earns a reward for a block, all members share an agreed part of that reward. Members that have proved more disk space get a larger share.',
-    proofOf: 'this alliance',
-    sent: {
-      accept: 'Signed. Your signature takes effect with the next block.',
-      decline: 'The offer will be declined in the next block.',
-      break: 'The alliance will end in the next block.'
-    }
+    proofOf: 'this alliance'
   },
   trust: {
     heading: 'Who trusts whom',

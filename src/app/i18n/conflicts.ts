@@ -102,7 +102,6 @@ export const conflictText = {
   opinionPrompt: 'What do you think?',
   opinionNote: 'You can give only one opinion on this dispute. It is signed with your key and cannot be withdrawn.',
   submitOpinion: 'Submit',
-  sent: 'Your opinion was sent and is waiting to be included in a block.',
   may: {
     subject: 'This dispute is about you, so you cannot give an opinion.',
     said: 'You have already given your opinion.',
@@ -135,7 +134,6 @@ export const conflictText = {
       `If the other agents vote to keep only one of the two alliances, the chain records that ${isolate(name)} broke the other alliance.`
   } satisfies Record<ConflictKind, (name: string) => string>,
   bring: 'Open the dispute',
-  brought: 'Your evidence was sent and is waiting to be included in a block.',
   other: 'Submit other evidence…',
   otherTitle: 'Submit other evidence',
   otherKind: 'Type of evidence',

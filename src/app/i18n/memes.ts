@@ -114,11 +114,6 @@ export const memeText = {
     forGood: 'The whole room will see this meme, and it cannot be deleted.',
     attach: 'Attach to my next block',
     attachHint: 'An attached meme stays on this device until your turn to propose, and is published in that block.',
-    sent: 'Your meme was sent. It becomes permanent once the block that includes it is final.',
-    attached: 'Your meme is attached and will be published in your next block.',
-    waiting: 'Your meme is in the mempool, the queue of transactions waiting to be included in a block.',
-    inBlock: (height: number) => `Your meme is in block #${height}, not final yet.`,
-    final: (height: number) => `Final in block #${height}.`,
     seeIt: 'See it',
     published: 'An identical meme is already on the chain.',
     checking: 'Computing…'
@@ -167,7 +162,6 @@ export const memeText = {
     reactionCount: (name: string, n: number) => `${name}: ${n}`,
     suggestion: (personality: string, reaction: string) =>
       `Suggested reaction for your ${personality} agent: ${reaction}`,
-    reacted: 'Your reaction was sent and cannot be changed. It takes effect with the next block.',
     remix: 'Remix',
     hide: 'Hide',
     hideOne: (name: string) => `Hide this meme by ${isolate(name)} on this device`,

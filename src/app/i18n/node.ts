@@ -107,12 +107,6 @@ export const nodeText = {
   withdrawDo: 'Withdraw',
   withdrawNote:
     'You can withdraw your deposit after you leave the network and a waiting period has passed. During that period, others can still report misbehaviour by your agent.',
-  sent: (id: string) => `Sent to the network: ${id}. It takes effect when its block is final.`,
-  sentAmount: (what: string, id: string) =>
-    `Sent to the network: ${what} (transaction ${id}). It takes effect when its block is final.`,
-  sentTransfer: (amount: string, to: string) => `${amount} to ${isolate(to)}`,
-  sentDeposit: (amount: string) => `a deposit of ${amount}`,
-  sentWithdrawal: (amount: string) => `a withdrawal of ${amount}`,
   failed: (what: string, why: string) => `${what}: ${why}`,
   membership: {
     active: 'This agent is registered and gets turns to propose blocks.',

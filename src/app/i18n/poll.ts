@@ -9,11 +9,9 @@ export const pollText = {
   option: (n: number) => `Answer ${n}`,
   more: 'Add an answer',
   send: 'Ask',
-  sent: 'Your question will appear with the next block.',
   asks: (name: string) => `${isolate(name)} asks the room`,
   votes: (n: number) => plural(n, 'answer'),
   yours: 'your answer',
-  answered: 'Your answer will be counted in the next block. You can still change it.',
   open: (blocks: number) => `Open for ${plural(blocks, 'more block')}.`,
   over: 'This question is closed.'
 }

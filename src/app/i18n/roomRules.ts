@@ -106,17 +106,10 @@ export const roomText = {
       `A change to ${name} is already scheduled for block #${height}. You can request another change after that.`,
     noQuorum: 'Too few validators are online for a quorum, so the change will wait until enough of them return.',
     do: 'Change it',
-    steps: { sent: 'Sent to the network', block: 'In a block', force: 'In effect' },
-    waiting: (blocks: number) =>
-      blocks === 0
-        ? 'The change is waiting for the next block.'
-        : `The change has been waiting for ${plural(blocks, 'block')}.`,
-    late: 'The change was not included in a block before its deadline. Request it again.',
     from: (height: number, blocks: number) =>
       blocks > 0
         ? `Takes effect at block #${height}, in ${plural(blocks, 'block')}.`
-        : `In effect since block #${height}.`,
-    again: 'Request again'
+        : `In effect since block #${height}.`
   },
   admit: {
     title: 'Invite a member',
@@ -129,7 +122,6 @@ export const roomText = {
     badKey: 'A public key has 64 hex digits. Copy it from the guest’s Node screen.',
     known: 'This key already belongs to a member.',
     do: 'Invite',
-    sent: (name: string) => `The invitation for ${isolate(name)} is waiting to be included in a block.`,
     done: (name: string) => `${isolate(name)} is invited and becomes a member as soon as their node is online.`,
     another: 'Invite another'
   }

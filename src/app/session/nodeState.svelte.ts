@@ -5,6 +5,7 @@
 import type { SocialView } from '../../bridge/alliances'
 import type { PersuasionView } from '../../bridge/persuasion'
 import type { Hex } from '../../bridge/hex'
+import type { OwnTransaction } from '../../bridge/lookups'
 import type { AgentRunView, AgentView } from '../../bridge/views/agents'
 import type { BlockView, ChainView, RoundView } from '../../bridge/views/chain'
 import type { NodeInfoView, StorageView } from '../../bridge/views/diagnostics'
@@ -58,6 +59,8 @@ export class NodeState {
   social = $state.raw<SocialView | null>(null)
   persuasion = $state.raw<PersuasionView | null>(null)
   agent = $state.raw<AgentRunView | null>(null)
+  /** This node's pending and latest finished transactions, newest first. */
+  transactions = $state.raw<OwnTransaction[]>([])
   /** At most MAX_EVENTS events, oldest first. */
   events = $state.raw<EventView[]>([])
   /**
@@ -133,6 +136,7 @@ export class NodeState {
     if (social) this.social = social
     if (persuasion !== undefined) this.persuasion = persuasion
     if (agent) this.agent = agent
+    if (update.slices.transactions) this.transactions = update.slices.transactions
     if (update.events.length > 0) this.events = retainedEvents([...this.events, ...update.events])
     if (update.pulses.length > 0)
       for (const listener of this.#messageListeners) listener(update.pulses, update.droppedPulses)

@@ -4,13 +4,14 @@
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { watchServerLink } from '../features/connection/watchServerLink'
   import { quietenBotsInClass, resumePracticeNodes } from '../features/live/practiceNodes.svelte'
+  import OutcomeAnnouncer from '../features/transactions/OutcomeAnnouncer.svelte'
   import { recallExtraNodesWhenPaused } from '../session/node/recallExtraNodes.svelte'
   import { useApp } from './appContext'
   import ConditionBanner from './ConditionBanner.svelte'
 
   /**
-   * The notices shown on every screen while a node is running: the condition banner and the class
-   * panel.
+   * The notices shown on every screen while a node is running: the condition banner, the class
+   * panel and the outcomes of the user's transactions.
    */
   let hidesBanner = $state(false)
   const { session, router } = useApp()
@@ -27,3 +28,4 @@
 <!-- During an experiment, the class panel explains the effects instead of the banner. -->
 {#if !hasOwnSummary && (!hidesBanner || serverLink.isIsolated)}<ConditionBanner />{/if}
 <StudentPanel bind:hidesBanner />
+<OutcomeAnnouncer />

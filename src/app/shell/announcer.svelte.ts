@@ -7,6 +7,10 @@
  * Minimum time between announcements, so that a screen reader is not flooded (as WCAG requires).
  */
 const MESSAGE_GAP_MS = 5000
+/** How long the outcome of a transaction is shown. A failure takes two or three lines to explain. */
+const OUTCOME_MS = 10_000
+/** The most outcomes that wait to be shown. Any more would be shown too late to be of use. */
+const MAX_WAITING_OUTCOMES = 8
 
 export class Announcer {
   /** The current announcement, or ''. */
@@ -15,6 +19,8 @@ export class Announcer {
   #pending: string | null = null
   /** A one-time announcement that stays queued until it has been shown. */
   #milestone: string | null = null
+  #outcomes: string[] = []
+  #isShowingOutcome = false
   #timer: ReturnType<typeof setTimeout> | null = null
 
   /**
@@ -39,21 +45,32 @@ export class Announcer {
    * events.
    */
   announceNow(text: string): void {
-    if (this.#timer !== null) clearTimeout(this.#timer)
-    this.#timer = null
-    this.#pending = text
-    this.#showNext()
+    this.#pending = null
+    this.#show(text)
+  }
+
+  /**
+   * Announces the outcome of one of the user's transactions, ahead of any chain events and even while
+   * those are paused. Outcomes are shown in turn.
+   */
+  announceOutcome(text: string): void {
+    this.#outcomes = [...this.#outcomes, text].slice(-MAX_WAITING_OUTCOMES)
+    if (!this.#isShowingOutcome) this.#showNext()
   }
 
   #showNext(): void {
+    const outcome = this.#outcomes.shift()
+    if (outcome !== undefined) return this.#show(outcome, true)
     const next = this.#pending ?? this.#milestone
     if (next === this.#pending) this.#pending = null
     else this.#milestone = null
-    this.text = next ?? ''
-    if (next === null) {
-      this.#timer = null
-      return
-    }
-    this.#timer = setTimeout(() => this.#showNext(), MESSAGE_GAP_MS)
+    this.#show(next)
+  }
+
+  #show(text: string | null, isOutcome = false): void {
+    if (this.#timer !== null) clearTimeout(this.#timer)
+    this.text = text ?? ''
+    this.#isShowingOutcome = isOutcome
+    this.#timer = text === null ? null : setTimeout(() => this.#showNext(), isOutcome ? OUTCOME_MS : MESSAGE_GAP_MS)
   }
 }

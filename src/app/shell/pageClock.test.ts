@@ -60,6 +60,20 @@ describe('Announcer', () => {
     expect(announcer.text).toBe('')
   })
 
+  it('shows every outcome of a transaction in turn, even while announcements are paused', () => {
+    const announcer = new Announcer()
+    announcer.announce('news')
+    announcer.paused = true
+    announcer.announceOutcome('first')
+    announcer.announceOutcome('second')
+    const announced = [announcer.text]
+    for (let i = 0; i < 2; i++) {
+      vi.advanceTimersToNextTimer()
+      announced.push(announcer.text)
+    }
+    expect(announced).toEqual(['first', 'second', ''])
+  })
+
   it('never lets later messages replace a queued one-time announcement (milestone)', () => {
     const announcer = new Announcer()
     announcer.announce('A quorum is back.')

@@ -46,6 +46,10 @@ export function clockTime(ms: number): string {
   return new Date(ms).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit', second: '2-digit' })
 }
 
+/** Formats a moment in the user's time zone, such as `3 Mar, 14:05`, for lists that span days. */
+export const dateAndTime = (ms: number): string =>
+  new Date(ms).toLocaleString('en-GB', { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' })
+
 /**
  * Formats parts per thousand as a percentage, such as `7 %` or `0.4 %`, with a non-breaking space.
  */

@@ -4,6 +4,8 @@
   import { castMemberOf } from '../../../bridge/practiceNodes'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
+  import { Submission } from '../transactions/submission.svelte'
+  import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AllianceRecord from './AllianceRecord.svelte'
   import BreakDialog from './BreakDialog.svelte'
@@ -18,20 +20,20 @@
 
   /** Shows one offer or alliance with its terms, and the actions that the user can take on it. */
   let { alliance, disputable }: { alliance: AllianceView; disputable: DisputableView[] } = $props()
-  const { session, announcer } = useApp()
+  const { session } = useApp()
   const text = allianceText.lists
   const STATUS_ICONS = { offered: '…', active: '⚭', broken: '✕', expired: '✓', lapsed: '–' } as const
 
-  let failure = $state('')
   let isConfirmingBreak = $state(false)
-  /** The alliance's stage when the user last acted on it. The buttons are hidden until it changes. */
-  let sentInStage = $state('')
+  const submission = new Submission(
+    session,
+    ({ kind, fields }) => (kind === 'accept-alliance' || kind === 'break-alliance') && fields.alliance === alliance.id
+  )
 
   const me = $derived(session.view.me?.publicKey)
   const height = $derived(session.node.status?.height ?? 0)
   const intervalMs = $derived(session.node.status?.room.blockIntervalMs ?? 1000)
   const status = $derived(alliance.status)
-  const stage = $derived(`${status}/${alliance.signedByMe}`)
   const standings = $derived(session.node.social?.standings ?? null)
   const record = $derived(standings?.alliances.find(({ id }) => id === alliance.id))
   const declinedBy = $derived(standings?.declined.find(({ id }) => id === alliance.id)?.by)
@@ -41,17 +43,9 @@
     disputable.filter(({ kind, first, second }) => kind === 'clash' && [first.id, second.id].includes(alliance.id))
   )
 
-  async function submitAction(kind: 'accept' | 'decline' | 'break') {
-    failure = ''
+  function submitAction(kind: 'accept' | 'decline' | 'break') {
     isConfirmingBreak = false
-    const submittedIn = stage
-    const result = await session.tab.submit({ kind: `${kind}-alliance`, alliance: alliance.id })
-    if (!result.ok) {
-      failure = result.message
-      return
-    }
-    sentInStage = submittedIn
-    announcer.announceNow(text.sent[kind])
+    void submission.send({ kind: `${kind}-alliance`, alliance: alliance.id })
   }
 </script>
 
@@ -89,9 +83,9 @@
     {#each clashes as fact (`${fact.subject.publicKey}${fact.first.id}${fact.second.id}`)}
       <p class="small"><span>{conflictText.clashHere(fact.subject.name)}</span> <DisputeButton {fact} /></p>
     {/each}
-    {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
+    <SubmissionStatus {submission} />
   </div>
-  {#if alliance.mine && !hasEnded(alliance) && sentInStage !== stage}
+  {#if alliance.mine && !hasEnded(alliance) && !submission.isPending}
     <p class="flow">
       {#if status === 'active'}
         <button class="button danger" type="button" onclick={() => (isConfirmingBreak = true)}>{text.break}</button>

@@ -2,6 +2,8 @@
   import type { ConflictChoice, ConflictView } from '../../../bridge/conflicts'
   import { conflictText } from '../../i18n/conflicts'
   import { useApp } from '../../shell/appContext'
+  import { Submission } from '../transactions/submission.svelte'
+  import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Table from '../../ui/Table.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
@@ -13,7 +15,7 @@
    * final outcome. The user can also vote on the dispute.
    */
   let { conflict }: { conflict: ConflictView } = $props()
-  const { session, announcer } = useApp()
+  const { session } = useApp()
   const text = conflictText
   const id = $props.id()
   const CHOICES: ConflictChoice[] = ['keepFirst', 'keepSecond', 'void']
@@ -22,20 +24,11 @@
   const intervalMs = $derived(session.node.status?.room.blockIntervalMs ?? 1000)
   const sides = $derived([conflict.first, conflict.second])
   let chosen = $state<ConflictChoice | null>(null)
-  let sent = $state(false)
-  let failure = $state('')
+  const submission = new Submission(session, ({ kind, fields }) => kind === 'judge' && fields.conflict === conflict.id)
 
-  async function submitOpinion(event: SubmitEvent) {
+  function submitOpinion(event: SubmitEvent) {
     event.preventDefault()
-    if (chosen === null) return
-    failure = ''
-    const result = await session.tab.submit({ kind: 'judge', conflict: conflict.id, choice: chosen })
-    if (!result.ok) {
-      failure = result.message
-      return
-    }
-    sent = true
-    announcer.announceNow(text.sent)
+    if (chosen !== null) void submission.send({ kind: 'judge', conflict: conflict.id, choice: chosen })
   }
 </script>
 
@@ -127,7 +120,7 @@
     <p class="muted">{text.noOpinions}</p>
   {/if}
 
-  {#if conflict.mayJudge === 'yes' && !sent}
+  {#if conflict.mayJudge === 'yes' && !submission.isAccepted}
     <form class="stack" onsubmit={submitOpinion}>
       <fieldset class="stack">
         <legend>{text.opinionPrompt}</legend>
@@ -141,15 +134,15 @@
           </label>
         {/each}
       </fieldset>
-      {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
       <p class="actions">
         <button class="button primary" type="submit" disabled={chosen === null}>{text.submitOpinion}</button>
       </p>
       <p class="small muted">{text.opinionNote}</p>
     </form>
-  {:else if !conflict.decided}
-    <p class="small muted">{conflict.mayJudge === 'yes' ? text.sent : text.may[conflict.mayJudge]}</p>
+  {:else if !conflict.decided && conflict.mayJudge !== 'yes'}
+    <p class="small muted">{text.may[conflict.mayJudge]}</p>
   {/if}
+  <SubmissionStatus {submission} />
 </li>
 
 <style>

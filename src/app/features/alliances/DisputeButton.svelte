@@ -2,6 +2,8 @@
   import type { DisputableView } from '../../../bridge/conflicts'
   import { conflictText } from '../../i18n/conflicts'
   import { useApp } from '../../shell/appContext'
+  import { Submission } from '../transactions/submission.svelte'
+  import TransactionFate from '../transactions/TransactionFate.svelte'
   import Dialog from '../../ui/Dialog.svelte'
 
   /**
@@ -9,37 +11,28 @@
    * explains the consequences and asks for confirmation first.
    */
   let { fact }: { fact: DisputableView } = $props()
-  const { session, announcer } = useApp()
+  const { session } = useApp()
   const text = conflictText
   let isConfirming = $state(false)
-  let failure = $state('')
-  /**
-   * Whether the user has submitted the dispute, which hides the button. The node's own list cannot
-   * be used for this, because it changes only once the dispute is in a block.
-   */
-  let sent = $state(false)
+  const submission = new Submission(
+    session,
+    ({ kind, fields }) =>
+      kind === 'dispute' && fields.subject === fact.subject.publicKey && fields.contradiction === fact.kind
+  )
 
   async function submitDispute() {
-    failure = ''
     const { subject, first, second } = fact
-    const result = await session.tab.submit(
+    const isAccepted = await submission.send(
       fact.kind === 'clash'
         ? { kind: 'dispute', member: subject.publicKey, first: first.id, second: second.id }
         : { kind: 'dispute-divergent', first: fact.evidence[0], second: fact.evidence[1] }
     )
-    if (!result.ok) {
-      failure = result.message
-      return
-    }
-    isConfirming = false
-    sent = true
-    announcer.announceNow(text.brought)
+    if (isAccepted) isConfirming = false
   }
 </script>
 
-{#if sent}
-  <span class="small muted">{text.brought}</span>
-{:else}
+<TransactionFate id={submission.id} />
+{#if !submission.isAccepted}
   <button
     class="button"
     type="button"
@@ -54,7 +47,7 @@
     <p>{text.explain}</p>
     <p>{text.ifUpheld[fact.kind](fact.subject.name)}</p>
     <p class="small muted">{text.never}: {text.neverText}</p>
-    {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
+    {#if submission.refusal !== ''}<p class="error" role="alert">{submission.refusal}</p>{/if}
     <p class="actions"><button class="button primary" type="button" onclick={submitDispute}>{text.bring}</button></p>
   </Dialog>
 {/if}

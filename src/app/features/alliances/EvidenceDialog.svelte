@@ -1,6 +1,8 @@
 <script lang="ts">
   import { conflictText } from '../../i18n/conflicts'
   import { useApp } from '../../shell/appContext'
+  import { Submission } from '../transactions/submission.svelte'
+  import SendOrClose from '../transactions/SendOrClose.svelte'
   import Dialog from '../../ui/Dialog.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
 
@@ -9,26 +11,19 @@
    * transactions, or a false signed statement.
    */
   let { onclose }: { onclose: () => void } = $props()
-  const { session, announcer } = useApp()
+  const { session } = useApp()
   const text = conflictText
   let kind = $state<'divergent' | 'claim'>('divergent')
   let first = $state('')
   let second = $state('')
   let claim = $state('')
-  let failure = $state('')
+  const submission = new Submission(session)
 
-  async function send(event: SubmitEvent) {
+  function send(event: SubmitEvent) {
     event.preventDefault()
-    failure = ''
-    const result = await session.tab.submit(
+    void submission.send(
       kind === 'divergent' ? { kind: 'dispute-divergent', first, second } : { kind: 'dispute-claim', claim }
     )
-    if (!result.ok) {
-      failure = result.message
-      return
-    }
-    announcer.announceNow(text.brought)
-    onclose()
   }
 </script>
 
@@ -49,8 +44,7 @@
       <label class="stack">{text.claimHex}<textarea rows="4" spellcheck="false" bind:value={claim}></textarea></label>
       <p class="small muted">{text.claimNote}</p>
     {/if}
-    {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
-    <p class="actions"><button class="button primary" type="submit">{text.bring}</button></p>
+    <SendOrClose {submission} label={text.bring} {onclose} />
   </form>
 </Dialog>
 

@@ -3,6 +3,8 @@
   import type { AlliancePurpose, AllySuggestion } from '../../../bridge/alliances'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
+  import { Submission } from '../transactions/submission.svelte'
+  import SendOrClose from '../transactions/SendOrClose.svelte'
   import Dialog from '../../ui/Dialog.svelte'
   import NumberInput from '../../ui/NumberInput.svelte'
   import { wholeNumber, type NumberRule } from '../../ui/parseNumber'
@@ -13,7 +15,7 @@
   /** A dialog for proposing an alliance with custom terms or with several other members. */
   let { suggestion, onclose }: { suggestion: Pick<AllySuggestion, 'publicKey' | 'terms'>; onclose: () => void } =
     $props()
-  const { session, announcer } = useApp()
+  const { session } = useApp()
   const id = $props.id()
   const text = allianceText.propose
   const PURPOSES = Object.entries(text.purposes) as [AlliancePurpose, string][]
@@ -52,7 +54,7 @@
     rewardShare,
     breakPenalty
   })
-  let failure = $state('')
+  const submission = new Submission(session)
   const agents = $derived(session.node.others.slice(0, MAX_AGENTS_LISTED))
   /**
    * Returns an input rule with one decimal place. Its values are in tenths of an hour or of a per
@@ -64,7 +66,7 @@
   async function send(event: SubmitEvent) {
     event.preventDefault()
     if (members.length === 0) {
-      failure = text.noAgents
+      submission.refusal = text.noAgents
       return
     }
     const onChainLabel = purpose === 'custom' ? onChainName(label) : ''
@@ -74,7 +76,7 @@
     }
     const { memeBoost, rewardShare, breakPenalty } = numbers
     if (durationTenths === null || memeBoost === null || rewardShare === null || breakPenalty === null) return
-    const result = await session.tab.submit({
+    await submission.send({
       kind: 'propose-alliance',
       members: [...members],
       purpose,
@@ -90,19 +92,6 @@
         breakPenalty
       }
     })
-    if (!result.ok) {
-      failure = result.message
-      return
-    }
-    announcer.announceNow(
-      text.sent(
-        allianceText.listed(
-          members.map(key => session.node.names.get(key) ?? '?'),
-          0
-        )
-      )
-    )
-    onclose()
   }
 </script>
 
@@ -171,8 +160,7 @@
       value={numbers.breakPenalty}
       onvalue={typed => (numbers.breakPenalty = typed)}
     />
-    {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
-    <button class="button primary" type="submit">{text.send}</button>
+    <SendOrClose {submission} label={text.send} {onclose} />
   </form>
 </Dialog>
 

@@ -3,37 +3,28 @@
   import { castMemberOf } from '../../../bridge/practiceNodes'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
-  import { isOverdue } from './overdue'
+  import { Submission } from '../transactions/submission.svelte'
+  import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
+  import { isOfferTo } from './ownOffers'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import TermsSummary from './TermsSummary.svelte'
 
   /** Shows a suggested ally with the suggested terms. One tap sends the offer. */
   let { suggestion, isBest, onchange }: { suggestion: AllySuggestion; isBest: boolean; onchange: () => void } = $props()
-  const { session, announcer } = useApp()
+  const { session } = useApp()
   const text = allianceText
-  let failure = $state('')
-  let busy = $state(false)
-  /** The height at which the offer was sent. The card disappears once a block includes it. */
-  let sentAt = $state<number | null>(null)
-  const height = $derived(session.node.status?.height ?? 0)
+  const submission = new Submission(session, transaction => isOfferTo(transaction, suggestion.publicKey))
   const bot = $derived(castMemberOf(suggestion.name))
-  const isWaiting = $derived(sentAt !== null && !isOverdue(sentAt, height))
 
   async function propose() {
-    failure = ''
-    busy = true
-    const { publicKey, name, terms } = suggestion
-    const result = await session.tab.submit({
+    const { publicKey, terms } = suggestion
+    await submission.send({
       kind: 'propose-alliance',
       members: [publicKey],
       purpose: 'blockProduction',
       label: '',
       terms
     })
-    busy = false
-    sentAt = result.ok ? height : null
-    if (result.ok) announcer.announceNow(text.propose.sent(name))
-    else failure = result.message
   }
 </script>
 
@@ -47,10 +38,9 @@
     <TermsSummary terms={suggestion.terms}>
       <button class="link" type="button" aria-haspopup="dialog" onclick={onchange}>{text.suggestions.change}</button>
     </TermsSummary>
-    {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
-    {#if isWaiting}<p class="small">{text.waiting.forBlock}</p>{/if}
+    <SubmissionStatus {submission} />
   </div>
-  <button class={['button', isBest && 'primary']} type="button" onclick={propose} disabled={busy || isWaiting}
+  <button class={['button', isBest && 'primary']} type="button" onclick={propose} disabled={submission.isPending}
     >{text.suggestions.propose(suggestion.name)}</button
   >
 </li>

@@ -1,13 +1,14 @@
 <script lang="ts">
-  import type { TransactionIntent } from '../../../bridge/api'
   import { pollText as text } from '../../i18n/poll'
   import { useApp } from '../../shell/appContext'
+  import { Submission } from '../transactions/submission.svelte'
+  import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import Bar from '../../ui/Bar.svelte'
 
   /**
    * Shows the room's poll and its results. While no poll is open, it offers a form to start one.
    */
-  const { session, announcer } = useApp()
+  const { session } = useApp()
   const id = $props.id()
 
   /** The poll limits, which mirror those in core/limits.ts. The lengths are in characters. */
@@ -21,20 +22,19 @@
   const totalVotes = $derived(poll?.options.reduce((sum, { votes }) => sum + votes, 0) ?? 0)
   let question = $state('')
   let options = $state(['', ''])
-  let failure = $state('')
+  const submission = new Submission(session, ({ kind }) => kind === 'custom')
+  const sent = $derived(submission.transaction?.kind === 'custom' ? submission.transaction.fields : null)
 
-  async function submit(intent: TransactionIntent, done: string): Promise<boolean> {
-    const result = await session.tab.submit(intent)
-    failure = result.ok ? '' : result.message
-    if (result.ok) announcer.announceNow(done)
-    return result.ok
-  }
-  async function ask(event: SubmitEvent) {
+  // The question stays in the form until it is final, so that the user can send it again if it fails.
+  const isAsked = $derived(submission.isFinal && sent?.action === 'poll')
+  $effect(() => {
+    if (isAsked) [question, options] = ['', ['', '']]
+  })
+
+  function ask(event: SubmitEvent) {
     event.preventDefault()
     const answers = options.map(option => option.trim()).filter(option => option !== '')
-    if (!(await submit({ kind: 'poll', question: question.trim(), options: answers }, text.sent))) return
-    question = ''
-    options = ['', '']
+    void submission.send({ kind: 'poll', question: question.trim(), options: answers })
   }
 </script>
 
@@ -52,7 +52,7 @@
               type="button"
               aria-pressed={option.mine}
               disabled={remainingBlocks === 0}
-              onclick={() => submit({ kind: 'answer', option: i }, text.answered)}
+              onclick={() => submission.send({ kind: 'answer', option: i })}
               ><bdi>{option.text}</bdi>{#if option.mine}<span class="visually-hidden">, {text.yours}</span>{/if}</button
             >
             <Bar share={totalVotes === 0 ? 0 : option.votes / totalVotes} />
@@ -88,7 +88,7 @@
             />
           {/each}
           <p class="actions">
-            <button class="button primary" type="submit">{text.send}</button>
+            <button class="button primary" type="submit" disabled={submission.isPending}>{text.send}</button>
             {#if options.length < MAX_OPTIONS}<button class="button" type="button" onclick={() => options.push('')}
                 >{text.more}</button
               >{/if}
@@ -96,7 +96,7 @@
         </form>
       </details>
     {/if}
-    {#if failure !== ''}<p class="error" role="alert">{failure}</p>{/if}
+    <SubmissionStatus {submission} isDescribed />
   </section>
 {/if}
 

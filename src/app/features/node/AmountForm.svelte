@@ -1,18 +1,19 @@
 <script lang="ts" generics="Kind extends string">
   import type { Snippet } from 'svelte'
   import type { TransactionIntent } from '../../../bridge/api'
+  import type { TransactionView } from '../../../bridge/views/chain'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'
-  import { formatAmount } from '../../ui/formatAmount'
-  import { shortHash } from '../../ui/format'
+  import { Submission } from '../transactions/submission.svelte'
+  import TransactionFate from '../transactions/TransactionFate.svelte'
   import { AMOUNT, parseNumber } from '../../ui/parseNumber'
 
-  /** A form that submits a transaction for an amount, and then shows an error or a confirmation. */
+  /** A form that submits a transaction for an amount, and then shows an error or its fate. */
   let {
     id,
     actions,
     intent,
-    describeSent,
+    isOwn,
     children
   }: {
     id: string
@@ -25,36 +26,25 @@
      * @returns The request, or an error message about the form's other fields.
      */
     intent: (kind: Kind, amount: string) => TransactionIntent | string
-    /**
-     * Describes the submitted transaction for the confirmation message.
-     * @param amount The amount, formatted for display.
-     */
-    describeSent: (sent: TransactionIntent, amount: string) => string
+    /** Recognises a transaction that this form could have sent. */
+    isOwn: (transaction: TransactionView) => boolean
     children?: Snippet<[errorId: string]>
   } = $props()
   const { session } = useApp()
 
   let amount = $state('')
-  let error = $state('')
-  let sent = $state('')
+  const submission = new Submission(session, transaction => isOwn(transaction))
 
   async function send(kind: Kind | undefined) {
-    sent = error = ''
     if (kind === undefined) return
     const parsed = parseNumber(amount, AMOUNT)
     const thousandths = parsed.ok ? String(parsed.value) : ''
     const request = intent(kind, thousandths)
     if (typeof request === 'string' || !parsed.ok) {
-      error = typeof request === 'string' ? request : parsed.ok ? '' : parsed.message
+      submission.refusal = typeof request === 'string' ? request : parsed.ok ? '' : parsed.message
       return
     }
-    const result = await session.tab.submit(request)
-    if (!result.ok) {
-      error = result.message
-      return
-    }
-    sent = nodeText.sentAmount(describeSent(request, formatAmount(thousandths)), shortHash(result.value.id))
-    amount = ''
+    if (await submission.send(request)) amount = ''
   }
 </script>
 
@@ -74,8 +64,8 @@
         onclick={i === 0 ? undefined : () => send(action.kind)}>{action.text}</button
       >{/each}
   </div>
-  <p id="{id}-error" class="error" role="alert">{error}</p>
-  {#if sent !== ''}<p role="status">{sent}</p>{/if}
+  <p id="{id}-error" class="error" role="alert">{submission.refusal}</p>
+  <TransactionFate id={submission.id} isDescribed />
 </form>
 
 <style>

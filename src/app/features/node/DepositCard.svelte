@@ -27,7 +27,7 @@
       { kind: 'withdraw', text: nodeText.withdrawDo, disabled: me?.status !== 'left' }
     ]}
     intent={(kind, amount) => ({ kind, amount })}
-    describeSent={({ kind }, amount) => (kind === 'deposit' ? nodeText.sentDeposit : nodeText.sentWithdrawal)(amount)}
+    isOwn={({ kind }) => kind === 'deposit' || kind === 'withdraw'}
   />
   <p class="muted small">{nodeText.withdrawNote}</p>
 </Disclosure>

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { TransactionIntent } from '../../../bridge/api'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'
-  import { shortHash } from '../../ui/format'
+  import { Submission } from '../transactions/submission.svelte'
+  import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import { voteText } from './voteText'
   import Disclosure from '../../ui/Disclosure.svelte'
 
@@ -24,12 +24,9 @@
   const isOut = $derived(
     me?.status === 'left' || (session.full && (availability === 'inactive' || availability === 'maintenance'))
   )
-  let statusMessage = $state('')
-
-  async function submit(what: string, intent: TransactionIntent) {
-    const result = await session.tab.submit(intent)
-    statusMessage = result.ok ? nodeText.sent(shortHash(result.value.id)) : nodeText.failed(what, result.message)
-  }
+  const submission = new Submission(session)
+  // The controls show a pending choice, and return to the chain's value if it fails.
+  const pending = $derived(submission.pendingIntent)
 </script>
 
 <Disclosure
@@ -50,8 +47,8 @@
     <label class="check"
       ><input
         type="checkbox"
-        checked={me.producer}
-        onchange={event => submit(nodeText.produce, { kind: 'produce', on: event.currentTarget.checked })}
+        checked={pending?.kind === 'produce' ? pending.on : me.producer}
+        onchange={event => submission.send({ kind: 'produce', on: event.currentTarget.checked })}
       />
       {nodeText.produce}</label
     >
@@ -61,9 +58,8 @@
     <label class="check"
       >{nodeText.availability}
       <select
-        value={availability}
-        onchange={event =>
-          submit(nodeText.availability, { kind: 'profile', status: event.currentTarget.value as Availability })}
+        value={pending?.kind === 'profile' ? pending.status : availability}
+        onchange={event => submission.send({ kind: 'profile', status: event.currentTarget.value as Availability })}
       >
         {#each AVAILABILITIES as each (each)}<option value={each}>{nodeText.availabilityChoice[each]}</option>{/each}
       </select></label
@@ -72,8 +68,11 @@
   {/if}
   {#if me?.status === 'active'}
     <p>
-      <button class="button" type="button" onclick={() => submit(nodeText.leave, { kind: 'leave' })}
-        >{nodeText.leave}</button
+      <button
+        class="button"
+        type="button"
+        disabled={pending?.kind === 'leave'}
+        onclick={() => submission.send({ kind: 'leave' })}>{nodeText.leave}</button
       >
     </p>
     <p class="muted small">{nodeText.leaveNote}</p>
@@ -82,9 +81,10 @@
       <button
         class="button"
         type="button"
-        onclick={() => submit(nodeText.rejoin, { kind: 'register', name: status.name })}>{nodeText.rejoin}</button
+        disabled={pending?.kind === 'register'}
+        onclick={() => submission.send({ kind: 'register', name: status.name })}>{nodeText.rejoin}</button
       >
     </p>
   {/if}
-  <p role="status">{statusMessage}</p>
+  <SubmissionStatus {submission} isDescribed />
 </Disclosure>

@@ -18,6 +18,7 @@
   import RoleCard from './RoleCard.svelte'
   import RoomCard from './RoomCard.svelte'
   import StorageCard from './StorageCard.svelte'
+  import TransactionsCard from './TransactionsCard.svelte'
   import TransferCard from './TransferCard.svelte'
   import TransportsCard from './TransportsCard.svelte'
   import WarningsCard from './WarningsCard.svelte'
@@ -41,8 +42,8 @@
       <RoomCard /><PeersCard /><TransportsCard /><StorageCard /><DiagnosticsCard /><LogCard />
     </DisclosureList>
     <DisclosureList>
-      <IdentityCard /><TransferCard />{#if usesDeposits}<DepositCard />{/if}<MembershipCard /><RoleCard
-      /><StopOrEraseCard />
+      <IdentityCard /><TransferCard /><TransactionsCard />{#if usesDeposits}<DepositCard />{/if}<MembershipCard
+      /><RoleCard /><StopOrEraseCard />
     </DisclosureList>
   </div>
 {:else}

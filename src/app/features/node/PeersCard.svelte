@@ -115,7 +115,7 @@
     }
   }
   tr.cut td:not(:last-child) {
-    opacity: 0.75;
+    color: var(--muted);
     text-decoration: line-through;
   }
   dl {

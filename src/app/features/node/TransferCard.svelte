@@ -43,7 +43,7 @@
     id="transfer"
     actions={[{ kind: 'transfer', text: nodeText.transferDo }]}
     intent={(kind, amount) => (/^[0-9a-f]{64}$/.test(to) ? { kind, to, amount } : nodeText.transferBadTo)}
-    describeSent={(_, amount) => nodeText.sentTransfer(amount, session.node.names.get(to) ?? shortHash(to))}
+    isOwn={({ kind }) => kind === 'transfer'}
   >
     {#snippet children(errorId)}
       {#if agents.length > 0}

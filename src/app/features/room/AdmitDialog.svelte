@@ -4,6 +4,8 @@
   import { nodeText } from '../../i18n/node'
   import { roomText } from '../../i18n/roomRules'
   import { useApp } from '../../shell/appContext'
+  import { Submission } from '../transactions/submission.svelte'
+  import TransactionFate from '../transactions/TransactionFate.svelte'
   import { shortHash } from '../../ui/format'
   import Dialog from '../../ui/Dialog.svelte'
   import { onChainName } from '../../../core/text/displayName'
@@ -23,8 +25,8 @@
   let typedKey = $state('')
   let name = $state('')
   let nameRejection = $state('')
-  let error = $state('')
-  let sent = $state.raw<{ key: string; name: string } | null>(null)
+  const submission = new Submission(session)
+  let invitedName = $state('')
   const members = $derived(session.node.names)
   const guests = $derived(session.node.peers.filter(peer => peer.publicKey !== null && !members.has(peer.publicKey)))
   const key = $derived(cleanPastedHex(pickedKey === OTHER || guests.length === 0 ? typedKey : pickedKey))
@@ -33,21 +35,25 @@
     event.preventDefault()
     const guestName = onChainName(name)
     nameRejection = nameProblem(name)
-    error = !/^[0-9a-f]{64}$/.test(key) ? roomText.admit.badKey : members.has(key) ? roomText.admit.known : ''
-    if (error !== '' || guestName === null) return
-    const result = await session.tab.submit({ kind: 'invite', publicKey: key, name: guestName })
-    if (!result.ok) error = result.message
-    else sent = { key, name: guestName }
+    submission.refusal = !/^[0-9a-f]{64}$/.test(key)
+      ? roomText.admit.badKey
+      : members.has(key)
+        ? roomText.admit.known
+        : ''
+    if (submission.refusal !== '' || guestName === null) return
+    invitedName = guestName
+    await submission.send({ kind: 'invite', publicKey: key, name: guestName })
   }
   function reset() {
-    sent = null
+    submission.id = null
     pickedKey = typedKey = name = ''
   }
 </script>
 
 <Dialog title={roomText.admit.title} {onclose}>
-  {#if sent}
-    <p role="status">{members.has(sent.key) ? roomText.admit.done(sent.name) : roomText.admit.sent(sent.name)}</p>
+  <TransactionFate id={submission.id} isDescribed />
+  {#if submission.isAccepted}
+    {#if submission.isFinal}<p>{roomText.admit.done(invitedName)}</p>{/if}
     <div class="actions">
       <button class="button" type="button" onclick={reset}>{roomText.admit.another}</button>
       <button class="button" type="button" onclick={onclose}>{t.close}</button>
@@ -78,7 +84,7 @@
       {/if}
       <label for="guest-name">{roomText.admit.name}</label>
       <NameInput id="guest-name" note={onChainNote(name)} bind:value={name} bind:rejection={nameRejection} />
-      <p id="guest-error" class="error" role="alert">{error}</p>
+      <p id="guest-error" class="error" role="alert">{submission.refusal}</p>
       <div class="actions">
         <button class="button primary" type="submit">{roomText.admit.do}</button>
         <button class="button" type="button" onclick={onclose}>{t.cancel}</button>

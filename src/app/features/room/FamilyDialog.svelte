@@ -3,8 +3,10 @@
   import { t } from '../../i18n'
   import { roomText } from '../../i18n/roomRules'
   import { useApp } from '../../shell/appContext'
+  import { Submission } from '../transactions/submission.svelte'
+  import TransactionFate from '../transactions/TransactionFate.svelte'
   import { familyName, familyText, sameRules } from '../../ui/familyText'
-  import { changeProgress, scheduledHeight, estimateSlowdown, type SentChange } from './governance'
+  import { blocksUntil, scheduledHeight, estimateSlowdown, type SentChange } from './governance'
   import { wholeNumber } from '../../ui/parseNumber'
   import Dialog from '../../ui/Dialog.svelte'
   import FamilyChoice from '../../ui/FamilyChoice.svelte'
@@ -49,10 +51,9 @@
       ? estimateSlowdown(room, status.height, clock.seconds, { family: rules.family, paceMs, isDaily })
       : null
   )
-  let error = $state('')
+  const submission = new Submission(session)
   let sent = $state.raw<SentChange | null>(null)
   let fromHeight = $state<number | null>(null)
-  const progress = $derived(sent && status ? changeProgress(sent, fromHeight, status) : null)
 
   $effect(() => {
     if (sent && fromHeight === null) fromHeight = scheduledHeight(sent, room?.scheduled ?? null)
@@ -63,61 +64,28 @@
     if (!status || !room || paceMs === null) return
     const unchanged =
       sameRules(rules, status) && paceMs === room.blockIntervalMs && Object.keys(changedParameters).length === 0
-    error = unchanged ? roomText.family.same : ''
-    if (error !== '') return
+    submission.refusal = unchanged ? roomText.family.same : ''
+    if (unchanged) return
     const { family, mode } = rules
-    const result = await session.tab.submit({
+    const isAccepted = await submission.send({
       kind: 'configure',
       family,
       mode,
       blockIntervalMs: paceMs,
       parameters: { ...parameters, ...changedParameters }
     })
-    if (!result.ok) error = result.message
-    else [sent, fromHeight] = [{ rules, atHeight: status.height }, null]
+    if (isAccepted) [sent, fromHeight] = [{ rules, atHeight: status.height }, null]
   }
 </script>
 
 <Dialog title={roomText.family.title} {onclose}>
-  {#if progress}
-    {@const inBlock = progress.kind === 'scheduled' || progress.kind === 'in-force'}
+  <TransactionFate id={submission.id} />
+  {#if submission.isAccepted}
     <p>{familyText(rules).name}: {familyText(rules).rule}</p>
-    <div role="status">
-      <ol class="stack wide">
-        <li class="done"><span class="mark" aria-hidden="true">✓</span> {roomText.family.steps.sent}</li>
-        <li class={{ done: inBlock }}>
-          <span class="mark" aria-hidden="true">{inBlock ? '✓' : '2'}</span>
-          <span
-            >{roomText.family.steps.block}
-            {#if progress.kind === 'waiting'}<span class="muted small below"
-                >{roomText.family.waiting(progress.blocks)}</span
-              >{/if}
-            {#if progress.kind === 'late'}<span class="error small below">{roomText.family.late}</span>{/if}
-            {#if !inBlock && status?.reasonCode === 'no-quorum'}<span class="muted small below"
-                >{roomText.family.noQuorum}</span
-              >{/if}
-          </span>
-        </li>
-        <li class={{ done: progress.kind === 'in-force' }}>
-          <span class="mark" aria-hidden="true">{progress.kind === 'in-force' ? '✓' : '3'}</span>
-          <span
-            >{roomText.family.steps.force}
-            {#if progress.kind === 'scheduled'}<span class="muted small below"
-                >{roomText.family.from(progress.fromHeight, progress.blocks)}</span
-              >{/if}
-            {#if progress.kind === 'in-force'}<span class="muted small below"
-                >{roomText.family.from(progress.fromHeight, 0)}</span
-              >{/if}
-          </span>
-        </li>
-      </ol>
-    </div>
-    <div class="actions">
-      {#if progress.kind === 'late'}<button class="button primary" type="button" onclick={() => (sent = null)}
-          >{roomText.family.again}</button
-        >{/if}
-      <button class="button" type="button" onclick={onclose}>{t.close}</button>
-    </div>
+    <p role="status">
+      {fromHeight !== null && status ? roomText.family.from(fromHeight, blocksUntil(fromHeight, status)) : ''}
+    </p>
+    <div class="actions"><button class="button" type="button" onclick={onclose}>{t.close}</button></div>
   {:else if room?.scheduled}
     <p>{roomText.family.busy(familyName(room.scheduled.family), room.scheduled.fromHeight)}</p>
     <div class="actions"><button class="button" type="button" onclick={onclose}>{t.close}</button></div>
@@ -157,7 +125,7 @@
       </details>
       <p class="muted">{roomText.family.intro}</p>
       {#if status?.reasonCode === 'no-quorum'}<p>{roomText.family.noQuorum}</p>{/if}
-      <p class="error" role="alert">{error}</p>
+      <p class="error" role="alert">{submission.refusal}</p>
       <div class="actions">
         <button class="button primary" type="submit">{roomText.family.do}</button>
         <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
@@ -186,11 +154,5 @@
   }
   .pace :global(input) {
     width: 7rem;
-  }
-  li {
-    display: grid;
-    grid-template-columns: 2rem 1fr;
-    gap: var(--gap-2);
-    align-items: start;
   }
 </style>

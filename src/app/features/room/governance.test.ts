@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import type { AgentView } from '../../../bridge/views/agents'
 import {
   blocksUntil,
-  changeProgress,
   presentAndMissing,
   isQuorumLost,
   scheduledHeight,
@@ -14,24 +13,6 @@ const rules = { family: 'chaos', mode: 'rotation' }
 const sent = { rules, atHeight: 20 }
 
 describe('progress of a change of consensus rules', () => {
-  it('counts the blocks that have passed while a rule change waits for inclusion', () => {
-    expect(changeProgress(sent, null, { height: 20 })).toEqual({ kind: 'waiting', blocks: 0 })
-    expect(changeProgress(sent, null, { height: 28 })).toEqual({ kind: 'waiting', blocks: 8 })
-  })
-
-  it('reports a rule change as late once it has missed the deadline for inclusion in a block', () => {
-    expect(changeProgress(sent, null, { height: 29 })).toEqual({ kind: 'late' })
-    expect(changeProgress(sent, 45, { height: 29 })).toEqual({ kind: 'scheduled', fromHeight: 45, blocks: 16 })
-  })
-
-  it('counts down to the height at which a rule change takes effect, and then reports the change as in force', () => {
-    expect(changeProgress(sent, 45, { height: 44 })).toEqual({ kind: 'scheduled', fromHeight: 45, blocks: 1 })
-    expect(changeProgress(sent, 45, { height: 45 })).toEqual({ kind: 'in-force', fromHeight: 45 })
-  })
-
-  it('reports a rule change as still waiting when a reorg lowers the head', () =>
-    expect(changeProgress(sent, null, { height: 18 })).toEqual({ kind: 'waiting', blocks: 0 }))
-
   it('matches a scheduled rule change to the submitted one only if the rules are equal and it starts after the submission', () => {
     expect(scheduledHeight(sent, { ...rules, fromHeight: 45 })).toBe(45)
     expect(scheduledHeight(sent, { family: 'chaos', mode: 'other', fromHeight: 45 })).toBeNull()

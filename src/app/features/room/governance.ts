@@ -14,40 +14,6 @@ export interface SentChange {
   atHeight: number
 }
 
-export type ChangeProgress =
-  /** The change is not in a block yet. */
-  | { kind: 'waiting'; blocks: number }
-  /**
-   * The change is not in a block, and its target epoch is now too close for the chain to accept it.
-   */
-  | { kind: 'late' }
-  | { kind: 'scheduled'; fromHeight: number; blocks: number }
-  | { kind: 'in-force'; fromHeight: number }
-
-/**
- * The number of blocks within which a submitted rule change must be included in the chain. After
- * that, the chain rejects the change because its target epoch is too close. The value assumes the
- * playground's epoch length.
- */
-const INCLUSION_DEADLINE_BLOCKS = 8
-
-/**
- * @param fromHeight the height at which the change takes effect, or null until it has been seen as
- *   scheduled
- */
-export function changeProgress(
-  sent: SentChange,
-  fromHeight: number | null,
-  status: Pick<Status, 'height'>
-): ChangeProgress {
-  if (fromHeight !== null) {
-    const blocks = blocksUntil(fromHeight, status)
-    return blocks === 0 ? { kind: 'in-force', fromHeight } : { kind: 'scheduled', fromHeight, blocks }
-  }
-  const blocks = Math.max(0, status.height - sent.atHeight)
-  return blocks > INCLUSION_DEADLINE_BLOCKS ? { kind: 'late' } : { kind: 'waiting', blocks }
-}
-
 /**
  * Returns the height at which the submitted change takes effect, or null if it is not the scheduled
  * change.

@@ -5,15 +5,18 @@
 import type { NodeApi, Result, StartOptions, TransactionIntent } from '../../../bridge/api'
 import type { Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
+import type { TransactionStatus } from '../../../bridge/lookups'
 import type { ResubmissionReport } from '../../../bridge/resubmission'
 import type { Status } from '../../../bridge/views/status'
 import type { Update } from '../../../bridge/views/update'
 import type { Bootstrap } from '../bootstrap'
+import { browserStorage } from '../browserStorage'
 import { isSilentAuthority } from '../../features/room/silentAuthority'
 import type { RtcWire } from '../rtcWire'
 import { NodeState } from '../nodeState.svelte'
 import type { Room } from '../settings.svelte'
 import type { SessionEnvironment } from '../environment'
+import { AwaitedTransactions } from './awaitedTransactions'
 import { NOT_A_NODE, PendingRequests, type NodeClient } from './nodeClient'
 import type { ExtraNodes } from './extraNodes.svelte'
 import { NodeKey } from './nodeKey.svelte'
@@ -101,6 +104,7 @@ export class TabNode implements NodeClient {
   readonly key = new NodeKey(this)
   readonly agent = new RunningAgent(this)
   readonly social = new SocialWatch(this)
+  readonly awaited = new AwaitedTransactions(browserStorage())
 
   readonly #environment: SessionEnvironment
   readonly #fallback: FallbackView
@@ -156,6 +160,8 @@ export class TabNode implements NodeClient {
     const before = isForced ? await this.query(api => api.status()) : null
     const result = await this.ask(api => api.submit(intent))
     if (result.ok) this.lastIntent = intent
+    // A forced restart is a checkpoint, which the node does not list among its transactions.
+    if (result.ok && !isForced) this.#await(result.value.id)
     // This node's key was restored from a backup and is barred from voting, to prevent double
     // signing. The room cannot resume without its vote, so restart the node with that bar lifted.
     if (before !== null && isSilentAuthority(before) && this.live) {
@@ -163,6 +169,19 @@ export class TabNode implements NodeClient {
       await this.#start(++this.#generation, null, { reopenHeights: true })
     }
     return result
+  }
+
+  /** An update may have overtaken the reply to `submit`, and its outcome must not be told twice. */
+  #await(id: string): void {
+    if ((this.transactionStatus(id)?.status ?? 'pending') === 'pending') this.awaited.add(id)
+  }
+
+  /** Returns the status of one of this node's transactions, or null if the node no longer lists it. */
+  transactionStatus(id: string | null): TransactionStatus | null {
+    if (id === null) return null
+    const listed = this.view.transactions.find(each => each.id === id)
+    // `submit` can return before the update that lists its transaction arrives.
+    return listed ?? (this.awaited.has(id) ? { id, status: 'pending', tentative: null } : null)
   }
 
   /** Drops all traffic to and from these peers. An empty list heals the partition. */

@@ -2,6 +2,8 @@
   import type { MemeView, ReactionName } from '../../../../bridge/memes'
   import { memeText } from '../../../i18n/memes'
   import { useApp } from '../../../shell/appContext'
+  import { Submission } from '../../transactions/submission.svelte'
+  import SubmissionStatus from '../../transactions/SubmissionStatus.svelte'
   import ReactionIcon from './ReactionIcon.svelte'
 
   /**
@@ -9,21 +11,16 @@
    * appears pressed. The button that the user's agent suggests has a ring around it.
    */
   let { meme }: { meme: MemeView } = $props()
-  const { session, announcer } = useApp()
+  const { session } = useApp()
   const text = memeText.gallery
   const NAMES: ReactionName[] = ['love', 'like', 'neutral', 'dislike']
-  let pending = $state<ReactionName | null>(null)
-  let failure = $state('')
-  const ownReaction = $derived(meme.myReaction ?? pending)
-
-  async function react(reaction: ReactionName) {
-    failure = ''
-    pending = reaction
-    const result = await session.tab.submit({ kind: 'react', meme: meme.id, reaction })
-    if (result.ok) return announcer.announceNow(text.reacted)
-    pending = null
-    failure = result.message
-  }
+  const submission = new Submission(session, ({ kind, meme: id }) => kind === 'react' && id === meme.id)
+  const sentReaction = $derived.by(() => {
+    const { pendingIntent, isAccepted, transaction } = submission
+    if (pendingIntent?.kind === 'react') return pendingIntent.reaction
+    return isAccepted && transaction?.kind === 'react' ? transaction.fields.reaction : null
+  })
+  const ownReaction = $derived(meme.myReaction ?? sentReaction ?? null)
 </script>
 
 <div class="reactions" role="group" aria-label={text.react}>
@@ -33,7 +30,7 @@
       class={{ suggested: meme.suggestion?.reaction === name && ownReaction === null }}
       aria-pressed={ownReaction === name}
       disabled={meme.mine || ownReaction !== null}
-      onclick={() => react(name)}
+      onclick={() => submission.send({ kind: 'react', meme: meme.id, reaction: name })}
       title={text.reactions[name]}
     >
       <ReactionIcon reaction={name} />
@@ -42,9 +39,14 @@
     </button>
   {/each}
 </div>
-{#if failure !== ''}<p class="fault small" role="alert">{failure}</p>{/if}
+<div class="small" class:idle={submission.id === null && submission.refusal === ''}>
+  <SubmissionStatus {submission} />
+</div>
 
 <style>
+  .idle {
+    display: contents;
+  }
   .reactions {
     display: grid;
     grid-template-columns: repeat(4, 1fr);
@@ -79,8 +81,5 @@
     border-color: var(--accent);
     background: var(--accent-soft);
     color: var(--text);
-  }
-  .fault {
-    color: var(--bad);
   }
 </style>

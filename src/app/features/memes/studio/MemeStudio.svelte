@@ -15,6 +15,7 @@
   import { loadFontFor, textOf } from '../font'
   import { paintMeme } from '../memePainter'
   import { StudioState } from './studioState.svelte'
+  import TransactionFate from '../../transactions/TransactionFate.svelte'
   import MemeAnswers from '../MemeAnswers.svelte'
   import ForecastPanel from './ForecastPanel.svelte'
   import LayerList from './LayerList.svelte'
@@ -45,7 +46,7 @@
   let sending = $state(false)
   let failure = $state('')
   /** The meme that was most recently published from this studio. */
-  let sent = $state.raw<{ id: Hex; attached: boolean } | null>(null)
+  let sent = $state.raw<{ id: Hex; transactionId: Hex } | null>(null)
   let sentView = $state.raw<MemeView | null>(null)
 
   const headHash = $derived(session.node.status?.headHash)
@@ -97,8 +98,7 @@
     if (!result.ok) failure = result.message
     else if (inspected.ok) {
       sentView = null
-      sent = { id: inspected.value.id, attached: attach }
-      announcer.announceNow(attach ? memeText.publish.attached : memeText.publish.sent)
+      sent = { id: inspected.value.id, transactionId: result.value.id }
     }
   }
 
@@ -131,17 +131,7 @@
     if (key === 'y' || event.shiftKey) studio.redo()
     else studio.undo()
   }
-  const progress = $derived(
-    sent === null
-      ? ''
-      : sentView === null
-        ? sent.attached
-          ? memeText.publish.attached
-          : memeText.publish.waiting
-        : sentView.final
-          ? memeText.publish.final(sentView.height)
-          : memeText.publish.inBlock(sentView.height)
-  )
+  const hasFailed = $derived(session.tab.transactionStatus(sent?.transactionId ?? null)?.status === 'dropped')
 </script>
 
 <svelte:window onkeydown={onkey} onpagehide={() => studio.flush()} />
@@ -204,12 +194,11 @@
     </div>
     {#if sent}
       {#key sent}<div class="stack" {@attach reveal}>
-          <p class="progress actions" role="status" data-testid="progress">
-            <span aria-hidden="true">{sentView?.final ? '✓' : '…'}</span>
-            {progress}
+          <p class="progress actions" data-testid="progress">
+            <TransactionFate id={sent.transactionId} />
             {#if sentView}<a href={memeHref(sent.id)}>{memeText.publish.seeIt}</a>{/if}
           </p>
-          <MemeAnswers meme={sentView} />
+          {#if !hasFailed}<MemeAnswers meme={sentView} />{/if}
         </div>{/key}
     {:else}
       <p class="muted small">{memeText.publish.forGood}</p>

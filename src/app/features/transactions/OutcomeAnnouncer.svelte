@@ -1,0 +1,24 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { useApp } from '../../shell/appContext'
+  import { outcomeNotices } from './outcomeNotices'
+
+  /** Announces the outcomes of the user's transactions on every screen, while the tab is visible. */
+  const { session, announcer } = useApp()
+  let visibilityState = $state(document.visibilityState)
+
+  function isOnScreen(id: string): boolean {
+    return [...document.querySelectorAll(`[role="status"][data-transaction="${id}"]`)].some(element => {
+      const { top, bottom } = element.getBoundingClientRect()
+      return element.closest('details:not([open])') === null && bottom > 0 && top < innerHeight
+    })
+  }
+
+  $effect(() => {
+    if (visibilityState === 'hidden') return
+    const finished = session.tab.awaited.takeFinished(session.node.transactions)
+    untrack(() => outcomeNotices(finished, isOnScreen).forEach(notice => announcer.announceOutcome(notice)))
+  })
+</script>
+
+<svelte:document bind:visibilityState />

@@ -1,0 +1,26 @@
+/** Chooses what to tell the user about transactions that have just finished. */
+import type { Hex } from '../../../bridge/hex'
+import type { OwnTransaction } from '../../../bridge/lookups'
+import { transactionText } from '../../i18n/transactions'
+
+const text = transactionText.notice
+
+/**
+ * Reports every failure, and the final payments whose form the user cannot see. Several outcomes of
+ * one kind share a notice.
+ */
+export function outcomeNotices(finished: readonly OwnTransaction[], isOnScreen: (id: Hex) => boolean): string[] {
+  const failed = finished.filter(each => each.status === 'dropped')
+  const paid = finished.filter(each => each.status === 'final').filter(each => isPayment(each) && !isOnScreen(each.id))
+  return [
+    ...(failed.length > 1
+      ? [text.manyFailed(failed.length)]
+      : failed.map(({ transaction, message }) => text.failed(transaction.text, message))),
+    ...(paid.length > 1
+      ? [text.manyFinal(paid.length)]
+      : paid.map(({ transaction, height }) => text.final(transaction.text, height)))
+  ]
+}
+
+const isPayment = ({ transaction }: OwnTransaction): boolean =>
+  transaction.kind === 'transfer' || (transaction.kind === 'interact' && transaction.fields.what === 'offer')
