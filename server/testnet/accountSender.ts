@@ -200,8 +200,17 @@ export class AccountSender {
     else slot.job.reject(droppedError(slot.job.intent.kind, slot.reason ?? { code: 'nonce-used' }))
   }
 
-  /** Replaces the transactions that the chain now refuses, if the first one blocks the others. */
-  replaceInvalid(rules: ChainRules): void {
+  /** The transactions that this account is sending. */
+  get pending(): Transaction[] {
+    return [...this.#slots.values()].map(({ current }) => current.transaction)
+  }
+
+  /**
+   * Replaces the transactions that the chain now refuses, if the first one blocks the others.
+   * @param isExpected whether a transaction will be valid after the others that are pending, such as a
+   *   payment that a partition has taken out of its block
+   */
+  replaceInvalid(rules: ChainRules, isExpected: (transaction: Transaction) => boolean): void {
     const { tip } = this.cluster.chain
     const [first] = this.#slots.values()
     const shared = nextContext(rules, tip.state!, tip.hashBytes)
@@ -210,6 +219,7 @@ export class AccountSender {
     const heartbeat = payloadOf({ kind: 'heartbeat' }, tip, 0)
     for (const [nonce, slot] of this.#slots) {
       const failure = checkTransaction(context, slot.current.transaction)
+      if (failure !== null && slot.reason === null && isExpected(slot.current.transaction)) return
       if (failure !== null && heartbeat.ok) {
         slot.reason ??= failure
         slot.current = this.#sign(heartbeat.value, nonce, rules)

@@ -3,6 +3,8 @@ import type { TransactionIntent } from '../../src/bridge/api'
 import type { BlockEntry } from '../../src/core/chain/blockTree'
 import { createSigner } from '../../src/core/crypto/ed25519'
 import { cachedHex, toHex } from '../../src/core/encoding/bytes'
+import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import { Rehearsal } from '../../src/node/transactions/rehearsal'
 import { writeKeyFile } from '../../src/node/storage/keyFile'
 import { accountIdentity } from '../../src/node/testnet/testnetKeys'
 import { nodeFastSign } from '../../src/platform/crypto/nodeFast'
@@ -149,11 +151,20 @@ export class Submitter {
     for (const block of fresh)
       for (const [index, transaction] of (block.transactions ?? []).entries())
         this.#senders.get(cachedHex(transaction.sender))?.settle(transaction, block, index)
-    const rules = this.cluster.entry()?.runtime!.chain.rules
+    const chain = this.cluster.entry()?.runtime!.chain
+    let rehearsal: Rehearsal | null = null
     for (const sender of this.#senders.values()) {
-      if (rules !== undefined && fresh.length > 0) sender.replaceInvalid(rules)
+      if (chain !== undefined && fresh.length > 0)
+        sender.replaceInvalid(chain.rules, transaction => (rehearsal ??= this.#rehearse(chain)).hasApplied(transaction))
       void sender.send()
     }
+  }
+
+  #rehearse({ rules, mempool }: NodeRuntime['chain']): Rehearsal {
+    const rehearsal = new Rehearsal({ rules, tip: this.cluster.chain.tip })
+    const ofNodes = mempool.ordered().filter(({ sender }) => !this.#senders.has(cachedHex(sender)))
+    rehearsal.tryInAnyOrder([...ofNodes, ...[...this.#busy].flatMap(sender => sender.pending)])
+    return rehearsal
   }
 
   #resend(): void {

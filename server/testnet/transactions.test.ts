@@ -89,6 +89,23 @@ describe("a testnet's transactions", TESTNET_TEST, () => {
     ])
   })
 
+  it('finalises payments that spend tentative ones, whichever side of the partition loses its blocks', async () => {
+    const net = await testnet({ accounts: 4 })
+    await net.partition([0, 1], [2, 3])
+    const payments = []
+    for (const via of [0, 2]) {
+      const [payer, payee] = net.accounts.slice(via)
+      payments.push(net.transfer({ from: payer, to: payee, amount: 900, via }))
+      const { height } = net.nodes[via].status()
+      await net.nodes[via].until(status => status.height >= height + 4)
+      payments.push(net.transfer({ from: payee, to: payer, amount: 1800, via }))
+      await net.nodes[via].until(status => status.height >= height + 6)
+    }
+    await net.heal()
+    await Promise.all(payments)
+    expect(await balances(net)).toEqual(['1900', '100', '1900', '100'])
+  })
+
   it('submits other kinds from accounts and nodes, beside transactions signed elsewhere', async () => {
     const net = await testnet()
     const [alice, bob] = net.accounts

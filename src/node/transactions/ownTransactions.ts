@@ -229,7 +229,7 @@ export class OwnTransactions {
     if (displaced.length === 0) return false
     const rehearsal = new Rehearsal(this.context)
     rehearsal.tryInAnyOrder([...displaced, ...this.#pendingBefore(transaction), transaction])
-    return rehearsal.try(transaction) === null
+    return rehearsal.hasApplied(transaction)
   }
 
   // --------------------------------------------------------------------------- Following the chain

@@ -30,6 +30,10 @@ export class Rehearsal {
     return this.#context.state.agent(publicKey)
   }
 
+  hasApplied(transaction: Transaction): boolean {
+    return this.#applied.has(idOf(transaction))
+  }
+
   /**
    * Applies a transaction as if it were its sender's next one, so gaps between nonces do not matter.
    * It skips one that is already applied, or whose nonce the tip's branch has used.
@@ -38,7 +42,7 @@ export class Rehearsal {
   try(transaction: Transaction): Failure | null {
     const { rules, tip } = this.#chain
     const { sender, nonce } = transaction
-    if (nonce < (tip.state!.agent(sender)?.nonce ?? 0) || this.#applied.has(idOf(transaction))) return null
+    if (nonce < (tip.state!.agent(sender)?.nonce ?? 0) || this.hasApplied(transaction)) return null
     const { check, apply } = transactionRules(rules)
     if ((this.agent(sender)?.nonce ?? nonce) !== nonce) this.#context.state.update(sender, { nonce })
     const failure = check(this.#context, transaction)
