@@ -167,7 +167,7 @@ async function joinNetwork(
 }
 
 async function leave(node: NodeRuntime): Promise<void> {
-  if (goodbyeHelps(node.status())) await node.submit({ kind: 'leave' })
+  if (goodbyeHelps(node.status())) await node.submit({ kind: 'leave' }, 'agent')
   await node.stop()
 }
 

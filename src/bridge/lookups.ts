@@ -68,7 +68,7 @@ export type OwnTransaction = TransactionStatus & {
   transaction: TransactionView
   /** Unix time in ms. */
   submittedAt: number
-  /** True if the user's agent requested it, and false if the user did. */
+  /** False if the user requested it. True if the user's agent did, or a tab that was closing. */
   byAgent: boolean
 }
 

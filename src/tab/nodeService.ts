@@ -187,7 +187,7 @@ export class NodeService implements NodeApi {
     const { runtime, network } = this.#node
     const status = runtime.status()
     if (canWait && isAwaitedByAuthority(status)) await sayGoodbye(runtime, network, GOODBYE_TIMEOUT_MS)
-    else if (goodbyeHelps(status)) await runtime.submit({ kind: 'leave' })
+    else if (goodbyeHelps(status)) await runtime.submit({ kind: 'leave' }, 'agent')
   }
 
   // --------------------------------------------------------------------------------------- Queries

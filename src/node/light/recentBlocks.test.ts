@@ -133,7 +133,7 @@ describe('social activity on a light node', () => {
       submit({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
       submit(meme('not stuck'), 'phone')
       light.run(140_000)
-      expect(light.events.filter(({ kind }) => kind === 'refused')).toHaveLength(1)
+      expect(light.core.account.journal.entries.map(({ outcome }) => outcome?.status)).toEqual(['failed', 'final'])
       expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([PHONE])
     }
   )

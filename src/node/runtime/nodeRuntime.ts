@@ -515,7 +515,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
           core: this.#core,
           block: async (hash, height) =>
             (await this.#blocks.stored(hash)) ?? (await this.#blocks.fetchOld(height))?.block ?? null,
-          submit: intent => this.submit(intent),
+          submit: intent => this.submit(intent, intent.kind === 'heartbeat' ? 'agent' : 'user'),
           now: () => this.timers.now(),
           sleep: ms => new Promise(resolve => this.timers.after(ms, resolve))
         },

@@ -10,7 +10,7 @@ const REPEAT_MS = 400
  * @param timeoutMs when to give up. A node signs no goodbye while it cannot reach the authority.
  */
 export async function sayGoodbye(
-  node: { submit(intent: { kind: 'leave' }): Promise<unknown> },
+  node: { submit(intent: { kind: 'leave' }, by: 'agent'): Promise<unknown> },
   network: Pick<Network, 'publish'>,
   timeoutMs: number
 ): Promise<void> {
@@ -21,7 +21,7 @@ export async function sayGoodbye(
     return sent === 0 || topic === 'rest' || topic === 'tx' ? publish(topic, bytes) : { sent: [], failed: [] }
   }
   for (let waited = 0; waited < timeoutMs; waited += REPEAT_MS) {
-    await node.submit({ kind: 'leave' })
+    await node.submit({ kind: 'leave' }, 'agent')
     await new Promise(resolve => setTimeout(resolve, REPEAT_MS))
     if (sent > 1) return
   }

@@ -63,7 +63,7 @@ async function sayGoodbye(runtime: OpenedNode['runtime']): Promise<void> {
   const deliveries = () => runtime.slices().info.deliveries['rest']!
   for (let attempt = 0; attempt < MAX_GOODBYE_ATTEMPTS; attempt++) {
     const before = deliveries()
-    await runtime.submit({ kind: 'leave' })
+    await runtime.submit({ kind: 'leave' }, 'agent')
     await sleep(GOODBYE_MS)
     const { sent, failed } = deliveries()
     if ((sent > before.sent && failed === before.failed) || !validator || !room.carriesOn) return

@@ -324,7 +324,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
 
   /**
    * Signs and sends a transaction. Resolves once it is stored, so that a restart cannot lose it.
-   * @param by who makes the request
+   * @param by `agent` for anything that the user did not ask for, such as the leave of a closing tab
    */
   async submit(intent: TransactionIntent, by: 'user' | 'agent' = 'user'): Promise<ApiResult<{ id: string }>> {
     const parsed = await this.parse(intent)
