@@ -79,7 +79,7 @@ it(
     expect(phones).toHaveLength(CROWD)
     expect(phones.filter(agent => agent.lastHeartbeat !== agent.registeredAt)).toEqual([])
     // The last registration would count after at most six blocks.
-    const decided = (await watch()) + 7
+    const decided = Number(await watch()) + 7
     await vi.waitFor(async () => expect(await watch()).toBeGreaterThanOrEqual(decided), eventually())
     expect([...setSizes]).toEqual([1])
     await vi.waitFor(() => expect(crowd.filter(node => node.status().finalHeight < decided)).toEqual([]), eventually())
@@ -97,7 +97,7 @@ it(
     const { url, status } = await serve(join(folder, 'data'))
     expect(await status()).toMatchObject({ finalHeight: 8, quorum: { validators: 9 } })
     await vi.waitFor(async () => expect((await status()).finalHeight).toBeGreaterThan(8), eventually())
-    const recovered = (await status()).finalHeight
+    const recovered = Number((await status()).finalHeight)
     await vi.waitFor(async () => expect((await status()).finalHeight).toBeGreaterThan(recovered + 2), eventually())
     expect((await status()).quorum.validators).toBe(1)
     expect(await (await fetch(`${url}/api/blocks/8`)).json()).toMatchObject({

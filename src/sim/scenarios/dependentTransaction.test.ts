@@ -26,7 +26,7 @@ const DRAFT = { content: { format: 'text', text: 'split brain' }, caption: '', t
 
 const social = (room, node) => new SocialViewCache(room.core(node)).view()
 const headBalance = (room, node, of = node) => room.core(node).agent(room.core(of).publicKey)?.balance
-const finalBalance = (room, node) => room.core(node).tree.final.state.agent(room.core(node).publicKey).balance
+const finalBalance = (room, node): bigint => room.core(node).tree.final.state.agent(room.core(node).publicKey).balance
 const pay = (room, to, amount) => ({ kind: 'transfer', to: room.key(to), amount: String(amount) })
 
 /**

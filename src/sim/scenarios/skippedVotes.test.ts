@@ -23,14 +23,15 @@ function roomInFallback(size: number, nodes: number[], seed: number) {
 }
 
 describe('the last round of the look-ahead (R18)', () => {
-  it.each([
-    { size: 4, reloading: [2, 3], seed: 7_330_305 }
-  ])('is finalised although $reloading of $size reload during it, seed $seed', ({ size, reloading, seed }) => {
-    const room = roomInFallback(size, reloading, seed)
-    room.leave(reloading, 8000)
-    room.delayAll(0)
-    expect(room.growth(0, 60)).toBeGreaterThan(10)
-  })
+  it.each([{ size: 4, reloading: [2, 3], seed: 7_330_305 }])(
+    'is finalised although $reloading of $size reload during it, seed $seed',
+    ({ size, reloading, seed }) => {
+      const room = roomInFallback(size, reloading, seed)
+      room.leave(reloading, 8000)
+      room.delayAll(0)
+      expect(room.growth(0, 60)).toBeGreaterThan(10)
+    }
+  )
 })
 
 describe('a write that the store gives up on (R6)', () => {

@@ -55,7 +55,7 @@ function isPicture(value: unknown): value is MemePicture {
 }
 
 function parseDraft(stored: unknown): Draft | null {
-  const raw = (stored ?? null) as Partial<Draft> | null
+  const raw: Partial<Draft> | null = stored ?? null
   if (
     raw === null ||
     !isPicture(raw.picture) ||
