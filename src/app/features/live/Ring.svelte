@@ -333,6 +333,8 @@
     position: relative;
     width: var(--ring, 100%);
     aspect-ratio: 1;
+    /* The square's corner lies over the newest block, which must still take clicks. */
+    pointer-events: none;
   }
   /*
    * The clock's text changes every second. Containment stops that from affecting the rest of the
