@@ -72,6 +72,6 @@ export const certificateText = {
   byCheckpointNote: 'The room’s authority declared this block final. This node has no quorum of commit votes for it.',
   byDescendant: 'Final through a later block',
   byDescendantNote:
-    'This node stores no certificate for this block. A final block builds on it, which makes it final too.',
+    'This node stores no commit votes for this block. A final block builds on it, which makes it final too.',
   simulated: 'In a real room, your tab can verify the commit votes again. Choose “Take part” on the Live screen.'
 }

@@ -8,7 +8,14 @@ import type { Certificate, Genesis, Header, Transaction } from '../../core/schem
 import { blockHash, transactionId } from '../../core/crypto/signing'
 import { reasonName } from '../../core/social/blockEvaluation'
 import { decodeOpinion } from '../../core/social/opinion'
-import type { BlockDetail, BlockView, OpinionView, SignatureView, TransactionView } from '../../bridge/views/chain'
+import type {
+  BlockDetail,
+  BlockView,
+  Candidate,
+  OpinionView,
+  SignatureView,
+  TransactionView
+} from '../../bridge/views/chain'
 import type { NodeCore } from '../full/nodeCore'
 import { memeIdOf } from '../social/socialSentences'
 import { signingSet, validatorVotes } from './blockVotes'
@@ -85,6 +92,16 @@ export function blockDetail(core: NodeCore, found: FoundBlock): BlockDetail {
     entry === undefined
       ? storedBlockView(core, header, hash, block.transactions.length)
       : blockView(core, entry, finalChain(core))
+  const validators = validatorVotes(core, found)
+  const votes = validators.reduce(
+    (sum, { vote, weight }) => sum + (vote === 'commit' || vote === 'notarise' ? weight : 0),
+    0
+  )
+  // The ranking knows only the blocks and votes in memory, and this block may be from the store.
+  const withThisBlock = (candidate: Candidate): Candidate =>
+    candidate.proposer === view.proposer && (candidate.hash ?? hash) === hash
+      ? { ...candidate, hash, votes: Math.max(candidate.votes, votes) }
+      : candidate
   return {
     ...view,
     networkId: toHex(core.networkId),
@@ -95,9 +112,9 @@ export function blockDetail(core: NodeCore, found: FoundBlock): BlockDetail {
     sizeBytes: Block.value_serializedSize(block),
     transactionList: block.transactions.map(transaction => transactionView(core, transaction)),
     rules: parent?.state == null ? null : rulesAfter(core, parent.state),
-    candidates: parent?.state == null ? [] : candidatesOn(core, parent, parent.state),
+    candidates: parent?.state == null ? [] : candidatesOn(core, parent, parent.state).map(withThisBlock),
     opinions: opinionsOn(core, header.height, hash),
-    validators: validatorVotes(core, found),
+    validators,
     notarisation: notarisation === null ? null : certificateView(core, notarisation, found),
     finalisation:
       finalisation === null

@@ -268,7 +268,7 @@
           candidates={block.candidates}
           {rules}
           winner={status === 'final' || status === 'notarised' ? block.proposer : null}
-          decided={status === 'final'}
+          decided={status === 'final' && block.notarisedWeight > 0}
         />{:else}<p class="muted">{blockText.noCandidates}</p>{/if}
     </section>
   {:else if light && response && !response.ok}

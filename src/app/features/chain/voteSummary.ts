@@ -12,7 +12,7 @@ export type VotedBlock = Pick<
   'height' | 'status' | 'notarisedWeight' | 'validators' | 'notarisation' | 'finalisation'
 >
 
-const hasVoted = ({ vote }: ValidatorVotes): boolean => vote === 'commit' || vote === 'notarise'
+export const hasVoted = ({ vote }: ValidatorVotes): boolean => vote === 'commit' || vote === 'notarise'
 
 /** Returns the block's validators, or only the signers of its certificates if the set is unknown. */
 export function votersOf({ height, validators, notarisation, finalisation }: VotedBlock): ValidatorVotes[] {

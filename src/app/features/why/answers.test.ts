@@ -19,6 +19,7 @@ describe('explanation of a block’s status', () => {
   const block = { ...network.block(8), proposer: line[0]!.proposer, proposerName: line[0]!.name }
   const detail = {
     candidates: line,
+    validators: [],
     notarisation: { signatures: signatures(6), weight: 6, totalWeight: 6 },
     finalisation: { signatures: signatures(5), weight: 5, totalWeight: 6, height: 8, hash: block.hash }
   } satisfies BlockFacts['detail']
@@ -51,6 +52,14 @@ describe('explanation of a block’s status', () => {
     ])
     expect(steps[3]!.faces?.map(({ name }) => name)).toEqual(signatures(5).map(({ name }) => name))
     expect(help).toBeNull()
+  })
+
+  it('counts the same first-phase votes as the block’s page, although the certificate ends at a quorum', () => {
+    const validators = network.nodes.map(({ publicKey, name }) => ({ publicKey, name, weight: 1, vote: 'notarise' }))
+    const notarisation = { signatures: signatures(5), weight: 5, totalWeight: 6 }
+    const step = about({ detail: { ...detail, notarisation, validators } }).steps[2]
+    expect(step.title).toBe('First voting phase: the block got 6 of 6 votes.')
+    expect(step.faces).toHaveLength(6)
   })
 
   it.each([

@@ -10,6 +10,7 @@ import { whyText } from '../../i18n/why'
 import { displayStatus } from '../chain/blockStatus'
 import { familyText } from '../../ui/familyText'
 import type { ProposerRanking } from '../chain/proposerRanking'
+import { hasVoted } from '../chain/voteSummary'
 import { winnerText } from '../chain/winnerText'
 import type { Answer, StepParticipant, Step } from './answer'
 import { missingVoters, type AbsenceFacts } from './missingVoters'
@@ -23,7 +24,7 @@ export interface BlockFacts extends AbsenceFacts {
    * The block's certificates and ranked proposers, as far as this node has them. Null if the node
    * stores no blocks.
    */
-  detail: Pick<BlockDetail, 'candidates' | 'notarisation' | 'finalisation'> | null
+  detail: Pick<BlockDetail, 'candidates' | 'validators' | 'notarisation' | 'finalisation'> | null
   /** The proposer ranking that this node observed during the round. */
   line: ProposerRanking | null
   rules: FamilyRules
@@ -121,7 +122,7 @@ function proposalSteps(facts: BlockFacts, mine: boolean): Step[] {
   ]
 }
 
-const facesOf = (signatures: readonly SignatureView[] = []): Pick<Step, 'faces'> =>
+const facesOf = (signatures: readonly Pick<SignatureView, 'voter' | 'name'>[] = []): Pick<Step, 'faces'> =>
   signatures.length === 0
     ? {}
     : {
@@ -163,11 +164,16 @@ function firstPhaseStep({ detail }: BlockFacts): Step {
   const proof = detail?.notarisation ?? null
   if (proof === null || proof.weight < quorumOf(proof.totalWeight))
     return { state: 'done', title: text.firstPhaseUnseen, text: text.quorumNote }
+  // A certificate ends at the first quorum. The block's page also counts the votes that came later.
+  const voters = (detail?.validators ?? []).filter(hasVoted)
+  const weight = voters.reduce((sum, each) => sum + each.weight, 0)
+  const signers =
+    weight > proof.weight ? voters.map(({ publicKey, name }) => ({ voter: publicKey, name })) : proof.signatures
   return {
     state: 'done',
-    title: text.firstPhase(proof.weight, proof.totalWeight),
+    title: text.firstPhase(Math.max(weight, proof.weight), proof.totalWeight),
     text: text.firstPhaseNote(quorumOf(proof.totalWeight), proof.totalWeight),
-    ...facesOf(proof.signatures)
+    ...facesOf(signers)
   }
 }
 

@@ -131,6 +131,10 @@ describe('look-ups on a node', () => {
       const block = valueOf(await room.node.block(height))
       expect(block.rules, `rules of block ${height}`).not.toBeNull()
       expect(block.candidates, `candidates of block ${height}`).not.toEqual([])
+      expect(
+        block.candidates.find(({ proposer }) => proposer === block.proposer),
+        `winner of block ${height}`
+      ).toMatchObject({ hash: block.hash, votes: 1 })
       expect(block.validators, `validators of block ${height}`).not.toEqual([])
       expect(block.finalisation.totalWeight, `weight of block ${height}`).toBe(block.validators[0].weight)
       expect(valueOf(await room.node.block(block.hash))).toEqual(block)
