@@ -22,7 +22,7 @@ const SETTLE_MS = 120_000
 
 interface Wallet {
   submit(intent: object): Promise<{ ok: boolean }>
-  transactions(): Promise<{ value: { status: string; height?: number; transaction: { kind: string } }[] }>
+  transactions(): Promise<{ value: { id: string; status: string; height?: number; transaction: { kind: string } }[] }>
 }
 
 let server: RunningServer
@@ -155,6 +155,39 @@ describe('the fate of a transaction', () => {
         .waitFor()
       await waitForMoreBlocks(sender)
       expect(await balanceOf(light)).toBe(before + 2500)
+    }))
+
+  it('finds that transfer’s block by its id, in another tab too', () =>
+    report('search for a transfer', async () => {
+      const { id, height } = (await newest(tabs[0]!, 'transfer'))!
+      for (const [page, query] of [
+        [tabs[0]!, id.slice(0, 16)],
+        [tabs[2]!, id]
+      ] as const) {
+        await showOnly(page)
+        await showScreen(page, '#/chain')
+        await page.getByLabel('Find a block').fill(query)
+        await page.getByRole('button', { name: 'Find', exact: true }).click()
+        await page.getByRole('heading', { level: 1, name: `#${height}` }).waitFor()
+      }
+    }))
+
+  it('lets the whole of the newest block on Live take clicks', () =>
+    report('newest block', async () => {
+      const page = tabs[0]!
+      await showOnly(page)
+      await page.setViewportSize({ width: 1360, height: 800 })
+      await showScreen(page, '#/')
+      await page.locator('.ring li').first().waitFor()
+      const covered = await page.evaluate(() => {
+        const blocks = [...document.querySelectorAll('.chain a[href^="#/chain/block/"]')]
+        const last = blocks.reduce((a, b) => (a.getBoundingClientRect().x > b.getBoundingClientRect().x ? a : b))
+        const { x, y, width, height } = last.getBoundingClientRect()
+        return [0.1, 0.5, 0.9].filter(
+          share => !last.contains(document.elementFromPoint(x + share * width, y + height / 2))
+        )
+      })
+      expect(covered).toEqual([])
     }))
 
   it('shows why a poll has failed, in its form and in a notice', () =>

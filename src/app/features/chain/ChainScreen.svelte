@@ -17,7 +17,7 @@
 
   /**
    * The Chain screen, which shows one block with its voters, lists recent blocks as a tree or a table,
-   * and finds blocks by height, hash or proposer.
+   * and finds blocks by height, hash, proposer or transaction.
    */
   const { session, router } = useApp()
 
@@ -27,6 +27,8 @@
    */
   const HEIGHTS_PER_PAGE = 40
   const LABEL_WIDTH_PX = 200
+  /** A shorter query is more likely a height than the start of a transaction's id. */
+  const MIN_ID_DIGITS = 6
 
   /** Restores the view, search and page when the user navigates back from a block. */
   const { screenState } = router
@@ -42,7 +44,8 @@
   let asked = $state(restored.asked)
   /** Whether to list only the blocks won by this tab's node. */
   let isMine = $state(restored.isMine)
-  let unmatchedQuery = $state('')
+  /** Why the latest search found no block. */
+  let noResult = $state('')
   /** The current page of heights, where 0 is the newest. */
   let page = $state(restored.page)
   $effect(() => void Object.assign(screenState, { shape, typed, asked, isMine, page }))
@@ -69,7 +72,7 @@
 
   async function find(event: SubmitEvent) {
     event.preventDefault()
-    unmatchedQuery = ''
+    noResult = ''
     asked = ''
     isMine = false
     if (typed.trim() === '') return
@@ -82,7 +85,17 @@
     const [hit, ...more] = matchingBlocks(view.chain?.blocks ?? [], query)
     if (hit !== undefined && blockId !== null && more.length === 0) router.go(blockHref(hit.hash))
     else if (hit !== undefined) asked = query
-    else unmatchedQuery = query
+    else await findTransaction(query)
+  }
+
+  /** The user's own transactions are also found by the first digits of their ids. */
+  async function findTransaction(query: string) {
+    const own = session.node.transactions.find(({ id }) => query.length >= MIN_ID_DIGITS && id.startsWith(query))
+    const found = await session.tab.ask(api => api.transaction(own?.id ?? query))
+    if (!found.ok) noResult = chainText.nothing(query)
+    else if (found.value.status === 'final') router.go(blockHref(found.value.height))
+    else if (found.value.status === 'pending') noResult = chainText.pendingTransaction
+    else noResult = chainText.droppedTransaction(found.value.message)
   }
 </script>
 
@@ -95,7 +108,7 @@
       <button class="button" type="submit">{chainText.go}</button>
     </form>
   </header>
-  {#if unmatchedQuery !== ''}<p role="alert">{chainText.nothing(unmatchedQuery)}</p>{/if}
+  {#if noResult !== ''}<p role="alert">{noResult}</p>{/if}
 
   {#if !session.live}<p class="muted">{chainText.simulation}</p>
   {:else if !session.full}<p class="muted">{chainText.light}</p>
