@@ -104,7 +104,7 @@ export class OwnTransactions {
     if (refusal !== null) return refusal
     if (isHeld && journal.held !== undefined) journal.discard(journal.held, fail('replaced'))
     const id = journal.add(transaction, { submittedAt: context.localNow, byAgent, isHeld })
-    if (context.mempool.nextNonce(context.publicKey, this.#nonce) < transaction.nonce) this.#review(false, now)
+    if (context.mempool.nextNonce(context.publicKey, this.#nonce) < transaction.nonce) this.#review(false)
     return ok({ id })
   }
 
@@ -139,13 +139,19 @@ export class OwnTransactions {
   #send(transaction: Transaction, now: number): Failure | null {
     const { context } = this
     const isFirst = context.mempool.of(context.publicKey).length === 0
-    const failure = this.keeper.add(transaction)
-    if (failure !== null) return failure
-    context.publish('tx', 'transaction', transaction)
-    this.journal.noteSent(transaction)
+    const failure = this.#publish(transaction)
     // Only the first pending transaction starts the timer. Otherwise a steady stream of submissions
     // would postpone resending indefinitely.
-    if (isFirst) this.#resubmitAt = now + RESUBMIT_INTERVALS * context.rounds.intervalMs
+    if (failure === null && isFirst) this.#resubmitAt = now + RESUBMIT_INTERVALS * context.rounds.intervalMs
+    return failure
+  }
+
+  /** Adds a transaction to the mempool and gossips it, without postponing the next resend. */
+  #publish(transaction: Transaction): Failure | null {
+    const failure = this.keeper.add(transaction)
+    if (failure !== null) return failure
+    this.context.publish('tx', 'transaction', transaction)
+    this.journal.noteSent(transaction)
     return null
   }
 
@@ -261,7 +267,7 @@ export class OwnTransactions {
     // and its sender may no longer be there to send it again.
     for (const transaction of hasNewFinal ? this.#displaced.all : [])
       if (!equalBytes(transaction.sender, context.publicKey)) this.keeper.add(transaction)
-    this.#review(hasNewFinal, now)
+    this.#review(hasNewFinal)
   }
 
   /**
@@ -271,7 +277,7 @@ export class OwnTransactions {
    * the failure of a cancelled transaction certain.
    * @param mayCancel true after a new final block. In between, the tip can be a passing branch.
    */
-  #review(mayCancel: boolean, now: number): void {
+  #review(mayCancel: boolean): void {
     const { context, journal } = this
     const { mempool, publicKey } = context
     const first = this.#nonce
@@ -288,7 +294,7 @@ export class OwnTransactions {
       const transaction = pooled.get(nonce) ?? (entry?.cancelled === null ? entry.transaction : undefined)
       if (transaction !== undefined) {
         const failure = rehearsal.try(transaction)
-        if (failure === null && !pooled.has(nonce)) this.#send(transaction, now)
+        if (failure === null && !pooled.has(nonce)) this.#publish(transaction)
         if (failure === null || !mayCancel || !isCurrent) continue
         mempool.remove(idOf(transaction))
         if (entry?.cancelled === null) {
@@ -299,7 +305,7 @@ export class OwnTransactions {
       const record = rehearsal.agent(publicKey)
       if (!isCurrent || record === null) continue
       const filler = this.#sign(this.#filler(record), nonce)
-      if (rehearsal.try(filler) === null) this.#send(filler, now)
+      if (rehearsal.try(filler) === null) this.#publish(filler)
     }
   }
 
@@ -354,7 +360,7 @@ export class OwnTransactions {
       context.mempool.of(context.publicKey).some(other => other.kind === TX_EVIDENCE || other.kind === TX_VOTE_EVIDENCE)
     )
       return
-    this.#send(this.#sign({ transaction: kind, payload }, this.#freeNonce()), context.now)
+    this.#publish(this.#sign({ transaction: kind, payload }, this.#freeNonce()))
   }
 
   // ------------------------------------------------------------------------------------ Resending

@@ -123,16 +123,23 @@ export class Trial {
         return () => family
       }
     })
+    let storedFork: Violation | null = null
     const observer = createObserver?.(() => this.simulation) ?? {}
+    const report = (violation: Violation): void => {
+      observer.violation?.(violation)
+      this.violations.push(violation)
+      if (setup.endsAtFork === true && violation.invariant === 'S1') throw violation
+    }
     this.simulation = new Simulation(
       scenario,
       { vrf: MODEL_VRF, ...platform },
       {
         ...observer,
         violation: violation => {
-          observer.violation?.(violation)
-          this.violations.push(violation)
-          if (setup.endsAtFork === true && violation.invariant === 'S1') throw violation
+          // The checkers see a checkpoint when it is written, but the authority shows it only afterwards.
+          if (violation.invariant === 'S1' && this.simulation.nodes.some(({ core }) => core.rounds.isSuspended))
+            storedFork ??= violation
+          else report(violation)
         },
         event: (node, event, now) => {
           observer.event?.(node, event, now)
@@ -146,6 +153,11 @@ export class Trial {
               proposer: this.room.indexOf(event.proposer),
               at: now - SIM_EPOCH_MS
             })
+            if (storedFork !== null && this.forkedHeights() > 0) {
+              const fork = storedFork
+              storedFork = null
+              report(fork)
+            }
           }
           if (event.kind === 'proposed' && !event.tentative)
             this.proposals.push({ node, height: event.height, hash: event.hash })
