@@ -29,7 +29,9 @@ it('lets only one of several testnets that start together create the chain', asy
 
 it('refuses a folder in which only the last validator of another testnet is running', async () => {
   const data = await dataFolder()
-  await writeManifest(data, await planChain({}, data))
+  const plan = await planChain({}, data)
+  const unlock = await lockChain(data)
+  await writeManifest(data, plan).finally(unlock)
   const store = await openLevelStore(join(data, 'node-3', 'node'), null)
   await expect(planChain({}, data)).rejects.toMatchObject(IN_USE)
   await store.close()

@@ -15,6 +15,8 @@ describe('the console API', () => {
       'audit',
       'checkBlock',
       'submit',
+      'transaction',
+      'transactions',
       'prove',
       'checkProof',
       'setRole',
