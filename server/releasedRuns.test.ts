@@ -65,7 +65,7 @@ describe('a server recording from release 9e61ab7', { tags: 'slow' }, () => {
     [
       'midnight-without-quorum',
       '#124, c70c47a9e5d1a37bac07cd5238be818403ce121bf54eb39424d02ac47b58a54a',
-      '1167 of the steps, first in step 181 (requests to peers, stored votes, gossip, verdicts on gossip, replies to peers, log events)'
+      '1350 of the steps, first in step 181 (requests to peers, replies to peers, gossip, log events, database writes, stored votes, verdicts on gossip)'
     ]
   ])('(%s) reaches the recorded final block, and names what differs', async (name, final, steps) => {
     expect(await replay(await folderWithKey(name), recording(name))).toContain(
