@@ -32,7 +32,7 @@ const server = spawn(process.execPath, ['--import', import.meta.resolve('tsx'), 
   stdio: ['inherit', 'inherit', 'inherit', 'ipc']
 })
 surviveClosedTerminal()
-// Whoever read the messages may have ended with npm.
+// The process that reads the messages may have ended with npm.
 process.stderr.on('error', () => undefined)
 // This process must outlive the server, because Windows kills a child when its parent exits.
 for (const signal of STOP_SIGNALS) process.on(signal, () => askToStop(server))
