@@ -7,7 +7,7 @@
   import { provideApp, type App, type Overlay } from './shell/appContext'
   import { updateTitleAndFavicon } from './shell/titleAndFavicon'
   import { onShortcut } from './shell/shortcuts'
-  import { shouldAnnounce, showsOtherChain } from './features/live/feedEvents'
+  import { shouldAnnounce } from './features/live/feedEvents'
   import { Announcer } from './shell/announcer.svelte'
   import { PageClock } from './shell/pageClock.svelte'
   import { Router } from './shell/router.svelte'
@@ -22,7 +22,7 @@
   import RejoinCard from './features/room/RejoinCard.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
   import { LAZY_COMPONENTS } from './shell/lazyComponents'
-  import { HELP_ICON, SCREEN_LOADERS } from './shell/screenTable'
+  import { HELP_ICON, SCREEN_LOADERS, sectionOf } from './shell/screenTable'
 
   /** The application shell: the header, banners, current screen, toast and open dialog. */
   let { session }: { session: Session } = $props()
@@ -50,6 +50,8 @@
    * does not remount the screen.
    */
   const screen = $derived(route.screen as keyof typeof SCREEN_LOADERS)
+  /** Whether the user is in Learn or Lab, where the room's events would only interrupt. */
+  const isStudying = $derived(['learn', 'lab'].includes(sectionOf(route)?.name ?? ''))
   const wasmProblem = webAssemblyProblem()
   let main: HTMLElement
   let hasNavigated = false
@@ -87,7 +89,7 @@
   }
 
   function announceEvents(events: readonly EventView[]) {
-    if (showsOtherChain(route.screen)) return
+    if (isStudying) return
     // The testnet's summary knows the faults that one node's events can only guess at.
     if (route.screen === 'testnet' && session.settings.isInTestnet) return
     for (const event of events) {
@@ -188,7 +190,10 @@
     </button>
     <ThemeButton />
   </header>
-  {#if wasmProblem === null}<StatusBar />{/if}
+  <div class="title">
+    <SectionTabs />
+    {#if wasmProblem === null}<StatusBar />{/if}
+  </div>
 </div>
 <main class="stack far" id="main" tabindex="-1" bind:this={main}>
   <!--
@@ -206,10 +211,6 @@
   {#if session.live}
     {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
   {/if}
-  {#if session.settings.guided}
-    {#await import('./features/agent/GuideBar.svelte') then { default: GuideBar }}<GuideBar />{/await}
-  {/if}
-  <SectionTabs />
   {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}
     {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly
         problem={wasmProblem}
@@ -278,6 +279,16 @@
     margin-inline: auto;
     padding: var(--gap-2) var(--gap-4) 0;
   }
+  .title {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0 var(--gap-5);
+    max-width: var(--page);
+    margin-inline: auto;
+    padding-inline: var(--gap-4);
+  }
   .brand {
     display: flex;
     align-items: center;
@@ -306,7 +317,7 @@
   main {
     max-width: var(--page);
     margin-inline: auto;
-    padding: var(--gap-5) var(--gap-4) var(--gap-6);
+    padding: var(--gap-4) var(--gap-4) var(--gap-6);
   }
   .screen {
     display: contents;
@@ -334,22 +345,21 @@
   :global(body:has(dialog[open])) .toast {
     visibility: hidden;
   }
-  /* The navigation needs the room that the name would take. */
-  @media (min-width: 720px) and (max-width: 819px) {
-    .brand {
-      font-size: 0;
-    }
-  }
-  @media (max-width: 359px) {
-    header {
-      gap: var(--gap-2);
-      padding-inline: var(--gap-2);
-    }
-    .brand {
-      font-size: var(--step-0);
+  /* The status does not fit beside the tabs, so it goes above them. */
+  @media (max-width: 899px) {
+    .title {
+      flex-flow: column-reverse;
+      align-items: stretch;
     }
   }
   @media (max-width: 719px) {
+    header {
+      gap: 0;
+      padding: 0 var(--gap-1) 0 var(--gap-3);
+    }
+    .title {
+      padding-inline: var(--gap-3);
+    }
     main {
       padding: var(--gap-4) var(--gap-3) 6.5rem;
     }

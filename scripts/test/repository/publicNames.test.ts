@@ -13,6 +13,7 @@ import { CONFIG_KEYS, configKeyPath } from '../../../src/agent/config/schema'
 import { EXERCISE_PART, LESSONS } from '../../../src/app/features/lab/lessons/outline'
 import { LEVELS } from '../../../src/app/features/lab/levels/levels'
 import { parseLabPath } from '../../../src/app/features/lab/labRoutes'
+import { currentAddress } from '../../../src/app/shell/movedAddresses'
 import { parseRoute } from '../../../src/app/shell/routes'
 import { EXERCISES } from '../../../src/bridge/exercises'
 import { REFERENCE_PROTOCOLS } from '../../../src/bridge/referenceProtocols'
@@ -123,7 +124,7 @@ it.each([
     `room/${ID}`
   ]
 ])('the app still recognises the URL route #/%s', path => {
-  expect(parseRoute(`#/${path}`).screen).not.toBe(parseRoute('#/no-such-screen').screen)
+  expect(parseRoute(currentAddress(`#/${path}`)).screen).not.toBe(parseRoute('#/no-such-screen').screen)
 })
 
 it.each([

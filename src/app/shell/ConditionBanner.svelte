@@ -6,7 +6,7 @@
   import { whyText } from '../i18n/why'
   import { useApp } from './appContext'
   import { serverLink } from '../features/connection/serverLink.svelte'
-  import { showsOtherChain } from '../features/live/feedEvents'
+  import { sectionOf, showsSimulation } from './screenTable'
   import { absentAuthority, presentAndMissing } from '../features/room/governance'
   import { conditionOf, type Condition } from './nodeCondition'
   import { missingInPause } from '../features/room/pauseDetection'
@@ -18,8 +18,6 @@
    * appear only on the screens of the "You" section.
    */
   const { session, clock, overlay, router } = useApp()
-  /** The screens of the "You" section. */
-  const YOU_SCREENS = new Set(['agent', 'alliances', 'miner', 'node'])
   /** The node problems for which the "Why?" panel can explain the state of the room. */
   const ROOM_CONDITIONS = new Set<Condition['kind']>(['paused', 'no-quorum', 'called', 'standstill', 'cut'])
   let browserOnline = $state(navigator.onLine)
@@ -87,7 +85,9 @@
     const { screen } = router.route
     // The connection check says the same in more detail.
     if (screen === 'check' && remedies.includes('check')) return false
-    return condition.kind !== 'fine' && (!condition.kind.startsWith('storage') || YOU_SCREENS.has(screen))
+    return (
+      condition.kind !== 'fine' && (!condition.kind.startsWith('storage') || sectionOf(router.route)?.name === 'you')
+    )
   })
 
   function describeCondition(c: Condition): string {
@@ -139,7 +139,7 @@
   <div class="banner">
     <p>
       <span aria-hidden="true">◔</span>
-      {#if showsOtherChain(router.route.screen)}{t.inRealRoom}{/if}
+      {#if showsSimulation(router.route)}{t.inPlace[session.settings.isInTestnet ? 'testnet' : 'room']}{/if}
       {describeCondition(condition)}
       {#if condition.kind === 'no-server-link'}
         <span class="remedy below">{linkProblemText[condition.problem].remedy} {serverLinkText.retries}</span>

@@ -12,9 +12,9 @@
 
 <Dialog title={helpText.title} {onclose}>
   <nav class="actions" aria-label={helpText.learn}>
-    <a class="button" href="#/learn" onclick={onclose}>{helpText.concepts}</a>
-    <a class="button" href="#/learn/messages" onclick={onclose}>{helpText.messages}</a>
-    <a class="button" href="#/agent" onclick={() => (settings.change({ guided: true }), onclose())}>{helpText.guide}</a>
+    <a class="button" href="#/learn/concepts" onclick={onclose}>{helpText.concepts}</a>
+    <a class="button" href="#/?open=goals" onclick={onclose}>{helpText.goals}</a>
+    <a class="button" href="#/learn/teach" onclick={onclose}>{helpText.teach}</a>
     <a class="button" href="#/check" onclick={onclose}>{t.checkConnection}</a>
   </nav>
   <h3>{helpText.keys}</h3>

@@ -1,42 +1,29 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { useApp } from './appContext'
-  import { NAV_ENTRIES, navEntryOf } from './screenTable'
+  import { sectionOf, SECTIONS, TAB_HREFS } from './screenTable'
   import Avatar from '../ui/avatars/Avatar.svelte'
 
-  /**
-   * The main navigation, with seven entries. On a phone it is a bottom bar and "You" is in the
-   * header. In a wide window, all entries are in the header.
-   */
+  /** The main navigation. It is in the header of a wide window, and a bottom bar on a phone. */
   const { router, session } = useApp()
-  const current = $derived(navEntryOf(router.route.screen))
+  const current = $derived(sectionOf(router.route))
   const me = $derived(session.live ? session.node.me : null)
 </script>
 
-{#snippet navLink(entry: (typeof NAV_ENTRIES)[number])}
-  <a
-    class={entry.name}
-    href={entry.links[0].href}
-    aria-current={entry === current ? (entry.links[0].screen === router.route.screen ? 'page' : 'true') : undefined}
-  >
-    {#if entry.name === 'you' && me}<Avatar publicKey={me.publicKey} size="26px" />{:else}<svg
-        viewBox="0 0 24 24"
-        aria-hidden="true"><path d={entry.icon} /></svg
-      >{/if}
-    {t.nav[entry.name]}
-  </a>
-{/snippet}
-
 <nav aria-label={t.nav.label}>
-  <ul>
-    {#each NAV_ENTRIES.slice(0, -1) as entry (entry.name)}<li>{@render navLink(entry)}</li>{/each}
-  </ul>
-  {@render navLink(NAV_ENTRIES.at(-1)!)}
+  {#each SECTIONS as section (section.name)}
+    <a href={TAB_HREFS[section.tabs[0]]} aria-current={section === current ? 'true' : undefined}>
+      {#if section.name === 'you' && me}<Avatar publicKey={me.publicKey} size="22px" />{:else}<svg
+          viewBox="0 0 24 24"
+          aria-hidden="true"><path d={section.icon} /></svg
+        >{/if}
+      {t.nav.sections[section.name]}
+    </a>
+  {/each}
 </nav>
 
 <style>
-  nav,
-  ul {
+  nav {
     display: flex;
     gap: var(--gap-1);
   }
@@ -60,30 +47,21 @@
     color: var(--text);
   }
   a > svg {
-    width: 20px;
-    height: 20px;
+    width: 22px;
+    height: 22px;
     fill: none;
     stroke: currentColor;
     stroke-width: 1.8;
     stroke-linecap: round;
     stroke-linejoin: round;
   }
-  @media (max-width: 1219px) {
+  @media (max-width: 859px) {
     a {
-      padding: 0 var(--gap-3);
-    }
-    li a > svg {
-      display: none;
-    }
-  }
-  @media (max-width: 959px) {
-    a {
-      padding: 0 5px;
-      font-size: 0.9375rem;
+      padding: 0 var(--gap-2);
     }
   }
   @media (max-width: 719px) {
-    ul {
+    nav {
       position: fixed;
       inset: auto 0 0;
       z-index: 5;
@@ -92,11 +70,8 @@
       background: var(--card);
       padding-bottom: env(safe-area-inset-bottom);
     }
-    li {
-      flex: 1 1 auto;
-      min-width: var(--target);
-    }
-    li a {
+    a {
+      flex: 1;
       flex-direction: column;
       gap: 1px;
       justify-content: center;
@@ -105,10 +80,7 @@
       border-radius: 0;
       font-size: 0.75rem;
     }
-    li a > svg {
-      display: block;
-    }
-    li [aria-current] {
+    [aria-current] {
       background: none;
       box-shadow: inset 0 3px 0 var(--accent);
     }

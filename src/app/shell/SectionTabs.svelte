@@ -1,24 +1,49 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { useApp } from './appContext'
-  import { navEntryOf } from './screenTable'
+  import { sectionOf, TAB_HREFS, tabOf } from './screenTable'
   import TabLinks from '../ui/TabLinks.svelte'
 
   /**
-   * Links to the screens of the current navigation entry. Hidden if there is only one, and in the
-   * lab, which needs the space and has its own links.
+   * The title of every screen: its section's name, followed by the section's tabs. A screen whose
+   * own heading would only repeat its tab keeps that heading for screen readers alone.
    */
   const { router } = useApp()
-  const entry = $derived(navEntryOf(router.route.screen))
+  const section = $derived(sectionOf(router.route))
+  const current = $derived(tabOf(router.route))
 </script>
 
-{#if entry && entry.links.length > 1 && router.route.screen !== 'lab'}
-  <TabLinks
-    label={t.nav[entry.name]}
-    places={entry.links.map(({ screen, href }) => ({
-      href,
-      text: t.nav[screen],
-      isHere: router.route.screen === screen
-    }))}
-  />
-{/if}
+<div class="section">
+  {#if section}
+    {@const name = t.nav.sections[section.name]}
+    <p>{name}</p>
+    {#if section.tabs.length > 1}
+      <TabLinks
+        label={name}
+        places={section.tabs.map(tab => ({ href: TAB_HREFS[tab], text: t.nav.tabs[tab], isHere: tab === current }))}
+      />
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .section {
+    display: flex;
+    align-items: center;
+    gap: var(--gap-3);
+    min-height: var(--target);
+  }
+  p {
+    font-size: var(--step-2);
+    font-weight: 750;
+    letter-spacing: -0.02em;
+  }
+  @media (max-width: 479px) {
+    .section {
+      gap: var(--gap-2);
+    }
+    p {
+      font-size: var(--step-1);
+    }
+  }
+</style>

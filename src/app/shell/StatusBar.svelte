@@ -1,62 +1,57 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { useApp } from './appContext'
+  import { showsSimulation } from './screenTable'
   import { familyName } from '../ui/familyText'
-  import { showsOtherChain } from '../features/live/feedEvents'
   import { isVoting } from '../features/why/isVoting'
   import WhyButton from '../features/why/WhyButton.svelte'
 
   /**
-   * The status bar on every screen. It shows the connection, the height, the final height and
-   * whether this node votes.
+   * Says which kind of place the screen shows: a room, a testnet or a simulation. In a room and a
+   * testnet, it adds the connection, the height and whether this node votes.
    */
   const { session, router } = useApp()
+  const text = t.statusBar
 
-  const status = $derived(session.view.status)
+  const { tab, settings } = session
+  const status = $derived(session.live ? session.view.status : null)
   const peers = $derived(new Set(session.node.peers.flatMap(({ peerId, cut }) => (cut ? [] : [peerId]))).size)
-  const scheduled = $derived(session.live ? status?.room.scheduled : null)
+  const place = $derived(settings.isInTestnet ? 'testnet' : 'room')
 </script>
 
-<section
-  class={['status', session.tab.phase === 'simulation' && ['practice', router.route.screen === 'lab' && 'aside']]}
-  aria-label={t.statusBar.label}
->
-  <ul>
-    {#if session.tab.phase === 'live' && status}
-      <li class={['link', peers > 0 && 'up']}>
-        {#if showsOtherChain(router.route.screen)}{t.inRealRoom}{/if}
-        {t.statusBar.peers(peers)}
-      </li>
-    {:else if session.tab.phase === 'starting'}
-      <li class="link">{t.statusBar.joining}</li>
-    {:else if session.tab.phase === 'failed'}
-      <li class="link">{t.statusBar.failed}</li>
-    {:else}
-      <li class={['link', session.sim.nodes.length > 0 && 'sim']}>
-        {session.sim.nodes.length > 0 ? t.statusBar.simulation(session.sim.nodes.length) : t.statusBar.notRunning}
-      </li>
-    {/if}
-    {#if status && (session.tab.phase === 'live' || session.tab.phase === 'simulation')}
-      <li>
-        <span class="visually-hidden">{t.statusBar.heightLabel} </span><span translate="no"
-          >{t.statusBar.height(status.height)}</span
-        >
-      </li>
-      <li class="narrow" translate="no">{t.statusBar.final(status.finalHeight)}</li>
-      {#if session.tab.phase === 'live'}<li class={scheduled ? undefined : 'wide'}>
-          <a href="#/node?open=room"
-            >{scheduled ? t.statusBar.change(familyName(scheduled.family), scheduled.fromHeight) : t.statusBar.rules}</a
-          >
-        </li>{/if}
-    {/if}
-  </ul>
-  {#if session.live && status}
+<section class="status" aria-label={text.label}>
+  {#if showsSimulation(router.route) || tab.phase === 'simulation'}
+    <ul>
+      <li class="place simulation">{text.simulation}</li>
+      {#if tab.phase !== 'simulation'}<li><a href="#/">{text.backTo[place]}</a></li>
+      {:else if router.route.screen === 'now'}<li class="wide">{text.notJoined}</li>
+      {:else}<li><a href="#/">{text.join}</a></li>{/if}
+    </ul>
+  {:else if status}
     {@const idle = status.reasonCode === 'penalised' ? 'excluded' : 'votesNot'}
     {@const part = status.role === 'light' ? 'checks' : isVoting(status) ? 'votes' : idle}
+    {@const { name, scheduled } = status.room}
+    <ul>
+      <li class={['place', peers > 0 && 'up']}>
+        {#if place === 'testnet'}<a href="#/testnet">{text.testnet(settings.isInChaosRoom)}</a>
+        {:else}<a href="#/chain?open=room">{text.room(name)}</a>{/if}
+      </li>
+      <li class="wide">{text.peers(peers)}</li>
+      <li>
+        <span class="visually-hidden">{text.heightLabel} </span><span translate="no">{text.height(status.height)}</span>
+      </li>
+      <!-- A healthy chain is final up to its newest block or the one before. -->
+      {#if status.height > status.finalHeight + 1}<li translate="no">{text.final(status.finalHeight)}</li>{/if}
+      {#if scheduled}<li>
+          <a href="#/chain?open=room">{text.change(familyName(scheduled.family), scheduled.fromHeight)}</a>
+        </li>{/if}
+    </ul>
     <p>
-      <span class={part === idle ? 'warn' : 'good'}>{t.statusBar[part]}</span>
+      <span class={part === 'votes' ? 'good' : part === 'excluded' ? 'warn' : undefined}>{text[part]}</span>
       <WhyButton about={{ about: 'me' }} />
     </p>
+  {:else}
+    <ul><li class="place">{tab.phase === 'failed' ? text.failed : text.joining[place]}</li></ul>
   {/if}
 </section>
 
@@ -67,69 +62,72 @@
     align-items: center;
     justify-content: space-between;
     gap: 0 var(--gap-4);
-    max-width: var(--page);
-    margin-inline: auto;
-    padding-inline: var(--gap-4);
-    font-size: var(--step-small);
+    min-width: 0;
+    min-height: 28px;
+    font-size: 0.875rem;
     font-variant-numeric: tabular-nums;
-  }
-  /*
-   * The status bar is hidden in the lab. Users would mistake its numbers for those of the lab's own
-   * simulation.
-   */
-  .aside {
-    visibility: hidden;
   }
   ul {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 0 var(--gap-3);
+    gap: 0 var(--gap-2);
+  }
+  li,
+  li a {
+    display: flex;
+    align-items: center;
   }
   li + li::before {
     content: '·';
-    margin-inline-end: var(--gap-3);
+    margin-inline-end: var(--gap-2);
     color: var(--muted);
   }
-  .link::before {
+  .place,
+  p {
+    font-weight: 650;
+  }
+  .place::before {
     content: '';
-    display: inline-block;
-    width: 0.6em;
-    height: 0.6em;
+    width: 0.65em;
+    height: 0.65em;
     margin-inline-end: 0.5em;
     border: 2px solid var(--warn);
     border-radius: 50%;
   }
-  .link.up::before {
+  .place.up::before {
     border-color: var(--good);
     background: var(--good);
   }
-  .link.sim::before {
+  .place.simulation::before {
     border-color: var(--accent);
     background: var(--accent);
   }
-  p {
-    font-weight: 600;
+  /* The link must be a touch target at least 24 px high. */
+  li a {
+    min-height: 24px;
+  }
+  .place a {
+    display: block;
+    max-width: min(18em, 48vw);
+    color: inherit;
+    line-height: 24px;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+    overflow: hidden;
   }
   .good {
     color: var(--good);
   }
-  /* The link must be a touch target at least 24 px high. */
-  li a {
-    display: inline-grid;
-    align-content: center;
-    min-height: 24px;
-    color: inherit;
-  }
-  @media (max-width: 719px) {
-    /* On a small screen, the room overview already shows these details and needs the space. */
-    .wide,
-    .narrow,
-    .practice {
-      display: none;
-    }
-  }
   .warn {
     color: var(--warn);
+  }
+  @media (max-width: 719px) {
+    .status {
+      font-size: var(--step-small);
+    }
+    .wide {
+      display: none;
+    }
   }
 </style>

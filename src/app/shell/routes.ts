@@ -9,8 +9,6 @@ import { repairHash } from './repairHash'
 export type Route =
   | { screen: 'now' }
   | { screen: 'chain' }
-  /** The practice room, which is available whether or not this tab is a node. */
-  | { screen: 'experiment' }
   /**
    * The lab interprets `path` (see src/app/features/lab/labRoutes.ts). `query` is the encoded run
    * (see src/bridge/labLink.ts), or ''.
@@ -26,7 +24,7 @@ export type Route =
    * user opens a proof file instead.
    */
   | { screen: 'proof'; subject: string | null }
-  | { screen: 'miner' }
+  | { screen: 'you' }
   /**
    * `studio` creates a meme (a remix of `meme`, if set), `gallery` lists all memes and `meme` shows
    * a single one.
@@ -39,7 +37,11 @@ export type Route =
    */
   | { screen: 'agent'; shared: string | null }
   /** The `messages` and `glossary` pages show all their entries, or only `entry` if it is set. */
-  | { screen: 'learn'; page: 'concepts' | 'messages' | 'glossary' | 'protocols' | 'syllabus'; entry: string | null }
+  | {
+      screen: 'learn'
+      page: 'course' | 'concepts' | 'messages' | 'glossary' | 'protocols' | 'teach'
+      entry: string | null
+    }
   /** `checkpoint` is the trusted checkpoint in the link, or `damaged` if it cannot be parsed. */
   | { screen: 'room'; networkId: Hex; relays: string[]; checkpoint: Checkpoint | 'damaged' | null }
   | { screen: 'unknown'; path: string; reason: 'no-such-screen' | 'bad-room-link' }
@@ -58,6 +60,8 @@ const MAX_BLOCK_ID_LENGTH = 64
 /** A shared agent is a packed configuration and script of at most 32,000 characters. */
 const SHARED_AGENT_PATTERN = /^[\w-]{1,32000}$/
 const HASH_PATTERN = /^[0-9a-f]{64}$/
+/** The screens whose address is just their name. */
+const PLAIN_SCREENS = ['chain', 'alliances', 'testnet', 'you', 'node', 'check'] as const
 
 /**
  * Never throws. A hash that cannot be parsed yields the `unknown` screen.
@@ -68,7 +72,6 @@ export function parseRoute(hash: string): Route {
   const parts = path.split('/').filter(part => part !== '')
   const unknown = (reason: 'no-such-screen' | 'bad-room-link'): Route => ({ screen: 'unknown', path, reason })
   if (parts.length === 0) return { screen: 'now' }
-  if (parts[0] === 'chain' && parts.length === 1) return { screen: 'chain' }
   if (parts[0] === 'chain' && parts[1] === 'block' && parts.length === 3) {
     const id = parts[2]!.toLowerCase()
     return /^[0-9a-f]+$/.test(id) && id.length <= MAX_BLOCK_ID_LENGTH
@@ -80,12 +83,8 @@ export function parseRoute(hash: string): Route {
     return parts.length === 1
       ? { screen: 'proof', subject: null }
       : { screen: 'proof', subject: parts.slice(1).join('/').slice(0, MAX_SUBJECT_LENGTH) }
-  if (
-    (parts[0] === 'node' || parts[0] === 'miner' || parts[0] === 'alliances' || parts[0] === 'experiment') &&
-    parts.length === 1
-  )
-    return { screen: parts[0] }
-  if ((parts[0] === 'check' || parts[0] === 'testnet') && parts.length === 1) return { screen: parts[0] }
+  const plain = PLAIN_SCREENS.find(name => name === parts[0])
+  if (plain !== undefined && parts.length === 1) return { screen: plain }
   if (parts[0] === 'agent' && parts.length === 1) return { screen: 'agent', shared: null }
   if (parts[0] === 'agent' && parts[1] === 'shared' && parts.length === 3)
     return SHARED_AGENT_PATTERN.test(parts[2]!) ? { screen: 'agent', shared: parts[2]! } : unknown('no-such-screen')
@@ -99,8 +98,8 @@ export function parseRoute(hash: string): Route {
 }
 
 /** Parses `#/learn`, `#/learn/<page>` and, for messages and terms, `#/learn/<page>/<entry>`. */
-function learnRoute([page = 'concepts', entry = null, ...more]: (string | null)[]): Route | null {
-  if (page === 'concepts' || page === 'protocols' || page === 'syllabus')
+function learnRoute([page = 'course', entry = null, ...more]: (string | null)[]): Route | null {
+  if (page === 'course' || page === 'concepts' || page === 'protocols' || page === 'teach')
     return entry === null ? { screen: 'learn', page, entry } : null
   return (page === 'messages' || page === 'glossary') && more.length === 0 ? { screen: 'learn', page, entry } : null
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A row of links to related screens, with the current one highlighted. */
+  /** A row of links to related screens, with the current one underlined. The page has no other tabs. */
   let {
     label,
     places
@@ -17,24 +17,43 @@
   nav {
     display: flex;
     flex-wrap: wrap;
-    gap: var(--gap-2);
+    gap: 0 var(--gap-1);
   }
   a {
     display: grid;
-    align-content: center;
+    place-content: center;
+    min-width: var(--target);
     min-height: var(--target);
-    padding: 0 var(--gap-4);
-    border: 1px solid var(--edge);
-    border-radius: 99px;
-    color: var(--text);
+    padding-inline: var(--gap-3);
+    border-block: 3px solid transparent;
+    color: var(--muted);
     font-weight: 600;
     text-decoration: none;
   }
-  a:hover {
-    border-color: var(--accent);
+  a:hover,
+  [aria-current] {
+    color: var(--text);
   }
   [aria-current] {
-    border-color: var(--accent);
-    background: var(--accent-soft);
+    border-bottom-color: var(--accent);
+  }
+  @media (max-width: 479px) {
+    a {
+      padding-inline: var(--gap-2);
+    }
+  }
+  @media (max-width: 359px) {
+    nav {
+      gap: 0;
+      font-size: 0.875rem;
+    }
+  }
+  @media (forced-colors: active) {
+    a {
+      border-color: Canvas;
+    }
+    [aria-current] {
+      border-bottom-color: Highlight;
+    }
   }
 </style>

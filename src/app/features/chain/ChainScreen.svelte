@@ -1,6 +1,11 @@
 <script lang="ts">
   import { parsePastedBlock } from '../../../core/encoding/pastedText'
   import { chainText } from '../../i18n/chain'
+  import { miningText } from '../../i18n/mining'
+  import Disclosure from '../../ui/Disclosure.svelte'
+  import DisclosureList from '../../ui/DisclosureList.svelte'
+  import TurnsScreen from '../mining/TurnsScreen.svelte'
+  import RoomCard from '../node/RoomCard.svelte'
   import { useApp } from '../../shell/appContext'
   import { blockHref } from '../../shell/routes'
   import { clockTime, shortHash } from '../../ui/format'
@@ -193,6 +198,12 @@
     {#if !found && page >= pages - 1 && (view.chain?.from ?? 0) > 1}<p class="muted small">{chainText.below}</p>{/if}
   </section>
 </div>
+{#if session.live}
+  <DisclosureList>
+    <RoomCard />
+    <Disclosure id="turns" title={miningText.heading} summary={miningText.lead}><TurnsScreen /></Disclosure>
+  </DisclosureList>
+{/if}
 
 <style>
   header,

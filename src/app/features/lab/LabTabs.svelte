@@ -10,15 +10,13 @@
     { href: '#/lab', text: labText.lab },
     { href: '#/lab/lessons', text: labText.lessons },
     { href: '#/lab/levels', text: labText.levels },
-    { href: '#/lab/workbench', text: labText.workbench },
-    // The embedded view contains only the lab.
-    ...(useFrame() === undefined ? [{ href: '#/experiment', text: t.nav.experiment }] : [])
+    { href: '#/lab/workbench', text: labText.workbench }
   ]
 </script>
 
-<nav aria-label={t.nav.try}>
-  {#each places as { href, text } (href)}<a {href} aria-current={href === here ? 'page' : undefined}>{text}</a>{/each}
-</nav>
+{#if useFrame() !== undefined}<nav aria-label={t.nav.sections.lab}>
+    {#each places as { href, text } (href)}<a {href} aria-current={href === here ? 'page' : undefined}>{text}</a>{/each}
+  </nav>{/if}
 
 <style>
   nav {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { learnText } from '../../i18n/learn'
-  import { GLOSSARY_HREF, LEARN_HREF, MESSAGES_HREF, PROTOCOLS_HREF, SYLLABUS_HREF } from './learnLinks'
+  import { GLOSSARY_HREF, LEARN_HREF, MESSAGES_HREF, PROTOCOLS_HREF } from './learnLinks'
   import type { Route } from '../../shell/routes'
   import TabLinks from '../../ui/TabLinks.svelte'
   import ConceptChapters from './ConceptChapters.svelte'
@@ -16,13 +16,13 @@
     concepts: LEARN_HREF,
     glossary: GLOSSARY_HREF,
     protocols: PROTOCOLS_HREF,
-    syllabus: SYLLABUS_HREF,
     messages: MESSAGES_HREF
   }
   const LOADERS = {
     glossary: () => import('./glossary/GlossaryPage.svelte'),
     protocols: () => import('./protocols/ProtocolsPage.svelte'),
-    syllabus: () => import('./syllabus/SyllabusPage.svelte'),
+    course: () => import('../lab/lessons/CourseMap.svelte'),
+    teach: () => import('./syllabus/SyllabusPage.svelte'),
     messages: () => import('./MessageCatalogue.svelte')
   }
   const page = $derived(route.page)
@@ -35,8 +35,8 @@
   )
 </script>
 
-<h1 tabindex="-1">{learnText.heading}</h1>
-<TabLinks label={learnText.pages} {places} />
+{#if page !== 'course'}<h1 class="visually-hidden" tabindex="-1">{learnText.heading}</h1>{/if}
+{#if page !== 'course' && page !== 'teach'}<TabLinks label={learnText.pages} {places} />{/if}
 {#if page === 'concepts'}
   <CourseInvitation />
   <ConceptChapters />

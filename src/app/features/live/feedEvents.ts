@@ -99,9 +99,6 @@ export const shouldAnnounce = (event: EventView, now: number) =>
     FILTER_BY_KIND[event.kind] === 'faults' ||
     (event.mine === true && (event.topic === 'alliance' || event.topic === 'broken')))
 
-/** Whether a screen shows a simulated chain, to which the user would attribute the room's events. */
-export const showsOtherChain = (screen: string): boolean => screen === 'experiment' || screen === 'lab'
-
 /** Splits an event's text around its block number, so that the number can be rendered as a link. */
 export function linkParts(event: EventView): { before: string; label: string; after: string } | null {
   if (event.hash === null || event.height === null) return null

@@ -3,7 +3,7 @@ import { t } from '../../i18n'
 import { NodeState } from '../../session/nodeState.svelte'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { familyText } from '../../ui/familyText'
-import { shouldAnnounce, showsOtherChain } from './feedEvents'
+import { shouldAnnounce } from './feedEvents'
 import { headlineText } from './headlineText'
 import { liveNodes } from './ringLayout'
 
@@ -54,8 +54,7 @@ it.each(['lowestHash', 'vrf', 'firstToQuorum'])(
   }
 )
 
-it('shows no toast for a fork, and none over another chain', () => {
+it('shows no toast for a fork', () => {
   const event = { seq: 1, at: 0, text: '', height: 1, hash: null, agents: [] }
   expect((['reorg', 'no-quorum'] as const).map(kind => shouldAnnounce({ ...event, kind }, 1))).toEqual([false, true])
-  expect(['experiment', 'lab', 'now', 'chain'].map(showsOtherChain)).toEqual([true, true, false, false])
 })

@@ -17,7 +17,6 @@
   const mining = $derived(session.node.mining)
 </script>
 
-<h1 tabindex="-1">{m.heading}</h1>
 {#if !session.full}
   <NodeNeeded needsNode={m.notYet} needsFull={m.light} />
 {:else if mining === null}

@@ -16,10 +16,7 @@
   import MembershipCard from './MembershipCard.svelte'
   import PeersCard from './PeersCard.svelte'
   import RoleCard from './RoleCard.svelte'
-  import RoomCard from './RoomCard.svelte'
   import StorageCard from './StorageCard.svelte'
-  import TransactionsCard from './TransactionsCard.svelte'
-  import TransferCard from './TransferCard.svelte'
   import TransportsCard from './TransportsCard.svelte'
   import WarningsCard from './WarningsCard.svelte'
   import '../../ui/cards.css'
@@ -39,11 +36,10 @@
   </div>
   <div class="cards">
     <DisclosureList>
-      <RoomCard /><PeersCard /><TransportsCard /><StorageCard /><DiagnosticsCard /><LogCard />
+      <PeersCard /><TransportsCard /><StorageCard /><DiagnosticsCard /><LogCard />
     </DisclosureList>
     <DisclosureList>
-      <IdentityCard /><TransferCard /><TransactionsCard />{#if usesDeposits}<DepositCard />{/if}<MembershipCard
-      /><RoleCard /><StopOrEraseCard />
+      <IdentityCard />{#if usesDeposits}<DepositCard />{/if}<MembershipCard /><RoleCard /><StopOrEraseCard />
     </DisclosureList>
   </div>
 {:else}
