@@ -375,11 +375,5 @@ export const classText = {
     more: 'This tab created the room, so leave it open. While an experiment splits or pauses the network, this tab takes no part and waits for the experiment to end.',
     notInExperiment: 'This tab is not part of the experiment, and waits while the room is split or paused.',
     teach: 'Teacher’s screen'
-  },
-
-  real: {
-    title: 'Experiment on the real room',
-    lead: 'From the teacher’s screen you can split the network, disconnect or slow down nodes, or have a node break the rules. These faults affect real nodes, and the whole room sees the result.',
-    server: 'To open the teacher’s screen, use the address that the server printed in its terminal.'
   }
 }

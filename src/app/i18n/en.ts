@@ -83,17 +83,9 @@ export const en = {
     change: (name: string, height: number) => `Rules change to ${name} from #${height}`
   },
 
-  experiment: {
-    heading: 'What happens if…',
-    lead: 'A simulation in your tab. It does not affect the real room.',
-    rules: 'Try other rules',
-    failed: (why: string) => `The practice room could not be started (${why}).`
-  },
   now: {
     heading: (nodes: number) =>
       `These ${NUMBERS[nodes] ?? nodes} computers must agree on the next block, with nobody in charge.`,
-    lead: (rule: string) =>
-      `${rule} A block becomes final after two voting phases, each with more than two thirds of the votes.`,
     join: 'Take part',
     watch: 'Just watch',
     course: 'Start the course',
@@ -135,24 +127,16 @@ export const en = {
     emptyStrip: 'No blocks yet.',
     others: (n: number) => `+${n}`,
     winner: 'Why it won',
-    chips: 'What you can do now',
     feed: 'What happened',
     feedFilter: 'Show',
     feedEmpty: 'No events yet.',
     filters: { all: 'All', blocks: 'Blocks', social: 'Social', network: 'Network', faults: 'Faults' },
-    pause: 'Pause',
-    play: 'Play',
-    knock: 'Knock a node offline',
     knocked: (name: string) => `${isolate(name)} is offline.`,
-    bringBack: (name: string) => `Bring ${isolate(name)} back`,
-    split: 'Split 3/2',
     cutOne: 'Cut off',
     healOne: 'Reconnect',
     cutDone: 'You are cut off from the other nodes.',
     healDone: 'Reconnected. The nodes are now synchronising their chains.',
-    openNode: (name: string) => `${isolate(name)}: details`,
-    simSeed: 'Seed',
-    copySeed: 'Copy a link to this exact simulation'
+    openNode: (name: string) => `${isolate(name)}: details`
   },
   picker: { family: 'Family', mode: 'Mode' },
 

@@ -43,16 +43,9 @@ export class Session {
     return this.simulation.view
   }
 
-  /**
-   * Returns a block of the chain that this tab shows. An unknown hash is also looked up in the
-   * simulation, because the user may have followed a link from the practice room.
-   */
+  /** Returns a block of the chain that this tab shows. */
   async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
-    const found = await (this.#source?.block(heightOrHash) ?? NOT_A_NODE)
-    const simulationApi = this.tab.api === null || typeof heightOrHash === 'number' ? null : this.simulation.api
-    if (found.ok || simulationApi === null) return found
-    const simulated = await simulationApi.block(heightOrHash)
-    return simulated.ok ? simulated : found
+    return this.#source?.block(heightOrHash) ?? NOT_A_NODE
   }
 
   /** Returns the state changes that a block made. */

@@ -10,7 +10,7 @@ import { MAX_UPDATE_LISTENERS } from './node/tabNode.svelte'
 import type { SessionEnvironment } from './environment'
 import { Session } from './session.svelte'
 import { Settings } from './settings.svelte'
-import { DEFAULT_RULES, rulesFromQuery, seedFromQuery, simulationQuery } from './simulation/simState.svelte'
+import { DEFAULT_RULES, rulesFromQuery, seedFromQuery } from './simulation/simState.svelte'
 
 const SERVER: Bootstrap = { networkId: 'aa'.repeat(32), genesis: '0102', relays: ['/server'], iceServers: [] }
 
@@ -218,30 +218,11 @@ describe('the simulation’s consensus family', () => {
     expect(workers.simStarts[0]).toMatchObject({ ...DEFAULT_RULES, seed: 0x7f3 })
   })
 
-  it('restarts the simulation with the same seed and stores the choice when the consensus family changes', async () => {
+  it('simulates the consensus family that an earlier release stored', async () => {
+    storage.items.set('quorumble.settings', JSON.stringify({ simulated: SPACE }))
     const page = session()
     await page.simulation.open()
-    const before = page.sim
-    await page.simulation.changeRules(SPACE)
-    expect(workers.simStarts.at(-1)).toMatchObject({ ...SPACE, seed: 0x7f3 })
-    expect(page.sim).not.toBe(before)
     expect(page.sim.rules).toEqual(SPACE)
-    expect(loadSettings().simulated).toEqual(SPACE)
-    const next = session()
-    await next.simulation.open()
-    expect(workers.simStarts.at(-1)).toMatchObject(SPACE)
-  })
-
-  it('keeps showing the old simulation until the simulation for the latest choice of rules is ready', async () => {
-    const page = session()
-    await page.simulation.open()
-    const before = page.sim
-    const choices = [page.simulation.changeRules(SPACE), page.simulation.changeRules(LEADER)]
-    expect(page.sim).toBe(before)
-    expect(page.simulation.rules).toEqual(LEADER)
-    await Promise.all(choices)
-    expect(page.sim.rules).toEqual(LEADER)
-    expect(page.simulation.failure).toBeNull()
   })
 
   it('prefers the consensus family in the URL to the stored choice, without overwriting that choice', async () => {
@@ -269,8 +250,8 @@ describe('the simulation’s consensus family', () => {
     expect(page.sim.rules).toEqual({ family: 'tomorrow', mode: 'byLot' })
   })
 
-  it('round-trips the consensus family through a simulation link', () => {
-    const query = simulationQuery(0x7f3, LEADER)
+  it('reads the seed and the consensus family from a simulation link', () => {
+    const query = '?seed=7f3&family=midnight&mode=leader'
     expect([seedFromQuery(query), rulesFromQuery(query)]).toEqual([0x7f3, LEADER])
     expect(rulesFromQuery('?seed=7f3')).toBeNull()
   })

@@ -19,14 +19,12 @@ export const DEFAULT_SIMULATION: Omit<SimStart, 'seed' | 'family' | 'mode'> = {
   speed: 1
 }
 
-/** The rules that the simulation uses until the user chooses others. */
+/** The rules that the simulation uses unless a link or a stored setting names others. */
 export const DEFAULT_RULES: FamilyRules = { family: 'midnight', mode: 'lowestHash' }
 
 export class SimState extends NodeState {
   nodes = $state.raw<SimNodeView[]>([])
   playing = $state(true)
-  /** Whether the user has partitioned the network and not yet healed it. */
-  split = $state(false)
   readonly seed: number
   #virtualNow = 0
   #receivedAt = 0
@@ -71,9 +69,4 @@ export function rulesFromQuery(search: string): FamilyRules | null {
   const named = new URLSearchParams(search)
   const family = named.get('family')
   return family === null ? null : { family, mode: named.get('mode') ?? '' }
-}
-
-/** Builds the query string of a link that reproduces this simulation. */
-export function simulationQuery(seed: number, { family, mode }: FamilyRules): string {
-  return `?${String(new URLSearchParams({ seed: seed.toString(16), family, ...(mode === '' ? {} : { mode }) }))}`
 }

@@ -1,6 +1,6 @@
 /**
- * Controls the simulation that a tab shows while it is not a node: opens and closes it, changes its
- * rules and injects faults.
+ * Controls the simulation that a tab shows while it is not a node: opens and closes it, and takes
+ * its nodes offline.
  */
 import type { Failure, SimApi, SimFault } from '../../../bridge/api'
 import type { Connection } from '../../../bridge/client'
@@ -11,12 +11,11 @@ import { DEFAULT_RULES, DEFAULT_SIMULATION, SimState } from './simState.svelte'
 
 export class Simulation {
   view = $state.raw<SimState>(null!)
-  /** The requested rules. `view` reflects them once the new simulation has started. */
-  rules = $state.raw<FamilyRules>(DEFAULT_RULES)
   /** The reason why the simulation is not running, or null. */
   failure = $state<string | null>(null)
 
   readonly #environment: Pick<SessionEnvironment, 'backend' | 'settings'>
+  #rules: FamilyRules
   #connection: Connection<SimApi> | null = null
   /**
    * Incremented on every start and close, so that updates from a superseded simulation are ignored.
@@ -26,7 +25,7 @@ export class Simulation {
   constructor({ backend, settings, seed, rules }: Pick<SessionEnvironment, 'backend' | 'settings' | 'seed' | 'rules'>) {
     this.#environment = { backend, settings }
     this.view = new SimState(seed)
-    this.rules = rules ?? settings.simulated ?? DEFAULT_RULES
+    this.#rules = rules ?? settings.simulated ?? DEFAULT_RULES
   }
 
   /** The simulator's API, or null while the simulation is closed. */
@@ -50,18 +49,10 @@ export class Simulation {
     this.view = new SimState(this.view.seed)
   }
 
-  /** Restarts the simulation with new rules and the same seed, and stores the choice. */
-  async changeRules(rules: FamilyRules): Promise<void> {
-    this.rules = rules
-    this.#environment.settings.change({ simulated: rules })
-    if (this.api) await this.#start(this.api)
-  }
-
-  /** The old view stays on screen until the new simulation sends its first update. */
   async #start(api: SimApi): Promise<void> {
     const generation = ++this.#generation
     const view = new SimState(this.view.seed)
-    const { family, mode } = this.rules
+    const { family, mode } = this.#rules
     this.failure = null
     try {
       const result = await api.start({
@@ -87,18 +78,16 @@ export class Simulation {
    * a choice stored by another build.
    */
   async #handleStartFailure(api: SimApi, failure: Failure): Promise<void> {
-    if (failure.code !== 'unknown-family' || this.rules === DEFAULT_RULES) {
+    if (failure.code !== 'unknown-family' || this.#rules === DEFAULT_RULES) {
       this.failure = failure.message
       return
     }
-    this.rules = DEFAULT_RULES
+    this.#rules = DEFAULT_RULES
     this.#environment.settings.change({ simulated: null })
     await this.#start(api)
   }
 
   async fault(fault: SimFault): Promise<void> {
-    if (fault.kind === 'split') this.view.split = true
-    if (fault.kind === 'heal') this.view.split = false
     await this.api?.fault(fault)
   }
 
