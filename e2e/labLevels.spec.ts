@@ -288,8 +288,8 @@ describe('the lab’s levels', () => {
       await controls.press('Show a solution')
       await explanation(page).getByText('A solution').waitFor()
       await controls.press('All levels', 'link')
-      await page.getByText('There are 20 levels.').waitFor()
-      expect(await audit(page, 'the level map')).toEqual([])
+      await page.getByText('You have solved 0 of 20 levels.').waitFor()
+      expect(await audit(page, 'the course page')).toEqual([])
     }))
 
   it('does not count a shown solution as solved after a reload', () =>

@@ -46,6 +46,7 @@ export class FrameRouter extends Router {
 
   #show(hash: string): void {
     this.hash = hash
-    this.route = parseRoute(hash)
+    // The course is the only page of Learn that the embedded view shows, and the lab draws it there.
+    this.route = parseRoute(hash === '#/learn' ? '#/lab/lessons' : hash)
   }
 }

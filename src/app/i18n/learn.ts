@@ -173,17 +173,8 @@ export const learnText = {
   protocols: 'Real protocols',
   syllabus: 'For teachers',
   messages: 'All messages',
-  course: {
-    heading: 'How do computers agree when none is in charge?',
-    intro: (lessons: number) =>
-      `A course of ${lessons} short lessons, with no prior knowledge needed. In each you predict what a network will do, watch a simulated run and learn why.`,
-    start: 'Start the course',
-    all: 'All lessons',
-    orAgent: 'Would you rather build something?',
-    lesson: (label: string, title: string) => `Lesson ${label}: ${title}`
-  },
+  lesson: (label: string, title: string) => `Lesson ${label}: ${title}`,
   chapters: 'How this network works',
-  guide: 'Your first agent, step by step',
   stats: 'In numbers',
   see: 'See it',
   intro: 'These five short chapters describe Quorumble’s own protocol.',

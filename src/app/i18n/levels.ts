@@ -146,17 +146,8 @@ const PREDICTIONS: Partial<Record<LevelName, PredictionText>> = {
 }
 
 export const levelText = {
-  heading: 'Observe, break, repair, design.',
-  lead: (solved: number, all: number) =>
-    solved === 0
-      ? `There are ${all} levels. You can play them in any order.`
-      : `You have solved ${solved} of ${all} levels. You can play them in any order.`,
-  chapters: {
-    look: { title: 'Observe', lead: 'Watch nodes agree.' },
-    break: { title: 'Break', lead: 'Attack the network.' },
-    repair: { title: 'Repair', lead: 'Get it working again.' },
-    design: { title: 'Design', lead: 'Choose the rules.' }
-  },
+  name: (number: number, title: string) => `Level ${number}: ${title}`,
+  progress: (solved: number, all: number) => `You have solved ${solved} of ${all} levels.`,
   play: (number: number) => `Play level ${number}`,
   solvedLabel: 'solved',
 

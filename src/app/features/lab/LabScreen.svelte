@@ -9,7 +9,7 @@
   import { LEVELS } from './levels/levels'
   import LabTabs from './LabTabs.svelte'
   import { parseLabPath } from './labRoutes'
-  import LevelMap from './levels/LevelMap.svelte'
+  import CourseMap from './lessons/CourseMap.svelte'
   import RoomReplay from './roomReplay/RoomReplay.svelte'
 
   /**
@@ -39,13 +39,13 @@
 {:else}
   <AvatarProvider joinIndices={parseLabLink(shownRoute.query)?.cast?.places}>
     {#if page.show === 'levels' || page.show === 'lessons'}<LabTabs here="#/lab/{page.show}" />{/if}
-    {#if page.show === 'levels'}
-      <LevelMap />
-    {:else if page.show === 'lessons' || page.show === 'lesson'}
-      {#await import('./lessons/CourseScreen.svelte')}
+    {#if page.show === 'levels' || page.show === 'lessons'}
+      <CourseMap />
+    {:else if page.show === 'lesson'}
+      {#await import('./lessons/LessonScreen.svelte')}
         <p class="muted">{t.loadingScreen}</p>
-      {:then { default: CourseScreen }}
-        <CourseScreen slug={page.show === 'lesson' ? page.slug : null} />
+      {:then { default: LessonScreen }}
+        {#key page.slug}<LessonScreen slug={page.slug} />{/key}
       {:catch}
         <h1 tabindex="-1">{t.screenFailed}</h1>
       {/await}

@@ -5,7 +5,6 @@
   import type { Route } from '../../shell/routes'
   import TabLinks from '../../ui/TabLinks.svelte'
   import ConceptChapters from './ConceptChapters.svelte'
-  import CourseInvitation from './CourseInvitation.svelte'
 
   /**
    * The Learn screen. Its first page leads to the course and explains the protocol with live
@@ -38,7 +37,6 @@
 {#if page !== 'course'}<h1 class="visually-hidden" tabindex="-1">{learnText.heading}</h1>{/if}
 {#if page !== 'course' && page !== 'teach'}<TabLinks label={learnText.pages} {places} />{/if}
 {#if page === 'concepts'}
-  <CourseInvitation />
   <ConceptChapters />
 {:else if page === 'glossary' || page === 'messages'}
   {#await LOADERS[page]()}

@@ -1,6 +1,12 @@
-/** The titles of the course's parts, lessons and exercises. Each lesson's own text loads with its part. */
+/**
+ * The titles of the course's parts, lessons and exercises, and the link that continues it. Each
+ * lesson's own text loads with its part.
+ */
 
 export const outlineText = {
+  start: 'Start the course',
+  resume: (label: string, title: string) => `Continue: ${label} ${title}`,
+  review: 'Review the course',
   parts: {
     agreement: { title: 'What consensus is for', summary: 'Why copies of a ledger need more than a network.' },
     safety: { title: 'Safety', summary: 'Two conflicting blocks must never both become final.' },
@@ -37,7 +43,7 @@ export const outlineText = {
     'real-protocols': { title: 'How real protocols differ', topic: 'PBFT, Tendermint, HotStuff, Raft, Gasper' }
   },
   exercisePart: {
-    title: 'Write a protocol',
+    title: 'Programming exercises',
     summary: 'Build consensus in JavaScript, one attack at a time.'
   },
   exercises: {

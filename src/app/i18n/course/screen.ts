@@ -1,4 +1,4 @@
-/** Text for the list of lessons and for the parts that every lesson or exercise has. */
+/** Text for the course page and for the parts that every lesson or exercise has. */
 import type { Attack } from '../../../bridge/workbench'
 import { listed, plural } from '../en'
 
@@ -6,14 +6,11 @@ const duration = (minutes: number) => (minutes < 90 ? `${minutes} min` : `${Math
 
 export const courseText = {
   heading: 'A course in consensus',
-  lead: (lessons: number, minutes: number) =>
-    `How do computers agree when none of them is in charge? In each of ${lessons} lessons, you predict what will happen and then run it. The lessons need no prior knowledge and take about ${duration(minutes)}. If you know some JavaScript, you can then write a protocol of your own.`,
-  start: 'Start the course',
-  resume: (label: string, title: string) => `Continue: ${label} ${title}`,
+  lead: (minutes: number) =>
+    `How do computers agree when none of them is in charge? In each lesson, you predict what will happen and then run it. The lessons need no prior knowledge and take about ${duration(minutes)}. Some have levels, which are short puzzles that you can play in any order.`,
+  complete: 'You have completed the course.',
   progress: (lessons: number, allLessons: number, exercises: number, allExercises: number) =>
-    `${lessons} of ${plural(allLessons, 'lesson')} and ${exercises} of ${plural(allExercises, 'exercise')} done`,
-  syllabus: 'For teachers',
-  glossary: 'Glossary',
+    `${lessons} of ${plural(allLessons, 'lesson')} and ${exercises} of ${plural(allExercises, 'exercise')} done.`,
   protocols: 'Compare real protocols',
   part: (number: number) => `Part ${number}`,
   minutes: duration,

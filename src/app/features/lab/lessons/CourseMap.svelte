@@ -1,151 +1,149 @@
 <script lang="ts">
   import { courseText as text } from '../../../i18n/course/screen'
+  import { levelText } from '../../../i18n/levels'
   import Bar from '../../../ui/Bar.svelte'
-  import { GLOSSARY_HREF, PROTOCOLS_HREF, SYLLABUS_HREF } from '../../learn/learnLinks'
-  import { loadCourseProgress } from './lessonState.svelte'
-  import { COURSE, EXERCISE_PART, LESSONS, lessonHref, type LessonEntry } from './outline'
+  import ContinueCourse from '../../learn/ContinueCourse.svelte'
+  import { LEVELS, levelHref, loadSolvedLevels, type Level } from '../levels/levels'
+  import { loadCourseProgress, nextEntry } from './courseProgress'
+  import { COURSE, EXERCISE_PART, LESSONS, minutesOf, type CourseEntry } from './outline'
   import PartEmblem from './PartEmblem.svelte'
 
-  /** Lists the course's parts, lessons and exercises, with the student's progress. */
+  /** The course page: the student's progress, and every part with its lessons, levels and exercises. */
   const done = loadCourseProgress()
-  const minutesOf = (lessons: readonly LessonEntry[]) => lessons.reduce((sum, { minutes }) => sum + minutes, 0)
-  const countDone = (entries: readonly { storedName: string }[]) =>
-    entries.filter(({ storedName }) => done.has(storedName)).length
+  const solved = loadSolvedLevels()
+  const next = nextEntry(done)
+  const nextLevel = LEVELS.find(({ name }) => !solved.has(name))
+  const countDone = (entries: readonly CourseEntry[]) => entries.filter(({ storedName }) => done.has(storedName)).length
+  const levelName = ({ number, name }: Level) => levelText.name(number, levelText.levels[name].title)
 
   const { exercises } = EXERCISE_PART
   const parts = [
     ...COURSE.map(({ lessons, ...part }) => ({
       ...part,
       extent: text.minutes(minutesOf(lessons)),
-      entries: lessons.map(lesson => ({
-        ...lesson,
-        href: lessonHref(lesson.slug),
-        extent: text.minutes(lesson.minutes)
-      }))
+      entries: lessons.map(lesson => ({ ...lesson, levels: LEVELS.filter(level => level.lesson === lesson.slug) }))
     })),
     {
       ...EXERCISE_PART,
       name: 'exercises' as const,
       extent: text.exercise.count(exercises.length),
-      entries: exercises.map(exercise => ({ ...exercise, extent: '' }))
+      entries: exercises.map(exercise => ({ ...exercise, levels: [] }))
     }
   ]
-  const all = parts.flatMap<(typeof parts)[number]['entries'][number]>(({ entries }) => entries)
-  const next = all.find(({ storedName }) => !done.has(storedName))
 </script>
 
-<header class="stack wide">
-  <h1 tabindex="-1">{text.heading}</h1>
-  <p class="lead">{text.lead(LESSONS.length, minutesOf(LESSONS))}</p>
-  <div class="flow">
-    {#if next !== undefined}<a class="button primary" href={next.href}
-        >{done.size === 0 ? text.start : text.resume(next.label, next.title)}</a
-      >{/if}
-    <a class="button" href={GLOSSARY_HREF}>{text.glossary}</a>
-    <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
-    <a class="button" href={SYLLABUS_HREF}>{text.syllabus}</a>
+<header class="top">
+  <div class="stack wide">
+    <h1 tabindex="-1">{text.heading}</h1>
+    <p>{text.lead(minutesOf(LESSONS))}</p>
   </div>
-  {#if done.size > 0}
-    <p class="progress small muted">
-      <Bar share={done.size / all.length} tone="good" />{text.progress(
-        countDone(LESSONS),
-        LESSONS.length,
-        countDone(exercises),
-        exercises.length
-      )}
+  <div class="card stack">
+    {#if next === null}<b class="is-done">{text.complete}</b>{:else}<ContinueCourse primary />{/if}
+    <Bar share={done.size / (LESSONS.length + exercises.length)} tone="good" />
+    <p class="small muted">
+      {text.progress(countDone(LESSONS), LESSONS.length, countDone(exercises), exercises.length)}
     </p>
-  {/if}
+    <p class="small muted">
+      {levelText.progress(solved.size, LEVELS.length)}
+      {#if nextLevel !== undefined}<a href={levelHref(nextLevel)}>{levelText.play(nextLevel.number)}</a>{/if}
+    </p>
+  </div>
 </header>
 
-<div class="parts">
-  {#each parts as { name, title, summary, extent, entries }, index (name)}
-    <section class="card stack" class:exercises={name === 'exercises'} aria-labelledby="part-{name}">
-      <header class="part">
-        <PartEmblem part={name} />
-        <div>
-          <p class="muted small">{text.part(index + 1)} · {extent}</p>
-          <h2 id="part-{name}">{title}</h2>
-        </div>
-      </header>
-      <p class="muted">{summary}</p>
-      <ol>
-        {#each entries as entry (entry.href)}
-          {@const isDone = done.has(entry.storedName)}
-          <li>
-            <a href={entry.href}>
-              <span class={['label', isDone && 'is-done']}>{entry.label}</span>
-              <span><b>{entry.title}</b><span class="below muted small">{entry.topic}</span></span>
-              {#if isDone}<span class="state is-done small">✓ {text.done}</span>
-              {:else}<span class="state muted small">{entry.extent}</span>{/if}
+{#each parts as { name, title, summary, extent, entries }, index (name)}
+  <section class="card stack" aria-labelledby="part-{name}">
+    <header class="part">
+      <PartEmblem part={name} />
+      <div>
+        <p class="muted small">{text.part(index + 1)} · {extent}</p>
+        <h2 id="part-{name}">{title}</h2>
+        <p class="muted">{summary}</p>
+      </div>
+    </header>
+    <ol>
+      {#each entries as { href, label, title, topic, storedName, levels } (href)}
+        {@const isDone = done.has(storedName)}
+        <li>
+          <a class={{ next: href === next?.href }} {href}>
+            <span class={['label', isDone && 'is-done']}>{label}</span>
+            <span>
+              <b>{title}</b>
+              {#if isDone}<span class="is-done small">✓&nbsp;{text.done}</span>{/if}
+              <span class="below muted small">{topic}</span>
+            </span>
+          </a>
+          {#each levels as level (level.name)}
+            {@const isSolved = solved.has(level.name)}
+            <a class={['level small', isSolved && 'done']} href={levelHref(level)}>
+              <span class="mark" aria-hidden="true">{isSolved ? '✓' : ''}</span>
+              {levelName(level)}
+              {#if isSolved}<span class="visually-hidden">{levelText.solvedLabel}</span>{/if}
             </a>
-          </li>
-        {/each}
-      </ol>
-    </section>
-  {/each}
-</div>
+          {/each}
+        </li>
+      {/each}
+    </ol>
+  </section>
+{/each}
 
 <style>
-  .lead {
-    max-width: 46rem;
-    font-size: var(--step-1);
-  }
-  .progress {
+  .top {
     display: grid;
-    grid-template-columns: minmax(0, 14rem) auto;
     align-items: center;
-    justify-content: start;
-    gap: var(--gap-3);
+    gap: var(--gap-4) var(--gap-6);
   }
-  .parts {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 23rem), 1fr));
-    gap: var(--gap-4);
-    margin-top: var(--gap-2);
-  }
-  section {
-    align-content: start;
-  }
-  .exercises {
-    grid-column: 1 / -1;
-  }
-  .exercises ol {
-    columns: 21rem;
-    column-gap: var(--gap-6);
-  }
-  li {
-    break-inside: avoid;
+  .top p {
+    max-width: 46rem;
   }
   .part {
     display: flex;
     align-items: center;
     gap: var(--gap-3);
   }
+  ol {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 14rem), 1fr));
+    gap: 0 var(--gap-2);
+    margin-inline: calc(-1 * var(--gap-2));
+  }
   li a {
     display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto;
+    grid-template-columns: 1.5rem minmax(0, 1fr);
     align-items: baseline;
-    gap: var(--gap-3);
-    margin-inline: calc(-1 * var(--gap-2));
+    gap: var(--gap-2);
+    min-height: var(--target);
     padding: var(--gap-2);
     border-radius: var(--radius-small);
     color: var(--text);
     line-height: 1.3;
     text-decoration: none;
   }
-  li a:hover {
+  li a:hover,
+  .next {
     background: var(--accent-soft);
+  }
+  li .level {
+    align-items: center;
+    color: var(--accent);
+    font-weight: 600;
+  }
+  .mark {
+    width: 1.25rem;
+    height: 1.25rem;
+    line-height: 1;
   }
   .label {
     color: var(--accent);
     font-weight: 700;
     font-variant-numeric: tabular-nums;
   }
-  .state {
-    white-space: nowrap;
-  }
   .is-done {
     color: var(--good);
     font-weight: 700;
+  }
+  @media (min-width: 900px) {
+    .top {
+      grid-template-columns: minmax(0, 1fr) 26rem;
+    }
   }
 </style>

@@ -4,10 +4,11 @@
   import { GLOSSARY } from '../../../i18n/glossary'
   import { useApp } from '../../../shell/appContext'
   import { PROTOCOLS_HREF, glossaryHref } from '../../learn/learnLinks'
+  import { loadCourseProgress } from './courseProgress'
   import type { Lesson } from './lesson'
-  import { attemptsAt, loadCourseProgress } from './lessonState.svelte'
+  import { attemptsAt } from './lessonState.svelte'
   import { nonBreaking } from './nonBreaking'
-  import { EXERCISE_PART, LESSONS, lessonHref, type LessonEntry } from './outline'
+  import { EXERCISE_PART, LESSONS, type LessonEntry } from './outline'
   import Question from './Question.svelte'
   import SourceList from './SourceList.svelte'
   import TeacherNotes from './TeacherNotes.svelte'
@@ -73,7 +74,7 @@
       {@const { href, title } = EXERCISE_PART.exercises[0]!}
       <a class="button primary" {href}>{text.exercise.next(title)}</a>
       <a class="button" href={PROTOCOLS_HREF}>{text.protocols}</a>
-    {:else}<a class="button primary" href={lessonHref(next.slug)}>{text.next(next.title)}</a>{/if}
+    {:else}<a class="button primary" href={next.href}>{text.next(next.title)}</a>{/if}
     <button class="button" type="button" onclick={restart}>{text.restart}</button>
   </div>
 {/if}

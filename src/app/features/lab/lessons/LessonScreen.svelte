@@ -7,7 +7,7 @@
   import EmbedButton from '../embedding/EmbedButton.svelte'
   import LessonBody from './LessonBody.svelte'
   import { loadLesson } from './loadLesson'
-  import { lessonEntry, lessonHref, type LessonSlug } from './outline'
+  import { lessonEntry, type LessonSlug } from './outline'
 
   /** A lesson's heading, and its content once that has loaded. */
   let { slug }: { slug: LessonSlug } = $props()
@@ -31,9 +31,9 @@
       <h1 tabindex="-1">{entry.title}</h1>
     </div>
     <div class="actions">
-      <a class="button" href="#/lab/lessons">{text.all}</a>
+      <a class="button" href="#/learn">{text.all}</a>
       <button class="button" type="button" onclick={printLesson}>{text.print}</button>
-      <EmbedButton hash={lessonHref(slug)} title={embedText.lessonTitle(entry.title)} />
+      <EmbedButton hash={entry.href} title={embedText.lessonTitle(entry.title)} />
     </div>
   </header>
   {#if isPrintBlocked}<p class="caution" role="alert">{text.printBlocked}</p>{/if}

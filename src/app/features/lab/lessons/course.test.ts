@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { SOURCES } from '../../../i18n/course/sources'
 import { GLOSSARY } from '../../../i18n/glossary'
+import { nextEntry } from './courseProgress'
 import { STEPS } from './lesson'
 import { Attempt } from './lessonState.svelte'
 import { loadLesson } from './loadLesson'
-import { LESSONS, findLesson, lessonEntry } from './outline'
+import { EXERCISE_PART, LESSONS, findLesson, lessonEntry } from './outline'
 
 const lessons = await Promise.all(LESSONS.map(async entry => ({ ...entry, ...(await loadLesson(entry.slug)) })))
 const questions = lessons.flatMap(({ text }) => STEPS.map(step => text[step]))
@@ -20,6 +21,14 @@ const FREQUENT = 8
 const [WORDS_PER_MINUTE, MINUTES_PER_QUESTION] = [150, 3]
 
 describe('the course', () => {
+  it('continues with the first lesson that is not done, and then with the exercises', () => {
+    const after = (done: readonly { storedName: string }[]) => nextEntry(new Set(done.map(each => each.storedName)))
+    expect(after([])?.href).toBe('#/lab/lesson/double-spending')
+    expect(after([lessonEntry('double-spending'), lessonEntry('forks')])?.label).toBe('1.2')
+    expect(after(LESSONS)?.href).toBe('#/lab/exercise/leader')
+    expect(after([...LESSONS, ...EXERCISE_PART.exercises])).toBeNull()
+  })
+
   it('states each lesson’s duration from the length of its text', () => {
     const estimates = lessons.map(({ slug, text }) => {
       const words = [

@@ -3,15 +3,7 @@ import type { SimApi } from '../../../../bridge/api'
 import { messageOf } from '../../../../bridge/errorMessage'
 import type { QuestionText } from '../../../i18n/course/lessonText'
 import { courseText } from '../../../i18n/course/screen'
-import { Progress } from '../progress.svelte'
 import type { Experiment, Lesson, Outcome, Step } from './lesson'
-import { EXERCISE_PART, LESSONS } from './outline'
-
-export const loadCourseProgress = (): Progress =>
-  new Progress(
-    'quorumble.lessons',
-    [...LESSONS, ...EXERCISE_PART.exercises].map(({ storedName }) => storedName)
-  )
 
 export class Attempt {
   guess = $state<string | null>(null)

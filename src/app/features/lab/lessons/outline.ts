@@ -5,19 +5,26 @@ import { outlineText } from '../../../i18n/course/outline'
 export type LessonSlug = keyof typeof outlineText.lessons
 export type PartName = keyof typeof outlineText.parts
 
-export interface LessonEntry {
-  slug: LessonSlug
-  part: PartName
-  /** The part's number and the lesson's number within it, for example `2.3`. */
+/** A lesson or an exercise. */
+export interface CourseEntry {
+  href: string
+  /** The part's number and the entry's number within it, for example `2.3`. */
   label: string
   title: string
-  /** The standard topics that the lesson covers. */
+  /** The standard topics that it covers. */
   topic: string
-  /** The estimated time for a student who works alone. docs/TEACHING.md gives the method. */
-  minutes: number
-  /** The name under which the browser stores that the lesson is complete. */
+  /** The name under which the browser stores that it is complete. */
   storedName: string
 }
+
+export interface LessonEntry extends CourseEntry {
+  slug: LessonSlug
+  part: PartName
+  /** The estimated time for a student who works alone. docs/TEACHING.md gives the method. */
+  minutes: number
+}
+
+export const lessonHref = (slug: LessonSlug): string => `#/lab/lesson/${slug}`
 
 /** The lessons of each part in order, with their estimated minutes. */
 const PARTS: Record<PartName, Partial<Record<LessonSlug, number>>> = {
@@ -57,6 +64,7 @@ export const COURSE: readonly { name: PartName; title: string; summary: string; 
   lessons: (Object.entries(PARTS[part]) as [LessonSlug, number][]).map(([slug, minutes], index) => ({
     slug,
     part,
+    href: lessonHref(slug),
     label: `${partIndex + 1}.${index + 1}`,
     ...outlineText.lessons[slug],
     minutes,
@@ -66,9 +74,8 @@ export const COURSE: readonly { name: PartName; title: string; summary: string; 
 
 export const LESSONS: readonly LessonEntry[] = COURSE.flatMap(({ lessons }) => lessons)
 
-export interface ExerciseEntry extends Pick<LessonEntry, 'label' | 'title' | 'topic' | 'storedName'> {
+export interface ExerciseEntry extends CourseEntry {
   id: ExerciseId
-  href: string
 }
 
 /** The last part of the course, which has workbench exercises instead of lessons. */
@@ -84,7 +91,8 @@ export const EXERCISE_PART = {
   }))
 }
 
-export const lessonHref = (slug: LessonSlug): string => `#/lab/lesson/${slug}`
+export const minutesOf = (lessons: readonly LessonEntry[]): number =>
+  lessons.reduce((sum, { minutes }) => sum + minutes, 0)
 
 export const lessonEntry = (slug: LessonSlug): LessonEntry => LESSONS.find(lesson => lesson.slug === slug)!
 

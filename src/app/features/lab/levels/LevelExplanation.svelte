@@ -59,7 +59,7 @@
     </p>
     <div class="onward">
       {#if next === undefined}
-        <a class="button primary" href="#/lab/lessons">{levelText.course}</a>
+        <a class="button primary" href="#/learn">{levelText.course}</a>
       {:else}
         <a class="button primary" href={levelHref(next)}>{levelText.next(levelText.levels[next.name].title)}</a>
       {/if}

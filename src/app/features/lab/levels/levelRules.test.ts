@@ -3,7 +3,6 @@ import type { LabAction, LabScript } from '../../../../bridge/lab'
 import { formatLabLink, parseLabLink } from '../../../../bridge/labLink'
 import { levelText } from '../../../i18n/levels'
 import { verdictText } from '../../../i18n/levelVerdicts'
-import { GOAL_ICONS } from './goalIcons'
 import { brokenRule } from './levelRules'
 import { LEVELS } from './levels'
 import { countMoves } from './moves'
@@ -12,10 +11,9 @@ const { rules: text } = verdictText
 const viaLink = (script: LabScript): LabScript => parseLabLink(formatLabLink({ script, at: 0 })!)!.script
 
 describe('the list of levels', () => {
-  it('has twenty levels, each with its own title and icon', () => {
+  it('has twenty levels, each with its own title', () => {
     expect(LEVELS.map(({ name }) => name)).toEqual(Object.keys(levelText.levels))
     expect(new Set(LEVELS.map(({ name }) => levelText.levels[name].title)).size).toBe(20)
-    expect(new Set(LEVELS.map(({ name }) => GOAL_ICONS[name])).size).toBe(20)
   })
 
   it('stores an answer for exactly the levels that ask for a prediction', () => {

@@ -3,10 +3,9 @@ import type { LabScript } from '../../../../bridge/lab'
 import { levelText } from '../../../i18n/levels'
 import { endFault, slowdownAt } from '../faults'
 import type { Lab } from '../labState.svelte'
-import { Progress } from '../progress.svelte'
 import type { Trace } from '../trace'
 import type { Answer, Success, Verdict } from './checks/attempt'
-import { LEVELS, LEVELS_KEY, type Level } from './levels'
+import { loadSolvedLevels, type Level } from './levels'
 import type { verdictOf } from './levelVerdict'
 import { classifyFaults, countMoves } from './moves'
 
@@ -38,10 +37,7 @@ export class LevelRun {
     readonly level: Level,
     readonly lab: Lab
   ) {
-    const progress = new Progress(
-      LEVELS_KEY,
-      LEVELS.map(({ name }) => name)
-    )
+    const progress = loadSolvedLevels()
     $effect(() => {
       // The explanation takes the place of the selection's panel.
       if (this.isSolved) lab.chosen = null

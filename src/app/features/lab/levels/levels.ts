@@ -3,16 +3,16 @@ import type { LabAction, LabMessageId, LabScript } from '../../../../bridge/lab'
 import type { TermId } from '../../../i18n/glossary'
 import type { LevelName } from '../../../i18n/levels'
 import type { LessonSlug } from '../lessons/outline'
+import { Progress } from '../progress.svelte'
 import { FERN, MOTH, OTTER, QUARTZ, WREN, crash, equivocate, partition, slow } from '../scriptedFaults'
 import type { Answer } from './checks/attempt'
 
-export type Chapter = 'look' | 'break' | 'repair' | 'design'
+type Chapter = 'look' | 'break' | 'repair' | 'design'
 type FaultKind = LabAction['do']
 
 export interface Level {
   number: number
   name: LevelName
-  chapter: Chapter
   script: LabScript
   /** The time at which the level opens, in ms since the start of the run. */
   at: number
@@ -241,20 +241,23 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
   }
 }
 
-/** The browser storage key for the solved levels. */
-export const LEVELS_KEY = 'quorumble.levels'
-
-export const LEVELS: readonly Level[] = Object.entries(LEVEL_SPECS)
-  .flatMap(([chapter, specs]) =>
-    Object.entries(specs).map(([name, spec]) => ({ chapter: chapter as Chapter, name: name as LevelName, spec }))
-  )
-  .map(({ chapter, name, spec }, i) => ({
+export const LEVELS: readonly Level[] = Object.values(LEVEL_SPECS)
+  .flatMap(specs => Object.entries(specs))
+  .map(([name, spec], i) => ({
     ...DEFAULTS,
     ...spec,
     number: i + 1,
-    name,
-    chapter,
+    name: name as LevelName,
     script: { ...ROOM, ...spec.script }
   }))
 
 export const levelHref = ({ number }: Level): string => `#/lab/level/${number}`
+
+/** The browser storage key for the solved levels. */
+const LEVELS_KEY = 'quorumble.levels'
+
+export const loadSolvedLevels = (): Progress =>
+  new Progress(
+    LEVELS_KEY,
+    LEVELS.map(({ name }) => name)
+  )

@@ -4,7 +4,7 @@
   import type { CheckResult } from '../../../../../bridge/workbench'
   import { exerciseTexts } from '../../../../i18n/course/exercises'
   import { courseText } from '../../../../i18n/course/screen'
-  import { loadCourseProgress } from '../../lessons/lessonState.svelte'
+  import { loadCourseProgress } from '../../lessons/courseProgress'
   import NotesCard from '../../lessons/NotesCard.svelte'
   import { EXERCISE_PART } from '../../lessons/outline'
   import SourceList from '../../lessons/SourceList.svelte'
@@ -43,7 +43,7 @@
     <h1 tabindex="-1">{entry.title}</h1>
   </div>
   <div class="actions">
-    <a class="button" href="#/lab/lessons">{courseText.all}</a>
+    <a class="button" href="#/learn">{courseText.all}</a>
     {#if next !== undefined && !done.has(entry.storedName)}<a class="button" href={next.href}>{text.skip}</a>{/if}
   </div>
 </header>

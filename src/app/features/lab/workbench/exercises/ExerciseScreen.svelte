@@ -11,7 +11,7 @@
 
 {#if exercise === undefined}
   <h1 tabindex="-1">{courseText.exercise.unknown}</h1>
-  <p><a class="button primary" href="#/lab/lessons">{courseText.all}</a></p>
+  <p><a class="button primary" href="#/learn">{courseText.all}</a></p>
 {:else}
   {#key exercise}<ExerciseBody {exercise} />{/key}
 {/if}
