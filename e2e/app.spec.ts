@@ -223,7 +223,7 @@ describe('one visitor', () => {
       await waitForWinnerText(/turn/)
       await page.keyboard.press('0')
       await page.getByRole('radio', { name: 'Midnight' }).check({ force: true })
-      await page.getByLabel('Mode').selectOption({ label: 'leader alone' })
+      await page.getByLabel('Mode').selectOption({ label: 'One random leader (leader alone)' })
       await waitForWinnerText(/as the leader|took over .* ranked higher/)
       await showScreen(page, '#/')
     }))

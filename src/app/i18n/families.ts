@@ -15,8 +15,8 @@ export interface FamilyText {
   name: string
   /** One sentence that explains how the winning proposer is chosen. */
   rule: string
-  /** Follows the family's name in the teacher's list of families. */
-  question: string
+  /** How the proposer is chosen, in a few plain words. A choice of rules shows it before the name. */
+  summary: string
   /** The countdown's label before the round starts and while it runs. */
   clock: readonly [before: string, running: string]
   /** @param time The formatted countdown, such as `0:07`. */
@@ -53,7 +53,7 @@ export type FamilyTextOverrides = Partial<FamilyText> & {
 
 export const ANY_FAMILY: Omit<FamilyText, 'name'> = {
   rule: 'The rules rank the nodes that may propose a block, and the highest-ranked block that arrives in time wins.',
-  question: 'Which block wins?',
+  summary: 'A ranking',
   clock: ['Next block in', 'Next block'],
   emptyIn: time => `No blocks yet; the first is due in ${time}.`,
   noBlockYet: 'The first block has not arrived yet.',
@@ -87,7 +87,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
   chaos: {
     name: 'Chaos',
     rule: 'Nodes take turns to propose blocks in a random order, and a node that misses its turn is skipped.',
-    question: 'Proposers take turns. Who is next?',
+    summary: 'Taking turns',
     clock: ['Next turn in', 'Round running'],
     emptyIn: time => `No blocks yet; the first turn starts in ${time}.`,
     noBlockYet: 'The first turn has not started yet.',
@@ -101,7 +101,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
   midnight: {
     name: 'Midnight',
     rule: 'Every node proposes a block and draws a random number, its lottery ticket, and the smallest ticket ranks first.',
-    question: 'All propose a block. Which one wins?',
+    summary: 'A lottery',
     clock: ['Next round in', 'Round running'],
     emptyIn: time => `No blocks yet; the first round starts in ${time}.`,
     noBlockYet: 'The first round has not started yet.',
@@ -113,12 +113,14 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       lowestHash: { mode: 'lowest ticket' },
       vrf: {
         mode: 'leader first',
+        summary: 'A leader, then a lottery',
         rule: 'All nodes propose a block; a randomly chosen leader ranks first, and a lottery ranks the others.',
         why: `A leader is chosen at random from the list of members. The list is fixed before the leader is chosen, so no node can change the list in order to win. The leader’s block ranks first, and the others follow in the order of their lottery tickets, which are random numbers. ${AT_ONCE} ${BEST_TWO}`,
         ...LEADER
       },
       firstToQuorum: {
         mode: 'first to quorum',
+        summary: 'A race for votes',
         rule: 'Every node proposes a block, and the first block to collect enough votes wins.',
         why: `Each validator votes immediately for the first block that it receives. If more blocks arrive, the validator votes for those too, but waits before each vote. Rank matters only once finality falls behind, so nodes with fast connections win more often, and blocks take longer to become final. ${AT_ONCE}`,
         first: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
@@ -127,6 +129,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       },
       leader: {
         mode: 'leader alone',
+        summary: 'One random leader',
         willPropose: ANY_FAMILY.willPropose,
         waitsForTurn: true,
         rule: 'One randomly chosen leader proposes a block, and the other nodes propose only if the leader does not.',
@@ -138,7 +141,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
   spacetime: {
     name: 'Spacetime',
     rule: 'Each node searches its reserved disk space for an answer to a random challenge, and the closest answer ranks first.',
-    question: 'Whose proof of disk space wins?',
+    summary: 'Proof of disk space',
     clock: ['Challenge ends in', 'Proofs arriving'],
     emptyIn: time => `No blocks yet; the first challenge ends in ${time}.`,
     noBlockYet: 'The first challenge is still open.',
@@ -161,7 +164,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
   vision: {
     name: 'Vision',
     rule: 'A leader is drawn from the nodes that were recently online, and backups take over one by one if it misses its time slot.',
-    question: 'Who proposes if the leader fails?',
+    summary: 'A leader with backups',
     clock: ['First slot in', 'Round running'],
     emptyIn: time => `No blocks yet; the first time slot starts in ${time}.`,
     noBlockYet: 'The first time slot has not started yet.',
@@ -178,14 +181,9 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       fixed: { mode: 'fixed slots' },
       adaptive: {
         mode: 'adaptive slots',
+        summary: 'A leader with patient backups',
         rule: 'A leader and its backups are drawn from the nodes that were recently online; time slots get longer when blocks arrive late.'
       }
     }
   }
-}
-
-/** A family's entry in the teacher's list: its name, then the question that it answers. */
-export function familyOption(family: string): string {
-  const text = FAMILIES[family]
-  return text ? `${text.name}: ${text.question}` : family
 }

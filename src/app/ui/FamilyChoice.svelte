@@ -1,65 +1,94 @@
 <script lang="ts">
-  import type { FamilyRules, RoomRules } from '../../bridge/views/room'
+  import type { FamilyRules } from '../../bridge/views/room'
   import { t } from '../i18n'
-  import { familyName, modeName } from './familyText'
-  import SegmentedControl from './SegmentedControl.svelte'
+  import { familyText, modeName } from './familyText'
 
   /**
    * Lets the user select a consensus family and, if it has several variants (modes), one of them.
-   * The caller supplies the choices.
+   * Each is described in plain words first, and named second. The caller supplies the choices.
    */
   let {
     families,
     rules,
     onchoose
-  }: { families: RoomRules['families']; rules: FamilyRules; onchoose: (rules: FamilyRules) => void } = $props()
+  }: {
+    families: readonly { name: string; modes: readonly string[] }[]
+    rules: FamilyRules
+    onchoose: (rules: FamilyRules) => void
+  } = $props()
   const id = $props.id()
 
   const modes = $derived(families.find(each => each.name === rules.family)?.modes ?? [])
-  const mode = $derived(modes.includes(rules.mode) ? rules.mode : modes[0])
   const firstMode = (family: string) => families.find(each => each.name === family)?.modes[0] ?? ''
 </script>
 
 <div class="choice">
-  <SegmentedControl
-    label={t.picker.family}
-    options={families.map(({ name }) => [name, familyName(name)] as const)}
-    bind:value={() => rules.family, family => onchoose({ family, mode: firstMode(family) })}
-  />
-  {#if modes.length > 1}
-    <div class="mode">
-      <label for="{id}-mode">{t.picker.mode}</label>
-      <select
-        id="{id}-mode"
-        value={mode}
-        onchange={event => onchoose({ family: rules.family, mode: event.currentTarget.value })}
-      >
-        {#each modes as each (each)}<option value={each}>{modeName({ family: rules.family, mode: each })}</option
-          >{/each}
-      </select>
-    </div>
-  {/if}
+  <fieldset>
+    <legend class="visually-hidden">{t.picker.family}</legend>
+    {#each families as { name: family } (family)}
+      {@const { summary, name } = familyText({ family, mode: '' })}
+      <label class="family">
+        <input
+          type="radio"
+          name={id}
+          value={family}
+          checked={family === rules.family}
+          onchange={() => onchoose({ family, mode: firstMode(family) })}
+        />
+        <span>{summary} <span class="small muted below">{name}</span></span>
+      </label>
+    {/each}
+  </fieldset>
+  <!-- The row keeps its place for a family with one mode, so that the controls below do not move. -->
+  <div class="mode" style:visibility={modes.length > 1 ? null : 'hidden'}>
+    <label class="small muted" for="{id}-mode">{t.picker.mode}</label>
+    <select
+      id="{id}-mode"
+      value={modes.includes(rules.mode) ? rules.mode : modes[0]}
+      onchange={event => onchoose({ family: rules.family, mode: event.currentTarget.value })}
+    >
+      {#each modes as mode (mode)}
+        {@const each = { family: rules.family, mode }}
+        <option value={mode}>{familyText(each).summary} ({modeName(each)})</option>
+      {/each}
+    </select>
+  </div>
 </div>
 
 <style>
-  /* Reserve the height while the choices are still loading. */
   .choice {
     display: flex;
+    flex: 1 1 100%;
     flex-wrap: wrap;
     gap: var(--gap-2) var(--gap-4);
-    min-height: calc(var(--target) + 2px);
   }
-  .mode {
+  fieldset {
+    display: grid;
+    flex: 4 1 40rem;
+    grid-template-columns: repeat(auto-fit, minmax(7.5rem, 1fr));
+    gap: var(--gap-2);
+  }
+  .family {
     display: flex;
     align-items: center;
     gap: var(--gap-2);
+    min-height: var(--target);
+    padding: var(--gap-1) var(--gap-2);
+    border: 1px solid var(--edge);
+    border-radius: var(--radius-small);
+    font-size: 0.875rem;
+    font-weight: 600;
+    line-height: 1.25;
   }
-  label {
-    color: var(--muted);
-    font-size: var(--step-small);
-    font-weight: 550;
+  .family:has(:checked) {
+    border-color: var(--accent);
+    background: var(--accent-soft);
   }
-  select {
-    width: auto;
+  .mode {
+    display: flex;
+    flex: 1 1 20rem;
+    align-items: center;
+    gap: var(--gap-2);
+    min-width: 0;
   }
 </style>

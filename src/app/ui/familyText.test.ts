@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Candidate } from '../../bridge/views/chain'
 import { FAMILIES } from '../../core/families/registry'
 import { t } from '../i18n'
-import { familyName, familyText, modeName, rulesName } from './familyText'
+import { describeRules, familyName, familyText, modeName, rulesName } from './familyText'
 import { isKnownInAdvance } from '../features/chain/proposerRanking'
 
 const families = FAMILIES.map(({ name, modes }) => ({ name, modes: [...modes] }))
@@ -32,12 +32,17 @@ describe('UI text for consensus families', () => {
     }
   })
 
+  it('describes every choice of rules in its own plain words, before the family’s name', () => {
+    expect(new Set(all.map(rules => familyText(rules).summary)).size).toBe(all.length)
+    expect(describeRules({ family: 'midnight', mode: 'lowestHash' })).toBe('A lottery (Midnight)')
+  })
+
   it('uses the words "midnight" and "ticket" only in the UI text of the consensus family named "midnight"', () => {
     for (const rules of all.filter(({ family }) => family !== 'midnight')) {
       const text = familyText(rules)
       const allText = [
         text.rule,
-        text.question,
+        text.summary,
         ...text.clock,
         text.emptyIn('0:07'),
         text.noBlockYet,

@@ -53,4 +53,10 @@ export function rulesName(
     : familyName(rules.family)
 }
 
+/** Returns a label such as `A lottery (Midnight)`. */
+export function describeRules(rules: FamilyRules): string {
+  const { summary, name } = familyText(rules)
+  return `${summary} (${name})`
+}
+
 export const sameRules = (a: FamilyRules, b: FamilyRules): boolean => a.family === b.family && a.mode === b.mode

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { ClassBoard, TeacherCommand } from '../../../bridge/classroom'
   import { classText as c } from '../../i18n/classroom'
-  import { FAMILIES, familyOption } from '../../i18n/families'
+  import { FAMILIES } from '../../i18n/families'
+  import { describeRules } from '../../ui/familyText'
 
   /** Lets the teacher change the room's family and block interval. */
   let { board, sendCommand }: { board: ClassBoard; sendCommand: (command: TeacherCommand) => Promise<boolean> } =
@@ -28,7 +29,8 @@
   <label
     >{c.family}
     <select bind:value={family}
-      >{#each families as name (name)}<option value={name}>{familyOption(name)}</option>{/each}</select
+      >{#each families as name (name)}<option value={name}>{describeRules({ family: name, mode: '' })}</option
+        >{/each}</select
     ></label
   >
   <label
