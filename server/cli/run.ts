@@ -37,7 +37,8 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
       isTTY: process.stdout.isTTY,
       columns: process.stdout.columns,
       noColour: Boolean(process.env.NO_COLOR),
-      forceQr: process.env.QR === '1'
+      forceQr: process.env.QR === '1',
+      isNpmStart: process.env.npm_lifecycle_event === 'start'
     })
     console.log(banner({ ...server, dataDirectory: options.dataDirectory }, terminal()))
     if (options.iceServers?.length) console.log(iceServerNotice(options.iceServers))

@@ -66,6 +66,11 @@ describe('banner', () => {
   ])('warns about the address %j', (change, remedy) => {
     expect(bannerAt(change)).toContain(remedy)
   })
+  it('mentions npm start only to those who use it', () => {
+    const local = { ...init, address: { ...init.address, current: { ...onNetwork, kind: 'loopback' as const } } }
+    expect(banner(local, wide)).not.toContain('npm')
+    expect(banner(local, { ...wide, isNpmStart: true })).toContain('npm start -- --host 0.0.0.0')
+  })
   it('explains how to build the page when it is missing', () => {
     expect(banner({ ...init, pageIsBuilt: false }, piped)).toContain('npm run build')
   })

@@ -16,6 +16,8 @@ export interface Terminal {
   columns: number
   /** Set by QR=1 to print the code even if the output is not a terminal. */
   forceQr: boolean
+  /** Whether `npm start` runs the server, so that its options must follow two dashes. */
+  isNpmStart?: boolean
 }
 
 /**
@@ -48,10 +50,13 @@ export interface BannerInit {
   secret: string
 }
 
+const NPM_OPTIONS = 'Options follow two dashes, as in: npm start -- --host 0.0.0.0'
+
 /** Returns the text that is printed once the server is running. */
 export function banner(init: BannerInit, terminal: Terminal): string {
   const { current, otherUrls, teacherUrls } = init.address
   const [teacher, otherDevice] = teacherUrls.map(url => teacherUrl(url, init.secret))
+  const warnings = warningsAbout(current)
   const lines = [
     `Quorumble is running at ${current.url}`,
     ...otherUrls.map((url, index) => `${(index === 0 ? 'It also listens at' : '').padEnd(23)} ${url}`),
@@ -64,7 +69,8 @@ export function banner(init: BannerInit, terminal: Terminal): string {
     'This port serves the page, the relay, the bootstrap data, an archive node and the HTTP API (api/status).',
     `Network ${init.networkId.slice(0, 16)}, data in ${init.dataDirectory}.`,
     ...(init.pageIsBuilt ? [] : ['The page is not built: run "npm run build", or start with "npm start".']),
-    ...warningsAbout(current),
+    ...warnings,
+    ...(terminal.isNpmStart && (warnings.length > 0 || !terminal.isTTY) ? [NPM_OPTIONS] : []),
     'Press Ctrl-C to stop.'
   ]
   return paragraph(lines, qrCode(current.url, terminal))
@@ -84,7 +90,7 @@ const WARNINGS = {
   'no-network':
     'No network address was found, so only this machine can connect. Join a network, or give the address with --public-url.',
   'ipv6-only': 'This network offers only IPv6. To let other devices connect, start the server with --host ::',
-  loopback: 'Only this machine can connect. To allow the local network, run: npm start -- --host 0.0.0.0',
+  loopback: 'Only this machine can connect. To allow the local network, start the server with --host 0.0.0.0',
   'link-local': 'No router gave this machine an address, so other devices may not reach it. Check the network.',
   vpn: "This address belongs to a VPN. If students are not on it, choose another on the teacher's screen or give --public-url.",
   virtual:

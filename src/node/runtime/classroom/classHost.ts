@@ -63,7 +63,7 @@ const SAVED_TIME_RESOLUTION_MS = 60_000
 const NOT_TEACHER = errorReply(
   403,
   'not-teacher',
-  'This is not the teacher’s link. Use the link that the server printed.'
+  'This is not the teacher’s address. To get it, run the server’s command with --teacher-url added.'
 )
 
 interface CommandFailure {
