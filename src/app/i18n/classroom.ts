@@ -149,10 +149,11 @@ export const classText = {
   order: ['split', 'out', 'third', 'slow', 'lie', 'pause'] as const satisfies readonly ExperimentName[],
   title: 'Class',
   loading: 'Looking for the class…',
-  noServer:
-    'No class is running here. To teach with several devices, start a server with “npm start” and open the teacher’s address that it prints. To use tabs of this browser instead, press “Take part” in the first tab and leave it open.',
+  mainPage: 'Main page',
+  howToTeach: 'How to run a class',
+  noServer: 'No class is running here.',
   notTeacher:
-    'This page’s address does not match the teacher’s address that the server printed in its terminal. Copy the whole address, including everything after the # sign.',
+    'This is not the teacher’s address of this server. Copy the whole address, including everything after the # sign. To get it, run the server’s command with --teacher-url added.',
   noPast: 'No class is running here at the moment. You can open a file that was saved with “Save the class as a file”.',
   lostTab: 'The tab that hosted this class was closed. Open a new tab and press “Take part” to continue the class.',
   lost: 'The server is not responding. This page will reconnect automatically.',

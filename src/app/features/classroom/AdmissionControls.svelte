@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { ClassBoard, TeacherCommand } from '../../../bridge/classroom'
+  import type { ClassBoard } from '../../../bridge/classroom'
   import { rosterText } from '../../i18n/roster'
+  import type { SendCommand } from './classClient.svelte'
 
   /** Lets the teacher close the class to new students and remove the entries that have no node. */
-  let { board, sendCommand }: { board: ClassBoard; sendCommand: (command: TeacherCommand) => Promise<boolean> } =
-    $props()
+  let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()
   const isClosed = $derived(board.isClosed === true)
   const withoutNode = $derived(board.pupils.filter(({ lacksNode }) => lacksNode).length)
   /** Blocked students have a notice of their own, and the teacher should not be urged to remove them. */

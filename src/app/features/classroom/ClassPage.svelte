@@ -68,7 +68,7 @@
     notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
   />
 {:else}
-  <main class="message">
+  <main class="message stack far">
     <h1 tabindex="-1">{view === 'past' ? studentText.watching : c.title}</h1>
     <p role="status">
       {#if view === 'past'}{c.noPast}
@@ -78,7 +78,8 @@
       {:else}{client?.error ? c.noServer : c.loading}{/if}
     </p>
     <div class="actions">
-      <a class="button" href="#/">{t.title}</a>
+      <a class="button" href="#/">{c.mainPage}</a>
+      <a class="button" href="#/learn/teach">{c.howToTeach}</a>
       {#if view === 'wall' && client?.error}<ClassCodeForm />{/if}
     </div>
   </main>
@@ -89,8 +90,6 @@
 
 <style>
   .message {
-    display: grid;
-    gap: var(--gap-4);
     max-width: 40rem;
     margin: 12vh auto;
     padding: var(--gap-4);

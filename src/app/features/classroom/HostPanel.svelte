@@ -11,7 +11,7 @@
   let { board }: { board: ClassBoard } = $props()
 </script>
 
-<section class="card" aria-label={c.title}>
+<section class="card flow apart" aria-label={c.title}>
   <div>
     <h2>{c.host.title(board.joinCode)}</h2>
     <p class="small muted" role="status">
@@ -26,16 +26,8 @@
 
 <style>
   section {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--gap-2) var(--gap-4);
     padding-block: var(--gap-2);
     border-color: var(--accent);
-  }
-  h2 {
-    font-size: var(--step-1);
   }
   div {
     flex: 1 1 20rem;

@@ -39,7 +39,7 @@
     align-items: start;
   }
   /* The status bar would describe the simulation, which this screen does not show. */
-  :global(body:has(.join-class) .status.practice) {
+  :global(body:has(.join-class) .head .status) {
     visibility: hidden;
   }
   ul {

@@ -20,7 +20,7 @@
   }
 </script>
 
-<section class="card" aria-label={pauseText.heading}>
+<section class="card stack wide" aria-label={pauseText.heading}>
   <div role="status">
     <h2>{pauseText.heading}</h2>
     <p>{pauseDetail(pause)}</p>
@@ -53,8 +53,6 @@
 
 <style>
   section {
-    display: grid;
-    gap: var(--gap-3);
     border-color: var(--warn);
     background: var(--warn-soft);
   }

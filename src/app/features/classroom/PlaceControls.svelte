@@ -1,11 +1,12 @@
 <script lang="ts">
-  import type { ClassBoard, ClassStudent, TeacherCommand } from '../../../bridge/classroom'
+  import type { ClassBoard, ClassStudent } from '../../../bridge/classroom'
   import { rosterText } from '../../i18n/roster'
+  import type { SendCommand } from './classClient.svelte'
 
   interface Props {
     board: ClassBoard
     student: ClassStudent
-    sendCommand: (command: TeacherCommand) => Promise<boolean>
+    sendCommand: SendCommand
   }
   /** Lets the teacher undo a return, or merge two entries that belong to one student. */
   let { board, student, sendCommand }: Props = $props()

@@ -21,7 +21,7 @@
   }
 </script>
 
-<section class="card">
+<section class="card stack wide">
   <h2>{c.download.title}</h2>
   <p class="small muted">{c.download.more}</p>
   <p class="flow">
@@ -29,10 +29,3 @@
     <span role="status">{problem}</span>
   </p>
 </section>
-
-<style>
-  section {
-    display: grid;
-    gap: var(--gap-3);
-  }
-</style>

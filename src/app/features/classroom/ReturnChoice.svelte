@@ -50,17 +50,12 @@
 
 <style>
   fieldset {
-    min-width: 0;
-    margin: 0;
     padding: var(--gap-2) var(--gap-3) var(--gap-3);
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
   }
   legend {
     padding-inline: var(--gap-1);
-  }
-  label {
-    display: flex;
   }
   span {
     overflow-wrap: anywhere;

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { ClassBoard, TeacherCommand } from '../../../bridge/classroom'
+  import type { ClassBoard } from '../../../bridge/classroom'
   import { classText as c } from '../../i18n/classroom'
   import { FAMILIES } from '../../i18n/families'
   import { describeRules } from '../../ui/familyText'
+  import type { SendCommand } from './classClient.svelte'
 
   /** Lets the teacher change the room's family and block interval. */
-  let { board, sendCommand }: { board: ClassBoard; sendCommand: (command: TeacherCommand) => Promise<boolean> } =
-    $props()
+  let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()
   const BLOCK_INTERVALS_MS = [1000, 2000, 4000, 8000]
 
   const { blockIntervalMs: currentInterval, family: currentFamily } = $derived(board)

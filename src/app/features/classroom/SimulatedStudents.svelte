@@ -1,15 +1,12 @@
 <script lang="ts">
-  import type { ClassBoard, TeacherCommand } from '../../../bridge/classroom'
+  import type { ClassBoard } from '../../../bridge/classroom'
   import type { SimulationView } from '../../../bridge/simulatedStudents'
   import { simulatedText as text } from '../../i18n/simulatedStudents'
   import SimulatedProgress from './SimulatedProgress.svelte'
+  import type { SendCommand } from './classClient.svelte'
 
   /** Lets the teacher add simulated students and remove them again. */
-  let {
-    board,
-    simulated,
-    sendCommand
-  }: { board: ClassBoard; simulated: SimulationView; sendCommand: (command: TeacherCommand) => Promise<boolean> } =
+  let { board, simulated, sendCommand }: { board: ClassBoard; simulated: SimulationView; sendCommand: SendCommand } =
     $props()
   const { count, max, obstacle, failure, isSociable } = $derived(simulated)
   const isLocked = $derived(board.experiment !== null || board.isOver)
@@ -26,7 +23,7 @@
   }
 </script>
 
-<section class="card" aria-label={text.title}>
+<section class="card stack" aria-label={text.title}>
   <h2>{text.title}</h2>
   {#if obstacle !== null}<p class="small muted">{text.obstacles[obstacle]}</p>
   {:else}
@@ -50,7 +47,7 @@
       >
     </form>
     {#if isSociable !== undefined}
-      <label class="small">
+      <label class="check small">
         <input
           type="checkbox"
           checked={isSociable}
@@ -72,15 +69,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--gap-2);
-  }
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--gap-2);
-  }
   input[type='number'] {
     width: 4.5rem;
   }

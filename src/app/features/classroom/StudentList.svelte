@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, TeacherCommand } from '../../../bridge/classroom'
+  import type { ClassBoard } from '../../../bridge/classroom'
   import type { Hex } from '../../../bridge/hex'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { classText as c } from '../../i18n/classroom'
@@ -12,6 +12,7 @@
   import { eyesOf, stateText } from './boardText'
   import { nameProblem } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
+  import type { SendCommand } from './classClient.svelte'
 
   /**
    * The teacher's list of students, with those who may need help first and entries without a node last.
@@ -22,12 +23,7 @@
     chosen = $bindable(),
     selectionPrompt,
     sendCommand
-  }: {
-    board: ClassBoard
-    chosen: Hex[]
-    selectionPrompt: string | null
-    sendCommand: (command: TeacherCommand) => Promise<boolean>
-  } = $props()
+  }: { board: ClassBoard; chosen: Hex[]; selectionPrompt: string | null; sendCommand: SendCommand } = $props()
   let open = $state<Hex | null>(null)
   let name = $state('')
   let rejection = $state('')
@@ -57,7 +53,7 @@
   }
 </script>
 
-<section aria-label={c.students}>
+<section class="stack" aria-label={c.students}>
   <h2>{c.students}</h2>
   <BlockedStudents students={board.pupils} />
   <AdmissionControls {board} {sendCommand} />
@@ -119,11 +115,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--gap-2);
-    align-content: start;
-  }
   li {
     border-bottom: 1px solid var(--line);
   }

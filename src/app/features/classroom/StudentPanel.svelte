@@ -159,7 +159,7 @@
     ]}
     aria-label={c.title}
   >
-    <header>
+    <header class="flow apart">
       <span class="small muted">{s.in(board.joinCode, presentStudents(board).length)}</span>
       <span class="me"
         ><Avatar known={avatarAt(me.place)} size="30px" eyes="open" />
@@ -307,13 +307,6 @@
       grid-column: 1 / -1;
       order: 1;
     }
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--gap-2);
   }
   .me {
     overflow-wrap: anywhere;

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import type { ClassBoard, TeacherCommand } from '../../../bridge/classroom'
+  import type { ClassBoard } from '../../../bridge/classroom'
   import type { MemeView } from '../../../bridge/memes'
   import { classText as c } from '../../i18n/classroom'
+  import type { SendCommand } from './classClient.svelte'
 
   /**
    * Lists the room's latest memes so that the teacher can hide them from the class. Hidden memes
    * remain on the chain. Those made by people come first.
    */
-  let { board, sendCommand }: { board: ClassBoard; sendCommand: (command: TeacherCommand) => Promise<boolean> } =
-    $props()
+  let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()
   let memes = $state.raw<readonly MemeView[]>([])
   let isOpen = $state(false)
   const MAX_MEMES_SHOWN = 12

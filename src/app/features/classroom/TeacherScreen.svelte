@@ -57,7 +57,6 @@
   const offersVolunteer = $derived(
     needsVolunteer(board) && board.pupils.some(({ isSimulated, votes }) => isSimulated && votes)
   )
-  const isChecking = $derived(board.outcome?.verdict?.state === 'checking')
   const readinessFor = (name: ExperimentName) => readinessOf(name, board, picked === name ? chosen : [])
   /**
    * The warning on the lesson card. It is about the experiment that the class is predicting, or
@@ -70,6 +69,14 @@
         ? readinessOf('out', board)
         : null
   )
+  /** The lesson card's button. It has nothing to run while the server checks a result. */
+  const nextStep = $derived.by(() => {
+    if (running !== null) return { label: c.backToNormal, run: () => sendCommand({ kind: 'normal' }) }
+    if (board.outcome?.verdict?.state === 'checking') return { label: c.checking, run: null }
+    if (step === 1 && about !== null) return { label: c.experiments[about].name, run: () => begin(about) }
+    if (board.question?.counts === null) return { label: c.compare, run: () => sendCommand({ kind: 'reveal' }) }
+    return step === 0 ? null : { label: c.doneWith, run: () => sendCommand({ kind: 'clear' }) }
+  })
 
   async function sendCommand(command: TeacherCommand): Promise<boolean> {
     const failure = await client.send(command)
@@ -87,9 +94,6 @@
     picked = name
     void sendCommand({ kind: 'ask', about: name, text, options: [...options] })
   }
-  async function revealAnswers() {
-    if (board.question !== null && board.question.counts === null) await sendCommand({ kind: 'reveal' })
-  }
   async function askCustomQuestion(event: SubmitEvent) {
     event.preventDefault()
     const options = answers.split('\n').filter(option => option.trim() !== '')
@@ -104,8 +108,9 @@
 </script>
 
 <div class="teacher">
-  <header>
+  <header class="flow apart">
     <div>
+      <a class="back" href="#/">‹ {c.mainPage}</a>
       <h1 tabindex="-1" translate="no">{c.code(board.joinCode)}</h1>
       <p class="muted">
         {c.here(present.length)}
@@ -125,7 +130,7 @@
     </div>
   </header>
   {#if isConfirmingNewRoom}
-    <section class="card sure" role="alert" aria-label={c.next}>
+    <section class="card sure stack wide" role="alert" aria-label={c.next}>
       <p>{c.nextSure}</p>
       <div class="actions">
         <button class="button primary" type="button" onclick={openNextRoom}>{c.nextYes}</button>
@@ -133,7 +138,7 @@
       </div>
     </section>
   {/if}
-  <main>
+  <main class="stack far">
     {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
     {#if board.paused}<PausedRoom
         pause={board.paused}
@@ -150,7 +155,7 @@
             {name}
           </li>{/each}
       </ol>
-      <div class="do">
+      <div class="do flow apart">
         <div role="status">
           {#if running}
             <h2>{headline(board).heading}</h2>
@@ -174,33 +179,11 @@
             <p class="muted">{c.pickMore}</p>
           {/if}
         </div>
-        {#if running}<button class="button primary big" type="button" onclick={() => sendCommand({ kind: 'normal' })}
-            >{c.backToNormal}</button
+        {#if nextStep !== null}
+          <button class="button primary big" type="button" disabled={nextStep.run === null} onclick={nextStep.run}
+            >{nextStep.label}</button
           >
-        {:else if isChecking}<button class="button primary big" type="button" disabled>{c.checking}</button>
-        {:else if step === 3 && board.question && !board.question.counts}<button
-            class="button primary big"
-            type="button"
-            onclick={revealAnswers}>{c.compare}</button
-          >
-        {:else if step === 3}<button
-            class="button primary big"
-            type="button"
-            onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button
-          >
-        {:else if about}<button class="button primary big" type="button" onclick={() => begin(about)}
-            >{c.experiments[about].name}</button
-          >
-        {:else if board.question && !board.question.counts}<button
-            class="button primary big"
-            type="button"
-            onclick={revealAnswers}>{c.compare}</button
-          >
-        {:else if board.question}<button
-            class="button primary big"
-            type="button"
-            onclick={() => sendCommand({ kind: 'clear' })}>{c.doneWith}</button
-          >{/if}
+        {/if}
       </div>
       {#if offersVolunteer}<p>
           <button class="button" type="button" onclick={() => sendCommand({ kind: 'volunteer' })}
@@ -301,7 +284,7 @@
       <p class="small muted">{c.can}</p>
     </section>
   </main>
-  <aside>
+  <aside class="stack far">
     {#if board.simulated}<SimulatedStudents {board} simulated={board.simulated} {sendCommand} />{/if}
     <div class="card">
       <StudentList
@@ -321,44 +304,34 @@
     gap: var(--gap-4);
     max-width: var(--page);
     margin-inline: auto;
-    padding: var(--gap-3) var(--gap-4) var(--gap-6);
+    padding: 0 var(--gap-4) var(--gap-6);
   }
   header {
-    display: flex;
     grid-column: 1 / -1;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--gap-3);
   }
   header > :first-child {
     flex: 1 1 20rem;
     min-width: 0;
+  }
+  .back {
+    display: inline-grid;
+    align-items: center;
+    min-height: var(--target);
   }
   h1 {
     font-size: var(--step-2);
   }
   .sure {
     grid-column: 1 / -1;
-    display: grid;
-    gap: var(--gap-3);
     border-color: var(--warn);
   }
-  main {
-    display: grid;
-    gap: var(--gap-4);
+  main,
+  aside {
     align-content: start;
-    min-width: 0;
   }
   main > section {
     display: grid;
     gap: var(--gap-3);
-  }
-  aside {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--gap-4);
-    align-self: start;
   }
   .steps {
     display: flex;
@@ -379,13 +352,6 @@
     border-color: var(--accent);
     background: var(--accent);
     color: var(--on-accent);
-  }
-  .do {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--gap-3) var(--gap-5);
   }
   .do > div {
     flex: 1 1 18rem;

@@ -19,6 +19,9 @@ const POLL_INTERVAL_MS = 250
 const RETRY_MS = 2000
 const REQUEST_TIMEOUT_MS = 10_000
 
+/** Sends one of the teacher's commands, and resolves to whether the class accepted it. */
+export type SendCommand = (command: TeacherCommand) => Promise<boolean>
+
 export class ClassClient {
   board = $state.raw<ClassBoard | null>(null)
   /** The address at which students join, or null if the class has no server. */
