@@ -434,11 +434,11 @@ describe('the first-agent guide', () => {
 
   it('shows the current room’s values on the Learn screen', () =>
     report('concepts', async () => {
-      const page = await visit('#/learn')
-      await page.getByText('These numbers come from the simulation').waitFor()
+      const page = await visit('#/learn/concepts')
+      await page.getByText('live values from the simulation').waitFor()
       await page.evaluate(() => window.quorumble!.join())
       const { networkId } = await waitForNode(page)
-      await page.getByText(/live values from the room “.+”, which uses the Chaos family of rules/).waitFor()
+      await page.getByText(/live values from your room, which uses the Chaos family of rules/).waitFor()
       const money = page.getByRole('region', { name: 'Money, deposits, influence' })
       const flow = page.getByRole('region', { name: 'The life of a block' })
       expect(await flow.locator('dd').allInnerTexts()).toContain(`${server.intervalMs! / 1000} s`)
@@ -446,7 +446,7 @@ describe('the first-agent guide', () => {
       await flow.getByText(new RegExp(`^${quorum.needed} of ${quorum.weight} votes?$`)).waitFor()
       expect(await money.locator('dd').first().innerText()).toMatch(/^[\d.]+ units$/)
       expect(networkId).toHaveLength(64)
-      await page.getByRole('link', { name: 'All messages' }).click()
+      await page.getByRole('link', { name: 'Message formats' }).click()
       await page.getByLabel('Find').fill('finalHash')
       await page.getByRole('link', { name: 'presence', exact: true }).click()
       await page.getByRole('heading', { name: 'A real example, byte by byte' }).waitFor()

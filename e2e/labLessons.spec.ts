@@ -46,7 +46,7 @@ describe('the course', () => {
 
   it('opens every lesson from the list, and fits its first question on a phone', () =>
     report('every lesson', async () => {
-      const controls = await visit('#/lab/lessons', 'by touch')
+      const controls = await visit('#/learn', 'by touch')
       const { page } = controls
       await page.locator('main li a').first().waitFor()
       expect(await page.locator('main li a[href^="#/lab/lesson/"]').count()).toBe(LABELS.length)
@@ -60,7 +60,7 @@ describe('the course', () => {
 
   it.each(PLAYS)('gives the right verdicts in lesson %s, played %s, which shows %s', (label, by) =>
     report(`lesson ${label} ${by}`, async () => {
-      const controls = await visit('#/lab/lessons', by)
+      const controls = await visit('#/learn', by)
       const { page } = controls
       await page.locator('main li a').first().waitFor()
       await controls.press(new RegExp(`^${label} `), 'link')
@@ -70,7 +70,10 @@ describe('the course', () => {
       expect(await audit(page, `lesson ${label}`)).toEqual([])
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
       await controls.press('All lessons', 'link')
-      await page.locator('main li a', { hasText: label }).getByText('✓ done').waitFor()
+      await page
+        .locator('main li a', { hasText: label })
+        .getByText(/✓\sdone/)
+        .waitFor()
     })
   )
 

@@ -1,18 +1,39 @@
-/** Tests the reference pages of the Learn screen on a static host. */
+/** Tests the Learn section on a static host. */
 import { expect, it, onTestFinished } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { openPage } from './support/page'
 import { startStaticServer } from './support/staticServer'
 
-it('finds a term and its run, compares a protocol on a phone, and lists the syllabus', async () => {
+async function openLearn() {
   const host = await startStaticServer()
   onTestFinished(() => host.stop())
   const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' })
   onTestFinished(() => context.close())
   const page = await openPage(context, `${host.url}#/learn`)
-  const follow = (name: string) => page.getByRole('link', { name, exact: true }).click()
+  return { context, page, follow: (name: string) => page.getByRole('link', { name, exact: true }).click() }
+}
 
+it('continues the course and the levels from stored progress', async () => {
+  const { page, follow } = await openLearn()
+  await page.getByRole('link', { name: 'Start the course' }).waitFor()
+  await page.evaluate(() => {
+    localStorage.setItem('quorumble.lessons', JSON.stringify({ 'double-spending': 1 }))
+    localStorage.setItem('quorumble.levels', JSON.stringify({ fourthVote: 0 }))
+  })
+  await page.reload()
+  const lesson = page.getByRole('listitem').filter({ hasText: 'Two thirds of which votes?' })
+  await lesson.getByRole('link', { name: 'Level 1: The fourth vote solved' }).waitFor()
+  expect(await page.locator('main li a[href^="#/lab/level/"]').count()).toBe(20)
+  expect(await page.getByRole('link', { name: 'Play level 2' }).getAttribute('href')).toBe('#/lab/level/2')
+  expect(await audit(page, 'course')).toEqual([])
+  await follow('Continue: 1.2 Voting for your own block')
+  await page.getByRole('heading', { name: 'Voting for your own block' }).waitFor()
+})
+
+it('finds a term and its run, and compares a protocol on a phone', async () => {
+  const { page, follow } = await openLearn()
+  await follow('Reference')
   await follow('Glossary')
   const search = page.getByLabel('Find a term')
   await search.fill('prevote')
@@ -36,8 +57,20 @@ it('finds a term and its run, compares a protocol on a phone, and lists the syll
   const costsLink = section('Measured under the same faults').getByRole('link', { name: 'Tendermint' }).first()
   expect(await costsLink.getAttribute('href')).toBe('#/lab/workbench/tendermint')
   expect(await audit(page, 'protocols')).toEqual([])
+})
 
-  await follow('For teachers')
+it('tells a teacher how to open a class, lists the syllabus, and opens a class in the browser', async () => {
+  const { context, page, follow } = await openLearn()
+  await follow('Teach')
+  await page.getByText('npm start -- --host 0.0.0.0 --teacher-url').waitFor()
+  await page.getByText('Installed package', { exact: true }).click()
+  await page.getByText('npx quorumble --host 0.0.0.0 --teacher-url').waitFor()
   await page.getByRole('link', { name: /^Level 20:/ }).waitFor()
-  expect(await audit(page, 'syllabus')).toEqual([])
+  expect(await audit(page, 'teach')).toEqual([])
+
+  await page.getByRole('button', { name: 'Start a room in this tab' }).click()
+  const [teacher] = await Promise.all([context.waitForEvent('page'), follow('Open the teacher’s screen')])
+  await teacher.getByRole('heading', { name: 'Choose an experiment' }).waitFor()
+  await teacher.getByRole('link', { name: 'Main page' }).click()
+  await teacher.getByRole('link', { name: 'Learn', exact: true }).waitFor()
 })

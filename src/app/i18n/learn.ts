@@ -1,15 +1,11 @@
-/**
- * Text for the Learn screen. The descriptions of individual messages are in the generated
- * catalogue.
- */
+/** Text for the reference. The descriptions of individual messages are in the generated catalogue. */
 import type { CatalogueGroup } from '../../bridge/catalogue'
+import type { RoundView } from '../../bridge/views/chain'
 import type { Status } from '../../bridge/views/status'
 import { interval, percent } from '../ui/format'
 import { formatAmount } from '../ui/formatAmount'
-import type { RoomNumbers } from '../features/learn/roomNumbers'
 import { plural } from './en'
 import type { TermId } from './glossary'
-import { isolate } from '../../core/text/direction'
 
 const MEMBERSHIP: Record<Status['room']['membership'], string> = {
   open: 'Each registered agent has one vote. An attacker needs to control a third of the agents, and registering more agents is free.',
@@ -23,22 +19,26 @@ const MEMBERSHIP: Record<Status['room']['membership'], string> = {
 const votes = (n: number) => plural(n, 'vote')
 const amount = (thousandths: string) => `${formatAmount(thousandths)} ${thousandths === '1000' ? 'unit' : 'units'}`
 
-function payoutText(payout: RoomNumbers['payout']): string {
+function payoutText(payout: Status['room']['payout']): string {
   if (payout === null) return 'known only to full nodes'
   const { amount: thousandths, recipients, feesToProposerPermille } = payout
   return `${amount(thousandths)} to ${recipients === 1 ? 'one agent' : plural(recipients, 'member')}, and ${percent(feesToProposerPermille)} of its fees to its proposer`
 }
 
 /**
- * A chapter of the Learn screen, with its paragraphs and labelled statistics for the current room.
+ * Returns the largest Byzantine weight that is tolerated, which is just under a third of the total.
+ * Any two quorums then share an honest validator (see PROTOCOL.md).
  */
+export const tolerated = (weight: number): number => Math.max(0, Math.ceil(weight / 3) - 1)
+
+/** A chapter of “How it works”, with its paragraphs and labelled statistics for the current room. */
 export interface Chapter {
   id: string
   heading: string
   text: readonly string[]
   /** Shows the paragraphs as a sequence of steps. */
   steps?: true
-  stats?: (room: RoomNumbers) => readonly [name: string, value: string][]
+  stats: (facts: Status & { round: RoundView | null; agentCount: number }) => readonly [name: string, value: string][]
   /** The glossary's terms that the chapter uses. */
   terms: readonly TermId[]
   /** Links to the screens that show the chapter's subject in action. */
@@ -50,11 +50,11 @@ export const CHAPTERS: readonly Chapter[] = [
     id: 'agents',
     heading: 'Agents',
     text: [
-      'An agent is a participant in the network, identified by a name and a cryptographic key. Anyone who has the secret key can act as that agent. This tab stores a key for you.',
+      'An agent is a participant in the network, identified by a name and a cryptographic key. Anyone who has the secret key can act as that agent. When you take part, your browser creates a key for you.',
       'An agent decides three things: whether to propose a block when its turn comes, which transactions to include, and how to rate other agents’ blocks. You control these choices with a personality, a configuration file or a script.',
       'An agent never decides what is valid. Every node checks blocks against fixed rules, so liking an invalid block cannot get it accepted. This guarantee is called validity.'
     ],
-    stats: room => [['In this room', plural(room.agents, 'agent')]],
+    stats: ({ agentCount }) => [['Registered', plural(agentCount, 'agent')]],
     terms: ['block', 'validity', 'state-machine-replication'],
     links: [
       ['Your agent', '#/agent'],
@@ -69,13 +69,17 @@ export const CHAPTERS: readonly Chapter[] = [
       'A validator executes each block to check it, and then votes for it. The same agents are usually both proposers and validators. A block needs more than two thirds of all validators’ votes, counting those that are offline. That many votes are called a quorum.',
       'Validators are chosen in advance for a fixed number of blocks, called an epoch. This stops an attacker from joining just to change a vote that has already started.'
     ],
-    stats: room => [
-      ['Validators of the next block', String(room.quorum.validators)],
+    stats: ({ quorum, room }) => [
+      ['Validators of the next block', String(quorum.validators)],
       [
         'Validators are chosen for',
         `${plural(room.terms.epochLength, 'block')}, ${plural(room.terms.lookahead, 'epoch')} in advance`
       ],
-      ['An eligible newcomer votes', `at most ${plural(room.votesWithin, 'block')} after registering`],
+      // A newcomer waits for the rest of the current epoch, and then for `lookahead` more (R9).
+      [
+        'An eligible newcomer votes',
+        `at most ${plural((room.terms.lookahead + 1) * room.terms.epochLength, 'block')} after registering`
+      ],
       [
         'Shared voting starts with',
         room.terms.minCommittee > 1
@@ -85,7 +89,7 @@ export const CHAPTERS: readonly Chapter[] = [
     ],
     terms: ['proposer', 'leader-election', 'timeout', 'validator', 'quorum', 'reconfiguration'],
     links: [
-      ['Whose turn it is', '#/miner'],
+      ['Whose turn it is', '#/chain?open=turns'],
       ['When you can vote', '#/']
     ]
   },
@@ -99,11 +103,11 @@ export const CHAPTERS: readonly Chapter[] = [
       'Notarised. Each validator executes the best-ranked block that arrived in time, and votes for it. A block with more than two thirds of the votes is notarised, and the next round begins.',
       'Final. A validator that voted for no other block at this height (position in the chain) now sends a second vote, the commit vote. With more than two thirds of the commit votes, the block and all blocks before it are final, and can no longer be replaced. This is called finality.'
     ],
-    stats: room => [
-      ['A block every', interval(room.intervalMs)],
-      ['Timeout for each proposer', room.slotMs === null ? 'shown while a round is running' : interval(room.slotMs)],
-      ['A quorum is', `${room.quorum.needed} of ${votes(room.quorum.weight)}`],
-      ['Currently online', votes(room.quorum.present)]
+    stats: ({ quorum, room, round }) => [
+      ['A block every', interval(room.blockIntervalMs)],
+      ['Timeout for each proposer', round === null ? 'shown while a round is running' : interval(round.slotMs)],
+      ['A quorum is', `${quorum.needed} of ${votes(quorum.weight)}`],
+      ['Currently online', votes(quorum.present)]
     ],
     terms: ['notarisation', 'certificate', 'locking', 'finality'],
     links: [
@@ -119,16 +123,17 @@ export const CHAPTERS: readonly Chapter[] = [
       'A Byzantine node can stay silent, send messages late, withhold its own block or delay its vote on every block. These attack liveness, the guarantee that new blocks keep becoming final. They cannot break safety, and with less than a third of the votes they normally only slow the chain down.',
       'A Byzantine node can also sign two conflicting blocks or votes, which is called equivocation. Any node that sees both signatures submits them as proof, and the offender loses its vote, its deposit and half of its balance. This penalty is called slashing.',
       'A Byzantine node cannot spend another agent’s money or change a block without changing its hash. If no group of connected validators holds more than two thirds of the votes, because of absences or a partition, no block becomes final. The chain resumes when enough of them return, or when the room’s authority (usually its creator) signs a checkpoint, a statement that appoints new validators.',
-      'The authority can replace missing validators automatically. First, enough validators must sign a promise to stop voting, so that the old validators cannot finalise a competing chain. In a room that anyone can join, one validator that breaks this promise can be enough to fork the chain (split it into two conflicting histories). If the person who runs the room forces a restart instead, final blocks can be lost. The Node screen shows which faults this room tolerates.'
+      'The authority can replace missing validators automatically. First, enough validators must sign a promise to stop voting, so that the old validators cannot finalise a competing chain. In a room that anyone can join, one validator that breaks this promise can be enough to fork the chain (split it into two conflicting histories). If the person who runs the room forces a restart instead, final blocks can be lost.'
     ],
-    stats: room => [
-      ['Byzantine votes tolerated', `fewer than a third: ${room.tolerated} of ${votes(room.quorum.weight)}`],
+    stats: ({ quorum, room }) => [
+      ['Byzantine votes tolerated', `fewer than a third: ${tolerated(quorum.weight)} of ${votes(quorum.weight)}`],
       ['What an attacker needs', MEMBERSHIP[room.membership]]
     ],
     terms: ['byzantine-fault', 'safety', 'quorum-intersection', 'liveness', 'equivocation', 'partition', 'checkpoint'],
     links: [
-      ['Check a proof yourself', '#/proof'],
-      ['Break a network in the lab', '#/lab/levels']
+      ['What this room tolerates', '#/chain?open=room'],
+      ['Rules that fail', '#/lab/rules'],
+      ['Check a proof yourself', '#/proof']
     ]
   },
   {
@@ -140,72 +145,37 @@ export const CHAPTERS: readonly Chapter[] = [
       'A deposit is money that an agent loses if it is caught breaking the rules. The agent can withdraw it a little more than 256 blocks after leaving. In proof-of-stake rooms, the deposit also sets the agent’s voting weight. Every vote needs at least 1,000 units, so names without money behind them (a Sybil attack) get no votes.',
       'An agent gains influence through memes, allies and trust. Influence makes the agent a more attractive ally, but adds no weight to its votes on blocks and cannot make an invalid block valid.'
     ],
-    stats: room => [
+    stats: ({ room }) => [
       ['A newcomer gets', amount(room.terms.registrationGrant)],
       ['The next block pays', payoutText(room.payout)],
       ['A missed turn costs', `${amount(room.terms.missedSlotPenalty)}, if the room’s rules penalise missed turns`]
     ],
     terms: ['slashing', 'proof-of-stake', 'sybil-attack'],
     links: [
-      ['Your balance and deposit', '#/node?open=transfer'],
+      ['Your balance', '#/you'],
       ['How influence is calculated', '#/alliances?open=influence'],
       ['Make a meme', '#/memes']
     ]
   }
 ]
 
-/**
- * The flawed rules featured on the Learn screen. The ids are those of the simulator's flawed rules,
- * which a test verifies.
- */
-export const FAILURES: readonly (readonly [id: string, text: string])[] = [
-  ['received-votes-only', 'Count a quorum from only the votes that arrived'],
-  ['votes-not-persisted', 'Do not save your votes before a crash'],
-  ['lowest-block-hash', 'Let the lowest block hash win'],
-  ['veto-for-ever', 'Let a validator reject a valid block indefinitely']
-]
-
 export const learnText = {
-  heading: 'Learn',
-  pages: 'Pages',
-  concepts: 'Start here',
-  glossary: 'Glossary',
-  protocols: 'Real protocols',
-  syllabus: 'For teachers',
-  messages: 'All messages',
+  /** The pages of the reference, by the last part of their address. */
+  pages: { concepts: 'How it works', glossary: 'Glossary', protocols: 'Real protocols', messages: 'Message formats' },
+  morePages: 'Also in the reference:',
   lesson: (label: string, title: string) => `Lesson ${label}: ${title}`,
-  chapters: 'How this network works',
   stats: 'In numbers',
   see: 'See it',
   intro: 'These five short chapters describe Quorumble’s own protocol.',
-  of: {
-    live: (name: string, family: string) =>
-      `These numbers are live values from the room “${isolate(name)}”, which uses the ${family} family of rules.`,
-    simulation: (family: string) =>
-      `These numbers come from the simulation on the first screen, which uses the ${family} family of rules. Join a room to see its numbers instead.`,
-    none: 'No numbers are shown, because you are not in a room and the simulation is not running. The explanations still apply.'
-  },
-  failures: {
-    heading: 'Rules that fail',
-    intro:
-      'Each of these rules sounds reasonable but has a flaw. Your browser simulates the flawed rule and a sound (correct) rule with the same random seed, which takes a few seconds.',
-    run: 'Simulate',
-    running: 'Simulating both…',
-    written: 'Flawed rule',
-    sound: 'Sound rule',
-    rule: 'The flawed rule',
-    instead: 'The sound rule',
-    metric: 'Metric',
-    outcome: (written: boolean, sound: boolean) =>
-      `The flawed rule ${written ? 'failed' : 'did not fail'}, and the sound rule ${sound ? 'failed' : 'did not fail'}.`
-  },
+  numbers: (place: 'room' | 'testnet' | 'simulation', family: string) =>
+    `The numbers are live values from ${place === 'simulation' ? 'the simulation on the front page' : `your ${place}`}, which uses the ${family} family of rules.`,
   catalogue: {
     intro: (messages: number, protocol: number) =>
       `This catalogue shows how ${messages} types of message, transaction, block and state are encoded in protocol version ${protocol}. It is generated from the source code.`,
     find: 'Find',
     findHint: 'a name, a field, a rule',
     none: 'No entry has a name, field or rule that matches your search.',
-    all: 'All messages',
+    all: 'All formats',
     unknown: (name: string) =>
       `The catalogue has no entry called “${name}”. It may belong to another protocol version.`,
     number: (n: number) => `number ${n}`,

@@ -146,7 +146,7 @@ const PREDICTIONS: Partial<Record<LevelName, PredictionText>> = {
 }
 
 export const levelText = {
-  name: (number: number, title: string) => `Level ${number}: ${title}`,
+  name: ({ number, name }: { number: number; name: LevelName }) => `Level ${number}: ${LEVELS[name].title}`,
   progress: (solved: number, all: number) => `You have solved ${solved} of ${all} levels.`,
   play: (number: number) => `Play level ${number}`,
   solvedLabel: 'solved',

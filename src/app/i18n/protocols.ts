@@ -347,11 +347,10 @@ export const PROTOCOLS: Readonly<Record<ProtocolId, Protocol>> = PROTOCOL_TEXT
 
 export const protocolsText = {
   intro:
-    'Six well-known protocols beside the one that runs here. Rooms run none of the six, but the workbench has short versions of PBFT, Tendermint, HotStuff and Raft, and the lab’s longest chain is a small model of Bitcoin’s idea. Below, n is the number of nodes and f is the number that may be faulty.',
+    'Six well-known protocols beside the one that runs here. Rooms run none of the six, but the lab has short versions of PBFT, Tendermint, HotStuff and Raft under “Write a protocol”, and its longest chain is a small model of Bitcoin’s idea. Below, n is the number of nodes and f is the number that may be faulty.',
   overview: 'At a glance',
   protocol: 'Protocol',
   compare: 'Compare Quorumble with',
-  aspect: 'Aspect',
   reading: (name: string) => `How to start reading about ${name}`,
   lessons: 'Lessons that prepare you',
   sources: 'Sources',
@@ -387,14 +386,14 @@ export const protocolsText = {
     ]
   },
   reference: {
-    heading: (name: string) => `Try ${name} in the workbench`,
+    heading: (name: string) => `Try ${name} in the lab`,
     run: (name: string) => `Read and run a short version of ${name}`,
     bugs: 'Or change one line, and watch the search find the run that breaks it:'
   },
   costs: {
     heading: 'Measured under the same faults',
     intro:
-      'How long the workbench’s six reference protocols take until every running node has made its first decision, and how many messages they send until then. Each name opens that protocol’s code.',
+      'How long the lab’s six reference protocols take until every running node has made its first decision, and how many messages they send until then. Each name opens that protocol’s code.',
     nodes: (nodes: number) => `${nodes} nodes`,
     situations: { none: 'No faults', crash: 'Leader crashes', partition: 'Partition heals' },
     crashModel: 'crash',

@@ -57,9 +57,6 @@
 {/if}
 
 <style>
-  .lead {
-    max-width: 46rem;
-  }
   .find {
     display: grid;
     grid-template-columns: max-content minmax(0, 20rem);

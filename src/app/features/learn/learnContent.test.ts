@@ -3,17 +3,18 @@ import catalogue from './catalogue.json'
 import { createGenesis } from '../../../core/chain/genesis'
 import { quorumWeight } from '../../../core/state/worldState'
 import { roomTerms } from '../../../node/views/nodeViews'
-import { FLAWED_RULES } from '../../../sim/flawedRules/index'
-import { CHAPTERS, FAILURES } from '../../i18n/learn'
+import { CHAPTERS, tolerated } from '../../i18n/learn'
+import { currentAddress } from '../../shell/movedAddresses'
 import { parseRoute } from '../../shell/routes'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { messageHref } from './learnLinks'
-import { roomNumbers, tolerated } from './roomNumbers'
 import { decodeSpans } from './byteSpans'
 
 const { status, round, agents } = new FakeNetwork(7).slices()
-const chapterStats = (id: string, view: Parameters<typeof roomNumbers>[0]) =>
-  Object.fromEntries(CHAPTERS.find(chapter => chapter.id === id)!.stats!(roomNumbers(view)!))
+const chapterStats = (id: string, view: { status: typeof status; round: typeof round | null }) =>
+  Object.fromEntries(
+    CHAPTERS.find(chapter => chapter.id === id)!.stats({ ...view.status, round: view.round, agentCount: agents.length })
+  )
 
 describe('the concept chapters', () => {
   it('has chapters on agents, roles, block flow, security and economics', () => {
@@ -22,9 +23,9 @@ describe('the concept chapters', () => {
   })
 
   it('fills in the Learn chapters with live numbers from the current room', () => {
-    const view = { status, round, agents }
+    const view = { status, round }
     expect(chapterStats('flow', view)['A quorum is']).toBe(`${status.quorum.needed} of ${status.quorum.weight} votes`)
-    expect(chapterStats('agents', view)).toEqual({ 'In this room': '7 agents' })
+    expect(chapterStats('agents', view)).toEqual({ Registered: '7 agents' })
     const slow = {
       ...status,
       room: { ...status.room, blockIntervalMs: 10_000 },
@@ -91,14 +92,11 @@ describe('the concept chapters', () => {
     }
   })
 
-  it('returns no live numbers for the Learn chapters when no room is running', () =>
-    expect(roomNumbers({ status: null, round: null, agents: [] })).toBeNull())
-
-  it('ensures that every link in the Learn chapters leads to an existing screen or simulator demo', () => {
-    for (const [, href] of CHAPTERS.flatMap(({ links }) => links))
+  it('links only to the current address of an existing screen', () => {
+    for (const [, href] of CHAPTERS.flatMap(({ links }) => links)) {
       expect(parseRoute(href).screen, href).not.toBe('unknown')
-    const known = FLAWED_RULES.map(({ id }) => id)
-    for (const [id] of FAILURES) expect(known).toContain(id)
+      expect(currentAddress(href)).toBe(href)
+    }
   })
 })
 

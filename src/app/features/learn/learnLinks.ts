@@ -1,11 +1,9 @@
-/** Links to the pages of the Learn screen. */
+/** Links to the pages of the reference. */
 import type { TermId } from '../../i18n/glossary'
 
-export const LEARN_HREF = '#/learn/concepts'
 export const MESSAGES_HREF = '#/learn/messages'
 export const GLOSSARY_HREF = '#/learn/glossary'
 export const PROTOCOLS_HREF = '#/learn/protocols'
-export const SYLLABUS_HREF = '#/learn/teach'
 export const messageHref = (entry: string) => `${MESSAGES_HREF}/${entry}`
 export const glossaryHref = (id: TermId) => `${GLOSSARY_HREF}/${id}`
 /** Opens a reference protocol in the workbench. With a bug, the workbench plants it and attacks at once. */

@@ -45,7 +45,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
     closing: 'Your protocol takes silence as proof of a crash, which holds only while no message is ever late.',
     mistake: 'Leaving the timer running after a decision, so that the next leader proposes a second value.',
     discussion: [
-      'The workbench crashes a node only between two handlers. What if a leader could crash halfway through a broadcast?',
+      'The search crashes a node only between two handlers. What if a leader could crash halfway through a broadcast?',
       'One node could decide a value that the other never sees. Nodes would have to pass a value on before they decide it.'
     ],
     sources: ['partialSynchrony']
@@ -158,7 +158,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'A voter used to check that the proposal equals the attached lock’s value. It must now check that the proposal extends it, or a Byzantine leader can rewrite earlier slots.'
     ],
     closing:
-      'You have written Byzantine fault-tolerant state machine replication. Blockchains vote on the hash of the latest block instead of the whole log. Next, read the published protocols in the workbench, and break them.',
+      'You have written Byzantine fault-tolerant state machine replication. Blockchains vote on the hash of the latest block instead of the whole log. Next, read the published protocols under “Write a protocol” in the lab, and break them.',
     mistake: 'Dropping the comparison with the lock’s value, because a new log never equals the old one.',
     discussion: [
       'What would this protocol need before it could run a real service?',

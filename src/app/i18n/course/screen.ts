@@ -24,7 +24,6 @@ export const courseText = {
   loading: 'Loading the lesson …',
   notLoaded: 'The lesson could not be loaded. Check your connection, and then reload the page.',
   steps: { prediction: 'Predict', transfer: 'Apply it' },
-  predict: 'What do you expect?',
   run: 'Run the simulation',
   running: 'Simulating …',
   chooseFirst: 'Choose an answer first.',
@@ -69,7 +68,7 @@ export const courseText = {
     copySolution: 'Copy the solution',
     passed: 'Exercise passed.',
     passedEarlier: 'You have passed this exercise.',
-    workbench: 'Open the workbench'
+    workbench: 'Write your own protocol'
   },
 
   teacher: {

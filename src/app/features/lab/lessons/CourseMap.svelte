@@ -3,7 +3,7 @@
   import { levelText } from '../../../i18n/levels'
   import Bar from '../../../ui/Bar.svelte'
   import ContinueCourse from '../../learn/ContinueCourse.svelte'
-  import { LEVELS, levelHref, loadSolvedLevels, type Level } from '../levels/levels'
+  import { LEVELS, levelHref, loadSolvedLevels } from '../levels/levels'
   import { loadCourseProgress, nextEntry } from './courseProgress'
   import { COURSE, EXERCISE_PART, LESSONS, minutesOf, type CourseEntry } from './outline'
   import PartEmblem from './PartEmblem.svelte'
@@ -14,7 +14,6 @@
   const next = nextEntry(done)
   const nextLevel = LEVELS.find(({ name }) => !solved.has(name))
   const countDone = (entries: readonly CourseEntry[]) => entries.filter(({ storedName }) => done.has(storedName)).length
-  const levelName = ({ number, name }: Level) => levelText.name(number, levelText.levels[name].title)
 
   const { exercises } = EXERCISE_PART
   const parts = [
@@ -43,9 +42,10 @@
     <p class="small muted">
       {text.progress(countDone(LESSONS), LESSONS.length, countDone(exercises), exercises.length)}
     </p>
-    <p class="small muted">
+    <p class="small muted flow apart">
       {levelText.progress(solved.size, LEVELS.length)}
-      {#if nextLevel !== undefined}<a href={levelHref(nextLevel)}>{levelText.play(nextLevel.number)}</a>{/if}
+      {#if nextLevel !== undefined}<a class="button" href={levelHref(nextLevel)}>{levelText.play(nextLevel.number)}</a
+        >{/if}
     </p>
   </div>
 </header>
@@ -76,7 +76,7 @@
             {@const isSolved = solved.has(level.name)}
             <a class={['level small', isSolved && 'done']} href={levelHref(level)}>
               <span class="mark" aria-hidden="true">{isSolved ? '✓' : ''}</span>
-              {levelName(level)}
+              {levelText.name(level)}
               {#if isSolved}<span class="visually-hidden">{levelText.solvedLabel}</span>{/if}
             </a>
           {/each}
@@ -126,6 +126,9 @@
     align-items: center;
     color: var(--accent);
     font-weight: 600;
+  }
+  .level:last-child {
+    margin-bottom: var(--gap-2);
   }
   .mark {
     width: 1.25rem;

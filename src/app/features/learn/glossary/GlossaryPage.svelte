@@ -1,6 +1,5 @@
 <script lang="ts">
   import { glossaryText as text } from '../../../i18n/glossaryPage'
-  import { learnText } from '../../../i18n/learn'
   import { useApp } from '../../../shell/appContext'
   import { COURSE } from '../../lab/lessons/outline'
   import { GLOSSARY_HREF } from '../learnLinks'
@@ -36,8 +35,7 @@
     <TermLinks terms={TERM_INDEX.filter(({ id, part }) => part === chosen.part && id !== entry).map(({ id }) => id)} />
   </section>
 {:else}
-  <h2 class="print-title">{learnText.glossary}</h2>
-  {#if entry === null}<p class="intro">{text.intro}</p>{:else}<p class="caution" role="alert">
+  {#if entry === null}<p class="lead">{text.intro}</p>{:else}<p class="caution" role="alert">
       {text.unknown(entry.slice(0, MAX_QUERY_LENGTH))}
     </p>{/if}
   <div class="stack find">
@@ -71,14 +69,9 @@
     letter-spacing: 0.06em;
     text-transform: uppercase;
   }
-  @media screen {
-    .print-title {
-      display: none;
-    }
-  }
   @media print {
     .find,
-    .intro {
+    .lead {
       display: none;
     }
     .group {

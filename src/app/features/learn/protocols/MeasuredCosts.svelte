@@ -50,16 +50,13 @@
 {#snippet notes(heading: string, lines: string[])}
   <div class="stack">
     <h3>{heading}</h3>
-    <ul class="stack small">
+    <ul class="bullets stack small">
       {#each lines as line (line)}<li>{line}</li>{/each}
     </ul>
   </div>
 {/snippet}
 
 <style>
-  .lead {
-    max-width: 46rem;
-  }
   .columns {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr));
@@ -90,9 +87,5 @@
   }
   th span {
     font-weight: 400;
-  }
-  ul {
-    padding-inline-start: 1.25rem;
-    list-style: disc;
   }
 </style>

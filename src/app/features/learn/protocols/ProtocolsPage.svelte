@@ -2,6 +2,7 @@
   import { ASPECTS, CONCEPTS, PROTOCOLS, protocolsText as text } from '../../../i18n/protocols'
   import type { ProtocolId } from '../../../i18n/protocols'
   import { useApp } from '../../../shell/appContext'
+  import SegmentedControl from '../../../ui/SegmentedControl.svelte'
   import MeasuredCosts from './MeasuredCosts.svelte'
   import ReadingGuide from './ReadingGuide.svelte'
   import ReferenceLinks from './ReferenceLinks.svelte'
@@ -13,6 +14,7 @@
   const { screenState } = useApp().router
   const keysOf = <Key extends string>(record: Record<Key, unknown>) => Object.keys(record) as Key[]
   const [ids, aspects, concepts] = [keysOf(PROTOCOLS), keysOf(ASPECTS), keysOf(CONCEPTS)]
+  const others = ids.filter(id => id !== 'quorumble').map(id => [id, PROTOCOLS[id].name] as const)
 
   let chosen = $state((screenState.protocol as ProtocolId | undefined) ?? 'pbft')
   $effect(() => {
@@ -45,14 +47,7 @@
 
 <section class="card stack far" aria-labelledby="protocols-compare">
   <h2 id="protocols-compare">{text.compare}</h2>
-  <div class="actions" role="radiogroup" aria-labelledby="protocols-compare">
-    {#each ids.filter(id => id !== 'quorumble') as id (id)}
-      <label class={['button', { primary: id === chosen }]}>
-        <input class="visually-hidden" type="radio" name="protocol" value={id} bind:group={chosen} />
-        {PROTOCOLS[id].name}
-      </label>
-    {/each}
-  </div>
+  <div><SegmentedControl label={text.compare} options={others} bind:value={chosen} /></div>
   <p>{PROTOCOLS[chosen].summary}</p>
   <div>
     {#each aspects as aspect (aspect)}
@@ -108,32 +103,23 @@
 <section class="card stack wide" aria-labelledby="protocols-origin">
   <h2 id="protocols-origin">{text.origin.heading}</h2>
   <p>{text.origin.intro}</p>
-  <ul class="stack lead differences">
+  <ul class="bullets stack lead">
     {#each text.origin.differences as difference (difference)}<li>{difference}</li>{/each}
   </ul>
   <ReadingGuide id="quorumble" name={text.origin.name} />
 </section>
 
-<section class="card stack wide" aria-labelledby="protocols-paxos">
-  <h2 id="protocols-paxos">{text.paxos.heading}</h2>
-  <p class="lead">{text.paxos.text}</p>
-  <p class="small"><a href={text.paxos.source[1]} target="_blank" rel="noreferrer">{text.paxos.source[0]}</a></p>
-  <ReferenceLinks id="paxos" />
-</section>
-
-<section class="card stack wide" aria-labelledby="protocols-streamlet">
-  <h2 id="protocols-streamlet">{text.streamlet.heading}</h2>
-  <p class="lead">{text.streamlet.text}</p>
-  <p class="small">
-    <a href={text.streamlet.source[1]} target="_blank" rel="noreferrer">{text.streamlet.source[0]}</a>
-  </p>
-  <ReferenceLinks id="streamlet" />
-</section>
+{#each ['paxos', 'streamlet'] as const as id (id)}
+  {@const { heading, text: summary, source } = text[id]}
+  <section class="card stack wide" aria-labelledby="protocols-{id}">
+    <h2 id="protocols-{id}">{heading}</h2>
+    <p class="lead">{summary}</p>
+    <p class="small"><a href={source[1]} target="_blank" rel="noreferrer">{source[0]}</a></p>
+    <ReferenceLinks {id} />
+  </section>
+{/each}
 
 <style>
-  .lead {
-    max-width: 46rem;
-  }
   table {
     table-layout: fixed;
   }
@@ -151,13 +137,6 @@
   .ours {
     background: var(--accent-soft);
   }
-  label:has(:checked) {
-    /* Forced colours remove the background that marks the choice. */
-    outline: 2px solid transparent;
-  }
-  label:has(:focus-visible) {
-    outline: 3px solid var(--accent);
-  }
   .aspect {
     display: grid;
     gap: var(--gap-2) var(--gap-5);
@@ -171,10 +150,6 @@
   }
   .aspect .own {
     border-color: var(--accent);
-  }
-  .differences {
-    padding-inline-start: 1.25rem;
-    list-style: disc;
   }
   @media (min-width: 900px) {
     .aspect {

@@ -16,20 +16,10 @@
     <h3>{text.heading(name)}</h3>
     <p><a href={referenceHref(id)}>{text.run(name)}</a></p>
     <p class="small muted">{text.bugs}</p>
-    <ul>
+    <ul class="bullets stack">
       {#each reference.bugs as bug (bug.id)}
         <li><a href={referenceHref(id, bug.id)}>{bugs[bug.id]!.name}</a></li>
       {/each}
     </ul>
   </div>
 {/if}
-
-<style>
-  ul {
-    padding-inline-start: 1.25rem;
-    list-style: disc;
-  }
-  li + li {
-    margin-top: var(--gap-2);
-  }
-</style>

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { classText } from '../../../i18n/classroom'
-import { syllabusText } from '../../../i18n/syllabus'
+import { syllabusText } from '../../../i18n/teach'
 import { EXERCISE_PART, LESSONS } from '../../lab/lessons/outline'
-import { LEVELS } from '../../lab/levels/levels'
 import { SYLLABUS } from './syllabus'
 
 describe('the syllabus table', () => {
@@ -11,12 +10,11 @@ describe('the syllabus table', () => {
     expect(SYLLABUS.filter(({ lessons }) => lessons.length === 0)).toEqual([])
   })
 
-  it('lists every lesson, exercise and level exactly once', () => {
+  it('lists every lesson and exercise exactly once', () => {
     expect(SYLLABUS.flatMap(({ lessons }) => lessons).sort()).toEqual(LESSONS.map(({ slug }) => slug).sort())
     expect(SYLLABUS.flatMap(({ exercises = [] }) => exercises).sort()).toEqual(
       EXERCISE_PART.exercises.map(({ id }) => id).sort()
     )
-    expect(SYLLABUS.flatMap(({ levels = [] }) => levels).sort()).toEqual(LEVELS.map(({ name }) => name).sort())
   })
 
   it('lists every class experiment that has a question', () => {

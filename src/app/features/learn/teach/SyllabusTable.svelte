@@ -1,16 +1,14 @@
 <script lang="ts">
   import { classText } from '../../../i18n/classroom'
   import { levelText } from '../../../i18n/levels'
-  import { syllabusText as text } from '../../../i18n/syllabus'
-  import { EXERCISE_PART, LESSONS, lessonEntry } from '../../lab/lessons/outline'
-  import type { LessonEntry } from '../../lab/lessons/outline'
-  import { LEVELS } from '../../lab/levels/levels'
+  import { syllabusText as text } from '../../../i18n/teach'
+  import { EXERCISE_PART, LESSONS, lessonEntry, minutesOf } from '../../lab/lessons/outline'
+  import { LEVELS, levelHref } from '../../lab/levels/levels'
   import LessonLink from '../LessonLink.svelte'
   import { SYLLABUS } from './syllabus'
 
   /** A printable table for teachers. On a phone, each row becomes a block with labelled cells. */
   const { columns } = text
-  const minutesOf = (lessons: readonly LessonEntry[]) => lessons.reduce((sum, { minutes }) => sum + minutes, 0)
 </script>
 
 <section class="stack wide" aria-labelledby="syllabus-heading">
@@ -29,7 +27,8 @@
       </tr>
     </thead>
     <tbody>
-      {#each SYLLABUS as { topic, lessons, exercises = [], levels = [], experiments = [] } (topic)}
+      {#each SYLLABUS as { topic, lessons, exercises = [], experiments = [] } (topic)}
+        {@const levels = LEVELS.filter(({ lesson }) => lessons.includes(lesson))}
         <tr>
           <th scope="row">{text.topics[topic]}</th>
           <td>
@@ -40,8 +39,8 @@
           <td data-label={columns.minutes}>{minutesOf(lessons.map(lessonEntry))}</td>
           <td class={['small', { none: levels.length + exercises.length === 0 }]}>
             <ul>
-              {#each LEVELS.filter(({ name }) => levels.includes(name)) as { name, number } (name)}
-                <li><a href="#/lab/level/{number}">{text.level(number, levelText.levels[name].title)}</a></li>
+              {#each levels as level (level.name)}
+                <li><a href={levelHref(level)}>{levelText.name(level)}</a></li>
               {/each}
               {#each EXERCISE_PART.exercises.filter( ({ id }) => exercises.includes(id) ) as { href, label, title } (href)}
                 <li><a {href}>{text.exercise(label, title)}</a></li>
@@ -58,9 +57,6 @@
 </div>
 
 <style>
-  .lead {
-    max-width: 46rem;
-  }
   th,
   td {
     vertical-align: baseline;
