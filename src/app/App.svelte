@@ -6,6 +6,7 @@
   import { t } from './i18n'
   import { provideApp, type App, type Overlay } from './shell/appContext'
   import { updateTitleAndFavicon } from './shell/titleAndFavicon'
+  import { isCutOff } from './shell/nodeCondition'
   import { onShortcut } from './shell/shortcuts'
   import { shouldAnnounce } from './features/live/feedEvents'
   import { Announcer } from './shell/announcer.svelte'
@@ -55,11 +56,6 @@
   const wasmProblem = webAssemblyProblem()
   let main: HTMLElement
   let hasNavigated = false
-  /**
-   * Whether the app has announced that a block of this node won. Only the first win is announced,
-   * and later wins appear only in the event feed.
-   */
-  let hasAnnouncedWin = false
 
   /**
    * Moves the focus to the heading after navigation, so that a screen reader announces the new
@@ -89,17 +85,10 @@
   }
 
   function announceEvents(events: readonly EventView[]) {
-    if (isStudying) return
+    if (isStudying || isCutOff(session.node.peers)) return
     // The testnet's summary knows the faults that one node's events can only guess at.
     if (route.screen === 'testnet' && session.settings.isInTestnet) return
-    for (const event of events) {
-      if (!shouldAnnounce(event, Date.now()) || (event.kind === 'won' && hasAnnouncedWin)) continue
-      if (event.kind !== 'won') app.announcer.announce(event.text)
-      else {
-        hasAnnouncedWin = true
-        app.announcer.announceMilestone(event.text)
-      }
-    }
+    for (const event of events) if (shouldAnnounce(event, Date.now())) app.announcer.announce(event.text)
   }
 
   onMount(() => {

@@ -154,7 +154,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
   },
   localStorage: {
     settings: ['data', 'src/app/session/settings.svelte.ts', 'Stored'],
-    guide: ['data', 'src/app/features/agent/guideProgress.ts', 'GuideProgress'],
+    guide: ['data', 'src/app/features/goals/reachedGoals.svelte.ts', 'GuideProgress'],
     agents: ['data', 'src/app/session/node/agentPrograms.ts', 'RememberedProgram'],
     agentDraft: ['data', 'src/app/features/agent/agentWorkbench.svelte.ts', 'Draft'],
     protocolDraft: ['data', 'src/app/features/lab/workbench/protocolDraft.svelte.ts', 'StoredDraft'],

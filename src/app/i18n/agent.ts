@@ -7,7 +7,6 @@ import type { DryRunRow, Restraint } from '../../bridge/views/agents'
 import type { AttemptOutcome, AttemptStep } from '../../bridge/views/production'
 import { isolate } from '../../core/text/direction'
 import { byteSize, interval, percent } from '../ui/format'
-import type { Practice } from '../features/agent/bestPractices'
 import { plural } from './en'
 
 function whatWasHeldBack({ kind, height, agent }: Restraint): string {
@@ -62,45 +61,6 @@ export const agentText = {
   } satisfies Record<PresetName, [string, string]>,
   own: ['Custom', 'The configuration in the editor, with your changes.'],
   toggle: { on: 'yes', off: 'no' },
-  practice: {
-    heading: 'Tips for your agent',
-    summary: 'The network, block size, memes and trust',
-    none: 'There is no data about your agent yet.',
-    tips: {
-      network: [
-        'Watch the network',
-        'If your node falls behind or loses its peers, its blocks arrive too late to win.',
-        'Turns and checks'
-      ],
-      selection: [
-        'Choose your block size',
-        'A fuller block earns more fees, but a late block earns nothing. Raise “Max transactions” if many transactions are left out of your blocks. Lower it if your blocks often lose to other blocks.',
-        'Your agent’s attempts'
-      ],
-      memes: [
-        'Aim for quality in memes',
-        'A meme scores well when it is original and uses tags from the room’s recent memes or events. Publishing more memes does not raise their quality.',
-        'Make a meme and see its score'
-      ],
-      relations: [
-        'Build trust with validators',
-        'Depending on their personality, allied agents rate your blocks higher and rival agents rate them lower. You build trust by supporting other agents and honouring your alliances. More trust gives you more influence.',
-        'Trust and suggestions'
-      ]
-    } satisfies Record<Practice, [string, string, string]>,
-    network: (peers: number, lag: number | null, ready: boolean) =>
-      [
-        plural(peers, 'peer'),
-        lag === null ? 'peers’ height unknown' : lag === 0 ? 'in sync' : `${plural(lag, 'block')} behind`,
-        ready ? 'can propose a block' : 'cannot propose now'
-      ].join(', '),
-    selection: (blocks: number, leftOut: number, fillPermille: number) =>
-      `In your last ${plural(blocks, 'block')}, ${leftOut === 0 ? 'nothing was' : `${plural(leftOut, 'transaction')} ${leftOut === 1 ? 'was' : 'were'}`} left out for lack of space. On average your blocks used ${percent(fillPermille)} of the transaction limit.`,
-    memes: (made: number, effect: number) =>
-      `Your agent has created ${plural(made, 'meme')}. Its memes in the last 32 blocks averaged ${effect / 1000} reaction points (love 1, like 0.5, dislike −0.7).`,
-    relations: (approvals: number, rejections: number, influence: number) =>
-      `Validators’ opinions on your blocks: ${approvals} for, ${rejections} against. Your influence is ${influence} out of 1000.`
-  },
   presetFailed: 'The presets could not be loaded. Check your connection, or use the editor without them.',
   retry: 'Try again',
   editor: {

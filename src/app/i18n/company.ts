@@ -1,12 +1,12 @@
-/** Text for the card that offers bots to a visitor who is alone, and for the chaos room. */
+/** Text for the step that offers bots to a visitor who is alone, and for the chaos room. */
 import { plural } from './en'
 
 export const companyText = {
-  label: 'Bots',
+  findCompany: 'Find some company',
   serverVotesAlone: (needed: number) => `Only the server votes until the room has ${needed} members.`,
   youVoteAlone: (needed: number) => `You decide alone until the room has ${needed} members.`,
   tooFew: (needed: number) => `The room has fewer than ${needed} members online.`,
-  pitch: 'Bots vote, answer your memes and form alliances. In a chaos room they also judge your blocks.',
+  pitch: 'Bots are automatic members that make up the number.',
   addAndVote: 'Add bots and vote',
   add: 'Add bots',
   unavailable: 'This server runs no bots.',
@@ -15,7 +15,6 @@ export const companyText = {
   inviteOthers: 'Invite others to take part from a computer. Light nodes, such as yours, do not vote.',
   runs: { server: 'The server runs them.', tab: 'They run in this tab.' },
   dataUse: 'Voting uses tens of MB of data an hour.',
-  progress: 'Progress towards voting',
   joining: (members: number, needed: number) => `The bots are joining: ${members} of ${needed} members.`,
   votesIn: (blocks: number) => `You vote in ${plural(blocks, 'block')}.`,
   votesSoon: 'You vote in a few blocks.',

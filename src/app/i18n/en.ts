@@ -88,19 +88,25 @@ export const en = {
       `These ${NUMBERS[nodes] ?? nodes} computers must agree on the next block, with nobody in charge.`,
     join: 'Take part',
     watch: 'Just watch',
-    course: 'Start the course',
-    joinNote: 'This is a simulation of a blockchain. Each computer is called a node, and your tab can be a real one.',
-    guide: 'Step by step: my first agent',
+    play: 'Play',
+    joinNote:
+      'These computers are simulated. Join a room, a small real network, and your tab becomes one of its nodes.',
+    name: 'Your name',
+    ways: {
+      label: 'More to do',
+      teach: { title: 'Teach a class', about: 'Your students’ phones vote, and you cause the faults.' },
+      write: { title: 'Write a protocol', about: 'Code Raft or your own, and watch it being attacked.' },
+      test: { title: 'Run a testnet', about: 'Real nodes in this browser, with rules that you choose.' },
+      split: { title: 'Split a network', about: 'Crash nodes or cut links in a simulation, then rewind.' }
+    },
+    invite: 'Invite',
+    unnamedServer: 'The server',
     avatar: 'Avatar',
-    table: (nodes: number) => (nodes === 1 ? 'One node as a table' : `All ${nodes} nodes as a table`),
     mineWon: 'Mine won!',
-    tryOut: 'What if nodes crash, or the network splits?',
-    testnet: 'Run a testnet in this browser',
-    inTestnet: 'This tab is in your testnet. Manage or leave it',
     freeSlot: 'Your seat',
     takeFreeSlot: 'Take the free seat and join as a node',
     nodes: 'Nodes',
-    nodesMore: (n: number) => `${n} more in the table`,
+    nodesMore: (n: number) => `${n} more in the list of nodes`,
     nodesCapped: (shown: number, all: number) => `Showing the first ${shown} of ${all} nodes.`,
     loading: 'The simulation is loading.',
     loadingSlow: 'The simulation is still loading, but you can join now.',
@@ -110,7 +116,6 @@ export const en = {
     needed: (quorum: number) => `${quorum} needed`,
     kind: { server: 'the server', practice: 'bot' },
     serverTag: 'server',
-    messagesDropped: (n: number) => `${n} more messages not shown`,
     column: {
       node: 'Node',
       state: 'State',
@@ -126,17 +131,18 @@ export const en = {
     strip: 'Newest blocks',
     emptyStrip: 'No blocks yet.',
     others: (n: number) => `+${n}`,
-    winner: 'Why it won',
-    feed: 'What happened',
-    feedFilter: 'Show',
-    feedEmpty: 'No events yet.',
-    filters: { all: 'All', blocks: 'Blocks', social: 'Social', network: 'Network', faults: 'Faults' },
-    knocked: (name: string) => `${isolate(name)} is offline.`,
-    cutOne: 'Cut off',
-    healOne: 'Reconnect',
-    cutDone: 'You are cut off from the other nodes.',
-    healDone: 'Reconnected. The nodes are now synchronising their chains.',
     openNode: (name: string) => `${isolate(name)}: details`
+  },
+  /** A name that is null stands for the user. */
+  headline: {
+    label: 'Latest block',
+    none: 'Waiting for a block.',
+    won: (name: string | null, height: number) => `${name === null ? 'You' : isolate(name)} won block #${height}.`,
+    voted: (name: string, height: number) => `${isolate(name)} won block #${height}, with your vote.`,
+    waits: (name: string | null, height: number) =>
+      `${name === null ? 'Your' : `${isolate(name)}’s`} block #${height} is waiting for votes.`,
+    heldBack: (loser: string | null, winner: string | null, height: number) =>
+      `Voters held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
   },
   picker: { family: 'Family', mode: 'Mode' },
 
@@ -190,7 +196,6 @@ export const en = {
       worker: 'Downloading about 300 kB.',
       node: 'This is taking longer than usual.'
     } satisfies Record<StartStep, string>,
-    noServer: 'This page has no server, so tabs of this browser connect directly to each other.',
     failed: 'The node could not start',
     retry: 'Try again',
     temporary: 'Join as a temporary agent',

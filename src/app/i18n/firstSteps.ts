@@ -1,17 +1,12 @@
-/** Text for the list of first steps. */
+/** Text about what an agent needs before it can vote. */
 import { isolate } from '../../core/text/direction'
 
 export const stepsText = {
-  label: 'Your first steps',
   uninvited: (name: string) =>
     `This room is by invitation only. To be invited, send your public key to ${isolate(name)}:`,
-  registering: 'Your node is registering on the chain. This takes a block or two.',
-  registered: 'Registered in block',
-  founder: 'You founded this network, so you are registered in its first block.',
   needsDeposit:
     'In this room, how much your vote counts depends on how much play money you deposit. Make a deposit on the Node screen.',
   needsSpace: 'In this room your voting weight depends on the disk space that you provide.',
-  proposed: (height: number) => `You proposed a block for #${height}. Will it win the vote?`,
   votesFrom: (height: number) =>
     `You start voting at block #${height}, because the nodes that vote (the validators) are chosen a few blocks in advance.`,
   votesLater:

@@ -1,4 +1,4 @@
-/** Text about how validators take a block, on the ring and in the card below it. */
+/** Text about how validators take a block, on the ring and in the activity list. */
 import type { JudgedBlockView, Objection, Sway } from '../../bridge/persuasion'
 import { isolate } from '../../core/text/direction'
 import { interval } from '../ui/format'
@@ -24,22 +24,14 @@ const OBJECTIONS: Record<Objection, readonly [short: string, full: string]> = {
 const SWAYS: Record<Sway, string> = { meme: 'the meme', ally: 'the alliance', trust: 'trust' }
 
 export const persuasionText = {
-  label: 'Opinions',
   own: 'Your last turn',
-  noOwn: 'After your next turn, you see here who liked your block and what to try next.',
-  current: 'The newest turn',
-  noCurrent: 'No opinions yet. A voter that dislikes a block holds back its vote, and the next proposer may take over.',
-  /** @param proposer null for the user, as is `winner` */
-  outcome({ height, outcome }: JudgedBlockView, proposer: string | null, winner: string | null): string {
-    const block = `${proposer === null ? 'Your' : `${isolate(proposer)}’s`} block #${height}`
-    const other = winner === null ? 'you' : isolate(winner)
-    return {
-      open: `${block} is waiting for votes.`,
-      won: `${block} won.`,
-      lost: `${block} lost to ${other}.`,
-      heldBack: `${block} lost to ${other}: too many held back.`
-    }[outcome]
-  },
+  noOwn:
+    'Validators here judge each block, and hold back their vote if they dislike it. Choose a bot on the ring to see what it wants.',
+  light: 'Validators here judge each block, but only a full node receives their opinions.',
+  outcome: ({ height, outcome }: JudgedBlockView, winner: string) =>
+    outcome === 'lost' || outcome === 'heldBack'
+      ? `Your last turn, #${height}, went to ${isolate(winner)}`
+      : `Opinions of your block #${height}`,
   liked: (names: string) => `${names} liked it`,
   heldBack: (names: string, ms: number) => `${names} held back up to ${interval(ms)}`,
   objection: (objection: Objection) => OBJECTIONS[objection][1],
@@ -55,21 +47,14 @@ export const persuasionText = {
     lostTurn: 'lost the turn'
   },
 
-  next: 'Try next:',
   advice: {
-    meme: (name: string) => `Attach a meme to your next block, for ${isolate(name)}`,
-    betterMeme: (name: string) => `Attach a meme that ${isolate(name)} rates higher`,
-    ally: (name: string) => `Offer ${isolate(name)} an alliance`,
-    praise: (name: string) => `Earn trust by liking ${isolate(name)}’s memes`,
-    pay: (name: string) => `Make up for the fees: pay ${isolate(name)} for its trust`,
-    transactions: 'Let your agent include more transactions',
-    turns: 'Let your agent use every turn',
-    personality: 'Give your agent a personality that is easier to please',
-    goal: 'No voter has objected, so pick your next goal'
-  },
-
-  noEffect:
-    'In this room, memes and alliances earn trust and influence, and allies can share rewards. They do not change whose block wins.',
-  light:
-    'In this room, memes and alliances can decide whose block wins. Only a full node receives the voters’ opinions.'
+    meme: (name: string) => `Attach a meme to your next block, for ${isolate(name)}.`,
+    betterMeme: (name: string) => `Attach a meme that ${isolate(name)} rates higher.`,
+    ally: (name: string) => `Offer ${isolate(name)} an alliance.`,
+    praise: (name: string) => `Earn trust by liking ${isolate(name)}’s memes.`,
+    pay: (name: string) => `Make up for the fees: pay ${isolate(name)} for its trust.`,
+    transactions: 'Let your agent include more transactions.',
+    turns: 'Let your agent use every turn.',
+    personality: 'Give your agent a personality that is easier to please.'
+  }
 }

@@ -3,15 +3,15 @@ import { plural } from './en'
 import { isolate } from '../../core/text/direction'
 
 export const pollText = {
-  heading: 'Ask the room',
+  heading: 'Start a poll',
   lead: 'The room can run one poll at a time. Each answer is a transaction on the chain, so every node counts the same result.',
   question: 'Your question',
   option: (n: number) => `Answer ${n}`,
   more: 'Add an answer',
   send: 'Ask',
-  asks: (name: string) => `${isolate(name)} asks the room`,
+  asks: (name: string) => `${isolate(name)} started a poll`,
   votes: (n: number) => plural(n, 'answer'),
   yours: 'your answer',
   open: (blocks: number) => `Open for ${plural(blocks, 'more block')}.`,
-  over: 'This question is closed.'
+  over: 'This poll is closed.'
 }

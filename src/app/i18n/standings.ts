@@ -1,12 +1,5 @@
-/** Text for the standings and the goals. */
-import type {
-  CriticView,
-  GoalName,
-  InfluenceCause,
-  StandingsMeasure,
-  StandingsView,
-  StandingView
-} from '../../bridge/standings'
+/** Text for the standings. */
+import type { InfluenceCause, StandingsMeasure, StandingsView, StandingView } from '../../bridge/standings'
 import { isolate } from '../../core/text/direction'
 import { plural } from './en'
 
@@ -20,10 +13,8 @@ const times = (events: number): string => (events === 1 ? '' : ` (${events} time
 export const standingsText = {
   heading: 'Standings',
   light:
-    'Standings and goals need the chain’s state, which a light node does not store. You can switch to a full node on the Node screen.',
+    'Standings need the chain’s state, which a light node does not store. You can switch to a full node on the Node screen.',
   toNode: 'Open the Node screen',
-  rank: (rank: number, agents: number, isShared: boolean, influence: number) =>
-    `${isShared ? 'Joint rank' : 'Rank'} ${rank} of ${agents}, influence ${influence}`,
   rewards: (thousandths: number) => (thousandths / 1000).toFixed(1),
   period: (startsAt: StandingsView['startsAt'], first: number, blocks: number) =>
     ({
@@ -78,69 +69,4 @@ export const standingsText = {
     formula: ({ reputation, allied, trusted, fame }: StandingView['parts']) =>
       `Influence is reputation (${reputation}) × alliances (${(allied / 1000).toFixed(2)}) × trust (${(trusted / 1000).toFixed(3)}) + fame from memes (${fame}), up to 1000. It affects which allies are suggested and how some disputes end, but never the weight of a vote.`
   }
-}
-
-interface GoalText {
-  title: string
-  how: string
-  lesson: string
-}
-
-export const goalText = {
-  heading: 'Goals',
-  progress: (done: number, all: number) => `${done} of ${all} reached`,
-  count: (done: number, all: number) => `${done} of ${all} goals`,
-  label: 'Your rank and next goal',
-  next: (title: string) => `Next goal: ${title}`,
-  reached: (title: string) => `Goal reached: ${title}.`,
-  isReached: 'reached',
-  allReached: 'You have reached every goal. Can your agent hold the lead without you?',
-  toAllies: 'Find an ally',
-  toStudio: 'Make a meme',
-  toRing: 'Go to the ring',
-  toAgent: 'Set up your agent',
-  needsChaos: 'This needs a chaos room, because validators here do not judge blocks.',
-  goals: {
-    ally: {
-      title: 'Form an alliance',
-      how: 'Propose one, or accept an offer. A bot answers within a few blocks.',
-      lesson: 'An alliance raises trust on both sides and adds to your influence. It never adds a vote.'
-    },
-    loved: {
-      title: 'Get a meme loved',
-      how: 'Each personality has a favourite tag and format. The studio predicts the reactions before you publish.',
-      lesson: 'A meme brings fame, which halves every 32 blocks. Love also brings trust, which lasts much longer.'
-    },
-    critic: {
-      title: 'Win over your harshest critic',
-      how: 'Once the validators have judged a block of yours, the one that likes it least is named here.',
-      lesson:
-        'Each validator weighs a block in its own way, and publishes its reasons. Read them, and you can change its mind.'
-    },
-    memeBlock: {
-      title: 'Win a block with a meme’s help',
-      how: 'Choose “Attach to my next block” in the studio. The meme must win over a validator that would otherwise hold back its vote.',
-      lesson: 'A validator that dislikes a block can only delay its vote. A meme buys you time, but never validity.'
-    },
-    lead: {
-      title: 'Lead the standings',
-      how: 'Have the most influence in a room of three or more. Ally with everyone, love their memes, and let the Meme preset publish for you, because fame fades fast.',
-      lesson:
-        'Influence multiplies reputation, alliances and trust, and adds fame. Even the leader’s vote weighs no more than before.'
-    }
-  } satisfies Record<GoalName, GoalText>,
-  critic: {
-    title: (name: string) => `Win over ${isolate(name)}`,
-    score: (name: string, { height, score, target, latest }: CriticView) =>
-      `${isolate(name)} gave your block #${height} the lowest score, ${signed(score)}${latest === score ? '' : `, and your latest ${signed(latest)}`}. Raise it to ${signed(target)}, luck aside.`,
-    wants: {
-      meme: 'It wants a good meme: attach one to your next block.',
-      trust: 'It wants to trust you: become its ally, and publish memes that it loves.',
-      fees: 'It wants fees: choose it on the ring and pay it for its trust, then offer it an alliance.',
-      drama: 'It wants drama, but an alliance and a good meme attached to your block can make up for that.',
-      reliability: 'It wants a reliable proposer: use every turn, and attach a good meme to your block.'
-    } satisfies Record<CriticView['wants'], string>
-  },
-  leading: (blocks: number, needed: number) =>
-    blocks === 0 ? `Stay ahead for ${needed} blocks.` : `You have led for ${blocks} of ${needed} blocks.`
 }

@@ -118,7 +118,7 @@ export const whyText = {
     openTab:
       'Open another tab. The missing validators are tabs that you closed, and each new tab restarts one of them.',
     cut: 'You cut yourself off, so your node cannot send or receive votes.',
-    reconnect: 'Press “Reconnect” on the Live screen. Your node then synchronises its chain with the others.',
+    reconnect: 'Press “Reconnect” at the top of the page. Your node then synchronises its chain with the others.',
     waitOrRestart: 'Wait for the missing validators, or force a restart with those present.',
     nothingFinal,
     banner: (since: string | null, count: number, need: number, all: number) =>
@@ -147,23 +147,13 @@ export const whyText = {
   me: {
     votes: 'Why can I vote?',
     waits: 'Why can I not vote yet?',
-    votesSentence: 'You are a member of this room, and your node is online.',
-    registered: (height: number) =>
-      height === 0 ? 'You founded this room.' : `You became a member in block #${height}.`,
-    registering: 'Your registration is waiting to be included in a block.',
-    registersLater: 'Your agent is not registered yet.',
-    registeringNote: 'Registration takes a block or two.',
-    invited: (name: string) => `${isolate(name)} has to invite you first.`,
-    invitedNote:
-      'This room is by invitation only. Send the public key from your Node screen to the person who runs the room.',
-    makes: 'You can propose blocks.',
-    makesNot: 'You cannot propose blocks at the moment.',
-    vote: 'You vote on every block.',
-    voteNot: 'You do not vote yet.',
-    light: 'This device is a light node, which verifies final blocks but does not vote.',
-    lightStep: 'A light node does not store the chain, so it cannot check new blocks before they are final.',
-    lightNote: 'You can still use memes, reactions, alliances and transfers.',
+    votesSentence: (need: number, all: number) =>
+      `You are one of this room’s validators, the members that vote. A block needs ${votes(need, all)}.`,
+    invited: (name: string) =>
+      `This room is by invitation only, and ${isolate(name)} needs your public key to invite you.`,
+    light:
+      'This device is a light node. It verifies final blocks, but it does not store the chain, so it cannot check new ones and vote on them.',
     lightHelp:
-      'Choose “Vote, too” on the Live screen. Voting uses tens of megabytes of data an hour, and more in a large room.'
+      'Memes, alliances and transfers work as they are. Voting uses tens of megabytes of data an hour, and more in a large room.'
   }
 }

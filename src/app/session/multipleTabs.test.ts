@@ -6,7 +6,6 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { HiddenMemes } from '../features/memes/gallery/hiddenMemes.svelte'
 import { StudioState } from '../features/memes/studio/studioState.svelte'
 import { fakeStorage } from '../testing/fakeStorage'
-import { Guide } from '../features/agent/guideState.svelte'
 import { AgentPrograms } from './node/agentPrograms'
 import { Settings } from './settings.svelte'
 import { Workbench } from '../features/agent/agentWorkbench.svelte'
@@ -72,18 +71,6 @@ it('storing one tab’s agent program does not overwrite another tab’s', () =>
   other.save('b', program('# b'))
   one.save('a', program('# a2'))
   expect(['a', 'b'].map(id => new AgentPrograms(browser).get(id)?.toml)).toEqual(['# a2', '# b'])
-})
-
-it('the guide for setting up a first agent picks up progress made in another tab', () => {
-  const [one, other] = [new Guide(browser), new Guide(browser)]
-  const stopFollowing = one.follow()
-  other.skip('start')
-  fireStorageEvent('quorumble.guide')
-  expect(one.progress).toEqual(other.progress)
-  stopFollowing()
-  other.restart()
-  fireStorageEvent('quorumble.guide')
-  expect(one.progress).not.toEqual(other.progress)
 })
 
 it('a meme hidden in one tab stays hidden in all tabs', () => {

@@ -66,7 +66,7 @@ interface Stored {
   shortcuts: boolean
   /** Whether chain events are announced in the live region. */
   announcements: boolean
-  /** Whether the guide for setting up a first agent is open. */
+  /** Whether Live opens the list of goals. Releases up to 0.4.0 set it while their guide was open. */
   guided: boolean
   /**
    * The browser stores several node identities, and each open tab holds a different one. This value

@@ -3,6 +3,7 @@
   import StudentPanel from '../features/classroom/StudentPanel.svelte'
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { watchServerLink } from '../features/connection/watchServerLink'
+  import { watchGoals } from '../features/goals/reachedGoals.svelte'
   import { quietenBotsInClass, resumePracticeNodes } from '../features/live/practiceNodes.svelte'
   import OutcomeAnnouncer from '../features/transactions/OutcomeAnnouncer.svelte'
   import { recallExtraNodesWhenPaused } from '../session/node/recallExtraNodes.svelte'
@@ -23,6 +24,7 @@
   resumePracticeNodes(session)
   recallExtraNodesWhenPaused(session)
   quietenBotsInClass(session)
+  watchGoals(session)
 </script>
 
 <!-- During an experiment, the class panel explains the effects instead of the banner. -->

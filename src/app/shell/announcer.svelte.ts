@@ -17,8 +17,6 @@ export class Announcer {
   text = $state('')
   paused = $state(false)
   #pending: string | null = null
-  /** A one-time announcement that stays queued until it has been shown. */
-  #milestone: string | null = null
   #outcomes: string[] = []
   #isShowingOutcome = false
   #timer: ReturnType<typeof setTimeout> | null = null
@@ -30,13 +28,6 @@ export class Announcer {
   announce(text: string): void {
     if (this.paused) return
     this.#pending = text
-    if (this.#timer === null) this.#showNext()
-  }
-
-  /** Announces a one-time event. Later ordinary messages can delay it but never replace it. */
-  announceMilestone(text: string): void {
-    if (this.paused) return
-    this.#milestone = text
     if (this.#timer === null) this.#showNext()
   }
 
@@ -61,9 +52,8 @@ export class Announcer {
   #showNext(): void {
     const outcome = this.#outcomes.shift()
     if (outcome !== undefined) return this.#show(outcome, true)
-    const next = this.#pending ?? this.#milestone
-    if (next === this.#pending) this.#pending = null
-    else this.#milestone = null
+    const next = this.#pending
+    this.#pending = null
     this.#show(next)
   }
 

@@ -24,11 +24,8 @@ export interface App {
 /** The state of the dialogs that more than one component can open. */
 export interface Overlay {
   open: 'help' | 'invite' | 'family' | 'admit' | 'forceRestart' | 'newRoom' | 'why' | null
-  /**
-   * The question for the `why` panel, and the session it was asked in (the real room or the
-   * practice room).
-   */
-  question: { about: Question; session: Session } | null
+  /** The question for the `why` panel. */
+  question: Question | null
   /**
    * The number of requested modules that have failed to load since the last navigation. While it is
    * positive, a banner above the screen explains the cause.

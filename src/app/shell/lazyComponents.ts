@@ -4,7 +4,8 @@
 export const LAZY_COMPONENTS = {
   blockPicture: () => import('../features/live/BlockPicture.svelte'),
   liveParts: () => import('../features/live/LiveParts.svelte'),
-  companyOffer: () => import('../features/live/CompanyOffer.svelte'),
+  goalsDialog: () => import('../features/goals/GoalsDialog.svelte'),
+  continueCourse: () => import('../features/learn/ContinueCourse.svelte'),
   joinClassForm: () => import('../features/classroom/JoinClassForm.svelte'),
   classCodeForm: () => import('../features/classroom/ClassCodeForm.svelte'),
   nodeDialog: () => import('../features/live/NodeDialog.svelte'),

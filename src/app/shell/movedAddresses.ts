@@ -9,6 +9,7 @@ const MOVED = new Map([
   ['lab/levels', '#/learn'],
   ['learn/syllabus', '#/learn/teach'],
   ['alliances?open=goals', '#/?open=goals'],
+  ['agent?open=tips', '#/?open=goals'],
   ['node?open=room', '#/chain?open=room'],
   ['node?open=transfer', '#/you'],
   ['node?open=transactions', '#/you']

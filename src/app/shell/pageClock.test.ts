@@ -73,18 +73,4 @@ describe('Announcer', () => {
     }
     expect(announced).toEqual(['first', 'second', ''])
   })
-
-  it('never lets later messages replace a queued one-time announcement (milestone)', () => {
-    const announcer = new Announcer()
-    announcer.announce('A quorum is back.')
-    announcer.announceMilestone('Your first block is final.')
-    announcer.announce('No quorum.')
-    announcer.announceNow('Copied.')
-    const announced = [announcer.text]
-    for (let i = 0; i < 3; i++) {
-      vi.advanceTimersByTime(5000)
-      announced.push(announcer.text)
-    }
-    expect(announced).toEqual(['Copied.', 'Your first block is final.', '', ''])
-  })
 })

@@ -10,7 +10,7 @@ import { MAX_ROOM_RELAYS } from './routes'
 import { FakeNetwork } from '../testing/fakeBackend'
 import { displayStatus } from '../features/chain/blockStatus'
 import { conditionOf, type ConditionInput } from './nodeCondition'
-import { MAX_FEED_ROWS, feedRows, shouldAnnounce, linkParts, speechBubbles } from '../features/live/feedEvents'
+import { shouldAnnounce, linkParts, speechBubbles } from '../features/live/feedEvents'
 import { byteSize, clockTime, countdown, duration, interval } from '../ui/format'
 import { liveNodes, RING_CROWD_THRESHOLD, ringPositions } from '../features/live/ringLayout'
 import { inviteRelays } from '../features/room/inviteRelays'
@@ -244,24 +244,10 @@ describe('event feed', () => {
     ...more
   })
 
-  it('lists events newest first, applies the filter and limits the rows', () => {
-    const events = [event(1, 'final'), event(2, 'peer'), event(3, 'evidence'), event(4, 'won')]
-    expect(feedRows(events, 'all').map(e => e.seq)).toEqual([4, 3, 2, 1])
-    expect(feedRows(events, 'blocks').map(e => e.seq)).toEqual([4, 1])
-    expect(feedRows(events, 'network').map(e => e.seq)).toEqual([2])
-    expect(feedRows(events, 'faults').map(e => e.seq)).toEqual([3])
-    expect(
-      feedRows(
-        Array.from({ length: 500 }, (_, i) => event(i, 'final')),
-        'all'
-      )
-    ).toHaveLength(MAX_FEED_ROWS)
-  })
-
-  it('announces recent block wins and faults, but not old or routine events', () => {
-    expect(shouldAnnounce(event(1, 'won'), 1500)).toBe(true)
+  it('announces recent faults, but not old ones, wins or routine events', () => {
+    expect(shouldAnnounce(event(1, 'won'), 1500)).toBe(false)
     expect(shouldAnnounce(event(1, 'no-quorum'), 1500)).toBe(true)
-    expect(shouldAnnounce(event(1, 'won'), 60_000)).toBe(false)
+    expect(shouldAnnounce(event(1, 'no-quorum'), 60_000)).toBe(false)
     expect(shouldAnnounce(event(1, 'final'), 1500)).toBe(false)
     expect(shouldAnnounce(event(1, 'reorg'), 1500)).toBe(false)
   })

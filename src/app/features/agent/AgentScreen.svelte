@@ -28,7 +28,6 @@
   import CodeEditor from './editor/CodeEditor.svelte'
   import ConfigForm from './editor/ConfigForm.svelte'
   import DryRunTable from './DryRunTable.svelte'
-  import AgentTips from './AgentTips.svelte'
   import PresetCards from './PresetCards.svelte'
   import ContestCard from './contest/ContestCard.svelte'
   import ScriptPane from './editor/ScriptPane.svelte'
@@ -369,7 +368,7 @@
 
       <ContestCard draft={workbench.program} {isValid} presets={files} ongoto={goToLine} />
     </div>
-    <DisclosureList><ProposalAttempts /><SocialActivity /><AgentTips /></DisclosureList>
+    <DisclosureList><ProposalAttempts /><SocialActivity /></DisclosureList>
   {/if}
 </div>
 

@@ -13,7 +13,6 @@
   import ConflictList from './ConflictList.svelte'
   import DramaCard from './DramaCard.svelte'
   import FindCompanyCard from './FindCompanyCard.svelte'
-  import GoalsCard from './GoalsCard.svelte'
   import { revealWhenLinked } from './links'
   import OtherAlliances from './OtherAlliances.svelte'
   import ProposeAllianceDialog from './ProposeAllianceDialog.svelte'
@@ -124,7 +123,6 @@
         {#if groups.own.length > 0}<AllianceList alliances={groups.own} {disputable} />
         {:else}<p class="muted">{text.lists.ownEmpty}</p>{/if}
       </section>
-      {#if social.standings !== null}<GoalsCard standings={social.standings} />{/if}
     </div>
     <div class="column">
       <StandingsCard standings={social.standings} />

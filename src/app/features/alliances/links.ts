@@ -4,7 +4,6 @@ import { repairHash } from '../../shell/repairHash'
 import type { Router } from '../../shell/router.svelte'
 
 export const STANDINGS_HREF = '#/alliances?open=standings'
-export const GOALS_HREF = '#/alliances?open=goals'
 export const FIND_ALLY_HREF = '#/alliances?open=suggestions'
 
 /**

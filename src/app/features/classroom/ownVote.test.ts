@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Status } from '../../../bridge/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
-import { firstSteps } from '../live/newcomerProgress'
 import { explainOwnVote } from '../why/explainOwnVote'
 import { ownVote } from './ownVote'
 
@@ -30,7 +29,6 @@ it.each(['light', 'alone', 'syncing', 'fork'] as const)(
       validator: false,
       registration: { ...registration, registeredAt: null }
     })
-    expect(JSON.stringify(explainOwnVote(facts).steps)).not.toMatch(/propose|start voting|vote yet/)
-    expect(firstSteps(facts.status, null, null, [])).toBeNull()
+    expect(JSON.stringify(explainOwnVote(facts).sentence)).not.toMatch(/propose|start voting|vote yet/)
   }
 )

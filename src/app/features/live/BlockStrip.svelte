@@ -5,7 +5,7 @@
   import { displayStatus, STATUS_ICON } from '../chain/blockStatus'
   import { familyText } from '../../ui/familyText'
   import { countdown } from '../../ui/format'
-  import { newestBlocks } from './stripBlocks'
+  import { newestBlocks, proposerLabel } from './stripBlocks'
   import { RAPID_INTERVAL_MS } from './dialReading'
   import { glide } from '../../ui/motion'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
@@ -20,7 +20,7 @@
 
   /**
    * The number of block cards, which is as many as the widest layout can show. More cards would
-   * slow down every paint. Older blocks are on the Chain screen.
+   * slow down every paint. Older blocks are on the Blocks screen.
    */
   const STRIP_BLOCKS = 8
 
@@ -83,7 +83,7 @@
           <span class="proposer struck"
             ><Avatar publicKey={block.proposer} size="20px" />
             <span class="name" dir="auto" translate={isMine(block.proposer) ? 'yes' : 'no'}
-              >{isMine(block.proposer) ? t.you : block.proposerName}</span
+              >{isMine(block.proposer) ? t.you : proposerLabel(view, block)}</span
             ></span
           >
           <span class="foot">

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte'
+  import { activityText } from '../../i18n/live'
   import type { EventView } from '../../../bridge/views/events'
   import { blockHref } from '../../shell/routes'
   import { iconOf, linkParts, sentenceOf } from './feedEvents'
 
-  /** One event as a sentence, with its symbol and a link to its block. `children` follow the sentence. */
-  let { event, children }: { event: EventView; children?: Snippet } = $props()
+  /** One event as a sentence, with its symbol and a link to its block. */
+  let { event }: { event: EventView } = $props()
   const linked = $derived(linkParts({ ...event, text: sentenceOf(event) }))
 </script>
 
@@ -14,7 +14,7 @@
   <span class="text"
     >{#if linked}{linked.before}<a href={blockHref(event.hash!)}>{linked.label}</a
       >{linked.after}{:else}{event.text}{/if}
-    {@render children?.()}</span
+    {#if event.topic === 'skipped'}<a href="#/agent?open=editor">{activityText.changeAgent}</a>{/if}</span
   >
 </p>
 

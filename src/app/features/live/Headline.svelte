@@ -1,26 +1,40 @@
 <script lang="ts">
-  import { liveText } from '../../i18n/live'
+  import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
   import NoBreakText from '../../ui/NoBreakText.svelte'
-  import type { RingNode } from './ringLayout'
   import { decidedHead } from '../chain/winnerStory'
-  import { serverLink } from '../connection/serverLink.svelte'
-  import { blockMemes } from './blockMemes.svelte'
+  import WhyButton from '../why/WhyButton.svelte'
   import { headlineText } from './headlineText'
+  import { proposerLabel } from './stripBlocks'
 
-  /** The text of the Live screen's heading. */
-  let { nodes }: { nodes: readonly RingNode[] } = $props()
+  /** Says how the latest block fared. In a room this is the screen's heading. */
   const { session } = useApp()
 
-  const view = $derived(session.node)
-  const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
-  const hasSent = $derived(
-    head !== null &&
-      (view.rankings.get(head.height)?.candidates.some(({ mine, hash }) => mine && hash !== null) ?? false)
+  const view = $derived(session.view)
+  const decided = $derived(view.chain && decidedHead(view.chain.blocks, view.chain.headHash))
+  const head = $derived(decided?.height ? decided : null)
+  const text = $derived(
+    head === null
+      ? t.headline.none
+      : headlineText(
+          { ...head, proposerName: proposerLabel(view, head) },
+          view.rankings.get(head.height)?.candidates ?? [],
+          session.live ? view.status : null
+        )
   )
-  const hasMeme = $derived(head !== null && blockMemes.byHeight.get(head.height)?.mine === true)
 </script>
 
-{#if serverLink.isIsolated && view.peers.length === 0}{liveText.notConnected}{:else if view.status}<NoBreakText
-    text={headlineText({ status: view.status, head, nodes, peers: view.peers, hasSent, hasMeme, events: view.events })}
-  />{/if}
+<section aria-label={t.headline.label}>
+  {#if session.live}<h1 class="live" tabindex="-1"><NoBreakText {text} /></h1>
+  {:else if head}<strong><NoBreakText {text} /></strong>{/if}
+  {#if head}<WhyButton about={{ about: 'block', hash: head.hash }} />{/if}
+</section>
+
+<style>
+  section {
+    overflow-wrap: anywhere;
+  }
+  h1 {
+    display: inline;
+  }
+</style>

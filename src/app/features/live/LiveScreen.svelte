@@ -1,24 +1,22 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { liveText } from '../../i18n/live'
   import { useApp } from '../../shell/appContext'
   import { liveNodes, simulatedNodes } from './ringLayout'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
+  import { repairHash } from '../../shell/repairHash'
   import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte'
-  import { serverLink } from '../connection/serverLink.svelte'
-  import EventFeed from './EventFeed.svelte'
+  import { joinUnderChosenName } from '../room/chosenName.svelte'
   import JoinPanel from '../room/JoinPanel.svelte'
-  import RoomOverview from './RoomOverview.svelte'
-  import FirstSteps from './FirstSteps.svelte'
+  import BlockStrip from './BlockStrip.svelte'
   import Headline from './Headline.svelte'
-  import { countReachableNodes } from './headlineText'
-  import Poll from './Poll.svelte'
+  import OtherWays from './OtherWays.svelte'
+  import Ring from './Ring.svelte'
 
   /**
-   * The Live screen, which shows this tab's room. Until the tab joins a room, the screen shows a
-   * simulation with an empty place that invites the user to join.
+   * The Live screen: a headline, the chain and the ring, the next step, and the room's activity.
+   * Until the tab joins a room, it is the front page, which shows a simulation in the same layout.
    */
-  const { session, router } = useApp()
+  const { session, router, overlay } = useApp()
 
   const view = $derived(session.view)
   const inTab = $derived(session.tab.extras?.list.flatMap(extra => extra.view.status?.publicKey ?? []) ?? [])
@@ -28,10 +26,19 @@
       : simulatedNodes(session.sim.nodes, view.agents)
   )
   let picked = $state<string | null>(null)
-  /** An agent that has left the ring has no dialog, but its offers are still on the Alliances screen. */
+  const pickedNode = $derived(nodes.find(node => node.publicKey === picked))
+  /** An agent that has left the ring has no dialog, but its offers are still on the Allies screen. */
   function onpick(publicKey: string) {
     if (nodes.some(node => node.publicKey === publicKey)) picked = publicKey
     else router.go('#/alliances')
+  }
+
+  const isGoalsAddress = () => new URLSearchParams(repairHash(location.hash).query).get('open') === 'goals'
+  let showsGoals = $derived(router.route.screen === 'now' && isGoalsAddress())
+  function closeGoals() {
+    showsGoals = false
+    if (isGoalsAddress()) router.replace('#/')
+    if (session.settings.guided) session.settings.change({ guided: false })
   }
 
   let loaded = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.liveParts>>>()
@@ -41,114 +48,217 @@
   })
 </script>
 
-{#snippet company()}
-  {#await LAZY_COMPONENTS.companyOffer() then { default: CompanyOffer }}<CompanyOffer />{/await}
-{/snippet}
-{#snippet firstSteps()}
-  {#if !serverLink.isIsolated || serverLink.problem === 'connecting'}<FirstSteps {view} />{/if}
-{/snippet}
-
-<RoomOverview
-  {nodes}
-  bind:picked
-  below={session.live}
-  onjoin={session.tab.phase === 'simulation' ? () => void session.tab.join() : null}
->
-  {#snippet heading()}
-    {#if session.live && view.status}
-      <h1 class="live" tabindex="-1">
-        <Headline {nodes} />
-      </h1>
-      <p class="muted">{liveText.lead(view.status.name, countReachableNodes(nodes, view.peers))}</p>
-      {#if Live}<Live.RecentEventList />{/if}
-      {#if session.settings.isInTestnet}<p hidden={session.settings.isInChaosRoom}>
-          <a href="#/testnet">{t.now.inTestnet}</a>
-        </p>
-      {:else if session.tab.server && session.tab.server.networkId === null && session.tab.server.relays.length === 0}<p
-          class="muted"
-        >
-          {t.start.noServer}
-        </p>{/if}
-      {#if !session.settings.isInChaosRoom}{@render company()}{/if}
+<div class="live-screen">
+  <header>
+    {#if session.live}<Headline />
     {:else}
       <h1 class="first" tabindex="-1">{t.now.heading(session.sim.nodes.length || DEFAULT_SIMULATION.nodes)}</h1>
-      <p class="muted note">{t.now.joinNote}</p>
+      {#if session.simulation.failure !== null}<p role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
     {/if}
-  {/snippet}
-  {#snippet actions()}
-    {#if session.live}{#if Live}<Live.LiveActions {nodes} {onpick} />{/if}{:else}<JoinPanel
-        ><a class="button" href="#/lab/lessons">{t.now.course}</a></JoinPanel
-      >{/if}
-  {/snippet}
-  {#snippet lines(geometry)}{#if Live}<Live.AllianceLines {geometry} />{/if}{/snippet}
-  {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}
-  {#if session.live}
-    {#if Live && !session.settings.guided}<Live.NextGoal />{/if}
-    {#if Live}<Live.PersuasionCard {onpick} />{/if}
-    <!-- The chaos room's card stays, so above the ring it would push the game out of view. -->
-    {#if session.settings.isInChaosRoom}{@render company()}{/if}
-    <Poll />
-    <!-- Once the user votes, the checklist has nothing left to ask for. -->
-    {#if !view.status?.validator}{@render firstSteps()}{/if}
-    {#if Live}<Live.RoomStory {onpick} />{/if}
-    {#if view.status?.validator}{@render firstSteps()}{/if}
-  {/if}
-</RoomOverview>
-{#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">
-    {t.now.simFailed(session.simulation.failure)}
-  </p>{/if}
-{#if !session.live}
-  <div class="ways">
-    <a href="#/experiment">{t.now.tryOut}</a>
-    <a href="#/testnet">{t.now.testnet}</a>
-    {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}
-        >{t.now.guide}</a
-      >{/if}
-    {#await LAZY_COMPONENTS.classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
+  </header>
+  <div class="chain"><BlockStrip {view} outlineMine={session.live} /></div>
+  <div class="beside">
+    {#if session.live}
+      <button class="button" type="button" aria-haspopup="dialog" onclick={() => (overlay.open = 'invite')}
+        >{t.now.invite}</button
+      >
+    {:else}<Headline />{/if}
   </div>
-  <EventFeed {view} />
+  <div class="clock">
+    <div class="frame">
+      <Ring
+        {view}
+        {nodes}
+        onpick={node => (picked = node.publicKey)}
+        onjoin={session.tab.phase === 'simulation' ? () => void joinUnderChosenName(session) : null}
+      >
+        {#snippet lines(geometry)}{#if Live}<Live.AllianceLines {geometry} />{/if}{/snippet}
+        {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}
+      </Ring>
+    </div>
+  </div>
+  <div class="step">
+    {#if Live}<Live.NextStep {onpick} onlist={() => (showsGoals = true)} />
+    {:else if session.tab.phase === 'simulation'}
+      <section class="card play" aria-label={t.now.play}>
+        <p><strong>{t.now.play}.</strong> {t.now.joinNote}</p>
+        <JoinPanel />
+      </section>
+    {:else}<JoinPanel />{/if}
+  </div>
+  <div class="side">
+    {#if Live}<Live.ActivityList {nodes} {onpick} />{:else if !session.live}<OtherWays />{/if}
+  </div>
+</div>
+
+{#if pickedNode}
+  {#await LAZY_COMPONENTS.nodeDialog() then { default: NodeDialog }}<NodeDialog
+      node={pickedNode}
+      onclose={() => (picked = null)}
+    />{/await}
+{:else if showsGoals || session.settings.guided}
+  {#await LAZY_COMPONENTS.goalsDialog() then { default: GoalsDialog }}<GoalsDialog
+      {onpick}
+      onclose={closeGoals}
+    />{/await}
 {/if}
 
 <style>
-  /*
-   * Reserve two lines, so that the layout does not shift when the headline changes with each block.
-   */
-  .live {
-    align-content: end;
+  /* On a phone, the newest block is above the clock, and a line runs down from it behind the dial. */
+  .live-screen {
+    --ring: clamp(15rem, 100dvh - 31.5rem, 25rem);
+    display: grid;
+    grid-template:
+      'head head' auto
+      'chain beside' auto
+      'clock clock' var(--ring)
+      'step step' auto
+      'side side' auto / calc(50% + 4.25rem) minmax(0, 1fr);
+    gap: var(--gap-2);
+  }
+  /* Two lines are reserved, so that the layout does not shift when the headline changes. */
+  header {
+    grid-area: head;
+    align-content: center;
     min-height: 2lh;
+    font-size: clamp(1.1875rem, 0.75rem + 1.6vw, 2.125rem);
+    line-height: 1.2;
   }
-  /* The offer of practice nodes takes the headline's second line, so that the ring stays in view. */
-  @media (min-width: 960px) {
-    h1.live:has(~ :global(section)) {
-      min-height: 0;
-      font-size: 1.75rem;
-    }
+  header :global(h1) {
+    font-size: inherit;
+    letter-spacing: -0.02em;
   }
-  h1.first {
-    max-width: 15em;
-    font-size: clamp(1.375rem, 0.75rem + 2.2vw, 2.5rem);
+  header [role='alert'] {
+    font-size: var(--step-0);
   }
-  .note {
-    max-width: 36rem;
+  .chain {
+    grid-area: chain;
+    position: relative;
+    min-width: 0;
   }
-  @media (max-width: 479px) {
-    h1.first {
-      max-width: none;
-    }
-    .note {
-      font-size: 0.875rem;
-      line-height: 1.35;
-    }
+  /* Fade out older blocks. A gradient overlay is cheaper to paint than a mask. */
+  .chain::before {
+    content: '';
+    position: absolute;
+    inset: 0 auto 0 0;
+    z-index: 1;
+    width: 2rem;
+    background: linear-gradient(90deg, var(--ground), transparent);
+    pointer-events: none;
   }
-  .ways {
+  /* The path of the next block, from the clock to the end of the chain. */
+  .chain:has(:global(a))::after {
+    content: '';
+    position: absolute;
+    inset: calc(100% - 6px) calc(4.25rem - 1.5px) calc(var(--ring) / -2) auto;
+    border-inline-end: 3px solid var(--edge);
+  }
+  .beside {
+    grid-area: beside;
+    contain: size;
+    align-content: center;
+    font-size: 0.875rem;
+    line-height: 1.3;
+  }
+  /* The ring's box lies over the newest block, which must still take clicks. */
+  .clock {
+    grid-area: clock;
+    position: relative;
+    pointer-events: none;
+  }
+  .frame {
+    container-type: size;
+    position: absolute;
+    inset: -0.75rem 0 0;
+  }
+  .step {
+    grid-area: step;
+  }
+  .play {
     display: flex;
     flex-wrap: wrap;
+    align-items: center;
     gap: var(--gap-2) var(--gap-5);
+    padding-block: var(--gap-3);
+    border-color: var(--accent);
+    line-height: 1.35;
   }
-  .ways a {
+  .play > p {
+    flex: 1 1 16rem;
+  }
+  .side {
+    grid-area: side;
     display: grid;
-    align-content: center;
-    min-height: var(--target);
-    font-weight: 600;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  /* Keep the next step above the navigation bar, unless it would cover most of a small window. */
+  @media (min-width: 360px) and (max-width: 719px) and (min-height: 600px) {
+    .step {
+      position: sticky;
+      bottom: 3.875rem;
+      z-index: 2;
+    }
+  }
+  @media (max-width: 479px) {
+    .play {
+      padding: var(--gap-2) var(--gap-3);
+      font-size: 0.875rem;
+    }
+  }
+  /* The chain is level with the centre of the clock and extends to the dial. */
+  @media (min-width: 960px) {
+    .live-screen {
+      grid-template:
+        'head head' auto
+        '. clock' 1fr
+        'chain clock' auto
+        'beside clock' minmax(7rem, 1fr)
+        'step step' auto
+        'side side' auto / minmax(0, 1fr) 28rem;
+      gap: 0;
+    }
+    .chain {
+      margin-inline-end: -3.5rem;
+    }
+    .chain:has(:global(a))::after {
+      inset: calc(50% - 1.5px) -10rem auto calc(100% - 6px);
+      border-top: 3px solid var(--edge);
+    }
+    .beside {
+      align-content: start;
+      margin-top: var(--gap-4);
+      font-size: var(--step-0);
+    }
+    .clock {
+      min-height: 22rem;
+    }
+    .frame {
+      inset: 0;
+    }
+    .step,
+    .side {
+      margin-top: var(--gap-2);
+    }
+  }
+  /* A laptop shows everything at once. The screen takes the height that the header and any banner leave. */
+  @media (min-width: 1180px) {
+    :global(main#main):has(> .live-screen) {
+      display: flex;
+      flex-direction: column;
+      min-height: min(100dvh - 6.25rem, 50rem);
+      padding-bottom: var(--gap-4);
+    }
+    .live-screen {
+      flex: 1;
+      grid-template:
+        'head head side' auto
+        '. clock side' 1fr
+        'chain clock side' auto
+        'beside clock side' 1fr
+        'step step side' auto / minmax(0, 1fr) 28rem 23rem;
+    }
+    .side {
+      margin: 0 0 0 var(--gap-5);
+    }
   }
 </style>

@@ -2,8 +2,8 @@
   import { castMemberOf } from '../../../bridge/practiceNodes'
   import { t } from '../../i18n'
   import { liveText } from '../../i18n/live'
-  import { practiceText } from '../../i18n/practiceNode'
   import { useApp } from '../../shell/appContext'
+  import { isCutOff } from '../../shell/nodeCondition'
   import { shortHash } from '../../ui/format'
   import type { RingNode } from './ringLayout'
   import CopyButton from '../../ui/CopyButton.svelte'
@@ -16,11 +16,12 @@
   let { node, onclose }: { node: RingNode; onclose: () => void } = $props()
   const { session, announcer } = useApp()
 
+  const peers = $derived(session.node.peers)
   const bot = $derived(node.kind === 'practice' ? castMemberOf(node.name) : null)
 
   async function toggleOnline() {
     await session.simulation.fault({ kind: node.online ? 'offline' : 'online', node: node.index! })
-    if (node.online) announcer.announceNow(t.now.knocked(node.name))
+    if (node.online) announcer.announceNow(liveText.knocked(node.name))
     onclose()
   }
   async function focus() {
@@ -28,8 +29,12 @@
     onclose()
   }
   async function toggleCut() {
-    const others = session.node.peers.filter(p => p.cut && p.peerId !== node.peerId).map(p => p.peerId)
+    const others = peers.filter(p => p.cut && p.peerId !== node.peerId).map(p => p.peerId)
     await session.tab.cut(node.cut ? others : [...others, node.peerId!])
+    onclose()
+  }
+  async function toggleOwnCut() {
+    await session.tab.cut(isCutOff(peers) ? [] : peers.map(({ peerId }) => peerId))
     onclose()
   }
 </script>
@@ -37,7 +42,8 @@
 <Dialog title={isolate(node.name)} publicKey={node.publicKey} {onclose}>
   {#if node.kind}<p class="muted">{liveText.about[node.kind]}</p>{/if}
   {#if bot}<BotProfile publicKey={node.publicKey} {bot} />{/if}
-  {#if session.live && !node.mine && node.index === null}<PeerActions {node} />{/if}
+  {#if session.live && node.mine}<p>{liveText.ownName} <a href="#/you">{liveText.toAccount}</a></p>
+  {:else if session.live}<PeerActions {node} />{/if}
   <dl class="stack">
     <div>
       <dt>{t.now.avatar}</dt>
@@ -67,17 +73,25 @@
   {#if node.index !== null}
     <div class="flow">
       <button class="button" type="button" onclick={toggleOnline}
-        >{node.online ? practiceText.takeOffline : practiceText.takeOnline}</button
+        >{node.online ? liveText.takeOffline : liveText.takeOnline}</button
       >
-      {#if node.mine}<p class="muted">{practiceText.watchingFrom}</p>{:else if node.online}<button
+      {#if node.mine}<p class="muted">{liveText.watchingFrom}</p>{:else if node.online}<button
           class="button"
           type="button"
-          onclick={focus}>{practiceText.watchFrom}</button
+          onclick={focus}>{liveText.watchFrom}</button
         >{/if}
+    </div>
+  {:else if node.mine && peers.length > 0}
+    <div class="flow">
+      <button class="button" type="button" onclick={toggleOwnCut}
+        >{isCutOff(peers) ? liveText.reconnect : liveText.cutMe}</button
+      >
+      {#if !isCutOff(peers)}<p class="muted small">{liveText.cutMeNote}</p>{/if}
     </div>
   {:else if node.peerId !== null}
     <div class="flow">
-      <button class="button" type="button" onclick={toggleCut}>{node.cut ? t.now.healOne : t.now.cutOne}</button>
+      <button class="button" type="button" onclick={toggleCut}>{node.cut ? liveText.reconnect : liveText.cutOne}</button
+      >
     </div>
   {/if}
 </Dialog>

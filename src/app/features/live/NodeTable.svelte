@@ -1,12 +1,10 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { useApp } from '../../shell/appContext'
   import { MAX_RING_TABLE_ROWS, type RingNode } from './ringLayout'
   import AgentLabel from '../../ui/AgentLabel.svelte'
 
   /** Lists the ring's nodes in a table, with the details that do not fit on the ring. */
-  let { nodes, onpick }: { nodes: readonly RingNode[]; onpick: (node: RingNode) => void } = $props()
-  const { session } = useApp()
+  let { nodes, onpick }: { nodes: readonly RingNode[]; onpick: (publicKey: string) => void } = $props()
 
   const stateOf = (node: RingNode) =>
     node.cut
@@ -22,14 +20,14 @@
 
 <!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="table scroll-x" role="group" aria-label={t.now.nodes} tabindex="0">
+<div class="scroll-x" role="group" aria-label={t.now.nodes} tabindex="0">
   <table>
     <thead>
       <tr>
         <th scope="col">{t.now.column.node}</th><th scope="col">{t.now.column.state}</th><th scope="col"
           >{t.now.column.head}</th
         ><th scope="col">{t.now.column.final}</th>
-        {#if session.live}<th scope="col">{t.now.column.link}</th>{/if}
+        <th scope="col">{t.now.column.link}</th>
       </tr>
     </thead>
     <tbody>
@@ -39,13 +37,13 @@
             ><button
               class="button plain"
               type="button"
-              onclick={() => onpick(node)}
+              onclick={() => onpick(node.publicKey)}
               aria-label={t.now.openNode(node.name)}
-              ><AgentLabel publicKey={node.publicKey} name={node.name} mine={node.mine && session.live} /></button
+              ><AgentLabel publicKey={node.publicKey} name={node.name} mine={node.mine} /></button
             >{#if node.kind}<span class="muted small">{t.now.kind[node.kind]}</span>{/if}</td
           >
           <td>{stateOf(node)}</td><td>{height(node.headHeight)}</td><td>{height(node.finalHeight)}</td>
-          {#if session.live}<td>{linkOf(node)}</td>{/if}
+          <td>{linkOf(node)}</td>
         </tr>
       {/each}
     </tbody>
@@ -54,11 +52,3 @@
 {#if nodes.length > MAX_RING_TABLE_ROWS}<p class="muted small">
     {t.now.nodesCapped(MAX_RING_TABLE_ROWS, nodes.length)}
   </p>{/if}
-
-<style>
-  .table {
-    max-height: 34rem;
-    margin-top: var(--gap-3);
-    overflow-y: auto;
-  }
-</style>

@@ -2,6 +2,7 @@
   import { untrack, type Snippet } from 'svelte'
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
+  import { isCutOff } from '../../shell/nodeCondition'
   import { familyText } from '../../ui/familyText'
   import { countdown } from '../../ui/format'
   import {
@@ -20,8 +21,6 @@
   import { ElementVisibility } from '../../ui/elementVisibility.svelte'
   import Dial from './Dial.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import RingCanvas from './RingCanvas.svelte'
-  import PartitionLine from './PartitionLine.svelte'
   import VoteDots from './VoteDots.svelte'
   import { isolate } from '../../../core/text/direction'
 
@@ -29,10 +28,6 @@
    * Draws the nodes in a ring around the clock, with the proposals for the next block in the
    * centre.
    * - `onjoin`: if set, the ring has a free slot, and pressing it calls this function.
-   * - `showsMessages`: animates every message between nodes. Otherwise, only proposals and votes
-   *   move to the centre.
-   * - `firstHalfCount`: the number of nodes in the first half of a partition, or null if there is
-   *   no partition.
    * - `lines` is drawn between the nodes, and `mark` on each of them.
    */
   let {
@@ -40,8 +35,6 @@
     nodes,
     onpick,
     onjoin = null,
-    showsMessages = false,
-    firstHalfCount = null,
     lines,
     mark
   }: {
@@ -49,8 +42,6 @@
     nodes: readonly RingNode[]
     onpick: (node: RingNode) => void
     onjoin?: (() => void) | null
-    showsMessages?: boolean
-    firstHalfCount?: number | null
     lines?: Snippet<[RingGeometry]> | undefined
     mark?: Snippet<[node: RingNode, isCrowd: boolean]> | undefined
   } = $props()
@@ -62,7 +53,6 @@
   const MAX_LARGE_AVATARS = 8
   /** The most proposals that fit in the centre of the ring. */
   const MAX_PROPOSERS_SHOWN = 6
-  const DROPPED_SHOWN_MS = 3000
   /** If loading takes longer than this, the ring shows a message that explains the delay. */
   const SLOW_MS = 5000
   /**
@@ -96,7 +86,6 @@
   let isBesideChain = $state(wide.matches)
   let size = $state(0)
   let availableWidth = $state(0)
-  let dropped = $state(0)
   /** The time until the next block. `share` is the elapsed fraction of the interval. */
   let remainingMs = $state(0)
   let share = $state(0)
@@ -110,12 +99,9 @@
   const onRing = $derived(nodes.slice(0, capacity))
   /**
    * The factor by which the ring is widened. A phone has more room at the sides than above, so
-   * widening keeps the names clear of the clock. The ring stays a circle while messages are
-   * animated.
+   * widening keeps the names clear of the clock.
    */
-  const stretch = $derived(
-    isBesideChain || showsMessages ? 1 : Math.min(MAX_STRETCH, Math.max(1, (availableWidth / 2 - 46) / radius))
-  )
+  const stretch = $derived(isBesideChain ? 1 : Math.min(MAX_STRETCH, Math.max(1, (availableWidth / 2 - 46) / radius)))
   const positions = $derived(
     ringPositions(onRing.length + (onjoin ? 1 : 0), isBesideChain ? 'left' : 'top').map(({ x, y }) => ({
       x: x * stretch,
@@ -187,18 +173,14 @@
     const timer = setTimeout(() => (slow = true), SLOW_MS)
     return () => clearTimeout(timer)
   })
-  $effect(() => {
-    if (dropped === 0) return
-    const timer = setTimeout(() => (dropped = 0), DROPPED_SHOWN_MS)
-    return () => clearTimeout(timer)
-  })
 
-  /**
-   * A node that has dropped out is drawn asleep. A node that was deliberately cut off or switched
-   * off has crossed eyes.
-   */
+  /** A node that the user has cut off may well be running, so it is drawn awake but faint. */
+  const isUnseen = (node: RingNode) => node.cut || (!node.mine && isCutOff(view.peers))
+  /** A node that has dropped out is drawn asleep, and one that was switched off has crossed eyes. */
   const eyesOf = (node: RingNode) =>
-    node.cut || (!node.online && node.index !== null) ? 'crossed' : node.online ? 'open' : 'closed'
+    node.online || isUnseen(node) ? 'open' : node.index === null ? 'closed' : 'crossed'
+  const isOwn = (node: RingNode) => node.mine && session.live
+  const roleOf = (node: RingNode) => (isOwn(node) ? t.you : node.kind && t.now.kind[node.kind])
   /**
    * Returns the direction in which an avatar looks. Avatars normally look at the centre of the
    * ring. Just after a block has won, they look towards the chain.
@@ -233,8 +215,7 @@
       )
   }
   $effect(() => void (isSettled = nodes.length > 0))
-  const stateOf = (node: RingNode) =>
-    `${t.now.nodeState(node.online, node.headHeight)}${node.mine && session.live ? `, ${t.you}` : ''}${node.kind ? `, ${t.now.kind[node.kind]}` : ''}`
+  const stateOf = (node: RingNode) => (isUnseen(node) ? t.now.state.cut : t.now.nodeState(node.online, node.headHeight))
 </script>
 
 <section aria-label={t.now.nodes} bind:clientWidth={availableWidth}>
@@ -242,21 +223,7 @@
     {#if size > 0}
       <Dial {radius} {size} {share} />
       {@render lines?.({ positions: positionByKey, radius, size })}
-      {#if firstHalfCount !== null}
-        <PartitionLine {positions} {radius} {size} {firstHalfCount} fromLeft={isBesideChain} />
-      {/if}
-      {#if showsMessages}
-        <RingCanvas
-          {view}
-          positions={positionByKey}
-          {radius}
-          isVisible={seen.isVisible}
-          {isStatic}
-          ondropped={count => (dropped += count)}
-        />
-      {:else}
-        <VoteDots {view} positions={positionByKey} {radius} isStatic={() => skipsAnimation() || !seen.isVisible} />
-      {/if}
+      <VoteDots {view} positions={positionByKey} {radius} isStatic={() => skipsAnimation() || !seen.isVisible} />
       <div class="centre">
         {#if nodes.length === 0}
           <p class="label wait">{slow ? t.now.loadingSlow : t.now.loading}</p>
@@ -280,27 +247,28 @@
       <ul class={{ dense: isCrowd }} style:--face={avatarSize}>
         {#each onRing as node, i (node.publicKey)}
           {@const bubble = bubbles?.get(node.publicKey)}
+          {@const role = roleOf(node)}
           <li
-            class={firstHalfCount === null ? undefined : i < firstHalfCount ? 'first' : 'second'}
+            class={{ own: isOwn(node) }}
             style:left="{size / 2 + positions[i]!.x * radius}px"
             style:top="{size / 2 + positions[i]!.y * radius}px"
           >
-            {#if bubble ?? celebratingWinner === node.publicKey}<span
+            {#if bubble ?? (!session.live && celebratingWinner === node.publicKey)}<span
                 class={['bubble', bubble?.mine && 'personal']}
                 aria-hidden="true">{bubble?.says ?? t.now.mineWon}</span
               >{/if}
             <button
               type="button"
-              class={{ off: !node.online || node.cut, mine: node.mine && session.live, observer: !node.validator }}
+              class={{ off: !node.online || isUnseen(node), mine: isOwn(node), observer: !node.validator }}
               onclick={() => onpick(node)}
               title={node.name}
-              aria-label="{isolate(node.name)}, {stateOf(node)}"
+              aria-label="{isolate(node.name)}, {stateOf(node)}{role ? `, ${role}` : ''}"
               {@attach animateJoin}
             >
               <Avatar publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} gaze={gazeOf(positions[i]!)} />
             </button>
             <span class="name" aria-hidden="true" translate="no" dir="auto">{node.name}</span>
-            {#if node.kind}<span class={['kind', node.kind]} aria-hidden="true">{t.now.kind[node.kind]}</span>{/if}
+            {#if role}<span class="kind" aria-hidden="true">{isUnseen(node) ? t.now.state.cut : role}</span>{/if}
             {@render mark?.(node, isCrowd)}
           </li>
         {/each}
@@ -318,23 +286,24 @@
       </ul>
     {/if}
   </div>
-  {#if nodes.length > onRing.length}<p class="muted small">{t.now.nodesMore(nodes.length - onRing.length)}</p>{/if}
-  {#if dropped > 0}<p class="muted small">{t.now.messagesDropped(dropped)}</p>{/if}
+  {#if nodes.length > onRing.length}<p class="more muted small">{t.now.nodesMore(nodes.length - onRing.length)}</p>{/if}
 </section>
 
 <style>
   section {
     display: grid;
-    justify-items: center;
-    gap: var(--gap-2);
+    place-items: center;
+    height: 100%;
+  }
+  .more {
+    position: absolute;
+    inset: auto 0 0 auto;
   }
   .ring {
     container-type: inline-size;
     position: relative;
-    width: var(--ring, 100%);
+    width: 100cqmin;
     aspect-ratio: 1;
-    /* The square's corner lies over the newest block, which must still take clicks. */
-    pointer-events: none;
   }
   /*
    * The clock's text changes every second. Containment stops that from affecting the rest of the
@@ -396,25 +365,6 @@
     justify-items: center;
     width: 6.5rem;
     pointer-events: none;
-    transition: transform 0.4s;
-  }
-  /*
-   * The halves of a partition move apart: right and left, or up and down when the ring is beside
-   * the chain.
-   */
-  .first {
-    transform: translateX(13px);
-  }
-  .second {
-    transform: translateX(-13px);
-  }
-  @media (min-width: 960px) {
-    .first {
-      transform: translateY(-13px);
-    }
-    .second {
-      transform: translateY(13px);
-    }
   }
   li button {
     display: grid;
@@ -451,8 +401,10 @@
     border: 3px dashed var(--accent);
     background: var(--accent-soft);
   }
-  .seat .name {
+  .seat .name,
+  .own :is(.name, .kind) {
     color: var(--accent);
+    font-weight: 700;
   }
   .name {
     max-width: 100%;
@@ -498,10 +450,14 @@
   li:has(:global(.stance)) .bubble:not(.personal) {
     display: none;
   }
-  ul.dense li {
+  ul.dense .own {
+    z-index: 1;
+  }
+  ul.dense li:not(.own) {
     width: 48px;
   }
-  ul.dense .name {
+  ul.dense li:not(.own) .name,
+  ul.dense .own .kind {
     display: none;
   }
   @container (max-width: 400px) {

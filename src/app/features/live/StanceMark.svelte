@@ -5,8 +5,8 @@
   import StanceIcon from './StanceIcon.svelte'
 
   /**
-   * Shows on a node of the ring how it takes the newest block, or that the block is its own. It is
-   * decorative, because the card below the ring says the same. A crowded ring has no room for words.
+   * Shows on a node of the ring how it takes the newest block, or that the block is its own. A
+   * crowded ring has no room for words.
    */
   let { publicKey, isCrowd }: { publicKey: Hex; isCrowd: boolean } = $props()
   const { session } = useApp()
@@ -23,11 +23,9 @@
 {:else if stance}
   <span class="corner"><StanceIcon liked={stance.objection === null} /></span>
   {#if !isCrowd && stance.objection !== null}
-    <span class="stance" aria-hidden="true"
-      ><b class="below">{text.waits(stance.delayMs)}</b>{text.objection(stance.objection)}</span
-    >
+    <span class="stance"><b class="below">{text.waits(stance.delayMs)}</b>{text.objection(stance.objection)}</span>
   {:else if !isCrowd && sway}
-    <span class="stance swayed" aria-hidden="true">{text.wonOver}<b class="below">{text.sway(sway)}</b></span>
+    <span class="stance swayed">{text.wonOver}<b class="below">{text.sway(sway)}</b></span>
   {/if}
 {/if}
 

@@ -1,28 +1,7 @@
-/** Selects the events that the feed shows and assigns their icons. */
+/** Decides how an event is shown: its icon, its link, its speech bubble and whether it is announced. */
 import type { EventView } from '../../../bridge/views/events'
 
-export type FeedFilter = 'all' | 'blocks' | 'social' | 'network' | 'faults'
-
-/** Maximum number of rows in the feed. Older activity can be found in the chain. */
-export const MAX_FEED_ROWS = 60
-
-const FILTER_BY_KIND: Record<EventView['kind'], Exclude<FeedFilter, 'all'>> = {
-  final: 'blocks',
-  won: 'blocks',
-  lost: 'blocks',
-  opinion: 'blocks',
-  reorg: 'faults',
-  evidence: 'faults',
-  'no-quorum': 'faults',
-  'quorum-back': 'faults',
-  warning: 'faults',
-  error: 'faults',
-  joined: 'network',
-  left: 'network',
-  social: 'social',
-  sync: 'network',
-  peer: 'network'
-}
+const ANNOUNCED_KINDS = new Set<EventView['kind']>(['evidence', 'no-quorum', 'quorum-back', 'warning', 'error'])
 
 const EVENT_ICON: Record<EventView['kind'], string> = {
   final: '✓',
@@ -56,17 +35,6 @@ export const iconOf = ({ kind, topic }: EventView): string => (topic && TOPIC_IC
 export const sentenceOf = ({ text }: EventView): string => text.replace(/^#\d+: /, '')
 
 /**
- * Returns at most MAX_FEED_ROWS matching events, newest first.
- * @param events oldest first
- */
-export function feedRows(events: readonly EventView[], filter: FeedFilter): EventView[] {
-  return events
-    .filter(({ kind, aside }) => aside !== true && (filter === 'all' || FILTER_BY_KIND[kind] === filter))
-    .slice(-MAX_FEED_ROWS)
-    .reverse()
-}
-
-/**
  * The maximum age at which an event is still announced. Older events come from the first update or
  * from a sync.
  */
@@ -89,15 +57,12 @@ export function speechBubbles(events: readonly EventView[], now: number): Map<st
 
 /**
  * Whether an event is recent and important enough for a toast and a screen reader announcement. A
- * resolved fork is routine, so it appears only in the feed.
+ * resolved fork is routine, and a win has the headline.
  * @param now Unix time in milliseconds
  */
 export const shouldAnnounce = (event: EventView, now: number) =>
   now - event.at < RECENT_EVENT_MS &&
-  event.kind !== 'reorg' &&
-  (event.kind === 'won' ||
-    FILTER_BY_KIND[event.kind] === 'faults' ||
-    (event.mine === true && (event.topic === 'alliance' || event.topic === 'broken')))
+  (ANNOUNCED_KINDS.has(event.kind) || (event.mine === true && (event.topic === 'alliance' || event.topic === 'broken')))
 
 /** Splits an event's text around its block number, so that the number can be rendered as a link. */
 export function linkParts(event: EventView): { before: string; label: string; after: string } | null {

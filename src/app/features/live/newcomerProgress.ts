@@ -1,46 +1,6 @@
-/** Tracks a newcomer's progress from a fresh key to becoming a validator. */
+/** Works out what an agent still needs before it can vote. */
 import type { AgentView } from '../../../bridge/views/agents'
-import type { ChainView } from '../../../bridge/views/chain'
-import type { EventView } from '../../../bridge/views/events'
-import type { ValidatorSlotView, Status } from '../../../bridge/views/status'
-
-export interface FirstSteps extends ValidatorSlotView {
-  /** The height of this node's newest undecided block, or null if there is none. */
-  proposing: number | null
-  /** The event that reports whether this node's last decided block won or lost, and why. */
-  outcome: EventView | null
-  voting: boolean
-}
-
-/** A node counts as a newcomer for this many heights after it registers or starts voting. */
-const NEWCOMER_HEIGHTS = 24
-
-/**
- * @returns null if there is nothing to show, because the node is light, or the agent is not active
- *   or no longer a newcomer, or is waiting for the chain to reach its watermark
- */
-export function firstSteps(
-  status: Status,
-  me: AgentView | null,
-  chain: ChainView | null,
-  events: readonly EventView[]
-): FirstSteps | null {
-  const { registration, validator, height } = status
-  if (status.role === 'light' || (me !== null && me.status !== 'active')) return null
-  if (status.reasonCode === 'below-watermark') return null
-  if (
-    registration.registeredAt !== null &&
-    height > Math.max(registration.registeredAt, registration.votesFrom ?? 0) + NEWCOMER_HEIGHTS
-  )
-    return null
-  const outcome = events.findLast(event => event.kind === 'won' || event.kind === 'lost') ?? null
-  const pendingBlock = chain?.blocks.findLast(
-    block =>
-      block.proposer === me?.publicKey &&
-      (block.status === 'proposed' || block.status === 'notarised' || block.status === 'tentative')
-  )
-  return { ...registration, proposing: pendingBlock?.height ?? null, outcome, voting: validator }
-}
+import type { Status } from '../../../bridge/views/status'
 
 /** Whether an agent votes in this room and, if not, what it still needs. */
 export type VoteOutlook =

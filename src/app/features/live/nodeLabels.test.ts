@@ -4,8 +4,8 @@ import { NodeState } from '../../session/nodeState.svelte'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { familyText } from '../../ui/familyText'
 import { shouldAnnounce } from './feedEvents'
-import { headlineText } from './headlineText'
 import { liveNodes } from './ringLayout'
+import { proposerLabel } from './stripBlocks'
 
 const { agents, peers, status } = new FakeNetwork(5).slices()
 const server = agents[0]!.publicKey
@@ -25,11 +25,13 @@ it('labels the server, the nodes of this tab and the server’s practice nodes',
   expect(kinds).toEqual(['server', null, 'practice', 'practice', null])
 })
 
-it('calls the server the server in the headline of a quiet room', () => {
-  const nodes = liveNodes(agents.slice(0, 2), peers, status, { servers: new Set([server]), inTab: [] })
-  expect(headlineText({ status, head: null, nodes, peers, hasSent: false, hasMeme: false })).toBe(
-    'You and the server are here.'
-  )
+it('calls the server the server until its name is known', () => {
+  const label = (names: [string, string][], proposerName: string) =>
+    proposerLabel({ servers: new Set([server]), names: new Map(names) }, { proposer: server, proposerName } as never)
+  expect([label([], 'agent 128720'), label([[server, 'Lighthouse']], 'Lighthouse')]).toEqual([
+    'The server',
+    'Lighthouse'
+  ])
 })
 
 it('gives the votes out of all votes, and the quorum separately', () =>

@@ -128,12 +128,6 @@ export function liveNodes(
 }
 
 /**
- * Returns the size of the first side of a partition. That side gets the extra node if the count is
- * odd.
- */
-export const firstHalfSize = (count: number): number => Math.ceil(count / 2)
-
-/**
  * The minimum angle of the gap in the ring of nodes, through which the chain of blocks enters. It
  * is a sixth of the circle.
  */

@@ -1,5 +1,11 @@
 /** Selects the blocks for the block strip on the Live screen. */
 import type { BlockView, ChainView } from '../../../bridge/views/chain'
+import { t } from '../../i18n'
+import type { NodeState } from '../../session/nodeState.svelte'
+
+/** Names a block's proposer. A light node knows its server some seconds before it learns any names. */
+export const proposerLabel = (view: Pick<NodeState, 'names' | 'servers'>, block: BlockView): string =>
+  view.servers.has(block.proposer) && !view.names.has(block.proposer) ? t.now.unnamedServer : block.proposerName
 
 /**
  * Returns one block for each of the latest heights, newest first, by following the head's

@@ -33,6 +33,6 @@ it('advises on the critic that is closest to approving, and does not suggest an 
       key => key,
       () => hasTie
     )
-  expect(advice(false)).toEqual({ text: 'Offer Fern an alliance', node: 'Fern' })
-  expect(advice(true).text).toBe('Earn trust by liking Fern’s memes')
+  expect(advice(false)).toMatchObject({ how: 'Offer Fern an alliance.', action: { publicKey: 'Fern' } })
+  expect(advice(true)?.how).toBe('Earn trust by liking Fern’s memes.')
 })

@@ -1,9 +1,16 @@
 /** Condenses the stances on a block into a few lines, and picks one thing for its proposer to try. */
 import type { JudgedBlockView, Objection, StanceView } from '../../../bridge/persuasion'
 import type { Hex } from '../../../bridge/hex'
+import type { Status } from '../../../bridge/views/status'
 import { t } from '../../i18n'
+import { goalText } from '../../i18n/goals'
 import { persuasionText as text } from '../../i18n/persuasion'
 import { GALLERY_HREF } from '../../shell/routes'
+import type { Step, StepAction } from '../goals/goals'
+
+/** Whether validators judge blocks under the room's current rules, as they do in the chaos family. */
+export const hasOpinions = (status: Status | null): boolean =>
+  (status?.room.families.find(({ name }) => name === status.family)?.parameters.tasteSlots ?? 0) > 0
 
 export interface StanceLine {
   liked: boolean
@@ -11,7 +18,7 @@ export interface StanceLine {
   why: string
 }
 
-/** The card has room for this many lines, however many validators there are. */
+/** The list has room for this many lines, however many validators there are. */
 const MAX_LINES = 3
 /** How many validators a line names before it counts the rest. */
 const MAX_NAMES = 2
@@ -48,39 +55,43 @@ export function stanceLines(stances: readonly StanceView[], nameOf: (key: Hex) =
   return [...lines, { liked: true, who: text.liked(namesOf(likers)), why: wonOver.join('; ') }]
 }
 
-/** A suggestion, with the screen or the node's dialog in which the user can follow it. */
-export type Advice = { text: string } & ({ href: string } | { node: Hex })
+type Advice = Omit<Step, 'title'>
 
-const AGENT_SETTINGS = '#/agent?open=editor'
+const TO_STUDIO: StepAction = { kind: 'link', label: goalText.toStudio, href: '#/memes' }
+const TO_AGENT: StepAction = { kind: 'link', label: goalText.toAgent, href: '#/agent?open=editor' }
 
 /**
  * Addresses the validator that is easiest to win over: one that only misses a meme, or else the one
  * with the shortest delay.
  * @param hasTie whether the user has an alliance with an agent, or an offer is open
+ * @returns null if no validator objected
  */
 export function adviceFor(
   { stances }: JudgedBlockView,
   nameOf: (key: Hex) => string,
   hasTie: (key: Hex) => boolean
-): Advice {
+): Advice | null {
   const critic =
     stances.findLast(({ objection }) => objection === 'noMeme') ??
     stances.findLast(({ objection }) => objection !== null)
-  if (critic === undefined) return { text: text.advice.goal, href: '#/alliances?open=goals' }
+  if (critic === undefined) return null
   const name = nameOf(critic.judge)
-  const praise = { text: text.advice.praise(name), href: GALLERY_HREF }
+  const toCritic: StepAction = { kind: 'node', label: goalText.toNode(name), publicKey: critic.judge }
+  const praise: Advice = {
+    how: text.advice.praise(name),
+    action: { kind: 'link', label: goalText.toGallery, href: GALLERY_HREF }
+  }
   const specific: Partial<Record<Objection, Advice>> = {
-    noMeme: { text: text.advice.meme(name), href: '#/memes' },
-    weakMeme: { text: text.advice.betterMeme(name), href: '#/memes' },
+    noMeme: { how: text.advice.meme(name), action: TO_STUDIO },
+    weakMeme: { how: text.advice.betterMeme(name), action: TO_STUDIO },
     distrust: praise,
     rival: praise,
-    fees: { text: text.advice.pay(name), node: critic.judge },
-    technical: { text: text.advice.transactions, href: AGENT_SETTINGS },
-    record: { text: text.advice.turns, href: AGENT_SETTINGS },
-    slight: { text: text.advice.personality, href: AGENT_SETTINGS }
+    fees: { how: text.advice.pay(name), action: toCritic },
+    technical: { how: text.advice.transactions, action: TO_AGENT },
+    record: { how: text.advice.turns, action: TO_AGENT },
+    slight: { how: text.advice.personality, action: TO_AGENT }
   }
   return (
-    specific[critic.objection!] ??
-    (hasTie(critic.judge) ? praise : { text: text.advice.ally(name), node: critic.judge })
+    specific[critic.objection!] ?? (hasTie(critic.judge) ? praise : { how: text.advice.ally(name), action: toCritic })
   )
 }

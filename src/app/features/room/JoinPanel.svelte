@@ -1,20 +1,22 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte'
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import { buildDiagnosticReport } from '../../session/diagnosticReport'
   import type { StartStep } from '../../session/node/tabNode.svelte'
   import CopyButton from '../../ui/CopyButton.svelte'
+  import { onChainNote } from '../../ui/nameFeedback'
+  import NameInput from '../../ui/NameInput.svelte'
+  import { openClass } from '../classroom/openClass.svelte'
+  import { chosenName, joinUnderChosenName, nameToJoinUnder } from './chosenName.svelte'
   import ServerWait from './ServerWait.svelte'
 
   /**
-   * Starts this tab's node. It shows the join button, then the start-up steps, and then the error
-   * if the start failed. It renders nothing once the node is running. `children` is a further
-   * button beside the join button.
+   * Starts this tab's node. It asks for a name, then shows the start-up steps, and then the error
+   * if the start failed. It renders nothing once the node is running.
    */
-  let { children }: { children?: Snippet } = $props()
   const { session, clock, overlay } = useApp()
+  const id = $props.id()
 
   const STEPS: StartStep[] = ['server', 'worker', 'node']
   /** If a start-up step takes longer than this, the panel explains the delay. */
@@ -28,13 +30,21 @@
   const waitedMs = $derived(Math.max(0, clock.seconds - session.tab.stepSince))
   /** A light node follows the real room and neither makes blocks nor votes. */
   function joinAsLightNode() {
-    session.settings.change({ role: 'light' })
-    void session.tab.join()
+    if (nameToJoinUnder(session) !== null) session.settings.change({ role: 'light' })
+    void joinUnderChosenName(session)
+  }
+  function join(event: SubmitEvent) {
+    event.preventDefault()
+    void joinUnderChosenName(session)
   }
   const serverProblem = $derived(session.tab.step === 'server' ? session.tab.serverWait.problem : null)
   const lastEvent = $derived(session.node.events.at(-1)?.text)
 </script>
 
+{#snippet buttons()}
+  <button class="button primary" type="submit">{t.now.join}</button>
+  <button class="button plain" type="button" onclick={joinAsLightNode}>{t.now.watch}</button>
+{/snippet}
 {#snippet temporary()}
   {#if session.tab.blockedByStorage}
     <div class="temporary">
@@ -47,9 +57,27 @@
 {#if session.tab.phase === 'simulation'}
   <div class="join">
     {#await LAZY_COMPONENTS.joinClassForm() then { default: JoinClassForm }}<JoinClassForm />{/await}
-    <button class="button primary big" type="button" onclick={() => session.tab.join()}>{t.now.join}</button>
-    {@render children?.()}
-    <button class="button plain" type="button" onclick={joinAsLightNode}>{t.now.watch}</button>
+    <!-- During a class, its own form asks for the name. -->
+    {#if openClass.board === null}
+      <form onsubmit={join} novalidate>
+        {#if session.settings.name === null}
+          <label class="small muted" for={id}>{t.now.name}</label>
+          <NameInput
+            {id}
+            autocomplete="nickname"
+            enterkeyhint="go"
+            note={onChainNote(chosenName.typed)}
+            bind:value={chosenName.typed}
+            bind:rejection={chosenName.rejection}>{@render buttons()}</NameInput
+          >
+        {:else}
+          <p class="flow">
+            <span>{t.now.name}: <strong><bdi>{session.settings.name}</bdi></strong></span>
+            {@render buttons()}
+          </p>
+        {/if}
+      </form>
+    {/if}
   </div>
 {:else if session.tab.phase === 'starting'}
   <section class="card steps" aria-label={t.start.heading}>
@@ -88,7 +116,7 @@
       {#if session.tab.failure.code === 'outdated'}
         <button class="button primary" type="button" onclick={() => location.reload()}>{t.start.reload}</button>
       {:else if session.tab.failure.code !== 'bad-name'}
-        <button class="button primary" type="button" onclick={() => session.tab.join()}>{t.start.retry}</button>
+        <button class="button primary" type="button" onclick={() => session.tab.retry()}>{t.start.retry}</button>
       {/if}
       <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
     </div>
@@ -98,44 +126,20 @@
 
 <style>
   .join {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--gap-2) var(--gap-4);
+    flex: 1 1 26rem;
+    max-width: 34rem;
+    min-width: 0;
   }
-  /* During a class, the name form replaces the buttons. */
-  .join:has(:global(form)) > :global(.button) {
-    display: none;
+  /* The field and both buttons share one row on a phone. */
+  .join form :global(input) {
+    flex: 1 1 6rem;
+    width: 6rem;
+    font-size: var(--step-0);
   }
-  .big {
-    flex: 0 1 12rem;
-    min-height: 56px;
-    padding: var(--gap-3) var(--gap-5);
-    font-size: var(--step-1);
-  }
-  .join > :global(a.button) {
-    min-height: 56px;
-    padding-inline: var(--gap-5);
-  }
-  /* On a phone, three buttons share one row. */
-  @media (max-width: 599px) {
-    .join:has(> :global(a)) {
-      gap: var(--gap-2) 6px;
-    }
-    .join:has(> :global(a)) > :global(.button) {
-      flex: 1 1 auto;
-      min-height: 52px;
-      padding-inline: 10px;
-      font-size: 0.9375rem;
-    }
-    .join:has(> :global(a)) > .big {
-      flex-grow: 4;
-      font-size: 1.0625rem;
-    }
-    .join:has(> :global(a)) > .plain {
-      padding-inline: 4px;
-      background: var(--ground);
-    }
+  .join .plain {
+    padding-inline: var(--gap-1);
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
   }
   ol {
     margin-top: var(--gap-3);

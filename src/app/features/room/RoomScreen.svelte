@@ -3,12 +3,10 @@
   import { joinText } from '../../i18n/joinRoom'
   import { useApp } from '../../shell/appContext'
   import { roomHref, type Route } from '../../shell/routes'
-  import { suggestName } from './suggestName'
+  import { chosenName, joinUnderChosenName, nameToJoinUnder } from './chosenName.svelte'
   import { shortHash } from '../../ui/format'
   import JoinPanel from './JoinPanel.svelte'
-  import { onChainName } from '../../../core/text/displayName'
-  import { rememberDisplayName } from '../../session/displayName'
-  import { nameProblem, onChainNote } from '../../ui/nameFeedback'
+  import { onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
 
   /**
@@ -24,25 +22,13 @@
   const hrefWithoutCheckpoint = $derived(roomHref(route.networkId, route.relays))
   const isInRoom = $derived(session.live && session.node.status?.networkId === route.networkId)
   let hasSubmitted = $state(false)
-  /** An existing agent in this browser keeps its name. Only a new agent is asked for one. */
-  const savedName = session.settings.name
-  const suggested = savedName ?? suggestName(crypto.getRandomValues(new Uint32Array(1))[0]!)
-  let nameInput = $state(suggested)
-  let rejection = $state('')
-  const name = $derived(nameInput.trim() || suggested)
-  const registeredName = $derived(savedName ?? onChainName(name))
+  const registeredName = $derived(nameToJoinUnder(session))
 
   async function join(event: SubmitEvent) {
     event.preventDefault()
-    if (registeredName === null) {
-      rejection = nameProblem(name)
-      return
-    }
-    if (savedName === null) rememberDisplayName(name)
-    hasSubmitted = true
-    if (session.live) await session.tab.stop()
-    await session.tab.join(room, registeredName)
-    if (session.live) router.go('#/')
+    hasSubmitted = registeredName !== null
+    await joinUnderChosenName(session, room)
+    if (hasSubmitted && session.live) router.go('#/')
   }
 </script>
 
@@ -71,15 +57,15 @@
     {:else if !hasSubmitted || session.tab.phase === 'simulation'}
       {#if checkpoint}<p>{checkpointText.trusts}</p>{/if}
       <form class="stack" onsubmit={join} novalidate>
-        {#if savedName === null}
+        {#if session.settings.name === null}
           <label for="room-name">{joinText.name}</label>
           <NameInput
             id="room-name"
             autocomplete="nickname"
             enterkeyhint="go"
-            note={onChainNote(name) || joinText.nameNote}
-            bind:value={nameInput}
-            bind:rejection
+            note={onChainNote(chosenName.typed) || joinText.nameNote}
+            bind:value={chosenName.typed}
+            bind:rejection={chosenName.rejection}
           />
         {/if}
         <button class="button primary" type="submit"

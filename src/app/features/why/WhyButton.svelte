@@ -5,13 +5,11 @@
 
   /** A "Why?" button to place next to its subject. All such buttons open the same panel. */
   let { about }: { about: Question } = $props()
-  const { overlay, session } = useApp()
+  const { overlay } = useApp()
 </script>
 
-<button
-  type="button"
-  onclick={() => Object.assign(overlay, { question: { about, session }, open: 'why' })}
-  aria-haspopup="dialog">{t.why}</button
+<button type="button" onclick={() => Object.assign(overlay, { question: about, open: 'why' })} aria-haspopup="dialog"
+  >{t.why}</button
 >
 
 <style>

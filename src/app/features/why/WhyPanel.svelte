@@ -1,10 +1,13 @@
 <script lang="ts">
   import type { BlockDetail } from '../../../bridge/views/chain'
   import { whyText } from '../../i18n/why'
-  import { provideApp, useApp } from '../../shell/appContext'
+  import { useApp } from '../../shell/appContext'
   import { blockHref } from '../../shell/routes'
   import Dialog from '../../ui/Dialog.svelte'
   import NoBreakText from '../../ui/NoBreakText.svelte'
+  import { goalFacts } from '../goals/goalFacts'
+  import { goalStep } from '../goals/goals'
+  import StepButton from '../goals/StepButton.svelte'
   import { buildAnswer } from './buildAnswer'
   import WhyStep from './WhyStep.svelte'
 
@@ -14,10 +17,9 @@
    * stays visible.
    */
   let { onclose }: { onclose: () => void } = $props()
-  const app = useApp()
+  const { overlay, router, session } = useApp()
   // The question is read once and does not change while the panel is open.
-  const { about: question, session } = app.overlay.question!
-  provideApp({ ...app, session })
+  const question = overlay.question!
   const hash = question.about === 'block' ? question.hash : null
 
   let detail = $state.raw<BlockDetail | null>(null)
@@ -28,6 +30,14 @@
    */
   const trigger = $derived(`${known?.status ?? ''}/${known?.notarisedWeight ?? 0}/${known?.finalisedWeight ?? 0}`)
   const answer = $derived(buildAnswer(question, session, detail))
+  const facts = $derived(question.about === 'me' ? goalFacts(session) : null)
+  const action = $derived(facts && goalStep('vote', facts).action)
+
+  /** The Live screen shows the progress towards voting. */
+  function showProgress() {
+    onclose()
+    router.go('#/')
+  }
 
   $effect(() => {
     void trigger
@@ -42,13 +52,16 @@
   })
 </script>
 
+<svelte:window onhashchange={onclose} />
+
 {#if answer !== null}
-  <Dialog title={answer.question} aside {onclose}>
+  <Dialog title={answer.question} aside={answer.steps.length > 0} {onclose}>
     <p class="sentence"><NoBreakText text={answer.sentence} /></p>
-    <ol>
-      {#each answer.steps as step, i (i)}<WhyStep {step} {detail} />{/each}
-    </ol>
+    {#if answer.steps.length > 0}<ol>
+        {#each answer.steps as step, i (i)}<WhyStep {step} {detail} />{/each}
+      </ol>{/if}
     {#if answer.help !== null}<p class="help"><strong>{whyText.help}</strong> {answer.help}</p>{/if}
+    {#if action}<p class="flow"><StepButton {action} primary onact={showProgress} /></p>{/if}
     {#if hash !== null && detail !== null}<p>
         <a class="button" href={blockHref(hash)} onclick={onclose}>{whyText.details}</a>
       </p>{/if}

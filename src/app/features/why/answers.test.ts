@@ -297,7 +297,7 @@ describe('explanation of whether this tab votes', () => {
     })
     expect(question).toBe('Why can I not vote yet?')
     expect(sentence).toContain('#17')
-    expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
+    expect(steps).toEqual([])
   })
   it('explains that an agent does not vote while it is marked as away', () => {
     const { question, sentence } = about({
@@ -308,10 +308,13 @@ describe('explanation of whether this tab votes', () => {
     expect([question, sentence]).toEqual(['Why can I not vote yet?', 'This agent says that it is away.'])
   })
   it('explains that a light node does not vote and how to change that', () => {
-    const { steps, help } = about({ role: 'light', reasonCode: 'light', validator: false, eligible: false })
-    expect(steps).toHaveLength(1)
+    const { sentence, help } = about({ role: 'light', reasonCode: 'light', validator: false, eligible: false })
+    expect(sentence).toContain('light node')
     expect(help).not.toBeNull()
   })
-  it('shows all the prerequisites for voting as met for a validator that already votes', () =>
-    expect(about({}).steps.every(({ state }) => state === 'done')).toBe(true))
+  it('tells a validator how many votes a block needs', () =>
+    expect(about({})).toMatchObject({
+      question: 'Why can I vote?',
+      sentence: expect.stringMatching(/needs \d+ of \d+/)
+    }))
 })

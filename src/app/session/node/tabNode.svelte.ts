@@ -254,6 +254,11 @@ export class TabNode implements NodeClient {
     await (this.#joining = this.#start(++this.#generation, name))
   }
 
+  /** Repeats a start that failed, under the same name. */
+  async retry(): Promise<void> {
+    await this.join(null, this.#requestedName)
+  }
+
   /**
    * Joins as a new agent that is held only in memory. A stored agent is left untouched and is used
    * again at the next start.

@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { MemeView } from '../../../bridge/memes'
-  import { storyText as text } from '../../i18n/roomStory'
+  import { activityText as text } from '../../i18n/live'
   import { useApp } from '../../shell/appContext'
   import { memeHref } from '../../shell/routes'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import MemeImage from '../memes/MemeImage.svelte'
 
-  /** A meme in the room's story, with its latest reactions. Its picture opens the meme's page. */
+  /** A meme in the activity list, with its latest reactions. Its picture opens the meme's page. */
   let { meme }: { meme: MemeView } = $props()
   const { session } = useApp()
 
   /** The number of reactions that fit beside the picture. */
-  const MAX_REACTIONS = 3
+  const MAX_REACTIONS = 2
 
   const reactions = $derived(meme.reactedBy.slice(-MAX_REACTIONS))
   const more = $derived(meme.reactedBy.length - reactions.length)
@@ -55,7 +55,7 @@
   }
   .meme > a {
     flex: none;
-    width: min(10rem, 42%);
+    width: min(7.5rem, 42%);
   }
   .about {
     flex: 1;

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { goalText } from '../../i18n/goals'
+  import { roleText } from '../../i18n/nodeRole'
+  import { useApp } from '../../shell/appContext'
+  import CopyButton from '../../ui/CopyButton.svelte'
+  import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
+  import { addPracticeNodes } from '../live/practiceNodes.svelte'
+  import type { StepAction } from './goals'
+
+  /** The control that carries out a step. `onact` is called when it is pressed, and `onpick` opens a node's dialog. */
+  let {
+    action,
+    primary = false,
+    onact,
+    onpick
+  }: { action: StepAction; primary?: boolean; onact?: () => void; onpick?: (publicKey: string) => void } = $props()
+  const { session } = useApp()
+
+  function act() {
+    if (action.kind === 'addBots') void addPracticeNodes(session, action.host)
+    else if (action.kind === 'node') onpick?.(action.publicKey)
+    else void session.tab.changeRole('full')
+    onact?.()
+  }
+</script>
+
+{#if action.kind === 'link'}<a class={['button', { primary }]} href={action.href}>{action.label}</a>
+{:else if action.kind === 'openChaos'}<CompanyChaosButton />
+{:else if action.kind === 'copyKey'}
+  <CopyButton text={session.node.status?.publicKey ?? ''} what={t.publicKey} label={goalText.copyKey} />
+{:else}
+  <button class={['button', { primary }]} type="button" onclick={act}
+    >{'label' in action ? action.label : roleText.takePartNow}</button
+  >
+{/if}

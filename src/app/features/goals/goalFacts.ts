@@ -1,0 +1,22 @@
+import type { Session } from '../../session/session.svelte'
+import { openClass } from '../classroom/openClass.svelte'
+import { openAlliancesWith } from '../live/ownAlliances'
+import { companyOf } from '../live/practiceNodes.svelte'
+import type { GoalFacts } from './goals'
+
+/** Collects what the steps depend on, or returns null while this tab is not a node. */
+export function goalFacts(session: Session): GoalFacts | null {
+  const { status, me, agents, social, persuasion } = session.node
+  if (!session.live || status === null) return null
+  return {
+    status,
+    me,
+    agents,
+    company: companyOf(session),
+    progress: social?.standings?.goals ?? null,
+    ownTurn: persuasion?.own ?? null,
+    hasTie: publicKey => openAlliancesWith(social, publicKey).length > 0,
+    isInClass: openClass.board?.isOver === false,
+    onlyWatches: session.settings.role === 'light'
+  }
+}

@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest'
+import type { JudgedBlockView } from '../../../bridge/persuasion'
+import type { Status } from '../../../bridge/views/status'
+import { FakeNetwork } from '../../testing/fakeBackend'
+import { GOALS, goalStep, nextStep, type Goal, type GoalFacts } from './goals'
+import { goalsShownBy, loadGoals } from './reachedGoals.svelte'
+
+const { status: base, agents } = new FakeNetwork(4).slices()
+const critic = agents[0]!
+const CHAOS = {
+  family: 'chaos',
+  room: { ...base.room, families: [{ name: 'chaos', modes: [], parameters: { tasteSlots: 1 } }] }
+} as unknown as Status
+const facts = (status: Partial<Status> = {}, change: Partial<GoalFacts> = {}): GoalFacts => ({
+  status: { ...base, ...status },
+  me: agents[1]!,
+  agents,
+  company: null,
+  progress: null,
+  ownTurn: null,
+  hasTie: () => false,
+  isInClass: false,
+  onlyWatches: false,
+  ...change
+})
+const before = (goal: Goal) => GOALS.slice(0, GOALS.indexOf(goal))
+
+describe('the next step', () => {
+  it('offers bots in a small room, whatever has been reached, and then counts down to the vote', () => {
+    const small = facts({ validator: false }, { company: { host: 'server', step: { kind: 'offer' } } })
+    expect(nextStep(GOALS, small).action).toEqual({ kind: 'addBots', label: 'Add bots and vote', host: 'server' })
+    const soon = { validator: false, height: 10, registration: { ...base.registration, votesFrom: 15 } }
+    expect(nextStep(['join'], facts(soon)).title).toBe('You vote in 5 blocks.')
+  })
+
+  it('tells a stranger in an invited room whom to send the key to', () => {
+    const room = { ...base.room, membership: 'invited', authority: { name: 'Fern' } } as Status['room']
+    const step = nextStep(GOALS, facts({ room, registration: { ...base.registration, registeredAt: null } }))
+    expect(step).toMatchObject({ how: expect.stringContaining('Fern'), action: { kind: 'copyKey' } })
+  })
+
+  it('waits for a first block in a small room, but not in a large one', () => {
+    expect(nextStep(before('block'), facts()).title).toBe('Win a block')
+    expect(nextStep(before('block'), facts({ quorum: { ...base.quorum, validators: 30 } })).title).toBe(
+      'Form an alliance'
+    )
+  })
+
+  it('offers a phone the vote, but not a user who chose to watch', () => {
+    expect(nextStep(['join'], facts({ role: 'light' })).action).toEqual({ kind: 'becomeFull' })
+    expect(nextStep(['join'], facts({ role: 'light' }, { onlyWatches: true })).title).toBe('Form an alliance')
+  })
+
+  it('offers the chaos testnet at the goal that needs it, except to a student', () => {
+    expect(nextStep(before('critic'), facts()).action).toEqual({ kind: 'openChaos' })
+    expect(nextStep(before('critic'), facts({}, { isInClass: true })).title).toBe('Lead the standings')
+    expect(GOALS.filter(goal => goalStep(goal, facts(CHAOS)).action?.kind === 'openChaos')).toEqual([])
+  })
+
+  it('gives advice after a lost turn, and returns to the goals after a win', () => {
+    const after = (outcome: string) => {
+      const ownTurn = { outcome, stances: [{ judge: critic.publicKey, objection: 'noMeme' }] } as JudgedBlockView
+      return nextStep(before('ally'), facts(CHAOS, { ownTurn }))
+    }
+    expect(after('heldBack')).toMatchObject({ how: expect.stringContaining(critic.name), action: { href: '#/memes' } })
+    expect(after('won').title).toBe('Form an alliance')
+  })
+
+  it('names the critic and says what it wants', () => {
+    const view = { publicKey: critic.publicKey, height: 12, score: -80, target: 0, latest: -30, wants: 'meme' as const }
+    const step = goalStep(
+      'critic',
+      facts(CHAOS, { progress: { reached: [], critic: view, lead: { blocks: 0, needed: 5 } } })
+    )
+    expect(step.title).toContain(critic.name)
+    expect(step.how).toMatch(/#12.*−80.*−30.*wants a good meme/)
+  })
+})
+
+describe('reached goals', () => {
+  const stored = (items: Record<string, unknown>) =>
+    loadGoals({ getItem: (key: string) => JSON.stringify(items[key] ?? null) } as Storage)
+
+  it('reads the goals and the guide of earlier releases', () => {
+    expect(stored({ 'quorumble.goals': ['ally', 'loved', 'lead'] })).toEqual(['join', 'ally', 'meme', 'loved', 'lead'])
+    const passed = { start: 'done', block: 'done', votes: 'done', meme: 'skipped', ally: 'done' }
+    expect(stored({ 'quorumble.guide': { passed } })).toEqual(['join', 'block', 'agent'])
+  })
+
+  it.each([null, 7, 'text', ['unknown'], { passed: null }])('ignores the stored value %j', junk =>
+    expect(stored({ 'quorumble.goals': junk, 'quorumble.guide': junk })).toEqual([])
+  )
+
+  it('notices an alliance and a loved meme on a light node, which has no standings', () => {
+    const view = { status: { ...base, role: 'light' }, events: [{ topic: 'alliance', mine: true }] }
+    const memes = [{ mine: true, reactedBy: [{ reaction: 'love' }] }]
+    expect(goalsShownBy(view as never, memes as never)).toEqual(['join', 'ally', 'meme', 'loved'])
+  })
+
+  it('counts neither an open offer nor what others did', () => {
+    const view = {
+      status: { ...base, validator: false },
+      events: [{ topic: 'alliance' }, { topic: 'meme' }, { topic: 'offer', mine: true }],
+      chain: { blocks: [{ proposer: base.publicKey, status: 'tentative', height: 3 }] },
+      social: { alliances: [{ mine: true, formedAt: 0 }] }
+    }
+    expect(goalsShownBy(view as never, [{ mine: false, reactedBy: [{ reaction: 'love' }] }] as never)).toEqual(['join'])
+  })
+})

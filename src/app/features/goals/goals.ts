@@ -1,0 +1,161 @@
+/** Orders the goals, describes each for the current room, and picks the user's next step. */
+import type { Hex } from '../../../bridge/hex'
+import type { JudgedBlockView } from '../../../bridge/persuasion'
+import type { GoalsView } from '../../../bridge/standings'
+import type { AgentView } from '../../../bridge/views/agents'
+import type { Status } from '../../../bridge/views/status'
+import { companyText } from '../../i18n/company'
+import { stepsText } from '../../i18n/firstSteps'
+import { goalText as text } from '../../i18n/goals'
+import { familyText } from '../../ui/familyText'
+import { FIND_ALLY_HREF } from '../alliances/links'
+import type { CompanyStep, PracticeHost } from '../live/companyStep'
+import { voteOutlook } from '../live/newcomerProgress'
+import { adviceFor, hasOpinions } from '../live/turnSummary'
+import { voteText } from '../node/voteText'
+
+export const GOALS = ['join', 'vote', 'block', 'ally', 'meme', 'loved', 'agent', 'critic', 'memeBlock', 'lead'] as const
+export type Goal = (typeof GOALS)[number]
+
+export type StepAction =
+  | { kind: 'link'; label: string; href: string }
+  /** Opens a node's dialog on the Live screen. */
+  | { kind: 'node'; label: string; publicKey: Hex }
+  | { kind: 'addBots'; label: string; host: PracticeHost }
+  | { kind: 'becomeFull' | 'openChaos' | 'copyKey' }
+
+export interface Step {
+  title: string
+  how: string
+  /** Absent if the user only has to wait. */
+  action?: StepAction
+}
+
+export interface GoalFacts {
+  status: Status
+  me: AgentView | null
+  agents: readonly AgentView[]
+  /** What there is to offer or report about bots, in a room that is too small to vote in. */
+  company: { host: PracticeHost; step: CompanyStep } | null
+  /** The node's measurements. Null on a light node, and until they have arrived. */
+  progress: GoalsView | null
+  /** The user's last block that validators judged. */
+  ownTurn: JudgedBlockView | null
+  /** Whether the user has an alliance with an agent, or an offer is open. */
+  hasTie: (publicKey: Hex) => boolean
+  isInClass: boolean
+  /** Whether the user chose to be a light node, rather than being one by default. */
+  onlyWatches: boolean
+}
+
+/** Among more validators than this, a first block takes too long to be worth waiting for. */
+const MAX_VALIDATORS_TO_AWAIT_TURN = 8
+
+const link = (label: string, href: string): StepAction => ({ kind: 'link', label, href })
+const TO_ALLIES = link(text.toAllies, FIND_ALLY_HREF)
+const TO_STUDIO = link(text.toStudio, '#/memes')
+const TO_AGENT = link(text.toAgent, '#/agent')
+const ACTIONS: Partial<Record<Goal, StepAction>> = {
+  ally: TO_ALLIES,
+  meme: TO_STUDIO,
+  loved: TO_STUDIO,
+  agent: TO_AGENT,
+  memeBlock: TO_STUDIO,
+  lead: TO_ALLIES
+}
+
+const needsChaos = (goal: Goal, status: Status): boolean =>
+  (goal === 'critic' || goal === 'memeBlock') && !hasOpinions(status)
+/** A light node proposes no blocks, runs no agent program and does not know the standings. */
+const needsFullNode = (goal: Goal, { role }: Status): boolean =>
+  role === 'light' && !['ally', 'meme', 'loved'].includes(goal)
+const nameIn = ({ agents }: GoalFacts, key: Hex): string => agents.find(each => each.publicKey === key)?.name ?? '?'
+
+function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, status: Status): Step {
+  const { quorum, role, validator, registration } = status
+  const alone = host === 'server' ? companyText.serverVotesAlone : companyText.youVoteAlone
+  const problem = (quorum.validators === 1 ? alone : companyText.tooFew)(registration.membersNeeded)
+  const title = validator ? companyText.findCompany : text.goals.vote.title
+  switch (step.kind) {
+    case 'offer':
+      return {
+        title,
+        how: `${problem} ${role === 'light' ? companyText.dataUse : companyText.pitch}`,
+        action: { kind: 'addBots', label: validator ? companyText.add : companyText.addAndVote, host }
+      }
+    case 'invite': {
+      const remedy = role === 'light' ? companyText.inviteOthers : companyText.invite(step.missing)
+      return { title, how: `${problem} ${companyText.unavailable} ${remedy}`, action: { kind: 'openChaos' } }
+    }
+    case 'joining':
+      return { title: companyText.joining(step.members, registration.membersNeeded), how: companyText.runs[host] }
+    case 'waiting': {
+      const own = step.blocks === null ? companyText.votesSoon : companyText.votesIn(step.blocks)
+      return { title: validator ? companyText.othersVoteSoon : own, how: companyText.inAdvance }
+    }
+    case 'voting':
+      return { title: companyText.voting, how: companyText.quorum(quorum.needed, quorum.validators) }
+  }
+}
+
+function voteStep({ status, me, agents, company }: GoalFacts): Step {
+  const { title } = text.goals.vote
+  const { registration, room } = status
+  if (company !== null) return companyStepOf(company, status)
+  if (status.role === 'light') return { title, how: text.lightVote, action: { kind: 'becomeFull' } }
+  if (registration.registeredAt === null && room.membership === 'invited')
+    return { title, how: stepsText.uninvited(room.authority?.name ?? ''), action: { kind: 'copyKey' } }
+  const outlook = voteOutlook(status, me)
+  if (outlook.kind === 'voting') return { title, how: status.reason }
+  if (outlook.kind === 'from' && outlook.height > status.height)
+    return { title: companyText.votesIn(outlook.height - status.height), how: companyText.inAdvance }
+  const how = voteText(status, me, agents)
+  if (outlook.kind === 'needs-deposit') return { title, how, action: link(text.toDeposit, '#/node?open=deposit') }
+  return outlook.kind === 'needs-space'
+    ? { title, how, action: link(text.toSpace, '#/chain?open=turns') }
+    : { title, how }
+}
+
+/** Says how to reach a goal from where the user is. */
+export function goalStep(goal: Goal, facts: GoalFacts): Step {
+  const { title, how } = text.goals[goal]
+  const { status, progress } = facts
+  if (goal === 'vote') return voteStep(facts)
+  if (needsChaos(goal, status)) return { title, how: text.needsChaos, action: { kind: 'openChaos' } }
+  if (needsFullNode(goal, status)) return { title, how: text.needsFullNode, action: { kind: 'becomeFull' } }
+  if (goal === 'block') return { title, how: familyText(status).willPropose }
+  if (goal === 'critic' && progress?.critic) {
+    const { publicKey, wants } = progress.critic
+    const name = nameIn(facts, publicKey)
+    const toCritic: StepAction = { kind: 'node', label: text.toNode(name), publicKey }
+    return {
+      title: text.critic.title(name),
+      how: `${text.critic.score(name, progress.critic)} ${text.critic.wants[wants]}`,
+      action: wants === 'fees' || wants === 'trust' ? toCritic : TO_STUDIO
+    }
+  }
+  const lead = goal === 'lead' && progress ? ` ${text.leading(progress.lead.blocks, progress.lead.needed)}` : ''
+  return { title, how: how + lead, action: ACTIONS[goal] }
+}
+
+/** Whether a goal is worth putting forward. The list shows the others too. */
+function isSuggested(goal: Goal, { status, isInClass, onlyWatches }: GoalFacts): boolean {
+  // The class panel reports the vote, and a student must not be sent out of the room.
+  if (isInClass && (goal === 'vote' || needsChaos(goal, status))) return false
+  if (goal === 'vote') return !onlyWatches
+  if (needsFullNode(goal, status)) return false
+  return goal !== 'join' && (goal !== 'block' || status.quorum.validators <= MAX_VALIDATORS_TO_AWAIT_TURN)
+}
+
+/** A room that is too small comes first, then a turn that the user has just lost, then the next goal. */
+export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
+  const { company, status, ownTurn, hasTie } = facts
+  const isUninvited = status.registration.registeredAt === null && status.room.membership === 'invited'
+  if (company !== null || isUninvited) return voteStep(facts)
+  const advice = ownTurn?.outcome === 'heldBack' ? adviceFor(ownTurn, key => nameIn(facts, key), hasTie) : null
+  if (advice !== null) return { title: text.winNextTurn, ...advice }
+  const open = GOALS.filter(goal => !reached.includes(goal))
+  const goal = open.find(each => isSuggested(each, facts))
+  if (goal !== undefined) return goalStep(goal, facts)
+  return open.length === 0 ? { ...text.allReached, action: TO_AGENT } : { ...text.keepPlaying, action: TO_STUDIO }
+}

@@ -1,0 +1,141 @@
+<script lang="ts">
+  import type { Hex } from '../../../bridge/hex'
+  import { t } from '../../i18n'
+  import { activityText as text } from '../../i18n/live'
+  import { pollText } from '../../i18n/poll'
+  import { useApp } from '../../shell/appContext'
+  import { blockHref } from '../../shell/routes'
+  import Dialog from '../../ui/Dialog.svelte'
+  import { formatAmount } from '../../ui/formatAmount'
+  import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import TransactionFate from '../transactions/TransactionFate.svelte'
+  import ActivityMeme from './ActivityMeme.svelte'
+  import { activityRows, type ActivityFilter } from './activityRows'
+  import { blockMemes } from './blockMemes.svelte'
+  import EventLine from './EventLine.svelte'
+  import NodeTable from './NodeTable.svelte'
+  import { unansweredOffers } from './ownAlliances'
+  import OwnTurn from './OwnTurn.svelte'
+  import Poll from './Poll.svelte'
+  import PollDialog from './PollDialog.svelte'
+  import type { RingNode } from './ringLayout'
+  import { watchMemes } from './watchMemes.svelte'
+
+  /** Lists what has happened in the room. `onpick` opens a node's dialog. */
+  let { nodes, onpick }: { nodes: readonly RingNode[]; onpick: (publicKey: Hex) => void } = $props()
+  const { session } = useApp()
+  const id = $props.id()
+
+  const view = $derived(session.node)
+  /** Social data is extra work for the node, so the subscription waits for a final block. */
+  const hasFinalBlock = $derived((view.status?.finalHeight ?? 0) > 0)
+  $effect(() => (hasFinalBlock ? session.tab.social.subscribe() : undefined))
+  watchMemes(session)
+
+  let filter = $state<ActivityFilter>('all')
+  let dialog = $state<'poll' | 'nodes' | null>(null)
+  const poll = $derived(view.social?.poll ?? null)
+  const rows = $derived(
+    activityRows(
+      {
+        events: view.events,
+        memes: blockMemes.latest,
+        transactions: view.transactions,
+        offers: unansweredOffers(view.social),
+        poll,
+        me: view.status?.publicKey ?? '',
+        toldHeights: [view.status?.height, view.persuasion?.own?.height]
+      },
+      filter
+    )
+  )
+  const mayAsk = $derived(view.social !== null && (poll?.until ?? 0) <= (view.status?.height ?? 0))
+</script>
+
+<section class="card" aria-labelledby={id}>
+  <header class="flow apart">
+    <h2 {id}>{text.heading}</h2>
+    <SegmentedControl label={text.filter} options={text.filters} bind:value={filter} />
+  </header>
+  <!-- A scrollable region must be reachable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="rows" role="group" aria-labelledby={id} tabindex="0">
+    <OwnTurn />
+    <ol>
+      {#each rows as row (row.key)}
+        <li>
+          {#if 'meme' in row}<ActivityMeme meme={row.meme} />
+          {:else if 'event' in row}<EventLine event={row.event} />
+          {:else if 'poll' in row}<Poll poll={row.poll} />
+          {:else if 'offer' in row}
+            {@const { proposer, members } = row.offer}
+            {@const name = members.find(({ publicKey }) => publicKey === proposer)?.name ?? ''}
+            <p class="offer">
+              <strong>{text.offer(name)}</strong>
+              <button class="button" type="button" aria-label={text.answerTo(name)} onclick={() => onpick(proposer)}
+                >{text.answer}</button
+              >
+            </p>
+          {:else}
+            <p role="status" data-transaction={row.key}>
+              {#if row.payment.status === 'final'}
+                <strong>{text.reached(formatAmount(row.amount), view.names.get(row.to))}</strong>
+                {#if session.full}<a href={blockHref(row.height)}>#{row.height}</a>{:else}#{row.height}{/if}
+              {:else}<TransactionFate id={row.key} isDescribed isSilent />{/if}
+            </p>
+          {/if}
+        </li>
+      {:else}<li class="muted">{text.empty[filter]}</li>{/each}
+    </ol>
+  </div>
+  <footer class="flow apart small">
+    <button class="link" type="button" aria-haspopup="dialog" onclick={() => (dialog = 'nodes')}>{text.nodes}</button>
+    {#if mayAsk}<button class="link" type="button" aria-haspopup="dialog" onclick={() => (dialog = 'poll')}
+        >{pollText.heading}</button
+      >{/if}
+  </footer>
+</section>
+
+{#if dialog === 'poll'}<PollDialog onclose={() => (dialog = null)} />
+{:else if dialog === 'nodes'}
+  <Dialog title={t.now.nodes} onclose={() => (dialog = null)}><NodeTable {nodes} {onpick} /></Dialog>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    padding-block: var(--gap-2) 0;
+  }
+  /* Containment stops a new row from affecting the layout outside the list. */
+  .rows {
+    contain: strict;
+    height: 26rem;
+    margin-top: var(--gap-2);
+    border-block: 1px solid var(--line);
+    overflow-y: auto;
+    font-size: 0.9375rem;
+    line-height: 1.35;
+    overflow-wrap: anywhere;
+  }
+  li {
+    padding: var(--gap-2) 0;
+  }
+  li + li {
+    border-top: 1px solid var(--line);
+  }
+  .offer {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) max-content;
+    align-items: center;
+    gap: var(--gap-2);
+  }
+  footer .link {
+    min-height: var(--target);
+  }
+  @media (min-width: 1180px) {
+    .rows {
+      height: auto;
+    }
+  }
+</style>

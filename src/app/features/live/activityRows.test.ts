@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest'
+import { activityRows, MAX_ACTIVITY_ROWS, type ActivityFilter } from './activityRows'
+
+const NOTHING = { events: [], memes: [], transactions: [], offers: [], poll: null, me: 'me', toldHeights: [] }
+const events = (overrides: object[]) =>
+  overrides.map((event, i) => ({ seq: i, at: i, height: i, agents: [], ...event }))
+const keys = (activity: object, filter: ActivityFilter = 'all') =>
+  activityRows({ ...NOTHING, ...activity }, filter).map(({ key }) => key)
+
+it('leaves out routine blocks, reactions and all but the latest lost turn, and can show only the user’s rows', () => {
+  const activity = {
+    events: events([
+      { kind: 'social', topic: 'offer', mine: true, agents: ['me', 'fern'] },
+      { kind: 'lost', topic: 'heldBack', mine: true },
+      { kind: 'social', topic: 'meme', mine: true },
+      { kind: 'social', topic: 'reaction', mine: true, aside: true },
+      { kind: 'lost', topic: 'heldBack', mine: true },
+      { kind: 'final', topic: 'heldBack' },
+      { kind: 'final' },
+      { kind: 'won' },
+      { kind: 'social', topic: 'broken' },
+      { kind: 'warning', height: null }
+    ]),
+    memes: [
+      { id: 'theirs', height: 7, mine: false },
+      { id: 'own', height: 2, mine: true }
+    ]
+  }
+  expect(keys(activity)).toEqual(['9', '8', 'theirs', '5', '4', 'own', '0'])
+  expect(keys(activity, 'mine')).toEqual(['4', 'own', '0'])
+  expect(keys({ ...activity, toldHeights: [4] }, 'mine')).toEqual(['own', '0'])
+})
+
+it('replaces an offer with its answer, but not a later offer between the same agents', () => {
+  const between = (topic: string, ...agents: string[]) => ({ kind: 'social', topic, agents })
+  const story = [between('offer', 'a', 'b'), between('offer', 'a', 'c'), between('declined', 'b', 'a')]
+  expect(keys({ events: events([...story, between('offer', 'b', 'a')]) })).toEqual(['3', '2', '1'])
+})
+
+it('keeps an offer to the user, a pending payment and an open poll on top of a busy room, each once', () => {
+  const offered = { kind: 'social', topic: 'offer', mine: true, agents: ['fern', 'me'] }
+  const rows = keys({
+    events: events([...Array.from({ length: 200 }, () => ({ kind: 'joined' })), offered]),
+    offers: [{ id: 'offer' }],
+    poll: { until: 210 },
+    transactions: [{ id: 'payment', status: 'pending', transaction: { kind: 'transfer', fields: {} } }]
+  })
+  expect(rows.slice(0, 4)).toEqual(['offer', 'payment', 'poll', '199'])
+  expect(rows).toHaveLength(MAX_ACTIVITY_ROWS)
+})
+
+it('lists a final payment at its block and a failed one where it was sent, but no other transaction', () => {
+  const transaction = { kind: 'transfer', fields: {} }
+  const transactions = [
+    { id: 'final', status: 'final', height: 2, transaction },
+    { id: 'failed', status: 'dropped', submittedAt: 0.5, transaction },
+    { id: 'agent', status: 'final', height: 1, transaction, byAgent: true },
+    { id: 'meme', status: 'final', height: 1, transaction: { kind: 'meme' } }
+  ]
+  const joins = events([0, 1, 2, 3].map(() => ({ kind: 'joined' })))
+  expect(keys({ events: joins, transactions })).toEqual(['3', 'final', '2', '1', 'failed', '0'])
+})
