@@ -1,8 +1,6 @@
 /** Text for the lab's charts of whole runs. */
+import { seconds } from '../ui/format'
 import { listed } from './en'
-
-const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`
-const roughSeconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
 
 export const comparisonText = {
   seconds,
@@ -13,13 +11,13 @@ export const comparisonText = {
   sliderValue: (ms: number, height: number) =>
     `${seconds(ms)}: ${height === 0 ? 'no block is final' : `block #${height} is the last final block`}`,
   waits: 'waits',
-  waitsFor: (ms: number) => `waits ${roughSeconds(ms)}`,
+  waitsFor: (ms: number) => `waits ${seconds(ms, 1)}`,
   whoWaits: 'Who waits',
   waited: (ms: number, isStillWaiting: boolean) =>
-    `${isStillWaiting ? '≥\u00a0' : ''}${roughSeconds(ms).replace(' ', '\u00a0')}`,
-  noWaits: (ms: number) => `No run waits more than ${roughSeconds(ms)} for a block.`,
+    `${isStillWaiting ? '≥\u00a0' : ''}${seconds(ms, 1).replace(' ', '\u00a0')}`,
+  noWaits: (ms: number) => `No run waits more than ${seconds(ms, 1)} for a block.`,
   halted: 'halted',
-  haltedFor: (ms: number) => `finality overdue by ${roughSeconds(ms)}`,
+  haltedFor: (ms: number) => `finality overdue by ${seconds(ms, 1)}`,
   forkAt: (height: number) => `Two final blocks at #${height}`,
 
   timeToFinality: 'to finality',
@@ -39,10 +37,6 @@ export const comparisonText = {
     fault: 'fault',
     message: 'message',
     lost: 'lost message',
-    same: 'same in both runs',
-    different: 'differs',
-    quorum: 'quorum of votes',
-    final: 'block is final',
     bar: 'final block: a taller bar took longer',
     slowBar: 'took longer than a block interval',
     forkedBar: 'two final blocks at one height',

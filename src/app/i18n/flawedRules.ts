@@ -1,8 +1,7 @@
 /** Text for the list of flawed rules and for their runs. */
 import { isolate } from '../../core/text/direction'
+import { seconds } from '../ui/format'
 import { listed, plural } from './en'
-
-const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`
 
 export const flawText = {
   properties: {

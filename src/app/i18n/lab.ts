@@ -2,17 +2,17 @@
 import type { LabAction, LabMessageKind, ByzantineBehaviour } from '../../bridge/lab'
 import { listed, plural } from './en'
 import { isolate } from '../../core/text/direction'
+import { capitalise, seconds } from '../ui/format'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 export const number = (n: number) => NUMBERS[n] ?? String(n)
-export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 export const possessive = (name: string) => `${isolate(name)}’s`
-const seconds = (ms: number) => `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 1)} s`
+const shortSeconds = (ms: number) => seconds(ms, ms < 10_000 ? 2 : 1)
 /**
  * Formats durations below a second, such as message delays, in milliseconds, and longer ones in
  * seconds.
  */
-export const shortDuration = (ms: number) => (ms < 1000 ? `${Math.ceil(ms)} ms` : seconds(ms))
+export const shortDuration = (ms: number) => (ms < 1000 ? `${Math.ceil(ms)} ms` : shortSeconds(ms))
 
 export const MESSAGE: Record<LabMessageKind, string> = {
   block: 'block',
@@ -31,7 +31,7 @@ export const labText = {
   failed: (why: string) => `The simulation failed (${why}). Reload the page to try again.`,
   instead: (why: string) => `${why} The run is shown without this change.`,
   notARun: 'This link does not describe a valid run, so a new run was started.',
-  time: (ms: number) => `${(ms / 1000).toFixed(3)} s`,
+  time: (ms: number) => seconds(ms, 3),
 
   nodeStatus: {
     out: 'crashed',
@@ -44,7 +44,7 @@ export const labText = {
     final: '✓ final',
     needs: (quorum: number) => `quorum: ${quorum}`,
     voting: 'voting',
-    finalAfter: (ms: number) => `final after ${seconds(ms)}`,
+    finalAfter: (ms: number) => `final after ${shortSeconds(ms)}`,
     notFinal: 'not final'
   },
   legend: {
@@ -207,16 +207,16 @@ export const labText = {
     nothingNote: 'The replay starts with the next block.',
     here: (proposer: string, height: number) => `${possessive(proposer)} block #${height} has arrived.`,
     several: (blocks: number, height: number) =>
-      `${capital(number(blocks))} proposals for block #${height} have arrived.`,
+      `${capitalise(number(blocks))} proposals for block #${height} have arrived.`,
     first: (proposer: string) => `${possessive(proposer)} block has the best rank among them.`,
     votes: (votes: number, proposer: string, height: number) =>
       `${possessive(proposer)} block #${height} has ${plural(votes, 'vote')}.`,
     proved: (proposer: string, height: number) => `${possessive(proposer)} block #${height} is notarised.`,
     provedNote: 'A quorum voted for it. A quorum of commit votes makes it final.',
     final: (proposer: string, height: number) => `${possessive(proposer)} block #${height} is final.`,
-    after: (ms: number) => `It was finalised ${seconds(ms)} after it arrived.`,
+    after: (ms: number) => `It was finalised ${shortSeconds(ms)} after it arrived.`,
     stands: (height: number) => `Block #${height} is still not final.`,
-    standsFor: (ms: number) => `The round has lasted ${seconds(ms)} so far.`,
+    standsFor: (ms: number) => `The round has lasted ${shortSeconds(ms)} so far.`,
     missing: (names: string[]) => `No vote yet from ${listed(names.slice(0, 4), Math.max(0, names.length - 4))}.`,
     silent: (names: string[]) => `No messages from ${listed(names.slice(0, 4), Math.max(0, names.length - 4))}.`,
     without: (names: string[]) =>
@@ -267,7 +267,7 @@ export const labText = {
     notSaved: 'This browser cannot save your draft, so copy it before you close the page.',
     note: 'Write your rules in JavaScript. The script has no access to a clock or the network. Each node object has the fields “number”, “name”, “made” (its blocks so far) and “luck” (a random number). Each message has “kind”, “height” and “proposer”. Every node computes the same ranking of proposers, so the run is identical on every device.',
     scriptError: (ms: number, line: number | null, text: string) =>
-      `${line === null ? 'At' : `Line ${line}, at`} ${seconds(ms)}: ${text}${text.endsWith('.') ? '' : '.'} The run continues as if the script had returned nothing.`,
+      `${line === null ? 'At' : `Line ${line}, at`} ${shortSeconds(ms)}: ${text}${text.endsWith('.') ? '' : '.'} The run continues as if the script had returned nothing.`,
     tooLong:
       'This script would make the link longer than 2 kB, which some apps cut off. Copy and share the script itself instead.'
   },

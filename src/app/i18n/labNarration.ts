@@ -1,8 +1,9 @@
 /** The sentences with which the lab describes a moment of a run. */
 import type { Fate, LabAction, LabMessageKind } from '../../bridge/lab'
 import { isolate } from '../../core/text/direction'
+import { capitalise } from '../ui/format'
 import { listed } from './en'
-import { capital, labText, MESSAGE, number, possessive, shortDuration } from './lab'
+import { labText, MESSAGE, number, possessive, shortDuration } from './lab'
 
 /** A sentence lists up to this many names. Beyond that, it lists two and counts the rest. */
 const MAX_NAMES = 4
@@ -25,7 +26,8 @@ export const narrationText = {
 
   wait: 'The nodes are waiting for the next round.',
   nextIn: (ms: number) => `The next proposal comes in ${shortDuration(ms)}.`,
-  proposals: (blocks: number, height: number) => `${capital(number(blocks))} blocks are proposed for height ${height}.`,
+  proposals: (blocks: number, height: number) =>
+    `${capitalise(number(blocks))} blocks are proposed for height ${height}.`,
   proposal: (name: string, height: number) => `${isolate(name)} has proposed block #${height}.`,
   proposalNote: 'Each node checks the block before it votes.',
   bestRanked: (name: string) =>
@@ -49,7 +51,7 @@ export const narrationText = {
   notarised: (block: string, knowing: number, running: number) =>
     `${block} is notarised on ${number(knowing)} of ${counted(running, 'running node')}.`,
   notarisedNote: (needed: number) =>
-    `Notarised means that a quorum voted for it. ${capital(number(needed))} commit votes make it final.`,
+    `Notarised means that a quorum voted for it. ${capitalise(number(needed))} commit votes make it final.`,
   someFinal: (block: string, knowing: number, running: number) =>
     `${block} is final on ${number(knowing)} of ${counted(running, 'running node')}.`,
   someFinalNote: 'The others have yet to receive a quorum of commit votes.',
@@ -66,7 +68,7 @@ export const narrationText = {
     `The sides have ${number(left)} and ${counted(right, 'voter')}, so ${votesMissing(needed - Math.max(left, right))} ${left === right ? 'on each' : 'even on the larger'} side.`,
   onBothSides: (byzantine: string[]) => `${subject(byzantine, 'votes', 'vote')} on both sides.`,
   halted: (absent: string[]) => `There is no quorum without ${names(absent)}.`,
-  haltedNote: (missing: number) => `${capital(votesMissing(missing))}, so no block can become final.`,
+  haltedNote: (missing: number) => `${capitalise(votesMissing(missing))}, so no block can become final.`,
   tentative: (heights: number) => `The nodes have built ${counted(heights, 'tentative block')} on top.`,
   crashed: (down: string[]) => `${subject(down, 'has', 'have')} crashed.`,
   silent: (quiet: string[]) => `${subject(quiet, 'is', 'are')} silent.`,
@@ -79,7 +81,7 @@ export const narrationText = {
   forkBlocks: (first: string, block: string, second: string, other: string) =>
     `${isolate(first)} finalised ${block}, but ${isolate(second)} finalised ${block === other ? 'another version of it' : other}.`,
   forkCause: (byzantine: number, nodes: number) =>
-    `${capital(number(byzantine))} of ${number(nodes)} nodes ${byzantine === 1 ? 'equivocates' : 'equivocate'}.`,
+    `${capitalise(number(byzantine))} of ${number(nodes)} nodes ${byzantine === 1 ? 'equivocates' : 'equivocate'}.`,
 
   /** What has just happened. */
   event: {
@@ -130,7 +132,7 @@ export const narrationText = {
   },
 
   quip: {
-    more: (votes: number) => `${capital(number(votes))} more!`,
+    more: (votes: number) => `${capitalise(number(votes))} more!`,
     enough: 'Quorum!',
     mine: 'Mine won!',
     first: 'I am first!'

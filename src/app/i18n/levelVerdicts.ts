@@ -1,9 +1,10 @@
 /** The verdicts on attempts at the lab's levels. Their numbers come from the run being checked. */
 import type { LabAction } from '../../bridge/lab'
+import { seconds } from '../ui/format'
 import { listed, plural } from './en'
 
-const span = (ms: number) => (ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`)
-const time = (ms: number) => `${(ms / 1000).toFixed(3)} s`
+const span = (ms: number) => (ms < 1000 ? `${Math.round(ms)} ms` : seconds(ms, 1))
+const time = (ms: number) => seconds(ms, 3)
 const list = (names: string[]) => listed(names, 0)
 
 const FAULTS: Record<LabAction['do'], string> = {

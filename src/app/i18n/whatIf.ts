@@ -1,18 +1,16 @@
 /** Text for the comparison of a run with and without the user's last change. */
 import type { LabAction, LabMessageKind } from '../../bridge/lab'
 import { isolate } from '../../core/text/direction'
+import { capitalise, seconds } from '../ui/format'
+import { plural } from './en'
+import { MESSAGE, possessive } from './lab'
 
 type Names = (node: number) => string
 
-const possessive = (name: string) => `${isolate(name)}’s`
-const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`
-const exactSeconds = (ms: number) => `${(ms / 1000).toFixed(3)} s`
 const wholeSeconds = (ms: number) => `${Math.round(ms / 1000)}\u00a0s`
 const duration = (ms: number) => (ms < 1000 ? `${ms} ms` : seconds(ms))
 const shift = (ms: number) => `${duration(Math.abs(ms))} ${ms < 0 ? 'sooner' : 'later'}`
-const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
-const MESSAGE: Record<LabMessageKind, string> = { block: 'block', vote: 'vote', final: 'commit vote', proof: 'proof' }
 const MESSAGE_FAULT = { lose: 'lost', late: 'delayed', twice: 'duplicated', change: 'corrupted' }
 const NODE_FAULT = {
   off: 'crash',
@@ -47,7 +45,7 @@ export const whatIfText = {
     'message' in act
       ? `One ${MESSAGE_FAULT[act.do]} ${MESSAGE[act.message.kind]}`
       : act.do === 'split'
-        ? capital(faultName(act, name))
+        ? capitalise(faultName(act, name))
         : faultName(act, name),
   removed: (act: LabAction, name: Names) =>
     'message' in act ? `Delivering the ${MESSAGE[act.message.kind]} normally` : `Removing ${faultName(act, name)}`,
@@ -101,39 +99,29 @@ export const whatIfText = {
   summary: 'What this changed',
   measuring: 'Comparing the run with and without your change …',
   open: 'See both',
-  undo: 'Undo',
-  keep: 'Keep',
-  legendNote:
-    'Dotted lane: node is down. Arc: votes counted. Requests and their replies are not drawn or counted as messages.',
+  undo: 'Undo the change',
+  keep: 'Keep the change',
 
-  sides: { before: 'Without your change:', now: 'With your change:' },
-  outcome: (height: number, finalAt: number | null) =>
-    finalAt === null ? `#${height} is not final` : `#${height} is final at ${exactSeconds(finalAt)}`,
-  forked: (height: number) => `two blocks are final at #${height}`,
-  firstDifference: 'First difference',
-  noDifference: 'No difference',
-  when: (ms: number, name: string) => `${exactSeconds(ms)}, ${isolate(name)}`,
-  skipped: (ms: number) => `${(ms / 1000).toFixed(1)} s skipped`,
-  diagram: (firstAt: number | null, before: string, now: string) =>
-    `Timelines of both runs. ${firstAt === null ? 'They do not differ' : `They fork at ${exactSeconds(firstAt)}`}. Without your change, ${before}. With your change, ${now}.`,
-
-  figures: {
-    final: (height: number) => `#${height} is final`,
-    finalValue: (before: number | null, now: number | null) => {
-      if (before === null) return now === null ? 'in neither run' : 'only with the change'
-      if (now === null) return 'only without the change'
-      return now === before ? 'at the same time' : shift(now - before)
-    },
-    messages: (height: number) => `Messages for #${height}`,
-    proposer: 'Proposer',
-    inBoth: (name: string) => `${isolate(name)}, in both`,
-    changed: (before: string | number, now: string | number) => `${before} → ${now}`,
-    none: 'none'
+  sides: { before: 'Without your change', now: 'With your change' },
+  focus: {
+    final: (proposer: string, height: number, ms: number, messages: number) =>
+      `${possessive(proposer)} block #${height} is final at ${seconds(ms, 3)}, and takes ${plural(messages, 'message')}.`,
+    open: (height: number) => `Block #${height} does not become final.`,
+    forked: (height: number) => `Two blocks are final at #${height}.`
   },
+  firstDifference: (ms: number) => `First difference: ${seconds(ms, 3)}`,
+  goToDifference: 'Go to the first difference',
+
   table: {
-    label: 'Every block in both runs',
-    columns: ['Block', 'Without your change', 'With your change', 'Final'],
-    final: (proposer: string, ms: number) => `${isolate(proposer)}, ${exactSeconds(ms)}`,
-    open: 'not final'
+    label: 'When each block is final',
+    block: 'Block',
+    difference: 'Difference',
+    final: (proposer: string, ms: number) => `${isolate(proposer)}, ${seconds(ms, 3)}`,
+    open: 'not final',
+    shift(before: number | null, now: number | null) {
+      if (now === null) return 'final only without it'
+      if (before === null) return 'final only with it'
+      return now === before ? 'none' : shift(now - before)
+    }
   }
 }

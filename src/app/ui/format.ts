@@ -5,11 +5,10 @@ export const shortHash = (hash: string, digits = 8) => (hash.length > digits ? `
 
 /** Formats a rounded duration, such as `0.4 s`, `7 s`, `3 min` or `2 h`. */
 export function duration(ms: number): string {
-  const seconds = Math.max(0, ms) / 1000
-  if (seconds < 1) return `${seconds.toFixed(1)} s`
-  if (seconds < 90) return `${Math.round(seconds)} s`
-  if (seconds < 5400) return `${Math.round(seconds / 60)} min`
-  return `${Math.round(seconds / 3600)} h`
+  if (ms < 1000) return seconds(Math.max(0, ms), 1)
+  if (ms < 90_000) return `${Math.round(ms / 1000)} s`
+  if (ms < 5_400_000) return `${Math.round(ms / 60_000)} min`
+  return `${Math.round(ms / 3_600_000)} h`
 }
 
 /**
@@ -56,3 +55,8 @@ export const dateAndTime = (ms: number): string =>
 export function percent(permille: number): string {
   return `${permille > 0 && permille < 10 ? (permille / 10).toFixed(1) : Math.round(permille / 10)}\u00A0%`
 }
+
+/** Formats a measured time, such as `1.25 s`. */
+export const seconds = (ms: number, decimals = 2): string => `${(ms / 1000).toFixed(decimals)} s`
+
+export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -19,6 +19,7 @@
     at,
     onseek,
     onopen = null,
+    marker = null,
     comparesRules = false
   }: {
     runs: readonly { name: string; note: string; script: LabScript; trace: Trace | null }[]
@@ -26,6 +27,8 @@
     /** Receives the chosen time, and the index of the row in which it was chosen. */
     onseek: (time: number, row: number) => void
     onopen?: ((script: LabScript) => void) | null
+    /** A labelled line through every row. */
+    marker?: { at: number; label: string } | null
     /** Adds a strip that says which rules wait, and shortens the rows on a phone to make room. */
     comparesRules?: boolean
   } = $props()
@@ -61,6 +64,11 @@
 </script>
 
 <div class={['comparison', comparesRules && 'rules']}>
+  {#if marker !== null}
+    <div class="head">
+      <b class={{ late: axis.position(marker.at) > 0.5 }} style:--at={percent(marker.at)}>{marker.label}</b>
+    </div>
+  {/if}
   {#each runs as { name, note, script, trace }, row (name)}
     <article>
       <div class="name">
@@ -84,6 +92,7 @@
               namesFaults={faultsOf(row) !== faultsOf(row - 1)}
             />
           {/if}
+          {#if marker !== null}<i class="marker" style:left={percent(marker.at)}></i>{/if}
           <i class="cursor" style:left={percent(at)}></i>
           <input
             type="range"
@@ -141,6 +150,7 @@
     break-inside: avoid;
   }
   article,
+  .head,
   .foot,
   .waits {
     display: grid;
@@ -192,6 +202,26 @@
   }
   .figures {
     grid-area: figures;
+  }
+  .head b {
+    grid-area: track;
+    margin-left: calc(var(--at) - 1px);
+    padding-inline: 7px;
+    border-left: 2px dashed;
+    font-size: var(--step-small);
+  }
+  .head .late {
+    margin: 0 calc(100% - var(--at) - 1px) 0 0;
+    border-right: 2px dashed;
+    border-left: 0;
+    text-align: right;
+  }
+  .marker {
+    position: absolute;
+    inset-block: 0;
+    z-index: 1;
+    margin-left: -1px;
+    border-left: 2px dashed;
   }
   .cursor,
   .thumb {
@@ -257,6 +287,7 @@
   }
   @container (max-width: 46rem) {
     article,
+    .head,
     .foot {
       grid-template: 'name' 'figures' 'track' / minmax(0, 1fr);
     }

@@ -171,10 +171,7 @@
     value={((position - windowStart) / length) * 1000}
     aria-label={labText.slider}
     aria-valuetext="{formatNow(playback.at)}: {valueText}"
-    oninput={event => {
-      playback.isPlaying = false
-      playback.goTo(scale.time(windowStart + (Number(event.currentTarget.value) / 1000) * length))
-    }}
+    oninput={event => playback.seek(scale.time(windowStart + (event.currentTarget.valueAsNumber / 1000) * length))}
   />
 </div>
 

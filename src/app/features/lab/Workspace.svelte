@@ -137,9 +137,9 @@
     addPartition(Array.from({ length: Math.floor(lab.trace!.nodes / 2) }, (_, node) => node))
   const reconnect = () => lab.setFaults(endFault(lab.script.acts, partition!, lab.at))
 
-  function compareRules() {
+  function compare(what: keyof typeof COMPARISONS) {
     lab.isPlaying = false
-    view = 'rules'
+    view = what
   }
 
   async function closeComparison() {
@@ -174,7 +174,7 @@
       />{/if}
   {:else if isEditorOpen}
     {#await import('./customRules/CustomRulesPanel.svelte') then { default: CustomRulesPanel }}
-      <CustomRulesPanel {lab} {draft} onclose={() => (isEditorOpen = false)} oncompare={compareRules} />
+      <CustomRulesPanel {lab} {draft} onclose={() => (isEditorOpen = false)} oncompare={() => compare('rules')} />
     {:catch}
       <div class="sheet stack">
         <p role="alert">{labText.own.missing}</p>
@@ -199,7 +199,7 @@
   <LabToolbar {protocols}>
     {#if session.full}<a class="button plain" href="#/lab/room">{labText.recorded.link}</a>{/if}
     {#if lab.trace !== null}
-      <button class="button" type="button" onclick={compareRules}>{labText.compare}</button>
+      <button class="button" type="button" onclick={() => compare('rules')}>{labText.compare}</button>
       <button class="button" type="button" aria-expanded={showsOptions} onclick={() => (showsOptions = !showsOptions)}
         >{labText.rules(rulesLabel)}</button
       >
@@ -241,7 +241,7 @@
   {#if lab.script.acts.length > givenFaults.length || lab.previous !== null}
     <div class="done">
       <FaultList {lab} hidden={givenFaults} />
-      {#if lab.previous !== null}<ChangeSummary {lab} oncompare={() => (view = 'both')} />{/if}
+      {#if lab.previous !== null}<ChangeSummary {lab} oncompare={() => compare('both')} />{/if}
     </div>
   {:else if goal === null}<p class="hint">{isPhone.current ? labText.shortHint : labText.hint}</p>{/if}
   {#if isPhone.current && levelRun !== null}<div class="flow"><ShareButtons {lab} hash={runHash} /></div>{/if}

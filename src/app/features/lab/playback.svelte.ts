@@ -84,6 +84,12 @@ export class Playback {
     if (this.trace !== null) this.at = Math.max(0, Math.min(Math.round(time), this.trace.until))
   }
 
+  /** Pauses at a time. */
+  seek(time: number): void {
+    this.isPlaying = false
+    this.goTo(time)
+  }
+
   /** @param ms the real time that has elapsed */
   advance(ms: number): void {
     const { trace } = this

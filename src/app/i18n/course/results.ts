@@ -1,7 +1,7 @@
 /** The names of the lessons' runs, and the sentences and figures that report their results. */
+import { seconds } from '../../ui/format'
 import { plural } from '../en'
 
-const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`
 const percent = (rate: number) => `${(100 * rate).toFixed(1)} %`
 const count = (value: number) => value.toLocaleString('en-GB')
 const list = (names: readonly string[]) => new Intl.ListFormat('en-GB').format(names)

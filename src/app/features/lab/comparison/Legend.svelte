@@ -59,9 +59,7 @@
     background: var(--warn-soft);
   }
   .message,
-  .lost,
-  .same,
-  .different {
+  .lost {
     height: 1.5px;
     background: var(--edge);
     rotate: -30deg;
@@ -69,11 +67,6 @@
   .lost {
     background: var(--bad);
   }
-  .different {
-    height: 3px;
-    background: var(--text);
-  }
-  .quorum,
   .bar,
   .slowBar,
   .forkedBar,
@@ -81,9 +74,6 @@
     width: 4px;
     border-radius: 1px;
     background: var(--good);
-  }
-  .quorum {
-    background: var(--accent);
   }
   .slowBar {
     background: var(--warn);
@@ -94,10 +84,5 @@
   .openBar {
     border: 1px solid var(--edge);
     background: none;
-  }
-  .final {
-    width: 14px;
-    border: 2px solid var(--good);
-    border-radius: 50%;
   }
 </style>

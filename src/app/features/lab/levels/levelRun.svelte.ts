@@ -80,8 +80,7 @@ export class LevelRun {
 
   /** Pauses at a time that a verdict refers to. */
   show(time: number): void {
-    this.lab.isPlaying = false
-    this.lab.goTo(time)
+    this.lab.seek(time)
   }
 
   submitTime(): void {

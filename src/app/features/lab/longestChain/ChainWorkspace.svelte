@@ -109,10 +109,7 @@
     })
   })
 
-  function seek(at: number) {
-    lab.isPlaying = false
-    lab.goTo(at)
-  }
+  const seek = (at: number) => lab.seek(at)
 
   const partition = $derived(lab.trace === null ? null : partitionAt(lab.script, lab.at))
   function togglePartition() {

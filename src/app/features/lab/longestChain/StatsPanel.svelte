@@ -16,8 +16,7 @@
   function showNext() {
     const { at, previous, depth } = next!
     const { blocks } = lab.trace!
-    lab.isPlaying = false
-    lab.goTo(at)
+    lab.seek(at)
     lab.chosen = { block: ancestorAt(blocks, previous, blocks[previous]!.height - depth + 1) }
   }
 </script>

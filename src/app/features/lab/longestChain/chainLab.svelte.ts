@@ -153,6 +153,11 @@ export class ChainLab {
     if (this.trace !== null) this.at = Math.max(0, Math.min(Math.round(time), this.trace.until))
   }
 
+  seek(time: number): void {
+    this.isPlaying = false
+    this.goTo(time)
+  }
+
   /** Plays on, and pauses at the end. Playing from the end starts again from the beginning. */
   advance(ms: number): void {
     if (this.trace === null) return

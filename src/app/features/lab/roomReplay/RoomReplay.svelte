@@ -137,10 +137,7 @@
     label={text.minutes}
     valueText={narration.headline}
     {formatTime}
-    onseek={time => {
-      playback.isPlaying = false
-      playback.goTo(time)
-    }}
+    onseek={time => playback.seek(time)}
   />
   <p class="muted small">{text.goOnNote(silentNames)}</p>
   <p class="muted small">{text.known(playback.room.members[playback.room.me]!.name, playback.room.trace.length)}</p>

@@ -6,12 +6,12 @@
 
   /** Lists every block's proposer and time of finality in both runs. */
   let { effect }: { effect: Effect } = $props()
-  const { table: text, figures } = whatIfText
+  const { table: text, sides } = whatIfText
 </script>
 
-<details>
+<details open>
   <summary>{text.label}</summary>
-  <Table label={text.label} columns={text.columns}>
+  <Table label={text.label} columns={[text.block, sides.before, sides.now, text.difference]}>
     {#each effect.heights as row (row.height)}
       <tr>
         <th scope="row">#{row.height}</th>
@@ -19,7 +19,7 @@
           {@const { finalAt, proposer } = row[side]}
           <td>{finalAt === null ? text.open : text.final(effect.runs.now.trace.room.names[proposer!]!, finalAt)}</td>
         {/each}
-        <td>{figures.finalValue(row.before.finalAt, row.now.finalAt)}</td>
+        <td>{text.shift(row.before.finalAt, row.now.finalAt)}</td>
       </tr>
     {/each}
   </Table>

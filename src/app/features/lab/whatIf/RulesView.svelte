@@ -50,12 +50,8 @@
   )
   const until = $derived(Math.max(...runs.map(({ trace }) => trace?.until ?? Infinity)))
 
-  function seek(time: number) {
-    lab.isPlaying = false
-    lab.goTo(time)
-  }
   $effect(() => {
-    if (lab.isPlaying && lab.at >= until) untrack(() => seek(until))
+    if (lab.isPlaying && lab.at >= until) untrack(() => lab.seek(until))
   })
 </script>
 
@@ -77,7 +73,7 @@
   {runs}
   comparesRules
   at={lab.at}
-  onseek={seek}
+  onseek={time => lab.seek(time)}
   onopen={script => {
     void lab.open(script, lab.at)
     onclose()

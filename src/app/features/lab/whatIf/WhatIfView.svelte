@@ -2,74 +2,57 @@
   import { untrack } from 'svelte'
   import { whatIfText as text } from '../../../i18n/whatIf'
   import { useApp } from '../../../shell/appContext'
-  import Legend from '../comparison/Legend.svelte'
   import { handlePlaybackKeydown, isDiagramKey } from '../keyboard'
   import type { Lab } from '../labState.svelte'
-  import type { StepBy } from '../playback.svelte'
-  import { isPhone } from '../phoneLayout'
+  import { Playback, startPlaybackLoop, type StepBy } from '../playback.svelte'
   import PlaybackControls from '../PlaybackControls.svelte'
-  import TimeSlider from '../TimeSlider.svelte'
+  import RunComparison from '../RunComparison.svelte'
   import BlockTable from './BlockTable.svelte'
-  import EffectFigures from './EffectFigures.svelte'
-  import ForkDiagram from './ForkDiagram.svelte'
+  import { SIDES } from './divergence'
+  import { clearestTime, describeFocus } from './effect'
   import { trackLastChange } from './lastChange.svelte'
-  import { focusPeriod, openingTime } from './periods'
 
   /** The run without and with the user's last change, which the user can then undo or keep. */
   let { lab, onclose }: { lab: Lab; onclose: () => void } = $props()
   const { session } = useApp()
 
   let stepBy = $state<StepBy>('moment')
-  const change = trackLastChange(() => lab)
+  const change = trackLastChange(() => lab, { matchesLength: true })
   const measured = $derived(change.effect)
-  const openedAt = untrack(() => lab.at)
-  // The slider's funnel leads to the single run's diagram, which is not on screen.
-  untrack(() => (lab.band = null))
-  /** Runs that do not differ are drawn apart from the time at which the user made the change. */
-  const forkAt = $derived(measured?.first?.at ?? openedAt)
-  const focus = $derived(measured === null ? null : focusPeriod(measured, forkAt))
-
-  function seek(time: number) {
-    lab.isPlaying = false
-    lab.goTo(time)
-  }
-  /** Returns to the single run at the time of the change, where the user left it. */
-  function close() {
-    seek(openedAt)
-    onclose()
-  }
-  function undo() {
-    void lab.undo()
-    close()
-  }
+  const firstAt = $derived(measured?.first?.at ?? null)
+  /** The lab's own playback would extend one of the two runs, and lose the time of the change. */
+  const playback = new Playback()
 
   $effect(() => {
     if (measured === null) return
-    const time = openingTime(measured, focus!)
-    untrack(() => seek(time))
+    const time = clearestTime(measured)
+    untrack(() => {
+      Object.assign(playback, measured.runs.now, { version: playback.version + 1 })
+      playback.seek(time)
+    })
   })
+  $effect(() => startPlaybackLoop(playback))
   $effect(() => {
-    // The shortcut for undo also removes the earlier run.
-    if (lab.previous === null) untrack(close)
-    else if (measured !== null && lab.at > measured.until) untrack(() => seek(measured.until))
+    // Undoing the change, by its button or its shortcut, removes the earlier run.
+    if (lab.previous === null) untrack(onclose)
+    else if (playback.at === measured?.until) playback.isPlaying = false
   })
 
   function onkey(event: KeyboardEvent) {
-    const actions: Record<string, () => void> = { f: () => seek(forkAt), escape: close }
+    const actions: Record<string, () => void> = { f: () => playback.seek(firstAt ?? playback.at), escape: onclose }
     const action = actions[event.key.toLowerCase()]
     if (action !== undefined && isDiagramKey(event, session.settings.shortcuts)) {
       event.preventDefault()
       action()
-    } else handlePlaybackKeydown(event, session.settings.shortcuts, lab, stepBy)
+    } else handlePlaybackKeydown(event, session.settings.shortcuts, playback, stepBy)
+  }
+  function undo() {
+    void lab.undo()
+    onclose()
   }
 </script>
 
 <svelte:window onkeydowncapture={onkey} />
-
-{#snippet decision()}
-  <button class="button" type="button" onclick={undo}>{text.undo}</button>
-  <button class="button primary" type="button" onclick={close}>{text.keep}</button>
-{/snippet}
 
 <header class="lab-head">
   <div class="fixed">
@@ -78,26 +61,24 @@
     </h1>
     <p class="muted">{measured?.note ?? ''}</p>
   </div>
-  {#if !isPhone.current || measured === null}<div class="actions">{@render decision()}</div>{/if}
+  <div class="actions">
+    <button class="button" type="button" onclick={undo}>{text.undo}</button>
+    <button class="button primary" type="button" onclick={onclose}>{text.keep}</button>
+  </div>
 </header>
-{#if measured !== null && focus !== null}
-  <ForkDiagram effect={measured} {forkAt} {focus} at={lab.at} onseek={seek} />
-  <TimeSlider playback={lab} valueText={lab.narration?.headline ?? ''} />
-  <PlaybackControls playback={lab} bind:stepBy>
-    {#if isPhone.current}{@render decision()}<EffectFigures effect={measured} />{/if}
-    {#if measured.first !== null}
-      <button class="button" type="button" aria-keyshortcuts="F" onclick={() => seek(forkAt)}
-        >{text.firstDifference}</button
+{#if measured !== null}
+  <RunComparison
+    runs={SIDES.map(side => ({ ...measured.runs[side], name: text.sides[side], note: describeFocus(measured, side) }))}
+    marker={firstAt === null ? null : { at: firstAt, label: text.firstDifference(firstAt) }}
+    at={playback.at}
+    onseek={time => playback.seek(time)}
+  />
+  <PlaybackControls {playback} bind:stepBy>
+    {#if firstAt !== null}
+      <button class="button" type="button" aria-keyshortcuts="F" onclick={() => playback.seek(firstAt)}
+        >{text.goToDifference}</button
       >
     {/if}
-    {#if !isPhone.current}<EffectFigures effect={measured} />{/if}
   </PlaybackControls>
-  <Legend keys={['same', 'different', 'quorum', 'final']} note={text.legendNote} />
   <BlockTable effect={measured} />
 {/if}
-
-<style>
-  .lab-head {
-    margin-top: var(--gap-2);
-  }
-</style>

@@ -37,8 +37,6 @@ export interface Divergence {
   /** The end of the period that both runs cover. */
   until: number
   first: FirstDifference | null
-  /** For each run, 1 at the index of every message that the other run lacks or handles differently. */
-  differs: Record<Side, Uint8Array>
   /** Whether every node reaches each quorum and finalises each block at the same time in both runs. */
   hasSameProgress: boolean
 }
@@ -118,7 +116,6 @@ function* progressDifferences(one: Trace, other: Trace): Generator<FirstDifferen
 export function divergenceOf(runs: Runs): Divergence {
   const [before, now] = [runs.before.trace, runs.now.trace]
   const until = Math.min(before.until, now.until)
-  const differs = { before: new Uint8Array(before.length), now: new Uint8Array(now.length) }
   let first: FirstDifference | null = null
   const consider = (found: FirstDifference): void => {
     if (found.at <= until && found.at < (first?.at ?? Infinity)) first = found
@@ -138,19 +135,13 @@ export function divergenceOf(runs: Runs): Divergence {
             index,
             namesBefore[before.messages.block[was]!] === namesNow[now.messages.block[index]!]
           )
-    if (found === null) continue
-    differs.now[index] = 1
-    if (was !== undefined) differs.before[was] = 1
-    consider(found)
+    if (found !== null) consider(found)
   }
-  for (const [key, index] of remaining) {
-    differs.before[index] = 1
-    consider(unmatched(runs, 'before', index, key % 2 === 1))
-  }
+  for (const [key, index] of remaining) consider(unmatched(runs, 'before', index, key % 2 === 1))
 
   const progress = [...progressDifferences(before, now), ...progressDifferences(now, before)].filter(
     ({ at }) => at <= until
   )
   progress.forEach(consider)
-  return { until, first, differs, hasSameProgress: progress.length === 0 }
+  return { until, first, hasSameProgress: progress.length === 0 }
 }

@@ -7,7 +7,7 @@ import { compareHeight, compareHeights, differenceOf, outcomeOf } from '../runDi
 import type { HeightComparison } from '../runDifference'
 import { forkOf, haltOf } from '../runStats'
 import { divergenceOf, SIDES } from './divergence'
-import type { Divergence, FirstDifference, Run, Runs } from './divergence'
+import type { Divergence, FirstDifference, Run, Runs, Side } from './divergence'
 
 type Result = keyof typeof text.results
 
@@ -111,4 +111,21 @@ export function effectOf(runs: Runs, changedAt: number): Effect {
     headline: `${describeChange(runs)} ${text.results[result](height, ms)}.`,
     note: [first === null ? '' : describeFirst(runs, first), explain(measured)].join(' ').trim()
   }
+}
+
+/** Says what happens in one of the runs to the block that the headline is about. */
+export function describeFocus({ runs, focus }: Effect, side: Side): string {
+  const { trace } = runs[side]
+  const { finalAt, proposer, messages } = focus[side]
+  if (forkOf(trace)?.height === focus.height) return text.focus.forked(focus.height)
+  if (finalAt === null) return text.focus.open(focus.height)
+  return text.focus.final(trace.room.names[proposer!]!, focus.height, finalAt, messages)
+}
+
+/** Returns the time at which the runs look most different: that block is final in only one of them. */
+export function clearestTime({ runs, focus: { before, now }, first }: Effect): number {
+  const earlier = Math.min(before.finalAt ?? Infinity, now.finalAt ?? Infinity)
+  if (earlier === Infinity) return first?.at ?? 0
+  const later = Math.max(before.finalAt ?? Infinity, now.finalAt ?? Infinity)
+  return Math.round(earlier + Math.min(later - earlier, runs.now.trace.room.intervalMs / 2) / 2)
 }

@@ -9,12 +9,15 @@ import type { Effect } from './effect'
 
 /**
  * Tracks the effect of the user's last change. Call it while a component initialises.
+ * @param matchesLength whether the earlier run must be as long as the current one, to be drawn beside it
  * @returns an object whose `effect` is null if there is no change or it is still being measured
  */
-export function trackLastChange(getLab: () => Lab): { readonly effect: Effect | null } {
+export function trackLastChange(getLab: () => Lab, { matchesLength = false } = {}): { readonly effect: Effect | null } {
   /** Whether the earlier run ends too soon to show all that the change does. */
-  const isTooShort = ({ previous, trace, shownScript }: Lab): boolean =>
-    previous !== null && previous.trace.until < Math.min(trace!.until, digestHorizonMs(shownScript!) + PIECE_MS)
+  function isTooShort(lab: Lab): boolean {
+    const needed = matchesLength ? (void lab.version, Infinity) : digestHorizonMs(lab.shownScript!) + PIECE_MS
+    return lab.previous !== null && lab.previous.trace.until < Math.min(lab.trace!.until, needed)
+  }
 
   async function extend(lab: Lab): Promise<void> {
     const { previous, cast } = lab

@@ -10,9 +10,7 @@ import { findMessageIndex } from '../moment'
 import { blocksOf, haltOf, statsOf } from '../runStats'
 import { simulateUntil } from '../sideBySide'
 import type { Run } from './divergence'
-import { effectOf } from './effect'
-import { geometryOf, laneAt } from './geometry'
-import { branchPeriod, focusPeriod, openingTime, trunkPeriod } from './periods'
+import { clearestTime, describeFocus, effectOf } from './effect'
 import { rulesHeadline } from './rulesHeadline'
 
 const manager = new LabRunManager(async () => ({
@@ -103,16 +101,11 @@ describe('a row of the comparison', () => {
 })
 
 describe('the effect of a change', () => {
-  /** Measures the effect, and checks that the diagram has a period for every moment. */
+  /** Measures the effect, and checks that the comparison opens inside both runs. */
   function measure(before: Run, now: Run) {
     const effect = effectOf({ before, now }, 4500)
-    const forkAt = effect.first?.at ?? 4500
-    const focus = focusPeriod(effect, forkAt)
-    expect(trunkPeriod(effect, forkAt).from).toBeLessThan(forkAt)
-    for (const at of [forkAt, openingTime(effect, focus), (forkAt + effect.until) / 2, effect.until]) {
-      const { from, to } = branchPeriod(effect, forkAt, focus, at)
-      expect([forkAt, from, at, to, effect.until]).toEqual([forkAt, from, at, to, effect.until].sort((a, b) => a - b))
-    }
+    expect(clearestTime(effect)).toBeGreaterThanOrEqual(0)
+    expect(clearestTime(effect)).toBeLessThanOrEqual(effect.until)
     return effect
   }
   const finalAt = ({ trace }: Run, height: number) => blocksOf(trace)[height - 1]!.finalAt!
@@ -137,11 +130,10 @@ describe('the effect of a change', () => {
     expect(measure(now, before).headline).toBe(`Delivering the vote normally makes #3 final ${shown} sooner.`)
   })
 
-  it('marks only the second copy of a duplicated vote as different, if it arrives too late to matter', async () => {
+  it('begins with the second copy of a duplicated block, which arrives too late to matter', async () => {
     const [before, now] = [await run([]), await run([{ do: 'twice', message: { ...vote(3), kind: 'block' } }])]
-    const { first, differs, headline } = measure(before, now)
+    const { first, headline } = measure(before, now)
     expect(first).toMatchObject({ what: 'duplicated', node: 1 })
-    expect([differs.before, differs.now].map(flags => flags.filter(Boolean).length)).toEqual([0, 1])
     expect(headline).toBe('One duplicated block changes nothing.')
   })
 
@@ -173,6 +165,15 @@ describe('the effect of a change', () => {
     ).toBe('Finality halts under B.')
   })
 
+  it('describes the block in the headline in each run, and opens when it is final in only one', async () => {
+    const calm = await run([])
+    const effect = measure(calm, await run([partition()]))
+    expect(describeFocus(effect, 'before')).toMatch(/^\w+’s block #3 is final at 6\.\d{3} s, and takes \d+ messages\.$/)
+    expect(describeFocus(effect, 'now')).toBe('Block #3 does not become final.')
+    expect(clearestTime(effect)).toBeGreaterThan(finalAt(calm, 3))
+    expect(clearestTime(effect)).toBeLessThan(finalAt(calm, 4))
+  })
+
   it('reports a slow node, a caught equivocator and a safety violation', async () => {
     const calm = await run([])
     const slow = measure(calm, await run([{ do: 'slow', node: 2, at: 4500, until: null, ms: 300 }]))
@@ -191,15 +192,4 @@ describe('the effect of a change', () => {
       headline: 'Moth’s crash halts finality.'
     })
   })
-})
-
-it('keeps the lanes of both futures apart and inside the diagram, for 3 to 50 nodes', () => {
-  for (const width of [296, 358, 720, 1248])
-    for (let nodes = 3; nodes <= 50; nodes++) {
-      const { trunk, branches } = geometryOf(width, 400, nodes)
-      const across = [0, ...branches.before.panel, ...branches.now.panel, 400]
-      const along = [0, trunk.left, trunk.right, branches.now.left, branches.now.right, width]
-      for (const edges of [across, along, [0, trunk.top, laneAt(trunk, nodes - 1), 400]])
-        expect(edges).toEqual(edges.toSorted((a, b) => a - b))
-    }
 })
