@@ -139,8 +139,8 @@ describe('an agent’s draft', () => {
 it('restores custom rules that another tab has overwritten', async () => {
   const [one, other] = [await visit('#/lab'), await visit('#/lab')]
   for (const page of [one, other]) {
-    await page.getByRole('button', { name: /^Rules:/ }).click()
-    await page.getByRole('button', { name: 'Write your own rules' }).click()
+    await page.getByRole('button', { name: /^Proposer rule:/ }).click()
+    await page.getByRole('button', { name: 'Write a proposer rule' }).click()
   }
   await write(one, '// first')
   await other.waitForFunction(() => localStorage.getItem('quorumble.labDrafts')?.includes('// first'))

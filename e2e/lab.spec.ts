@@ -17,6 +17,7 @@ import { waitFor } from './support/wait'
 
 /** How long the lab may take to simulate a step or to adapt to the space on the screen. */
 const UPDATE_MS = 5000
+const SPLIT_HEADLINE = 'Split: the sides have 3 and 2, so neither can finalise a new block.'
 
 let host: StaticServer
 const contexts: BrowserContext[] = []
@@ -51,7 +52,7 @@ async function visit(hash: string, phone = false): Promise<Page> {
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 })
 const digest = async (page: Page): Promise<string> => {
-  await page.getByRole('button', { name: /^Rules:/ }).click()
+  await page.getByRole('button', { name: /^Proposer rule:/ }).click()
   return (await page.getByText('Fingerprint of this run').locator('b').textContent())!
 }
 
@@ -96,24 +97,43 @@ describe('the lab', () => {
       await page.getByText('This message never arrives.', { exact: false }).waitFor()
     }))
 
+  it.each([false, true])('says whether a quorum is left after each crash (on a phone: %s)', phone =>
+    report('crashes by button', async () => {
+      const page = await visit('#/lab', phone)
+      const crash = page.getByRole('button', { name: /^Crash( a node)?$/ })
+      await crash.click()
+      await page.getByText('A block needs 4 of 5 votes (a quorum). 4 nodes can vote, which is enough.').waitFor()
+      await crash.click()
+      await page.getByText('Only 3 nodes can vote, so no new block can become final.').waitFor()
+    })
+  )
+
+  it('links the two editors to each other', () =>
+    report('the two editors', async () => {
+      const page = await visit('#/lab/proposer-rule')
+      await page.getByRole('link', { name: 'Write a whole protocol instead' }).click()
+      await page.getByRole('link', { name: 'Change only who proposes' }).click()
+      await page.getByRole('heading', { name: 'Your proposer rule' }).waitFor()
+    }))
+
   it('shows a change beside the run without it, and then keeps or undoes the change', () =>
     report('what if', async () => {
       const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=5000')
       const faults = page.getByRole('list', { name: 'Faults you have added' })
-      await page.getByRole('button', { name: 'Partition', exact: true }).click()
+      await page.getByRole('button', { name: 'Split', exact: true }).click()
       await page.getByRole('button', { name: 'See both' }).click()
-      await heading(page).filter({ hasText: 'The partition halts finality.' }).waitFor()
-      const diagram = page.getByRole('img', { name: /With your change, #3 is not final/ })
-      const forkAt = /fork at ([\d.]+ s)/.exec((await diagram.getAttribute('aria-label'))!)![1]!
+      await heading(page).filter({ hasText: 'The split halts finality.' }).waitFor()
+      const changed = page.getByRole('article').filter({ hasText: 'Block #3 does not become final.' })
+      await changed.getByRole('heading', { name: 'With your change' }).waitFor()
+      const firstAt = parseFloat((await page.getByText(/^First difference: /).innerText()).split(': ')[1]!)
       await page.keyboard.press('f')
-      await page.locator(`input[aria-valuetext^="${forkAt}"]`).waitFor({ state: 'attached' })
-      await page.getByText('Every block in both runs').first().click()
+      await changed.locator(`input[aria-valuetext^="${firstAt.toFixed(2)} s"]`).waitFor({ state: 'attached' })
       await page.getByRole('row', { name: /^#3 .+ not final/ }).waitFor()
       expect(await audit(page, 'what if')).toEqual([])
       await page.getByRole('button', { name: 'Keep' }).click()
       await faults.waitFor()
       await page.getByRole('button', { name: 'See both' }).click()
-      await diagram.waitFor()
+      await changed.waitFor()
       await page.getByRole('button', { name: 'Undo' }).click()
       await page.getByRole('button', { name: 'Redo' }).waitFor()
       await faults.waitFor({ state: 'detached' })
@@ -129,19 +149,14 @@ describe('the lab', () => {
   it('lets a phone user partition the network by touch and compare all consensus families side by side', () =>
     report('the lab on a phone', async () => {
       const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=5000', true)
-      await page.getByRole('button', { name: 'Partition' }).tap()
+      await page.getByRole('button', { name: 'Split' }).tap()
       await page.getByRole('button', { name: 'Reconnect' }).waitFor()
       for (let block = 0; block < 2; block++) await page.keyboard.press('k')
-      await heading(page).filter({ hasText: 'Network partition: neither side has a quorum.' }).waitFor()
+      await heading(page).filter({ hasText: SPLIT_HEADLINE }).waitFor()
       await page.locator('.lanes').getByText('Quartz').waitFor()
-      await page.setViewportSize({ width: 820, height: 844 })
-      await page.getByRole('navigation', { name: 'Protocol' }).waitFor()
-      await page.setViewportSize({ width: 390, height: 844 })
-      await page.getByRole('navigation', { name: 'Protocol' }).waitFor({ state: 'hidden' })
       expect(await audit(page, 'the lab on a phone')).toEqual([])
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
-      await page.getByRole('button', { name: 'More' }).tap()
-      await page.getByRole('button', { name: 'All rules side by side' }).tap()
+      await page.getByRole('button', { name: 'Compare rules' }).tap()
       for (const family of ['Chaos', 'Midnight', 'Spacetime', 'Vision'])
         await page.getByRole('slider', { name: `Time: ${family}` }).waitFor()
       await page.getByRole('heading', { name: 'Who waits' }).waitFor()
@@ -174,22 +189,22 @@ describe('the lab', () => {
     })
   )
 
-  it('keeps the user’s faults after a reload and after Back, and starts afresh from the Lab tab', () =>
+  it('keeps the user’s faults after a reload and after Back, and starts afresh from the Simulator tab', () =>
     report('the lab in the history', async () => {
       const page = await visit('#/lab')
       const faults = page.getByRole('list', { name: 'Faults you have added' })
-      const tab = (name: string) => page.getByRole('navigation', { name: 'Experiment' }).getByRole('link', { name })
+      const tab = (name: string) => page.getByRole('navigation', { name: 'Lab' }).getByRole('link', { name })
       const historyLength = await page.evaluate(() => history.length)
-      await page.getByRole('button', { name: 'Partition', exact: true }).click()
+      await page.getByRole('button', { name: 'Split', exact: true }).click()
       await page.waitForURL(/a=split/)
       // The workspace was not recreated, or it would have lost its undo history.
       await page.getByRole('button', { name: 'Undo', exact: true }).waitFor()
       expect(await page.evaluate(() => history.length)).toBe(historyLength)
-      await tab('Lab').click()
-      await page.getByText('Now add a fault').waitFor()
+      await tab('Simulator').click()
+      await page.getByText('Split the network or crash a node').waitFor()
       await page.goBack()
       await faults.waitFor()
-      await tab('Practice room').click()
+      await tab('Write a protocol').click()
       await faults.waitFor({ state: 'detached' })
       await page.goBack()
       await faults.waitFor()
@@ -206,7 +221,7 @@ describe('the lab', () => {
       // This link includes custom rules, whose code the page loads on demand.
       const own = 'r=chaos&n=4&s=2b&t=4100&a=off.3.4400.6000&j=1const-20rank-3dnode-3d-3enode-2emade'
       await showScreen(page, `#/lab?${own}`)
-      await page.getByRole('button', { name: 'Rules: Yours' }).waitFor()
+      await page.getByRole('button', { name: 'Proposer rule: Yours' }).waitFor()
       expect(await digest(page)).toBe(await digestFromCli(own))
       // Open other links without reloading the page.
       await showScreen(page, '#/lab?r=yesterday&s=1')
@@ -226,9 +241,9 @@ describe('the lab', () => {
         await typed
         await route.continue()
       })
-      await page.getByRole('button', { name: /^Rules:/ }).click()
-      await page.getByRole('button', { name: 'Write your own rules' }).click()
-      const editor = page.getByRole('textbox', { name: 'Your own rules' })
+      await page.getByRole('button', { name: /^Proposer rule:/ }).click()
+      await page.getByRole('button', { name: 'Write a proposer rule' }).click()
+      const editor = page.getByRole('textbox', { name: 'Your proposer rule' })
       await editor.fill('function rank(node) {\n  return node.missing.made\n}')
       // When the code editor loads and replaces the plain text field, it must keep the focus.
       releaseEditor()
@@ -249,8 +264,8 @@ describe('the lab', () => {
       const page = await visit('#/lab')
       const editor = page.locator('.cm-content')
       const openEditor = async () => {
-        await page.getByRole('button', { name: /^Rules:/ }).click()
-        await page.getByRole('button', { name: 'Write your own rules' }).click()
+        await page.getByRole('button', { name: /^Proposer rule:/ }).click()
+        await page.getByRole('button', { name: 'Write a proposer rule' }).click()
       }
       await openEditor()
       await editor.fill(`function rank(node) { return node.made } // mine${' ~'.repeat(500)}`)
@@ -264,7 +279,7 @@ describe('the lab', () => {
       await page.getByText('longer than 2 kB').waitFor()
       await page.waitForURL(/&j=1/)
       await page.reload()
-      await page.getByRole('button', { name: 'Rules: Yours' }).waitFor()
+      await page.getByRole('button', { name: 'Proposer rule: Yours' }).waitFor()
       await editor.filter({ hasText: '// mine' }).waitFor()
     }))
 
@@ -281,7 +296,7 @@ describe('the lab', () => {
       const pageErrors: string[] = []
       page.on('pageerror', ({ message }) => pageErrors.push(message))
       await join(page)
-      // Leave the lab and return through the link on the Chain screen.
+      // Leave the lab and return through the link on the Blocks screen.
       await showScreen(page, '#/chain')
       await page.getByRole('link', { name: 'Replay the last few minutes' }).press('Enter')
       await heading(page)
@@ -299,6 +314,6 @@ describe('the lab', () => {
       await page.getByRole('link', { name: 'Continue as a simulation' }).press('Enter')
       // The lab adds nodes to a one-node room to reach its minimum size.
       await page.getByRole('button', { name: new RegExp(`^${me}, `) }).waitFor()
-      await page.getByRole('button', { name: 'Partition' }).waitFor()
+      await page.getByRole('button', { name: 'Split' }).waitFor()
     }))
 })

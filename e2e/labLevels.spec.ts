@@ -96,7 +96,7 @@ const PLAYS: readonly Play[] = [
     predictions: ['The side with three', 'Neither side'],
     wrong: [onNode('Moth', 'Crash it')],
     reason: 'The chain continues',
-    right: [undo, press('Partition')],
+    right: [undo, press('Split')],
     result: /No block became final/
   },
   {
@@ -108,7 +108,7 @@ const PLAYS: readonly Play[] = [
   },
   {
     predictions: ['Three', 'Four'],
-    wrong: [press('Partition')],
+    wrong: [press('Split')],
     reason: 'neither side has a quorum',
     right: [undo, onNode('Moth', 'Isolate it')],
     result: /The side with 4 nodes/

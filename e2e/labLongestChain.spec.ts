@@ -39,7 +39,7 @@ describe('longest chain in the lab', () => {
   it('carries a partition from BFT to both protocols, and reports what each one lost', () =>
     report('both protocols', async () => {
       const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=59bfe&t=18000&a=split.0-1.5000.19000')
-      await page.getByRole('navigation', { name: 'Protocol' }).getByRole('link', { name: 'Both' }).click()
+      await page.getByRole('group', { name: 'Protocol' }).getByText('Both').click()
       await headline(page, /^BFT has halted\. Longest chain grows on both sides\.$/)
       await page.keyboard.press('End')
       await headline(page, /^BFT has lost no final block\. Longest chain has dropped 4 blocks\.$/)

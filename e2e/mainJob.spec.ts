@@ -225,10 +225,10 @@ describe('the lab', { tags: 'quick' }, () => {
       async ({ url, context, pages }) => {
         const page = await openPage(context, `${url}#/lab?r=midnight.lowestHash&n=5&s=7&t=5000`)
         pages.push(page)
-        await button(page, 'Partition').click()
+        await button(page, 'Split').click()
         await button(page, 'Reconnect').waitFor()
         for (let block = 0; block < 2; block++) await page.keyboard.press('k')
-        await page.getByRole('heading', { name: 'Network partition: neither side has a quorum.' }).waitFor()
+        await page.getByRole('heading', { name: 'the sides have 3 and 2, so neither can finalise' }).waitFor()
         expect(consoleOf(page).filter(line => line.startsWith('uncaught'))).toEqual([])
       },
       { reducedMotion: 'reduce' }

@@ -45,7 +45,7 @@ async function replaceCode(page: Page, source: string): Promise<void> {
 describe('the protocol workbench', () => {
   it('completes members, reports errors with their line, and keeps the code', async () => {
     const page = await openPage(context, `${host.url}#/lab/workbench`)
-    await page.getByText('No violation in this run').waitFor()
+    await page.getByText('Every check passed in this run').waitFor()
     const editorWidth = async () => (await editor(page).boundingBox())!.width
     const narrow = await editorWidth()
     await button(page, 'Widen').click()
@@ -123,7 +123,7 @@ describe('the protocol workbench', () => {
     const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()))
 
     await page.getByRole('combobox', { name: 'Protocol' }).selectOption('Your own')
-    await page.getByText('No violation in this run').waitFor()
+    await page.getByText('Every check passed in this run').waitFor()
     await page.getByLabel('Open file').setInputFiles(await download.path())
     await page.getByText('Replayed the saved counterexample').waitFor()
     expect([await sentence(page), await place(page)]).toEqual([summary, step])

@@ -28,23 +28,15 @@ const LAB = '#/lab?r=midnight.lowestHash&n=5&s=7&t=6090&a=split.0-1.5900'
 
 const click = (label: RegExp) => (tab: Tab) => tab.click(label)
 
-/** Clicks one of the lab's actions, which a narrow window keeps behind *More*. */
-const clickLabAction = (label: RegExp) => async (tab: Tab) => {
-  if (await tab.run(() => document.querySelector<HTMLElement>('.lab-toolbar .more')!.offsetWidth > 0))
-    await tab.click(/^More$/)
-  await tab.click(label)
-}
-
 /** Adding a query string forces a full page load, which the classroom screens require. */
 const load = (tab: Tab, { url }: Room, name: string, hash: string) => tab.open(`${url}?${name}${hash}`)
 
 const SCREENS: Screen[] = [
   { name: 'first', reach: (tab, { url }) => tab.open(`${url}?seed=5eed`), ready: FINAL_BLOCK },
   { name: 'help', reach: click(/^Help/), ready: 'dialog[open] kbd' },
-  { name: 'practice', reach: '#/experiment', ready: 'main input[type=radio]' },
   { name: 'lab', reach: LAB, ready: '.stage .node' },
-  { name: 'lab-rules', reach: clickLabAction(/^Rules:/), ready: 'main section.card[aria-label^=Rules]' },
-  { name: 'lab-compare', reach: clickLabAction(/^All rules side by side/), ready: '[aria-label="Time: Vision"]' },
+  { name: 'lab-rules', reach: click(/^Proposer rule:/), ready: '.lab-options' },
+  { name: 'lab-compare', reach: click(/^Compare rules/), ready: '[aria-label="Time: Vision"]' },
   { name: 'levels', reach: '#/lab/levels', ready: 'main h2' },
   { name: 'level', reach: '#/lab/level/6', ready: '.stage .node' },
   { name: 'lessons', reach: '#/lab/lessons', ready: 'main li' },

@@ -189,8 +189,6 @@ export function parseLabLink(query: string): LabLink | null {
  * Returns the run's input with the nodes' display names added. The user's custom rules need the
  * names to refer to nodes.
  */
-export function scriptWithCastNames({ script, cast }: Omit<LabLink, 'at'>): LabScript {
-  return script.own === undefined || cast === undefined
-    ? script
-    : { ...script, own: { ...script.own, names: cast.names } }
+export function scriptWithCastNames({ script, cast = null }: { script: LabScript; cast?: Cast | null }): LabScript {
+  return script.own === undefined || cast === null ? script : { ...script, own: { ...script.own, names: cast.names } }
 }

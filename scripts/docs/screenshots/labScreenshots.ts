@@ -22,12 +22,12 @@ const STATES: readonly { name: string; path: string; keys?: string; buttons?: re
     path: `?${RUN_QUERY}&n=5&t=6160&a=off.2.4400`,
     keys: 'md',
     buttons: ['See both'],
-    ready: '.fork svg'
+    ready: '.comparison .marker'
   },
   {
     name: 'compare',
     path: `?${RUN_QUERY}&n=5&t=6120&a=off.2.4400.9500`,
-    buttons: ['All rules side by side'],
+    buttons: ['Compare rules'],
     ready: '[aria-label="Time: Vision"]'
   },
   { name: 'longest-chain', path: '/longest-chain', ready: 'input[type=range]' },
@@ -38,7 +38,7 @@ const STATES: readonly { name: string; path: string; keys?: string; buttons?: re
   {
     name: 'level',
     path: '/level/6',
-    buttons: ['The side with three', 'Partition', 'Show that moment'],
+    buttons: ['The side with three', 'Split', 'Show that moment'],
     ready: '#level-result'
   },
   { name: 'level-map', path: '/levels', ready: 'main h2' },

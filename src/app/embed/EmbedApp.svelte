@@ -8,6 +8,7 @@
   import { Announcer } from '../shell/announcer.svelte'
   import { provideApp } from '../shell/appContext'
   import { PageClock } from '../shell/pageClock.svelte'
+  import TabLinks from '../ui/TabLinks.svelte'
   import { mainPageUrl, provideFrame, type Frame } from './frameContext'
   import { FrameRouter } from './frameRouter.svelte'
 
@@ -32,6 +33,17 @@
   const labScreen = import('../features/lab/LabScreen.svelte')
   /** The replay of a real room is part of the lab, but it needs a node. */
   const isLab = $derived(router.route.screen === 'lab' && router.route.path !== 'room')
+  const TABS = [
+    { href: '#/lab', text: t.nav.tabs.simulator },
+    { href: '#/lab/workbench', text: t.nav.tabs.workbench },
+    { href: '#/lab/lessons', text: t.nav.tabs.course }
+  ]
+  /** The index of the current tab. A single lesson, level or exercise has no tabs, which keeps a slide plain. */
+  const tab = $derived.by(() => {
+    const [page = ''] = router.route.screen === 'lab' ? router.route.path.split('/') : []
+    if (!isLab || ['lesson', 'level', 'exercise'].includes(page)) return null
+    return ['lessons', 'levels'].includes(page) ? 2 : page === 'workbench' ? 1 : 0
+  })
   const newTabUrl = $derived(mainPageUrl(frame.runHash ?? router.hash))
   let hasLoadFailure = $state(false)
   let main: HTMLElement
@@ -68,6 +80,9 @@
 <header class="head small">
   {#if router.canGoBack}<button class="link" type="button" onclick={goBack}>‹ {text.back}</button>{/if}
   <b translate="no">{t.title}</b>
+  {#if tab !== null}
+    <TabLinks label={t.nav.sections.lab} places={TABS.map((place, i) => ({ ...place, isHere: i === tab }))} />
+  {/if}
   {#if isLab}<a href={newTabUrl} target="_blank" rel="noopener">{text.newTab}</a>{/if}
 </header>
 <main class="stack wide" bind:this={main}>
@@ -106,14 +121,16 @@
   header {
     display: flex;
     align-items: center;
-    gap: var(--gap-4);
-    padding: var(--gap-1) var(--gap-4);
+    flex-wrap: wrap;
+    gap: 0 var(--gap-4);
+    min-height: 33px;
+    padding-inline: var(--gap-4);
     border-bottom: 1px solid var(--line);
     background: var(--card);
     line-height: 24px;
   }
-  header b {
-    margin-inline-end: auto;
+  header > a {
+    margin-inline-start: auto;
   }
   main {
     max-width: var(--page);

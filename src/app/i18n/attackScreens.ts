@@ -7,7 +7,6 @@ const confirmations = (n: number) => (n === 1 ? '1 confirmation' : `${n} confirm
 
 export const attackScreenText = {
   longestChain: 'Longest chain',
-  copyLink: 'Copy link',
   theLink: 'link',
   damagedLink: 'This link has a setting that is out of range or not a whole number, so that setting shows its default.',
   failed: (reason: string) => `The simulation failed: ${reason}`,

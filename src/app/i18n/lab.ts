@@ -67,16 +67,15 @@ export const labText = {
     forget: 'data loss',
     slow: 'slow',
     lie: 'Byzantine',
-    split: 'partition'
+    split: 'split'
   },
   side: (voters: number, quorum: number) =>
     voters >= quorum ? 'has a quorum' : `${plural(quorum - voters, 'voter')} short of a quorum`,
 
   past: 'What happened',
   future: 'What happens next if you change nothing',
-  hint: 'Now add a fault: choose a node or a message, or draw a line through the ring to partition the network.',
-  shortHint: 'Tap a node or a message to add a fault.',
-  more: 'More',
+  hint: 'Split the network or crash a node. For other faults, choose a node or a message, or draw a line through the ring.',
+  shortHint: 'Split the network, crash a node, or tap any node or message.',
   play: 'Play',
   pause: 'Pause',
   back: 'One step back',
@@ -84,21 +83,22 @@ export const labText = {
   stepBy: 'Step by',
   steps: { moment: 'event', message: 'message', block: 'block' },
   slider: 'Time',
-  lab: 'Lab',
-  levels: 'Levels',
-  lessons: 'Lessons',
-  workbench: 'Workbench',
-  rules: (name: string) => `Rules: ${name}`,
+  protocol: 'Protocol',
+  protocols: { bft: 'Voting (BFT)', chain: 'Longest chain', both: 'Both' },
+  rules: (summary: string) => `Proposer rule: ${summary}`,
+  settings: 'Proposer rule and settings',
   copyLink: 'Copy link',
   theLink: 'link to this run',
   namesInLink: 'The link includes the names of this room’s members.',
   tooLong: 'This run has too many faults to fit in a link. Undo some of them.',
   undo: 'Undo',
   redo: 'Redo',
-  split: 'Partition',
+  split: 'Split',
   join: 'Reconnect',
-  compare: 'All rules side by side',
-  newSeed: 'New seed',
+  crash: 'Crash a node',
+  shortCrash: 'Crash',
+  compare: 'Compare rules',
+  newSeed: 'New random seed',
   nodes: 'Nodes',
   digest: 'Fingerprint of this run',
   digestNote:
@@ -168,7 +168,7 @@ export const labText = {
       }[act.do]
     }
     if (act.do === 'split')
-      return `Partition: ${listed(act.left.slice(0, 3).map(name), Math.max(0, act.left.length - 3))} on one side`
+      return `Split: ${listed(act.left.slice(0, 3).map(name), Math.max(0, act.left.length - 3))} on one side`
     if (act.do === 'lie') return BYZANTINE_FAULT[act.how](name(act.node))
     return {
       off: `${isolate(name(act.node))} crashes`,
@@ -201,7 +201,7 @@ export const labText = {
 
   recorded: {
     title: 'The last few minutes in this room',
-    link: 'Your room',
+    link: 'Replay your room',
     loading: 'Loading the messages that your node recorded …',
     nothing: 'No messages recorded yet.',
     nothingNote: 'The replay starts with the next block.',
@@ -233,7 +233,7 @@ export const labText = {
     needsNode:
       'This tab is only watching, so it has recorded no messages. Once you take part, it records the last ten minutes.',
     needsFull:
-      'A light node receives no votes, so it cannot replay them. You can make this tab a full node on the Node screen.',
+      'A light node receives no votes, so it cannot replay them. You can make this tab a full node under You › Node.',
     known: (me: string, messages: number) =>
       `This replay shows only the ${plural(messages, 'message')} that reached ${me}. It cannot show messages between other nodes, or when a message was sent.`,
     minutes: 'The last few minutes',
@@ -242,7 +242,9 @@ export const labText = {
     goOnNote: (away: string[]) =>
       `The simulation starts a new chain with the same rules, block interval and members${away.length === 0 ? '' : `, except ${listed(away.slice(0, 3), Math.max(0, away.length - 3))}`}. You can add any fault to it.`,
     goOnWithout: (name: string) => `What if ${isolate(name)} crashed?`,
-    chain: 'Chain',
+    chain: 'Back to the blocks',
+    notRecorded: (height: number) =>
+      `Block #${height} is not in the recording, which starts shortly after this tab joins and keeps ten minutes.`,
     own: (name: string) => `${isolate(name)}, this tab`,
     about: (height: number) => `Messages from this node for block #${height}, timed from the first proposal:`,
     received: { block: 'Its block', vote: 'Its vote', final: 'Its commit vote' },
@@ -252,10 +254,12 @@ export const labText = {
   },
 
   own: {
-    heading: 'Your own rules',
-    write: 'Write your own rules',
+    heading: 'Your proposer rule',
+    write: 'Write a proposer rule',
+    scope: 'Change who proposes in this protocol, or how a node behaves. Start from an example.',
+    wholeProtocol: 'Write a whole protocol instead',
     yours: 'Yours',
-    yoursNote: 'The rules defined by your script.',
+    yoursNote: 'Your script ranks the proposers.',
     examples: { rank: 'Proposer ranking', taste: 'Vote delay', lie: 'Byzantine node' },
     run: 'Run it',
     trying: 'Checking …',
@@ -265,7 +269,7 @@ export const labText = {
     restore: 'Restore my script',
     saved: 'Your draft is saved in this browser.',
     notSaved: 'This browser cannot save your draft, so copy it before you close the page.',
-    note: 'Write your rules in JavaScript. The script has no access to a clock or the network. Each node object has the fields “number”, “name”, “made” (its blocks so far) and “luck” (a random number). Each message has “kind”, “height” and “proposer”. Every node computes the same ranking of proposers, so the run is identical on every device.',
+    note: 'Write the script in JavaScript. The script has no access to a clock or the network. Each node object has the fields “number”, “name”, “made” (its blocks so far) and “luck” (a random number). Each message has “kind”, “height” and “proposer”. Every node computes the same ranking of proposers, so the run is identical on every device.',
     scriptError: (ms: number, line: number | null, text: string) =>
       `${line === null ? 'At' : `Line ${line}, at`} ${shortSeconds(ms)}: ${text}${text.endsWith('.') ? '' : '.'} The run continues as if the script had returned nothing.`,
     tooLong:
@@ -314,7 +318,7 @@ export const labText = {
   },
 
   rows: {
-    families: 'Rule families',
+    families: 'All families',
     modes: (family: string) => `Modes of ${family}`,
     which: 'What to compare',
     heading: 'The same run under different rules',

@@ -2,7 +2,7 @@
 import type { Fate, LabAction, LabMessageKind } from '../../bridge/lab'
 import { isolate } from '../../core/text/direction'
 import { capitalise } from '../ui/format'
-import { listed } from './en'
+import { listed, plural } from './en'
 import { labText, MESSAGE, number, possessive, shortDuration } from './lab'
 
 /** A sentence lists up to this many names. Beyond that, it lists two and counts the rest. */
@@ -11,18 +11,16 @@ const names = (all: string[]) => (all.length <= MAX_NAMES ? listed(all, 0) : lis
 /** A subject of one or more names, followed by the verb that agrees with it. */
 const subject = (all: string[], one: string, many: string) => `${names(all)} ${all.length === 1 ? one : many}`
 const counted = (n: number, noun: string) => `${number(n)} ${noun}${n === 1 ? '' : 's'}`
-const votesMissing = (n: number) => `${counted(n, 'vote')} ${n === 1 ? 'is' : 'are'} missing`
 const FAILED_DELIVERY: Record<Exclude<Fate, 'arrived'>, string> = {
   lost: 'is lost',
-  cut: 'is stopped by the partition',
+  cut: 'is stopped by the split',
   off: 'reaches a crashed node',
   changed: 'is corrupted and rejected'
 }
 
 export const narrationText = {
   block: (proposer: string, height: number) => `${possessive(proposer)} block #${height}`,
-  quorum: (needed: number, nodes: number) =>
-    `A quorum is ${needed === nodes ? 'all' : `${number(needed)} of the`} ${number(nodes)} nodes.`,
+  quorum: (needed: number, nodes: number) => `A block needs ${needed} of ${nodes} votes (a quorum).`,
 
   wait: 'The nodes are waiting for the next round.',
   nextIn: (ms: number) => `The next proposal comes in ${shortDuration(ms)}.`,
@@ -55,20 +53,20 @@ export const narrationText = {
   someFinal: (block: string, knowing: number, running: number) =>
     `${block} is final on ${number(knowing)} of ${counted(running, 'running node')}.`,
   someFinalNote: 'The others have yet to receive a quorum of commit votes.',
-  cutOff: (cut: string[]) => `${subject(cut, 'is', 'are')} cut off by the partition.`,
+  cutOff: (cut: string[]) => `${subject(cut, 'is', 'are')} cut off by the split.`,
   final: (block: string) => `${block} is final on every running node.`,
 
-  partition: [
-    'Network partition: neither side has a quorum.',
-    'Network partition: one side still has a quorum.',
-    'Network partition: both sides have a quorum.'
-  ],
-  sides: (left: number, right: number) => `One side has ${counted(left, 'voter')} and the other has ${number(right)}.`,
-  sidesShort: (left: number, right: number, needed: number) =>
-    `The sides have ${number(left)} and ${counted(right, 'voter')}, so ${votesMissing(needed - Math.max(left, right))} ${left === right ? 'on each' : 'even on the larger'} side.`,
+  split(left: number, right: number, needed: number): string {
+    const outcomes = ['neither can finalise a new block', 'only one can finalise blocks', 'both can finalise blocks']
+    const outcome = outcomes[Number(left >= needed) + Number(right >= needed)]
+    return `Split: the sides have ${Math.max(left, right)} and ${Math.min(left, right)}, so ${outcome}.`
+  },
+  votersLeft(voters: number, needed: number): string {
+    const left = `${plural(voters, 'node')} can vote`
+    return voters >= needed ? `${left}, which is enough.` : `Only ${left}, so no new block can become final.`
+  },
   onBothSides: (byzantine: string[]) => `${subject(byzantine, 'votes', 'vote')} on both sides.`,
   halted: (absent: string[]) => `There is no quorum without ${names(absent)}.`,
-  haltedNote: (missing: number) => `${capitalise(votesMissing(missing))}, so no block can become final.`,
   tentative: (heights: number) => `The nodes have built ${counted(heights, 'tentative block')} on top.`,
   crashed: (down: string[]) => `${subject(down, 'has', 'have')} crashed.`,
   silent: (quiet: string[]) => `${subject(quiet, 'is', 'are')} silent.`,
@@ -107,7 +105,7 @@ export const narrationText = {
   },
   faultStarts: (act: LabAction, name: (node: number) => string) => `${labText.act(act, name)}.`,
   faultEnds(act: LabAction, name: (node: number) => string): string {
-    if (!('node' in act)) return 'The partition heals.'
+    if (!('node' in act)) return 'The network is connected again.'
     return `${isolate(name(act.node))} ${act.do === 'slow' ? 'is back to normal speed' : 'restarts'}.`
   },
 
@@ -117,14 +115,17 @@ export const narrationText = {
     retimed: (fault: string) => `New timing: ${fault}.`,
     undone: 'Your last change is undone.',
     redone: 'Your change is applied again.',
-    opened: (rules: string, nodes: number, seed: number) => `New run: ${rules}, ${number(nodes)} nodes, seed ${seed}.`,
-    ownRules: 'your own rules',
+    opened: (rules: string, nodes: number, seed: number) =>
+      `New run: ${rules}, ${number(nodes)} nodes, random seed ${seed}.`,
+    ownRules: 'your proposer rule',
     simulating: 'Simulating the effect …',
     noEffect: (ms: number) => `Up to ${shortDuration(ms)}, the same blocks become final at the same times.`,
-    halts: (height: number, ms: number) => `Block #${height} is now still not final at ${shortDuration(ms)}.`,
-    resumes: (height: number, ms: number) => `Block #${height} now becomes final, at ${shortDuration(ms)}.`,
+    halts: (height: number, ms: number) =>
+      `With this change, block #${height} is not final even at ${shortDuration(ms)}.`,
+    resumes: (height: number, ms: number) =>
+      `With this change, block #${height} becomes final at ${shortDuration(ms)}.`,
     shifts: (height: number, ms: number) =>
-      `As a result, block #${height} is final ${shortDuration(Math.abs(ms))} ${ms < 0 ? 'sooner' : 'later'}.`,
+      `With this change, block #${height} is final ${shortDuration(Math.abs(ms))} ${ms < 0 ? 'sooner' : 'later'}.`,
     winner: (height: number, before: string, now: string) =>
       `${isolate(now)} wins block #${height} instead of ${isolate(before)}.`,
     caught: (name: string, ms: number) => `${isolate(name)} is caught equivocating at ${shortDuration(ms)}.`,

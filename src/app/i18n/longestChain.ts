@@ -11,7 +11,6 @@ const confirmations = (count: number) => (count === 0 ? 'No confirmations' : plu
 const blockName = (height: number) => (height === 0 ? 'the genesis block' : `block #${height}`)
 
 export const chainText = {
-  title: 'Longest chain',
   loading: 'Starting the simulated miners …',
   simulating: 'Simulating the changed run …',
   notARun: 'This link does not describe a valid run, so the example run is shown. Check that the link is complete.',
@@ -22,7 +21,7 @@ export const chainText = {
   hint: 'Choose a block to follow its confirmations, or a node to add a fault.',
   ignored: (faults: string[]) =>
     `Longest chain has no votes, ignores duplicates and requires work for every block, so these faults do not affect it: ${faults.join('; ')}.`,
-  ignoredRules: 'Your own rules apply only to BFT.',
+  ignoredRules: 'Your proposer rule applies only to BFT.',
   scale: (paceMs: number, [min, max]: readonly [number, number]) =>
     `Here a block is mined every ${seconds(paceMs)} on average and normally travels for ${min} to ${max} ms. Bitcoin’s interval is ten minutes, far longer relative to its network delay, so its natural forks are much rarer.`,
   attacks: { label: 'Attacks on longest chain', doubleSpend: 'Double spend', selfishMining: 'Selfish mining' },
@@ -81,7 +80,6 @@ export const chainText = {
     parent: (height: number, miner: string | undefined) =>
       miner === undefined ? 'genesis' : `#${height} by ${isolate(miner)}`
   },
-  timeline: { partition: 'partition' },
 
   stats: {
     heading: 'So far in this run',
@@ -128,7 +126,6 @@ export const chainText = {
   },
 
   both: {
-    title: 'BFT beside longest chain',
     loading: 'Simulating both protocols on the same network …',
     bft: 'BFT',
     chain: 'Longest chain',

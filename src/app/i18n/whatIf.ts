@@ -22,17 +22,17 @@ const NODE_FAULT = {
 }
 
 function faultName(act: Exclude<LabAction, { message: unknown }>, name: Names): string {
-  if (act.do === 'split') return 'the partition'
+  if (act.do === 'split') return 'the split'
   return `${possessive(name(act.node))} ${NODE_FAULT[act.do === 'lie' ? act.how : act.do]}`
 }
 
 const MESSAGE_DIFFERENCES = {
   lost: (what: string, to: string) => `${what} does not reach ${to}.`,
   corrupted: (what: string, to: string) => `${what} reaches ${to} corrupted, and is rejected.`,
-  delivered: (what: string, to: string) => `${what} now reaches ${to}.`,
+  delivered: (what: string, to: string) => `${what} reaches ${to} only with your change.`,
   arrivalMoved: (what: string, to: string, ms: number) => `${what} reaches ${to} ${shift(ms)}.`,
   duplicated: (what: string, to: string) => `${what} is sent to ${to} twice.`,
-  single: (what: string, to: string) => `${what} is now sent to ${to} only once.`,
+  single: (what: string, to: string) => `${what} is sent to ${to} once instead of twice.`,
   unsent: (what: string, to: string) => `${what} is not sent to ${to}.`,
   added: (what: string, to: string) => `${what} to ${to} is sent only with your change.`,
   sendingMoved: (what: string, _to: string, ms: number) => `${what} is sent ${shift(ms)}.`,
@@ -105,7 +105,7 @@ export const whatIfText = {
   sides: { before: 'Without your change', now: 'With your change' },
   focus: {
     final: (proposer: string, height: number, ms: number, messages: number) =>
-      `${possessive(proposer)} block #${height} is final at ${seconds(ms, 3)}, and takes ${plural(messages, 'message')}.`,
+      `${possessive(proposer)} block #${height} is final at ${seconds(ms, 3).replace(' ', '\u00a0')}, and takes ${plural(messages, 'message')}.`,
     open: (height: number) => `Block #${height} does not become final.`,
     forked: (height: number) => `Two blocks are final at #${height}.`
   },

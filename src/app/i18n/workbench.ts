@@ -5,15 +5,15 @@ import { plural } from './en'
 const count = (n: number) => n.toLocaleString('en-GB')
 
 export const workbenchText = {
-  heading: 'Protocol workbench',
   protocol: 'Protocol',
   own: 'Your own',
   bug: 'Bug',
   noBug: 'None',
-  unknown: 'This link names a protocol or a bug that the workbench does not have. Choose one above.',
-  lead: 'Write a consensus protocol as three handlers. Attack searches for faults that break it.',
+  unknown: 'This link names a protocol or a bug that does not exist here. Choose one above.',
+  lead: 'Edit the code that every node runs, then press Attack to search for faults that break it.',
   figure8: 'See Raft’s Figure 8 bug',
   exercises: 'Start the exercises',
+  proposerRule: 'Change only who proposes, in the simulator',
   changedLine: (line: number) => `Line ${line}`,
   bugRemoved: 'Not in this code',
   before: 'The reference has',
@@ -31,14 +31,14 @@ export const workbenchText = {
   starting: 'Starting …',
   searching: (runs: number, of: number) => `Searching: run ${count(runs)} of ${count(of)}`,
   shrinking: (faults: number) => `Found a failure. Simplifying it: ${plural(faults, 'fault')} left`,
-  stopped: (runs: number) => (runs === 0 ? 'Stopped.' : `Stopped. No violation in the first ${count(runs)} runs.`),
+  stopped: (runs: number) => (runs === 0 ? 'Stopped.' : `Stopped. The first ${count(runs)} runs passed every check.`),
   stoppedShrinking: 'Stopped while simplifying a failure. Attack again to see it.',
-  ran: (seed: number) => `One run without faults (seed ${seed}).`,
+  ran: (seed: number) => `One run without faults (random seed ${seed}).`,
   passedRun: 'Attack tries it with faults.',
   failedRun: 'It fails even on a good network.',
   found: (run: number, faults: number) =>
     faults === 0 ? 'It fails without any fault.' : `Broken in run ${count(run)}, by ${plural(faults, 'fault')}.`,
-  notProof: 'That is evidence, not proof.',
+  notProof: 'A violation is a wrong or missing decision. Finding none is evidence, not proof.',
   stillFails: 'The last counterexample still fails.',
   noLongerFails: 'The last counterexample no longer fails.',
   survivedBelow: 'Its run is shown below.',
@@ -75,10 +75,11 @@ export const workbenchText = {
 
   settings: 'Search settings',
   settingsSummary: (runs: number, seed: number, off: number) =>
-    `${count(runs)} runs, seed ${seed}, ${off === 0 ? 'all attacks' : `${plural(off, 'attack')} off`}`,
+    `${count(runs)} runs, random seed ${seed}, ${off === 0 ? 'all attacks' : `${plural(off, 'attack')} off`}`,
   invalidSettings: 'Correct the runs or the seed',
   runs: 'Runs',
-  seed: 'Seed',
+  seed: 'Random seed',
+  seedNote: 'The seed fixes every random choice, so the same seed repeats the same search.',
   attacksLegend: 'Attacks that the protocol’s model allows',
   attacks: {
     delay: 'Delay messages',

@@ -14,7 +14,7 @@ export const viewerText = {
     error: 'The run stopped with an error'
   },
   clean: (steps: number, messages: number) =>
-    `No violation in this run of ${plural(steps, 'step')} and ${plural(messages, 'message')}.`,
+    `Every check passed in this run of ${plural(steps, 'step')} and ${plural(messages, 'message')}.`,
   error: (message: string, line: number | null) => (line === null ? message : `Line ${line}: ${message}`),
   truncated: (steps: number) => `The run is too long to record. Only its first ${plural(steps, 'step')} are shown.`,
   goTo: (name: string, time: string) => `${name} at ${time}`,

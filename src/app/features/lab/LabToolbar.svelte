@@ -1,82 +1,92 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import { MIN_PACE_MS } from '../../../bridge/lab'
+  import { formatChainLink, type SharedScript } from '../../../bridge/longestChainLink'
   import { labText } from '../../i18n/lab'
-  import LabTabs from './LabTabs.svelte'
-  import { isPhone } from './phoneLayout'
+  import { useApp } from '../../shell/appContext'
+  import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import type { Lab } from './labState.svelte'
+  import { examplePartition } from './longestChain/exampleRuns'
+  import ShareButtons from './ShareButtons.svelte'
+
+  type Protocol = keyof typeof labText.protocols
 
   /**
-   * The lab's tabs, the actions in `children` and the switch between protocols. A narrow screen
-   * keeps the actions behind a button. On a phone, the caller finds a place for the switch.
+   * Chooses what is simulated, and shares the run. `children` adds the protocol's own settings.
+   * `hash` is the run's address, or null if the run does not fit into a link.
    */
-  let { children, protocols }: { children: Snippet; protocols: Snippet } = $props()
+  let {
+    lab,
+    protocol,
+    hash,
+    children
+  }: {
+    lab: Pick<Lab, 'at' | 'cast'> & { script: SharedScript }
+    protocol: Protocol
+    hash: string | null
+    children: Snippet
+  } = $props()
+  const { router, session } = useApp()
 
-  const id = $props.id()
-  let isOpen = $state(false)
-  let more = $state<HTMLElement>()
-
-  /** The menu stays open for a dialog that it contains, which would be hidden along with it. */
-  function closeAfterClick({ target }: MouseEvent) {
-    if (target !== more && !(target as Element).closest('dialog, [aria-haspopup]')) isOpen = false
+  const PATHS: Record<Protocol, string> = {
+    bft: '#/lab',
+    chain: '#/lab/longest-chain',
+    both: '#/lab/longest-chain/both'
   }
-  function closeOnEscape({ key, target }: KeyboardEvent) {
-    if (!isOpen || key !== 'Escape' || (target as Element).closest('dialog')) return
-    isOpen = false
-    more?.focus()
+
+  /** Opens the current seed, nodes, faults and time under another protocol, or under both. */
+  function switchTo(next: Protocol) {
+    const { script, at, cast } = lab
+    // BFT needs more time per block than longest chain does.
+    const isTooFast = next !== 'chain' && script.pace !== undefined && script.pace < MIN_PACE_MS
+    const paced = isTooFast ? { ...script, pace: MIN_PACE_MS } : script
+    const query = formatChainLink({
+      // Without a fault, a comparison has little to show.
+      ...(next === 'both' && script.acts.length === 0 ? examplePartition(paced) : { script: paced, at }),
+      ...(cast === null ? {} : { cast })
+    })
+    router.go(query === null ? PATHS[next] : `${PATHS[next]}?${query}`)
   }
 </script>
 
-<svelte:window onclick={closeAfterClick} onkeydown={closeOnEscape} />
-
-<div class="lab-toolbar">
-  <LabTabs here="#/lab" />
-  <div class="menu">
-    <button
-      class="button more"
-      type="button"
-      aria-expanded={isOpen}
-      aria-controls={id}
-      bind:this={more}
-      onclick={() => (isOpen = !isOpen)}>{labText.more}</button
-    >
-    <div {id} class={['actions', isOpen && 'open']}>{@render children()}</div>
+<div class="lab-toolbar flow">
+  <SegmentedControl
+    label={labText.protocol}
+    options={Object.entries(labText.protocols) as [Protocol, string][]}
+    bind:value={() => protocol, switchTo}
+  />
+  {@render children()}
+  <div class="share flow">
+    {#if protocol === 'bft' && session.full}<a class="button" href="#/lab/room">{labText.recorded.link}</a>{/if}
+    {#if hash !== null}<ShareButtons {hash} />{/if}
   </div>
-  {#if !isPhone.current}{@render protocols()}{/if}
+  {#if hash === null}<p class="muted small">{lab.script.own === undefined ? labText.tooLong : labText.own.tooLong}</p>
+  {:else if lab.cast !== null}<p class="muted small">{labText.namesInLink}</p>{/if}
 </div>
 
 <style>
   .lab-toolbar {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--gap-1) var(--gap-2);
+    row-gap: var(--gap-1);
+    font-size: 0.875rem;
   }
-  .menu {
-    position: relative;
+  .share {
+    gap: 0;
+    margin-inline-start: auto;
   }
-  .more {
-    display: none;
+  .share > :global(.button) {
+    padding-inline: var(--gap-3);
+    border-color: transparent;
+    background: none;
+    color: var(--accent);
   }
-  @media (max-width: 1199px) {
-    .more {
-      display: inline-flex;
-      padding-inline: var(--gap-3);
-      font-size: 0.875rem;
-    }
-    .actions {
-      display: none;
-    }
-    .actions.open {
-      position: absolute;
-      inset: calc(100% + var(--gap-1)) 0 auto auto;
-      z-index: 4;
-      display: grid;
-      width: max-content;
-      max-width: calc(100vw - 2rem);
-      padding: var(--gap-3);
-      border: 1px solid var(--edge);
-      border-radius: var(--radius);
-      background: var(--card);
-      box-shadow: 0 10px 36px rgb(20 22 40 / 0.18);
+  p {
+    flex: 1 1 100%;
+    max-width: none;
+    text-align: end;
+  }
+  @media (max-width: 719px) {
+    .share {
+      margin-inline-start: 0;
     }
   }
 </style>

@@ -1,13 +1,12 @@
 <script lang="ts">
   import { FATES } from '../../../bridge/lab'
-  import type { LabAction } from '../../../bridge/lab'
   import { t } from '../../i18n'
   import { labText } from '../../i18n/lab'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { CROWDED_NODE_COUNT } from './diagram/layout'
-  import { endFault, nodeFaults, slowdownAt, togglePartitionSide } from './faults'
+  import { applyFaultKey, slowdownAt } from './faults'
   import type { Lab } from './labState.svelte'
-  import { FINAL_VOTE, messageNameOf, outageAt, VOTE } from './moment'
+  import { FINAL_VOTE, messageNameOf, VOTE } from './moment'
 
   /**
    * Shows what the selected node knows at the current time and what it is waiting for, and offers
@@ -19,8 +18,6 @@
   const moment = $derived(lab.moment!)
   const nodeState = $derived(moment.nodeStates[node]!)
   const { names, quorum } = $derived(trace.room)
-  const outage = $derived(outageAt(lab.script, node, lab.at))
-  const slowdown = $derived(slowdownAt(lab.script, node, lab.at))
 
   const statusText = $derived.by(() => {
     const { node: text } = labText
@@ -68,11 +65,14 @@
   const proposed = $derived(moment.timeline?.blocks.filter(block => trace.blocks[block]!.madeAt <= lab.at).length ?? 0)
   const missesBlocks = $derived(!nodeState.isDown && !nodeState.isNotarised && nodeState.blocks.length < proposed)
 
-  const { acts } = $derived(lab.script)
-  const faults = $derived(nodeFaults(node, lab.at))
-  const addFault = (act: LabAction) => lab.setFaults([...acts, act])
-  const stopFault = (act: LabAction) => lab.setFaults(endFault(acts, act, lab.at))
+  const applyKey = (key: string) => lab.setFaults(applyFaultKey(lab.script, { node }, lab.at, key) ?? lab.script.acts)
 </script>
+
+{#snippet deed(key: string, label: string, width = '')}
+  <button class={['button', width]} type="button" onclick={() => applyKey(key)}
+    >{label} <kbd>{key.toUpperCase()}</kbd></button
+  >
+{/snippet}
 
 {#snippet vote(from: number, text: string, tone: VoteRow['tone'])}
   <Avatar publicKey={String(from)} size="18px" />
@@ -110,32 +110,16 @@
   {/if}
   {#if (trace.convicted.get(node) ?? Infinity) <= lab.at}<p class="bad small">{labText.node.convicted}</p>{/if}
   <div class="deeds">
-    {#if outage !== null}<button class="button wide" type="button" onclick={() => stopFault(outage)}
-        >{labText.node.back} <kbd>O</kbd></button
-      >
+    {#if nodeState.isDown}{@render deed('o', labText.node.back, 'wide')}
     {:else}
-      <button class="button" type="button" onclick={() => addFault(faults.o)}>{labText.node.off} <kbd>O</kbd></button>
-      {#if slowdown}<button class="button" type="button" onclick={() => stopFault(slowdown)}
-          >{labText.node.fast} <kbd>S</kbd></button
-        >
-      {:else}<button class="button" type="button" onclick={() => addFault(faults.s)}
-          >{labText.node.slow} <kbd>S</kbd></button
-        >{/if}
-      <button class="button" type="button" onclick={() => addFault(faults.f)}>{labText.node.forget} <kbd>F</kbd></button
-      >
-      <button class="button" type="button" onclick={() => lab.setFaults(togglePartitionSide(lab.script, node, lab.at))}
-        >{moment.partition === null ? labText.node.alone : labText.node.across} <kbd>T</kbd></button
-      >
+      {@render deed('o', labText.node.off)}
+      {@render deed('s', slowdownAt(lab.script, node, lab.at) === null ? labText.node.slow : labText.node.fast)}
+      {@render deed('f', labText.node.forget)}
+      {@render deed('t', moment.partition === null ? labText.node.alone : labText.node.across)}
       <p class="muted small">{labText.node.byzantine}</p>
-      <button class="button third" type="button" onclick={() => addFault(faults.x)}
-        >{labText.node.two} <kbd>X</kbd></button
-      >
-      <button class="button third" type="button" onclick={() => addFault(faults.v)}
-        >{labText.node.quiet} <kbd>V</kbd></button
-      >
-      <button class="button third" type="button" onclick={() => addFault(faults.h)}
-        >{labText.node.height} <kbd>H</kbd></button
-      >
+      {@render deed('x', labText.node.two, 'third')}
+      {@render deed('v', labText.node.quiet, 'third')}
+      {@render deed('h', labText.node.height, 'third')}
     {/if}
   </div>
 </section>

@@ -2,6 +2,7 @@
   import { MAX_LAB_NODES, MIN_LAB_NODES } from '../../../bridge/lab'
   import { labText } from '../../i18n/lab'
   import FamilyChoice from '../../ui/FamilyChoice.svelte'
+  import { familyText } from '../../ui/familyText'
   import { faultsForNodeCount } from './faults'
   import type { Lab } from './labState.svelte'
   import type { BackgroundSearch } from './search/backgroundSearch.svelte'
@@ -18,12 +19,13 @@
   const reseed = () => lab.open({ ...lab.script, seed: crypto.getRandomValues(new Uint32Array(1))[0]! }, lab.at)
 </script>
 
-<section class="card stack wide" aria-label={labText.rules('')}>
+<section class="lab-options card stack wide" aria-label={labText.settings}>
   <FamilyChoice
     families={trace.room.families}
     rules={trace.room.rules}
     onchoose={({ family, mode }) => void lab.open({ ...lab.script, family, mode }, lab.at)}
   />
+  <p>{lab.script.own?.isRule ? labText.own.yoursNote : familyText(trace.room.rules).rule}</p>
   <div class="flow">
     <label class="flow"
       >{labText.nodes}

@@ -3,6 +3,7 @@
   import { faultPeriods } from './comparison/faultPeriods'
   import Legend from './comparison/Legend.svelte'
   import { haltOf } from './runStats'
+  import TimeTrack from './TimeTrack.svelte'
   import type { Trace } from './trace'
 
   /**
@@ -12,7 +13,7 @@
   let {
     trace,
     version,
-    acts = [],
+    acts,
     at,
     label,
     valueText,
@@ -22,7 +23,7 @@
     trace: Trace
     /** Changes whenever the trace grows, because the trace itself is not reactive. */
     version: number
-    acts?: readonly LabAction[]
+    acts: readonly LabAction[]
     at: number
     label: string
     valueText: string
@@ -39,11 +40,8 @@
   const FULL_BAR_INTERVALS = 2
   /** The minimum bar height, which keeps fast blocks visible. */
   const MIN_BAR_PX = 4
-  /** How far one arrow key press moves the slider. */
-  const STEP_MS = 1000
 
   const until = $derived((void version, Math.max(1, trace.until)))
-  const x = (time: number) => `${(100 * Math.min(time, until)) / until}%`
   const bars = $derived.by(() => {
     void version
     const { intervalMs } = trace.room
@@ -73,46 +71,30 @@
   ])
 </script>
 
-<div>
-  <div class="track" style:height="{HEIGHT_PX}px">
-    {#each faults as { from, to }, i (i)}<span class="fault" style:left={x(from)} style:width={x(to - from)}
-      ></span>{/each}
-    {#if halt !== null}<span class="halt" style:left={x(halt.dueAt)} style:right="0"></span>{/if}
-    {#each bars as { height, proposedAt, size, kind } (height)}<span
-        class={['bar', kind]}
-        style:left={x(proposedAt)}
-        style:height="{size}px"
-      ></span>{/each}
-    <i style:left={x(at)}></i>
-    <input
-      type="range"
-      min="0"
-      max={until}
-      step={STEP_MS}
-      value={at}
-      aria-label={label}
-      aria-valuetext="{formatTime(at)}: {valueText}"
-      oninput={event => onseek(event.currentTarget.valueAsNumber)}
-    />
-  </div>
-  <p class="muted small" aria-hidden="true">
-    {#each [0, until / 2, until] as time (time)}<span>{formatTime(time)}</span>{/each}
-  </p>
-  <Legend keys={legend} />
-</div>
+<TimeTrack {until} {at} {label} {formatTime} {valueText} {onseek}>
+  {#snippet children(x)}
+    <div style:height="{HEIGHT_PX}px">
+      {#each faults as { from, to }, i (i)}<span
+          class="fault"
+          style:left="{x(from)}px"
+          style:width="{x(to) - x(from)}px"
+        ></span>{/each}
+      {#if halt !== null}<span class="halt" style:left="{x(halt.dueAt)}px" style:right="0"></span>{/if}
+      {#each bars as { height, proposedAt, size, kind } (height)}<span
+          class={['bar', kind]}
+          style:left="{x(proposedAt)}px"
+          style:height="{size}px"
+        ></span>{/each}
+    </div>
+  {/snippet}
+</TimeTrack>
+<Legend keys={legend} />
 
 <style>
-  .track {
-    position: relative;
-    border-bottom: 2px solid var(--edge);
-  }
-  .bar,
-  .fault,
-  .halt,
-  i {
+  span {
     position: absolute;
     bottom: 0;
-    pointer-events: none;
+    z-index: -2;
   }
   .bar {
     width: 4px;
@@ -138,30 +120,5 @@
     top: 0;
     border: 1.5px dashed var(--bad);
     background: var(--bad-soft);
-  }
-  i {
-    top: -4px;
-    width: 4px;
-    margin-left: -2px;
-    border-radius: 2px;
-    background: var(--accent);
-  }
-  input {
-    position: absolute;
-    inset: -8px;
-    width: calc(100% + 16px);
-    height: calc(100% + 16px);
-    padding: 0;
-    opacity: 0;
-    cursor: ew-resize;
-  }
-  .track:has(:focus-visible) {
-    outline: 3px solid var(--accent);
-    border-radius: 7px;
-  }
-  p {
-    display: flex;
-    justify-content: space-between;
-    font-variant-numeric: tabular-nums;
   }
 </style>

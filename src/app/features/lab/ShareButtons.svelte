@@ -4,20 +4,17 @@
   import { labText } from '../../i18n/lab'
   import CopyButton from '../../ui/CopyButton.svelte'
   import EmbedButton from './embedding/EmbedButton.svelte'
-  import type { Lab } from './labState.svelte'
 
-  /** Copies or embeds a run. `hash` is its address, or null if the run does not fit into a link. */
-  let { lab, hash }: { lab: Pick<Lab, 'script' | 'cast'>; hash: string | null } = $props()
+  /** Copies or embeds the address `hash`. `what` names the link, and `title` the embedded view. */
+  let {
+    hash,
+    what = labText.theLink,
+    title = embedText.labTitle
+  }: { hash: string; what?: string; title?: string } = $props()
 
   const frame = useFrame()
-  const linkTo = (address: string) =>
-    frame ? mainPageUrl(address) : `${location.origin}${location.pathname}${address}`
+  const link = () => (frame ? mainPageUrl(hash) : `${location.origin}${location.pathname}${hash}`)
 </script>
 
-{#if hash !== null}
-  <CopyButton text={linkTo(hash)} what={labText.theLink} label={labText.copyLink} />
-  <EmbedButton {hash} title={embedText.labTitle} />
-  {#if lab.cast !== null}<p class="muted small">{labText.namesInLink}</p>{/if}
-{:else}
-  <p class="muted small">{lab.script.own === undefined ? labText.tooLong : labText.own.tooLong}</p>
-{/if}
+<CopyButton text={link} {what} label={labText.copyLink} />
+<EmbedButton {hash} {title} />

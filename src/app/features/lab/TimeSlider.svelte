@@ -4,7 +4,8 @@
   import type { Playback } from './playback.svelte'
   import { FINAL_VOTE } from './moment'
   import { isSampled } from './diagram/scene'
-  import { readPalette, watchPalette, type Palette } from './diagram/palette'
+  import { drawing } from './diagram/canvas'
+  import type { Palette } from './diagram/palette'
   import SliderChain from './SliderChain.svelte'
 
   /**
@@ -38,6 +39,8 @@
   /** The minimum fractions of the window that stay visible before and after the current time. */
   const MARGIN_BEFORE = 0.12
   const MARGIN_AFTER = 0.3
+  /** The height of the strip of messages, and the space above its first lane and below its last. */
+  const STRIP_PX = 30
   const PADDING_PX = 6
   /**
    * The maximum number of messages drawn as lines. If there are more, only a sample is drawn,
@@ -47,7 +50,6 @@
 
   const trace = $derived(playback.trace!)
   let width = $state(0)
-  let palette = $state.raw<Palette | null>(null)
   /**
    * The start of the window as a position on the trace's time scale. The window scrolls only when
    * the current time nears one of its edges.
@@ -85,63 +87,49 @@
     return band === null ? cursor : (band.left + band.right + cursor) / 3
   })
 
-  function trackTheme(canvas: HTMLCanvasElement) {
-    const read = () => (palette = readPalette(canvas.parentElement!))
-    read()
-    return watchPalette(read)
-  }
-  function draw(canvas: HTMLCanvasElement) {
-    $effect(() => {
-      void playback.version
-      if (palette === null || width === 0) return
-      const height = canvas.clientHeight
-      const ratio = devicePixelRatio || 1
-      ;[canvas.width, canvas.height] = [Math.round(2 * width * ratio), Math.round(height * ratio)]
-      const context = canvas.getContext('2d')
-      if (context === null) return
-      context.setTransform(ratio, 0, 0, ratio, 0, 0)
-      const lane = (node: number) => PADDING_PX + (node * (height - 2 * PADDING_PX)) / Math.max(1, trace.nodes - 1)
-      const stroke = (fromX: number, fromY: number, toX: number, toY: number) => {
-        context.beginPath()
-        context.moveTo(fromX, fromY)
-        context.lineTo(toX, toY)
-        context.stroke()
+  function draw(context: CanvasRenderingContext2D, palette: Palette) {
+    void playback.version
+    const lane = (node: number) => PADDING_PX + (node * (STRIP_PX - 2 * PADDING_PX)) / Math.max(1, trace.nodes - 1)
+    const stroke = (fromX: number, fromY: number, toX: number, toY: number) => {
+      context.beginPath()
+      context.moveTo(fromX, fromY)
+      context.lineTo(toX, toY)
+      context.stroke()
+    }
+    context.strokeStyle = palette.line
+    for (let node = 0; node < trace.nodes; node++) stroke(0, lane(node), 2 * width, lane(node))
+    const { messages: m } = trace
+    const [first, last] = [
+      trace.sentBy(scale.time(origin) - trace.maxLatencyMs),
+      trace.sentBy(scale.time(origin + 2 * length))
+    ]
+    context.lineWidth = 0.8
+    context.globalAlpha = 0.55
+    for (let i = first; i < last; i++) {
+      if (m.kind[i]! > FINAL_VOTE || !isSampled(i, MAX_MESSAGE_LINES / (last - first))) continue
+      const isLost = m.fate[i] !== 0
+      context.strokeStyle = isLost ? palette.bad : palette.edge
+      const share = isLost ? 0.5 : 1
+      const [from, to] = [lane(m.from[i]!), lane(m.to[i]!)]
+      stroke(
+        x(m.sentAt[i]!, origin),
+        from,
+        x(m.sentAt[i]! + (m.arriveAt[i]! - m.sentAt[i]!) * share, origin),
+        from + (to - from) * share
+      )
+    }
+    context.globalAlpha = 1
+    for (const { blocks } of trace.heights.values())
+      for (const block of blocks) {
+        const { proposer, madeAt } = trace.blocks[block]!
+        const at = x(madeAt, origin)
+        if (at < -4 || at > 2 * width + 4) continue
+        context.fillStyle = avatarOf(String(proposer)).fill
+        context.strokeStyle = palette.isDark ? palette.card : palette.ink
+        context.lineWidth = 1
+        context.fillRect(at - 2.5, lane(proposer) - 2.5, 5, 5)
+        context.strokeRect(at - 2.5, lane(proposer) - 2.5, 5, 5)
       }
-      context.strokeStyle = palette.line
-      for (let node = 0; node < trace.nodes; node++) stroke(0, lane(node), 2 * width, lane(node))
-      const { messages: m } = trace
-      const [first, last] = [
-        trace.sentBy(scale.time(origin) - trace.maxLatencyMs),
-        trace.sentBy(scale.time(origin + 2 * length))
-      ]
-      context.lineWidth = 0.8
-      context.globalAlpha = 0.55
-      for (let i = first; i < last; i++) {
-        if (m.kind[i]! > FINAL_VOTE || !isSampled(i, MAX_MESSAGE_LINES / (last - first))) continue
-        const isLost = m.fate[i] !== 0
-        context.strokeStyle = isLost ? palette.bad : palette.edge
-        const share = isLost ? 0.5 : 1
-        const [from, to] = [lane(m.from[i]!), lane(m.to[i]!)]
-        stroke(
-          x(m.sentAt[i]!, origin),
-          from,
-          x(m.sentAt[i]! + (m.arriveAt[i]! - m.sentAt[i]!) * share, origin),
-          from + (to - from) * share
-        )
-      }
-      context.globalAlpha = 1
-      for (const { blocks } of trace.heights.values())
-        for (const block of blocks) {
-          const { proposer, madeAt } = trace.blocks[block]!
-          const at = x(madeAt, origin)
-          if (at < -4 || at > 2 * width + 4) continue
-          context.fillStyle = avatarOf(String(proposer)).fill
-          context.strokeStyle = palette.isDark ? palette.card : palette.ink
-          context.lineWidth = 1
-          context.fillRect(at - 2.5, lane(proposer) - 2.5, 5, 5)
-          context.strokeRect(at - 2.5, lane(proposer) - 2.5, 5, 5)
-        }
-    })
   }
 </script>
 
@@ -155,8 +143,8 @@
     <canvas
       aria-hidden="true"
       style:translate="{Math.round(((origin - windowStart) / length) * width)}px"
-      {@attach trackTheme}
-      {@attach draw}
+      style:height="{STRIP_PX}px"
+      {@attach drawing(2 * width, STRIP_PX, draw)}
     ></canvas>
   </div>
   <div class={['veil', hidesFuture && 'opaque']} style:left="{cursor}px"></div>
@@ -224,7 +212,6 @@
     display: block;
     width: 200%;
     max-width: none;
-    height: 30px;
   }
   i {
     position: absolute;

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { labText } from '../../i18n/lab'
-  import { chainText } from '../../i18n/longestChain'
   import type { TimeScale } from './timeScale'
 
   /**
@@ -11,17 +10,22 @@
    */
   let {
     until,
-    partitions,
+    partitions = [],
     scale,
     at,
+    label = labText.slider,
+    formatTime,
     valueText,
     onseek,
     children
   }: {
     until: number
-    partitions: readonly { at: number; until?: number | null }[]
+    partitions?: readonly { at: number; until?: number | null }[]
     scale?: Pick<TimeScale, 'position' | 'time'>
     at: number
+    label?: string
+    /** Replaces the seconds since the start of the run. */
+    formatTime?: (time: number) => string
     valueText: string
     onseek: (at: number) => void
     children: Snippet<[x: (time: number) => number]>
@@ -30,13 +34,14 @@
   /** The space before the start and after the end of the axis, in px. */
   const MARGIN_PX = 20
   /** The least distance between two labels on the axis, in px. */
-  const MIN_TICK_PX = 56
+  const MIN_TICK_PX = 64
   /** The distances between labels to choose from, in seconds. */
   const TICK_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600, 7200]
   /** The narrowest partition that has room for its label, in px. */
   const MIN_LABELLED_PX = 70
 
   let width = $state(0)
+  const now = $derived((formatTime ?? labText.time)(at))
   const position = (time: number) => scale?.position(time) ?? time
   const x = (time: number) => MARGIN_PX + (position(time) / position(until)) * (width - 2 * MARGIN_PX)
   const ticks = $derived.by(() => {
@@ -52,7 +57,7 @@
       {#each partitions.filter(({ at: from }) => from < until) as partition, i (i)}
         {@const span = x(Math.min(partition.until ?? Infinity, until)) - x(partition.at)}
         <div class="partition" aria-hidden="true" style:left="{x(partition.at)}px" style:width="{span}px">
-          {#if span >= MIN_LABELLED_PX}{chainText.timeline.partition}{/if}
+          {#if span >= MIN_LABELLED_PX}{labText.faultFlags.split}{/if}
         </div>
       {/each}
       <i style:left="{x(at)}px"></i>
@@ -61,10 +66,11 @@
   </div>
   <div class="axis" aria-hidden="true">
     {#each ticks as tick (tick)}
-      {#if Math.abs(x(tick) - x(at)) > MIN_TICK_PX * 0.8}<span style:left="{x(tick)}px">{chainText.seconds(tick)}</span
+      {#if Math.abs(x(tick) - x(at)) > MIN_TICK_PX * 0.8}<span style:left="{x(tick)}px"
+          >{(formatTime ?? labText.tick)(tick)}</span
         >{/if}
     {/each}
-    <b style:left="clamp(2.1rem, {x(at)}px, 100% - 2.1rem)">{labText.time(at)}</b>
+    <b style:left="clamp(2.1rem, {x(at)}px, 100% - 2.1rem)">{now}</b>
   </div>
   <input
     type="range"
@@ -72,8 +78,8 @@
     max={position(until)}
     step="any"
     value={position(at)}
-    aria-label={labText.slider}
-    aria-valuetext="{labText.time(at)}: {valueText}"
+    aria-label={label}
+    aria-valuetext="{now}: {valueText}"
     oninput={({ currentTarget: { valueAsNumber } }) => onseek(Math.round(scale?.time(valueAsNumber) ?? valueAsNumber))}
   />
 </div>

@@ -5,23 +5,20 @@
   import { useFrame } from '../../embed/frameContext'
   import { t } from '../../i18n'
   import { labText } from '../../i18n/lab'
-  import { rulesName } from '../../ui/familyText'
   import { browserStorage } from '../../session/browserStorage'
-  import type { Session } from '../../session/session.svelte'
   import { RulesDraft } from './customRules/rulesDraft.svelte'
+  import { familyText } from '../../ui/familyText'
+  import FaultButtons from './FaultButtons.svelte'
   import FaultList from './FaultList.svelte'
   import PlaybackControls from './PlaybackControls.svelte'
-  import { endFault } from './faults'
   import { BackgroundSearch } from './search/backgroundSearch.svelte'
-  import { isDiagramKey, isTyping, handleLabKey } from './keyboard'
+  import { handleLabKey, handleUndoKey, isDiagramKey } from './keyboard'
   import { Lab } from './labState.svelte'
   import LevelHeader from './levels/LevelHeader.svelte'
   import { LevelRun } from './levels/levelRun.svelte'
   import { levelHref, type Level } from './levels/levels'
   import LevelSheet from './levels/LevelSheet.svelte'
-  import ProtocolSwitch from './longestChain/ProtocolSwitch.svelte'
   import MessageSheet from './MessageSheet.svelte'
-  import { partitionAt } from './moment'
   import NodeSheet from './NodeSheet.svelte'
   import { isPhone } from './phoneLayout'
   import { startPlaybackLoop, type StepBy } from './playback.svelte'
@@ -31,16 +28,18 @@
   import ChangeSummary from './ChangeSummary.svelte'
   import { useApp } from '../../shell/appContext'
   import LabToolbar from './LabToolbar.svelte'
-  import { keepRunInAddress } from './runAddress.svelte'
+  import { keepRunInAddress, reportRunToFrame } from './runAddress.svelte'
   import ShareButtons from './ShareButtons.svelte'
   import RunOptions from './RunOptions.svelte'
   import './workspace.css'
 
   /**
    * The lab's main view: the diagram of one run, its playback controls and the tools for injecting
-   * faults. With a `level`, it starts from that level's run and checks its goal.
+   * faults. With a `level`, it starts from that level's run and checks its goal. `opensEditor`
+   * shows the editor for a proposer rule from the start.
    */
-  let { session, query, level }: { session: Session; query: string; level: Level | null } = $props()
+  let { query, level, opensEditor }: { query: string; level: Level | null; opensEditor: boolean } = $props()
+  const { session } = useApp()
 
   const DEFAULT_SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', nodes: 5, seed: 7, acts: [] }
   /**
@@ -63,11 +62,7 @@
   const linked = untrack(() => (query === '' ? null : parseLabLink(query)))
   const isBadLink = untrack(() => query !== '' && linked === null)
   const goal = untrack(() => level)
-  const lab = new Lab(
-    untrack(() => session.backend.openSim()),
-    linked?.cast,
-    goal?.checkedMs
-  )
+  const lab = new Lab(session.backend.openSim(), linked?.cast, goal?.checkedMs)
   const levelRun = goal === null ? null : new LevelRun(goal, lab)
 
   async function open() {
@@ -81,15 +76,12 @@
   }
   void (levelRun === null ? open() : levelRun.open(linked))
   const draft = new RulesDraft(browserStorage(), linked?.script.own?.text ?? '')
-  let isEditorOpen = $state(linked?.script.own !== undefined)
-  // Pause the start screen's demo simulation, which is not visible while the lab is open.
-  untrack(() => {
-    if (!session.live) void session.simulation.setVisible(false)
-  })
+  let isEditorOpen = $state(untrack(() => opensEditor) || linked?.script.own !== undefined)
+  /** A link with a script opens the editor too, but must leave the focus where it is. */
+  let isEditorRequested = $state(untrack(() => opensEditor) && useFrame() === undefined)
   onDestroy(() => {
     lab.close()
     search.stop()
-    if (!session.live) void session.simulation.setVisible(true)
   })
 
   /** While a level waits for a prediction, the rest of the run is hidden and the controls are off. */
@@ -98,11 +90,6 @@
   lab.hiddenFaults = hiddenFaults
   const givenFaults = $derived(levelRun?.givenFaults ?? [])
   const narration = $derived(lab.narration)
-  const partition = $derived(lab.trace === null ? null : partitionAt(lab.script, lab.at))
-  const rulesLabel = $derived.by(() => {
-    if (lab.trace === null) return ''
-    return lab.script.own?.isRule ? labText.own.yours : rulesName(lab.trace.room.rules, lab.trace.room.families)
-  })
 
   /** Returns the address of the run as it is now, or null if it is longer than `maxLength`. */
   function hashOfRun(maxLength: number): string | null {
@@ -120,26 +107,23 @@
     if (lab.trace === null) return null
     return (levelRun?.isRevealed === true ? null : fullHash) ?? (goal === null ? '#/lab' : levelHref(goal))
   }
-  const frame = useFrame()
   // The address of a run with hidden faults would give them away.
-  if (hiddenFaults.length === 0) keepRunInAddress(useApp().router, lab, addressOfRun)
-  $effect(() => {
-    if (frame === undefined) return
-    frame.runHash = fullHash
-    return () => (frame.runHash = null)
-  })
-
+  if (hiddenFaults.length === 0) keepRunInAddress(lab, addressOfRun)
+  reportRunToFrame(() => fullHash)
   $effect(() => startPlaybackLoop(lab))
 
   const addPartition = (left: number[]) =>
     lab.setFaults([...lab.script.acts, { do: 'split', left, at: lab.at, until: null }])
-  const partitionInHalf = () =>
-    addPartition(Array.from({ length: Math.floor(lab.trace!.nodes / 2) }, (_, node) => node))
-  const reconnect = () => lab.setFaults(endFault(lab.script.acts, partition!, lab.at))
 
   function compare(what: keyof typeof COMPARISONS) {
     lab.isPlaying = false
     view = what
+  }
+
+  function openEditor() {
+    lab.chosen = null
+    showsOptions = false
+    isEditorOpen = isEditorRequested = true
   }
 
   async function closeComparison() {
@@ -149,22 +133,13 @@
   }
 
   function onkey(event: KeyboardEvent) {
-    const isUndo = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'z'
-    if (isUndo && !event.defaultPrevented && !isTyping(event)) {
-      event.preventDefault()
-      void (event.shiftKey ? lab.redo() : lab.undo())
-      return
-    }
+    if (handleUndoKey(event, lab)) return
     if (view !== 'run' || isLocked || !isDiagramKey(event, session.settings.shortcuts)) return
     if (handleLabKey(lab, event.key, stepBy)) event.preventDefault()
   }
 </script>
 
 <svelte:window onkeydowncapture={onkey} />
-
-{#snippet protocols()}
-  {#if lab.trace !== null}<ProtocolSwitch current="bft" script={lab.script} at={lab.at} cast={lab.cast} />{/if}
-{/snippet}
 
 {#snippet sheet()}
   {#if lab.chosen !== null}
@@ -174,7 +149,13 @@
       />{/if}
   {:else if isEditorOpen}
     {#await import('./customRules/CustomRulesPanel.svelte') then { default: CustomRulesPanel }}
-      <CustomRulesPanel {lab} {draft} onclose={() => (isEditorOpen = false)} oncompare={() => compare('rules')} />
+      <CustomRulesPanel
+        {lab}
+        {draft}
+        takesFocus={isEditorRequested}
+        onclose={() => (isEditorOpen = false)}
+        oncompare={() => compare('rules')}
+      />
     {:catch}
       <div class="sheet stack">
         <p role="alert">{labText.own.missing}</p>
@@ -196,16 +177,15 @@
 {:else if levelRun !== null}
   <LevelHeader run={levelRun} {narration} />
 {:else}
-  <LabToolbar {protocols}>
-    {#if session.full}<a class="button plain" href="#/lab/room">{labText.recorded.link}</a>{/if}
-    {#if lab.trace !== null}
-      <button class="button" type="button" onclick={() => compare('rules')}>{labText.compare}</button>
+  {#if lab.trace !== null}
+    <LabToolbar {lab} protocol="bft" hash={runHash}>
       <button class="button" type="button" aria-expanded={showsOptions} onclick={() => (showsOptions = !showsOptions)}
-        >{labText.rules(rulesLabel)}</button
+        >{labText.rules(lab.script.own?.isRule ? labText.own.yours : familyText(lab.trace.room.rules).summary)}</button
       >
-      {#if isPhone.current}{@render protocols()}<ShareButtons {lab} hash={runHash} />{/if}
-    {/if}
-  </LabToolbar>
+      <button class="button" type="button" onclick={() => compare('rules')}>{labText.compare}</button>
+    </LabToolbar>
+    {#if showsOptions}<RunOptions {lab} {search} onwriterules={openEditor} />{/if}
+  {/if}
   <header class="lab-head">
     <div aria-live={lab.isPlaying ? 'off' : 'polite'}>
       <h1 tabindex="-1">{narration?.headline ?? labText.loading}</h1>
@@ -220,9 +200,6 @@
   </p>{/if}
 
 {#if view === 'run' && lab.trace !== null && lab.moment !== null && narration !== null}
-  {#if showsOptions}
-    <RunOptions {lab} {search} onwriterules={() => (isEditorOpen = true)} />
-  {/if}
   {#if !showsOptions}<FaultSearchPanel {lab} {search} isOpen={false} />{/if}
   <div class="lab-table with-results" style:--band-right="{lab.band?.right ?? 0}px">
     <RunDiagram playback={lab} {narration} hidesFuture={isLocked} onpartition={left => void addPartition(left)} />
@@ -230,13 +207,8 @@
   </div>
   <TimeSlider playback={lab} valueText={narration.headline} hidesFuture={isLocked} />
   <PlaybackControls playback={lab} bind:stepBy inert={isLocked}>
-    {#if partition}<button class="button" type="button" onclick={reconnect}>{labText.join}</button>
-    {:else if goal?.mayAdd.includes('split') !== false}<button class="button" type="button" onclick={partitionInHalf}
-        >{labText.split}</button
-      >{/if}
-    {#if lab.canUndo}<button class="button" type="button" onclick={() => lab.undo()}>{labText.undo}</button>{/if}
-    {#if lab.canRedo}<button class="button" type="button" onclick={() => lab.redo()}>{labText.redo}</button>{/if}
-    {#if !isPhone.current}<ShareButtons {lab} hash={runHash} />{/if}
+    <FaultButtons {lab} offersSplit={goal?.mayAdd.includes('split')} offersCrash={goal === null} />
+    {#if goal !== null && runHash !== null && !isPhone.current}<ShareButtons hash={runHash} />{/if}
   </PlaybackControls>
   {#if lab.script.acts.length > givenFaults.length || lab.previous !== null}
     <div class="done">
@@ -244,7 +216,7 @@
       {#if lab.previous !== null}<ChangeSummary {lab} oncompare={() => compare('both')} />{/if}
     </div>
   {:else if goal === null}<p class="hint">{isPhone.current ? labText.shortHint : labText.hint}</p>{/if}
-  {#if isPhone.current && levelRun !== null}<div class="flow"><ShareButtons {lab} hash={runHash} /></div>{/if}
+  {#if goal !== null && runHash !== null && isPhone.current}<div class="flow"><ShareButtons hash={runHash} /></div>{/if}
 {/if}
 
 <style>

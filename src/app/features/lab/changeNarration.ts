@@ -2,10 +2,12 @@
 import type { LabAction, LabScript } from '../../../bridge/lab'
 import { labText } from '../../i18n/lab'
 import { narrationText } from '../../i18n/labNarration'
-import { rulesName } from '../../ui/familyText'
+import { describeRules } from '../../ui/familyText'
+import { partitionAt } from './moment'
 import { sentences, type Narration } from './narration'
 import { differenceOf } from './runDifference'
 import type { Trace } from './trace'
+import { votersAt } from './voters'
 
 export interface Change {
   kind: 'faults' | 'undone' | 'redone' | 'opened'
@@ -46,15 +48,37 @@ function describeEffect(before: Trace, now: Trace): string {
   return sentences(describeFinality(before, now), caught && text.caught(now.room.names[caught[0]]!, caught[1]))
 }
 
-/** @param trace the trace on screen, which is still the old one while the change is simulated */
-export function narrateChange({ kind, before }: Change, script: LabScript, trace: Trace, at: number): Narration {
+/** Says whether the nodes still have a quorum, if the change has altered who can vote at this time. */
+function describeQuorum(before: LabScript, now: LabScript, at: number, trace: Trace): { split?: string; note: string } {
+  const { sides } = votersAt(now, at)
+  if (JSON.stringify(sides) === JSON.stringify(votersAt(before, at).sides)) return { note: '' }
+  const { quorum } = trace.room
+  const [left = 0, right] = sides.map(side => side.length)
+  const rule = narrationText.quorum(quorum, trace.nodes)
+  if (right === undefined) return { note: sentences(rule, narrationText.votersLeft(left, quorum)) }
+  return { split: narrationText.split(left, right, quorum), note: rule }
+}
+
+/**
+ * @param trace the trace on screen, which is still the old one while the change is simulated
+ * @param hasSecrets whether the user has to discover some faults, which a count of voters would reveal
+ */
+export function narrateChange(
+  { kind, before }: Change,
+  script: LabScript,
+  trace: Trace,
+  at: number,
+  hasSecrets = false
+): Narration {
   if (kind === 'opened') {
-    const rules = script.own?.isRule ? text.ownRules : rulesName(trace.room.rules, trace.room.families)
+    const rules = script.own?.isRule ? text.ownRules : describeRules(trace.room.rules)
     return { headline: text.opened(rules, script.nodes, script.seed), note: '', quip: null }
   }
-  return {
-    headline: kind === 'faults' ? describeFaults(before.script.acts, script.acts, at, trace) : text[kind],
-    note: trace === before.trace ? text.simulating : describeEffect(before.trace, trace),
-    quip: null
-  }
+  const action = kind === 'faults' ? describeFaults(before.script.acts, script.acts, at, trace) : text[kind]
+  const { split, note } = hasSecrets ? { split: undefined, note: '' } : describeQuorum(before.script, script, at, trace)
+  const effect = trace === before.trace ? text.simulating : describeEffect(before.trace, trace)
+  // The diagram shows who is on which side, so a new split leads with its consequence.
+  if (split !== undefined && partitionAt(script, at) !== partitionAt(before.script, at))
+    return { headline: split, note: sentences(note, effect), quip: null }
+  return { headline: action, note: sentences(split, note, effect), quip: null }
 }

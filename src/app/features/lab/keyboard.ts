@@ -19,6 +19,35 @@ export function isDiagramKey(event: KeyboardEvent, hasShortcuts: boolean): boole
   return (hasShortcuts || event.key.length > 1) && (event.key !== ' ' || !targetIsInside(event, 'button, a, summary'))
 }
 
+/** @returns whether the event was the shortcut for undo or redo */
+export function handleUndoKey(event: KeyboardEvent, lab: Pick<Lab, 'undo' | 'redo'>): boolean {
+  const isUndo = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'z'
+  if (!isUndo || event.defaultPrevented || isTyping(event)) return false
+  event.preventDefault()
+  void (event.shiftKey ? lab.redo() : lab.undo())
+  return true
+}
+
+/** A letter's shortcut ignores its case. */
+export const shortcutOf = (key: string): string => (key.length === 1 ? key.toLowerCase() : key)
+
+/** The keys that move through a run, which ends at `until`. */
+export const timeKeys = (
+  playback: Pick<Playback, 'isPlaying' | 'step' | 'goTo'>,
+  until: number,
+  stepBy: StepBy
+): Record<string, () => void> => ({
+  ' ': () => (playback.isPlaying = !playback.isPlaying),
+  ',': () => playback.step(stepBy, false),
+  '.': () => playback.step(stepBy, true),
+  ArrowLeft: () => playback.step(stepBy, false),
+  ArrowRight: () => playback.step(stepBy, true),
+  j: () => playback.step('block', false),
+  k: () => playback.step('block', true),
+  Home: () => playback.goTo(0),
+  End: () => playback.goTo(until)
+})
+
 /**
  * Handles the keys for playback and selection.
  * @returns whether the key was handled
@@ -26,27 +55,14 @@ export function isDiagramKey(event: KeyboardEvent, hasShortcuts: boolean): boole
 function handlePlaybackKey(playback: Playback, key: string, stepBy: StepBy): boolean {
   const { trace, chosen } = playback
   if (trace === null) return false
-  const handlers: Record<string, () => void> = {
-    ' ': () => (playback.isPlaying = !playback.isPlaying),
-    ',': () => playback.step(stepBy, false),
-    '.': () => playback.step(stepBy, true),
-    ArrowLeft: () => playback.step(stepBy, false),
-    ArrowRight: () => playback.step(stepBy, true),
-    j: () => playback.step('block', false),
-    k: () => playback.step('block', true),
-    Home: () => playback.goTo(0),
-    End: () => playback.goTo(trace.until),
-    m: () => playback.chooseNext(),
-    n: () => (playback.chosen = { node: chosen !== null && 'node' in chosen ? (chosen.node + 1) % trace.nodes : 0 })
-  }
-  const shortcut = key.length === 1 ? key.toLowerCase() : key
-  if (Object.hasOwn(handlers, shortcut)) {
-    handlers[shortcut]!()
-    return true
-  }
-  if (chosen === null || key !== 'Escape') return false
-  playback.chosen = null
-  return true
+  const handlers = timeKeys(playback, trace.until, stepBy)
+  handlers['m'] = () => playback.chooseNext()
+  handlers['n'] = () =>
+    (playback.chosen = { node: chosen !== null && 'node' in chosen ? (chosen.node + 1) % trace.nodes : 0 })
+  if (chosen !== null) handlers['Escape'] = () => (playback.chosen = null)
+  const handler = handlers[shortcutOf(key)]
+  handler?.()
+  return handler !== undefined
 }
 
 /** The keydown handler for read-only views, which have no fault shortcuts. */
@@ -66,7 +82,7 @@ export function handlePlaybackKeydown(
 export function handleLabKey(lab: Lab, key: string, stepBy: StepBy): boolean {
   if (handlePlaybackKey(lab, key, stepBy)) return true
   if (lab.trace === null || lab.chosen === null) return false
-  const acts = applyFaultKey(lab.script, lab.chosen, lab.at, key.length === 1 ? key.toLowerCase() : key)
+  const acts = applyFaultKey(lab.script, lab.chosen, lab.at, shortcutOf(key))
   if (acts !== null) void lab.setFaults(acts)
   return acts !== null
 }

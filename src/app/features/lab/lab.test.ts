@@ -107,9 +107,9 @@ describe('the state of a run at one moment', () => {
     const partitioned = await traceOf([{ do: 'split', left: [0, 1], at: 5000, until: null }])
     const headlineAt = ({ trace, script }: Awaited<ReturnType<typeof traceOf>>, time: number) =>
       narrateMoment(trace, script, momentAt(trace, script, time)).headline
-    expect(headlineAt(partitioned, 6100)).toBe('Network partition: neither side has a quorum.')
+    expect(headlineAt(partitioned, 6100)).toBe('Split: the sides have 3 and 2, so neither can finalise a new block.')
     const one = await traceOf([{ do: 'split', left: [0], at: 5000, until: null }])
-    expect(headlineAt(one, 6010)).toBe('Network partition: one side still has a quorum.')
+    expect(headlineAt(one, 6010)).toBe('Split: the sides have 4 and 1, so only one can finalise blocks.')
     expect(headlineAt(await traceOf([crash(0, 5000), crash(1, 5000)]), 6100)).toBe(
       'There is no quorum without Moth and Fern.'
     )

@@ -9,6 +9,7 @@ describe('lab routes', () => {
     ['levels', { show: 'levels' }],
     ['lessons', { show: 'lessons' }],
     ['rules', { show: 'rules' }],
+    ['proposer-rule', { show: 'proposer-rule' }],
     ['room', { show: 'room' }],
     ['longest-chain', { show: 'chain', withBft: false }],
     ['longest-chain/both', { show: 'chain', withBft: true }],

@@ -6,11 +6,11 @@ import { labText } from '../../i18n/lab'
 import { findLesson, type LessonSlug } from './lessons/outline'
 import { LEVELS } from './levels/levels'
 
-const LISTS = ['levels', 'lessons', 'rules', 'room'] as const
-type List = (typeof LISTS)[number]
+const PLAIN_PAGES = ['levels', 'lessons', 'rules', 'room', 'proposer-rule'] as const
+type PlainPage = (typeof PLAIN_PAGES)[number]
 
 export type LabPage =
-  | { show: 'run' | List }
+  | { show: 'run' | PlainPage }
   | { show: 'level'; number: number }
   | { show: 'lesson'; slug: LessonSlug }
   | { show: 'chain'; withBft: boolean }
@@ -25,8 +25,8 @@ export type LabPage =
  *   seed. An unknown lesson shows the list of lessons, and any other unknown path the default run.
  */
 export function parseLabPath(path: string): LabPage {
-  const list = LISTS.find(name => name === path)
-  if (list !== undefined) return { show: list }
+  const plain = PLAIN_PAGES.find(name => name === path)
+  if (plain !== undefined) return { show: plain }
   if (/^longest-chain(\/both)?$/.test(path)) return { show: 'chain', withBft: path.endsWith('/both') }
   if (path === 'double-spend' || path === 'selfish-mining') return { show: path }
   const [show = '', id = '', ...more] = path.split('/')

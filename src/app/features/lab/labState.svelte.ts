@@ -84,7 +84,13 @@ export class Lab extends Playback {
   protected override narrateShown(moment: Moment): Narration {
     const narration = this.narrate(moment)
     if (this.#change === null || this.isPlaying) return narration
-    const { headline, note } = narrateChange(this.#change, this.script, this.trace!, this.at)
+    const { headline, note } = narrateChange(
+      this.#change,
+      this.script,
+      this.trace!,
+      this.at,
+      this.hiddenFaults.length > 0
+    )
     return { headline, note: note || narration.headline, quip: null }
   }
 
@@ -97,10 +103,7 @@ export class Lab extends Playback {
     const generation = ++this.#generation
     try {
       const opened = await this.connection.api.openLab(
-        scriptWithCastNames({
-          script: $state.snapshot<LabScript>(script),
-          ...(this.cast === null ? {} : { cast: this.cast })
-        })
+        scriptWithCastNames({ script: $state.snapshot<LabScript>(script), cast: this.cast })
       )
       if (generation !== this.#generation) return null
       if (!opened.ok) {

@@ -82,10 +82,12 @@ describe('the narration', { tags: 'slow' }, () => {
   it('says how many votes a halted chain lacks, and why', async () => {
     const absent = await runOf('r=midnight&n=5&a=off.0.3000_lie.quiet.1.3000')
     expect(absent.textAt(9000)).toBe(
-      'There is no quorum without Moth and Fern. Moth has crashed. Fern is silent. A quorum is four of the five nodes. One vote is missing, so no block can become final.'
+      'There is no quorum without Moth and Fern. Moth has crashed. Fern is silent. A block needs 4 of 5 votes (a quorum). Only 3 nodes can vote, so no new block can become final.'
     )
     const partitioned = await runOf('r=midnight&n=5&a=split.0-1.3900')
-    expect(partitioned.textAt(9000)).toContain('two and three voters, so one vote is missing even on the larger side')
+    expect(partitioned.textAt(9000)).toBe(
+      'Split: the sides have 3 and 2, so neither can finalise a new block. A block needs 4 of 5 votes (a quorum).'
+    )
     for (const { trace } of [absent, partitioned]) expect(trace.heights.get(2)!.notarised.size).toBe(0)
   })
 
@@ -103,7 +105,7 @@ describe('the narration', { tags: 'slow' }, () => {
 
   it('names the node that a partition cuts off from a final block', async () => {
     const { textAt } = await runOf('r=midnight&n=5&a=split.0.5000')
-    expect(textAt(7000)).toContain('is final on four of five running nodes. Moth is cut off by the partition.')
+    expect(textAt(7000)).toContain('is final on four of five running nodes. Moth is cut off by the split.')
   })
 
   it('reports a vote that a node fetches after every copy of it was lost', async () => {
@@ -144,7 +146,7 @@ describe('the narration', { tags: 'slow' }, () => {
 
   it('names the conflicting blocks of a fork and its cause', async () => {
     const { trace, textAt } = await runOf(FORK)
-    expect(textAt(3600)).toContain('both sides have a quorum')
+    expect(textAt(3600)).toContain('so both can finalise blocks')
     expect(textAt(trace.broken!.at)).toContain(
       'Wren finalised Wren’s block #4, but Otter finalised Otter’s block #4. Two of four nodes equivocate'
     )
@@ -155,12 +157,25 @@ describe('the narration', { tags: 'slow' }, () => {
     const split = { do: 'split', left: [0, 1], at: 5000, until: null } as const
     const halted = await simulate({ ...before.script, acts: [split] })
     expect(narrateChange({ kind: 'faults', before }, halted.script, halted.trace, 5000)).toMatchObject({
-      headline: 'Partition: Moth and Fern on one side.',
-      note: 'Block #3 is now still not final at 12.0 s.'
+      headline: 'Split: the sides have 3 and 2, so neither can finalise a new block.',
+      note: 'A block needs 4 of 5 votes (a quorum). With this change, block #3 is not final even at 12.0 s.'
     })
     const healed = await simulate({ ...before.script, acts: [{ ...split, until: 6500 }] })
     const { headline, note } = narrateChange({ kind: 'faults', before: halted }, healed.script, healed.trace, 6500)
-    expect(headline).toBe('The partition heals.')
-    expect(note).toMatch(/^Block #3 now becomes final, at /)
+    expect(headline).toBe('The network is connected again.')
+    expect(note).toMatch(/5 nodes can vote, which is enough. With this change, block #3 becomes final at /)
+  })
+
+  it('says whether a crash leaves a quorum, unless that would reveal a hidden fault', async () => {
+    const [calm, one, two] = [
+      await runOf('r=midnight&n=5'),
+      await runOf('r=midnight&n=5&a=off.4.5000'),
+      await runOf('r=midnight&n=5&a=off.4.5000_off.3.5000')
+    ]
+    const noteOf = (before: Run, { script, trace }: Run, hasSecrets = false) =>
+      narrateChange({ kind: 'faults', before }, script, trace, 5000, hasSecrets).note
+    expect(noteOf(calm, one)).toContain('A block needs 4 of 5 votes (a quorum). 4 nodes can vote, which is enough.')
+    expect(noteOf(one, two)).toContain('Only 3 nodes can vote, so no new block can become final.')
+    expect(noteOf(one, two, true)).not.toContain('can vote')
   })
 })

@@ -108,18 +108,17 @@ function narrateMissingQuorum(scene: Scene): Narration | null {
   if (right === undefined) {
     if (left >= quorum) return null
     const absent = [...voters.crashed, ...voters.silent].sort((a, b) => a - b)
-    const halt = sentences(absentees(scene), quorumSize(scene), text.haltedNote(quorum - left))
+    const halt = sentences(absentees(scene), quorumSize(scene), text.votersLeft(left, quorum))
     return say(text.halted(absent.map(name)), halt, tentativeBlocks(scene))
   }
-  const withQuorum = Number(left >= quorum) + Number(right >= quorum)
+  const hasQuorum = Math.max(left, right) >= quorum
   // A block that a side has notarised during the partition is bigger news than the partition.
   const since = partitionAt(script, at)!.at
-  if (withQuorum > 0 && [...(timeline?.notarised.values() ?? [])].some(each => each.at >= since && each.at <= at))
+  if (hasQuorum && [...(timeline?.notarised.values() ?? [])].some(each => each.at >= since && each.at <= at))
     return null
   return say(
-    text.partition[withQuorum]!,
+    text.split(left, right, quorum),
     quorumSize(scene),
-    withQuorum === 0 ? text.sidesShort(left, right, quorum) : text.sides(left, right),
     voters.onBothSides.length > 0 && text.onBothSides(voters.onBothSides.map(name)),
     absentees(scene)
   )

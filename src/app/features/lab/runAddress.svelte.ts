@@ -1,4 +1,5 @@
-import type { Router } from '../../shell/router.svelte'
+import { useFrame } from '../../embed/frameContext'
+import { useApp } from '../../shell/appContext'
 import type { Lab } from './labState.svelte'
 
 /** How long the time must rest before the address follows it. Browsers limit history updates. */
@@ -9,7 +10,8 @@ const REST_MS = 400
  * a reload and the Back button. Call it while a component initialises.
  * @param hashOf returns the run's address, or null if it has none
  */
-export function keepRunInAddress(router: Router, lab: Pick<Lab, 'script'>, hashOf: () => string | null): void {
+export function keepRunInAddress(lab: Pick<Lab, 'script'>, hashOf: () => string | null): void {
+  const { router } = useApp()
   let written: { hash: string; script: Lab['script'] } | null = null
   let writtenAt = -Infinity
   $effect(() => {
@@ -29,5 +31,15 @@ export function keepRunInAddress(router: Router, lab: Pick<Lab, 'script'>, hashO
     }
     const timer = setTimeout(write, REST_MS)
     return () => clearTimeout(timer)
+  })
+}
+
+/** Tells the embedded view which run its link to a new tab must open. Call it while a component initialises. */
+export function reportRunToFrame(hashOf: () => string | null): void {
+  const frame = useFrame()
+  if (frame === undefined) return
+  $effect(() => {
+    frame.runHash = hashOf()
+    return () => (frame.runHash = null)
   })
 }

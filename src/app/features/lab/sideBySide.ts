@@ -78,7 +78,7 @@ export async function simulateWithRules(
   for (const [i, row] of rows.entries()) {
     const trace = await simulateUntil(
       connection.api,
-      scriptWithCastNames({ script: row.script, ...(cast === null ? {} : { cast }) }),
+      scriptWithCastNames({ script: row.script, cast }),
       runLengthOf(script)
     )
     if (typeof trace === 'string') continue

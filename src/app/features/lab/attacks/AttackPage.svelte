@@ -1,36 +1,28 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { mainPageUrl, useFrame } from '../../../embed/frameContext'
   import { attackScreenText as text } from '../../../i18n/attackScreens'
-  import { embedText } from '../../../i18n/embed'
-  import type { Session } from '../../../session/session.svelte'
   import { useApp } from '../../../shell/appContext'
-  import CopyButton from '../../../ui/CopyButton.svelte'
-  import EmbedButton from '../embedding/EmbedButton.svelte'
-  import LabTabs from '../LabTabs.svelte'
-  import { pauseDemo } from '../pauseDemo'
+  import ShareButtons from '../ShareButtons.svelte'
   import './attacks.css'
 
   /** The frame of an attack screen: its heading, its link and what went wrong, if anything did. */
   let {
-    session,
-    heading,
-    lead,
+    words,
     hash,
     other,
     isLinkDamaged,
     failure,
+    sliders,
     children
   }: {
-    session: Session
-    heading: string
-    lead: string
+    words: { heading: string; lead: string }
     /** The address of the screen with its current settings. */
     hash: string
     /** The link to the other attack. */
     other: { name: string; href: string }
     isLinkDamaged: boolean
     failure: string | null
+    sliders: Snippet
     children: Snippet
   } = $props()
 
@@ -38,29 +30,25 @@
   const ADDRESS_DELAY_MS = 400
 
   const { router } = useApp()
-  const frame = useFrame()
-  const linkTo = () => (frame ? mainPageUrl(hash) : `${location.origin}${location.pathname}${hash}`)
 
   $effect(() => {
     const address = hash
     const timer = setTimeout(() => router.replace(address), ADDRESS_DELAY_MS)
     return () => clearTimeout(timer)
   })
-  $effect(() => pauseDemo(session))
 </script>
 
 <div class="attack stack far">
   <header class="stack wide">
-    <div class="flow">
-      <LabTabs here={hash} />
-      <CopyButton text={linkTo} what={text.theLink} label={text.copyLink} />
-      <EmbedButton {hash} title={embedText.labTitle} />
+    <div class="flow apart">
+      <h1 tabindex="-1">{words.heading}</h1>
+      <div class="actions"><ShareButtons {hash} what={text.theLink} /></div>
     </div>
-    <h1 tabindex="-1">{heading}</h1>
-    <p class="muted">{lead}</p>
+    <p class="muted">{words.lead}</p>
   </header>
   {#if isLinkDamaged}<p class="caution" role="status">{text.damagedLink}</p>{/if}
   {#if failure === null}
+    <section class="settings" aria-label={text.settings}>{@render sliders()}</section>
     {@render children()}
   {:else}
     <div class="caution flow apart">

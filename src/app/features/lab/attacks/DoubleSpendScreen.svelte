@@ -2,8 +2,7 @@
   import { untrack } from 'svelte'
   import { ATTACK_LIMITS } from '../../../../bridge/longestChainAttacks'
   import { attackText } from '../../../i18n/attacks'
-  import { attackScreenText, doubleSpendText as text, selfishMiningText } from '../../../i18n/attackScreens'
-  import type { Session } from '../../../session/session.svelte'
+  import { doubleSpendText as text, selfishMiningText } from '../../../i18n/attackScreens'
   import { doubleSpendHref, parseDoubleSpendLink, selfishMiningHref } from './attackLinks'
   import AttackPage from './AttackPage.svelte'
   import { useAttackScreen } from './attackScreen.svelte'
@@ -15,7 +14,7 @@
   import SettingSlider from './SettingSlider.svelte'
 
   /** A private-chain double spend: one attempt step by step, and the success rate of many. */
-  let { session, query }: { session: Session; query: string } = $props()
+  let { query }: { query: string } = $props()
 
   /** The attempts per point, which keep an error bar within about two percentage points. */
   const ATTEMPTS = 2000
@@ -24,7 +23,6 @@
 
   const link = untrack(() => parseDoubleSpendLink(query))
   const { lab, settings, change, advance } = useAttackScreen(
-    untrack(() => session),
     link.settings,
     ({ percent, confirmations }) => ({ kind: 'doubleSpend' as const, percent, confirmations }),
     ({ percent, seed }) =>
@@ -50,15 +48,13 @@
 </script>
 
 <AttackPage
-  {session}
-  heading={text.heading}
-  lead={text.lead}
+  words={text}
   hash={doubleSpendHref(settings)}
   other={{ name: selfishMiningText.name, href: selfishMiningHref() }}
   isLinkDamaged={link.isDamaged}
   failure={lab.failure}
 >
-  <section class="settings" aria-label={attackScreenText.settings}>
+  {#snippet sliders()}
     <SettingSlider
       label={text.power}
       hint={text.powerHint}
@@ -74,7 +70,7 @@
       value={settings.confirmations}
       onchange={confirmations => change({ confirmations })}
     />
-  </section>
+  {/snippet}
   {#if lab.sample !== null}
     {@const { attack, number, run } = lab.sample}
     <SampleRun

@@ -2,8 +2,7 @@
   import { untrack } from 'svelte'
   import { ATTACK_LIMITS } from '../../../../bridge/longestChainAttacks'
   import { attackText } from '../../../i18n/attacks'
-  import { attackScreenText, doubleSpendText, selfishMiningText as text } from '../../../i18n/attackScreens'
-  import type { Session } from '../../../session/session.svelte'
+  import { doubleSpendText, selfishMiningText as text } from '../../../i18n/attackScreens'
   import { doubleSpendHref, parseSelfishMiningLink, selfishMiningHref } from './attackLinks'
   import AttackPage from './AttackPage.svelte'
   import { useAttackScreen } from './attackScreen.svelte'
@@ -15,14 +14,13 @@
   import SettingSlider from './SettingSlider.svelte'
 
   /** Selfish mining: one run step by step, and the share of the main chain over many. */
-  let { session, query }: { session: Session; query: string } = $props()
+  let { query }: { query: string } = $props()
 
   /** The runs per point, which keep an error bar within about two percentage points. */
   const RUNS = 300
 
   const link = untrack(() => parseSelfishMiningLink(query))
   const { lab, settings, change, advance } = useAttackScreen(
-    untrack(() => session),
     link.settings,
     ({ percent, gammaPercent }) => ({ kind: 'selfishMining' as const, percent, gammaPercent }),
     ({ gammaPercent, seed }) =>
@@ -38,15 +36,13 @@
 </script>
 
 <AttackPage
-  {session}
-  heading={text.heading}
-  lead={text.lead}
+  words={text}
   hash={selfishMiningHref(settings)}
   other={{ name: doubleSpendText.name, href: doubleSpendHref() }}
   isLinkDamaged={link.isDamaged}
   failure={lab.failure}
 >
-  <section class="settings" aria-label={attackScreenText.settings}>
+  {#snippet sliders()}
     <SettingSlider
       label={text.power}
       hint={text.powerHint}
@@ -63,7 +59,7 @@
       value={settings.gammaPercent}
       onchange={gammaPercent => change({ gammaPercent })}
     />
-  </section>
+  {/snippet}
   {#if lab.sample !== null}
     {@const { number, run } = lab.sample}
     <SampleRun heading={text.sample(number)} {run} steps={selfishMiningSteps(run)} bind:step={settings.step}>

@@ -1,6 +1,6 @@
 import { onDestroy } from 'svelte'
 import { ATTACK_LIMITS, type Attack } from '../../../../bridge/longestChainAttacks'
-import type { Session } from '../../../session/session.svelte'
+import { useApp } from '../../../shell/appContext'
 import { AttackLab } from './attackLab.svelte'
 import { nextIn } from './attackLinks'
 
@@ -14,13 +14,12 @@ export function useAttackScreen<
   Kind extends Attack,
   Results
 >(
-  session: Session,
   initial: Settings,
   attackOf: (settings: Settings) => Kind,
   measurementOf: (settings: Settings) => Parameters<AttackLab<Kind, Results>['measure']>[0]
 ) {
   const settings = $state(initial)
-  const lab = new AttackLab<Kind, Results>(session.backend.openSim())
+  const lab = new AttackLab<Kind, Results>(useApp().session.backend.openSim())
   onDestroy(() => lab.close())
   $effect(() => void lab.showSample(attackOf(settings), settings.seed, settings.run))
   $effect(() => void lab.measure(measurementOf(settings)))

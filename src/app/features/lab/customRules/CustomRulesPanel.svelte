@@ -10,9 +10,14 @@
   import { exampleOf, type ExampleName } from './examples'
   import type { RulesDraft } from './rulesDraft.svelte'
 
-  /** An editor for the user's custom rules, shown beside the diagram. */
-  let { lab, draft, onclose, oncompare }: { lab: Lab; draft: RulesDraft; onclose: () => void; oncompare: () => void } =
-    $props()
+  /** An editor for the user's custom rules, shown beside the diagram. It takes the focus if the user asked for it. */
+  let {
+    lab,
+    draft,
+    takesFocus,
+    onclose,
+    oncompare
+  }: { lab: Lab; draft: RulesDraft; takesFocus: boolean; onclose: () => void; oncompare: () => void } = $props()
 
   const { own: text } = labText
   const EXAMPLES: readonly ExampleName[] = ['rank', 'taste', 'lie']
@@ -39,9 +44,7 @@
     try {
       // Validate the script in a throwaway run first, so that an invalid script leaves the current
       // run unchanged.
-      const opened = await lab.connection.api.openLab(
-        scriptWithCastNames({ script, ...(lab.cast === null ? {} : { cast: lab.cast }) })
-      )
+      const opened = await lab.connection.api.openLab(scriptWithCastNames({ script, cast: lab.cast }))
       if (opened.ok) {
         await lab.connection.api.closeLab(opened.value.id)
         await lab.open(script, lab.at)
@@ -75,6 +78,12 @@
     isReplaced = false
   }
 
+  function reveal(panel: HTMLElement) {
+    if (!takesFocus) return
+    panel.focus({ preventScroll: true })
+    panel.scrollIntoView({ block: 'nearest' })
+  }
+
   function onkeydown(event: KeyboardEvent) {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
@@ -82,12 +91,13 @@
   }
 </script>
 
-<section class="sheet own" aria-label={text.heading} onkeydowncapture={onkeydown}>
+<section class="sheet own" aria-label={text.heading} tabindex="-1" onkeydowncapture={onkeydown} {@attach reveal}>
   <header>
     <h2>{text.heading}</h2>
     <button class="button plain icon" type="button" onclick={onclose} aria-label={t.close}>✕</button>
   </header>
-  <div class="flow">
+  <p class="small">{text.scope} <a href="#/lab/workbench">{text.wholeProtocol}</a></p>
+  <div class="examples flow small">
     {#each EXAMPLES as name (name)}
       <button class="button" type="button" onclick={() => showExample(name)}>{text.examples[name]}</button>
     {/each}
@@ -118,11 +128,17 @@
 <style>
   section.own {
     display: grid;
-    gap: var(--gap-3);
+    gap: var(--gap-2);
     width: min(27rem, 100%);
+    padding-top: var(--gap-1);
+    outline: none;
+    scroll-margin-bottom: var(--bottom-bar, 3.6rem);
+  }
+  .examples .button {
+    padding-inline: var(--gap-3);
   }
   .own :global(.frame) {
-    height: 12rem;
+    height: 11rem;
   }
   @media (max-width: 719px) {
     section.own {

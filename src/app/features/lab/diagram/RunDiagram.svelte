@@ -3,6 +3,7 @@
   import { useAvatars } from '../../../shell/appContext'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import type { Playback } from '../playback.svelte'
+  import { drawing } from './canvas'
   import { centreBlockOf } from './centreBlock'
   import DiagramLegend from './DiagramLegend.svelte'
   import LaneLabels from './LaneLabels.svelte'
@@ -11,7 +12,7 @@
   import { layoutOf, COMPACT_NODE_COUNT, CROWDED_NODE_COUNT, type Point } from './layout'
   import { messageNameOf, type NodeSnapshot } from '../moment'
   import { paint, messagePosition } from './painter'
-  import { readPalette, watchPalette, type Palette } from './palette'
+  import type { Palette } from './palette'
   import type { Narration } from '../narration'
 
   /**
@@ -54,7 +55,6 @@
   const moment = $derived(playback.moment!)
   let width = $state(0)
   let height = $state(0)
-  let palette = $state.raw<Palette | null>(null)
   const layout = $derived(layoutOf(width, height, trace.nodes))
   const avatars = $derived(Array.from({ length: trace.nodes }, (_, node) => avatarOf(String(node))))
   const isCompact = $derived(trace.nodes >= COMPACT_NODE_COUNT)
@@ -63,6 +63,7 @@
   /** A real room's quorum depends on who is a validator, which its recording does not tell. */
   const showsQuorum = $derived(observer === null && !hidesQuorum)
   const votingLabel = $derived(showsQuorum ? labText.block.needs(trace.room.quorum) : labText.block.voting)
+  const chosenNode = $derived(playback.chosen !== null && 'node' in playback.chosen ? playback.chosen.node : null)
   const positionOf = (index: number) => messagePosition({ trace, script: playback.script, layout, moment }, index)
   const gazeTarget = $derived(playback.chosenMessage === null ? layout.centre : positionOf(playback.chosenMessage))
 
@@ -86,33 +87,9 @@
     playback.band = layout.isTall ? null : { left: offset + layout.from, right: offset + layout.to }
   })
 
-  function trackTheme(canvas: HTMLCanvasElement) {
-    const read = () => (palette = readPalette(canvas.parentElement!))
-    read()
-    return watchPalette(read)
-  }
-
-  function draw(canvas: HTMLCanvasElement) {
-    $effect(() => {
-      if (palette === null || width === 0 || height === 0) return
-      const scale = devicePixelRatio || 1
-      const [across, down] = [Math.round(width * scale), Math.round(height * scale)]
-      if (canvas.width !== across || canvas.height !== down) [canvas.width, canvas.height] = [across, down]
-      const context = canvas.getContext('2d')
-      if (context === null) return
-      context.setTransform(scale, 0, 0, scale, 0, 0)
-      paint(context, {
-        trace,
-        script: playback.script,
-        moment,
-        layout,
-        palette,
-        avatars,
-        chosen: playback.chosenMessage,
-        hidesFuture,
-        observer
-      })
-    })
+  function draw(context: CanvasRenderingContext2D, palette: Palette) {
+    const { script, chosenMessage: chosen } = playback
+    paint(context, { trace, script, moment, layout, palette, avatars, chosen, hidesFuture, observer })
   }
 
   const gazeFrom = ({ x, y }: Point): [number, number] => {
@@ -206,7 +183,7 @@
   onpointerup={endDrag}
   onpointercancel={() => (stroke = null)}
 >
-  <canvas aria-hidden="true" {@attach trackTheme} {@attach draw}></canvas>
+  <canvas aria-hidden="true" {@attach drawing(width, height, draw)}></canvas>
   {#if !layout.isTall}
     <span class="side">{labText.past}</span>
     {#if !hidesFuture}<span class="side" style:left="{layout.to + 14}px">{futureLabel}</span>{/if}
@@ -236,19 +213,13 @@
     {@const isAbove = (isCrowded || !layout.isTall) && place.y < layout.centre.y - 4}
     <button
       type="button"
-      class={{
-        node: true,
-        chosen: playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node,
-        many: isCompact
-      }}
+      class={['node', chosenNode === node && 'chosen', isCompact && 'many']}
       style:left="{place.x}px"
       style:top="{place.y}px"
       style:--size="{layout.avatarSize}px"
       aria-label="{trace.room.names[node]}, {statusOf(node)}"
-      aria-pressed={playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node}
-      onclick={() =>
-        (playback.chosen =
-          playback.chosen !== null && 'node' in playback.chosen && playback.chosen.node === node ? null : { node })}
+      aria-pressed={chosenNode === node}
+      onclick={() => (playback.chosen = chosenNode === node ? null : { node })}
     >
       <Avatar
         publicKey={String(node)}

@@ -37,8 +37,6 @@ export function messagePosition(scene: MessageScene, index: number): Point {
 }
 
 export function paint(context: CanvasRenderingContext2D, scene: Scene): void {
-  const { width, height } = scene.layout
-  context.clearRect(0, 0, width, height)
   context.lineCap = 'round'
   context.lineJoin = 'round'
   paintLanes(context, scene)

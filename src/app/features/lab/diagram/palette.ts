@@ -2,6 +2,7 @@
  * Resolves the theme's colours through the browser's computed styles, because a canvas does not
  * support `light-dark()`.
  */
+import { createSubscriber } from 'svelte/reactivity'
 
 const TOKENS = [
   'ground',
@@ -19,11 +20,11 @@ const TOKENS = [
 ] as const
 export type Palette = Record<(typeof TOKENS)[number], string> & { isDark: boolean; font: string }
 
-export function readPalette(within: Element): Palette {
+function readPalette(): Palette {
   const probe = document.createElement('i')
   // Forced colours would resolve every token to the system's text colour.
   probe.style.setProperty('forced-color-adjust', 'none')
-  within.append(probe)
+  document.body.append(probe)
   const colours = TOKENS.map(token => {
     probe.style.color = `var(--${token})`
     return [token, getComputedStyle(probe).color]
@@ -34,21 +35,31 @@ export function readPalette(within: Element): Palette {
   return {
     ...(Object.fromEntries(colours) as Record<(typeof TOKENS)[number], string>),
     isDark,
-    font: getComputedStyle(within).fontFamily
+    font: getComputedStyle(document.body).fontFamily
   }
 }
 
-/**
- * Calls `changed` whenever the theme changes.
- * @returns a function that stops watching
- */
-export function watchPalette(changed: () => void): () => void {
+let palette: Palette | null = null
+
+const followTheme = createSubscriber(update => {
+  const changed = (): void => {
+    palette = null
+    update()
+  }
   const query = matchMedia('(prefers-color-scheme: dark)')
   const observer = new MutationObserver(changed)
   observer.observe(document.documentElement, { attributeFilter: ['data-theme'] })
   query.addEventListener('change', changed)
+  void document.fonts.ready.then(changed)
   return () => {
+    palette = null
     observer.disconnect()
     query.removeEventListener('change', changed)
   }
+})
+
+/** An effect that calls this runs again when the theme changes, and when the font has loaded. */
+export function currentPalette(): Palette {
+  followTheme()
+  return (palette ??= readPalette())
 }

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { flawText } from '../../../i18n/flawedRules'
   import { labText } from '../../../i18n/lab'
-  import LabTabs from '../LabTabs.svelte'
   import { FLAWS, type Property } from './flaws'
   import '../workspace.css'
 
@@ -57,7 +56,6 @@
   }))
 </script>
 
-<LabTabs here="#/lab/rules" />
 <header class="lab-head">
   <div class="fixed">
     <h1 tabindex="-1">{text.heading}</h1>

@@ -3,7 +3,6 @@
   import { messageOf } from '../../../../bridge/errorMessage'
   import { flawText } from '../../../i18n/flawedRules'
   import { labText } from '../../../i18n/lab'
-  import type { Session } from '../../../session/session.svelte'
   import { useApp } from '../../../shell/appContext'
   import { FailingSeedSearch } from './failingSeedSearch'
   import { FLAWS } from './flaws'
@@ -15,11 +14,11 @@
    * Simulates a flawed consensus rule and its corrected version with the same seed, and opens at the
    * failure. If `seed` is null, it uses a seed that is known to show the flaw.
    */
-  let { session, id, seed }: { session: Session; id: string; seed: number | null } = $props()
-  const { router } = useApp()
+  let { id, seed }: { id: string; seed: number | null } = $props()
+  const { router, session } = useApp()
   const { written: text } = labText
 
-  const connection = untrack(() => session.backend.openSim())
+  const connection = session.backend.openSim()
   onDestroy(() => connection.close())
   let playback = $state.raw<TrialPlayback | null>(null)
   let failure = $state<string | null>(null)

@@ -52,7 +52,7 @@
   const reseed = () => lab.change({ ...script, seed: crypto.getRandomValues(new Uint32Array(1))[0]! })
 </script>
 
-<section class="card stack wide" aria-label={chainText.settings}>
+<section class="lab-options card stack wide" aria-label={chainText.settings}>
   <div class="flow top">
     <label class="flow"
       >{text.pace}

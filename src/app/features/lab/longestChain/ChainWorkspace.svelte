@@ -3,21 +3,16 @@
   import { DEFAULT_PACE_MS } from '../../../../bridge/lab'
   import { affectsLongestChain } from '../../../../bridge/longestChain'
   import { formatChainLink, parseChainLink } from '../../../../bridge/longestChainLink'
-  import { useFrame } from '../../../embed/frameContext'
   import { labText } from '../../../i18n/lab'
   import { chainText } from '../../../i18n/longestChain'
-  import type { Session } from '../../../session/session.svelte'
   import { useApp } from '../../../shell/appContext'
+  import FaultButtons from '../FaultButtons.svelte'
   import FaultChips from '../FaultChips.svelte'
-  import { endFault } from '../faults'
-  import { isDiagramKey, isTyping } from '../keyboard'
+  import { handleUndoKey, isDiagramKey } from '../keyboard'
   import LabToolbar from '../LabToolbar.svelte'
-  import { partitionAt } from '../moment'
   import { startPlaybackLoop, type StepBy } from '../playback.svelte'
-  import { isPhone } from '../phoneLayout'
   import PlaybackControls from '../PlaybackControls.svelte'
-  import { keepRunInAddress } from '../runAddress.svelte'
-  import ShareButtons from '../ShareButtons.svelte'
+  import { keepRunInAddress, reportRunToFrame } from '../runAddress.svelte'
   import BlockPanel from './BlockPanel.svelte'
   import BlockTable from './BlockTable.svelte'
   import BothFigure from './BothFigure.svelte'
@@ -32,7 +27,6 @@
   import { EXAMPLE_FORK_MS, EXAMPLE_SCRIPT, examplePartition } from './exampleRuns'
   import MinerList from './MinerList.svelte'
   import MinerPanel from './MinerPanel.svelte'
-  import ProtocolSwitch from './ProtocolSwitch.svelte'
   import StatsPanel from './StatsPanel.svelte'
   import TreeLegend from './TreeLegend.svelte'
   import '../workspace.css'
@@ -41,7 +35,8 @@
    * The lab's view of longest-chain consensus, with playback and the tools for injecting faults.
    * With `withBft`, it shows the same script under BFT as well.
    */
-  let { session, query, withBft }: { session: Session; query: string; withBft: boolean } = $props()
+  let { query, withBft }: { query: string; withBft: boolean } = $props()
+  const { session } = useApp()
 
   let stepBy = $state<StepBy>('moment')
   let showsOptions = $state(false)
@@ -62,14 +57,7 @@
     await lab.open(script, at)
   }
   void open()
-  // Pause the start screen's demo simulation, which is not visible while the lab is open.
-  untrack(() => {
-    if (!session.live) void session.simulation.setVisible(false)
-  })
-  onDestroy(() => {
-    lab.close()
-    if (!session.live) void session.simulation.setVisible(true)
-  })
+  onDestroy(() => lab.close())
 
   const both = $derived(lab.runs?.both ?? null)
   const outcome = $derived(both === null ? '' : bothOutcome(both))
@@ -87,14 +75,8 @@
     const link = formatChainLink({ script: lab.script, at: lab.at, ...(lab.cast === null ? {} : { cast: lab.cast }) })
     return link === null ? null : `#/lab/longest-chain${withBft ? '/both' : ''}?${link}`
   })
-  const frame = useFrame()
-  keepRunInAddress(useApp().router, lab, () => runHash)
-  $effect(() => {
-    if (frame === undefined) return
-    frame.runHash = runHash
-    return () => (frame.runHash = null)
-  })
-
+  keepRunInAddress(lab, () => runHash)
+  reportRunToFrame(() => runHash)
   $effect(() => startPlaybackLoop(lab))
 
   let panel = $state<HTMLElement>()
@@ -111,24 +93,10 @@
 
   const seek = (at: number) => lab.seek(at)
 
-  const partition = $derived(lab.trace === null ? null : partitionAt(lab.script, lab.at))
-  function togglePartition() {
-    const { acts, nodes } = lab.script
-    const left = Array.from({ length: Math.floor(nodes / 2) }, (_, node) => node)
-    void lab.setFaults(
-      partition === null ? [...acts, { do: 'split', left, at: lab.at, until: null }] : endFault(acts, partition, lab.at)
-    )
-  }
-
   function onkey(event: KeyboardEvent) {
-    const isUndo = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'z'
-    if (isUndo && !event.defaultPrevented && !isTyping(event)) {
-      event.preventDefault()
-      void (event.shiftKey ? lab.redo() : lab.undo())
-      return
-    }
+    if (handleUndoKey(event, lab)) return
     // The hash power sliders need the arrow keys.
-    const isInOptions = (event.target as Element).closest('.options') !== null
+    const isInOptions = (event.target as Element).closest('.lab-options') !== null
     if (isInOptions || !isDiagramKey(event, session.settings.shortcuts)) return
     if (handleChainKey(lab, event.key, stepBy)) event.preventDefault()
   }
@@ -136,24 +104,14 @@
 
 <svelte:window onkeydowncapture={onkey} />
 
-{#snippet protocols()}
-  {#if lab.trace !== null}<ProtocolSwitch
-      current={withBft ? 'both' : 'chain'}
-      script={lab.script}
-      at={lab.at}
-      cast={lab.cast}
-    />{/if}
-{/snippet}
-
-<LabToolbar {protocols}>
-  {#if lab.trace !== null}
+{#if lab.trace !== null}
+  <LabToolbar {lab} protocol={withBft ? 'both' : 'chain'} hash={runHash}>
     <button class="button" type="button" aria-expanded={showsOptions} onclick={() => (showsOptions = !showsOptions)}
       >{chainText.settings}</button
     >
-    {#if isPhone.current}<ShareButtons {lab} hash={runHash} />{/if}
-  {/if}
-</LabToolbar>
-{#if isPhone.current}{@render protocols()}{/if}
+  </LabToolbar>
+  {#if showsOptions}<ChainOptions {lab} />{/if}
+{/if}
 <header class="lab-head">
   <div aria-live={lab.isPlaying ? 'off' : 'polite'}>
     <h1 tabindex="-1">{narration.headline}</h1>
@@ -170,7 +128,6 @@
   {@const { trace, chosen } = lab}
   {@const node = chosen !== null && 'node' in chosen ? chosen.node : null}
   {@const block = chosen !== null && 'block' in chosen ? chosen.block : null}
-  {#if showsOptions}<div class="options"><ChainOptions {lab} /></div>{/if}
   <div class={['bench', withBft && 'both']}>
     {#if both === null}
       <div class="picture">
@@ -188,14 +145,7 @@
         <p class="progress" role="status">{lab.isSimulating ? chainText.simulating : ''}</p>
       </div>{/if}
     <div class="deck">
-      <PlaybackControls playback={lab} bind:stepBy>
-        <button class="button" type="button" onclick={togglePartition}
-          >{partition ? labText.join : labText.split}</button
-        >
-        {#if lab.canUndo}<button class="button" type="button" onclick={() => lab.undo()}>{labText.undo}</button>{/if}
-        {#if lab.canRedo}<button class="button" type="button" onclick={() => lab.redo()}>{labText.redo}</button>{/if}
-        {#if !isPhone.current}<ShareButtons {lab} hash={runHash} />{/if}
-      </PlaybackControls>
+      <PlaybackControls playback={lab} bind:stepBy><FaultButtons {lab} /></PlaybackControls>
     </div>
     <div class="nodes"><MinerList {lab} /></div>
     <div class="panel" tabindex="-1" bind:this={panel}>

@@ -1,6 +1,7 @@
 /** The keyboard shortcuts of the longest-chain workspace. They match those of the BFT workspace. */
 import { affectsLongestChain } from '../../../../bridge/longestChain'
 import { applyFaultKey } from '../faults'
+import { shortcutOf, timeKeys } from '../keyboard'
 import type { StepBy } from '../playback.svelte'
 import type { ChainLab } from './chainLab.svelte'
 
@@ -11,22 +12,12 @@ export function handleChainKey(lab: ChainLab, key: string, stepBy: StepBy): bool
   const node = chosen !== null && 'node' in chosen ? chosen.node : null
   const block = chosen !== null && 'block' in chosen ? chosen.block : null
   const newest = moment.status.length - 1
-  const handlers: Record<string, () => void> = {
-    ' ': () => (lab.isPlaying = !lab.isPlaying),
-    ',': () => lab.step(stepBy, false),
-    '.': () => lab.step(stepBy, true),
-    ArrowLeft: () => lab.step(stepBy, false),
-    ArrowRight: () => lab.step(stepBy, true),
-    j: () => lab.step('block', false),
-    k: () => lab.step('block', true),
-    Home: () => lab.goTo(0),
-    End: () => lab.goTo(trace.until),
-    n: () => (lab.chosen = { node: node === null ? 0 : (node + 1) % trace.names.length })
-  }
+  const handlers = timeKeys(lab, trace.until, stepBy)
+  handlers['n'] = () => (lab.chosen = { node: node === null ? 0 : (node + 1) % trace.names.length })
   if (!lab.withBft && newest > 0)
     handlers['b'] = () => (lab.chosen = { block: block !== null && block > 1 ? Math.min(block - 1, newest) : newest })
   if (chosen !== null) handlers['Escape'] = () => (lab.chosen = null)
-  const shortcut = key.length === 1 ? key.toLowerCase() : key
+  const shortcut = shortcutOf(key)
   if (Object.hasOwn(handlers, shortcut)) {
     handlers[shortcut]!()
     return true

@@ -96,7 +96,7 @@ export class ChainLab {
   /** Simulates to the script's own horizon, or beyond it if the time `at` lies later. */
   async #simulate(unnamed: SharedScript, at: number): Promise<Runs | string> {
     const { api } = this.connection
-    const script = scriptWithCastNames({ script: unnamed, ...(this.cast === null ? {} : { cast: this.cast }) })
+    const script = scriptWithCastNames({ script: unnamed, cast: this.cast })
     const horizon = this.withBft ? bothHorizonMs(script) : chainHorizonMs(script)
     const until = Math.min(Math.max(horizon, at), MAX_CHAIN_INTERVALS * (script.pace ?? DEFAULT_PACE_MS))
     const standard = await simulateChain(api, script)

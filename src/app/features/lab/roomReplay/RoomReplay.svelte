@@ -4,7 +4,6 @@
   import { formatLabLink } from '../../../../bridge/labLink'
   import { useApp } from '../../../shell/appContext'
   import { labText } from '../../../i18n/lab'
-  import { notRecordedText } from '../../../i18n/replayLink'
   import { clockTime } from '../../../ui/format'
   import NodeNeeded from '../../room/NodeNeeded.svelte'
   import { handlePlaybackKeydown } from '../keyboard'
@@ -88,10 +87,7 @@
     <h1 tabindex="-1" aria-live={playback.isPlaying ? 'off' : 'polite'}>{narration?.headline ?? text.title}</h1>
     <p class="muted narration-note">{narration?.note ?? ''}</p>
   </div>
-  <div class="actions">
-    <a class="button" href="#/chain">{text.chain}</a>
-    <a class="button" href="#/lab">{labText.lab}</a>
-  </div>
+  <div class="actions"><a class="button" href="#/chain">{text.chain}</a></div>
 </header>
 
 {#if !isFull}
@@ -102,7 +98,7 @@
   </p>
 {:else}
   {#if linkedHeight !== null && !playback.room.timelines.some(({ height }) => height === linkedHeight)}
-    <p class="caution">{notRecordedText(linkedHeight)}</p>
+    <p class="caution">{text.notRecorded(linkedHeight)}</p>
   {/if}
   <AvatarProvider joinIndices={playback.room.members.map(({ joinIndex }) => joinIndex)}>
     <div class="lab-table">

@@ -23,10 +23,7 @@
     return search.tried === 0 ? '' : text.tried(search.tried)
   })
   const start = () =>
-    search.start(
-      scriptWithCastNames({ script: lab.script, ...(lab.cast === null ? {} : { cast: lab.cast }) }),
-      Math.min(byzantineCount, maxByzantine)
-    )
+    search.start(scriptWithCastNames({ script: lab.script, cast: lab.cast }), Math.min(byzantineCount, maxByzantine))
 
   async function show() {
     const { script, at } = search.found!

@@ -21,10 +21,7 @@ export function trackLastChange(getLab: () => Lab, { matchesLength = false } = {
 
   async function extend(lab: Lab): Promise<void> {
     const { previous, cast } = lab
-    const script = scriptWithCastNames({
-      script: $state.snapshot(previous!.script),
-      ...(cast === null ? {} : { cast })
-    })
+    const script = scriptWithCastNames({ script: $state.snapshot(previous!.script), cast })
     const trace = await simulateUntil(lab.connection.api, script, lab.trace!.until).catch(messageOf)
     if (lab.previous !== previous) return
     if (typeof trace === 'string') lab.failure = trace

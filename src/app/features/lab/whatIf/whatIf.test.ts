@@ -153,9 +153,9 @@ describe('the effect of a change', () => {
 
   it('is a halt for a partition without a quorum, and progress once it is removed or ended', async () => {
     const [calm, split, healed] = [await run([]), await run([partition()]), await run([partition(7000)])]
-    expect(measure(calm, split)).toMatchObject({ headline: 'The partition halts finality.', first: { what: 'lost' } })
-    expect(measure(split, calm).headline).toBe('Removing the partition lets finality continue.')
-    expect(measure(split, healed).headline).toBe('Ending the partition lets finality continue.')
+    expect(measure(calm, split)).toMatchObject({ headline: 'The split halts finality.', first: { what: 'lost' } })
+    expect(measure(split, calm).headline).toBe('Removing the split lets finality continue.')
+    expect(measure(split, healed).headline).toBe('Ending the split lets finality continue.')
     expect(measure(split, await run([partition(), crash(4, 5000)])).headline).not.toContain('halts')
     expect(
       rulesHeadline([
@@ -168,7 +168,9 @@ describe('the effect of a change', () => {
   it('describes the block in the headline in each run, and opens when it is final in only one', async () => {
     const calm = await run([])
     const effect = measure(calm, await run([partition()]))
-    expect(describeFocus(effect, 'before')).toMatch(/^\w+’s block #3 is final at 6\.\d{3} s, and takes \d+ messages\.$/)
+    expect(describeFocus(effect, 'before')).toMatch(
+      /^\w+’s block #3 is final at 6\.\d{3}\ss, and takes \d+ messages\.$/
+    )
     expect(describeFocus(effect, 'now')).toBe('Block #3 does not become final.')
     expect(clearestTime(effect)).toBeGreaterThan(finalAt(calm, 3))
     expect(clearestTime(effect)).toBeLessThan(finalAt(calm, 4))
@@ -181,7 +183,7 @@ describe('the effect of a change', () => {
     expect(slow.headline).toMatch(/^Otter’s slowdown delays #\d by \d+ ms\.$/)
     expect(measure(calm, await run([equivocate(3)])).note).toContain('proof that Wren equivocated')
     const [safe, forked] = [await run(FORK.slice(0, 2), { nodes: 4 }), await run(FORK, { nodes: 4 })]
-    expect(measure(safe, forked).headline).toBe('The partition breaks safety: two blocks are final at #3.')
+    expect(measure(safe, forked).headline).toBe('The split breaks safety: two blocks are final at #3.')
   })
 
   it('finds a difference that comes much later, and none beyond the shorter run', async () => {

@@ -1,13 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { formatProtocolFile } from '../../../../bridge/protocolFile'
-  import { mainPageUrl, useFrame } from '../../../embed/frameContext'
-  import { labText } from '../../../i18n/lab'
   import { workbenchText as text } from '../../../i18n/workbench'
-  import CopyButton from '../../../ui/CopyButton.svelte'
   import { pickedFiles } from '../../../ui/pickedFiles'
   import { saveFile } from '../../../ui/saveFile'
-  import EmbedButton from '../embedding/EmbedButton.svelte'
+  import { reportRunToFrame } from '../runAddress.svelte'
+  import ShareButtons from '../ShareButtons.svelte'
   import type { ProtocolDraft } from './protocolDraft.svelte'
   import { formatQuery, openFile, type Opened } from './sharing'
 
@@ -24,7 +22,6 @@
   }: { draft: ProtocolDraft; address: string; fileName: string; onopen: (opened: Opened) => void; children: Snippet } =
     $props()
 
-  const frame = useFrame()
   /** The address with the code and the counterexample, or null if they do not fit. */
   let hash = $state<string | null>('')
   const isEdited = $derived(draft.source !== draft.original)
@@ -32,17 +29,12 @@
   $effect(() => {
     let isCurrent = true
     void formatQuery(draft.source, draft.scenario).then(query => {
-      if (!isCurrent) return
-      hash = query === null ? null : `${address}?${query}`
-      if (frame) frame.runHash = hash
+      if (isCurrent) hash = query === null ? null : `${address}?${query}`
     })
-    return () => {
-      isCurrent = false
-      if (frame) frame.runHash = null
-    }
+    return () => (isCurrent = false)
   })
+  reportRunToFrame(() => hash || null)
 
-  const link = () => (frame ? mainPageUrl(hash!) : `${location.origin}${location.pathname}${hash}`)
   const download = () => saveFile(fileName, formatProtocolFile(draft.source, draft.scenario), 'text/javascript')
   const reset = () => onopen({ source: draft.original, scenario: null, isScenarioUnreadable: false })
 
@@ -53,10 +45,7 @@
 </script>
 
 <div class="actions small">
-  {#if hash !== null}
-    <CopyButton text={link} what={text.theLink} label={labText.copyLink} />
-    <EmbedButton {hash} title={text.embedTitle} />
-  {/if}
+  {#if hash !== null}<ShareButtons {hash} what={text.theLink} title={text.embedTitle} />{/if}
   <button class="button" type="button" onclick={download}>{text.download}</button>
   <label class="button">{text.open}<input class="visually-hidden" type="file" onchange={pick} /></label>
   <button class="button" type="button" disabled={!isEdited} onclick={reset}>{text.reset}</button>

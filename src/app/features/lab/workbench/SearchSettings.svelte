@@ -55,6 +55,7 @@
         <NumberInput rule={wholeNumber(0, MAX_SEED)} value={seed} onvalue={value => (seed = value)} />
       </label>
     </div>
+    <p class="muted small">{text.seedNote}</p>
     <fieldset>
       <legend class="muted small">{text.attacksLegend}</legend>
       {#each MODEL_ATTACKS[model] as attack (attack)}

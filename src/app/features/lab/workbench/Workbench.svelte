@@ -10,7 +10,6 @@
   import EarlierVersions from '../../../ui/EarlierVersions.svelte'
   import type { EditorProblem } from '../../agent/agentWorkbench.svelte'
   import CodeEditor from '../../agent/editor/CodeEditor.svelte'
-  import { pauseDemo } from '../pauseDemo'
   import ApiReference from './ApiReference.svelte'
   import DraftActions from './DraftActions.svelte'
   import { ProtocolDraft } from './protocolDraft.svelte'
@@ -36,11 +35,11 @@
     /** The line of `original` that holds a planted bug. The workbench then attacks at once. */
     planted?: { line: number; text: string; name: string; seed?: number | undefined } | null
     onresult?: (result: CheckResult, source: string) => void
-    /** Shown above the editor, or above the result in a single column. `bugLine` is 0 without the planted bug. */
+    /** Shown above the editor. `bugLine` is 0 without the planted bug. */
     children?: Snippet<[bugLine: number]>
   } = $props()
 
-  const { router, session } = useApp()
+  const { router } = useApp()
   const draft = untrack(() => new ProtocolDraft(browserStorage(), draftKey, original))
   const client = new WorkbenchClient(spawnWorker)
   const runs = new ProtocolRuns(client, draft)
@@ -127,7 +126,6 @@
     if (route.screen === 'lab' && `#/lab/${route.path}` === address) void followLink(route.query)
   })
   $effect(() => draft.follow())
-  $effect(() => pauseDemo(session))
   onDestroy(() => {
     isDestroyed = true
     client.stop()
@@ -138,9 +136,6 @@
 
 <div class={['workbench', isWide && 'wide-editor']}>
   {#if children}<div class="intro stack">{@render children(bugLine)}</div>{/if}
-  <div class="result">
-    <ResultPane {runs} {isStale} onattack={attack} ongoto={line => (goTo = { line, keepsFocus: false })} />
-  </div>
   <div class="code stack">
     {#if notice === 'replaced'}
       <p class="caution small" role="status">
@@ -165,6 +160,11 @@
       onchange={edit}
       onsyntax={found => (syntaxProblems = found)}
     />
+  </div>
+  <div class="result">
+    <ResultPane {runs} {isStale} onattack={attack} ongoto={line => (goTo = { line, keepsFocus: false })} />
+  </div>
+  <div class="stack">
     <DraftActions {draft} {address} fileName="{draftKey.replaceAll(/\W+/g, '-')}.js" onopen={open}>
       <button class="button widen" type="button" title={text.widthHint} onclick={() => (isWide = !isWide)}
         >{isWide ? text.narrow : text.widen}</button
@@ -185,6 +185,8 @@
 <style>
   .workbench {
     --editor-font-size: var(--step-small);
+    /* In a single column, the buttons that run the code stay in view below it. */
+    --editor-height: clamp(14rem, 100svh - 27rem, 26rem);
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-items: start;
@@ -193,18 +195,14 @@
   .widen {
     display: none;
   }
-  /* The result comes first in a single column, where people mostly view and step. */
   @media (min-width: 960px) {
     .workbench {
       --editor-height: max(20rem, 100vh - 24rem);
-      grid-template-columns: minmax(0, 9fr) minmax(0, 11fr);
+      grid-template: auto auto 1fr / minmax(0, 9fr) minmax(0, 11fr);
     }
     /* Room for the references' lines of 100 characters. */
     .wide-editor {
       grid-template-columns: minmax(0, 1fr) 24rem;
-    }
-    .workbench:has(> .intro) {
-      grid-template-rows: auto 1fr;
     }
     .result {
       grid-area: 1 / 2 / -1;

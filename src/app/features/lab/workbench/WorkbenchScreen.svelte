@@ -1,10 +1,10 @@
 <script lang="ts">
   import { EXERCISES } from '../../../../bridge/exercises'
   import { plantBug, REFERENCE_PROTOCOLS } from '../../../../bridge/referenceProtocols'
+  import { t } from '../../../i18n'
   import { referenceText } from '../../../i18n/referenceProtocols'
   import { workbenchText as text } from '../../../i18n/workbench'
   import { useApp } from '../../../shell/appContext'
-  import LabTabs from '../LabTabs.svelte'
   import Workbench from './Workbench.svelte'
 
   /** The workbench with a choice of the user's own protocol, a reference, or one of its planted bugs. */
@@ -43,9 +43,9 @@
 </script>
 
 <div class="page stack">
-  <header class="flow">
-    <h1 class="visually-hidden" tabindex="-1">{text.heading}</h1>
-    <LabTabs here={ADDRESS} />
+  <header class="flow apart">
+    <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.workbench}</h1>
+    <p class="lead">{text.lead}</p>
     <div class="chooser">
       <label>
         <span class="muted small">{text.protocol}</span>
@@ -90,9 +90,9 @@
           <p class="small">{words.summary}</p>
         {:else}
           <p class="small">
-            {text.lead}
             <a href="{ADDRESS}/raft/figure-8">{text.figure8}</a> ·
-            <a href="#/lab/exercise/{EXERCISES[0]!.id}">{text.exercises}</a>
+            <a href="#/lab/exercise/{EXERCISES[0]!.id}">{text.exercises}</a> ·
+            <a href="#/lab/proposer-rule">{text.proposerRule}</a>
           </p>
         {/if}
       {/snippet}
@@ -103,6 +103,12 @@
 <style>
   :global(main.stack):has(.page) {
     padding-top: var(--gap-2);
+  }
+  .lead {
+    flex: 1 1 24rem;
+    max-width: none;
+    font-weight: 600;
+    line-height: 1.3;
   }
   .chooser,
   label {

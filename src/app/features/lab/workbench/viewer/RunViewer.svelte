@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { RunTrace } from '../../../../../bridge/workbench'
-  import { capital, labText } from '../../../../i18n/lab'
+  import { labText } from '../../../../i18n/lab'
+  import { capitalise } from '../../../../ui/format'
   import { viewerText as text } from '../../../../i18n/workbenchViewer'
   import { isDiagramKey } from '../../keyboard'
   import { startPlaybackLoop } from '../../playback.svelte'
@@ -63,7 +64,7 @@
         <b class="error">{text.verdicts[violation?.kind ?? 'error']}</b>
         {#each run.keySteps as step (step)}
           <button class="link" type="button" onclick={() => playback.goTo(step)}
-            >{text.goTo(capital(run.nameOf(steps[step]!.instance)), labText.time(steps[step]!.at))}</button
+            >{text.goTo(capitalise(run.nameOf(steps[step]!.instance)), labText.time(steps[step]!.at))}</button
           >
         {/each}
       </p>{/if}

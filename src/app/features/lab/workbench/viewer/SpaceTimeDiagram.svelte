@@ -2,8 +2,7 @@
   import { labText } from '../../../../i18n/lab'
   import { viewerText as text } from '../../../../i18n/workbenchViewer'
   import Avatar from '../../../../ui/avatars/Avatar.svelte'
-  import { readPalette, watchPalette, type Palette } from '../../diagram/palette'
-  import { drawing } from './canvas'
+  import { drawing } from '../../diagram/canvas'
   import { AXIS_PX, Geometry, INSET_PX } from './geometry'
   import { MARKS, typeMark } from './marks'
   import { paintRun } from './painter'
@@ -20,7 +19,6 @@
   const { run } = $derived(playback)
   const { instances, messages, steps, scenario, settings } = $derived(run.trace)
   let width = $state(0)
-  let palette = $state.raw<Palette | null>(null)
   $effect(() => void (playback.width = Math.max(1, width - 2 * INSET_PX)))
   const geometry = $derived(new Geometry(run, { left: playback.left, span: playback.span, width: playback.width }))
   const states = $derived(run.stateAfter(playback.current))
@@ -40,13 +38,6 @@
       ...marks.map(mark => ({ name: text.legend[mark], mark: MARKS[mark], isType: false }))
     ]
   })
-
-  function trackTheme(element: HTMLElement) {
-    const read = () => (palette = readPalette(element))
-    read()
-    void document.fonts.ready.then(() => element.isConnected && read())
-    return watchPalette(read)
-  }
 
   let drag: { x: number; hasMoved: boolean } | null = null
   function press(event: PointerEvent & { currentTarget: HTMLElement }) {
@@ -75,7 +66,7 @@
   }
 </script>
 
-<figure class="card" {@attach trackTheme}>
+<figure class="card">
   <div class="names" aria-hidden="true" style:padding-top="{geometry.top}px">
     {#each run.lanes as instance (instance)}
       {@const { id, name, isByzantine } = instances[instance]!}
@@ -99,19 +90,19 @@
     onpointercancel={() => (drag = null)}
     onwheel={scroll}
   >
-    {#if palette !== null && width > 0}
-      <canvas
-        {@attach drawing(width, geometry.bottom + AXIS_PX, context => paintRun(context, geometry, palette!, playback))}
-      ></canvas>
-    {/if}
+    <canvas
+      {@attach drawing(width, geometry.bottom + AXIS_PX, (context, palette) =>
+        paintRun(context, geometry, palette, playback)
+      )}
+    ></canvas>
   </div>
   <figcaption>
     <ul aria-label={labText.legend.label}>
-      {#each palette === null ? [] : legend as { name, mark, isType }, i (i)}
+      {#each legend as { name, mark, isType }, i (i)}
         <li class={{ type: isType }}>
           <canvas
             aria-hidden="true"
-            {@attach drawing(20, 20, context => mark(context, { x: 10, y: 10 }, palette!, 5.5))}
+            {@attach drawing(20, 20, (context, palette) => mark(context, { x: 10, y: 10 }, palette, 5.5))}
           ></canvas>{name}
         </li>
       {/each}
@@ -161,6 +152,14 @@
     cursor: pointer;
     touch-action: pan-y pinch-zoom;
     user-select: none;
+  }
+  .lanes canvas {
+    width: 100%;
+    height: 100%;
+  }
+  li canvas {
+    flex: none;
+    width: 20px;
   }
   figcaption {
     display: flex;

@@ -1,5 +1,5 @@
 /** Puts a step into words, for the step's panel and for screen readers. */
-import { capital } from '../../../../i18n/lab'
+import { capitalise } from '../../../../ui/format'
 import { viewerText } from '../../../../i18n/workbenchViewer'
 import type { RunModel } from './runModel'
 
@@ -12,7 +12,7 @@ const MAX_CHANGE_LENGTH = 240
 
 export function describeStep(run: RunModel, step: number): string {
   const { instance, event } = run.trace.steps[step]!
-  const name = capital(run.nameOf(instance))
+  const name = capitalise(run.nameOf(instance))
   if (event.kind === 'timeout') return viewerText.step.timeout(name, event.name)
   if (event.kind !== 'receive') return viewerText.step[event.kind](name)
   const { type, from } = run.trace.messages[event.message]!
