@@ -25,6 +25,14 @@ const kinds = (intents: readonly TransactionIntent[]): string[] => intents.map((
 describe('SocialCycle alliances', () => {
   const social = configOf({}, { allianceFormation: true, influenceThreshold: 400, relationshipStrategy: 'loyal' })
 
+  it('leaves an offer to the user if the user has refused its proposer', () => {
+    const offer = alliance('a', '2', 'offered-to-me')
+    const answers = (refusedByUser: readonly string[]) =>
+      kinds(step(new SocialCycle(), social, moment(10, { alliances: [offer], refusedByUser })))
+    expect(answers([])).toContain('accept-alliance')
+    expect(answers(offer.others).filter(kind => kind !== 'propose-alliance')).toEqual([])
+  })
+
   it('offers a one-hour block production alliance to the best candidate, with terms tailored to that candidate', () => {
     const [intent, ...more] = step(new SocialCycle(), social, moment(10))
     expect(more).toEqual([])

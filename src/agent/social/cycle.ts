@@ -72,7 +72,8 @@ const MAX_ANSWERED_IDS = 512
 export interface AllySearch {
   /**
    * @param preferred the agents that suit the configuration
-   * @param taken the public keys of its allies and of the agents that it has asked recently
+   * @param taken the public keys of its allies, and of the agents that it has asked or its user has
+   *   refused recently
    * @returns null if the agent should make no offer at this height
    */
   choose(moment: SocialMoment, preferred: readonly Candidate[], taken: ReadonlySet<string>): Suggestion | null
@@ -213,6 +214,7 @@ export class SocialCycle {
     this.#activeAlliances = now
     const offers = moment.alliances
       .filter(({ state, id }) => state === 'offered-to-me' && !this.#answered.has(id))
+      .filter(({ others }) => !others.some(key => moment.refusedByUser.includes(key)))
       .slice(0, MAX_INTENTS_PER_HEIGHT)
     const intents = offers.map(offer => this.#answer(config, moment, offer))
     const toLeave =
@@ -242,7 +244,11 @@ export class SocialCycle {
     if (moment.height - this.#proposedAt < PROPOSAL_INTERVAL_BLOCKS) return []
     for (const [key, height] of this.#lastOfferHeight)
       if (height + PROPOSAL_RETRY_BLOCKS <= moment.height) this.#lastOfferHeight.delete(key)
-    const taken = new Set([...moment.alliances.flatMap(({ others }) => others), ...this.#lastOfferHeight.keys()])
+    const taken = new Set([
+      ...moment.alliances.flatMap(({ others }) => others),
+      ...this.#lastOfferHeight.keys(),
+      ...moment.refusedByUser
+    ])
     const candidates: Candidate[] = []
     let closest: (Obstacle & Pick<Restraint, 'agent'>) | null = null
     for (const other of moment.agents) {

@@ -114,6 +114,11 @@ export interface SocialMoment {
   /** The other agents, in ascending order of public key. */
   readonly agents: readonly OtherAgent[]
   readonly alliances: readonly SeenAlliance[]
+  /**
+   * The public keys of the agents whose alliance or offer the user has recently ended by hand. The
+   * agent does not ask them, and leaves their offers to the user.
+   */
+  readonly refusedByUser: readonly string[]
   readonly memes: readonly SeenMeme[]
   /**
    * The tags of recent memes and the names of recent social incidents (dramas). They determine

@@ -264,7 +264,7 @@ export class NodeCore {
   }
 
   /** The transactions that this node has accepted from its user, and their outcomes. */
-  get journal(): Pick<TransactionJournal, 'entries' | 'find'> {
+  get journal(): Pick<TransactionJournal, 'entries' | 'find' | 'isByAgent'> {
     return this.#ownTransactions.journal
   }
 

@@ -49,10 +49,10 @@ const configOf = (
 })
 const configure = (node: number, config: ProducerConfig): void => void cluster.give(node, { type: 'configure', config })
 
-function send(node: number, intent: TransactionIntent): void {
+function send(node: number, intent: TransactionIntent, by: 'user' | 'agent' = 'user'): void {
   const parsed = parseIntent(intent, requesterOf(cluster.cores[node]!))
   if (!parsed.ok) throw new Error(parsed.code)
-  cluster.submit(node, parsed.value)
+  cluster.give(node, { type: 'submit', id: 1, intent: parsed.value, ...(by === 'agent' && { byAgent: true }) })
 }
 
 /**
@@ -65,7 +65,7 @@ function runAgents(ms: number, nodes: readonly number[] = [0, 1, 2, 3]): Transac
     for (const node of nodes)
       for (const intent of agents[node]!.step()) {
         intents[node]!.push(intent)
-        send(node, intent)
+        send(node, intent, 'agent')
       }
     cluster.run(500)
   }
@@ -151,6 +151,29 @@ describe('updates from other agents', () => {
       agents[0]!.life().preferences.map(({ publicKey, personality }) => [publicKey, personality])
     )
     expect([types[hexOf(2)], types[hexOf(3)]]).toEqual(['greedy', 'strategic'])
+  })
+})
+
+describe('an alliance that has been broken', { tags: 'slow' }, () => {
+  const socialOf = (node: number) => new SocialViewCache(cluster.cores[node]!).view()
+  const isOffer = (intent: TransactionIntent) => intent.kind === 'propose-alliance'
+
+  it.each([
+    ['user', false],
+    ['agent', true]
+  ] as const)('by the %s is renewed by the agent: %s', (by, isRenewed) => {
+    configure(0, configOf({ meme: { enabled: false }, social: { relationshipStrategy: 'loyal' } }))
+    const offer = runAgents(8000, [0])[0]!.find(isOffer)!
+    const ally = cluster.cores.findIndex((_, node) => hexOf(node) === offer.members[0])
+    const { id } = socialOf(ally).alliances.find(({ mine }) => mine)!
+    send(ally, { kind: 'accept-alliance', alliance: id })
+    cluster.run(6000)
+    send(0, { kind: 'break-alliance', alliance: id }, by)
+    cluster.run(6000)
+    // A new program does not remember whom the last one asked.
+    agents[0] = new SocialAgent(cluster.cores[0]!)
+    const offers = runAgents(4000, [0])[0]!.filter(isOffer)
+    expect(offers.some(({ members }) => members.includes(hexOf(ally)))).toBe(isRenewed)
   })
 })
 

@@ -15,11 +15,18 @@ import { decode } from '../../core/encoding/codec'
 import { taggedHash } from '../../core/crypto/hash'
 import { MAX_MEMES } from '../../core/limits'
 import { nameFromBytes } from '../../core/names'
-import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED, ReactPayload, VERDICT_APPROVE } from '../../core/schema'
+import {
+  AGENT_ACTIVE,
+  ALLIANCE_ACTIVE,
+  ALLIANCE_OFFERED,
+  AllianceReferencePayload,
+  ReactPayload,
+  VERDICT_APPROVE
+} from '../../core/schema'
 import type { AgentRecord, AllianceRecord } from '../../core/schema'
 import { influenceAt, REACTIONS, recentMemes } from '../../core/state/memes'
 import { incomingTrust, influenceOf, trustIn } from '../../core/state/trust'
-import { TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
+import { TX_ALLIANCE_BREAK, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
 import type { WorldState } from '../../core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 import { payloadOfDraft } from './memeContent'
@@ -33,6 +40,11 @@ import { alliancesNaming } from './socialView'
 const MAX_OBSERVED_AGENTS = 64
 /** An agent observes this many of the most recent memes. */
 const MAX_OBSERVED_MEMES = 48
+/**
+ * How long an agent keeps away from those whose alliance its user has ended. A renewal any sooner
+ * would undo the user's decision. It is ten minutes at one block every two seconds.
+ */
+const USER_REFUSAL_BLOCKS = 300
 
 export class SocialAgent {
   readonly cycle: SocialCycle
@@ -102,6 +114,7 @@ export function socialMomentOf(core: NodeCore, head: BlockEntry, state: WorldSta
     memePending: core.memeAttached || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_MEME),
     agents: otherAgentsOf(core, head, state, me, incoming),
     alliances: alliancesOf(core, state),
+    refusedByUser: refusedByUser(core, state),
     memes: memesOf(core, state, me),
     recentTags: recentTagsOf(state),
     news: () => roomNews(core, head, state)
@@ -178,6 +191,17 @@ function alliancesOf(core: NodeCore, state: WorldState): SeenAlliance[] {
     const { members, proposer } = record.offer
     const others = members.filter(member => !equalBytes(member, core.publicKey)).map(toHex)
     return how === null ? [] : [{ id: toHex(record.id), others, proposer: toHex(proposer), state: how }]
+  })
+}
+
+/** The journal tells the user's transactions from the agent's, also after a restart. */
+function refusedByUser({ journal, publicKey }: NodeCore, state: WorldState): string[] {
+  return journal.entries.flatMap(({ byAgent, transaction: { kind, payload }, outcome }) => {
+    if (byAgent || kind !== TX_ALLIANCE_BREAK || outcome?.status === 'failed') return []
+    if (outcome !== null && outcome.height + USER_REFUSAL_BLOCKS <= state.height) return []
+    const reference = decode(AllianceReferencePayload, payload)
+    const members = reference.ok ? (state.alliance(reference.value.alliance)?.offer.members ?? []) : []
+    return members.filter(member => !equalBytes(member, publicKey)).map(toHex)
   })
 }
 

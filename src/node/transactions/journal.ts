@@ -81,6 +81,11 @@ export class TransactionJournal {
     return this.#entries.find(entry => entry.id === id || idOf(entry.transaction) === id)
   }
 
+  /** Whether the user's agent requested this transaction. False if the journal does not have it. */
+  isByAgent(transaction: Transaction): boolean {
+    return this.find(idOf(transaction))?.byAgent === true
+  }
+
   /** Call this for every transaction that leaves the node, including those that have no entry. */
   noteSent({ nonce }: Transaction): void {
     if (nonce < this.#nextNonce) return

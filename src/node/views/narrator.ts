@@ -71,6 +71,7 @@ function socialLookup(core: NodeCore, audience: Audience): SocialLookup {
   const viewer = { self: core.publicKey, nameOf: (key: Uint8Array) => nameOf(core, key) }
   return {
     reader: audience === 'owner' ? toHex(core.publicKey) : null,
+    isByAgent: transaction => core.journal.isByAgent(transaction),
     nameOf: key => nameOf(core, fromHex(key)!),
     remarkOn: reaction => reactionRemark(state, reaction),
     creatorOf(id) {

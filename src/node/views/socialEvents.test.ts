@@ -15,6 +15,7 @@ const LOVE = encode(ReactPayload, { meme: ID, reaction: REACTIONS.find(({ name }
 /** Moth reads the feed, and has published the meme and proposed the alliance. */
 const roomWith = (status: AllianceStatus, formedAt = 0): SocialLookup => ({
   reader: toHex(MOTH),
+  isByAgent: () => false,
   nameOf: key => (key === toHex(MOTH) ? 'Moth' : 'Fern'),
   creatorOf: () => toHex(MOTH),
   alliance: () => ({
@@ -42,6 +43,13 @@ it('addresses only the reader as “you”', () => {
   expect(entry(FERN, TX_REACT, LOVE, room)).toMatchObject({ text: '#9: Fern loved your meme.', subject: toHex(ID) })
   const seen = entry(FERN, TX_REACT, LOVE, { ...room, reader: null })
   expect([seen.text, seen.mine]).toEqual(['#9: Fern loved Moth’s meme.', undefined])
+})
+
+it('does not report what the reader’s agent did as the reader’s own action', () => {
+  const room = { ...roomWith('broken', 4), creatorOf: () => toHex(FERN), isByAgent: () => true }
+  expect(entry(MOTH, TX_REACT, LOVE, room)).toMatchObject({ text: '#9: Your agent loved Fern’s meme.', mine: true })
+  expect(entry(MOTH, TX_ALLIANCE_BREAK, REFERENCE, room).text).toBe('#9: Your agent broke the alliance with Fern.')
+  expect(entry(FERN, TX_ALLIANCE_BREAK, REFERENCE, room).text).toBe('#9: Fern broke the alliance with you.')
 })
 
 it('still describes a transaction about an alliance that the node does not know', () =>

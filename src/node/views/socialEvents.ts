@@ -14,6 +14,8 @@ import type { FeedEntry } from './eventFeed'
 export interface SocialLookup {
   /** The agent that is addressed as "you", or null if there is none. */
   readonly reader: string | null
+  /** Whether the reader's agent made one of the reader's transactions, and not the user. */
+  isByAgent(transaction: Transaction): boolean
   nameOf(publicKey: string): string
   creatorOf(meme: string): string | null
   /** Returns a bot's reason for a reaction, or null. A light node cannot derive it. */
@@ -45,7 +47,8 @@ const REACTION_WORDS: Record<string, readonly [verb: string, remark: string]> = 
 export function socialFeedEntry(height: number, hash: string, transaction: Transaction, room: SocialLookup): FeedEntry {
   const sender = toHex(transaction.sender)
   const nameOf = (key: Uint8Array): string => isolate(room.nameOf(toHex(key)))
-  const { sentence, others, ...story } = new Storyteller(room, sender, height).tell(transaction) ?? {
+  const byAgent = sender === room.reader && room.isByAgent(transaction)
+  const { sentence, others, ...story } = new Storyteller(room, sender, height, byAgent).tell(transaction) ?? {
     sentence: socialSentence(transaction, nameOf(transaction.sender), nameOf),
     others: []
   }
@@ -69,7 +72,8 @@ class Storyteller {
   constructor(
     readonly room: SocialLookup,
     readonly sender: string,
-    readonly height: number
+    readonly height: number,
+    readonly byAgent: boolean
   ) {}
 
   /** @returns null if the node does not know the meme or alliance that the transaction names */
@@ -82,6 +86,7 @@ class Storyteller {
   }
 
   get #actor(): string {
+    if (this.byAgent) return 'Your agent'
     return this.sender === this.room.reader ? 'You' : this.#name(this.sender)
   }
 

@@ -530,7 +530,7 @@ export class Simulation {
     index: number,
     input:
       | { type: 'configure'; config: ProducerConfig }
-      | { type: 'submit'; intent: Intent }
+      | { type: 'submit'; intent: Intent; byAgent?: true }
       | Extract<Input, { type: 'gossip' | 'request' | 'decide' | 'announceAll' }>
   ): Result<{ id: string }> | null {
     const node = this.nodes[index]!

@@ -23,7 +23,7 @@ export function simAgentHost(
     onSubmit()
     const parsed = parseIntent(intent, requesterOf(core))
     if (!parsed.ok) return parsed
-    const result = simulation.give(index, { type: 'submit', intent: parsed.value })!
+    const result = simulation.give(index, { type: 'submit', intent: parsed.value, byAgent: true })!
     return result.ok ? result : apiFailure(result)
   }
   return {

@@ -47,6 +47,7 @@ export function moment(height: number, change: Partial<SocialMoment> = {}): Soci
     memePending: false,
     agents: [otherAgent('1', 'emotional'), otherAgent('2', 'lawful'), otherAgent('3', 'memetic')],
     alliances: [],
+    refusedByUser: [],
     memes: [],
     recentTags: [],
     news: () => ({ happenings: [{ topic: 'won', height, who: 'Ada' }], published: [] }),

@@ -226,6 +226,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   #socialLookup(): SocialLookup {
     return {
       reader: toHex(this.#core.publicKey),
+      isByAgent: transaction => this.#core.account.journal.isByAgent(transaction),
       nameOf: key => lightNameOf(this.#core, fromHex(key)!),
       creatorOf: id => {
         const meme = this.#social?.meme(id)
