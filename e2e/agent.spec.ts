@@ -179,7 +179,7 @@ describe('an agent', () => {
   it('starts with one tap on the Agent screen and gets a block accepted', () =>
     report('agent in one tap', async () => {
       page = await visit('#/agent')
-      await page.getByRole('button', { name: 'Join and run it' }).click()
+      await page.getByRole('button', { name: 'Run Basic' }).click()
       await waitForNode(page)
       const { fromHeight } = await waitForAgent(page, 'the custom program to run', ({ program }) => program === 'own')
       const { attempts } = await waitForAgent(page, 'an accepted block from this agent', each =>
@@ -191,9 +191,10 @@ describe('an agent', () => {
 
   it('switches to another preset configuration without a node restart, and uses it for its next block', () =>
     report('preset while running', async () => {
-      await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
+      const highlighted = page.getByRole('main').locator('li[aria-current="true"] strong')
+      expect(await highlighted.allInnerTexts()).toEqual(['Basic'])
       const before = await settledAgent(page)
-      await runButton(page).click()
+      await page.getByRole('button', { name: 'Run Performance' }).click()
       const { fromHeight } = await waitForAgent(
         page,
         'the new program to run',
@@ -213,7 +214,7 @@ describe('an agent', () => {
       // Block proposals made under the old preset are still listed, which shows that the node did
       // not restart.
       expect(attempts.some(({ maxTransactions }) => maxTransactions === 100)).toBe(true)
-      await page.getByText('The Performance preset runs from block').waitFor()
+      expect(await highlighted.allInnerTexts()).toEqual(['Performance'])
       await (await openDisclosure(page, 'Attempts to propose')).getByText('/ 500').first().waitFor()
     }))
 

@@ -41,14 +41,14 @@ function whyHeldBack({ setting, agent, found = 0, required = 0 }: Restraint): st
 }
 
 export const agentText = {
-  heading: 'Agent',
-  lead: 'Your agent is the program that proposes blocks, creates memes and finds allies for you. It cannot change which blocks are valid.',
-  presets: 'Choose a preset',
+  lead: 'Your agent is a program that acts for you. Run one of these presets, or write your own below.',
+  presets: 'Choose what your agent does',
+  default: ['Default', 'Only proposes blocks and votes. Memes and alliances are left to you.'],
   preset: {
     basic: ['Basic', 'Uses every turn, publishes plain memes and reacts to those of others. Forms no alliances.'],
     meme: [
       'Meme',
-      'Publishes only highly rated memes, and learns which kinds work. Supports every agent and looks for allies.'
+      'Publishes highly rated memes automatically, and learns which kinds work. Supports everyone and looks for allies.'
     ],
     social: [
       'Social',
@@ -59,14 +59,16 @@ export const agentText = {
       'Uses every turn and allows the largest blocks. Creates no memes and forms no alliances.'
     ]
   } satisfies Record<PresetName, [string, string]>,
-  own: ['Custom', 'The configuration in the editor, with your changes.'],
+  own: ['Custom', 'Your own settings or script.'],
   toggle: { on: 'yes', off: 'no' },
   presetFailed: 'The presets could not be loaded. Check your connection, or use the editor without them.',
   retry: 'Try again',
   editor: {
     heading: 'Settings and script',
-    summary: (isCustom: boolean, hasScript: boolean) =>
-      `${hasScript ? 'Custom, with a script' : isCustom ? 'Custom settings' : 'Unchanged preset'}; edit, import or share`,
+    summary: (preset: string | null, hasScript: boolean) =>
+      `Edit, import or share. Your draft is ${hasScript ? 'custom, with a script' : preset === null ? 'custom' : `a copy of ${preset}`}.`,
+    startFrom: 'Start from',
+    draftNote: 'This is a draft. Nothing changes until you run it with the button at the end.',
     label: 'Edit as',
     form: 'Form',
     toml: 'TOML',
@@ -78,7 +80,6 @@ export const agentText = {
     broken: 'The configuration has errors, so the form shows its last valid values. Fix the errors in the TOML tab.',
     problems: (n: number) => (n === 0 ? 'No problems' : plural(n, 'problem')),
     goTo: (line: number | null) => (line === null ? '' : `line ${line}`),
-    saved: 'Your drafts are saved in this browser.',
     notSaved: 'This browser cannot save drafts. Export anything that you want to keep.',
     undo: 'Undo',
     import: 'Import…',
@@ -150,7 +151,6 @@ export const agentText = {
     'next-height': 'applies from the next height'
   } satisfies Record<Effect, string>,
   field: {
-    name: 'Name',
     personality: 'Personality',
     block_interval: 'Block interval',
     max_block_size: 'Max block size',
@@ -186,10 +186,10 @@ export const agentText = {
   run: 'Run it',
   runJoin: 'Join and run it',
   running: 'Running',
-  runNote: (height: number) => `This replaces your current agent from block #${height}, without a restart.`,
-  runJoinNote: 'Your tab joins the room as a node and runs this agent.',
+  runPreset: 'Run',
+  runJoinNote: 'Running an agent also makes this tab a node in the room.',
+  runLightNote: 'No agent is running, because this tab is a light node. Running one makes it a full node.',
   ran: (height: number) => `Your agent runs from block #${height}.`,
-  undone: 'Your previous agent is running again.',
   undoRun: 'Undo',
   dryRun: 'Dry run',
   dryRunning: 'Running the script on recent blocks.',
@@ -222,15 +222,9 @@ export const agentText = {
 
   now: {
     heading: 'What your agent did',
-    notLive:
-      'Nothing yet, because this tab is only watching a simulation. Run an agent to see its memes and offers here.',
-    light: 'No agent is running, because this tab is a light node. Running one makes it a full node.',
-    default:
-      'The default agent is running. It only proposes blocks and votes, so run a preset to get memes and allies.',
-    own: (preset: string | null, height: number) =>
-      `${preset === null ? 'Your custom agent' : `The ${preset} preset`} runs from block #${height}.`,
+    noProposal: 'None of its blocks has been decided yet.',
     won: (accepted: number, decided: number, share: string, voters: number) =>
-      `${accepted} of your node’s ${plural(decided, 'proposal')} won (${share})${voters > 1 ? `; an equal share among ${voters} validators is ${percent(1000 / voters)}` : ''}.`,
+      `${accepted} of the ${plural(decided, 'block')} that it proposed won (${share})${voters > 1 ? `; an equal share among ${voters} validators is ${percent(1000 / voters)}` : ''}.`,
     discarded: 'The draft that it discarded',
     change: (field: string) => `Change “${field}”`,
     fill: 'Average block fill',
@@ -272,7 +266,8 @@ export const agentText = {
   offers: {
     heading: 'Alliance offers',
     none: 'No offers made or received.',
-    made: (isOwn: boolean, height: number) => `${isOwn ? 'Asked by you' : 'Asked you'} at #${height}:`,
+    made: (asker: 'agent' | 'user' | 'other' | 'unknown', height: number) =>
+      `${{ agent: 'Your agent asked', user: 'You asked', other: 'Asked you', unknown: 'Was asked' }[asker]} at #${height}:`,
     answer: ({ status, signedByMe }: AllianceView) =>
       ({
         offered: signedByMe ? 'no answer yet' : 'waiting for your answer',

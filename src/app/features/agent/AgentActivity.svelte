@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { PresetName } from '../../../agent/config/presets'
   import { agentText } from '../../i18n/agent'
   import { useApp } from '../../shell/appContext'
   import { familyText } from '../../ui/familyText'
@@ -10,14 +9,10 @@
   import ScriptUsage from './ScriptUsage.svelte'
 
   /** Shows what the running agent did, and what it did not do because of a setting. */
-  let {
-    preset,
-    onstop,
-    onsetting
-  }: { preset: PresetName | null; onstop: () => void; onsetting: (path: string) => void } = $props()
+  let { onstop, onsetting }: { onstop: () => void; onsetting: (path: string) => void } = $props()
   const { session } = useApp()
   const text = agentText.now
-  const run = $derived(session.live ? session.node.agent : null)
+  const run = $derived(session.full ? session.node.agent : null)
   const hasOwnProgram = $derived(run?.program === 'own')
   /** Where proposers wait for their turn, nearly every proposal wins, so no share is expected. */
   const competitors = $derived(
@@ -27,24 +22,16 @@
   $effect(() => (hasOwnProgram ? session.tab.social.subscribe() : undefined))
 </script>
 
-<section class="card stack wide" aria-label={text.heading}>
-  <h2>{text.heading}</h2>
-  {#if run === null}
-    <p class="muted">{session.live && !session.full ? text.light : text.notLive}</p>
-  {:else}
-    {@const { accepted, lost, failed, acceptanceMilli } = run.metrics}
+{#if run !== null}
+  {@const { accepted, lost, failed, acceptanceMilli } = run.metrics}
+  <section class="card stack wide" aria-label={text.heading}>
+    <h2>{text.heading}</h2>
     <p>
-      {hasOwnProgram ? text.own(preset && agentText.preset[preset][0], run.fromHeight) : text.default}
-      {#if acceptanceMilli !== null}
-        <span class="muted">{text.won(accepted, accepted + lost + failed, percent(acceptanceMilli), competitors)}</span>
-      {/if}
+      {acceptanceMilli === null
+        ? text.noProposal
+        : text.won(accepted, accepted + lost + failed, percent(acceptanceMilli), competitors)}
     </p>
-    {#if hasOwnProgram}
-      <div class="deeds">
-        <AgentMemes hasScript={run.script !== null} />
-        <AgentOffers />
-      </div>
-    {/if}
+    {#if hasOwnProgram}<AgentMemes hasScript={run.script !== null} /><AgentOffers />{/if}
     {#each run.social?.restraints ?? [] as restraint (restraint.kind)}
       <div class="caution small">
         {#if restraint.draft}
@@ -60,15 +47,10 @@
       </div>
     {/each}
     {#if run.script !== null}<ScriptUsage script={run.script} {onstop} />{/if}
-  {/if}
-</section>
+  </section>
+{/if}
 
 <style>
-  .deeds {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--gap-4) var(--gap-6);
-  }
   .caution {
     display: flex;
     align-items: center;
@@ -77,10 +59,5 @@
   }
   .draft {
     flex: 0 0 4.5rem;
-  }
-  @media (min-width: 1080px) {
-    .deeds {
-      grid-template-columns: minmax(0, 1.5fr) minmax(0, 1fr);
-    }
   }
 </style>

@@ -52,9 +52,6 @@
 </section>
 
 <style>
-  section {
-    align-content: start;
-  }
   ul {
     display: grid;
     grid-template-columns: repeat(4, minmax(0, 1fr));

@@ -1,9 +1,10 @@
 <script lang="ts">
+  import type { AllianceView } from '../../../bridge/alliances'
   import { agentText } from '../../i18n/agent'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
 
-  /** Lists the newest alliance offers that the agent made or received, with their answers. */
+  /** Lists the newest alliance offers that were made or received, with who asked and the answer. */
   const { session } = useApp()
   const text = agentText.offers
   /** The number of offers shown. The Allies screen has all of them. */
@@ -11,6 +12,15 @@
 
   const self = $derived(session.node.status?.publicKey)
   const offers = $derived((session.node.social?.alliances ?? []).filter(({ mine }) => mine).slice(0, MAX_SHOWN))
+
+  /** The journal forgets old transactions, so it may not know who made an offer in the user's name. */
+  function askerOf({ id, proposer }: AllianceView) {
+    if (proposer !== self) return 'other'
+    const sent = session.node.transactions.find(
+      ({ transaction: { kind, fields } }) => kind === 'propose-alliance' && fields.alliance === id
+    )
+    return sent === undefined ? 'unknown' : sent.byAgent ? 'agent' : 'user'
+  }
 </script>
 
 <section class="stack" aria-label={text.heading}>
@@ -27,7 +37,7 @@
             {/each}
           </span>
           <span class="muted small">
-            {text.made(offer.proposer === self, offer.offeredAt)}
+            {text.made(askerOf(offer), offer.offeredAt)}
             <strong data-status={offer.status}>{text.answer(offer)}</strong>
           </span>
         </li>
@@ -38,9 +48,6 @@
 </section>
 
 <style>
-  section {
-    align-content: start;
-  }
   a {
     width: fit-content;
     min-height: 24px;

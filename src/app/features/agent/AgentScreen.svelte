@@ -28,14 +28,15 @@
   import CodeEditor from './editor/CodeEditor.svelte'
   import ConfigForm from './editor/ConfigForm.svelte'
   import DryRunTable from './DryRunTable.svelte'
-  import PresetCards from './PresetCards.svelte'
+  import PresetCards, { type ReadyProgram } from './PresetCards.svelte'
   import ContestCard from './contest/ContestCard.svelte'
   import ScriptPane from './editor/ScriptPane.svelte'
   import SharedAgent from './SharedAgent.svelte'
+  import '../../ui/cards.css'
 
   /**
-   * The Agent screen shows what the agent did, and lets the user choose a preset and run it without
-   * restarting the node. The editor changes the draft as a form, as TOML or as a script. The draft can
+   * The Agent screen lets the user run a preset without restarting the node, and shows what the agent
+   * did. The editor changes the draft as a form, as TOML or as a script. The draft can
    * be tested on past blocks, and against the presets.
    */
   let { route }: { route: Extract<Route, { screen: 'agent' }> } = $props()
@@ -58,26 +59,21 @@
    * `program` means the default agent.
    */
   let replaced = $state.raw<{ program: RememberedProgram | null } | null>(null)
-  let lastRunProgram = $state.raw<RememberedProgram | null>(null)
 
   const preset = $derived(workbench.matchingPreset(files))
-  /** Until the presets have loaded, it is unknown whether the draft is one of them. */
-  const isCustom = $derived(preset === null && (files.size > 0 || hasLoadFailed))
   const scriptProblems = $derived(workbench.draft.scripted ? syntaxProblems : [])
   const problemCount = $derived(workbench.problems.length + scriptProblems.length)
   const isValid = $derived(workbench.isValid && scriptProblems.length === 0)
-  const agentId = $derived(session.live ? (session.node.status?.agentId ?? null) : null)
-  const currentProgram = $derived(
-    lastRunProgram ?? (agentId === null ? null : (session.tab.agent.programs?.get(agentId) ?? null))
-  )
-  const runningPreset = $derived(
-    currentProgram?.script === null ? (PRESETS.find(name => files.get(name) === currentProgram.toml) ?? null) : null
-  )
+  const currentProgram = $derived(session.full ? session.tab.agent.program : null)
+  const running = $derived.by(() => {
+    if (!session.full) return null
+    if (currentProgram === null) return 'default'
+    // Until the presets have loaded, it is unknown whether the program is one of them.
+    if (files.size === 0 && !hasLoadFailed) return null
+    return PRESETS.find(name => currentProgram.script === null && files.get(name) === currentProgram.toml) ?? 'own'
+  })
   const isAlreadyRunning = $derived(
-    currentProgram !== null &&
-      session.live &&
-      currentProgram.toml === workbench.draft.toml &&
-      currentProgram.script === workbench.program.script
+    currentProgram?.toml === workbench.draft.toml && currentProgram.script === workbench.program.script
   )
   const starting = $derived(session.tab.phase === 'starting')
 
@@ -91,7 +87,7 @@
     hasLoadFailed = false
     try {
       files = new Map(await Promise.all(PRESETS.map(async name => [name, await fetchText(`${name}.toml`)] as const)))
-      // Start a new user with the basic preset, so that one tap runs an agent.
+      // A new user's editor starts from the basic preset, whose comments explain every setting.
       if (!workbench.resumed && workbench.draft.toml === '') workbench.replace({ toml: files.get('basic')! }, 'preset')
     } catch {
       hasLoadFailed = true
@@ -111,49 +107,39 @@
     }
   }
 
-  async function run() {
-    failure = ''
+  function runPreset(name: ReadyProgram) {
+    if (name === 'default') return run(null)
+    if (!files.has(name)) return loadPresets()
+    choosePreset(name)
+    return run(workbench.program)
+  }
+
+  /** @param program null for the default program */
+  async function run(program: RememberedProgram | null) {
     busy = true
     try {
       // A light node cannot propose blocks, so running an agent requires a full node.
       if (session.tab.role === 'light') await session.tab.changeRole('full')
       if (!session.live) await session.tab.join(null, workbench.config.name)
-      if (!session.live) return
-      const { program } = workbench
       const before = currentProgram
-      const result = await session.tab.agent.run(program)
-      if (!result.ok) {
-        failure = result.message
-        return
-      }
-      replaced = { program: before }
-      lastRunProgram = program
-      announcer.announceNow(agentText.ran(result.value.fromHeight))
+      if (session.live && (await switchTo(program))) replaced = { program: before }
     } finally {
       busy = false
     }
   }
 
-  async function undoRun() {
-    const before = replaced
-    if (before === null) return
-    const result = await session.tab.agent.run(before.program)
-    if (!result.ok) {
-      failure = result.message
-      return
-    }
-    replaced = null
-    lastRunProgram = before.program
-    announcer.announceNow(agentText.undone)
+  async function switchTo(program: RememberedProgram | null): Promise<boolean> {
+    const result = await session.tab.agent.run(program)
+    failure = result.ok ? '' : result.message
+    if (result.ok) announcer.announceNow(agentText.ran(result.value.fromHeight))
+    return result.ok
   }
 
-  async function stopScript() {
-    const { toml, peers } = currentProgram ?? workbench.program
-    const program = { toml, peers, script: null }
-    const result = await session.tab.agent.run(program)
-    if (result.ok) lastRunProgram = program
-    else failure = result.message
+  async function undoRun() {
+    if (replaced !== null && (await switchTo(replaced.program))) replaced = null
   }
+
+  const stopScript = () => switchTo({ ...(currentProgram ?? workbench.program), script: null })
 
   async function dryRun() {
     failure = ''
@@ -219,170 +205,171 @@
   }
 </script>
 
-<div class="stack far">
-  <header>
-    <h1 tabindex="-1">{agentText.heading}</h1>
-    <p class="muted lead">{agentText.lead}</p>
-  </header>
-
-  {#if route.shared !== null}
-    <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
-  {:else}
-    <AgentActivity preset={runningPreset} onstop={stopScript} onsetting={goToSetting} />
-    <div class="grid stack far">
+<h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.agent}</h1>
+{#if route.shared !== null}
+  <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
+{:else}
+  <div class="cards" style:--first="1.3fr">
+    <div class="column">
       <section class="card stack wide" aria-label={agentText.presets}>
-        <PresetCards chosen={preset} {isCustom} onchoose={choosePreset} />
+        <h2>{agentText.presets}</h2>
+        <p class="muted">{agentText.lead}</p>
+        <PresetCards {running} disabled={busy || starting} onrun={runPreset} />
+        {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
+        {:else if !session.full}<p class="muted small">
+            {session.live ? agentText.runLightNote : agentText.runJoinNote}
+          </p>{/if}
         {#if hasLoadFailed}<p role="alert">
             {agentText.presetFailed}
             <button class="button" type="button" onclick={loadPresets}>{agentText.retry}</button>
           </p>{/if}
-
-        <div class="settings">
-          <Disclosure
-            id="editor"
-            title={text.heading}
-            summary={text.summary(isCustom, workbench.draft.scripted)}
-            bind:open={isEditorOpen}
-          >
-            <div class="flow apart">
-              <SegmentedControl
-                label={text.label}
-                options={[
-                  ['form', text.form],
-                  ['toml', text.toml],
-                  ['script', text.script]
-                ]}
-                bind:value={view}
-              />
-              <div class="tools">
-                <button
-                  class="button plain"
-                  type="button"
-                  disabled={workbench.undoStack.length === 0}
-                  onclick={() => workbench.undo()}>{text.undo}</button
-                >
-                <label class="button plain"
-                  >{text.import}<input
-                    class="visually-hidden"
-                    type="file"
-                    multiple
-                    onchange={event => importFiles(pickedFiles(event.currentTarget))}
-                  /></label
-                >
-                <button class="button plain" type="button" onclick={exportFiles}>{text.export}</button>
-                <button class="button plain" type="button" onclick={share}>{text.share}</button>
-              </div>
-            </div>
-
-            <div class="stack wide">
-              {#if view === 'form'}
-                <ConfigForm {workbench} />
-              {:else if view === 'toml'}
-                <CodeEditor
-                  value={workbench.draft.toml}
-                  language="toml"
-                  label={text.tomlLabel}
-                  problems={workbench.problems}
-                  {goTo}
-                  onchange={toml => workbench.change({ toml }, 'toml')}
-                />
-              {:else}
-                <ScriptPane
-                  {workbench}
-                  problems={scriptProblems}
-                  {goTo}
-                  onexample={loadExample}
-                  onsyntax={found => (syntaxProblems = found)}
-                />
-              {/if}
-            </div>
-          </Disclosure>
-          <EarlierVersions
-            versions={workbench.earlier}
-            describe={({ value }) => draftText.lines(`${value.toml.trim()}\n${value.script}`)}
-            onrestore={({ value }) => workbench.restore(value)}
-          />
-        </div>
-
-        <div class={['problems', !isEditorOpen && problemCount === 0 && 'visually-hidden']} aria-live="polite">
-          <p class={{ small: true, muted: problemCount === 0, count: problemCount > 0 }}>
-            {text.problems(problemCount)}
-          </p>
-          <ul>
-            {#each workbench.problems as problem, i (i)}
-              <li class={problem.severity}>
-                <button class="link" type="button" onclick={() => goToLine('toml', problem.line)}
-                  >{[text.goTo(problem.line), problem.key].filter(part => part !== '').join(', ') || text.toml}</button
-                >
-                {problem.message}
-              </li>
-            {/each}
-            {#each scriptProblems as problem, i (i)}
-              <li class="error">
-                <button class="link" type="button" onclick={() => goToLine('script', problem.line)}
-                  >{text.script}</button
-                >
-                {problem.message}
-              </li>
-            {/each}
-          </ul>
-        </div>
-
-        <footer>
-          <button
-            class="button primary run"
-            type="button"
-            disabled={!isValid || busy || starting || isAlreadyRunning}
-            onclick={run}
-            >{isAlreadyRunning ? agentText.running : session.live ? agentText.run : agentText.runJoin}</button
-          >
-          {#if workbench.draft.scripted}<button
-              class="button"
-              type="button"
-              disabled={!isValid || busy || !session.live}
-              onclick={dryRun}>{agentText.dryRun}</button
-            >{/if}
-          {#if replaced !== null && session.live}<button class="button" type="button" onclick={undoRun}
-              >{agentText.undoRun}</button
-            >{/if}
-          <p class="muted small note">
-            {#if busy && session.live && workbench.draft.scripted}{agentText.dryRunning}
-            {:else if starting}{t.start.heading}: {t.start.steps[session.tab.step]}.
-            {:else if !session.live}{agentText.runJoinNote}{workbench.draft.scripted ? ` ${agentText.dryRunLive}` : ''}
-            {:else if !isAlreadyRunning && session.node.round}{agentText.runNote(session.node.round.height)}
-            {:else if workbench.isPersisted}{text.saved}{/if}
-          </p>
-        </footer>
-        {#if !workbench.isPersisted}<p class="caution small" role="status">{text.notSaved}</p>{/if}
-        {#if failure !== '' || session.tab.phase === 'failed'}<p class="failure" role="alert">
-            {failure !== '' ? failure : session.tab.failure?.message}
-          </p>{/if}
-        {#if dryRunRows !== null}
-          <section class="stack" aria-label={agentText.dryRun}>
-            <h2>{agentText.dryRun}</h2>
-            <p class="muted small">{agentText.dryRunNote}</p>
-            <DryRunTable rows={dryRunRows} ongoto={line => goToLine('script', line)} />
-          </section>
-        {/if}
+        {#if !isEditorOpen}{@render runFailure()}{/if}
       </section>
+      <DisclosureList>
+        <Disclosure
+          id="editor"
+          title={text.heading}
+          summary={text.summary(preset && agentText.preset[preset][0], workbench.draft.scripted)}
+          bind:open={isEditorOpen}
+        >
+          <div class="flow" role="group" aria-label={text.startFrom}>
+            <span class="muted small">{text.startFrom}</span>
+            {#each files.keys() as name (name)}<button class="button" type="button" onclick={() => choosePreset(name)}
+                >{agentText.preset[name][0]}</button
+              >{/each}
+          </div>
+          <p class="muted small">{text.draftNote}</p>
+          <div class="flow apart">
+            <SegmentedControl
+              label={text.label}
+              options={[
+                ['form', text.form],
+                ['toml', text.toml],
+                ['script', text.script]
+              ]}
+              bind:value={view}
+            />
+            <div class="tools">
+              <button
+                class="button plain"
+                type="button"
+                disabled={workbench.undoStack.length === 0}
+                onclick={() => workbench.undo()}>{text.undo}</button
+              >
+              <label class="button plain"
+                >{text.import}<input
+                  class="visually-hidden"
+                  type="file"
+                  multiple
+                  onchange={event => importFiles(pickedFiles(event.currentTarget))}
+                /></label
+              >
+              <button class="button plain" type="button" onclick={exportFiles}>{text.export}</button>
+              <button class="button plain" type="button" onclick={share}>{text.share}</button>
+            </div>
+          </div>
 
+          <div class="stack wide">
+            {#if view === 'form'}
+              <ConfigForm {workbench} />
+            {:else if view === 'toml'}
+              <CodeEditor
+                value={workbench.draft.toml}
+                language="toml"
+                label={text.tomlLabel}
+                problems={workbench.problems}
+                {goTo}
+                onchange={toml => workbench.change({ toml }, 'toml')}
+              />
+            {:else}
+              <ScriptPane
+                {workbench}
+                problems={scriptProblems}
+                {goTo}
+                onexample={loadExample}
+                onsyntax={found => (syntaxProblems = found)}
+              />
+            {/if}
+          </div>
+
+          <div class="problems" aria-live="polite">
+            <p class={{ small: true, muted: problemCount === 0, count: problemCount > 0 }}>
+              {text.problems(problemCount)}
+            </p>
+            <ul>
+              {#each workbench.problems as problem, i (i)}
+                <li class={problem.severity}>
+                  <button class="link" type="button" onclick={() => goToLine('toml', problem.line)}
+                    >{[text.goTo(problem.line), problem.key].filter(part => part !== '').join(', ') ||
+                      text.toml}</button
+                  >
+                  {problem.message}
+                </li>
+              {/each}
+              {#each scriptProblems as problem, i (i)}
+                <li class="error">
+                  <button class="link" type="button" onclick={() => goToLine('script', problem.line)}
+                    >{text.script}</button
+                  >
+                  {problem.message}
+                </li>
+              {/each}
+            </ul>
+          </div>
+
+          <footer class="flow">
+            <button
+              class="button primary"
+              type="button"
+              disabled={!isValid || busy || starting || isAlreadyRunning}
+              onclick={() => run(workbench.program)}
+              >{isAlreadyRunning ? agentText.running : session.live ? agentText.run : agentText.runJoin}</button
+            >
+            {#if workbench.draft.scripted}<button
+                class="button"
+                type="button"
+                disabled={!isValid || busy || !session.live}
+                onclick={dryRun}>{agentText.dryRun}</button
+              >{/if}
+            {#if replaced !== null && session.live}<button class="button" type="button" onclick={undoRun}
+                >{agentText.undoRun}</button
+              >{/if}
+            {#if workbench.draft.scripted}<p class="muted small">
+                {!session.live ? agentText.dryRunLive : busy ? agentText.dryRunning : ''}
+              </p>{/if}
+          </footer>
+          {#if !workbench.isPersisted}<p class="caution small" role="status">{text.notSaved}</p>{/if}
+          {#if isEditorOpen}{@render runFailure()}{/if}
+          {#if dryRunRows !== null}
+            <section class="stack" aria-label={agentText.dryRun}>
+              <h2>{agentText.dryRun}</h2>
+              <p class="muted small">{agentText.dryRunNote}</p>
+              <DryRunTable rows={dryRunRows} ongoto={line => goToLine('script', line)} />
+            </section>
+          {/if}
+        </Disclosure>
+        <EarlierVersions
+          versions={workbench.earlier}
+          describe={({ value }) => draftText.lines(`${value.toml.trim()}\n${value.script}`)}
+          onrestore={({ value }) => workbench.restore(value)}
+        />
+      </DisclosureList>
+    </div>
+    <div class="column">
+      <AgentActivity onstop={stopScript} onsetting={goToSetting} />
       <ContestCard draft={workbench.program} {isValid} presets={files} ongoto={goToLine} />
     </div>
-    <DisclosureList><ProposalAttempts /><SocialActivity /></DisclosureList>
-  {/if}
-</div>
+  </div>
+  <DisclosureList><ProposalAttempts /><SocialActivity /></DisclosureList>
+{/if}
+
+{#snippet runFailure()}
+  {#if failure !== '' || session.tab.phase === 'failed'}<p class="error" role="alert">
+      {failure || session.tab.failure?.message}
+    </p>{/if}
+{/snippet}
 
 <style>
-  .lead {
-    margin-top: var(--gap-1);
-  }
-  .grid {
-    align-items: start;
-  }
-  .settings {
-    margin: 0 calc(-1 * var(--gap-4)) calc(-1 * var(--gap-3));
-    border-top: 1px solid var(--line);
-  }
   .tools {
     display: flex;
     flex-wrap: wrap;
@@ -405,56 +392,7 @@
   .warning .link {
     color: var(--warn);
   }
-  /* Keep the run button visible however long the form is. */
-  footer {
-    position: sticky;
-    bottom: 0;
-    z-index: 2;
-    margin: 0 calc(-1 * var(--gap-4));
-    padding: var(--gap-3) var(--gap-4);
-    background: var(--card);
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--gap-3);
-    border-top: 1px solid var(--line);
-  }
-  footer:last-child {
-    margin-bottom: calc(-1 * var(--gap-4));
-    border-radius: 0 0 var(--radius) var(--radius);
-  }
-  .run {
-    min-width: 9rem;
-  }
-  .run:disabled {
-    border-color: var(--edge);
-    background: transparent;
-    color: var(--muted);
-  }
-  .note {
-    flex: 1 1 14rem;
-  }
-  .failure {
-    padding: var(--gap-2) var(--gap-3);
-    border-radius: var(--radius-small);
-    background: var(--bad-soft);
-    color: var(--bad);
-    font-weight: 600;
-  }
-  @media (min-width: 1080px) {
-    .grid {
-      grid-template-columns: minmax(0, 1.5fr) minmax(24rem, 1fr);
-    }
-  }
   @media (max-width: 719px) {
-    .run {
-      flex: 1 1 auto;
-    }
-    footer {
-      /* Leave space for the navigation bar. */
-      bottom: calc(57px + env(safe-area-inset-bottom));
-      gap: var(--gap-2);
-    }
     .tools {
       width: 100%;
       justify-content: space-between;

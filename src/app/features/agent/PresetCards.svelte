@@ -1,15 +1,21 @@
-<script lang="ts">
+<script lang="ts" module>
   import { PRESETS, type PresetName } from '../../../agent/config/presets'
+
+  /** A program that the user can run with one press. `default` is the one that a node starts with. */
+  export type ReadyProgram = PresetName | 'default'
+</script>
+
+<script lang="ts">
   import { agentText } from '../../i18n/agent'
 
-  /** Shows the four presets as a radio group, and the custom configuration if there is one. */
+  /** Lists the ready-made programs. The one that runs is highlighted, and each other has a Run button. */
   let {
-    chosen,
-    isCustom,
-    onchoose
-  }: { chosen: PresetName | null; isCustom: boolean; onchoose: (name: PresetName) => void } = $props()
-  const name = $props.id()
-  const ICONS: Record<PresetName | 'own', string> = {
+    running,
+    disabled,
+    onrun
+  }: { running: ReadyProgram | 'own' | null; disabled: boolean; onrun: (name: ReadyProgram) => void } = $props()
+  const ICONS: Record<ReadyProgram | 'own', string> = {
+    default: 'M4 7h16v10H4Z',
     basic: 'M4 7h16v10H4ZM8 12h8',
     meme: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18ZM8.5 10v.1M15.5 10v.1M8 14.5c2 2.6 6 2.6 8 0',
     social:
@@ -17,81 +23,64 @@
     performance: 'M13 3 5 13.5h6L10 21l9-11.5h-6.5Z',
     own: 'M4 20l1-4.5L15.5 5l3.5 3.5L8.5 19ZM13.5 7l3.5 3.5'
   }
+  const READY = ['default', ...PRESETS] as const
 </script>
 
-<fieldset>
-  <legend><h2>{agentText.presets}</h2></legend>
-  {#each isCustom ? [...PRESETS, 'own' as const] : PRESETS as preset (preset)}
-    {@const [title, text] = preset === 'own' ? agentText.own : agentText.preset[preset]}
-    {@const checked = preset === (chosen ?? 'own')}
-    <label class={{ card: true, checked, own: preset === 'own' }}>
-      <input
-        class="visually-hidden"
-        type="radio"
-        {name}
-        value={preset}
-        {checked}
-        onclick={() => preset !== 'own' && onchoose(preset)}
-      />
-      <span class="title"><svg viewBox="0 0 24 24" aria-hidden="true"><path d={ICONS[preset]} /></svg>{title}</span>
-      <span class="muted small">{text}</span>
-    </label>
+<ul>
+  {#each running === 'own' ? [...READY, running] : READY as name (name)}
+    {@const [title, text] = name === 'own' || name === 'default' ? agentText[name] : agentText.preset[name]}
+    {@const isRunning = name === running}
+    <li aria-current={isRunning}>
+      <svg viewBox="0 0 24 24" aria-hidden="true"><path d={ICONS[name]} /></svg>
+      <p><strong>{title}</strong> <span class="below muted small">{text}</span></p>
+      <!-- The button stays, so that it keeps the focus when its program starts. -->
+      <button
+        class={['button', isRunning && 'plain']}
+        type="button"
+        aria-label="{isRunning ? agentText.running : agentText.runPreset} {title}"
+        aria-disabled={isRunning || disabled}
+        onclick={() => name === 'own' || isRunning || disabled || onrun(name)}
+        >{isRunning ? agentText.running : agentText.runPreset}</button
+      >
+    </li>
   {/each}
-</fieldset>
+</ul>
 
 <style>
-  fieldset {
+  li {
     display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--gap-2);
+    grid-template-columns: 22px minmax(0, 1fr) 5.25rem;
+    align-items: center;
+    gap: var(--gap-3);
+    margin-inline: calc(-1 * var(--gap-2));
+    padding: var(--gap-2);
+    border: 2px solid transparent;
+    border-radius: var(--radius-small);
   }
-  legend {
-    margin-bottom: var(--gap-3);
-  }
-  label {
-    display: grid;
-    align-content: start;
-    gap: var(--gap-1);
-    padding: var(--gap-3);
-    transition: border-color var(--quick);
-  }
-  label:hover {
-    border-color: var(--accent);
-  }
-  .own {
-    grid-column: 1 / -1;
-  }
-  .checked {
+  [aria-current='true'] {
     border-color: var(--accent);
     background: var(--accent-soft);
-    box-shadow: inset 0 0 0 1px var(--accent);
   }
-  .checked .muted {
+  [aria-current='true'] .muted {
     color: var(--text);
   }
-  .title {
-    display: flex;
-    align-items: center;
-    gap: var(--gap-2);
-    font-weight: 650;
+  [aria-disabled='true'] {
+    pointer-events: none;
+  }
+  .plain {
+    color: var(--accent);
+    font-weight: 700;
   }
   svg {
-    flex: none;
-    width: 22px;
-    height: 22px;
     fill: none;
     stroke: currentColor;
     stroke-width: 1.8;
     stroke-linecap: round;
     stroke-linejoin: round;
   }
-  @media (max-width: 479px) {
-    fieldset {
-      grid-template-columns: minmax(0, 1fr);
-    }
-    label {
-      gap: 0;
-      padding-block: var(--gap-2);
+  @media (forced-colors: active) {
+    [aria-current='false'] {
+      border-color: Canvas;
     }
   }
 </style>

@@ -9,6 +9,8 @@ import { NOT_A_NODE, type NodeClient } from './nodeClient'
 export class RunningAgent {
   /** The stored program of each agent in this browser. Null until the first start. */
   programs = $state.raw<AgentPrograms | null>(null)
+  /** The program that the node runs, or null for the default one. */
+  program = $state.raw<RememberedProgram | null>(null)
   readonly #node: NodeClient
 
   constructor(node: NodeClient) {
@@ -20,7 +22,9 @@ export class RunningAgent {
     const agentId = this.#node.view.status?.agentId
     if (agentId === undefined) return NOT_A_NODE
     const result = await this.#node.ask(api => api.runAgent(program ?? { toml: '', script: null }))
-    if (result.ok) this.programs?.save(agentId, program)
+    if (!result.ok) return result
+    this.program = program
+    this.programs?.save(agentId, program)
     return result
   }
 
@@ -29,7 +33,8 @@ export class RunningAgent {
    * blocks, so it runs no program.
    */
   resume({ agentId, role }: Status): void {
-    const program = this.programs?.get(agentId) ?? null
-    if (program !== null && role !== 'light') void this.#node.ask(api => api.runAgent(program))
+    const program = role === 'light' ? null : (this.programs?.get(agentId) ?? null)
+    this.program = program
+    if (program !== null) void this.#node.ask(api => api.runAgent(program))
   }
 }

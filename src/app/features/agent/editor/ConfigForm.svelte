@@ -4,7 +4,7 @@
   import type { Workbench } from '../agentWorkbench.svelte'
   import FormField from './FormField.svelte'
 
-  /** Shows every configuration key as a form control, grouped by the tables of the TOML file. */
+  /** Shows the configuration keys as form controls, grouped by the tables of the TOML file. */
   let { workbench }: { workbench: Workbench } = $props()
   const tables = [...new Set(CONFIG_KEYS.map(({ table }) => table))]
   /**
@@ -18,7 +18,8 @@
       keys[0]!.effect
     )
   }
-  const keysOf = (table: ConfigKey['table']) => CONFIG_KEYS.filter(key => key.table === table)
+  /** The name is chosen when the user takes part, and no setting can change it afterwards. */
+  const keysOf = (table: ConfigKey['table']) => CONFIG_KEYS.filter(key => key.table === table && key.key !== 'name')
 </script>
 
 {#if !workbench.isValid}<p class="notice" role="status">{agentText.editor.broken}</p>{/if}

@@ -6,7 +6,6 @@
   import NumberInput from '../../../ui/NumberInput.svelte'
   import { SHARE, type NumberRule } from '../../../ui/parseNumber'
   import PersonalityField from './PersonalityField.svelte'
-  import { onChainNote } from '../../../ui/nameFeedback'
 
   /**
    * The form control for one configuration key. It shows when a change takes effect if that differs
@@ -21,23 +20,11 @@
   let error = $state('')
   /** The text that the user typed if it was rejected, or null to show the configured value. */
   let rejectedInput = $state<string | null>(null)
-  const displayedText = $derived(rejectedInput ?? textOf(value))
-  /** The name as typed. Showing the normalised name instead would interrupt an input method. */
-  let typedName = $state<string | null>(null)
   const describedBy = $derived(`${id}-doc${error === '' ? '' : ` ${id}-error`}`)
-
-  function textOf(current: unknown): string {
-    return kind.type === 'addresses' ? (current as string[]).join('\n') : String(current ?? '')
-  }
 
   function set(next: unknown, typed: string | null = null) {
     error = workbench.set(key, next) ?? ''
     rejectedInput = error === '' ? null : typed
-  }
-
-  function setName(text: string) {
-    typedName = text
-    set(text === '' ? null : text, text)
   }
 
   function toggle(option: string, on: boolean) {
@@ -78,19 +65,6 @@
       />
       <span class="muted" aria-hidden="true">{agentText.toggle[value === true ? 'on' : 'off']}</span>
     </div>
-  {:else if kind.type === 'text'}
-    <input
-      id="{id}-input"
-      dir="auto"
-      value={typedName ?? displayedText}
-      autocomplete="off"
-      aria-describedby={describedBy}
-      aria-invalid={error !== ''}
-      oninput={({ currentTarget: { value: text } }) => setName(text)}
-      onblur={() => (typedName = null)}
-    />
-    {@const note = error === '' ? onChainNote(displayedText) : ''}
-    {#if note}<p class="small muted">{note}</p>{/if}
   {:else if kind.type === 'milli' && kind.unit === ''}
     <div class="check">
       <input
@@ -141,7 +115,7 @@
       id="{id}-input"
       class="mono small"
       rows="2"
-      value={displayedText}
+      value={rejectedInput ?? (value as string[]).join('\n')}
       placeholder={agentText.onePerLine}
       spellcheck="false"
       aria-describedby={describedBy}
@@ -215,8 +189,5 @@
     border-color: var(--accent);
     background: var(--accent-soft);
     font-weight: 650;
-  }
-  [aria-invalid='true'] {
-    border-color: var(--bad);
   }
 </style>
