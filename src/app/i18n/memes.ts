@@ -21,9 +21,8 @@ function qualityInWords({ quality, creativity, relevance, virality }: MemeQualit
 }
 
 export const memeText = {
-  heading: 'Memes',
-  lead: 'A meme is stored as a few hundred bytes of drawing instructions. When you publish it, every node stores it, gives it the same score and can draw it.',
-  tabs: { label: 'Memes', studio: 'Studio', gallery: 'Gallery' },
+  toAgent: 'Let your agent publish automatically',
+  tabs: { label: 'Studio or gallery', studio: 'Studio', gallery: 'Gallery' },
   describe: {
     plain: (text: string) => `Text: “${isolate(text)}”.`,
     ascii: 'A picture made of characters.',
@@ -93,7 +92,7 @@ export const memeText = {
       virality:
         'The virality score starts at 300 for text, 400 for ASCII art, 500 for a scene and 600 for a drawing, and grows with reactions. It makes up 30% of the quality score.'
     },
-    same: 'Every node calculates the same score for the same meme.',
+    same: 'A meme is stored as drawing instructions, from which every node calculates the same score.',
     locked: 'The teacher has turned off publishing for now. Your draft is saved.',
     needsNode: 'Join the room as a node to see this meme’s score and publish it.',
     ratedLater: 'This device cannot score memes. The full nodes will score yours once you publish it.',

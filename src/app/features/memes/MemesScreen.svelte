@@ -1,10 +1,12 @@
 <script lang="ts">
   import type { Route } from '../../shell/routes'
+  import { t } from '../../i18n'
   import { memeText } from '../../i18n/memes'
   import { GALLERY_HREF } from '../../shell/routes'
   import { HiddenMemes } from './gallery/hiddenMemes.svelte'
   import { useApp } from '../../shell/appContext'
   import { browserStorage } from '../../session/browserStorage'
+  import TabLinks from '../../ui/TabLinks.svelte'
   import Gallery from './gallery/Gallery.svelte'
   import MemeDetail from './gallery/MemeDetail.svelte'
   import MemeStudio from './studio/MemeStudio.svelte'
@@ -16,21 +18,16 @@
   $effect(hidden.follow)
   $effect(() => (route.view === 'studio' ? undefined : session.tab.social.subscribe()))
   const tabs = $derived([
-    { href: '#/memes', text: memeText.tabs.studio, current: route.view === 'studio' },
-    { href: GALLERY_HREF, text: memeText.tabs.gallery, current: route.view !== 'studio' }
+    { href: '#/memes', text: memeText.tabs.studio, isHere: route.view === 'studio' },
+    { href: GALLERY_HREF, text: memeText.tabs.gallery, isHere: route.view !== 'studio' }
   ])
 </script>
 
-<header>
-  <div>
-    <h1 tabindex="-1">{memeText.heading}</h1>
-    <p class="muted">{memeText.lead}</p>
-  </div>
-  <nav aria-label={memeText.tabs.label}>
-    {#each tabs as tab (tab.href)}<a href={tab.href} aria-current={tab.current ? 'page' : undefined}>{tab.text}</a
-      >{/each}
-  </nav>
-</header>
+<h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.memes}</h1>
+<div class="flow apart">
+  <TabLinks label={memeText.tabs.label} places={tabs} />
+  <a class="small" href="#/agent">{memeText.toAgent}</a>
+</div>
 {#if route.view === 'studio'}
   <MemeStudio remixOf={route.meme} />
 {:else if route.view === 'meme' && route.meme !== null}
@@ -40,40 +37,12 @@
 {/if}
 
 <style>
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: end;
-    justify-content: space-between;
-    gap: var(--gap-3);
+  div {
+    margin-top: calc(-1 * var(--gap-3));
+    row-gap: 0;
   }
-  nav {
-    display: flex;
-    border: 1px solid var(--edge);
-    border-radius: 99px;
-    overflow: hidden;
-  }
-  nav a {
-    display: grid;
-    place-items: center;
+  a {
+    align-content: center;
     min-height: var(--target);
-    padding: 0 var(--gap-4);
-    color: var(--muted);
-    font-weight: 600;
-    text-decoration: none;
-  }
-  nav a:focus-visible {
-    outline-offset: -3px;
-    border-radius: 99px;
-  }
-  nav [aria-current] {
-    background: var(--accent-soft);
-    color: var(--text);
-    box-shadow: inset 0 -3px 0 var(--accent);
-  }
-  @media (max-width: 719px) {
-    header p {
-      display: none;
-    }
   }
 </style>
