@@ -308,10 +308,12 @@ describe('one visitor', () => {
       await page.getByLabel('Find a block').fill(String(registered))
       await page.getByRole('button', { name: 'Find', exact: true }).click()
       await page.getByRole('heading', { name: `Block #${registered}` }).waitFor()
+      await openDisclosure(page, 'Certificates')
+      await openDisclosure(page, 'Hashes and header')
       const text = await page.locator('main').innerText()
       expect(text).toContain(`registers as ${name}`)
-      expect(text).toMatch(/Finalisation: (1 of 1 vote|\d+ of \d+ votes)\n/)
-      expect(text).not.toContain('Your node has not seen a quorum of votes for this block')
+      expect(text).toMatch(/\(commit votes\): (1 of 1 vote|\d+ of \d+ votes)\n/)
+      expect(text).not.toContain('Your node has not seen a quorum of votes')
       expect(text).toMatch(/State root\s+[0-9a-f]{64}/)
       expect(text).toMatch(/Transactions root\s+[0-9a-f]{64}/)
       await showScreen(page, '#/chain')
@@ -348,13 +350,13 @@ describe('one visitor', () => {
       found.push(...(await audit(page, 'Help')))
       await page.keyboard.press('Escape')
       await showScreen(page, '#/chain')
-      await page.getByRole('heading', { name: 'Chain' }).waitFor()
+      await page.getByRole('heading', { name: 'Blocks', exact: true, level: 1 }).waitFor()
       found.push(...(await audit(page, 'Chain')))
       await showScreen(page, '#/chain/block/1')
       await page.getByRole('heading', { name: 'Block #1' }).waitFor()
       found.push(...(await audit(page, 'Block')))
       await showScreen(page, '#/miner')
-      await page.getByRole('region', { name: 'Who proposed the recent blocks' }).waitFor()
+      await page.getByRole('heading', { name: 'Who proposed the last' }).waitFor()
       found.push(...(await audit(page, 'Turns')))
       await showScreen(page, '#/memes')
       await page.getByTestId('recipe-id').waitFor()
@@ -524,16 +526,8 @@ describe('several tabs', () => {
           waitForStatus(page, 'a member', each => each.reasonCode === 'eligible', SOON_MS)
         )
       )
-      await showScreen(sender, '#/node')
-      await openDisclosure(sender, 'Transfer')
-      const choice = sender.getByLabel('To', { exact: true })
-      const option = await waitFor(
-        'the other agent in the list',
-        () => choice.locator('option').allInnerTexts(),
-        all => all.some(each => each.startsWith(to!.name)),
-        SOON_MS
-      )
-      await choice.selectOption({ label: option.find(each => each.startsWith(to!.name))! })
+      await showScreen(sender, '#/you')
+      await sender.getByRole('radio', { name: to!.name }).check()
       await sender.getByLabel('Amount').fill('nothing')
       await sender.getByRole('button', { name: 'Send' }).click()
       await sender.getByText('Enter an amount above zero').waitFor()
@@ -542,7 +536,7 @@ describe('several tabs', () => {
       await sender.getByText('“1,000” could mean 1000 or 1.').waitFor()
       await sender.getByLabel('Amount').fill('2.5')
       await sender.getByRole('button', { name: 'Send' }).click()
-      await sender.getByRole('region', { name: 'Transfer' }).getByText('Final in block').waitFor()
+      await sender.getByRole('region', { name: 'Send units' }).getByText('Final in block').waitFor()
       const sentence = `${from!.name} sends 2.5 to ${to!.name}`
       await waitFor(
         `"${sentence}" to become final in the recipient’s tab`,

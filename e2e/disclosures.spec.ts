@@ -1,5 +1,5 @@
 /**
- * Tests that the Allies, Agent, Node and Proof screens lead with their main task, and that the
+ * Tests that the Allies, Account, Agent, Node and Proof screens lead with their main task, and that the
  * sections that hold their details open when they should.
  */
 import type { BrowserContext, Locator, Page } from 'playwright-core'
@@ -54,7 +54,8 @@ const waitUntilInView = (what: string, element: Locator) =>
 
 it.each([
   ['#/alliances', () => button(/^Propose to/)],
-  ['#/agent', () => button('Run it')],
+  ['#/you', () => button(/^Send$/)],
+  ['#/agent', () => button('Run Meme')],
   ['#/node', () => button('Save key')],
   ['#/proof/head', () => page.getByText(/^Block #\d+ is final\.$/)]
 ])('shows the main task of %s without scrolling, and is accessible with every section open', (hash, mainTask) =>
@@ -73,34 +74,51 @@ it.each([
 
 it('opens the section that a link names, and keeps it open through new blocks and the Back button', () =>
   report('linked section', async () => {
-    const rules = page.getByRole('link', { name: 'Room rules' })
-    const room = page.getByRole('region', { name: 'This room' })
+    const rules = page.locator('.head a[href="#/chain?open=room"]').first()
+    const room = page.getByRole('region', { name: 'Room rules' })
     await rules.click()
     await waitUntilInView('the room’s rules', room.getByText('Block interval', { exact: true }))
     await page.keyboard.press('Enter')
-    expect(await isDisclosureOpen(page, 'This room'), 'the link must focus the summary').toBe(false)
+    expect(await isDisclosureOpen(page, 'Room rules'), 'the link must focus the summary').toBe(false)
     await rules.click()
-    expect(await isDisclosureOpen(page, 'This room')).toBe(true)
+    expect(await isDisclosureOpen(page, 'Room rules')).toBe(true)
 
-    const transfer = await openDisclosure(page, 'Transfer')
-    await transfer.getByLabel('Amount').fill('3')
+    const turns = await openDisclosure(page, 'Turns')
     const { finalHeight } = await status(page)
     await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
-    expect(await transfer.getByLabel('Amount').inputValue()).toBe('3')
-    await transfer.getByRole('link', { name: 'check this balance' }).click()
+    await turns
+      .getByRole('link', { name: /^see proof of the balance/ })
+      .first()
+      .click()
     await page.getByRole('heading', { name: 'This proof is valid' }).waitFor()
     await page.goBack()
-    await transfer.getByLabel('Amount').waitFor()
-    expect(await isDisclosureOpen(page, 'Storage')).toBe(false)
+    await turns.getByRole('heading', { name: /^In line for block/ }).waitFor()
   }))
+
+it.each([
+  ['role', 'Become a light node'],
+  ['transports', 'Relay: through the server'],
+  ['identity', 'Agent ID'],
+  ['log', 'Warnings'],
+  ['transfer', 'Amount in units']
+])('leads from the released address #/node?open=%s to “%s”', (id, content) =>
+  report(`released section ${id}`, async () => {
+    await showScreen(page, '#/memes')
+    await page.getByRole('link', { name: 'Gallery' }).waitFor()
+    await showScreen(page, `#/node?open=${id}`)
+    await page.getByRole('main').getByText(content, { exact: true }).waitFor()
+  })
+)
 
 it('prints the node’s identity although its section is closed', () =>
   report('printed section', async () => {
+    await showScreen(page, '#/node')
+    await button('Save key').waitFor()
     const { agentId } = await status(page)
     await page.evaluate(`addEventListener('beforeprint', () => (window.printed = document.body.innerText))`)
     await page.pdf()
     expect(await page.evaluate('window.printed')).toContain(agentId)
-    expect(await isDisclosureOpen(page, 'Identity')).toBe(false)
+    expect(await isDisclosureOpen(page, 'Diagnostics')).toBe(false)
   }))
 
 it('opens a section that needs attention, and leaves it open afterwards', () =>
@@ -113,5 +131,18 @@ it('opens a section that needs attention, and leaves it open afterwards', () =>
     await page.getByRole('heading', { name: 'Your node needs attention' }).waitFor()
     await button('Reconnect all').click()
     await button('Cut off all').waitFor()
-    expect(await isDisclosureOpen(page, 'Peers')).toBe(true)
+    expect(await isDisclosureOpen(page, 'Connections')).toBe(true)
+  }))
+
+it('gives the user a new name, with a new key', () =>
+  report('new name', async () => {
+    const before = await status(page)
+    await showScreen(page, '#/you')
+    await button('Change name…').click()
+    await page.getByLabel('New name').fill('Ada')
+    await button('Erase the old key and join again').click()
+    await page.getByRole('heading', { name: 'Ada', exact: true }).waitFor()
+    const after = await waitForStatus(page, 'a registration', each => each.registration.registeredAt !== null, SOON_MS)
+    expect(after).toMatchObject({ name: 'Ada', networkId: before.networkId })
+    expect(after.agentId).not.toBe(before.agentId)
   }))

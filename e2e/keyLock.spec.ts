@@ -26,7 +26,7 @@ async function setPassphrase(page: Page, passphrase: string): Promise<void> {
   await page.getByLabel('New passphrase').fill(passphrase)
   await page.getByLabel('Repeat the passphrase').fill(passphrase)
   await page.getByRole('button', { name: 'Set the passphrase' }).click()
-  await page.getByText('Encrypted with a passphrase', { exact: true }).waitFor()
+  await page.getByText('Encrypted with a passphrase, which').waitFor()
 }
 
 const prompt = (page: Page) => page.getByLabel('Passphrase', { exact: true })
@@ -52,7 +52,7 @@ describe.concurrent('a passphrase-protected key', () => {
       const { secretKey } = JSON.parse(exported.value) as { secretKey: string }
       expect(await readStoredKey(page, networkId, 0)).toContain(secretKey)
       await setPassphrase(page, OLD_PASSPHRASE)
-      await page.getByText('You enter its passphrase each time the node starts').waitFor()
+      await page.getByText('which you enter at each start').waitFor()
       expect(await readStoredKey(page, networkId, 0)).not.toContain(secretKey)
 
       const second = await joinTab(context, url, 'unseen')

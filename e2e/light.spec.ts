@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { openDisclosure } from './support/disclosure'
 import { join, serverStatus, status, waitForAgreement, waitForStatus } from './support/node'
-import { consoleOf, showTab, hideTab, openPage } from './support/page'
+import { consoleOf, showTab, hideTab, openPage, showScreen } from './support/page'
 import type { TabVisibility } from './support/page'
 import { reporter } from './support/report'
 import type { NodeStatus } from './support/node'
@@ -122,12 +122,9 @@ describe('a tab that runs a light node', () => {
         return text.ok ? text.value : ''
       }, own.publicKey)
       await light.getByText('Light node').first().waitFor()
-      await waitFor(
-        'the balance on the screen',
-        () => light.getByRole('region', { name: 'Light node' }).innerText(),
-        text => text.includes('100'),
-        SOON_MS
-      )
+      await showScreen(light, '#/you')
+      await light.getByRole('region', { name: 'Account' }).getByText('100 units').waitFor()
+      await showScreen(light, '#/')
       expect((await light.evaluate(() => window.quorumble!.block(1))) as object).toMatchObject({
         ok: false,
         code: 'light'
@@ -160,7 +157,7 @@ describe('a tab that runs a light node', () => {
     report('block without state', async () => {
       const { finalHeight } = await serverStatus(server.url)
       await light.goto(`${server.url}#/chain/block/${finalHeight - 2}`)
-      const card = light.getByRole('region', { name: 'Check it without the state' })
+      const card = await openDisclosure(light, 'Check it without the state')
       await card.getByRole('button', { name: 'Check this block without the state' }).click()
       await card.getByText('The block is valid: executing it turns the previous state root into the new one').waitFor()
       const answer = (await (await fetch(`${server.url}/api/witness/${finalHeight - 2}`)).json()) as {

@@ -83,7 +83,7 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
       await (await openDisclosure(page, 'Settings and script')).getByText('TOML', { exact: true }).click()
       await page.locator('.cm-content').first().getByText('Kept').waitFor()
       await showScreen(page, '#/chain')
-      await page.getByRole('heading', { name: 'Chain' }).waitFor()
+      await page.getByRole('heading', { name: 'Blocks', exact: true, level: 1 }).waitFor()
     }))
 
   it('reports that the server is unreachable, and offers a reload once the server is back', () =>
@@ -112,7 +112,7 @@ it('loads a screen’s styles and code even if the first request for each file f
       })
     )
     await showScreen(page, '#/chain')
-    await page.getByRole('heading', { name: 'Chain', exact: true, level: 1 }).waitFor()
+    await page.getByRole('heading', { name: 'Blocks', exact: true, level: 1 }).waitFor()
     const styles = [...missed].filter(address => address.endsWith('.css'))
     expect(styles.length).toBeGreaterThan(0)
     expect(await page.evaluate(() => [...document.styleSheets].map(({ href }) => href))).toEqual(

@@ -157,7 +157,7 @@ describe('a newcomer', () => {
       // A block that became final through a later block has no certificate of its own.
       do {
         await slider.press('ArrowLeft')
-        await page.getByText(`block won height ${await slider.inputValue()} and is final.`).waitFor()
+        await page.getByText(`block #${await slider.inputValue()} is final.`).waitFor()
       } while (!(await check.isVisible()))
       await check.click()
       await page.getByRole('heading', { name: 'Your tab checked it.' }).waitFor()

@@ -88,7 +88,7 @@ it('waits for a server that restarts, says so, and then joins its room', () =>
     await showScreen(page, '#/chain')
     await page.getByText('Loading continues when it is back').waitFor()
     proxy.isDown = false
-    await page.getByRole('heading', { name: 'Chain', exact: true, level: 1 }).waitFor()
+    await page.getByRole('heading', { name: 'Blocks', exact: true, level: 1 }).waitFor()
     await expectInServersRoom(page)
   }))
 

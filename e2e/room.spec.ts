@@ -49,8 +49,8 @@ describe('a room without an authority (administrator key)', () => {
     try {
       const page = await openPage(context, server.url)
       await join(page)
-      await showScreen(page, '#/node')
-      await openDisclosure(page, 'This room')
+      await showScreen(page, '#/chain')
+      await openDisclosure(page, 'Room rules')
       await page.getByText('inactivity leak after 36 non-final blocks').waitFor()
       await page.getByText('No guarantee once a partition outlasts the leak').waitFor()
     } finally {
@@ -108,9 +108,9 @@ describe('a room with an authority (administrator key)', () => {
       expect(before.family).toBe('midnight')
       expect(before.room.authority).toMatchObject({ name: before.name, mine: true })
       pages.push(...(await Promise.all(Array.from({ length: TABS - 1 }, () => joinTab(context, host.url, 'unseen')))))
-      await showScreen(page, '#/node')
+      await showScreen(page, '#/chain')
       await showTab(page)
-      const card = await openDisclosure(page, 'This room')
+      const card = await openDisclosure(page, 'Room rules')
       await card.getByRole('button', { name: 'Change the family…' }).click()
       const dialog = page.getByRole('dialog', { name: 'Change the family' })
       await dialog.getByRole('button', { name: 'Change it' }).click()
@@ -218,7 +218,7 @@ describe('a room with an authority (administrator key)', () => {
         STALL_MS
       )
 
-      const card = founder().getByRole('region', { name: 'This room' })
+      const card = founder().getByRole('region', { name: 'Room rules' })
       await card.getByRole('button', { name: 'Force a restart…' }).click()
       const dialog = founder().getByRole('dialog', { name: 'Force a restart with those present?' })
       await dialog.getByText('are missing').waitFor()

@@ -55,7 +55,7 @@ describe('tabs of one browser', () => {
       // Leaving the meme editor saves a draft only if the tab has changed it, and this tab has
       // changed nothing.
       await showScreen(idle, '#/chain')
-      await idle.getByRole('heading', { name: 'Chain' }).waitFor()
+      await idle.getByRole('heading', { name: 'Blocks', exact: true, level: 1 }).waitFor()
       const next = await openPage(context, `${url}#/memes`)
       pages.push(next)
       await next.locator('.studio').waitFor()

@@ -7,7 +7,6 @@ import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { auditView } from './support/axe'
 import { sharedBrowser } from './support/chromium'
-import { openDisclosure } from './support/disclosure'
 import { joinTab, serverStatus, status, waitForStatus } from './support/node'
 import type { NodeStatus } from './support/node'
 import { hideTab, showScreen, showTab } from './support/page'
@@ -36,6 +35,7 @@ const keyOf = async (page: Page) => ((await status(page)) as NodeStatus & { publ
 const showOnly = (...shown: Page[]) =>
   Promise.all(pages().map(page => (shown.includes(page) ? showTab : hideTab)(page)))
 const toast = (page: Page) => page.locator('.toast')
+const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true })
 const fateIn = (form: Locator) => form.locator('[role="status"][data-transaction]')
 
 async function balanceOf(page: Page): Promise<number> {
@@ -89,12 +89,12 @@ async function reload(page: Page, cutPeers: string[] = []): Promise<void> {
   await showOnly(page)
 }
 
-/** Sends a transfer through the form on the Node screen, and returns the form's fate. */
+/** Sends a transfer through the form on the Account screen, and returns the form's fate. */
 async function pay(sender: Page, recipient: Page, amount: string): Promise<Locator> {
-  await showScreen(sender, '#/node')
-  const form = await openDisclosure(sender, 'Transfer')
-  await form.getByLabel('To', { exact: true }).selectOption({ label: 'Another public key' })
-  await form.getByLabel('Another public key').fill(await keyOf(recipient))
+  await showScreen(sender, '#/you')
+  const form = region(sender, 'Send units')
+  await form.getByRole('radio', { name: 'Someone else' }).check()
+  await form.getByLabel('Their public key').fill(await keyOf(recipient))
   await form.getByLabel('Amount').fill(amount)
   await form.getByRole('button', { name: 'Send' }).dblclick()
   return fateIn(form)
@@ -119,8 +119,8 @@ describe('the fate of a transaction', () => {
     report('light transfer', async () => {
       await waitForAllToVote()
       await showOnly(light)
-      await showScreen(light, '#/node')
-      const list = await openDisclosure(light, 'Your transactions')
+      await showScreen(light, '#/you')
+      const list = region(light, 'Your transactions')
       await list.getByText('You have not sent a transaction yet.').waitFor()
       const fate = await pay(light, tabs[0]!, '1.5')
       await fate.getByText('Final in block').waitFor()
@@ -140,7 +140,6 @@ describe('the fate of a transaction', () => {
       await split(tabs.slice(0, 2), tabs.slice(2))
       const fate = await pay(sender, light, '2.5')
       await fate.getByText(/Pending\.\s+In block #\d+, not final yet\.\s+Too few validators/).waitFor()
-      await openDisclosure(sender, 'Your transactions')
       expect(await auditView(sender, 'a pending transfer')).toEqual([])
       expect(await balanceOf(light)).toBe(before)
 
@@ -234,7 +233,7 @@ describe('the fate of a transaction', () => {
       await split(...tabs.map(page => [page]))
       await (await pay(sender, light, '4')).getByText('Pending.').waitFor()
       await reload(sender, [(await serverStatus(server.url)).peerId])
-      const form = await openDisclosure(sender, 'Transfer')
+      const form = region(sender, 'Send units')
       await fateIn(form)
         .filter({ hasText: /sends 4 to.*Pending\./s })
         .waitFor()
@@ -266,9 +265,9 @@ describe('the fate of a transaction', () => {
         .getByText(/^Failed: .+ A newer meme was attached/)
         .waitFor()
 
-      await showScreen(author, '#/node')
+      await showScreen(author, '#/you')
       await reload(author)
-      const list = await openDisclosure(author, 'Your transactions')
+      const list = region(author, 'Your transactions')
       await list.getByText(/Failed\.\s+A newer meme was attached/).waitFor()
       expect(await toast(author).innerText()).not.toContain('Failed')
     }))

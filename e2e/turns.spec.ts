@@ -1,6 +1,6 @@
 /**
  * Tests proposer turns in real tabs under the vision family, in which a randomly drawn leader
- * proposes first and backups follow. It covers the Turns screen, frozen and throttled workers, and
+ * proposes first and backups follow. It covers the list of turns, frozen and throttled workers, and
  * leaders that crash just before they propose. The tests share one room and must run in order,
  * because each leaves it in the state that the next one needs.
  */
@@ -119,9 +119,9 @@ describe('a room with a random leader and backup proposers (the vision family)',
       const page = pages[0]!
       await showScreen(page, '#/miner')
       await showTab(page)
-      const heading = page.locator('section h2', { hasText: 'Next block' })
+      const heading = page.locator('section h3', { hasText: 'In line for block' })
       await heading.waitFor()
-      expect(await page.locator('section[aria-label="Can this node propose blocks?"] li').count()).toBe(5)
+      expect(await page.getByRole('region', { name: 'Turns' }).locator('ol li').count()).toBe(TABS + 1)
       const before = await heading.textContent()
       await waitFor(
         'the next height on the screen',
@@ -139,6 +139,11 @@ describe('a room with a random leader and backup proposers (the vision family)',
       expect(
         new Set(rankings.map(({ current_winner, backups }) => JSON.stringify([current_winner, backups]))).size
       ).toBe(1)
+      await showScreen(page, '#/node')
+      await page
+        .getByRole('region', { name: 'Health' })
+        .getByText('Your node proposes a block when it has a turn.')
+        .waitFor()
       await hideTab(page)
     }))
 

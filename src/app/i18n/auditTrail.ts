@@ -18,9 +18,9 @@ const FIELDS: Record<string, string> = {
 }
 
 export const audit = {
-  heading: 'What this block changed',
+  heading: 'What it changed',
   note: 'Your node builds this list of changes by executing the block again and comparing the state (all balances and other data) before and after. Your node does not have to trust any other node for this list.',
-  show: 'Show every change, step by step',
+  summary: 'Every balance and record, before and after',
   loading: 'Executing the block again…',
   nothing: 'No changes.',
   part: { start: 'Before the transactions', end: 'After the transactions: rewards, turns, epochs' },

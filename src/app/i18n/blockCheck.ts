@@ -8,6 +8,7 @@ const FINDINGS: Record<string, string> = {
 
 export const check = {
   heading: 'Check it without the state',
+  summary: 'Execute the block again, as a light node would',
   note: 'Another node sends the block with a witness: the few parts of the state (all balances and other data) that the block reads. This tab checks the witness against the previous state root (the hash of the whole state). It then verifies every rule and signature, and calculates the new state root itself.',
   own: 'This is how a light node, which does not store the chain, checks a block. The tab uses only the block and its witness, which is the few parts of the state that the block reads. From these it calculates the new state root (the hash of the whole state).',
   start: 'Check this block without the state',

@@ -8,8 +8,8 @@ export const votesText = {
   label: 'The chosen block',
   /** `name` is null for the user's own block. */
   headline: {
-    final: (name: string | null, height: number) => `${possessive(name)} block won height ${height} and is final.`,
-    notarised: (name: string | null) => `${possessive(name)} block is notarised, but not yet final.`,
+    final: (name: string | null, height: number) => `${possessive(name)} block #${height} is final.`,
+    notarised: (name: string | null) => `${possessive(name)} block is accepted (notarised), but not yet final.`,
     proposed: (name: string | null) => `${possessive(name)} block has no quorum yet.`,
     tentative: (name: string | null) => `${possessive(name)} block was built without a quorum.`,
     stale: (name: string | null) => `${possessive(name)} block lost to a competing branch.`
@@ -25,24 +25,25 @@ export const votesText = {
   signersOnly: (signers: number) =>
     `This node has ${plural(signers, 'vote')} for it, but no longer has the full list of validators.`,
   voters: 'Validators',
+  phases: 'Validators vote twice: first to accept a block, then to make it final. Each step needs over two thirds.',
   vote: {
-    commit: 'commit vote',
-    notarise: 'first-phase vote only',
+    commit: 'voted to make it final',
+    notarise: 'voted to accept it; no second vote counted',
     other: 'voted for another block',
     none: 'no vote counted'
   },
   weight: (weight: number) => `weight ${weight}`,
   terms: 'In the glossary',
-  open: 'All details',
+  open: 'Transactions and details',
   replay: 'Replay it in the lab',
   slider: 'Height of the chosen block',
-  bars: 'Bars: first-phase votes. Line: two thirds.',
+  bars: 'Bars: votes to accept. Line: two thirds.',
   follow: 'Follow the newest'
 }
 
 export const certificateText = {
   question: 'Is it really final?',
-  invitation: 'Your tab can verify the commit votes in the block’s certificate again.',
+  invitation: 'Your tab can verify the signatures on the votes that made it final (its commit votes).',
   start: 'Check it yourself',
   running: 'Checking…',
   passed: 'Your tab checked it.',
@@ -73,5 +74,5 @@ export const certificateText = {
   byDescendant: 'Final through a later block',
   byDescendantNote:
     'This node stores no commit votes for this block. A final block builds on it, which makes it final too.',
-  simulated: 'In a real room, your tab can verify the commit votes again. Choose “Take part” on the Live screen.'
+  simulated: 'In a room, your tab can verify the commit votes again. Choose “Take part” on the Live screen.'
 }

@@ -1,19 +1,19 @@
-/** Text for the Chain and Block screens. */
+/** Text for the Blocks screen and the page of one block. */
 import { plural } from './en'
 import { isolate } from '../../core/text/direction'
 
 export const chainText = {
-  heading: 'Chain',
   simulation: 'This is the simulation’s chain.',
   minutes: 'Replay the last few minutes',
-  search: 'Height, hash, id or name',
-  searchLabel: 'Find a block',
+  search: 'Number, name or ID',
+  searchLabel: 'Find a block or a transaction',
+  proofs: 'Proofs',
   go: 'Find',
   mine: 'My blocks',
   own: (n: number) => `${plural(n, 'recent block')} of yours`,
   found: (n: number, what: string) => `${plural(n, 'block')} for “${isolate(what)}”`,
   nothing: (what: string) =>
-    `No block here matches “${isolate(what)}”. Try a height, the first digits of a hash, a name, or a transaction’s whole id.`,
+    `No block here matches “${isolate(what)}”. Try a block’s number, its proposer’s name, the first digits of its hash, or a transaction’s whole ID.`,
   pendingTransaction: 'That transaction is pending, so no final block contains it yet.',
   droppedTransaction: (why: string) => `That transaction is in no block. ${why}`,
   clear: 'Show all',
@@ -56,22 +56,22 @@ export const blockText = {
     'This is the genesis block, the first block of the chain. It defines the network’s rules and first members. It needs no votes, because a node accepts this block when it joins the network.',
   loading: 'Loading this block from your node.',
   notFound: 'Your node does not have this block',
-  back: 'Chain',
   newer: 'Newer',
   older: 'Older',
-  header: 'Header',
-  roots: 'Roots',
+  voters: 'Who voted',
+  rankingSummary: 'Who was in line to propose this block',
+  header: 'Hashes and header',
+  headerSummary: 'What links this block to the chain',
   record: 'its position in the final chain',
   field: {
     hash: 'Hash',
     record: 'On the chain',
     parent: 'Parent',
-    height: 'Height',
     proposer: 'Proposer’s key',
     rank: 'Rank',
     time: 'Time',
     size: 'Size',
-    network: 'Network',
+    networkId: 'Network',
     signature: 'Signature',
     stateRoot: 'State root',
     txRoot: 'Transactions root',
@@ -82,7 +82,9 @@ export const blockText = {
     'The state root is a hash of all balances, members and other data after this block. Two nodes with the same state root have the same state.',
   transactions: 'Transactions',
   noTransactions: 'This block has no transactions. Empty blocks still advance the chain.',
-  tx: { text: 'Description', sender: 'Sender', nonce: 'Nonce', fee: 'Fee', id: 'ID' },
+  transactionId: 'Transaction ID',
+  fee: (amount: string) => `fee ${amount}`,
+  nonce: (nonce: number) => `The transaction’s ID. Its nonce (the sender’s sequence number) is ${nonce}.`,
   opinions: 'Opinions on this block',
   likes: 'likes it',
   dislikes: 'does not like it',
@@ -108,28 +110,19 @@ export const blockText = {
     own: ['it is their own block', 'it is their own block']
   } as Record<string, readonly [good: string, bad: string]>,
   noCandidates: 'Your node did not see which blocks competed at this height.',
-  certificate: 'Votes and certificates',
-  notarisation: 'Notarisation',
-  finalisation: 'Finalisation',
+  certificate: 'Certificates',
+  certificateSummary: 'The signed votes, which you can check yourself',
+  notarisation: 'Votes to accept (notarisation)',
+  finalisation: 'Votes to make it final (commit votes)',
   weight: (weight: number, total: number) => `${weight} of ${plural(total, 'vote')}`,
-  enough: (weight: number, total: number) =>
-    total === 1
-      ? 'The room had a single validator, so its vote alone was a quorum.'
-      : `This is a quorum (more than two thirds), because 3 × ${weight} = ${3 * weight} is more than 2 × ${total} = ${2 * total}.`,
-  notEnough: (weight: number, total: number) =>
-    `This is not a quorum (more than two thirds), because 3 × ${weight} = ${3 * weight} is not more than 2 × ${total} = ${2 * total}.`,
+  quorum: (total: number) =>
+    `A certificate needs a quorum, more than two thirds of the votes: here ${Math.floor((2 * total) / 3) + 1} of ${total}. It may leave out votes that arrived later.`,
   ancestor: (h: number) => `This block became final together with block #${h}, which builds on it.`,
-  noNotarisation:
-    'Your node has not seen a quorum of votes for this block. A quorum is more than two thirds of all votes.',
+  noNotarisation: 'Your node has not seen a quorum of votes to accept this block.',
   finalisedSooner:
-    'Your node has no certificate of first-phase votes for this block. It does not need one, because commit votes, the second phase, are enough to prove that a block is final.',
-  noFinalisation: 'Your node has not seen this block become final.',
-  noCertificate: 'Your node stores no certificate of commit votes for this block. A later final block builds on it.',
-  firstQuorum: 'A certificate needs only a quorum, so it may leave out votes that arrived later.',
+    'Your node has no certificate of the votes to accept this block. The votes to make it final are proof enough.',
   unknownSet: 'Your node no longer has the validator set of this height.',
   signatures: (n: number) => plural(n, 'signature'),
   arrival: (ms: number) => (ms === 0 ? 'arrived first' : `${(ms / 1000).toFixed(2)} s later`),
-  children: 'Blocks that build on this one',
-  noChildren: 'None yet.',
-  child: (height: number) => `Final block #${height}`
+  children: 'Built on by'
 }

@@ -5,7 +5,7 @@ export const stepsText = {
   uninvited: (name: string) =>
     `This room is by invitation only. To be invited, send your public key to ${isolate(name)}:`,
   needsDeposit:
-    'In this room, how much your vote counts depends on how much play money you deposit. Make a deposit on the Node screen.',
+    'In this room, how much your vote counts depends on how much play money you deposit. Make a deposit under You.',
   needsSpace: 'In this room your voting weight depends on the disk space that you provide.',
   votesFrom: (height: number) =>
     `You start voting at block #${height}, because the nodes that vote (the validators) are chosen a few blocks in advance.`,

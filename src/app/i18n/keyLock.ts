@@ -6,13 +6,8 @@ export const keyLockText = {
   field: 'Key on this device',
   state: {
     open: 'Not encrypted',
-    passphrase: 'Encrypted with a passphrase',
+    passphrase: 'Encrypted with a passphrase, which you enter at each start',
     memory: 'Only in memory, until this tab is reloaded or closed'
-  } satisfies Record<KeyProtection, string>,
-  role: {
-    open: 'Your key is stored unencrypted on this device. Anyone who can read this browser’s files can act as your agent.',
-    passphrase: 'Your key is encrypted on this device. You enter its passphrase each time the node starts.',
-    memory: 'Your key is held only in memory and is not saved on this device.'
   } satisfies Record<KeyProtection, string>,
   protect: 'Add a passphrase',
   change: 'Change passphrase',

@@ -21,10 +21,6 @@ export const liveText = {
   /** Actions in the dialog for another node. */
   ask: 'Propose an alliance',
   allied: 'You are allies.',
-  give: (name: string) => `Send units to ${isolate(name)}`,
-  pay: 'Pay for trust',
-  payNote: 'Sending earns no trust. Paying does, and ten units earn as much as an alliance.',
-  owned: (amount: string) => `You have ${amount}.`,
   practiceFailed: (why: string) => `The bot could not start: ${why}`
 } as const
 

@@ -8,63 +8,35 @@ import { plural } from './en'
 const TRANSPORT_NAMES = { webrtc: 'WebRTC', relay: 'relay', tab: 'tab links' }
 
 export const nodeText = {
-  heading: 'Node',
   notYet: 'This tab is not a node yet. It is showing a simulation and sends nothing to other nodes.',
   sections: {
     key: 'Your key',
-    identity: 'Identity',
-    peers: 'Peers',
-    transports: 'Transports',
+    membership: 'Membership',
+    connections: 'Connections',
     storage: 'Storage',
     missing: 'Missing browser features',
-    transfer: 'Transfer',
-    deposit: 'Deposit',
-    membership: 'Membership',
     diagnostics: 'Diagnostics',
-    log: 'Log',
     end: 'Stop or erase'
   },
   /** The line beside each section's title, which gives the state of what is inside. */
   summaries: {
-    room: (rules: string, pace: string) => `${rules}; ${pace}`,
-    peers: (direct: number, tabs: number, relayed: number, cut: number) =>
+    connections: (cut: number, switchedOff: readonly (keyof typeof TRANSPORT_NAMES)[]) =>
       [
-        direct > 0 && plural(direct, 'direct link'),
-        tabs > 0 && plural(tabs, 'link to a tab', 'links to tabs'),
-        relayed > 0 && plural(relayed, 'relayed link'),
-        cut > 0 && `${plural(cut, 'peer')} cut off by you`
+        cut > 0 && `${plural(cut, 'peer')} cut off by you`,
+        switchedOff.length > 0 && `${switchedOff.map(kind => TRANSPORT_NAMES[kind]).join(', ')} switched off`
       ]
         .filter(Boolean)
-        .join(', ') || 'None connected',
-    transports: (switchedOff: readonly (keyof typeof TRANSPORT_NAMES)[]) =>
-      switchedOff.length === 0
-        ? 'WebRTC, relay and tab links are switched on'
-        : `Switched off: ${switchedOff.map(kind => TRANSPORT_NAMES[kind]).join(', ')}`,
+        .join('; ') || 'Your peers, and how this node reaches them',
     storage: (blocks: number, usedBytes: number | null) =>
       `${plural(blocks, 'block')}${usedBytes === null ? '' : `, ${byteSize(usedBytes)} used`}; export or import a node`,
-    diagnostics: (accepted: number, rejected: number) =>
-      `${plural(accepted, 'message')} accepted, ${rejected} rejected`,
-    log: (lines: number, warnings: number, errors: number) =>
-      `${plural(lines, 'line')}, ${plural(warnings, 'warning')}, ${plural(errors, 'error')}`,
-    identity: (publicKey: string) => `Public key ${publicKey}, agent ID and peer ID`,
-    transfer: (balance: string) => `Your balance is ${balance}`,
-    membership: {
-      active: 'Registered and active',
-      inactive: 'Marked as away',
-      maintenance: 'In maintenance',
-      invited: 'Invited',
-      left: 'Has left the network',
-      penalised: 'Excluded',
-      unknown: 'Not registered yet'
-    },
+    diagnostics: 'Identifiers, counters and the log',
     end: 'Stop this node, or delete its key and chain'
   },
   agentId: 'Agent ID',
   peerId: 'Peer ID',
-  balance: 'Balance',
   exportKey: 'Save key',
   exportNote:
-    'Save your key to keep this agent if the browser deletes its data. Anyone who has the file can act as your agent.',
+    'Your name and balance belong to this key. Save it in case the browser deletes its data. Anyone who has the key can act as you.',
   keyFile: (name: string) => `quorumble-${name}.key.json`,
   saved: 'Key file saved.',
   importKey: 'Use another key',
@@ -80,46 +52,32 @@ export const nodeText = {
   restart: 'Restart the node',
   restartNote: 'The change takes effect when the node restarts.',
   noPeers: 'No peers are connected yet. Invite someone, or open this page in a second tab.',
+  peers: 'Peers',
   peer: { name: 'Peer', transport: 'Link', final: 'Final', since: 'Since', action: 'Action' },
   unknownPeer: 'not known yet',
+  transports: 'Ways to connect',
   transportSwitch: {
     webrtc: 'WebRTC: directly to other browsers',
     relay: 'Relay: through the server',
     tab: 'Tabs of this browser'
   },
-  transportNone: 'With all transports (connection types) switched off, this node cannot send or receive messages.',
+  transportNone: 'With all of these switched off, this node cannot send or receive messages.',
   relays: 'Relays',
   relayState: { connecting: 'connecting', connected: 'connected', failed: 'failed' },
   noRelays: 'This node uses no relay. A website that only serves files provides none.',
   addresses: 'Addresses of this node',
   noAddresses: 'This node has no address. It can connect to other nodes, but they cannot connect to it.',
   nothingMissing: 'This browser has every feature that a node needs.',
-  transferTo: 'To',
-  transferAmount: 'Amount',
-  transferDo: 'Send',
-  transferPick: 'Choose an agent',
-  transferOther: 'Another public key',
-  transferBadTo: 'Choose an agent, or enter a public key of 64 hex digits.',
-  deposit: (amount: string) => `You have deposited ${amount}`,
-  depositNote:
-    'In proof-of-stake rooms, a deposit of 1,000 units gives you 1 vote, 10,000 units give 10 votes, and 100,000 units give 100 votes. A deposit starts to count 16 blocks after you make it. You lose your deposit if you sign two conflicting blocks or votes at the same height.',
-  depositDo: 'Deposit',
-  withdrawDo: 'Withdraw',
-  withdrawNote:
-    'You can withdraw your deposit after you leave the network and a waiting period has passed. During that period, others can still report misbehaviour by your agent.',
   failed: (what: string, why: string) => `${what}: ${why}`,
   membership: {
-    active: 'This agent is registered and gets turns to propose blocks.',
-    notProposing: 'This agent is registered but does not propose blocks.',
-    inactive: 'This agent is registered but marked as away, so it does not propose blocks or vote.',
-    maintenance: 'This agent is registered but in maintenance, so it does not propose blocks or vote.',
-    invited:
-      'This agent is invited. It becomes a member when a block records its first heartbeat. A heartbeat is a transaction that shows that the agent is online.',
-    left: 'This agent has left the network.',
-    penalised: 'This agent was excluded for signing two conflicting blocks or votes at the same height.',
-    unknown: 'Not registered yet.'
+    active: 'registered and active',
+    inactive: 'marked as away',
+    maintenance: 'in maintenance',
+    invited: 'invited, and a member once a block shows that it is online',
+    left: 'has left the network',
+    penalised: 'excluded',
+    unknown: 'not registered yet'
   },
-  validator: 'This agent votes on the next block.',
   availability: 'Availability',
   availabilityNote:
     'If you are away or in maintenance, you stop being a validator within a few blocks, so the others do not wait for your votes. You vote again a few blocks after you become active.',
@@ -157,6 +115,7 @@ export const nodeText = {
     network: 'Network',
     version: 'Version'
   },
+  log: 'Log',
   logLevel: 'Level',
   levels: { all: 'All', warn: 'Warnings', error: 'Errors' },
   logEmpty: 'There are no log entries at this level.',

@@ -1,6 +1,5 @@
 /** Text for light and full node roles. */
 export const roleText = {
-  heading: 'Light or full',
   light: 'Light node',
   watching: 'Light node: verifies blocks but does not vote',
   full: 'Full node',
@@ -13,6 +12,5 @@ export const roleText = {
   takePartNow: 'Vote, too',
   becomeLight: 'Become a light node',
   verified: (height: number) => `Verified up to final block #${height}.`,
-  waiting: 'Looking for the newest final block…',
-  balance: 'Balance'
+  waiting: 'Looking for the newest final block…'
 }

@@ -20,7 +20,7 @@ export const proofText = {
   proveBlock: 'Prove it',
   byHeightNote:
     'Blocks of any age can be proved. For a very old block, you must be able to reach a node that still stores it, such as an archive node (which keeps every block).',
-  noNode: 'When this tab is a node, you can press “check” beside a value to open its proof here.',
+  noNode: 'When this tab is a node, you can press “see proof” beside a value to open its proof here.',
   asking: 'Requesting the proof…',
   checking: 'Checking…',
   tooLong: 'This input is too large to be a proof file.',

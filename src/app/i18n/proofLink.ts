@@ -1,9 +1,9 @@
-/** Text for the "check" link beside a value, which opens the proof of that value. */
+/** Text for the link beside a value that opens the proof of that value. */
 import { isolate } from '../../core/text/direction'
 
 export const proofLinkText = {
-  label: 'check',
-  of: (what: string) => `check ${what}`,
+  label: 'see proof',
+  of: (what: string) => `see proof of ${what}`,
   balance: 'this balance',
   transaction: 'this transaction',
   validators: 'the list of validators',

@@ -13,9 +13,8 @@ const BELOW_A_THIRD =
 
 export const roomText = {
   card: {
-    heading: 'This room',
-    name: 'Name',
-    family: 'Family',
+    heading: (isTestnet: boolean) => (isTestnet ? 'Testnet rules' : 'Room rules'),
+    family: 'Choice of proposers',
     pace: 'Block interval',
     paceValue: (ms: number) => `a block every ${interval(ms)}`,
     membership: 'Membership',
@@ -42,7 +41,11 @@ export const roomText = {
     may: 'The authority can change the block interval (5 seconds is easier to follow in class) and how proposers are chosen. It can also replace missing validators when there is no quorum.',
     mayInvite:
       'The authority can invite members, change how proposers are chosen, and replace missing validators when there is no quorum.',
-    noAuthorityNote: 'This room has no authority, so only a quorum of validators can change its rules.',
+    fixed: (authority: string | null) =>
+      authority === null
+        ? 'These rules cannot be changed from this page, because the network has no authority (administrator).'
+        : `You cannot change these rules. ${isolate(authority)} can, as the room’s authority (administrator).`,
+    toTestnet: 'Try other rules in a new testnet',
     recovery: 'Recovery',
     /**
      * For each recovery mode: its name, what it does, and the faults that it tolerates. The
@@ -61,7 +64,7 @@ export const roomText = {
         'Final blocks survive all crashes and partitions. During a recovery, one Byzantine validator can be enough to fork the chain (split it into two conflicting histories).'
       ]
     } satisfies Record<RoomRules['recovery'], [string, string, string]>,
-    leak: (heights: number, intervalMs: number) => [
+    leak: (heights: number, intervalMs: number): [string, string, string] => [
       `inactivity leak after ${heights} non-final blocks, about ${duration(heights * intervalMs)}`,
       'If no block becomes final for that long, the online validators continue without the others. More than half of all validators must be online. Validators that announced that they were leaving are not counted. (In protocol version 3, a third is enough.)',
       'No guarantee once a partition outlasts the leak’s waiting time. If any member, even an honest one, has been on both sides, each side can finalise its own chain.'
@@ -116,6 +119,8 @@ export const roomText = {
     intro:
       'Enter the public key from the guest’s Node screen. Once the guest’s node is online, it can propose blocks, and it starts voting a few blocks later.',
     guest: 'Guest',
+    choose: 'Choose an agent',
+    other: 'Another public key',
     peer: (key: string, link: string) => `Key ${key}, connected (${link})`,
     key: 'Public key',
     name: 'Name',

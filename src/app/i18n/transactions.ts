@@ -4,8 +4,8 @@ import { plural } from './en'
 export const transactionText = {
   pending: 'Pending.',
   failed: 'Failed.',
-  final: 'Final',
-  finalIn: 'in',
+  final: 'Confirmed.',
+  finalIn: 'Final in',
   block: (height: number) => `block #${height}`,
   waiting: 'Waiting for a block.',
   tentative: (height: number) => `In block #${height}, not final yet.`,
@@ -14,14 +14,6 @@ export const transactionText = {
   doNotRepeat: 'Do not send it again: your node keeps trying.',
   list: {
     title: 'Your transactions',
-    summary: (count: number, pending: number, failed: number) =>
-      [
-        pending > 0 && `${pending} pending`,
-        failed > 0 && `${failed} failed`,
-        count > pending + failed && `${count - pending - failed} final`
-      ]
-        .filter(Boolean)
-        .join(', ') || 'None yet',
     empty: 'You have not sent a transaction yet. Transfers, memes, offers and poll answers will appear here.',
     byAgent: (count: number) => `Sent by your agent (${count})`,
     all: (count: number) => `Show all ${count}`,
@@ -31,7 +23,7 @@ export const transactionText = {
     failed: (what: string, why: string) => `Failed: “${what}”. ${why}`,
     final: (what: string, height: number) => `Final in block #${height}: ${what}.`,
     manyFailed: (count: number) =>
-      `${plural(count, 'transaction')} failed. “Your transactions” on the Node screen gives the reasons.`,
+      `${plural(count, 'transaction')} failed. “Your transactions” under You gives the reasons.`,
     manyFinal: (count: number) => `${plural(count, 'transfer')} became final.`
   }
 }

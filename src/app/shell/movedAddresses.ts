@@ -11,6 +11,11 @@ const MOVED = new Map([
   ['alliances?open=goals', '#/?open=goals'],
   ['agent?open=tips', '#/?open=goals'],
   ['node?open=room', '#/chain?open=room'],
+  ['node?open=role', '#/node?open=membership'],
+  ['node?open=transports', '#/node?open=peers'],
+  ['node?open=identity', '#/node?open=diagnostics'],
+  ['node?open=log', '#/node?open=diagnostics'],
+  ['node?open=deposit', '#/you?open=deposit'],
   ['node?open=transfer', '#/you'],
   ['node?open=transactions', '#/you']
 ])

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatAmount } from './formatAmount'
+import { formatAmount, formatBalance } from './formatAmount'
 
 it.each([
   ['0', '0'],
@@ -8,3 +8,9 @@ it.each([
   ['12500', '12.5'],
   ['123456789012345678', '123456789012345.678']
 ])('formats an amount of %s thousandths as %s', (thousandths, text) => expect(formatAmount(thousandths)).toBe(text))
+
+it.each([
+  ['1', '0.001'],
+  ['98500', '98.5'],
+  ['2214999', '2,214']
+])('shows a balance of %s thousandths as %s', (thousandths, text) => expect(formatBalance(thousandths)).toBe(text))

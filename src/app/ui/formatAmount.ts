@@ -15,3 +15,12 @@ export function formatAmount(thousandths: string): string {
   const whole = digits.slice(0, -DECIMAL_PLACES)
   return fraction === '' ? whole : `${whole}.${fraction}`
 }
+
+/**
+ * Formats a balance for reading at a glance, such as `2,214` or `98.5`. From 100 up it drops the
+ * fraction, and never rounds up, so the amount shown can always be spent.
+ */
+export function formatBalance(thousandths: string): string {
+  const whole = BigInt(thousandths) / 1000n
+  return whole < 100n ? formatAmount(thousandths) : whole.toLocaleString('en')
+}

@@ -1,18 +1,81 @@
 <script lang="ts">
   import { t } from '../../i18n'
+  import { accountText as text } from '../../i18n/account'
+  import { proofLinkText } from '../../i18n/proofLink'
+  import { transactionText } from '../../i18n/transactions'
+  import { displayNameOf } from '../../session/displayName'
   import { useApp } from '../../shell/appContext'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
-  import TransactionsCard from '../node/TransactionsCard.svelte'
-  import TransferCard from '../node/TransferCard.svelte'
-  import JoinPanel from '../room/JoinPanel.svelte'
+  import { formatBalance } from '../../ui/formatAmount'
+  import ProofLink from '../proofs/ProofLink.svelte'
+  import NodeNeeded from '../room/NodeNeeded.svelte'
+  import SendForm from '../transactions/SendForm.svelte'
+  import TransactionList from '../transactions/TransactionList.svelte'
+  import DepositCard from './DepositCard.svelte'
+  import NewNameDialog from './NewNameDialog.svelte'
+  import '../../ui/cards.css'
 
-  /** The first screen of the You section: the user's balance and transactions. */
+  /** The Account screen: the user's name and balance, a form to send units, and their transactions. */
   const { session } = useApp()
+  const { status, me } = $derived(session.node)
+  let isRenaming = $state(false)
 </script>
 
 <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.account}</h1>
-{#if session.live}
-  <DisclosureList><TransferCard /><TransactionsCard /></DisclosureList>
+{#if session.live && status}
+  <div class="cards spaced">
+    <div class="column">
+      <section class="card" aria-label={t.nav.tabs.account}>
+        <div class="who">
+          <Avatar publicKey={status.publicKey} size="4.5rem" eyes="open" />
+          <div>
+            <div class="flow apart">
+              <h2 translate="no" dir="auto">{displayNameOf(status.name)}</h2>
+              <button class="link small" type="button" onclick={() => (isRenaming = true)} aria-haspopup="dialog"
+                >{text.name.change}</button
+              >
+            </div>
+            {#if me}<p>
+                <strong>{text.units(formatBalance(me.balance))}</strong><ProofLink
+                  subject={`agent/${me.publicKey}`}
+                  what={proofLinkText.balance}
+                />
+              </p>{/if}
+          </div>
+        </div>
+        <p class="muted small">{!me ? text.noBalance : session.full ? text.rewards : text.noRewards}</p>
+      </section>
+      <section class="card" aria-label={text.send.heading}>
+        <h2>{text.send.heading}</h2>
+        <SendForm />
+      </section>
+      {#if status.room.membership === 'stake'}<DisclosureList><DepositCard /></DisclosureList>{/if}
+    </div>
+    <section class="card" aria-label={transactionText.list.title}>
+      <h2>{transactionText.list.title}</h2>
+      <TransactionList />
+    </section>
+  </div>
+  {#if isRenaming}<NewNameDialog {status} onclose={() => (isRenaming = false)} />{/if}
 {:else}
-  <JoinPanel />
+  <NodeNeeded needsNode={text.notYet} />
 {/if}
+
+<style>
+  .who {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    align-items: center;
+    gap: var(--gap-4);
+  }
+  .who h2,
+  strong {
+    font-size: var(--step-2);
+    font-variant-numeric: tabular-nums;
+    overflow-wrap: anywhere;
+  }
+  .who .link {
+    min-height: var(--target);
+  }
+</style>

@@ -4,6 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import { audit as text } from '../../i18n/auditTrail'
   import AgentLabel from '../../ui/AgentLabel.svelte'
+  import Disclosure from '../../ui/Disclosure.svelte'
 
   interface Props {
     hash: string
@@ -42,69 +43,57 @@
   }
 </script>
 
-<section class="card stack">
-  <h2>{text.heading}</h2>
+<Disclosure id="changes" title={text.heading} summary={text.summary} bind:open>
   <p class="muted small">{text.note}</p>
-  <details bind:open>
-    <summary>{text.show}</summary>
-    {#if result === null}
-      <p class="muted" role="status">{text.loading}</p>
-    {:else if !result.ok}
-      <p role="status">{result.message}</p>
-    {:else}
-      {#each result.value.steps as step, i (i)}
-        <!-- A scrollable region must be reachable by keyboard. -->
-        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-        <div class="scroll-x" role="group" aria-label={titleOf(step)} tabindex="0">
-          <table>
-            <caption>{titleOf(step)}</caption>
-            {#if step.changes.length === 0}
-              <tbody><tr><td class="muted">{text.nothing}</td></tr></tbody>
-            {:else}
-              <thead
-                ><tr
-                  ><th scope="col">{text.column.record}</th><th scope="col">{text.column.field}</th><th scope="col"
-                    >{text.column.before}</th
-                  ><th scope="col">{text.column.after}</th></tr
-                ></thead
-              >
-              <tbody>
-                {#each groupByRecord(step.changes) as group (group.key)}
-                  {#each group.changes as change, row (change.path)}
-                    <tr class:first={row === 0}>
-                      {#if row === 0}
-                        <th scope="rowgroup" rowspan={group.changes.length}
-                          ><span class="kind">{text.subject[change.subject.kind]}</span>
-                          {#if change.subject.publicKey}<AgentLabel
-                              publicKey={change.subject.publicKey}
-                              name={change.subject.name}
-                            />{:else}{change.subject.name}{/if}</th
-                        >
-                      {/if}
-                      <td>{text.fieldName(change.field)}</td>
-                      <td class="value"><code>{change.before ?? '–'}</code></td>
-                      <td class="value"><code>{change.after ?? '–'}</code></td>
-                    </tr>
-                  {/each}
+  {#if result === null}
+    <p class="muted" role="status">{text.loading}</p>
+  {:else if !result.ok}
+    <p role="status">{result.message}</p>
+  {:else}
+    {#each result.value.steps as step, i (i)}
+      <!-- A scrollable region must be reachable by keyboard. -->
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <div class="scroll-x" role="group" aria-label={titleOf(step)} tabindex="0">
+        <table>
+          <caption>{titleOf(step)}</caption>
+          {#if step.changes.length === 0}
+            <tbody><tr><td class="muted">{text.nothing}</td></tr></tbody>
+          {:else}
+            <thead
+              ><tr
+                ><th scope="col">{text.column.record}</th><th scope="col">{text.column.field}</th><th scope="col"
+                  >{text.column.before}</th
+                ><th scope="col">{text.column.after}</th></tr
+              ></thead
+            >
+            <tbody>
+              {#each groupByRecord(step.changes) as group (group.key)}
+                {#each group.changes as change, row (change.path)}
+                  <tr class:first={row === 0}>
+                    {#if row === 0}
+                      <th scope="rowgroup" rowspan={group.changes.length}
+                        ><span class="kind">{text.subject[change.subject.kind]}</span>
+                        {#if change.subject.publicKey}<AgentLabel
+                            publicKey={change.subject.publicKey}
+                            name={change.subject.name}
+                          />{:else}{change.subject.name}{/if}</th
+                      >
+                    {/if}
+                    <td>{text.fieldName(change.field)}</td>
+                    <td class="value"><code>{change.before ?? '–'}</code></td>
+                    <td class="value"><code>{change.after ?? '–'}</code></td>
+                  </tr>
                 {/each}
-              </tbody>
-            {/if}
-          </table>
-        </div>
-      {/each}
-    {/if}
-  </details>
-</section>
+              {/each}
+            </tbody>
+          {/if}
+        </table>
+      </div>
+    {/each}
+  {/if}
+</Disclosure>
 
 <style>
-  summary {
-    display: flex;
-    align-items: center;
-    font-weight: 600;
-  }
-  .scroll-x + .scroll-x {
-    margin-top: var(--gap-4);
-  }
   caption {
     padding-bottom: var(--gap-1, 0.25rem);
     font-weight: 600;
@@ -124,7 +113,7 @@
     font-size: 0.85em;
   }
   .value code {
-    overflow-wrap: anywhere;
+    white-space: normal;
   }
   td.value {
     min-width: 6rem;

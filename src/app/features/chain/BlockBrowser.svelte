@@ -9,6 +9,7 @@
   import { newestBlocks } from '../live/stripBlocks'
   import { blockStepOf } from './blockKeys'
   import BlockVotes from './BlockVotes.svelte'
+  import CertificateCheck from './CertificateCheck.svelte'
   import HeightSlider from './HeightSlider.svelte'
   import ReplayLink from './ReplayLink.svelte'
   import { voteSummary } from './voteSummary'
@@ -81,7 +82,7 @@
         </p>
       </header>
       <!-- Safari does not focus a button when it is clicked. -->
-      <div onclickcapture={hold}><BlockVotes {block} /></div>
+      <div class="votes stack wide" onclickcapture={hold}><BlockVotes {block} /><CertificateCheck {block} /></div>
     {:else}
       <p class="muted" role="status">{response?.ok === false ? response.message : blockText.loading}</p>
     {/if}
@@ -139,6 +140,11 @@
   @media (min-width: 1000px) {
     section {
       padding-inline: var(--gap-5);
+    }
+    .votes {
+      grid-template-columns: minmax(0, 1.7fr) minmax(0, 1fr);
+      align-items: center;
+      column-gap: var(--gap-6);
     }
   }
   @media (max-width: 719px) {

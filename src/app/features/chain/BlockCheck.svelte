@@ -4,6 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import { check as text } from '../../i18n/blockCheck'
   import { byteSize } from '../../ui/format'
+  import Disclosure from '../../ui/Disclosure.svelte'
   import Field from '../../ui/Field.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
 
@@ -11,7 +12,7 @@
    * Re-executes a final block when the user requests it. The check uses a witness (the part of the
    * state that the block reads) instead of the full state.
    */
-  let { id }: { id: number | string } = $props()
+  let { id, open = false }: { id: number | string; open?: boolean } = $props()
   const { session } = useApp()
   let running = $state(false)
   let answer = $state.raw<{ id: number | string; result: Result<BlockCheck> } | null>(null)
@@ -28,8 +29,7 @@
   }
 </script>
 
-<section class="card stack" aria-label={text.heading}>
-  <h2>{text.heading}</h2>
+<Disclosure id="witness" title={text.heading} summary={text.summary} bind:open>
   <p class="muted small">{isLight ? text.note : text.own}</p>
   <div role="status">
     {#if running}<p class="muted">{text.running}</p>
@@ -58,7 +58,7 @@
       >{result === null ? text.start : text.again}</button
     >
   </p>
-</section>
+</Disclosure>
 
 <style>
   .verdict {

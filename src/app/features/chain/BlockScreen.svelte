@@ -2,36 +2,37 @@
   import type { BlockDetail } from '../../../bridge/views/chain'
   import type { Result } from '../../../bridge/api'
   import { t } from '../../i18n'
-  import { blockText, chainText } from '../../i18n/chain'
-  import { byCheckpointText } from '../../i18n/finalisedBy'
+  import { blockText } from '../../i18n/chain'
   import { useApp } from '../../shell/appContext'
   import { blockHref, blockQuery, memeHref, type Route } from '../../shell/routes'
   import { displayStatus, STATUS_ICON } from './blockStatus'
   import { formatAmount } from '../../ui/formatAmount'
-  import { byteSize, clockTime, shortHash } from '../../ui/format'
+  import { shortHash } from '../../ui/format'
   import { proofLinkText } from '../../i18n/proofLink'
   import { statusText } from './blockStatusText'
   import { blockStepOf } from './blockKeys'
   import { voteSummary } from './voteSummary'
   import { winnerText } from './winnerText'
   import AgentLabel from '../../ui/AgentLabel.svelte'
+  import Avatar from '../../ui/avatars/Avatar.svelte'
   import AuditTrail from './AuditTrail.svelte'
+  import BlockCertificates from './BlockCertificates.svelte'
+  import BlockHeaderFields from './BlockHeaderFields.svelte'
   import BlockCheck from './BlockCheck.svelte'
   import BlockVotes from './BlockVotes.svelte'
   import ReplayLink from './ReplayLink.svelte'
-  import VotingTerms from './VotingTerms.svelte'
-  import QuorumCertificate from './QuorumCertificate.svelte'
   import CopyButton from '../../ui/CopyButton.svelte'
   import DisputeButton from '../alliances/DisputeButton.svelte'
-  import Field from '../../ui/Field.svelte'
-  import Table from '../../ui/Table.svelte'
+  import Disclosure from '../../ui/Disclosure.svelte'
+  import DisclosureList from '../../ui/DisclosureList.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
   import ProposerRankingTable from './ProposerRankingTable.svelte'
   import WhyButton from '../why/WhyButton.svelte'
+  import '../../ui/cards.css'
 
   /**
-   * The Block screen, which shows all details of one block and reloads them when its status
-   * changes.
+   * The page of one block. It leads with the proposer, the voters and the transactions, and reloads
+   * them when the block's status changes.
    */
   let { route }: { route: Extract<Route, { screen: 'block' }> } = $props()
   const { session, router } = useApp()
@@ -50,7 +51,6 @@
   )
   const status = $derived(block ? displayStatus(block, block.candidates) : 'proposed')
   const rules = $derived(block?.rules ?? session.view.rules)
-  const isSetKnown = $derived((block?.validators.length ?? 0) > 0)
   const older = $derived(block && block.height > 0 ? blockHref(block.parent) : null)
   /**
    * The link to the next block. Final blocks link by height, because a block received during
@@ -87,14 +87,7 @@
 
 <svelte:window {onkeydown} />
 
-<div class="block-page">
-  <nav aria-label={chainText.heading}>
-    <a class="button" href="#/chain">← {blockText.back}</a>
-    <span>
-      {#if older}<a class="button" href={older}>{blockText.older} <kbd>J</kbd></a>{/if}
-      {#if newer !== null}<a class="button" href={blockHref(newer)}>{blockText.newer} <kbd>K</kbd></a>{/if}
-    </span>
-  </nav>
+<div class="block-page stack far">
   <!-- The heading is always rendered, so that it can hold the focus while the block loads. -->
   <header class="card block-frame" data-status={status}>
     <h1 tabindex="-1">
@@ -104,7 +97,7 @@
     </h1>
     {#if block}
       <p class="status"><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</p>
-      {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else}<p>
+      {#if block.height > 0}<p>
           <span class="muted">{blockText.by}</span>
           <AgentLabel
             publicKey={block.proposer}
@@ -112,7 +105,13 @@
             mine={session.live && session.view.me?.publicKey === block.proposer}
           /><ProofLink subject={`agent/${block.proposer}`} what={proofLinkText.agent(block.proposerName)} />
         </p>{/if}
-      {#if block.height > 0}<p class="story">
+      <p class="neighbours actions">
+        {#if older}<a class="button" href={older} title="{blockText.older} (J)">‹ {blockText.older}</a>{/if}
+        {#if newer !== null}<a class="button" href={blockHref(newer)} title="{blockText.newer} (K)"
+            >{blockText.newer} ›</a
+          >{/if}
+      </p>
+      {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else}<p class="story">
           {#if status === 'final' || status === 'notarised'}{winnerText(
               block.candidates,
               block,
@@ -126,186 +125,87 @@
     {/if}
   </header>
   {#if block}
-    {#if block.height > 0}
-      <section class="card votes">
-        <div class="flow apart">
-          <p>{voteSummary(block)}</p>
-          <ReplayLink {block} />
-        </div>
-        <BlockVotes {block} />
-      </section>
-    {/if}
-    <div class="columns stack far">
-      <section class="card">
-        <h2>{blockText.header}</h2>
-        <dl>
-          <Field name={blockText.field.hash} value={block.hash} copy />
-          {#if status === 'final' && block.height < (session.view.status?.finalHeight ?? 0)}
-            <Field name={blockText.field.record}
-              >{blockText.record}<ProofLink subject={`block/${block.height}`} what={blockText.record} /></Field
-            >
+    <div class="cards spaced" style:--first="1.4fr">
+      {#if block.height > 0}
+        <div class="column">
+          <section class="card" aria-label={blockText.voters}>
+            <div class="flow apart">
+              <h2>{blockText.voters}</h2>
+              <ReplayLink {block} />
+            </div>
+            <p>{voteSummary(block)}</p>
+            <BlockVotes {block} />
+          </section>
+          {#if block.opinions.length > 0}
+            <section class="card" aria-labelledby="opinions">
+              <h2 id="opinions">{blockText.opinions}</h2>
+              <ul class="stack">
+                {#each block.opinions as { judge: evaluator, name, verdict, reasons } (evaluator)}
+                  {@const reasonTexts = reasons.flatMap(
+                    ({ name: reason, points }) => blockText.reasons[reason]?.[points < 0 ? 1 : 0] ?? []
+                  )}
+                  <li>
+                    <AgentLabel publicKey={evaluator} {name} />
+                    <strong>{verdict === 'approve' ? blockText.likes : blockText.dislikes}</strong>{reasonTexts.length >
+                    0
+                      ? `: ${reasonTexts.join(', ')}`
+                      : ''}
+                  </li>
+                {/each}
+              </ul>
+              <p class="muted small">{blockText.opinionsNote}</p>
+            </section>
           {/if}
-          {#if block.height > 0}<Field name={blockText.field.parent}
-              ><a class="hash" href={blockHref(block.parent)}><code>{block.parent}</code></a>
-              <CopyButton text={block.parent} what={blockText.field.parent} /></Field
-            >{/if}
-          <Field name={blockText.field.height} value={String(block.height)} />
-          <Field name={blockText.field.rank} value={blockText.place(block.rank)} />
-          <Field name={blockText.field.time} value={clockTime(block.timestamp)} />
-          <Field name={blockText.field.size} value={byteSize(block.sizeBytes)} />
-          <Field name={blockText.field.proposer} value={block.proposer} copy />
-          <Field name={blockText.field.signature} value={block.signature} copy />
-          <Field name={blockText.field.network} value={block.networkId} copy />
-        </dl>
-      </section>
-      <div class="column">
-        {#if block.height > 0}<section class="card certificates">
-            <h2>
-              {blockText.certificate}{#if status === 'final'}<ProofLink
-                  subject="state/blocks/validators"
-                  what={proofLinkText.validators}
-                />{/if}
-            </h2>
-            {#if block.notarisation}<QuorumCertificate
-                title={blockText.notarisation}
-                {...block.notarisation}
-                {isSetKnown}
-              />{:else}<p class="muted">
-                {status === 'final' && block.checkpointHeight === undefined
-                  ? blockText.finalisedSooner
-                  : blockText.noNotarisation}
-              </p>{/if}
-            {#if block.checkpointHeight !== undefined}
-              <p><strong>{byCheckpointText.title(block.checkpointHeight)}</strong> {byCheckpointText.note}</p>
-            {:else if block.finalisation}
-              <QuorumCertificate
-                title={blockText.finalisation}
-                {...block.finalisation}
-                {isSetKnown}
-                note={block.finalisation.height > block.height ? blockText.ancestor(block.finalisation.height) : null}
-              />
-            {:else}<p class="muted">{status === 'final' ? blockText.noCertificate : blockText.noFinalisation}</p>{/if}
-            {#if block.notarisation ?? block.finalisation}<p class="muted small">{blockText.firstQuorum}</p>{/if}
-            <VotingTerms />
-          </section>{/if}
-        <section class="card">
-          <h2>{blockText.roots}</h2>
-          <dl>
-            <Field name={blockText.field.stateRoot} value={block.stateRoot} copy />
-            <Field name={blockText.field.txRoot} value={block.txRoot} copy />
-            <Field name={blockText.field.seed} value={block.seed} copy />
-          </dl>
-          <p class="muted small">{blockText.rootsNote}</p>
-        </section>
-        <section class="card">
-          <h2>{blockText.children}</h2>
-          <ul>
-            {#each block.children as child (child)}<li>
-                <a class="hash" href={blockHref(child)}><code>{shortHash(child, 24)}</code></a>
-              </li>{:else}<li class="muted">
-                {#if typeof newer === 'number'}<a class="hash" href={blockHref(newer)}>{blockText.child(newer)}</a
-                  >{:else}{blockText.noChildren}{/if}
-              </li>{/each}
-          </ul>
-        </section>
-      </div>
-    </div>
-
-    <section class="card">
-      <h2>{blockText.transactions}</h2>
-      {#if block.transactionList.length === 0}
-        <p class="muted">{blockText.noTransactions}</p>
-      {:else}
-        <Table
-          label={blockText.transactions}
-          columns={[blockText.tx.text, blockText.tx.sender, blockText.tx.nonce, blockText.tx.fee, blockText.tx.id]}
-        >
+        </div>
+      {/if}
+      <section class="card" aria-label={blockText.transactions}>
+        <h2>{blockText.transactions}</h2>
+        <ul class="stack">
           {#each block.transactionList as tx, index (tx.id)}
-            <tr
-              ><td
-                >{#if tx.meme !== null}<a href={memeHref(tx.meme)}>{tx.text}</a>{:else}{tx.text}{/if}</td
-              ><td><AgentLabel publicKey={tx.sender} name={tx.senderName} /></td><td>{tx.nonce}</td><td
-                >{formatAmount(tx.fee)}</td
-              ><td class="id"
-                ><code>{shortHash(tx.id)}</code>
-                <CopyButton text={tx.id} what={blockText.tx.id} />{#if block.status === 'final'}<ProofLink
-                    subject={`transaction/${block.hash}/${index}`}
+            <li>
+              <p class="what">
+                <Avatar publicKey={tx.sender} />
+                {#if tx.meme !== null}<a href={memeHref(tx.meme)}>{tx.text}</a>{:else}{tx.text}{/if}
+              </p>
+              <div class="flow muted small">
+                {#if tx.fee !== '0'}{blockText.fee(formatAmount(tx.fee))}{/if}
+                <code title={blockText.nonce(tx.nonce)}>{shortHash(tx.id)}</code>
+                <CopyButton text={tx.id} what={blockText.transactionId} />
+                {#if block.status === 'final'}<ProofLink
+                    subject="transaction/{block.hash}/{index}"
                     what={proofLinkText.transaction}
                   />{/if}
-                {#each disputesFor(tx.id) as fact (`${fact.first.id}${fact.second.id}`)}<DisputeButton
-                    {fact}
-                  />{/each}</td
-              ></tr
-            >
-          {/each}
-        </Table>
-      {/if}
-    </section>
-    {#if block.opinions.length > 0}
-      <section class="card" aria-labelledby="opinions">
-        <h2 id="opinions">{blockText.opinions}</h2>
-        <ul class="stack">
-          {#each block.opinions as { judge: evaluator, name, verdict, reasons } (evaluator)}
-            {@const reasonTexts = reasons.flatMap(
-              ({ name: reason, points }) => blockText.reasons[reason]?.[points < 0 ? 1 : 0] ?? []
-            )}
-            <li>
-              <AgentLabel publicKey={evaluator} {name} />
-              <strong>{verdict === 'approve' ? blockText.likes : blockText.dislikes}</strong>{reasonTexts.length > 0
-                ? `: ${reasonTexts.join(', ')}`
-                : ''}
+                {#each disputesFor(tx.id) as fact (`${fact.first.id}${fact.second.id}`)}<DisputeButton {fact} />{/each}
+              </div>
             </li>
+          {:else}
+            <li class="muted">{blockText.noTransactions}</li>
           {/each}
         </ul>
-        <p class="muted small">{blockText.opinionsNote}</p>
       </section>
-    {/if}
-    {#if block.height > 0}<AuditTrail hash={block.hash} />{/if}
-    {#if session.live && block.height > 0 && status === 'final'}<BlockCheck id={block.hash} />{/if}
-    <section class="card">
-      <h2>{t.inLine}</h2>
-      {#if block.candidates.length > 0}<ProposerRankingTable
-          candidates={block.candidates}
-          {rules}
-          winner={status === 'final' || status === 'notarised' ? block.proposer : null}
-          decided={status === 'final' && block.notarisedWeight > 0}
-        />{:else}<p class="muted">{blockText.noCandidates}</p>{/if}
-    </section>
+    </div>
+    <DisclosureList>
+      {#if block.height > 0}
+        <Disclosure id="ranking" title={t.inLine} summary={blockText.rankingSummary} isPrinted>
+          {#if block.candidates.length > 0}<ProposerRankingTable
+              candidates={block.candidates}
+              {rules}
+              winner={status === 'final' || status === 'notarised' ? block.proposer : null}
+              decided={status === 'final' && block.notarisedWeight > 0}
+            />{:else}<p class="muted">{blockText.noCandidates}</p>{/if}
+        </Disclosure>
+        <BlockCertificates {block} />
+        <AuditTrail hash={block.hash} />
+        {#if session.live && status === 'final'}<BlockCheck id={block.hash} />{/if}
+      {/if}
+      <BlockHeaderFields {block} />
+    </DisclosureList>
   {:else if light && response && !response.ok}
-    <BlockCheck {id} />
+    <DisclosureList><BlockCheck {id} open /></DisclosureList>
   {/if}
 </div>
 
 <style>
-  .block-page,
-  .column,
-  .certificates,
-  section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--gap-4);
-    align-content: start;
-  }
-  section.card {
-    gap: var(--gap-2);
-  }
-  section.certificates {
-    gap: var(--gap-4);
-  }
-  nav,
-  nav span {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: space-between;
-    gap: var(--gap-2);
-  }
-  kbd {
-    padding: 0 0.4em;
-    border: 1px solid var(--edge);
-    border-radius: 5px;
-    color: var(--muted);
-    font-size: 0.75em;
-  }
   header {
     display: flex;
     flex-wrap: wrap;
@@ -323,34 +223,15 @@
     flex-basis: 100%;
     font-weight: 550;
   }
-  .columns {
-    align-items: start;
+  .what {
+    overflow-wrap: anywhere;
   }
-  /* On a phone, the certificates follow the picture of the votes and precede the hashes. */
-  @media (max-width: 959px) {
-    .columns > .column {
-      display: contents;
-    }
-    .certificates {
-      order: -1;
-    }
+  .neighbours {
+    margin-inline-start: auto;
   }
-  @media (pointer: coarse) {
-    kbd {
-      display: none;
-    }
-  }
-  .hash {
-    display: inline-grid;
-    align-content: center;
-    min-height: var(--target);
-  }
-  .id {
-    white-space: nowrap;
-  }
-  @media (min-width: 1080px) {
-    .columns {
-      grid-template-columns: minmax(0, 1.15fr) minmax(0, 1fr);
+  @media (max-width: 719px) {
+    .neighbours {
+      order: 1;
     }
   }
 </style>

@@ -3,12 +3,11 @@
   import { votesText as text } from '../../i18n/blockVotes'
   import { useApp } from '../../shell/appContext'
   import BlockCard from './BlockCard.svelte'
-  import CertificateCheck from './CertificateCheck.svelte'
   import VoteRails from './VoteRails.svelte'
   import { votersOf } from './voteSummary'
   import './voteMark.css'
 
-  /** Shows a block between the validators that voted for it and the check of its certificate. */
+  /** Shows a block beside the validators that voted for it. */
   let { block }: { block: BlockDetail } = $props()
   const { session } = useApp()
 
@@ -19,26 +18,18 @@
   )
 </script>
 
-<div class="votes">
-  <div class="stack">
-    <div class="drawing">
-      {#if validators.length > 0}<VoteRails {validators} {me} />{:else}<span></span>{/if}
-      <BlockCard {block} {me} />
-    </div>
-    <ul class="legend small muted" aria-hidden="true">
-      {#each kinds as kind (kind)}<li><span class="vote-mark" data-vote={kind}></span>{text.vote[kind]}</li>{/each}
-    </ul>
+<div class="stack">
+  <div class="drawing">
+    {#if validators.length > 0}<VoteRails {validators} {me} />{:else}<span></span>{/if}
+    <BlockCard {block} {me} />
   </div>
-  <CertificateCheck {block} />
+  <ul class="legend small muted" aria-hidden="true">
+    {#each kinds as kind (kind)}<li><span class="vote-mark" data-vote={kind}></span>{text.vote[kind]}</li>{/each}
+  </ul>
+  <p class="small muted">{text.phases}</p>
 </div>
 
 <style>
-  .votes {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-items: center;
-    gap: var(--gap-3) var(--gap-6);
-  }
   .drawing {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
@@ -56,11 +47,6 @@
   @media (min-width: 720px) {
     .drawing {
       grid-template-columns: minmax(0, 1fr) 17rem;
-    }
-  }
-  @media (min-width: 1000px) {
-    .votes {
-      grid-template-columns: minmax(0, 1.7fr) minmax(0, 1fr);
     }
   }
 </style>

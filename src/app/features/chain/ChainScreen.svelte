@@ -1,11 +1,10 @@
 <script lang="ts">
   import { parsePastedBlock } from '../../../core/encoding/pastedText'
+  import { t } from '../../i18n'
   import { chainText } from '../../i18n/chain'
-  import { miningText } from '../../i18n/mining'
-  import Disclosure from '../../ui/Disclosure.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
-  import TurnsScreen from '../mining/TurnsScreen.svelte'
-  import RoomCard from '../node/RoomCard.svelte'
+  import TurnsCard from '../mining/TurnsCard.svelte'
+  import RulesCard from './RulesCard.svelte'
   import { useApp } from '../../shell/appContext'
   import { blockHref } from '../../shell/routes'
   import { clockTime, shortHash } from '../../ui/format'
@@ -21,7 +20,7 @@
   import Table from '../../ui/Table.svelte'
 
   /**
-   * The Chain screen, which shows one block with its voters, lists recent blocks as a tree or a table,
+   * The Blocks screen, which shows one block with its voters, lists recent blocks as a tree or a table,
    * and finds blocks by height, hash, proposer or transaction.
    */
   const { session, router } = useApp()
@@ -105,14 +104,13 @@
 </script>
 
 <div class="chain stack far">
-  <header>
-    <h1 tabindex="-1">{chainText.heading}</h1>
-    <form role="search" onsubmit={find}>
-      <label class="visually-hidden" for="find">{chainText.searchLabel}</label>
-      <input id="find" type="search" bind:value={typed} placeholder={chainText.search} autocomplete="off" />
-      <button class="button" type="submit">{chainText.go}</button>
-    </form>
-  </header>
+  <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.blocks}</h1>
+  <form class="flow" role="search" onsubmit={find}>
+    <label for="find">{chainText.searchLabel}</label>
+    <input id="find" type="search" bind:value={typed} placeholder={chainText.search} autocomplete="off" />
+    <button class="button" type="submit">{chainText.go}</button>
+    <a class="button" href="#/proof">{chainText.proofs}</a>
+  </form>
   {#if noResult !== ''}<p role="alert">{noResult}</p>{/if}
 
   {#if !session.live}<p class="muted">{chainText.simulation}</p>
@@ -122,10 +120,10 @@
   {#if view.chain && view.chain.headHeight > 0}
     {#if asked === '' && (session.full || !session.live)}<BlockBrowser chain={view.chain} />{/if}
   {:else if !isSyncing}<p class="card">{chainText.empty}</p>{/if}
-  <VotingTerms />
+  {#if session.live && asked === ''}<DisclosureList><RulesCard /><TurnsCard /></DisclosureList>{/if}
 
   <section class="card stack far" aria-label={chainText.recent} bind:clientWidth={width}>
-    <div class="tools">
+    <div class="flow apart">
       {#if found}
         <p>{isMine ? chainText.own(found.length) : chainText.found(found.length, asked)}</p>
       {:else}
@@ -188,7 +186,7 @@
       </Table>
     {/if}
     {#if !found && pages > 1}
-      <div class="tools">
+      <div class="flow apart">
         {#if page > 0}<button class="button" type="button" onclick={() => (page = 0)}>{chainText.newer}</button>{/if}
         {#if page < pages - 1}<button class="button" type="button" onclick={() => page++}
             >{chainText.older(HEIGHTS_PER_PAGE)}</button
@@ -197,34 +195,25 @@
     {/if}
     {#if !found && page >= pages - 1 && (view.chain?.from ?? 0) > 1}<p class="muted small">{chainText.below}</p>{/if}
   </section>
+  <VotingTerms />
 </div>
-{#if session.live}
-  <DisclosureList>
-    <RoomCard />
-    <Disclosure id="turns" title={miningText.heading} summary={miningText.lead}><TurnsScreen /></Disclosure>
-  </DisclosureList>
-{/if}
 
 <style>
-  header,
-  .tools {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--gap-3);
+  form a {
+    margin-inline-start: auto;
   }
-  form {
-    display: flex;
-    flex: 1 1 12rem;
-    gap: var(--gap-2);
-    max-width: 26rem;
+  label {
+    font-weight: 600;
   }
   input {
-    min-width: 0;
+    flex: 1 1 8rem;
+    width: 0;
+    max-width: 24rem;
   }
-  form .button {
-    white-space: nowrap;
+  @media (max-width: 719px) {
+    label {
+      flex-basis: 100%;
+    }
   }
   .row-link {
     display: inline-grid;

@@ -50,9 +50,6 @@
   {#if isSetKnown}
     <h3>{title}: {blockText.weight(weight, totalWeight)}</h3>
     <div class="quorum"><Bar {share} tone="good" /></div>
-    <p class="muted small">
-      {3 * weight > 2 * totalWeight ? blockText.enough(weight, totalWeight) : blockText.notEnough(weight, totalWeight)}
-    </p>
   {:else}<h3>{title}</h3>
     <p class="muted small">{blockText.unknownSet}</p>{/if}
   {#if note}<p class="small">{note}</p>{/if}

@@ -1,16 +1,15 @@
 <script lang="ts">
+  import { accountText } from '../../i18n/account'
   import { liveText as text } from '../../i18n/live'
-  import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import AllianceList from '../alliances/AllianceList.svelte'
   import { DEFAULT_ALLIANCE_TERMS } from '../alliances/defaultTerms'
   import { isOfferTo } from '../alliances/ownOffers'
-  import { formatAmount } from '../../ui/formatAmount'
   import { openAlliancesWith } from './ownAlliances'
   import type { RingNode } from './ringLayout'
-  import AmountForm from '../node/AmountForm.svelte'
+  import SendForm from '../transactions/SendForm.svelte'
 
   /**
    * The actions available for another node in the room: proposing, answering or breaking an
@@ -48,20 +47,7 @@
   <AllianceList {alliances} disputable={social?.disputable ?? []} />
 {/if}
 <SubmissionStatus {submission} isDescribed />
-<section class="stack" aria-label={text.give(node.name)}>
-  <h3>{text.give(node.name)}</h3>
-  <AmountForm
-    id="give"
-    actions={[
-      { kind: 'transfer', text: nodeText.transferDo },
-      { kind: 'interact', text: text.pay }
-    ]}
-    intent={(kind, amount) =>
-      kind === 'transfer' ? { kind, to: node.publicKey, amount } : { kind, to: node.publicKey, what: 'offer', amount }}
-    isOwn={({ kind, fields }) => (kind === 'transfer' || kind === 'interact') && fields.to === node.publicKey}
-  />
-  {#if session.node.me}<p class="muted small">
-      {text.owned(formatAmount(session.node.me.balance))}
-      {text.payNote}
-    </p>{/if}
+<section class="stack" aria-label={accountText.send.headingTo(node.name)}>
+  <h3>{accountText.send.headingTo(node.name)}</h3>
+  <SendForm recipient={node.publicKey} />
 </section>

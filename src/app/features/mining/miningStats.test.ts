@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { AgentView } from '../../../bridge/views/agents'
 import type { BlockView } from '../../../bridge/views/chain'
 import type { MiningStatus } from '../../../bridge/views/production'
-import { miningText } from '../../i18n/mining'
-import { eligibilityChecks, oddsOf, winShares, diagnoseDelivery, winnersOf } from './miningStats'
+import { oddsOf, winShares, diagnoseDelivery, winnersOf } from './miningStats'
 
 const block = (height: number, proposer: string, change: Partial<BlockView> = {}): BlockView => ({
   hash: `h${height}${proposer}`,
@@ -113,7 +112,6 @@ describe('oddsOf', () => {
   it('computes the number of eligible proposers, the average wait for a win, and the chance of having waited this long', () => {
     expect(oddsOf(mining(), wins(['b', 'a', 'a', 'c']), 2000)).toEqual({
       pool: 4,
-      everyBlocks: 4,
       everyMs: 8000,
       blocksSinceWin: 3,
       waitProbabilityPercent: 42
@@ -121,7 +119,7 @@ describe('oddsOf', () => {
     expect(oddsOf(mining(), wins(['a', 'a']), 2000)).toMatchObject({ blocksSinceWin: 2, waitProbabilityPercent: 56 })
     expect(oddsOf(mining(), wins(['a', 'b']), 2000)).toMatchObject({ blocksSinceWin: 0, waitProbabilityPercent: 100 })
     expect(oddsOf(mining({ eligible_pool_size: 1 }), wins(['b']), 2000)).toMatchObject({
-      everyBlocks: 1,
+      everyMs: 2000,
       blocksSinceWin: 0
     })
   })
@@ -129,34 +127,6 @@ describe('oddsOf', () => {
   it('returns no odds of winning a block for a node that is not eligible to propose', () => {
     expect(oddsOf(mining({ in_pool: false }), wins(['a']), 2000)).toBeNull()
     expect(oddsOf(mining({ eligible_pool_size: 0 }), [], 2000)).toBeNull()
-  })
-})
-
-describe('eligibilityChecks', () => {
-  it.each([
-    ['nothing', {}, []],
-    ['pool', { in_pool: false }, ['pool']],
-    ['peers', { failing_checks: ['peers', 'streak'], sync_state: 'Isolated' }, ['peers', 'state', 'streak']],
-    ['lag', { failing_checks: ['lag', 'streak'], sync_state: 'Behind', lag_blocks: 5 }, ['state', 'lag', 'streak']],
-    ['streak', { failing_checks: ['streak'] }, ['streak']]
-  ] as const)(
-    'lists each unmet condition for proposing and gives advice for it (failing condition: %s)',
-    (_, change, missing) => {
-      const status = mining(change as Partial<MiningStatus>)
-      expect(
-        eligibilityChecks(status)
-          .filter(({ met }) => !met)
-          .map(({ name }) => name)
-      ).toEqual(missing)
-      for (const { name } of eligibilityChecks(status)) {
-        expect(miningText.checks.todo[name]).not.toBe('')
-        expect(miningText.checks.values[name](status)).not.toMatch(/undefined|NaN/)
-      }
-    }
-  )
-
-  it('treats being in the proposer pool as the only condition for proposing when the rules do not require nodes to be in sync', () => {
-    expect(eligibilityChecks(mining({ gate: null, sync_state: 'Behind' }))).toEqual([{ name: 'pool', met: true }])
   })
 })
 
@@ -182,7 +152,5 @@ describe('diagnoseDelivery', () => {
     expect(diagnoseDelivery({ ...lost, ready_peers: 0 }, [], [{ state: 'failed' }])).toEqual(['no-peers', 'no-relay'])
     expect(diagnoseDelivery(lost, [{ transport: 'relayed' }], [{ state: 'connected' }])).toEqual(['no-direct-link'])
     expect(diagnoseDelivery(lost, [{ transport: 'webrtc' }], [])).toEqual(['lost-turns'])
-    for (const cause of ['no-peers', 'no-direct-link', 'no-relay', 'lost-turns'] as const)
-      expect(miningText.claims.undelivered[cause]).toMatch(/\.$/)
   })
 })

@@ -1,5 +1,5 @@
 /**
- * Computes the statistics of the Turns screen: who won recent blocks, what they earned and how long
+ * Computes the statistics of proposers' turns: who won recent blocks, what they earned and how long
  * this node can expect to wait. The numbers are for display only.
  */
 import type { Hex } from '../../../bridge/hex'
@@ -62,8 +62,7 @@ export function winShares(wins: readonly Win[], agents: readonly AgentView[]): W
 /** The odds of winning a height if every eligible proposer is equally likely to win. */
 export interface Odds {
   pool: number
-  /** The average number of blocks between two wins. */
-  everyBlocks: number
+  /** The average time between two wins. */
   everyMs: number
   /** Blocks since this agent's last known win, or the number of known blocks if it has not won. */
   blocksSinceWin: number
@@ -83,36 +82,10 @@ export function oddsOf(
   const missProbability = 1 - 1 / eligible_pool_size
   return {
     pool: eligible_pool_size,
-    everyBlocks: eligible_pool_size,
     everyMs: eligible_pool_size * blockIntervalMs,
     blocksSinceWin,
     waitProbabilityPercent: Math.round(100 * missProbability ** blocksSinceWin)
   }
-}
-
-export type CheckName = 'pool' | 'state' | 'lag' | 'peers' | 'streak'
-
-/** One condition that a node must meet before it can propose a block. */
-export interface EligibilityCheck {
-  name: CheckName
-  met: boolean
-}
-
-/**
- * Returns the conditions for proposing, in the order in which a node can meet them. If the room's
- * rules do not require the node to be in sync, only membership of the proposer pool is checked.
- */
-export function eligibilityChecks({ in_pool, gate, failing_checks, sync_state }: MiningStatus): EligibilityCheck[] {
-  const pool: EligibilityCheck = { name: 'pool', met: in_pool }
-  if (gate === null) return [pool]
-  const failing = new Set(failing_checks)
-  return [
-    pool,
-    { name: 'peers', met: !failing.has('peers') },
-    { name: 'state', met: sync_state === 'AtTip' || (!failing.has('lag') && sync_state !== 'Isolated') },
-    { name: 'lag', met: !failing.has('lag') },
-    { name: 'streak', met: !failing.has('streak') }
-  ]
 }
 
 /**

@@ -3,9 +3,11 @@
   import { useApp } from '../../shell/appContext'
   import Field from '../../ui/Field.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
+  import NodeLog from './NodeLog.svelte'
 
-  /** Shows the node's own counters and its version. */
+  /** Shows the node's identifiers, counters, version and log. */
   const { session, clock } = useApp()
+  let open = $state(false)
   const info = $derived(session.node.info)
   const status = $derived(session.node.status)
   const reasons = $derived(Object.entries(info?.verdicts.reasons ?? {}).sort((a, b) => b[1] - a[1]))
@@ -22,10 +24,16 @@
 <Disclosure
   id="diagnostics"
   title={nodeText.sections.diagnostics}
-  summary={nodeText.summaries.diagnostics(info?.verdicts.accept ?? 0, info?.verdicts.reject ?? 0)}
+  summary={nodeText.summaries.diagnostics}
+  isPrinted
+  bind:open
 >
   {#if info && status}
     <dl>
+      <Field name={nodeText.agentId} value={status.agentId} copy />
+      <Field name={nodeText.peerId} value={status.peerId} copy />
+      <Field name={nodeText.health.network} value={status.networkId} copy />
+      <Field name={nodeText.health.version} value={status.version} />
       <Field name={nodeText.health.gap} value={nodeText.health.gapValue(info.worstGapMs, clock.worstGapMs)} />
       <Field name={nodeText.health.dataPath} value={nodeText.health.dataPaths[info.dataPath]} />
       <Field name={nodeText.health.connections} value={String(info.peerConnectionsMade)} />
@@ -40,9 +48,8 @@
           name={nodeText.health.reasons}
           value={reasons.map(([code, n]) => `${code} ${n}`).join(', ')}
         />{/if}
-      <Field name={nodeText.health.network} value={status.networkId} copy />
-      <Field name={nodeText.health.version} value={status.version} />
     </dl>
     <p class="muted small">{nodeText.health.gapNote} {info.missing.length === 0 ? nodeText.nothingMissing : ''}</p>
   {/if}
+  {#if open}<NodeLog />{/if}
 </Disclosure>

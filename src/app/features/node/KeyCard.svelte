@@ -1,35 +1,28 @@
 <script lang="ts">
+  import { t } from '../../i18n'
   import { keyLockText } from '../../i18n/keyLock'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'
-  import { saveFile } from '../../ui/saveFile'
-  import AgentLabel from '../../ui/AgentLabel.svelte'
+  import Field from '../../ui/Field.svelte'
   import PassphraseDialog from './PassphraseDialog.svelte'
   import ImportKeyDialog from './ImportKeyDialog.svelte'
+  import { saveKey } from './saveKey'
 
-  /** Shows whose key this tab holds, and lets the user save, replace or encrypt it. */
-  const { session, announcer } = useApp()
+  /** Shows this tab's public key, and lets the user save, replace or encrypt the secret one. */
+  const app = useApp()
+  const { session } = app
   const status = $derived(session.node.status)
   let isImportDialogOpen = $state(false)
   let isPassphraseDialogOpen = $state(false)
   const protection = $derived(session.tab.key.protection)
-
-  async function exportKey() {
-    const result = await session.tab.ask(api => api.exportKey())
-    if (result.ok) saveFile(nodeText.keyFile(status?.name ?? 'agent'), result.value)
-    announcer.announceNow(result.ok ? nodeText.saved : nodeText.failed(nodeText.exportKey, result.message))
-  }
 </script>
 
 <section class="card" aria-label={nodeText.sections.key}>
-  <header class="flow apart">
-    <h2>{nodeText.sections.key}</h2>
-    {#if status}<AgentLabel publicKey={status.publicKey} name={status.name} />{/if}
-  </header>
+  <h2>{nodeText.sections.key}</h2>
   {#if status}
     <p>{nodeText.exportNote}</p>
     <div class="actions">
-      <button class="button primary" type="button" onclick={exportKey}>{nodeText.exportKey}</button>
+      <button class="button primary" type="button" onclick={() => saveKey(app)}>{nodeText.exportKey}</button>
       <button class="button" type="button" onclick={() => (isImportDialogOpen = true)} aria-haspopup="dialog"
         >{nodeText.importKey}</button
       >
@@ -39,12 +32,10 @@
         >
       {/if}
     </div>
-    {#if protection !== null}
-      <p class="small">
-        {keyLockText.field}: <strong>{keyLockText.state[protection]}</strong>
-        <span class="below muted">{keyLockText.role[protection]}</span>
-      </p>
-    {/if}
+    <dl>
+      {#if protection !== null}<Field name={keyLockText.field} value={keyLockText.state[protection]} />{/if}
+      <Field name={t.publicKey} value={status.publicKey} copy />
+    </dl>
   {/if}
 </section>
 {#if isPassphraseDialogOpen}<PassphraseDialog onclose={() => (isPassphraseDialogOpen = false)} />{/if}

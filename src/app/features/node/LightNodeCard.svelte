@@ -4,7 +4,6 @@
   import { proofLinkText } from '../../i18n/proofLink'
   import { roleText } from '../../i18n/nodeRole'
   import { useApp } from '../../shell/appContext'
-  import { formatAmount } from '../../ui/formatAmount'
   import { saveFile } from '../../ui/saveFile'
   import ProofLink from '../proofs/ProofLink.svelte'
 
@@ -14,7 +13,6 @@
    */
   const { session, announcer, router } = useApp()
   const status = $derived(session.node.status)
-  const me = $derived(session.node.me)
 
   const isUrgent = $derived(status?.reasonCode === 'fork' || session.node.info?.light?.checkpoint?.problem != null)
   const lightInfo = $derived(session.node.info?.light ?? null)
@@ -49,12 +47,6 @@
         {status && status.finalHeight > 0 ? roleText.verified(status.finalHeight) : roleText.waiting}
         {#if status && status.finalHeight > 0}<ProofLink subject="head" what={proofLinkText.head} />{/if}
       </p>
-      {#if me}<p>
-          {roleText.balance}: <strong>{formatAmount(me.balance)}</strong><ProofLink
-            subject={`agent/${me.publicKey}`}
-            what={proofLinkText.balance}
-          />
-        </p>{/if}
       {#if status?.reasonCode === 'fork'}
         <p role="alert"><strong>{forkText.alarm}</strong></p>
         <p><button class="button" type="button" onclick={saveFork}>{forkText.save}</button></p>

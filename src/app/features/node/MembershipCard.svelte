@@ -1,22 +1,20 @@
 <script lang="ts">
   import { nodeText } from '../../i18n/node'
+  import { roleText } from '../../i18n/nodeRole'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
-  import { voteText } from './voteText'
   import Disclosure from '../../ui/Disclosure.svelte'
 
   /**
-   * Shows whether the agent is registered and voting, and lets the user change its availability,
-   * leave or rejoin.
+   * Lets the user choose how this tab takes part: as a full or a light node, and as an active, absent
+   * or former member. The health checks say what follows from that.
    */
   const { session } = useApp()
-  const status = $derived(session.node.status)
-  const me = $derived(session.node.me)
-  const votingStatus = $derived(
-    !status || status.validator ? nodeText.validator : voteText(status, me, session.node.agents)
-  )
-  const requiresOptIn = $derived(status?.room.producersAsk === true)
+  const text = nodeText.membership
+  const status = $derived(session.live ? session.node.status : null)
+  const me = $derived(session.live ? session.node.me : null)
+  const isLight = $derived(session.tab.role === 'light')
   const AVAILABILITIES = ['active', 'inactive', 'maintenance'] as const
   type Availability = (typeof AVAILABILITIES)[number]
   const availability = $derived(AVAILABILITIES.find(each => each === me?.status))
@@ -32,18 +30,16 @@
 <Disclosure
   id="membership"
   title={nodeText.sections.membership}
-  summary={nodeText.summaries.membership[me?.status ?? 'unknown']}
+  summary="{isLight ? roleText.light : roleText.full}, {text[me?.status ?? 'unknown']}"
   needsAttention={isOut}
 >
+  <p>{isLight ? roleText.lightText : roleText.fullText}</p>
   <p>
-    {!me
-      ? nodeText.membership.unknown
-      : me.status === 'active' && requiresOptIn && !me.producer
-        ? nodeText.membership.notProposing
-        : nodeText.membership[me.status]}
+    <button class="button" type="button" onclick={() => session.tab.changeRole(isLight ? 'full' : 'light')}
+      >{isLight ? roleText.become : roleText.becomeLight}</button
+    >
   </p>
-  {#if me?.status === 'active'}<p class="muted">{votingStatus}</p>{/if}
-  {#if me?.status === 'active' && requiresOptIn}
+  {#if me?.status === 'active' && status?.room.producersAsk}
     <label class="check"
       ><input
         type="checkbox"

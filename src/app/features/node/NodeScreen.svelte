@@ -1,51 +1,41 @@
 <script lang="ts">
+  import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'
   import { storageText } from '../../i18n/storage'
-  import { testnetText } from '../../i18n/testnet'
   import DisclosureList from '../../ui/DisclosureList.svelte'
-  import JoinPanel from '../room/JoinPanel.svelte'
-  import DepositCard from './DepositCard.svelte'
+  import NodeNeeded from '../room/NodeNeeded.svelte'
+  import ConnectionsCard from './ConnectionsCard.svelte'
   import DiagnosticsCard from './DiagnosticsCard.svelte'
   import StopOrEraseCard from './StopOrEraseCard.svelte'
   import HealthCard from './HealthCard.svelte'
-  import IdentityCard from './IdentityCard.svelte'
   import ImportNodeDialog from './ImportNodeDialog.svelte'
   import KeyCard from './KeyCard.svelte'
-  import LogCard from './LogCard.svelte'
   import MembershipCard from './MembershipCard.svelte'
-  import PeersCard from './PeersCard.svelte'
-  import RoleCard from './RoleCard.svelte'
+  import PlotsCard from './PlotsCard.svelte'
   import StorageCard from './StorageCard.svelte'
-  import TransportsCard from './TransportsCard.svelte'
   import WarningsCard from './WarningsCard.svelte'
   import '../../ui/cards.css'
 
   /** The Node screen, which leads with the node's health and its key. */
   const { session } = useApp()
   let importing = $state(false)
-  const usesDeposits = $derived(session.node.status?.room.membership === 'stake')
 </script>
 
-<h1 tabindex="-1">{nodeText.heading}</h1>
+<h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.node}</h1>
 {#if session.live}
   <div class="cards spaced main">
     <HealthCard /><KeyCard />
     <WarningsCard title={storageText.warning} warnings={session.node.storage?.problems ?? []} />
     <WarningsCard title={nodeText.sections.missing} warnings={session.node.info?.missing ?? []} />
   </div>
-  <div class="cards">
-    <DisclosureList>
-      <PeersCard /><TransportsCard /><StorageCard /><DiagnosticsCard /><LogCard />
-    </DisclosureList>
-    <DisclosureList>
-      <IdentityCard />{#if usesDeposits}<DepositCard />{/if}<MembershipCard /><RoleCard /><StopOrEraseCard />
-    </DisclosureList>
-  </div>
+  <DisclosureList>
+    <MembershipCard /><ConnectionsCard /><StorageCard />{#if session.full}<PlotsCard />{/if}
+    <DiagnosticsCard /><StopOrEraseCard />
+  </DisclosureList>
 {:else}
-  <p>{nodeText.notYet}</p>
-  <div class="start"><JoinPanel /></div>
-  <DisclosureList><RoleCard /><TransportsCard /></DisclosureList>
+  <NodeNeeded needsNode={nodeText.notYet} />
+  <DisclosureList><MembershipCard /><ConnectionsCard /></DisclosureList>
   <p>
     <button class="button" type="button" onclick={() => (importing = true)} aria-haspopup="dialog"
       >{storageText.importNode}</button
@@ -53,7 +43,6 @@
   </p>
   {#if importing}<ImportNodeDialog onclose={() => (importing = false)} />{/if}
 {/if}
-<p class="small muted">{testnetText.link.note} <a href="#/testnet">{testnetText.link.open}</a></p>
 
 <style>
   .main {
@@ -61,8 +50,5 @@
   }
   .main > :global(section) {
     align-content: start;
-  }
-  .start {
-    justify-self: start;
   }
 </style>

@@ -2,24 +2,20 @@
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'
-  import { saveFile } from '../../ui/saveFile'
   import { eraseAgent } from '../../session/node/replaceNode'
   import Dialog from '../../ui/Dialog.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
+  import { saveKey } from './saveKey'
 
   /**
    * Lets the user stop the node, start a new room or erase the agent. Erasing cannot be undone, so
    * it asks for confirmation and offers to save the key first.
    */
-  const { session, announcer, overlay } = useApp()
+  const app = useApp()
+  const { session, announcer, overlay } = app
   let isConfirmingErase = $state(false)
   const name = $derived(session.node.status?.name ?? '')
 
-  async function saveKey() {
-    const result = await session.tab.ask(api => api.exportKey())
-    if (result.ok) saveFile(nodeText.keyFile(name), result.value)
-    announcer.announceNow(result.ok ? nodeText.saved : nodeText.failed(nodeText.exportKey, result.message))
-  }
   async function erase() {
     isConfirmingErase = false
     const result = await eraseAgent(session)
@@ -53,7 +49,7 @@
   <Dialog title={nodeText.eraseTitle(name)} onclose={() => (isConfirmingErase = false)}>
     <p>{nodeText.eraseText}</p>
     <div class="actions">
-      <button class="button" type="button" onclick={saveKey}>{nodeText.eraseKeep}</button>
+      <button class="button" type="button" onclick={() => saveKey(app)}>{nodeText.eraseKeep}</button>
       <button class="button danger" type="button" onclick={erase}>{nodeText.eraseDo}</button>
       <button class="button" type="button" onclick={() => (isConfirmingErase = false)}>{t.cancel}</button>
     </div>

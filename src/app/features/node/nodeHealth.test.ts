@@ -1,9 +1,19 @@
 import { expect, it } from 'vitest'
+import type { MiningStatus } from '../../../bridge/views/production'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { nodeHealth, type HealthInput } from './nodeHealth'
 
 const { status, agents, peers, storage } = new FakeNetwork(4).slices()
 const me = agents.find(({ mine }) => mine)!
+const mining = {
+  in_pool: true,
+  eligible: true,
+  failing_checks: [],
+  recent_claims: [],
+  ready_peers: 0,
+  lag_blocks: 5,
+  gate: { min_ready_peers: 1, max_desync_blocks: 2, eligible_streak: 3 }
+} as Partial<MiningStatus> as MiningStatus
 const HEALTHY: HealthInput = {
   status,
   me,
@@ -11,6 +21,7 @@ const HEALTHY: HealthInput = {
   peers,
   storage,
   info: null,
+  mining,
   serverLink: { problem: null, isIsolated: false },
   hasDiverged: false
 }
@@ -44,4 +55,17 @@ it.each<[string, Partial<HealthInput>, string, string[]]>([
   const health = nodeHealth({ ...HEALTHY, ...change })
   expect(health.state).toBe(state)
   expect(health.checks.filter(check => check.state !== 'good').map(({ name }) => name)).toEqual(names)
+})
+
+it.each<[Partial<MiningStatus>, RegExp]>([
+  [{ in_pool: false, failing_checks: ['streak'] }, /not yet among/],
+  [{ failing_checks: ['streak', 'peers'] }, /0 of the 1 responding peer /],
+  [{ failing_checks: ['lag', 'streak'] }, /5 blocks behind/],
+  [{ failing_checks: ['streak'] }, /few more seconds/],
+  [{}, /not proposing blocks at the moment/]
+])('gives the first reason why a node with %j cannot propose', (change, reason) => {
+  const { checks } = nodeHealth({ ...HEALTHY, mining: { ...mining, eligible: false, ...change } })
+  expect(checks.filter(({ state }) => state !== 'good')).toEqual([
+    { name: 'proposing', state: 'waiting', text: expect.stringMatching(reason) }
+  ])
 })

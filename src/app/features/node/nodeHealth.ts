@@ -1,12 +1,15 @@
-/** Answers "is my node healthy?" with four checks: connection, chain, voting and storage. */
+/** Answers "is my node healthy?" with five checks: connection, chain, voting, proposing and storage. */
 import type { AgentView } from '../../../bridge/views/agents'
 import type { NodeInfoView, StorageView } from '../../../bridge/views/diagnostics'
 import type { PeerView } from '../../../bridge/views/network'
+import type { MiningStatus } from '../../../bridge/views/production'
 import type { Status } from '../../../bridge/views/status'
 import { healthText } from '../../i18n/nodeHealth'
 import { isStorageNearlyFull } from '../../shell/nodeCondition'
+import { familyText } from '../../ui/familyText'
 import type { ServerLink } from '../connection/serverLink.svelte'
 import { voteOutlook } from '../live/newcomerProgress'
+import { diagnoseDelivery } from '../mining/miningStats'
 import { voteText } from './voteText'
 
 /** `waiting` is a state that is normal or ends by itself, and `problem` is one that may not. */
@@ -25,6 +28,7 @@ export interface HealthInput {
   peers: readonly PeerView[]
   storage: StorageView | null
   info: NodeInfoView | null
+  mining: MiningStatus | null
   serverLink: ServerLink
   /** Whether the node has left its room's chain and cannot rejoin by itself. */
   hasDiverged: boolean
@@ -69,6 +73,20 @@ function checkVoting({ status, me, agents }: HealthInput): Finding {
   return ['waiting', voteText(status, me, agents)]
 }
 
+/** Gives the first unmet condition for proposing, in the order in which a node can meet them. */
+function checkProposing({ status, me, mining, peers, info }: HealthInput): Finding | null {
+  const text = healthText.proposing
+  // A light node never proposes, and the check of voting says why an absent member does not.
+  if (status.role === 'light' || mining === null || (me !== null && me.status !== 'active')) return null
+  if (status.room.producersAsk && me?.producer === false) return ['waiting', text.optedOut]
+  if (!mining.in_pool) return ['waiting', text.notInPool]
+  const unmet = (['peers', 'lag', 'streak'] as const).find(name => mining.failing_checks.includes(name))
+  if (unmet !== undefined) return ['waiting', text.unmet[unmet](mining)]
+  if (!mining.eligible) return ['waiting', text.paused]
+  const [cause] = diagnoseDelivery(mining, peers, info?.relays ?? [], familyText(status).places)
+  return cause === undefined ? ['good', text.ready] : ['waiting', text.undelivered[cause]]
+}
+
 function checkStorage({ status, storage }: HealthInput): Finding {
   const text = healthText.storage
   if (storage === null) return ['waiting', text.unknown]
@@ -78,13 +96,19 @@ function checkStorage({ status, storage }: HealthInput): Finding {
   return storage.problems.length > 0 ? ['waiting', text.warnings(storage.problems.length)] : ['good', text.saved]
 }
 
-const CHECKS = { connection: checkConnection, chain: checkChain, voting: checkVoting, storage: checkStorage }
+const CHECKS = {
+  connection: checkConnection,
+  chain: checkChain,
+  voting: checkVoting,
+  proposing: checkProposing,
+  storage: checkStorage
+}
 
 /** @returns the checks in display order, and the worst of their states */
 export function nodeHealth(input: HealthInput): { state: HealthState; checks: HealthCheck[] } {
-  const checks = Object.entries(CHECKS).map(([name, check]) => {
-    const [state, text] = check(input)
-    return { name: name as HealthCheck['name'], state, text }
+  const checks = Object.entries(CHECKS).flatMap(([name, check]) => {
+    const finding = check(input)
+    return finding === null ? [] : [{ name: name as HealthCheck['name'], state: finding[0], text: finding[1] }]
   })
   const state = (['problem', 'waiting'] as const).find(worst => checks.some(check => check.state === worst))
   return { state: state ?? 'good', checks }

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { cleanPastedHex } from '../../../core/encoding/pastedText'
   import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node'
   import { roomText } from '../../i18n/roomRules'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
@@ -64,11 +63,11 @@
       {#if guests.length > 0}
         <label for="guest">{roomText.admit.guest}</label>
         <select id="guest" bind:value={pickedKey}>
-          <option value="" disabled>{nodeText.transferPick}</option>
+          <option value="" disabled>{roomText.admit.choose}</option>
           {#each guests as guest (guest.peerId)}<option value={guest.publicKey}
               >{roomText.admit.peer(shortHash(guest.publicKey!), t.transport[guest.transport][0])}</option
             >{/each}
-          <option value={OTHER}>{nodeText.transferOther}</option>
+          <option value={OTHER}>{roomText.admit.other}</option>
         </select>
       {/if}
       {#if pickedKey === OTHER || guests.length === 0}

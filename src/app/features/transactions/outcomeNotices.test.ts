@@ -11,7 +11,7 @@ const own = (id: string, status: OwnTransaction['status'], { kind = 'transfer', 
     byAgent,
     height: 7,
     message: 'Why.',
-    transaction: { kind, text: `Moth does ${id}` }
+    transaction: { kind, fields: { to: 'ab' }, text: `Moth does ${id}` }
   }) as OwnTransaction
 const tell = (awaited: AwaitedTransactions, ...listed: OwnTransaction[]) =>
   outcomeNotices(awaited.takeFinished(listed), id => id === 'visible')

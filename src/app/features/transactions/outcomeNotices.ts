@@ -1,6 +1,7 @@
 /** Chooses what to tell the user about transactions that have just finished. */
 import type { Hex } from '../../../bridge/hex'
 import type { OwnTransaction } from '../../../bridge/lookups'
+import type { TransactionView } from '../../../bridge/views/chain'
 import { transactionText } from '../../i18n/transactions'
 
 const text = transactionText.notice
@@ -11,7 +12,9 @@ const text = transactionText.notice
  */
 export function outcomeNotices(finished: readonly OwnTransaction[], isOnScreen: (id: Hex) => boolean): string[] {
   const failed = finished.filter(each => each.status === 'dropped')
-  const paid = finished.filter(each => each.status === 'final').filter(each => isPayment(each) && !isOnScreen(each.id))
+  const paid = finished
+    .filter(each => each.status === 'final')
+    .filter(each => recipientOf(each.transaction) !== null && !isOnScreen(each.id))
   return [
     ...(failed.length > 1
       ? [text.manyFailed(failed.length)]
@@ -22,5 +25,6 @@ export function outcomeNotices(finished: readonly OwnTransaction[], isOnScreen: 
   ]
 }
 
-const isPayment = ({ transaction }: OwnTransaction): boolean =>
-  transaction.kind === 'transfer' || (transaction.kind === 'interact' && transaction.fields.what === 'offer')
+/** Returns the agent that a transaction pays, or null if it is not a payment. */
+export const recipientOf = ({ kind, fields }: TransactionView): Hex | null =>
+  kind === 'transfer' || (kind === 'interact' && fields.what === 'offer') ? fields.to : null

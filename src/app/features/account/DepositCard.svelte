@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { nodeText } from '../../i18n/node'
+  import { accountText } from '../../i18n/account'
   import { useApp } from '../../shell/appContext'
   import { formatAmount } from '../../ui/formatAmount'
-  import AmountForm from './AmountForm.svelte'
+  import AmountForm from '../transactions/AmountForm.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
 
   /**
@@ -10,24 +10,24 @@
    * voting weight and is lost if the agent equivocates.
    */
   const { session } = useApp()
+  const text = accountText.deposit
   const me = $derived(session.node.me)
 </script>
 
 <Disclosure
   id="deposit"
-  title={nodeText.sections.deposit}
-  summary={nodeText.deposit(formatAmount(me?.deposit ?? '0'))}
+  title={text.title}
+  summary={text.summary(accountText.units(formatAmount(me?.deposit ?? '0')))}
   needsAttention={session.full && me?.deposit === '0' && session.node.status?.validator === false}
 >
-  <p class="muted small">{nodeText.depositNote}</p>
+  <p class="muted small">{text.note}</p>
   <AmountForm
-    id="deposit"
     actions={[
-      { kind: 'deposit', text: nodeText.depositDo },
-      { kind: 'withdraw', text: nodeText.withdrawDo, disabled: me?.status !== 'left' }
+      { kind: 'deposit', text: text.add },
+      { kind: 'withdraw', text: text.withdraw, disabled: me?.status !== 'left' }
     ]}
     intent={(kind, amount) => ({ kind, amount })}
     isOwn={({ kind }) => kind === 'deposit' || kind === 'withdraw'}
   />
-  <p class="muted small">{nodeText.withdrawNote}</p>
+  <p class="muted small">{text.withdrawNote}</p>
 </Disclosure>

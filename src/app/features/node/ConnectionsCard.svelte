@@ -4,14 +4,16 @@
   import { useApp } from '../../shell/appContext'
   import type { Transports } from '../../session/settings.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
+  import PeerList from './PeerList.svelte'
 
-  /** Lets the user switch this node's transports on or off, and shows its relays and addresses. */
+  /** Shows this node's peers, relays and addresses, and lets the user switch its transports on or off. */
   const { session } = useApp()
 
   const KINDS = ['webrtc', 'relay', 'tab'] as const
   const chosen = $derived(session.settings.transports)
   const switchedOff = $derived(KINDS.filter(kind => !chosen[kind]))
   const info = $derived(session.live ? session.node.info : null)
+  const cutCount = $derived(session.live ? session.node.peers.filter(({ cut }) => cut).length : 0)
   /** Whether the user has changed a transport, which takes effect only after a restart. */
   let changed = $state(false)
 
@@ -26,11 +28,13 @@
 </script>
 
 <Disclosure
-  id="transports"
-  title={nodeText.sections.transports}
-  summary={nodeText.summaries.transports(switchedOff)}
-  needsAttention={switchedOff.length > 0}
+  id="peers"
+  title={nodeText.sections.connections}
+  summary={nodeText.summaries.connections(cutCount, switchedOff)}
+  needsAttention={cutCount > 0 || switchedOff.length > 0}
 >
+  {#if session.live}<PeerList />{/if}
+  <h3>{nodeText.transports}</h3>
   <div>
     {#each KINDS as kind (kind)}
       <label class="check"
@@ -42,7 +46,7 @@
   {#if switchedOff.length === KINDS.length}<p role="alert">{nodeText.transportNone}</p>{/if}
   {#if changed && session.live}
     <p>{nodeText.restartNote}</p>
-    <button class="button primary" type="button" onclick={restart}>{nodeText.restart}</button>
+    <p><button class="button primary" type="button" onclick={restart}>{nodeText.restart}</button></p>
   {/if}
   <p><a class="button" href="#/check">{t.checkConnection}</a></p>
   {#if info}

@@ -3,12 +3,12 @@
   import { spaceText as s } from '../../i18n/plots'
   import { useApp } from '../../shell/appContext'
   import Bar from '../../ui/Bar.svelte'
+  import Disclosure from '../../ui/Disclosure.svelte'
 
   /**
    * Lets the user create, verify and remove this device's proof-of-space plots, and shows how this
-   * room's rules use them. `next` is the height of the block currently being decided.
+   * room's rules use them.
    */
-  let { next }: { next: number } = $props()
   const { session, announcer } = useApp()
   /**
    * How often the plot status is polled. Polling is faster while a plot is being created or
@@ -21,6 +21,7 @@
   const bytes = $derived(chosenBytes ?? view?.sizes.at(-1) ?? 0)
   /** The plot whose removal is waiting for confirmation. */
   let plotToRemove = $state<string | null>(null)
+  const next = $derived(session.node.mining?.next_height ?? 0)
   const busy = $derived(view?.plots.some(({ state }) => state === 'making' || state === 'checking') ?? false)
 
   async function sendCommand(command: SpaceCommand | null): Promise<void> {
@@ -39,9 +40,8 @@
   }
 </script>
 
-{#if view !== null}
-  <section class="card" aria-label={s.heading}>
-    <h2>{s.heading}</h2>
+<Disclosure id="plots" title={s.heading} summary={view ? s.summary(view) : ''}>
+  {#if view !== null}
     <p>{s.lead(view)}</p>
     {#if view.pool !== null}<p>{s.pool(view.pool)}</p>{/if}
     {#if view.place === 'memory'}<p class="caution">{s.memory}</p>{/if}
@@ -108,8 +108,8 @@
       {/if}
       <button class="button" type="button" onclick={() => sendCommand({ kind: 'make', bytes })}>{s.make}</button>
     </div>
-  </section>
-{/if}
+  {/if}
+</Disclosure>
 
 <style>
   .state {

@@ -7,7 +7,6 @@
   import { buildDiagnosticReport } from '../../session/diagnosticReport'
   import CopyButton from '../../ui/CopyButton.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
-  import Disclosure from '../../ui/Disclosure.svelte'
 
   /**
    * Shows the newest lines of the node's log, filtered by level, with a button that copies a
@@ -28,7 +27,6 @@
       .slice(-MAX_LINES_SHOWN)
       .reverse()
   )
-  const countOf = (wanted: LogLine['level']) => lines.filter(line => line.level === wanted).length
 
   async function refresh() {
     lines = (await session.tab.query(api => api.log())) ?? []
@@ -40,38 +38,33 @@
   })
 </script>
 
-<Disclosure
-  id="log"
-  title={nodeText.sections.log}
-  summary={nodeText.summaries.log(lines.length, countOf('warn'), countOf('error'))}
->
-  <div class="flow apart">
-    <SegmentedControl
-      label={nodeText.logLevel}
-      options={[
-        ['all', nodeText.levels.all],
-        ['warn', nodeText.levels.warn],
-        ['error', nodeText.levels.error]
-      ] as const}
-      bind:value={level}
-    />
-    <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
-  </div>
-  <!-- A region that scrolls must be reachable by keyboard. -->
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="lines" role="group" aria-label={nodeText.sections.log} tabindex="0">
-    <ol class="mono" translate="no">
-      {#each shown as line, i (`${line.at}/${i}`)}
-        <li class={line.level}>
-          <span class="muted">{clockTime(line.at)}</span> <strong>{line.level}</strong>
-          {line.scope}: {line.text}
-        </li>
-      {:else}
-        <li class="muted">{nodeText.logEmpty}</li>
-      {/each}
-    </ol>
-  </div>
-</Disclosure>
+<h3>{nodeText.log}</h3>
+<div class="flow apart">
+  <SegmentedControl
+    label={nodeText.logLevel}
+    options={[
+      ['all', nodeText.levels.all],
+      ['warn', nodeText.levels.warn],
+      ['error', nodeText.levels.error]
+    ] as const}
+    bind:value={level}
+  />
+  <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
+</div>
+<!-- A region that scrolls must be reachable by keyboard. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="lines" role="group" aria-label={nodeText.log} tabindex="0">
+  <ol class="mono" translate="no">
+    {#each shown as line, i (`${line.at}/${i}`)}
+      <li class={line.level}>
+        <span class="muted">{clockTime(line.at)}</span> <strong>{line.level}</strong>
+        {line.scope}: {line.text}
+      </li>
+    {:else}
+      <li class="muted">{nodeText.logEmpty}</li>
+    {/each}
+  </ol>
+</div>
 
 <style>
   .lines {

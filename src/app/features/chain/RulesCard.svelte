@@ -7,11 +7,9 @@
   import { familyName, familyText, rulesName } from '../../ui/familyText'
   import { shortHash } from '../../ui/format'
   import { blocksUntil, isQuorumLost } from '../room/governance'
-  import AgentLabel from '../../ui/AgentLabel.svelte'
   import CopyButton from '../../ui/CopyButton.svelte'
   import Field from '../../ui/Field.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import { nodeText } from '../../i18n/node'
 
   /**
    * Shows the room's rules: its consensus family, how votes are weighted, which faults it
@@ -21,26 +19,23 @@
   const status = $derived(session.node.status)
   const room = $derived(status?.room ?? null)
   const authority = $derived(room?.authority ?? null)
-  const authorityPowers = $derived(
-    authority === null
-      ? roomText.card.noAuthorityNote
-      : room?.membership === 'invited'
-        ? roomText.card.mayInvite
-        : roomText.card.may
-  )
   const stalled = $derived(status !== null && (status.paused !== null || isQuorumLost(status)))
   const isUninvited = $derived(room?.membership === 'invited' && !session.node.me)
   const summary = $derived.by(() => {
     if (status === null) return ''
-    const { families, blockIntervalMs, scheduled } = status.room
-    const rules = nodeText.summaries.room(rulesName(status, families), roomText.card.paceValue(blockIntervalMs))
+    const { blockIntervalMs, scheduled } = status.room
+    const rules = `${familyText(status).summary}; ${roomText.card.paceValue(blockIntervalMs)}`
     return scheduled ? `${rules}; ${t.statusBar.change(familyName(scheduled.family), scheduled.fromHeight)}` : rules
   })
 </script>
 
+{#snippet rule(name: string, value: string, note: string)}
+  <Field {name}><span class="told">{value} <span class="below muted small">{note}</span></span></Field>
+{/snippet}
+
 <Disclosure
   id="room"
-  title={roomText.card.heading}
+  title={roomText.card.heading(session.settings.isInTestnet)}
   {summary}
   needsAttention={isUninvited || (stalled && authority?.mine === true)}
   isPrinted
@@ -50,6 +45,7 @@
       room.leakAfter === null
         ? roomText.card.recoveries[room.recovery]
         : roomText.card.leak(room.leakAfter, room.blockIntervalMs)}
+    {@const [membership, weighting] = roomText.card.memberships[room.membership]}
     {#if room.scheduled}
       <p class="scheduled" role="status">
         {roomText.card.scheduled(
@@ -84,46 +80,22 @@
             aria-haspopup="dialog">{roomText.card.admit}</button
           >{/if}
       </div>
+    {:else}
+      <p>{roomText.card.fixed(authority?.name ?? null)} <a href="#/testnet">{roomText.card.toTestnet}</a></p>
     {/if}
     <dl>
-      {#if room.name !== ''}<Field name={roomText.card.name} value={room.name} />{/if}
-      <Field name={roomText.card.family}
-        ><span class="told"
-          >{rulesName(status, room.families)} <span class="below muted small">{familyText(status).rule}</span></span
-        ></Field
-      >
+      {@render rule(roomText.card.family, rulesName(status, room.families), familyText(status).rule)}
       <Field name={roomText.card.pace} value={roomText.card.paceValue(room.blockIntervalMs)} />
-      <Field name={roomText.card.membership}
-        ><span class="told"
-          >{roomText.card.memberships[room.membership][0]}
-          <span class="below muted small">{roomText.card.memberships[room.membership][1]}</span></span
-        ></Field
-      >
-      <Field name={roomText.card.authority}
-        ><span class="told"
-          >{#if authority}<AgentLabel
-              publicKey={authority.publicKey}
-              name={authority.name}
-              mine={authority.mine}
-            />{:else}{roomText.card.noAuthority}{/if}
-          <span class="below muted small">{authorityPowers}</span></span
-        ></Field
-      >
-      <Field name={roomText.card.recovery}
-        ><span class="told">{mode} <span class="below muted small">{behaviour}</span></span></Field
-      >
-      <Field name={roomText.card.tolerance}
-        ><span class="told"
-          >{tolerance}
-          {#if room.leakAfter === null}<span class="below muted small">{roomText.card.byzantine}</span>{/if}</span
-        ></Field
-      >
+      {@render rule(roomText.card.membership, membership, weighting)}
+      {@render rule(roomText.card.recovery, mode, behaviour)}
+      {@render rule(roomText.card.tolerance, tolerance, room.leakAfter === null ? roomText.card.byzantine : '')}
       {#if authority}
-        <Field name={roomText.card.forced}
-          ><span class="told"
-            >{roomText.card.forcedTolerance} <span class="below muted small">{roomText.card.trusted}</span></span
-          ></Field
-        >
+        {@render rule(
+          roomText.card.authority,
+          authority.name,
+          room.membership === 'invited' ? roomText.card.mayInvite : roomText.card.may
+        )}
+        {@render rule(roomText.card.forced, roomText.card.forcedTolerance, roomText.card.trusted)}
       {/if}
     </dl>
   {/if}

@@ -1,22 +1,22 @@
 <script lang="ts" generics="Kind extends string">
-  import type { Snippet } from 'svelte'
+  import { tick, type Snippet } from 'svelte'
   import type { TransactionIntent } from '../../../bridge/api'
   import type { TransactionView } from '../../../bridge/views/chain'
-  import { nodeText } from '../../i18n/node'
+  import { accountText } from '../../i18n/account'
   import { useApp } from '../../shell/appContext'
-  import { Submission } from '../transactions/submission.svelte'
-  import TransactionFate from '../transactions/TransactionFate.svelte'
+  import { Submission } from './submission.svelte'
+  import TransactionFate from './TransactionFate.svelte'
   import { AMOUNT, parseNumber } from '../../ui/parseNumber'
 
   /** A form that submits a transaction for an amount, and then shows an error or its fate. */
   let {
-    id,
     actions,
     intent,
     isOwn,
-    children
+    hint = '',
+    children,
+    options
   }: {
-    id: string
     /** The buttons in display order. Enter triggers the first one that is enabled. */
     actions: readonly { kind: Kind; text: string; disabled?: boolean }[]
     /**
@@ -28,10 +28,17 @@
     intent: (kind: Kind, amount: string) => TransactionIntent | string
     /** Recognises a transaction that this form could have sent. */
     isOwn: (transaction: TransactionView) => boolean
+    /** Follows the amount's label. */
+    hint?: string
+    /** The fields above the amount. */
     children?: Snippet<[errorId: string]>
+    /** The fields below the amount. */
+    options?: Snippet
   } = $props()
   const { session } = useApp()
+  const id = $props.id()
 
+  let outcome = $state<HTMLElement>()
   let amount = $state('')
   const submission = new Submission(session, transaction => isOwn(transaction))
 
@@ -40,11 +47,11 @@
     const parsed = parseNumber(amount, AMOUNT)
     const thousandths = parsed.ok ? String(parsed.value) : ''
     const request = intent(kind, thousandths)
-    if (typeof request === 'string' || !parsed.ok) {
-      submission.refusal = typeof request === 'string' ? request : parsed.ok ? '' : parsed.message
-      return
-    }
-    if (await submission.send(request)) amount = ''
+    if (typeof request === 'string') submission.refusal = request
+    else if (!parsed.ok) submission.refusal = parsed.message
+    else if (await submission.send(request)) amount = ''
+    await tick()
+    outcome?.scrollIntoView({ block: 'nearest' })
   }
 </script>
 
@@ -54,21 +61,28 @@
   novalidate
 >
   {@render children?.(`${id}-error`)}
-  <label for="{id}-amount">{nodeText.transferAmount}</label>
+  <label for="{id}-amount">{accountText.send.amount} <span class="muted">{hint}</span></label>
   <div class="row actions">
     <input id="{id}-amount" inputmode="decimal" bind:value={amount} autocomplete="off" aria-describedby="{id}-error" />
     {#each actions as action, i (action.kind)}<button
-        class="button"
+        class={['button', i === 0 && 'primary']}
         type={i === 0 ? 'submit' : 'button'}
         disabled={action.disabled}
         onclick={i === 0 ? undefined : () => send(action.kind)}>{action.text}</button
       >{/each}
   </div>
-  <p id="{id}-error" class="error" role="alert">{submission.refusal}</p>
-  <TransactionFate id={submission.id} isDescribed />
+  {@render options?.()}
+  <div class="outcome" bind:this={outcome}>
+    <p id="{id}-error" class="error" role="alert">{submission.refusal}</p>
+    <TransactionFate id={submission.id} isDescribed />
+  </div>
 </form>
 
 <style>
+  /* Clears the navigation bar of a phone. */
+  .outcome {
+    scroll-margin-bottom: 5rem;
+  }
   .row input {
     flex: 1 1 8rem;
     width: auto;
