@@ -42,7 +42,7 @@ const onVote =
     await controls.act(action, action === 'Drop it' ? 'd' : '2')
   }
 const press =
-  (name: string, role?: 'radio'): Move =>
+  (name: string | RegExp, role?: 'radio'): Move =>
   controls =>
     controls.press(name, role)
 
@@ -150,7 +150,7 @@ const PLAYS: readonly Play[] = [
     predictions: ['Both need the same', 'All nodes propose at the same time'],
     wrong: [({ page }) => page.getByRole('combobox').selectOption('vrf')],
     reason: 'needs 60 messages per block',
-    right: [press('Spacetime', 'radio')],
+    right: [press(/Spacetime/, 'radio')],
     result: /44 messages instead of 60/
   },
   {
@@ -158,9 +158,9 @@ const PLAYS: readonly Play[] = [
       await controls.press('Compare the rules')
       await controls.page.getByText('drawn from the nodes that were recently online').first().waitFor()
     },
-    wrong: [press('Chaos', 'radio')],
+    wrong: [press(/Chaos/, 'radio')],
     reason: 'Under “Chaos”, Fern can still be ranked first',
-    right: [press('Vision', 'radio')],
+    right: [press(/Vision/, 'radio')],
     result: /None of blocks #11 to #\d+ waited/
   },
   {
@@ -168,10 +168,10 @@ const PLAYS: readonly Play[] = [
       onNode('Moth', 'Crash it'),
       ({ page }) => page.getByText('does not allow new faults').first().waitFor(),
       undo,
-      press('Spacetime', 'radio')
+      press(/Spacetime/, 'radio')
     ],
     reason: 'leaves each share to luck',
-    right: [press('Chaos', 'radio')],
+    right: [press(/Chaos/, 'radio')],
     result: /Otter proposed 2 of the first 10/
   },
   {

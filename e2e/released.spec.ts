@@ -136,6 +136,54 @@ describe('browser data from release 83bdf80b', () => {
       await waitForStatus(page, 'new final blocks', each => each.finalHeight > status.finalHeight + 2, START_MS)
     }))
 
+  it('opens and removes both the chaos room and a testnet that is stored as that release stored it', () =>
+    report('released-both-testnets', async () => {
+      const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
+      const waitForChain = (family: string, height: number) =>
+        waitForStatus(
+          page,
+          `${family} beyond ${height}`,
+          each => each.family === family && each.finalHeight > height,
+          START_MS
+        )
+      const chaos = await waitForChain('chaos', 4)
+      await showScreen(page, '#/testnet')
+      await page.getByRole('row', { name: 'GiggleBot' }).waitFor()
+      await press('Start another testnet')
+      await press('Start 4 nodes')
+      const testnet = await waitForChain('midnight', 1)
+      await page.evaluate(key => {
+        const { networkId, workers, partition, isRemoved } = JSON.parse(localStorage.getItem(key)!) as Record<
+          string,
+          unknown
+        >
+        localStorage.setItem('quorumble.testnet', JSON.stringify({ networkId, workers, partition, isRemoved }))
+        localStorage.removeItem(key)
+      }, `quorumble.testnet.${testnet.networkId}`)
+      await page.reload()
+
+      for (const before of [chaos, testnet]) {
+        await press('Open')
+        expect((await waitForChain(before.family, before.finalHeight + 2)).agentId).toBe(before.agentId)
+        expect(await hashAt(page, before.finalHeight)).toBe(before.finalHash)
+      }
+      for (const button of ['Remove…', 'Remove the testnet']) {
+        await press(button)
+        await press('Remove')
+      }
+      await page.getByRole('button', { name: 'Start 4 nodes' }).waitFor()
+      const stored = await page.evaluate(async () => [
+        ...Object.keys(localStorage),
+        ...(await indexedDB.databases()).map(({ name }) => name ?? '')
+      ])
+      const traces = [
+        'quorumble.testnet',
+        'quorumble.chaosRoom',
+        ...[chaos, testnet].map(({ networkId }) => networkId.slice(0, 12))
+      ]
+      expect(stored.filter(name => traces.some(trace => name.includes(trace)))).toEqual([])
+    }))
+
   it('restores the workbench’s draft and its stored counterexample', () =>
     report('released-draft', async () => {
       await showScreen(page, '#/lab/workbench')

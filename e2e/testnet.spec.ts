@@ -1,6 +1,7 @@
 /** Tests the Testnet screen: starting nodes, faults, a reload, a second tab and removal. */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
+import { FAMILIES } from '../src/core/families/registry'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { hashAt, joinTab, status, waitForStatus } from './support/node'
@@ -105,7 +106,7 @@ describe('the Testnet screen', () => {
       await waitForStatus(page, 'tentative blocks', each => each.height > haltedAt + 1, SOON_MS)
       expect(Math.max(...(await finalHeights(page))), 'the partition must outlast a reload').toBe(haltedAt)
 
-      await press(page, 'Heal the partition')
+      await press(page, 'Reconnect')
       await waitForAllBeyond(page, haltedAt + 1)
       await waitForSummary(page, FINAL)
       expect(await hashAt(page, halted.finalHeight)).toBe(halted.finalHash)
@@ -141,6 +142,30 @@ describe('the Testnet screen', () => {
         count => count === 0,
         SOON_MS
       )
+    }))
+
+  it('finalises blocks under every family and mode, under one name and face, and keeps each testnet', () =>
+    visit('testnet rules', async ({ url, context, pages }) => {
+      const page = await openPage(context, `${url}#/testnet`)
+      pages.push(page)
+      const choices = FAMILIES.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))
+      const users = new Set<string>()
+      for (const [index, { family, mode }] of choices.entries()) {
+        if (index > 0) await press(page, 'Start another testnet')
+        await page.getByRole('radio', { name: family }).check()
+        if (await page.getByLabel('Mode').isVisible()) await page.getByLabel('Mode').selectOption(mode)
+        const hasBots = index % 2 === 0
+        await page.getByRole('checkbox', { name: 'bots with personalities' }).setChecked(hasBots)
+        await press(page, 'Start 4 nodes')
+        await page.getByRole('heading', { level: 2, name: `(${family})` }).waitFor()
+        await waitForAllBeyond(page, 1)
+        expect(await status(page)).toMatchObject({ family, mode })
+        const [name, ...others] = await column(page, 'strong')
+        expect(others.join() === 'GiggleBot,DivaBot,BaronBot').toBe(hasBots)
+        users.add(`${name} ${await page.locator('tbody svg').first().innerHTML()}`)
+      }
+      expect(users.size).toBe(1)
+      expect(await page.getByRole('button', { name: 'Open', exact: true }).count()).toBe(choices.length - 1)
     }))
 
   it('keeps a testnet apart from the server’s room, and returns the tab to that room as the same agent', async () => {

@@ -20,7 +20,7 @@ import type { MemeDraft, MemeInspection, MemePage, MemeView } from './memes'
 import type { ArrivalHistory } from './arrivalHistory'
 import type { DiscardedHistory, ResubmissionReport } from './resubmission'
 import type { SpaceView, SpaceCommand } from './space'
-import type { CreatedTestnet } from './testnet'
+import type { CreatedTestnet, TestnetChoice } from './testnet'
 import type { OwnTransaction, TransactionStatus } from './lookups'
 import type { Hex } from './hex'
 import type { DryRunRow } from './views/agents'
@@ -353,12 +353,11 @@ export interface NodeApi {
    */
   forgetNetwork(): Promise<Result<null>>
   /**
-   * Creates a separate network of `size` validators and stores their keys in this browser. It needs
-   * no running node and starts none.
+   * Creates a separate network and stores its validators' keys in this browser. It needs no running
+   * node and starts none.
+   * @param name the name of the tab's agent, or null to derive one from its key
    */
-  createTestnet(size: number): Promise<Result<CreatedTestnet>>
-  /** Like `createTestnet`, for a chaos room of a visitor with this name and the bots. */
-  createChaosRoom(name: string | null): Promise<Result<CreatedTestnet>>
+  createTestnet(choice: TestnetChoice, name: string | null): Promise<Result<CreatedTestnet>>
   /** Deletes all that this browser stores for a testnet, once its nodes have stopped. */
   eraseTestnet(networkId: Hex): Promise<Result<null>>
   /** Returns up to MAX_LOG_LINES recent log lines, oldest first. */

@@ -1,5 +1,6 @@
 /** The types and limits of a browser testnet that the page and the node worker share. */
 import type { Hex } from './hex'
+import type { FamilyRules } from './views/room'
 
 /**
  * The most nodes that a testnet runs in background workers. Each worker needs about 40 MB and
@@ -9,6 +10,15 @@ export const MAX_TESTNET_WORKERS = 7
 
 /** The number of blocks after which a silent testnet node drops out of future validator sets. */
 export const TESTNET_HEARTBEAT_TTL = 16
+
+/** What the user chooses for a new testnet. */
+export interface TestnetChoice {
+  /** The number of validators, including the one that a tab runs. */
+  size: number
+  rules: FamilyRules
+  /** Whether the other validators are bots with personalities. */
+  hasBots: boolean
+}
 
 export interface TestnetMember {
   name: string

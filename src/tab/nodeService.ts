@@ -27,7 +27,7 @@ import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../bridge/me
 import type { ArrivalHistory } from '../bridge/arrivalHistory'
 import type { DiscardedHistory, ResubmissionReport } from '../bridge/resubmission'
 import type { SpaceView, SpaceCommand } from '../bridge/space'
-import type { CreatedTestnet } from '../bridge/testnet'
+import type { CreatedTestnet, TestnetChoice } from '../bridge/testnet'
 import type { DryRunRow } from '../bridge/views/agents'
 import type { BlockDetail } from '../bridge/views/chain'
 import type { EventView } from '../bridge/views/events'
@@ -60,7 +60,7 @@ import type { KeyedStore, OpenedNode } from './openNode'
 import { removePlots } from './plots/openPlots'
 import { roomHistoryOf } from './roomHistory'
 import { failureOf, LockedKeyError, startFailureOf } from './startFailure'
-import { createChaosRoom, createTestnet, eraseTestnet } from './testnetStorage'
+import { createTestnet, eraseTestnet } from './testnetStorage'
 
 /** How long a node that the user stops tries to reach the authority with its goodbye. */
 const GOODBYE_TIMEOUT_MS = 3000
@@ -437,12 +437,8 @@ export class NodeService implements NodeApi {
     })
   }
 
-  createTestnet(size: number): Promise<Result<CreatedTestnet>> {
-    return catchAsFailure(async () => ({ ok: true, value: await createTestnet(size) }))
-  }
-
-  createChaosRoom(name: string | null): Promise<Result<CreatedTestnet>> {
-    return catchAsFailure(async () => ({ ok: true, value: await createChaosRoom(name) }))
+  createTestnet(choice: TestnetChoice, name: string | null): Promise<Result<CreatedTestnet>> {
+    return catchAsFailure(async () => ({ ok: true, value: await createTestnet(choice, name) }))
   }
 
   eraseTestnet(networkId: string): Promise<Result<null>> {

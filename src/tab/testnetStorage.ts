@@ -2,19 +2,22 @@
  * Creates and erases a browser testnet: a network of its own whose validators are all listed in the
  * genesis. It has no authority, so no recovery replaces the validators that a fault cuts off.
  */
-import { CAST, CHAOS_ROOM, isPracticeNodeName } from '../bridge/practiceNodes'
+import { FACE_SHAPES, faceOf } from '../bridge/faces'
+import { CHAOS_ROOM, practiceNodeName } from '../bridge/practiceNodes'
 import { MAX_TESTNET_WORKERS, TESTNET_HEARTBEAT_TTL } from '../bridge/testnet'
-import type { CreatedTestnet, TestnetMember } from '../bridge/testnet'
-import { createGenesis, LEGACY_PARAMETERS } from '../core/chain/genesis'
-import type { NetworkOptions } from '../core/chain/genesis'
+import type { CreatedTestnet, TestnetChoice, TestnetMember } from '../bridge/testnet'
+import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '../core/chain/genesis'
 import { publicKeyOf } from '../core/crypto/ed25519'
 import { networkIdOf } from '../core/crypto/signing'
 import { toHex } from '../core/encoding/bytes'
 import { encode } from '../core/encoding/codec'
-import { chaos } from '../core/families/chaos/rules'
+import { familyModule } from '../core/families/registry'
 import { Genesis } from '../core/schema'
+import type { ChainConfig } from '../core/schema'
+import { RULES_VERSION } from '../core/state/version'
 import { peerIdOfPublicKey } from '../node/peerIds'
 import type { Identity } from '../node/ports'
+import { foundersPlot } from '../node/production/foundersPlot'
 import { watermarkFilePrefix } from '../node/storage/watermarkFileName'
 import { removeExternalFiles } from '../platform/browser/externalFiles'
 import { databaseExists, deleteDatabase } from '../platform/browser/idbOpen'
@@ -27,36 +30,26 @@ import { StartFailure } from './startFailure'
 import { openSlotStore } from './storage/openStore'
 
 /**
- * @param size the number of validators, including the one that a tab runs
- * @throws StoreError, or StartFailure `bad-size`
+ * @param name the name of the tab's agent, or null to derive one from its key
+ * @throws StoreError, or StartFailure `bad-size`, `bad-config` or `bad-name`
  */
-export async function createTestnet(size: number): Promise<CreatedTestnet> {
+export async function createTestnet(
+  { size, rules, hasBots }: TestnetChoice,
+  name: string | null
+): Promise<CreatedTestnet> {
   if (!Number.isInteger(size) || size < 1 || size > MAX_TESTNET_WORKERS + 1)
     throw new StartFailure('bad-size', `A testnet has from 1 to ${MAX_TESTNET_WORKERS + 1} nodes (got ${size}).`)
-  return storeTestnet(distinctIdentities(size), { name: 'Testnet' })
-}
-
-/**
- * Creates a testnet in the chaos family, whose worker nodes are the bots.
- * @param name the visitor's name, or null to derive one from the key
- * @throws StoreError, or StartFailure `bad-name`
- */
-export function createChaosRoom(name: string | null): Promise<CreatedTestnet> {
-  const visitor = createIdentity(name !== null && isPracticeNodeName(name) ? null : name)
-  const config = { ...chaos.defaultConfig(0), ...CHAOS_ROOM }
-  return storeTestnet([visitor, ...CAST.map(bot => createIdentity(bot.name))], { name: 'Chaos room', config })
-}
-
-/** @param identities the validators, of which a tab runs the first */
-async function storeTestnet(
-  identities: readonly Identity[],
-  options: Pick<NetworkOptions, 'name' | 'config'>
-): Promise<CreatedTestnet> {
+  const identities = [createIdentity(name)]
+  while (identities.length < size)
+    identities.push(hasBots ? createIdentity(practiceNodeName(identities.length)) : identityUnlike(identities))
+  const founders = identities.map(identity => ({ publicKey: publicKeyOf(identity.secretKey), name: identity.name }))
   const genesis = createGenesis({
-    ...options,
+    name: 'Testnet',
+    config: configOf(rules),
     time: Date.now(),
     salt: crypto.getRandomValues(new Uint8Array(32)),
-    founders: identities.map(({ secretKey, name }) => ({ publicKey: publicKeyOf(secretKey), name })),
+    founders,
+    plots: rules.family === 'spacetime' ? founders.map(({ publicKey }) => foundersPlot(publicKey, RULES_VERSION)) : [],
     // No checkpoint can restart a chain that runs out of decided validator sets, so look as far
     // ahead as the other rooms without recovery do.
     epochLength: LEGACY_PARAMETERS.epochLength,
@@ -89,14 +82,21 @@ export async function eraseTestnet(networkId: string): Promise<void> {
   await forgetKnownNetwork(networkId)
 }
 
-/** Default names are derived from the key and can collide, which would make the table ambiguous. */
-function distinctIdentities(count: number): Identity[] {
-  const byName = new Map<string, Identity>()
-  while (byName.size < count) {
+function configOf(rules: TestnetChoice['rules']): ChainConfig {
+  const module = familyModule(rules.family)
+  const mode = module?.modes.indexOf(rules.mode) ?? -1
+  if (module === null || mode < 0)
+    throw new StartFailure('bad-config', `There are no rules named “${rules.family}:${rules.mode}”. Choose others.`)
+  return { ...playgroundConfig(module.defaultConfig(mode)), ...(rules.family === 'chaos' && CHAOS_ROOM) }
+}
+
+/** Returns an identity whose default name gives it a shape, and so a name, that none of the others has. */
+function identityUnlike(others: readonly Identity[]): Identity {
+  const shapeOf = ({ name }: Identity): number => faceOf(name) % FACE_SHAPES
+  for (;;) {
     const identity = createIdentity(null)
-    byName.set(identity.name, identity)
+    if (others.every(other => shapeOf(other) !== shapeOf(identity))) return identity
   }
-  return [...byName.values()]
 }
 
 function memberOf({ secretKey, name }: Identity): TestnetMember {

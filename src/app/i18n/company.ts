@@ -28,19 +28,12 @@ export const companyText = {
 
 export const chaosRoomText = {
   label: 'Chaos room',
-  about:
-    'A room in this browser with three bots whose opinions can cost you a block. You can return to this room as the same agent.',
-  open: 'Open a chaos room',
+  about: 'A testnet in this browser with bots whose opinions can cost you a block. You can return at any time.',
+  open: 'Open a chaos testnet',
   opening: 'Opening…',
-  failed: (reason: string) => `The chaos room could not be opened (${reason}). Reload the page and try again.`,
+  failed: (reason: string) => `The chaos testnet could not be opened (${reason}). Reload the page and try again.`,
   goal: 'Win the bots over, or they may cost you a block.',
   back: 'Back to your room',
   leave: 'Leave the chaos room',
-  kept: 'This room stays in your browser.',
-  remove: 'Delete the chaos room',
-  confirm: {
-    heading: 'Delete the chaos room?',
-    note: 'Its chain, its memes and all that the bots remember of you are deleted. Your other rooms are not affected.',
-    yes: 'Delete'
-  }
+  kept: 'This room stays in your browser.'
 }

@@ -1,34 +1,39 @@
 /** Text for the Testnet screen, which runs additional nodes in this browser. */
 const sideName = (side: 'a' | 'b') => side.toUpperCase()
+const dateAndTime = (ms: number) => new Date(ms).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
 const needs = (needed: number) => `${needed} ${needed === 1 ? 'is' : 'are'} needed`
 const votesOf = (votes: number, total: number) => `${votes} of ${total} ${total === 1 ? 'vote' : 'votes'}`
 
 export const testnetText = {
-  heading: 'Testnet',
-  intro: 'Real nodes in this browser, each with its own key, database and vote.',
   link: {
     note: 'Start a network of real nodes that you can stop and partition, or add nodes to this room.',
     open: 'Open the Testnet screen'
   },
+  proposers: (rule: string, isJudged: boolean) =>
+    isJudged ? `${rule} Validators judge each block, and vote late if they dislike it.` : rule,
   create: {
     heading: 'Start a testnet',
-    note: 'A testnet is a separate network that needs no server. This tab becomes one of its validators, and the others run in the background. Stop them or split the network, and watch what happens to finality.',
+    note: 'A testnet is a network of real nodes in this browser, which you can stop and split. This tab is one of them.',
+    leavesRoom: 'You can return to your room at any time.',
+    keepsCurrent: 'The current testnet stays stored, and you can open it again.',
+    rules: 'How is a block’s proposer chosen?',
     size: 'Number of nodes',
     tolerance: (size: number, needed: number) =>
       `A block needs ${needed} of ${size} votes, so ${
         size === needed ? 'every node must run' : `${size - needed} ${size - needed === 1 ? 'node' : 'nodes'} may fail`
       }.`,
-    start: (size: number) => `Start ${size} nodes`,
-    leavesRoom: 'This tab leaves its room, and returns as the same agent when you leave the testnet.'
+    bots: 'Make the other nodes bots with personalities',
+    botsNote: (isJudged: boolean) =>
+      `They answer memes and form alliances${isJudged ? ', and can cost you a block if you do not win them over' : ''}.`,
+    start: (size: number) => `Start ${size} nodes`
   },
   stored: {
-    heading: 'This browser has a testnet',
-    note: 'Its nodes run while at least one tab is in it. They keep their keys and chains in between.',
-    join: 'Join the testnet'
-  },
-  halfRemoved: {
-    heading: 'The testnet is not fully removed yet',
-    note: 'Some of its data is still stored. If this message stays, close the other tabs of this site and remove it again.'
+    heading: (isInOne: boolean): string => (isInOne ? 'Your other testnets' : 'Your testnets'),
+    facts: (size: number, hasBots: boolean, createdAt: number) =>
+      `${size} nodes${hasBots ? ', with bots' : ''}${createdAt > 0 ? ` · started ${dateAndTime(createdAt)}` : ''}`,
+    halfRemoved: 'Some of its data is still stored. Close the other tabs of this site, and remove it again.',
+    open: 'Open',
+    remove: 'Remove…'
   },
   busy: {
     creating: 'Creating the keys and the genesis block…',
@@ -61,7 +66,7 @@ export const testnetText = {
     conflictAt: (height: number) => `two nodes have different final blocks at height ${height}.`
   },
   split: 'Split in half',
-  heal: 'Heal the partition',
+  heal: 'Reconnect',
   add: 'Add a node',
   addTab: 'Add a tab',
   full: 'A testnet cannot run more background nodes. Add a tab to get another node.',
@@ -76,7 +81,7 @@ export const testnetText = {
     agent: 'Agent',
     controls: 'Controls'
   },
-  places: { thisTab: 'This tab', worker: 'Background', otherTab: 'Another tab' },
+  places: { thisTab: 'This tab', worker: 'Background', bot: 'Bot', otherTab: 'Another tab' },
   voting: {
     yes: 'Yes',
     from: (height: number) => `From #${height}`,
@@ -97,15 +102,18 @@ export const testnetText = {
   actionOn: (action: string, name: string) => `${action}: ${name}`,
   agentOf: (name: string) => `Agent of ${name}`,
   defaultAgent: 'Default agent',
+  botAgent: 'Its personality',
   ownAgent: 'Edit your agent',
   preset: (name: string) => name.slice(0, 1).toUpperCase() + name.slice(1),
   notes: (heartbeatTtl: number) => [
     'A testnet has no recovery. Without enough votes, heights still rise for a while, but nothing becomes final until the validators are back.',
     `While blocks become final, a node that is silent for ${heartbeatTtl} blocks is dropped from future validator sets. It rejoins when it returns.`,
     'Balances grow with block rewards. They come from this tab’s newest block, which may not be final.',
-    'Keys, chains, stopped nodes and the partition survive a reload. The other screens show this testnet too.'
+    'The nodes run while a tab is in the testnet. Keys, chains, stopped nodes and a split are kept when you reload or leave.'
   ],
-  leave: 'Leave the testnet',
+  watch: 'Watch it on Live',
+  another: 'Start another testnet',
+  leave: (hasRoom: boolean): string => (hasRoom ? 'Back to your room' : 'Leave the testnet'),
   remove: 'Remove the testnet',
   confirm: {
     heading: 'Remove the testnet?',
@@ -114,15 +122,14 @@ export const testnetText = {
   }
 }
 
-/** Text for the card that adds nodes to an ordinary room. */
-export const roomNodesText = {
-  heading: 'More nodes in your room',
-  note: 'You can also add nodes to the room that you take part in. Each additional tab is a new agent with its own key and its own copy of the chain.',
+/** Text for the section that adds bots to a room. */
+export const tabBotsText = {
+  heading: 'Bots in this tab',
+  summary: (count: number) => (count === 0 ? 'None' : String(count)),
+  note: 'Each bot is one more node in your room, with its own key and vote, until you reload. If bots hold most of the votes when this tab closes, the room can pause.',
+  add: 'Add a bot',
   open: 'Open another node in a new tab',
-  add: 'Start another node in this tab',
-  addNote:
-    'These nodes run until you reload the tab. If they hold most of the votes when it closes, the room can pause.',
-  full: 'This tab cannot run any more nodes. Open a new tab to add more.',
+  full: 'This tab cannot run any more bots.',
   starting: 'starting',
   failed: (why: string) => `stopped: ${why}`,
   runs: 'Agent',

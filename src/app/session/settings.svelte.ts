@@ -30,10 +30,15 @@ interface PreviousRoom {
   room: Room | null
   name: string | null
   place: string | null
+  role: Stored['role']
 }
 
-/** The key of the testnet's plan in `localStorage` (see features/testnet/testnetPlan.ts). */
+/**
+ * A testnet's plan is in `localStorage` under this key, a dot and its network id (see
+ * features/testnet/testnetPlan.ts). Earlier releases used the key alone, and the next one.
+ */
 export const TESTNET_STORAGE_KEY = 'quorumble.testnet'
+export const CHAOS_ROOM_STORAGE_KEY = 'quorumble.chaosRoom'
 
 interface Stored {
   theme: Theme
@@ -153,9 +158,9 @@ export class Settings {
   /** Whether this tab's room is the testnet, which it may also have joined through a room link. */
   get isInTestnet(): boolean {
     const { room } = this
-    return (
-      room !== null && (room.isTestnet ?? room.networkId === loadFields(this.#storage, TESTNET_STORAGE_KEY).networkId)
-    )
+    if (room === null) return false
+    const keys = [`${TESTNET_STORAGE_KEY}.${room.networkId}`, TESTNET_STORAGE_KEY, CHAOS_ROOM_STORAGE_KEY]
+    return room.isTestnet ?? keys.some(key => loadFields(this.#storage, key).networkId === room.networkId)
   }
 
   get isInChaosRoom(): boolean {
@@ -164,8 +169,8 @@ export class Settings {
 
   /** Records the tab's room and agent before the tab joins the testnet. */
   rememberRoom(): void {
-    const { wasNode, room, name, place } = this
-    if (!this.isInTestnet) this.change({ beforeTestnet: { wasNode, room, name, place } })
+    const { wasNode, room, name, place, role } = this
+    if (!this.isInTestnet) this.change({ beforeTestnet: { wasNode, room, name, place, role } })
   }
 
   /**
@@ -216,8 +221,14 @@ function parseSettings(raw: Record<string, unknown>): Stored {
 
 function parsePreviousRoom(raw: unknown): PreviousRoom | null {
   if (typeof raw !== 'object' || raw === null) return null
-  const { wasNode, room, name, place } = raw as Record<string, unknown>
-  return { wasNode: wasNode === true, room: parseRoom(room), name: stringOrNull(name), place: stringOrNull(place) }
+  const { wasNode, room, name, place, role } = raw as Record<string, unknown>
+  return {
+    wasNode: wasNode === true,
+    room: parseRoom(room),
+    name: stringOrNull(name),
+    place: stringOrNull(place),
+    role: parseRole(role)
+  }
 }
 
 const stringOrNull = (raw: unknown): string | null => (typeof raw === 'string' ? raw : null)

@@ -17,9 +17,7 @@
   let hidesBanner = $state(false)
   const { session, router } = useApp()
   /** The Testnet screen has its own summary, and a banner that comes and goes would move its table. */
-  const hasOwnSummary = $derived(
-    router.route.screen === 'testnet' && session.settings.isInTestnet && !session.settings.isInChaosRoom
-  )
+  const hasOwnSummary = $derived(router.route.screen === 'testnet' && session.settings.isInTestnet)
   onMount(() => watchServerLink(session.tab))
   resumePracticeNodes(session)
   recallExtraNodesWhenPaused(session)

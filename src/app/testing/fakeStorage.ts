@@ -1,10 +1,14 @@
-/** An in-memory `localStorage` for tests, with only `getItem` and `setItem`. It refuses writes while `isFull` is set. */
+/** An in-memory `localStorage` for tests, with only `getItem`, `setItem`, `key` and `length`. It refuses writes while `isFull` is set. */
 export function fakeStorage(
   items = new Map<string, string>()
 ): Storage & { items: Map<string, string>; isFull: boolean } {
   const storage = {
     items,
     isFull: false,
+    get length(): number {
+      return storage.items.size
+    },
+    key: (index: number): string | null => [...storage.items.keys()][index] ?? null,
     getItem: (key: string) => items.get(key) ?? null,
     setItem: (key: string, value: string) => {
       if (storage.isFull) throw new Error('QuotaExceededError')

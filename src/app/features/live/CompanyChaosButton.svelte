@@ -4,7 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import { openClass } from '../classroom/openClass.svelte'
 
-  /** Moves this tab to its chaos room. It is not offered in that room, or during a class. */
+  /** Moves this tab to a chaos testnet with bots. It is not offered there, or during a class. */
   const { session } = useApp()
   let isOpening = $state(false)
   let problem = $state('')
@@ -13,9 +13,9 @@
     isOpening = true
     problem = ''
     try {
-      const room = (await import('../testnet/testnet.svelte')).openChaosRoom(session)
-      await room.open()
-      problem = room.problem
+      const testnet = (await import('../testnet/testnet.svelte')).openTestnet(session)
+      await testnet.joinChaos()
+      problem = testnet.problem
       if (problem === '') location.hash = '#/'
     } catch (error) {
       problem = text.failed(messageOf(error))

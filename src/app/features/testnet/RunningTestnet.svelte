@@ -3,21 +3,31 @@
   import { MAX_TESTNET_WORKERS, TESTNET_HEARTBEAT_TTL } from '../../../bridge/testnet'
   import { testnetText as text } from '../../i18n/testnet'
   import { useApp } from '../../shell/appContext'
+  import { describeRules, familyText } from '../../ui/familyText'
   import JoinPanel from '../room/JoinPanel.svelte'
   import FinalityLine from './FinalityLine.svelte'
   import type { Testnet } from './testnet.svelte'
+  import type { TestnetPlan } from './testnetPlan'
   import TestnetTable from './TestnetTable.svelte'
 
-  /** The testnet that this tab is in: its summary, its controls and its nodes. */
-  let { testnet, onleave, onremove }: { testnet: Testnet; onleave: () => void; onremove: () => void } = $props()
+  /** The testnet that this tab is in: its rules, its summary, its controls and its nodes. */
+  let {
+    testnet,
+    plan,
+    onanother,
+    onleave,
+    onremove
+  }: { testnet: Testnet; plan: TestnetPlan; onanother: () => void; onleave: () => void; onremove: () => void } =
+    $props()
   const { session } = useApp()
 
   /** How often the table is refreshed, which is twice per block. */
   const POLL_MS = 1000
   const newTabHref = `${location.pathname}${location.search}#/testnet`
-  const isPartitioned = $derived(testnet.plan?.partition != null)
-  const isFull = $derived((testnet.plan?.workers.length ?? 0) >= MAX_TESTNET_WORKERS)
-  const isBusy = $derived(testnet.task !== null)
+  const isPartitioned = $derived(plan.partition !== null)
+  const isFull = $derived(plan.workers.length >= MAX_TESTNET_WORKERS)
+  /** A quorum of validators can change the rules that the testnet started with. */
+  const rules = $derived(session.live ? session.node.rules : plan.rules)
 
   onMount(() => {
     testnet.poll()
@@ -26,13 +36,22 @@
   })
 </script>
 
+<section class="flow apart" aria-labelledby="testnet-rules">
+  <div class="rules">
+    <h2 id="testnet-rules">{describeRules(rules)}</h2>
+    <p class="muted small">{text.proposers(familyText(rules).rule, rules.family === 'chaos')}</p>
+  </div>
+  <div class="actions toolbar">
+    <a class="button" href="#/">{text.watch}</a>
+    <button class="button" type="button" aria-haspopup="dialog" onclick={onanother}>{text.another}</button>
+    <button class="button" type="button" onclick={onleave}
+      >{text.leave(session.settings.beforeTestnet?.wasNode === true)}</button
+    >
+  </div>
+</section>
 <FinalityLine rows={testnet.rows} />
 <div class="actions toolbar">
-  <button
-    class="button primary"
-    type="button"
-    disabled={isBusy}
-    onclick={() => (isPartitioned ? testnet.heal() : testnet.splitInHalf())}
+  <button class="button primary" type="button" onclick={() => (isPartitioned ? testnet.heal() : testnet.splitInHalf())}
     >{isPartitioned ? text.heal : text.split}</button
   >
   <button class="button" type="button" disabled={isFull} onclick={() => testnet.addNode()}>{text.add}</button>
@@ -45,15 +64,13 @@
   <ul class="muted small">
     {#each text.notes(TESTNET_HEARTBEAT_TTL) as note (note)}<li>{note}</li>{/each}
   </ul>
-  <div class="actions">
-    <button class="button" type="button" disabled={isBusy} onclick={onleave}>{text.leave}</button>
-    <button class="button danger" type="button" disabled={isBusy} aria-haspopup="dialog" onclick={onremove}
-      >{text.remove}</button
-    >
-  </div>
+  <button class="button danger" type="button" aria-haspopup="dialog" onclick={onremove}>{text.remove}</button>
 </div>
 
 <style>
+  .rules {
+    flex: 1 1 20rem;
+  }
   .nodes {
     position: relative;
   }

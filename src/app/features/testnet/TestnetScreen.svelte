@@ -1,74 +1,101 @@
 <script lang="ts">
   import { tick } from 'svelte'
+  import type { TestnetChoice } from '../../../bridge/testnet'
+  import { t } from '../../i18n'
   import { testnetText as text } from '../../i18n/testnet'
   import { useApp } from '../../shell/appContext'
-  import ChaosRoomCard from './ChaosRoomCard.svelte'
-  import RoomNodesCard from './RoomNodesCard.svelte'
+  import Dialog from '../../ui/Dialog.svelte'
+  import { describeRules } from '../../ui/familyText'
   import RunningTestnet from './RunningTestnet.svelte'
-  import StartCard from './StartCard.svelte'
-  import RemoveDialog from './RemoveDialog.svelte'
-  import { openChaosRoom, openTestnet, type Testnet } from './testnet.svelte'
-  import '../../ui/cards.css'
+  import StartForm from './StartForm.svelte'
+  import { openTestnet, type Testnet } from './testnet.svelte'
+  import type { TestnetPlan } from './testnetPlan'
 
-  /** The Testnet screen, which starts and controls a network of real nodes in this browser. */
+  /** The Testnet screen, which starts and controls networks of real nodes in this browser. */
   const { session } = useApp()
   let testnet = $state.raw<Testnet | null>(null)
-  let isConfirming = $state(false)
+  let isChoosing = $state(false)
+  let toRemove = $state.raw<TestnetPlan | null>(null)
   let heading: HTMLElement
   queueMicrotask(() => (testnet = openTestnet(session)))
 
   /** Runs an operation that removes the focused button, and moves the focus to the heading. */
   async function run(operation: Promise<void>) {
+    isChoosing = false
+    toRemove = null
     await tick()
     heading.focus()
     await operation
   }
+  const start = (choice: TestnetChoice) => run(testnet!.create(choice))
 </script>
 
-<div class="stack">
-  <h1 tabindex="-1" bind:this={heading}>{text.heading}</h1>
-  <p class="muted">{text.intro}</p>
-</div>
+<h1 class="visually-hidden" tabindex="-1" bind:this={heading}>{t.nav.tabs.testnet}</h1>
 {#if testnet !== null}
   {@const net = testnet}
+  {@const stored = net.plans.filter(plan => plan !== net.plan)}
   {#if net.problem !== ''}<p class="card error" role="alert">{net.problem}</p>{/if}
-  {#if net.isJoined}
-    <RunningTestnet testnet={net} onleave={() => run(net.leave())} onremove={() => (isConfirming = true)} />
-  {:else if net.task !== null}
+  {#if net.task !== null}
     <p class="card" role="status">{text.busy[net.task]}</p>
   {:else}
-    <div class="cards spaced" style:--first="1.2fr">
-      {#if net.plan === null}
-        <StartCard onstart={size => run(net.create(size))} />
-      {:else if net.plan.isRemoved}
-        <section class="card" aria-labelledby="testnet-state">
-          <h2 id="testnet-state">{text.halfRemoved.heading}</h2>
-          <p>{text.halfRemoved.note}</p>
-          <p><button class="button" type="button" onclick={() => run(net.remove())}>{text.remove}</button></p>
-        </section>
-      {:else}
-        <section class="card" aria-labelledby="testnet-state">
-          <h2 id="testnet-state">{text.stored.heading}</h2>
-          <p>{text.stored.note}</p>
-          <div class="actions">
-            <button class="button primary" type="button" onclick={() => run(net.join())}>{text.stored.join}</button>
-            <button class="button danger" type="button" aria-haspopup="dialog" onclick={() => (isConfirming = true)}
-              >{text.remove}</button
-            >
-          </div>
-        </section>
-      {/if}
-      <RoomNodesCard />
-      <ChaosRoomCard room={openChaosRoom(session)} />
-    </div>
+    {#if net.plan !== null}
+      <RunningTestnet
+        testnet={net}
+        plan={net.plan}
+        onanother={() => (isChoosing = true)}
+        onleave={() => run(net.leave())}
+        onremove={() => (toRemove = net.plan)}
+      />
+    {:else}
+      <section class="card stack wide" aria-labelledby="testnet-start">
+        <h2 id="testnet-start">{text.create.heading}</h2>
+        <p>{text.create.note} {session.live ? text.create.leavesRoom : ''}</p>
+        <StartForm onstart={start} />
+      </section>
+    {/if}
+    {#if stored.length > 0}
+      <section class="card stack wide" aria-labelledby="testnet-stored">
+        <h2 id="testnet-stored">{text.stored.heading(net.plan !== null)}</h2>
+        <ul class="stack wide">
+          {#each stored as plan (plan.key)}
+            <li class="flow apart">
+              <p>
+                <strong>{describeRules(plan.rules)}</strong>
+                <span class="muted small below"
+                  >{plan.isRemoved
+                    ? text.stored.halfRemoved
+                    : text.stored.facts(plan.workers.length + 1, plan.hasBots, plan.createdAt)}</span
+                >
+              </p>
+              <div class="actions">
+                {#if !plan.isRemoved}
+                  <button class="button" type="button" onclick={() => run(net.join(plan))}>{text.stored.open}</button>
+                {/if}
+                <button class="button danger" type="button" aria-haspopup="dialog" onclick={() => (toRemove = plan)}
+                  >{text.stored.remove}</button
+                >
+              </div>
+            </li>
+          {/each}
+        </ul>
+      </section>
+    {/if}
   {/if}
-  {#if isConfirming}
-    <RemoveDialog
-      onclose={() => (isConfirming = false)}
-      onconfirm={() => {
-        isConfirming = false
-        void run(net.remove())
-      }}
-    />
+  {#if isChoosing}
+    <Dialog title={text.another} onclose={() => (isChoosing = false)}>
+      <p>{text.create.keepsCurrent}</p>
+      <StartForm onstart={start} />
+    </Dialog>
+  {/if}
+  {#if toRemove !== null}
+    <Dialog title={text.confirm.heading} onclose={() => (toRemove = null)}>
+      <p>{text.confirm.note}</p>
+      <div class="actions">
+        <button class="button danger" type="button" onclick={() => run(net.remove(toRemove!))}
+          >{text.confirm.yes}</button
+        >
+        <button class="button" type="button" onclick={() => (toRemove = null)}>{t.cancel}</button>
+      </div>
+    </Dialog>
   {/if}
 {/if}

@@ -38,6 +38,7 @@
       {@const { member, status, worker, phase } = row}
       {@const name = member?.name ?? text.newNode}
       {@const isDown = phase === 'stopped' || phase === 'failed'}
+      {@const isBot = worker !== null && testnet.plan?.hasBots === true}
       {@const balance = balances.get(member?.publicKey ?? '')}
       <tr class={{ down: isDown, b: row.side === 'b' }} data-phase={phase}>
         <th scope="row">
@@ -47,7 +48,10 @@
               size="32px"
               eyes={isDown ? 'crossed' : phase === 'starting' ? 'closed' : 'open'}
             />
-            <span><strong><bdi>{name}</bdi></strong> <span class="below">{text.places[row.place]}</span></span>
+            <span
+              ><strong><bdi>{name}</bdi></strong>
+              <span class="below">{text.places[isBot ? 'bot' : row.place]}</span></span
+            >
             {#if isPartitioned}<span class="side">{text.side(row.side)}</span>{/if}
           </div>
           {#if row.problem !== null}<p class="error">{row.problem}</p>{/if}
@@ -68,7 +72,7 @@
               value={testnet.plan?.workers[worker]?.preset ?? ''}
               onchange={event => testnet.setPreset(worker, (event.currentTarget.value || null) as PresetName | null)}
             >
-              <option value="">{text.defaultAgent}</option>
+              <option value="">{isBot ? text.botAgent : text.defaultAgent}</option>
               {#each PRESETS as preset (preset)}<option value={preset}>{text.preset(preset)}</option>{/each}
             </select>
           {:else if row.place === 'thisTab'}<a href="#/agent">{text.ownAgent}</a>{/if}

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Status } from '../../../bridge/views/status'
 import { summariseFinality } from './finalitySummary'
 import type { NodeReport } from './nodeReports'
-import { newWorkerPlan, parsePlan, partitionOf, peersToCut } from './testnetPlan'
+import { newWorkerPlan, partitionOf, peersToCut } from './testnetPlan'
 import { rowsOf } from './testnetRows'
 
 const IDS = ['p0', 'p1', 'p2', 'p3']
@@ -52,17 +52,5 @@ describe('the testnet plan', () => {
 
   it('puts a newcomer on side A', () => {
     expect(peersToCut(partitionOf(IDS, ['p3']), 'newcomer')).toEqual(['p3'])
-  })
-
-  it('replaces damaged fields with their defaults', () => {
-    expect(parsePlan({ networkId: 'x' })).toBeNull()
-    expect(
-      parsePlan({ networkId: NETWORK_ID, workers: [{ preset: 'x', member: 1 }], partition: { b: ['p'] } })
-    ).toEqual({
-      networkId: NETWORK_ID,
-      workers: [newWorkerPlan(null)],
-      partition: null,
-      isRemoved: false
-    })
   })
 })

@@ -63,7 +63,11 @@ export class Membership {
     const workers = this.#workers
     if (workers !== null)
       for (const [index, wanted] of plan.workers.entries())
-        (workers[index] ??= this.#createWorker(index)).follow(wanted, peersToCut(plan.partition, wanted.member?.peerId))
+        (workers[index] ??= this.#createWorker(index)).follow(
+          wanted,
+          peersToCut(plan.partition, wanted.member?.peerId),
+          plan.hasBots
+        )
     this.#publish()
   }
 

@@ -1,28 +1,35 @@
 /**
- * Manages the browser's testnet: creates it, moves this tab in and out of it, changes its plan and
- * removes it. The chaos room, whose other nodes are the bots, is a second testnet. A page has one
- * instance for each, which keeps running while other screens are shown.
+ * Manages the browser's testnets: creates and removes them, moves this tab in and out of one, and
+ * changes that one's plan. A page has one instance, which keeps running while other screens are shown.
  */
 import { untrack } from 'svelte'
 import type { PresetName } from '../../../agent/config/presets'
 import type { NodeApi, Result } from '../../../bridge/api'
 import { callOnce } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
-import { MAX_TESTNET_WORKERS, type CreatedTestnet } from '../../../bridge/testnet'
+import { MAX_TESTNET_WORKERS, type TestnetChoice } from '../../../bridge/testnet'
 import { testnetText } from '../../i18n/testnet'
-import { browserStorage, loadJson, onStorageChange, saveJson } from '../../session/browserStorage'
+import { browserStorage, saveJson } from '../../session/browserStorage'
 import type { Session } from '../../session/session.svelte'
 import { TESTNET_STORAGE_KEY } from '../../session/settings.svelte'
 import { Membership } from './membership'
 import type { NodeReport } from './nodeReports'
-import { newWorkerPlan, parsePlan, partitionOf, sideOf } from './testnetPlan'
+import {
+  CHAOS_TESTNET,
+  isChaosTestnet,
+  isPlanKey,
+  loadPlan,
+  loadPlans,
+  newWorkerPlan,
+  partitionOf,
+  sideOf
+} from './testnetPlan'
 import type { TestnetPlan, WorkerPlan } from './testnetPlan'
 import { rowsOf } from './testnetRows'
 
-const CHAOS_ROOM_STORAGE_KEY = 'quorumble.chaosRoom'
-
 export class Testnet {
-  plan = $state.raw<TestnetPlan | null>(null)
+  /** The plans of all testnets that this browser stores, newest first. */
+  plans = $state.raw(loadPlans(browserStorage()))
   /** The operation that this tab is busy with. */
   task = $state<'creating' | 'moving' | 'removing' | null>(null)
   /** Why the last operation failed, or ''. */
@@ -31,23 +38,21 @@ export class Testnet {
   #isPageHidden = $state(false)
   #membership: Membership | null = null
   readonly #session: Session
-  readonly #isChaosRoom: boolean
-  readonly #storageKey: string
 
-  /** Whether this tab is in the testnet. */
-  readonly isJoined = $derived.by(
-    () => this.plan?.isRemoved === false && this.#session.settings.room?.networkId === this.plan.networkId
+  /** The plan of the testnet that this tab is in, or null if it is in none. */
+  readonly plan = $derived.by(
+    () =>
+      this.plans.find(
+        ({ networkId, isRemoved }) => !isRemoved && networkId === this.#session.settings.room?.networkId
+      ) ?? null
   )
   readonly rows = $derived(
     this.plan === null || this.#reports === null ? [] : rowsOf(this.plan, this.#reports.own, this.#reports.others)
   )
 
-  constructor(session: Session, isChaosRoom = false) {
+  constructor(session: Session) {
     this.#session = session
-    this.#isChaosRoom = isChaosRoom
-    this.#storageKey = isChaosRoom ? CHAOS_ROOM_STORAGE_KEY : TESTNET_STORAGE_KEY
-    this.plan = this.#loadPlan()
-    onStorageChange(this.#storageKey, () => (this.plan = this.#loadPlan()))
+    addEventListener('storage', ({ key }) => isPlanKey(key) && this.#reload())
     // A page in the back/forward cache must hold no lock, channel or database.
     addEventListener('pagehide', () => {
       this.#membership?.terminate()
@@ -55,12 +60,12 @@ export class Testnet {
       this.#isPageHidden = true
     })
     addEventListener('pageshow', () => {
-      this.plan = this.#loadPlan()
+      this.#reload()
       this.#isPageHidden = false
     })
     $effect.root(() => {
       $effect(() => {
-        const plan = this.isJoined && !this.#isPageHidden ? this.plan : null
+        const plan = this.#isPageHidden ? null : this.plan
         untrack(() => this.#follow(plan))
       })
       // A node that has just started needs the partition applied.
@@ -68,45 +73,42 @@ export class Testnet {
         if (session.live) untrack(() => this.plan && this.#membership?.follow(this.plan))
       })
       $effect(() => {
-        const isStranded = this.#isTabHere && !this.isJoined
+        const isStranded = session.settings.isInTestnet && this.plan === null
         if (isStranded && this.task === null) untrack(() => void this.leave())
       })
     })
   }
 
-  /** Creates a testnet of `size` validators and makes this tab the first of them. */
-  create(size: number): Promise<void> {
-    return this.#createAndEnter(api => api.createTestnet(size))
-  }
-
-  /** Enters the chaos room as a full node, under the user's name. The first visit creates the room. */
-  async open(): Promise<void> {
-    const { settings } = this.#session
-    if (this.plan?.isRemoved === true) await this.remove()
-    if (this.plan?.isRemoved === true) return
-    if (settings.role === 'light') settings.change({ role: null })
-    await this.#createAndEnter(api => api.createChaosRoom(settings.name))
-  }
-
-  async #createAndEnter(create: (api: NodeApi) => Promise<Result<CreatedTestnet>>): Promise<void> {
+  /** Creates a testnet and makes this tab its first validator, under the user's name. */
+  async create(choice: TestnetChoice): Promise<void> {
     await this.#run('creating', async () => {
-      if (this.#loadPlan() === null) {
-        const created = await this.#callWorker(create)
-        if (!created.ok) throw new Error(created.message)
-        const { networkId, workers } = created.value
-        // Another tab may have created a testnet in the meantime.
-        if (this.#loadPlan() === null)
-          this.#save({ networkId, workers: workers.map(newWorkerPlan), partition: null, isRemoved: false })
-        if (this.#loadPlan()?.networkId !== networkId) await this.#callWorker(api => api.eraseTestnet(networkId))
+      const created = await this.#callWorker(api => api.createTestnet(choice, this.#session.settings.name))
+      if (!created.ok) throw new Error(created.message)
+      const { networkId, workers } = created.value
+      const plan: TestnetPlan = {
+        key: `${TESTNET_STORAGE_KEY}.${networkId}`,
+        createdAt: Date.now(),
+        rules: choice.rules,
+        hasBots: choice.hasBots,
+        networkId,
+        workers: workers.map(newWorkerPlan),
+        partition: null,
+        isRemoved: false
       }
-      this.plan = this.#loadPlan()
-      if (this.plan === null) throw new Error(testnetText.cannotStore)
-      await this.#enter(this.plan)
+      if (this.#save(plan)) return this.#enter(plan)
+      await this.#callWorker(api => api.eraseTestnet(networkId))
+      throw new Error(testnetText.cannotStore)
     })
   }
 
-  async join(): Promise<void> {
-    await this.#run('moving', async () => (this.plan === null ? undefined : this.#enter(this.plan)))
+  async join(plan: TestnetPlan): Promise<void> {
+    await this.#run('moving', () => this.#enter(plan))
+  }
+
+  /** Enters the newest chaos testnet, or creates one if there is none. */
+  joinChaos(): Promise<void> {
+    const stored = this.plans.find(plan => isChaosTestnet(plan) && !plan.isRemoved)
+    return stored === undefined ? this.create(CHAOS_TESTNET) : this.join(stored)
   }
 
   /** Returns this tab to where it was before. The testnet stays stored. */
@@ -114,17 +116,16 @@ export class Testnet {
     await this.#run('moving', () => this.#exit())
   }
 
-  /** Stops the nodes in all tabs and deletes their keys and chains. */
-  async remove(): Promise<void> {
-    const networkId = this.plan?.networkId
-    if (networkId === undefined) return
+  /** Stops a testnet's nodes in all tabs and deletes their keys and chains. */
+  async remove(plan: TestnetPlan): Promise<void> {
     await this.#run('removing', async () => {
-      this.#change(() => ({ isRemoved: true }))
-      await Promise.all([this.#membership?.close(), this.#exit()])
-      const erased = await this.#callWorker(api => api.eraseTestnet(networkId))
+      const isOwn = plan.key === this.plan?.key
+      this.#save({ ...plan, isRemoved: true })
+      if (isOwn) await Promise.all([this.#membership?.close(), this.#exit()])
+      const erased = await this.#callWorker(api => api.eraseTestnet(plan.networkId))
       if (!erased.ok) throw new Error(erased.message)
-      if (this.#loadPlan()?.networkId === networkId) browserStorage()?.removeItem(this.#storageKey)
-      this.plan = this.#loadPlan()
+      browserStorage()?.removeItem(plan.key)
+      this.#reload()
     })
   }
 
@@ -169,16 +170,6 @@ export class Testnet {
     this.#change(() => ({ partition: null }))
   }
 
-  /** Whether the tab's settings place it in a testnet of this kind, which may no longer exist. */
-  get #isTabHere(): boolean {
-    const { isInTestnet, isInChaosRoom } = this.#session.settings
-    return isInTestnet && isInChaosRoom === this.#isChaosRoom
-  }
-
-  #loadPlan(): TestnetPlan | null {
-    return parsePlan(loadJson(browserStorage(), this.#storageKey))
-  }
-
   get #peerIds(): string[] {
     return this.rows.flatMap(({ member }) => member?.peerId ?? [])
   }
@@ -194,8 +185,7 @@ export class Testnet {
           onNewMember: (worker, member) => this.#changeWorker(worker, () => ({ member }))
         })
     }
-    // The chaos room has no table in which to heal a stored partition.
-    if (!this.#isChaosRoom) this.#session.tab.cutHandler = plan && (peerIds => this.#cutFromThisTab(peerIds))
+    this.#session.tab.cutHandler = plan && (peerIds => this.#cutFromThisTab(peerIds))
     if (plan !== null) this.#membership?.follow(plan)
   }
 
@@ -205,19 +195,26 @@ export class Testnet {
     this.#change(() => ({ partition: partitionOf([...all], peerIds) }))
   }
 
-  async #enter({ networkId }: TestnetPlan): Promise<void> {
+  async #enter(plan: TestnetPlan): Promise<void> {
     const { tab, settings } = this.#session
     settings.rememberRoom()
     await tab.leave()
     await tab.stop()
-    await tab.join({ networkId, relays: [], isTestnet: true, ...(this.#isChaosRoom && { isChaosRoom: true }) })
+    // The testnet needs this tab's vote.
+    if (settings.role === 'light') settings.change({ role: null })
+    await tab.join({
+      networkId: plan.networkId,
+      relays: [],
+      isTestnet: true,
+      ...(isChaosTestnet(plan) && { isChaosRoom: true })
+    })
   }
 
   async #exit(): Promise<void> {
     const { tab, settings } = this.#session
-    if (!this.#isTabHere) return
+    if (!settings.isInTestnet) return
     // The others keep running if another tab takes over, so tell them not to wait for this node.
-    if (this.isJoined) await tab.leave()
+    if (this.plan !== null) await tab.leave()
     await tab.stop()
     // Do not wait for the start, which lasts until the room's server answers.
     if (settings.restoreRoom()) void tab.join()
@@ -242,9 +239,9 @@ export class Testnet {
 
   /** Starts from the stored plan, which another tab may have changed a moment ago. */
   #change(edit: (plan: TestnetPlan) => Partial<TestnetPlan>): void {
-    const plan = this.#loadPlan()
-    if (plan === null) this.plan = null
-    else this.#save({ ...plan, ...edit(plan) })
+    const plan = this.plan && loadPlan(browserStorage(), this.plan.key)
+    if (plan === null) this.#reload()
+    else if (!this.#save({ ...plan, ...edit(plan) })) this.problem = testnetText.cannotStore
   }
 
   #changeWorker(index: number, edit: (worker: WorkerPlan) => Partial<WorkerPlan>): void {
@@ -253,21 +250,22 @@ export class Testnet {
     }))
   }
 
-  #save(plan: TestnetPlan): void {
-    saveJson(browserStorage(), this.#storageKey, plan)
-    this.plan = plan
+  /** @returns whether the browser stored the plan */
+  #save(plan: TestnetPlan): boolean {
+    const isSaved = saveJson(browserStorage(), plan.key, plan)
+    this.#reload()
+    return isSaved
+  }
+
+  #reload(): void {
+    this.plans = loadPlans(browserStorage())
   }
 }
 
-let instances: { testnet: Testnet; chaosRoom: Testnet } | null = null
-
-/** Either may be the room that the tab is in, so both start together. */
-const openBoth = (session: Session) =>
-  (instances ??= { testnet: new Testnet(session), chaosRoom: new Testnet(session, true) })
+let instance: Testnet | null = null
 
 /**
- * Returns the page's testnet. Make the first call of this function or the next outside any component
- * or effect, so that the instance's derived state does not end with its first user.
+ * Returns the page's instance. Make the first call outside any component or effect, so that the
+ * instance's derived state does not end with its first user.
  */
-export const openTestnet = (session: Session): Testnet => openBoth(session).testnet
-export const openChaosRoom = (session: Session): Testnet => openBoth(session).chaosRoom
+export const openTestnet = (session: Session): Testnet => (instance ??= new Testnet(session))

@@ -1,10 +1,25 @@
 /**
- * Describes how the user wants the testnet to be. The plan is stored in `localStorage`, so any tab
+ * Describes how the user wants a testnet to be. Each plan is stored in `localStorage`, so any tab
  * can change it, every tab follows it, and it survives a reload.
  */
 import { PRESETS, type PresetName } from '../../../agent/config/presets'
-import { MAX_TESTNET_WORKERS, type TestnetMember } from '../../../bridge/testnet'
+import { CAST } from '../../../bridge/practiceNodes'
+import { MAX_TESTNET_WORKERS, type TestnetChoice, type TestnetMember } from '../../../bridge/testnet'
 import type { Hex } from '../../../bridge/hex'
+import { loadFields } from '../../session/browserStorage'
+import { CHAOS_ROOM_STORAGE_KEY, TESTNET_STORAGE_KEY } from '../../session/settings.svelte'
+
+export const DEFAULT_TESTNET: TestnetChoice = {
+  size: 4,
+  rules: { family: 'midnight', mode: 'lowestHash' },
+  hasBots: false
+}
+/** The testnet in which a visitor plays against the bots, whose opinions count. */
+export const CHAOS_TESTNET: TestnetChoice = {
+  size: CAST.length + 1,
+  rules: { family: 'chaos', mode: 'rotation' },
+  hasBots: true
+}
 
 export interface WorkerPlan {
   /** Null for a node that was added later and has not started yet. */
@@ -23,7 +38,11 @@ export interface Partition {
 }
 export type Side = keyof Partition
 
-export interface TestnetPlan {
+export interface TestnetPlan extends Omit<TestnetChoice, 'size'> {
+  /** The plan's key in `localStorage`. */
+  key: string
+  /** In ms since the Unix epoch, or 0 if an earlier release created the testnet. */
+  createdAt: number
   networkId: Hex
   workers: WorkerPlan[]
   partition: Partition | null
@@ -37,6 +56,8 @@ export const newWorkerPlan = (member: TestnetMember | null): WorkerPlan => ({
   restarts: 0,
   preset: null
 })
+
+export const isChaosTestnet = ({ rules, hasBots }: TestnetPlan): boolean => rules.family === 'chaos' && hasBots
 
 export const sideOf = (partition: Partition | null, peerId: string | undefined): Side =>
   peerId !== undefined && partition?.b.includes(peerId) ? 'b' : 'a'
@@ -54,12 +75,30 @@ export function partitionOf(all: readonly string[], b: readonly string[]): Parti
 const fieldsOf = (raw: unknown): Record<string, unknown> => ({ ...(raw as object | null) })
 const stringsOf = (raw: unknown): string[] => (Array.isArray(raw) ? raw.filter(id => typeof id === 'string') : [])
 
+export const isPlanKey = (key: string | null): key is string =>
+  key === CHAOS_ROOM_STORAGE_KEY || key?.startsWith(TESTNET_STORAGE_KEY) === true
+
+/** Returns the stored plans, newest first. */
+export function loadPlans(storage: Storage | null): TestnetPlan[] {
+  return Array.from({ length: storage?.length ?? 0 }, (_, index) => storage!.key(index))
+    .filter(isPlanKey)
+    .flatMap(key => loadPlan(storage, key) ?? [])
+    .sort((a, b) => b.createdAt - a.createdAt || a.key.localeCompare(b.key))
+}
+
 /** Validates a stored plan. Returns null if there is none or it names no network. */
-export function parsePlan(raw: unknown): TestnetPlan | null {
-  const { networkId, workers, partition, isRemoved } = fieldsOf(raw)
+export function loadPlan(storage: Storage | null, key: string): TestnetPlan | null {
+  const { networkId, workers, partition, isRemoved, rules, hasBots, createdAt } = loadFields(storage, key)
   if (typeof networkId !== 'string' || !/^[0-9a-f]{64}$/.test(networkId)) return null
+  // Earlier releases stored no rules, because each of their two keys had fixed ones.
+  const fixed = key === CHAOS_ROOM_STORAGE_KEY ? CHAOS_TESTNET : DEFAULT_TESTNET
+  const { family, mode } = fieldsOf(rules)
   const b = stringsOf(fieldsOf(partition).b)
   return {
+    key,
+    createdAt: Number.isSafeInteger(createdAt) ? (createdAt as number) : 0,
+    rules: typeof family === 'string' && typeof mode === 'string' ? { family, mode } : fixed.rules,
+    hasBots: hasBots === true || fixed.hasBots,
     networkId,
     workers: Array.isArray(workers) ? workers.slice(0, MAX_TESTNET_WORKERS).map(parseWorker) : [],
     partition: partitionOf([...stringsOf(fieldsOf(partition).a), ...b], b),

@@ -3,7 +3,7 @@ import type { PresetName } from '../../../agent/config/presets'
 import type { NodeApi, StartOptions } from '../../../bridge/api'
 import type { Backend, Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
-import { isPracticeNodeName } from '../../../bridge/practiceNodes'
+import { practiceNodeName } from '../../../bridge/practiceNodes'
 import type { Hex } from '../../../bridge/hex'
 import type { Status } from '../../../bridge/views/status'
 import { testnetText } from '../../i18n/testnet'
@@ -57,11 +57,11 @@ export class WorkerNode {
   }
 
   /** A node that has failed stays down until the plan restarts it. */
-  follow({ member, isStopped, restarts, preset }: WorkerPlan, cut: string[]): void {
+  follow({ isStopped, restarts, preset }: WorkerPlan, cut: string[], isBot: boolean): void {
     if (isStopped) return void this.stop()
     // A node cannot return to its default agent while it runs.
     if (restarts !== this.#restarts || (preset === null && this.#preset !== null))
-      return void this.#start(restarts, cut, isPracticeNodeName(member?.name ?? ''))
+      return void this.#start(restarts, cut, isBot)
     if (this.#phase !== 'running' || this.#connection === null) return
     if (cut.join() !== this.#cut.join()) void this.#connection.api.cut((this.#cut = cut))
     if (preset !== null && preset !== this.#preset) void this.#runPreset(this.#connection, preset)
@@ -91,7 +91,7 @@ export class WorkerNode {
     void this.stop()
   }
 
-  async #start(restarts: number, cut: string[], isUnattended: boolean): Promise<void> {
+  async #start(restarts: number, cut: string[], isBot: boolean): Promise<void> {
     this.#restarts = restarts
     this.#problem = null
     this.#cut = cut
@@ -101,7 +101,10 @@ export class WorkerNode {
     try {
       connection = this.#connection = this.backend.openNode(null)
       connection.onFailure(message => this.#fail(connection, testnetText.crashed(message)))
-      const started = await connection.api.start({ ...startOptions(this.networkId, this.index, cut), isUnattended })
+      const started = await connection.api.start({
+        ...startOptions(this.networkId, this.index, cut),
+        ...(isBot && { isUnattended: true, name: practiceNodeName(this.index + 1) })
+      })
       if (!started.ok) return this.#fail(connection, started.message)
       if (connection !== this.#connection) return
       this.#status = started.value

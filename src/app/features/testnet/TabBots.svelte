@@ -3,14 +3,15 @@
   import { messageOf } from '../../../bridge/errorMessage'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node'
-  import { roomNodesText, testnetText } from '../../i18n/testnet'
+  import { tabBotsText as text, testnetText } from '../../i18n/testnet'
   import { useApp } from '../../shell/appContext'
   import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
+  import Disclosure from '../../ui/Disclosure.svelte'
   import { forgetPracticeNode } from '../live/practiceNodes.svelte'
   import { fetchPresetProgram } from './presetProgram'
 
-  /** Adds nodes to this tab's ordinary room, either in this tab or in new tabs. */
+  /** Lists the bots that this tab runs in its room, and starts and stops them. */
   const { session, announcer } = useApp()
   /**
    * A plain link is used instead of `window.open`, so that keyboard, middle click and long press
@@ -44,14 +45,13 @@
       const result = await extras.run(node, await fetchPresetProgram(name), name)
       if (!result.ok) announcer.announceNow(result.message)
     } catch (error) {
-      announcer.announceNow(nodeText.failed(roomNodesText.runs, messageOf(error)))
+      announcer.announceNow(nodeText.failed(text.runs, messageOf(error)))
     }
   }
 </script>
 
-<section class="card" aria-label={roomNodesText.heading}>
-  <h2>{roomNodesText.heading}</h2>
-  <p>{roomNodesText.note}</p>
+<Disclosure id="bots" title={text.heading} summary={text.summary(nodes.length)}>
+  <p>{text.note}</p>
   {#if nodes.length > 0}
     <ul class="stack">
       {#each nodes as node (node.id)}
@@ -59,10 +59,10 @@
         <li data-phase={node.phase}>
           {#if status}<Avatar publicKey={status.publicKey} />{/if}
           <span class="who">
-            <strong>{status?.name ?? roomNodesText.starting}</strong>
+            <strong>{status?.name ?? text.starting}</strong>
             <span class={{ small: true, muted: node.phase !== 'failed', bad: node.phase === 'failed' }}>
               {node.phase === 'failed'
-                ? roomNodesText.failed(node.failure)
+                ? text.failed(node.failure)
                 : status
                   ? `${t.statusBar.height(status.height)} · ${t.statusBar.final(status.finalHeight)}`
                   : ''}
@@ -70,7 +70,7 @@
           </span>
           {#if node.phase === 'live'}
             <label class="small"
-              ><span class="visually-hidden">{roomNodesText.runs}</span>
+              ><span class="visually-hidden">{text.runs}</span>
               <select value={node.label} onchange={event => runPreset(node, event.currentTarget.value as PresetName)}>
                 <option value="" disabled={node.label !== ''}>{testnetText.defaultAgent}</option>
                 {#each PRESETS as name (name)}<option value={name}>{testnetText.preset(name)}</option>{/each}
@@ -78,7 +78,7 @@
             >
           {/if}
           {#if node.phase === 'failed'}
-            <button class="button" type="button" onclick={() => restartNode(node)}>{roomNodesText.again}</button>
+            <button class="button" type="button" onclick={() => restartNode(node)}>{text.again}</button>
           {/if}
           <button
             class="button"
@@ -91,17 +91,11 @@
     </ul>
   {/if}
   <div class="actions">
-    {#if session.live}
-      <button class="button" type="button" disabled={nodes.length >= MAX_EXTRA_NODES} onclick={add}
-        >+ {roomNodesText.add}</button
-      >
-    {/if}
-    <a class="button" {href} target="_blank" rel="noopener">{roomNodesText.open} ↗</a>
+    <button class="button" type="button" disabled={nodes.length >= MAX_EXTRA_NODES} onclick={add}>{text.add}</button>
+    <a class="button" {href} target="_blank" rel="noopener">{text.open} ↗</a>
   </div>
-  {#if session.live}<p class="muted small">
-      {nodes.length >= MAX_EXTRA_NODES ? roomNodesText.full : roomNodesText.addNote}
-    </p>{/if}
-</section>
+  {#if nodes.length >= MAX_EXTRA_NODES}<p class="muted small">{text.full}</p>{/if}
+</Disclosure>
 
 <style>
   li {

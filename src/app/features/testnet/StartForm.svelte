@@ -1,0 +1,60 @@
+<script lang="ts">
+  import { MAX_TESTNET_WORKERS, type TestnetChoice } from '../../../bridge/testnet'
+  import { t } from '../../i18n'
+  import { testnetText } from '../../i18n/testnet'
+  import FamilyChoice from '../../ui/FamilyChoice.svelte'
+  import { familyText } from '../../ui/familyText'
+  import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import { DEFAULT_TESTNET } from './testnetPlan'
+
+  /** Lets the user choose the rules, the size and the company of a new testnet, and start it. */
+  let { onstart }: { onstart: (choice: TestnetChoice) => void } = $props()
+  const text = testnetText.create
+
+  const FAMILIES = Object.entries(t.families).map(([name, { modes = {} }]) => ({ name, modes: Object.keys(modes) }))
+  const SIZES = Array.from({ length: MAX_TESTNET_WORKERS }, (_, index) => String(index + 2))
+  let rules = $state.raw(DEFAULT_TESTNET.rules)
+  let size = $state(DEFAULT_TESTNET.size)
+  let wantsBots = $state<boolean | null>(null)
+  const isJudged = $derived(rules.family === 'chaos')
+  const hasBots = $derived(wantsBots ?? isJudged)
+  /** A quorum is more than two thirds of the votes. */
+  const needed = $derived(Math.floor((2 * size) / 3) + 1)
+
+  function start(event: SubmitEvent) {
+    event.preventDefault()
+    onstart({ size, rules, hasBots })
+  }
+</script>
+
+<form class="stack wide" onsubmit={start}>
+  <div class="stack">
+    <h3>{text.rules}</h3>
+    <FamilyChoice families={FAMILIES} {rules} onchoose={chosen => (rules = chosen)} />
+    <p class="muted small">{testnetText.proposers(familyText(rules).rule, isJudged)}</p>
+  </div>
+  <div class="stack">
+    <h3>{text.size}</h3>
+    <div class="flow">
+      <SegmentedControl
+        label={text.size}
+        options={SIZES.map(each => [each, each])}
+        bind:value={() => String(size), chosen => (size = Number(chosen))}
+      />
+      <p class="muted small">{text.tolerance(size, needed)}</p>
+    </div>
+  </div>
+  <label class="check">
+    <input type="checkbox" bind:checked={() => hasBots, checked => (wantsBots = checked)} />
+    <span>{text.bots} <span class="muted small below">{text.botsNote(isJudged)}</span></span>
+  </label>
+  <p><button class="button primary" type="submit">{text.start(size)}</button></p>
+</form>
+
+<style>
+  @media (max-width: 379px) {
+    .flow :global(fieldset label) {
+      min-width: 2.25rem;
+    }
+  }
+</style>
