@@ -50,8 +50,8 @@ const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench(Scenario)?[.]ts$']
 const BRIDGE_TYPES = [
   '^src/bridge/(views/[a-z]+|api|blockVotes|audit|hex|lookups|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|persuasion|contest|standings|transactionFields)[.]ts$'
 ]
-/** The names and characters of the bots, which the page, the node and the simulator share. */
-const CAST = '^src/bridge/practiceNodes[.]ts$'
+/** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
+const CAST = '^src/bridge/(practiceNodes|faces)[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */
 const CLASS_SCHEMAS = ['^src/bridge/(parse|classRequests|classQuestions)[.]ts$', ...npm('valibot/')]
 /** The lab's requests, replies and link format, which the page and the simulator share. */

@@ -133,7 +133,7 @@
     updateTitleAndFavicon(
       document,
       session.live ? session.view.status : null,
-      session.view.avatarOf(session.view.me?.publicKey ?? '')
+      session.view.avatarOf(session.view.status?.publicKey ?? '')
     )
   )
 </script>

@@ -21,6 +21,7 @@ const Named = v.object({ publicKey: Text, name: Text })
 const Student = objectOf<Class.ClassStudent>({
   ...Named.entries,
   place: Finite,
+  face: Count,
   state: oneOf<Class.ClassStudent['state']>({ here: true, asleep: true, gone: true }),
   votes: v.boolean(),
   weight: Count,
@@ -169,8 +170,8 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   pupils: v.array(Student),
   removed: v.array(Named),
   isClosed: Flag,
-  server: objectOf<Class.ClassBoard['server']>({ ...Named.entries, place: Finite, voted: Flag }),
-  formerProposers: v.optional(v.array(v.object({ ...Named.entries, place: Finite }))),
+  server: objectOf<Class.ClassBoard['server']>({ ...Named.entries, place: Finite, face: Count, voted: Flag }),
+  formerProposers: v.optional(v.array(v.object({ ...Named.entries, place: Finite, face: Count }))),
   voters: Finite,
   needed: Finite,
   otherVotes: Count,

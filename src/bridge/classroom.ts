@@ -28,11 +28,13 @@ export interface ClassStudent {
   publicKey: Hex
   /** The display name, set by the student or the teacher. It is unique within the class. */
   name: string
-  /**
-   * The student's position in the order of joining the room. This number selects the student's
-   * avatar, so every screen shows the same avatar. It stays when the student returns with a new key.
-   */
+  /** The student's position in the order of joining the room. It stays when the student returns with a new key. */
   place: number
+  /**
+   * The number of the student's avatar, which also stays. A board from release 0.4.0 or earlier has
+   * none, and `place` selects the avatar.
+   */
+  face?: number
   state: 'here' | 'asleep' | 'gone'
   votes: boolean
   /** The student's voting weight, if it is more than one vote. */
@@ -263,9 +265,9 @@ export interface ClassBoard {
   /** Whether the teacher has closed the class to new students. */
   isClosed?: boolean
   /** The server's own node, which proposes blocks like any other node. */
-  server: Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'voted'>
+  server: Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'face' | 'voted'>
   /** The simulated students who have left the class, but proposed one of `blocks`. */
-  formerProposers?: Pick<ClassStudent, 'publicKey' | 'name' | 'place'>[]
+  formerProposers?: Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'face'>[]
   /**
    * `voters` is the number of votes in the room, which is one per validator unless the room weights
    * them. `needed` is the number of votes required to finalise a block.

@@ -11,7 +11,6 @@ export interface PracticeNodesView {
 }
 
 export interface CastMember {
-  /** The name is on the chain, so every screen of every member shows that the node is a bot. */
   readonly name: string
   /** One sentence that tells a player how to win the bot over. */
   readonly likes: string
@@ -109,11 +108,17 @@ export const CHAOS_ROOM = { blockIntervalMs: 2000, slotMs: 500 } as const
 /** Earlier releases numbered their bots. A name cannot change on the chain, so these names remain. */
 const NUMBERED_NAME = /^Practice-(\d+)$/
 
-/** @param number the bot's position, counted from 1 */
-export const practiceNodeName = (number: number): string => CAST[number - 1]?.name ?? `Practice-${number}`
+/** @param number the bot's position, counted from 1. After the cast come its doubles, such as `DivaBot-2`. */
+export function practiceNodeName(number: number): string {
+  const { name } = CAST[(number - 1) % CAST.length]!
+  return number <= CAST.length ? name : `${name}-${Math.ceil(number / CAST.length)}`
+}
 
-/** Returns the character that a bot of this name plays, or null if there is none. */
+/**
+ * Returns the character that a bot of this name plays, or null if there is none. A person can take
+ * any name, so a name alone does not show that an agent is a bot.
+ */
 export const castMemberOf = (name: string): CastMember | null =>
-  CAST.find(member => member.name === name) ?? CAST[Number(NUMBERED_NAME.exec(name)?.[1]) - 1] ?? null
-
-export const isPracticeNodeName = (name: string): boolean => NUMBERED_NAME.test(name) || castMemberOf(name) !== null
+  CAST.find(member => member.name === name.replace(/-\d+$/, '')) ??
+  CAST[Number(NUMBERED_NAME.exec(name)?.[1]) - 1] ??
+  null

@@ -4,6 +4,8 @@
  */
 import type { SocialView } from '../../bridge/alliances'
 import type { PersuasionView } from '../../bridge/persuasion'
+import { facesOf } from '../../bridge/faces'
+import { castMemberOf, type CastMember } from '../../bridge/practiceNodes'
 import type { Hex } from '../../bridge/hex'
 import type { OwnTransaction } from '../../bridge/lookups'
 import type { AgentRunView, AgentView } from '../../bridge/views/agents'
@@ -17,7 +19,7 @@ import type { Status } from '../../bridge/views/status'
 import type { Update } from '../../bridge/views/update'
 import type { ProposerRanking } from '../features/chain/proposerRanking'
 import { reuseUnchangedRows } from './reuseRows'
-import { avatarAt, fallbackAvatar } from '../ui/avatars/avatars'
+import { avatarAt, UNKNOWN_AVATAR } from '../ui/avatars/avatars'
 import type { Avatar } from '../ui/avatars/avatars'
 import { batchChange } from '../ui/motion'
 
@@ -77,6 +79,9 @@ export class NodeState {
 
   readonly names = $derived(new Map<Hex, string>(this.agents.map(a => [a.publicKey, a.name])))
   readonly #agentIndexes = $derived(new Map<Hex, number>(this.agents.map((agent, index) => [agent.publicKey, index])))
+  readonly #ownName = $derived(this.status?.name ?? '')
+  /** The face of each agent, and then the face that this node gets if it is the next to register. */
+  readonly #faces = $derived(facesOf([...this.agents, { name: this.#ownName }]))
   readonly me = $derived(this.agents.find(a => a.mine) ?? null)
   /**
    * The other agents that can receive a transaction, including online light nodes that do not vote.
@@ -89,15 +94,22 @@ export class NodeState {
   readonly #messageListeners = new Set<MessageListener>()
 
   avatarOf(publicKey: Hex): Avatar {
-    // An agent's index in the registry selects its avatar. If this node is not registered yet,
-    // assume that it will get the next index.
     const index =
       this.#agentIndexes.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#agentIndexes.size : undefined)
-    return index === undefined ? fallbackAvatar(publicKey) : this.avatarAt(index)
+    return index === undefined ? UNKNOWN_AVATAR : this.avatarAt(index)
   }
 
   protected avatarAt(index: number): Avatar {
-    return avatarAt(index)
+    return avatarAt(this.#faces[index]!)
+  }
+
+  isBot(publicKey: Hex): boolean {
+    return this.agents[this.#agentIndexes.get(publicKey) ?? -1]?.isBot === true
+  }
+
+  /** Returns the character that a bot plays, or null if the agent is not a bot. */
+  characterOf(publicKey: Hex): CastMember | null {
+    return this.isBot(publicKey) ? castMemberOf(this.names.get(publicKey)!) : null
   }
 
   /** Returns the time in milliseconds on the clock that `round.startAt` and message events use. */

@@ -1,16 +1,17 @@
 <script lang="ts">
-  import { isPracticeNodeName } from '../../bridge/practiceNodes'
   import { t } from '../i18n'
+  import { useApp } from '../shell/appContext'
   import Avatar from './avatars/Avatar.svelte'
 
   let { publicKey, name, mine = false }: { publicKey: string; name: string; mine?: boolean } = $props()
+  const { session } = useApp()
 </script>
 
 <span class="agent">
   <Avatar {publicKey} />
   <span class="name" translate="no" dir="auto">{name}</span>
   {#if mine}<span class="tag you">{t.you}</span>
-  {:else if isPracticeNodeName(name)}<span class="tag">{t.now.kind.practice}</span>{/if}
+  {:else if session.view.isBot(publicKey)}<span class="tag">{t.now.kind.practice}</span>{/if}
 </span>
 
 <style>

@@ -23,6 +23,8 @@ export interface AgentView {
    * membership rule is `stake`.
    */
   deposit: string
+  /** Set if the agent has a bot's name and has declared a bot's personality on the chain. */
+  isBot?: boolean
   /** Whether the agent has opted in to producing blocks. */
   producer: boolean
   registeredAt: number

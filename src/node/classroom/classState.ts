@@ -17,6 +17,7 @@ import type {
   StudentReport,
   TeacherCommand
 } from '../../bridge/classroom'
+import { facesOf } from '../../bridge/faces'
 import type { Hex } from '../../bridge/hex'
 import { joinCodeOfAddress } from '../../core/classroom/joinCode'
 import { readinessOf } from '../../core/classroom/readiness'
@@ -68,7 +69,7 @@ export class ClassState {
   readonly #history: QuestionHistory
   readonly #hidden = new Set<Hex>()
   /** The latest simulated students, whose blocks keep their names after they have left. */
-  readonly #simulated = new Map<Hex, Pick<ClassStudent, 'publicKey' | 'name' | 'place'>>()
+  readonly #simulated = new Map<Hex, Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'face'>>()
   #order = { studioLocked: false, namesHidden: false }
   #isOver = false
   #rewoundTo: number | null = null
@@ -409,6 +410,7 @@ export class ClassState {
     return {
       publicKey: self,
       place: Math.max(0, place),
+      face: facesOf(agents.slice(0, place + 1))[place],
       name: agents[place]?.name ?? '',
       voted: counted?.hasVoted(self)
     }
@@ -498,8 +500,8 @@ export class ClassState {
    */
   refreshBoard(now: number, before: ClassBoard | null, simulated?: ClassBoard['simulated']): ClassBoard {
     const board = { ...this.board(now), simulated }
-    for (const { isSimulated, name, place, publicKey } of board.pupils)
-      if (isSimulated) this.#simulated.set(publicKey, { publicKey, name, place })
+    for (const { isSimulated, name, place, face, publicKey } of board.pupils)
+      if (isSimulated) this.#simulated.set(publicKey, { publicKey, name, place, face })
     for (const key of [...this.#simulated.keys()].slice(0, -MAX_STUDENTS)) this.#simulated.delete(key)
     if (before !== null && sameBoard(before, board)) return before
     return { ...board, serial: ++this.#boardSerial }

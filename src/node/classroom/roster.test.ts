@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { faceOf, facesOf } from '../../bridge/faces'
 import { MAX_REMOVED, MAX_STUDENTS, NODE_START_MS, Roster } from './roster'
 
 const key = (n: number): string => n.toString(16).padStart(64, '0')
@@ -99,12 +100,19 @@ describe('Roster', () => {
     expect([roster.isRemoved(ANNA), roster.members.size]).toEqual([true, MAX_REMOVED])
   })
 
+  it('gives students the faces that their nodes work out from the registry', () => {
+    const roster = new Roster(0)
+    const agents = Array.from({ length: 30 }, (_, index) => ({ publicKey: key(index + 1), name: `Ada ${index % 10}` }))
+    for (const { publicKey, name } of agents.toReversed()) roster.checkIn(publicKey, 0, { called: name })
+    expect(roster.list(agents, 0).map(({ face }) => face)).toEqual(facesOf(agents))
+  })
+
   it('admits a simulated student to a closed class, marks it and does not save it', () => {
     const roster = rosterOf([])
     roster.isClosed = true
     expect(roster.checkIn(ANNA, 0, { called: 'Anna', isSimulated: true })).toBe(true)
     expect(roster.list([], NODE_START_MS)).toEqual([
-      { publicKey: ANNA, name: 'Anna', place: 0, state: 'asleep', isSimulated: true }
+      { publicKey: ANNA, name: 'Anna', place: 0, face: faceOf('Anna'), state: 'asleep', isSimulated: true }
     ])
     expect(roster.saved.members).toEqual([])
   })

@@ -9,6 +9,7 @@
  * time, and no secret key ever moves.
  */
 import type { ClassStudent, WebSocketBlock } from '../../bridge/classroom'
+import { facesOf } from '../../bridge/faces'
 import type { Hex } from '../../bridge/hex'
 import { UniqueNames } from '../../core/classroom/uniqueName'
 import { fail, ok } from '../../core/result'
@@ -289,24 +290,30 @@ export class Roster {
     // Students who are not registered yet get the indexes after the last registered agent.
     let next = places.size
     const names = new UniqueNames()
-    return [...this.#members]
+    const students = [...this.#members]
       .map(([publicKey, member]) => {
         const first = places.get(this.keysOf(publicKey)[0]!)
         const registered = first === undefined ? undefined : agents[first]!.name
         return { publicKey, member, registered, place: first ?? places.get(publicKey) ?? next++ }
       })
       .sort((a, b) => a.place - b.place)
-      .map(({ publicKey, member, place, registered }) => ({
-        publicKey,
-        name: names.claim(member.chosen ?? joinedNameOf(member, registered) ?? 'Student'),
-        place,
-        state: stateOf(member, now),
-        ...(member.isSimulated && { isSimulated: true }),
-        ...(lacksNode(member, now) && { lacksNode: true }),
-        ...(this.#canBeClaimed(publicKey, now) && { canReturn: true }),
-        ...(member.keys !== undefined && { otherKeys: member.keys.filter(key => key !== publicKey) }),
-        ...(member.blocked !== undefined && isReporting(member, now) && { blocked: member.blocked })
-      }))
+    const unregistered = students.filter(({ place }) => place >= places.size)
+    const faces = facesOf([
+      ...agents,
+      ...unregistered.map(({ member }) => ({ name: onChainName(member.called ?? '') ?? '' }))
+    ])
+    return students.map(({ publicKey, member, place, registered }) => ({
+      publicKey,
+      name: names.claim(member.chosen ?? joinedNameOf(member, registered) ?? 'Student'),
+      place,
+      face: faces[place],
+      state: stateOf(member, now),
+      ...(member.isSimulated && { isSimulated: true }),
+      ...(lacksNode(member, now) && { lacksNode: true }),
+      ...(this.#canBeClaimed(publicKey, now) && { canReturn: true }),
+      ...(member.keys !== undefined && { otherKeys: member.keys.filter(key => key !== publicKey) }),
+      ...(member.blocked !== undefined && isReporting(member, now) && { blocked: member.blocked })
+    }))
   }
 
   /**

@@ -1,7 +1,6 @@
 /** Reads from the chain what a bot needs to know about its room, including how it has been treated. */
 import type { BotSituation } from '../../agent/social/botBehaviour'
 import type { SocialMoment } from '../../agent/social/view'
-import { isPracticeNodeName } from '../../bridge/practiceNodes'
 import type { CastMember } from '../../bridge/practiceNodes'
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_LAPSED } from '../../core/schema'
@@ -11,6 +10,7 @@ import { OFFER_BLOCKS } from '../../core/state/alliances'
 import type { WorldState } from '../../core/state/worldState'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_SOCIAL } from '../../core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
+import { isBot } from '../queries/personality'
 import { alliancesNaming } from './socialView'
 
 /** A bot pays a break penalty only if it keeps this much reputation, so that nobody can drain it. */
@@ -30,8 +30,6 @@ export function botSituationOf(
   habits: CastMember['habits']
 ): BotSituation {
   const alliances = alliancesNaming(own.publicKey, state)
-  const keysOf = (isWanted: (agent: SocialMoment['agents'][number]) => boolean): Set<string> =>
-    new Set(moment.agents.filter(isWanted).map(({ publicKey }) => publicKey))
   const since = core.presentSince(core.now)
   const failed = alliances.filter(
     ({ status, offeredAt, offer }) =>
@@ -45,8 +43,8 @@ export function botSituationOf(
   return {
     habits,
     moment,
-    bots: keysOf(({ name }) => isPracticeNodeName(name)),
-    online: keysOf(({ publicKey }) => core.isPresent(publicKey, since)),
+    bots: new Set(state.agents().flatMap(record => (isBot(record) ? toHex(record.publicKey) : []))),
+    online: new Set(moment.agents.map(({ publicKey }) => publicKey).filter(key => core.isPresent(key, since))),
     resented: betrayersOf(state, own.publicKey, habits.grudgeBlocks),
     estranged: new Set(failed.flatMap(({ offer }) => offer.members.map(toHex))),
     breakable: new Set(affordable.map(({ id }) => toHex(id))),

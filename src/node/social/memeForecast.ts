@@ -19,10 +19,10 @@ import type { WorldState } from '../../core/state/worldState'
 import { acceptanceOf, bestMemeQuality, moodOf, relationFacts, slightAgeOf } from '../voting/blockEvaluator'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'
-import { isBot, memeFactsOf, remarkOf } from './memeReactions'
+import { memeFactsOf, remarkOf } from './memeReactions'
 import type { ScoredMeme } from './memeReactions'
 import { latestState, recentTagsOf } from './memeView'
-import { personalityOfRecord } from '../queries/personality'
+import { isBot, personalityOfRecord } from '../queries/personality'
 
 /** The most agents in a forecast. It is computed again after every edit and every block. */
 const MAX_AUDIENCE = 12

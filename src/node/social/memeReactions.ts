@@ -5,17 +5,15 @@
 import { reasonFor, TASTES } from '../../agent/memeReaction'
 import type { MemeFacts, ReactionReason } from '../../agent/memeReaction'
 import type { MemeTaste, ReactionName } from '../../bridge/memes'
-import { isPracticeNodeName } from '../../bridge/practiceNodes'
 import { equalBytes, fromUtf8 } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
-import { nameFromBytes } from '../../core/names'
 import { ReactPayload } from '../../core/schema'
 import type { AgentRecord, MemeRecord, Transaction } from '../../core/schema'
 import type { PersonalityType } from '../../core/social/personalities'
 import { MEME_FORMATS, memeAt, memePosition, REACTIONS } from '../../core/state/memes'
 import type { WorldState } from '../../core/state/worldState'
 import { TX_REACT } from '../../core/transactions/dispatcher'
-import { personalityOfRecord } from '../queries/personality'
+import { isBot, personalityOfRecord } from '../queries/personality'
 
 /** The parts of a published or drafted meme that a reaction depends on. */
 export type ScoredMeme = Pick<
@@ -122,8 +120,6 @@ const OFF_TOPIC_REMARKS: Record<PersonalityType, string> = {
   emotional: 'Sweet, but it needs trending tags.',
   strategic: 'Off topic. Use the trending tags.'
 }
-
-export const isBot = ({ name }: AgentRecord): boolean => isPracticeNodeName(nameFromBytes(name) ?? '')
 
 /**
  * Returns null for a reference from another meme, which is stored as a reaction but displayed

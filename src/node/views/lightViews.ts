@@ -192,7 +192,7 @@ export function lightChain(core: LightCore): ChainView {
  */
 export function lightAgents(core: LightCore, online: ReadonlySet<string>): AgentView[] {
   const own = core.own?.record ?? null
-  // Replace this node's record in place, because avatars are assigned in registration order.
+  // Replace this node's record in place, because the order of registration settles who gets a face.
   const records = (core.registry?.records ?? []).map(record =>
     own !== null && equalBytes(record.publicKey, core.publicKey) ? own : record
   )

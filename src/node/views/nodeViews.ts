@@ -46,6 +46,7 @@ import { gateReason, isInPool } from './miningView'
 import { pauseView } from './pauseView'
 import { reasonOf } from './eligibilityReasons'
 import { holdoutsOf, ownSkipOn } from '../queries/setbacks'
+import { isBot } from '../queries/personality'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'
 import { finalChain } from '../queries/findBlock'
@@ -503,6 +504,7 @@ export function agentView(agent: AgentRecord, seen: Pick<AgentView, 'validator' 
     status: AGENT_STATUSES[agent.status] ?? 'left',
     balance: String(agent.balance),
     deposit: String(agent.deposit),
+    ...(isBot(agent) && { isBot: true }),
     producer: agent.producer === 1,
     registeredAt: agent.registeredAt,
     lastHeartbeat: agent.lastHeartbeat,

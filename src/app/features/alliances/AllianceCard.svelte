@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { AllianceView } from '../../../bridge/alliances'
   import type { DisputableView } from '../../../bridge/conflicts'
-  import { castMemberOf } from '../../../bridge/practiceNodes'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
@@ -38,7 +37,7 @@
   const record = $derived(standings?.alliances.find(({ id }) => id === alliance.id))
   const declinedBy = $derived(standings?.declined.find(({ id }) => id === alliance.id)?.by)
   const decliner = $derived(declinedBy === undefined ? null : (session.node.names.get(declinedBy) ?? '?'))
-  const decliningBot = $derived(decliner !== null && alliance.proposer === me ? castMemberOf(decliner) : null)
+  const decliningBot = $derived(declinedBy && alliance.proposer === me ? session.node.characterOf(declinedBy) : null)
   const clashes = $derived(
     disputable.filter(({ kind, first, second }) => kind === 'clash' && [first.id, second.id].includes(alliance.id))
   )

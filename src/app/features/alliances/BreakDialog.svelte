@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { AllianceView } from '../../../bridge/alliances'
-  import { isPracticeNodeName } from '../../../bridge/practiceNodes'
   import type { AllianceEffectView } from '../../../bridge/standings'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
@@ -31,7 +30,11 @@
       {#each effectLines(cost, key => session.node.names.get(key) ?? '?') as line, i (i)}<li>{line}</li>{/each}
     </ul>
   {/if}
-  <p>{text.breakIsPublic}{allies.some(isPracticeNodeName) ? ` ${text.botsRemember}` : ''}</p>
+  <p>
+    {text.breakIsPublic}{alliance.members.some(({ publicKey }) => session.node.isBot(publicKey))
+      ? ` ${text.botsRemember}`
+      : ''}
+  </p>
   <p class="flow">
     <button class="button danger" type="button" onclick={onbreak}>{text.breakDo}</button>
     <button class="button" type="button" onclick={onclose}>{text.keep}</button>

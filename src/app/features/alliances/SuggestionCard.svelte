@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { AllySuggestion } from '../../../bridge/alliances'
-  import { castMemberOf } from '../../../bridge/practiceNodes'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
@@ -14,7 +13,7 @@
   const { session } = useApp()
   const text = allianceText
   const submission = new Submission(session, transaction => isOfferTo(transaction, suggestion.publicKey))
-  const bot = $derived(castMemberOf(suggestion.name))
+  const bot = $derived(session.node.characterOf(suggestion.publicKey))
 
   async function propose() {
     const { publicKey, terms } = suggestion

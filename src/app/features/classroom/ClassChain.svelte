@@ -40,7 +40,7 @@
     {@const proposer = findProposer(block.maker)}
     <li class={{ final: block.final }}>
       <span class="number">
-        {#if proposer}<Avatar known={avatarAt(proposer.place)} size="1.6em" eyes="open" />{/if}
+        {#if proposer}<Avatar known={avatarAt(proposer.face ?? proposer.place)} size="1.6em" eyes="open" />{/if}
         {c.block(block.height)}
       </span>
       {#if proposer && !board.namesHidden}<span class="proposer"><FittedName name={proposer.name} /></span>{/if}

@@ -19,10 +19,10 @@
   <section class="stack wide" aria-labelledby="already-here">
     <h2 id="already-here">{s.alreadyHere}</h2>
     <ul>
-      {#each nodes as { publicKey, name, place } (publicKey)}
+      {#each nodes as { publicKey, name, place, face } (publicKey)}
         {@const isServer = publicKey === board.server.publicKey}
         <li>
-          <Avatar known={avatarAt(place)} size="44px" eyes="open" />
+          <Avatar known={avatarAt(face ?? place)} size="44px" eyes="open" />
           {#if isServer || !board.namesHidden}<strong class="small" translate="no" dir="auto">{name}</strong>{/if}
           {#if isServer}<span class="small muted">{board.address === '' ? s.hostTab : s.server}</span>{/if}
         </li>

@@ -101,7 +101,7 @@
               onpointerup={endDrag}
               onpointercancel={() => (drag = null)}
               onclick={event => press(event, student.publicKey, 1 - i)}
-              ><Avatar known={avatarAt(student.place)} size="28px" eyes={eyesOf(student)} />
+              ><Avatar known={avatarAt(student.face ?? student.place)} size="28px" eyes={eyesOf(student)} />
               <span translate="no" dir="auto">{student.name}</span></button
             >
           </li>

@@ -33,7 +33,7 @@
           onchange={() => (choice = student.publicKey)}
         />
         <span>{text.same(student.name)}</span>
-        <Avatar known={avatarAt(student.place)} size="30px" eyes="open" />
+        <Avatar known={avatarAt(student.face ?? student.place)} size="30px" eyes="open" />
       </label>
     {/each}
     {#if admitsNew}

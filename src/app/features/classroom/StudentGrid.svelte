@@ -70,7 +70,7 @@
         {@const isTarget = !isHalf && student.part !== null}
         {@const isMissing = board.experiment !== null && student.voted === false}
         <li class={{ faded: student.state === 'gone' || isMissing || (isHalf && !student.votes) }}>
-          <Avatar known={avatarAt(student.place)} size="var(--face)" eyes={eyesOf(student)} />
+          <Avatar known={avatarAt(student.face ?? student.place)} size="var(--face)" eyes={eyesOf(student)} />
           <span class="label">
             {#if !board.namesHidden || student === server || student.isSimulated}<FittedName name={student.name} />{/if}
             {#if !isHalf || !student.votes}<span class={['state', { done: label.startsWith('✓'), target: isTarget }]}

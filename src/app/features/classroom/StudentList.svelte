@@ -69,7 +69,7 @@
               value={student.publicKey}
               bind:group={chosen}
             />{/if}
-          <Avatar known={avatarAt(student.place)} size="30px" eyes={eyesOf(student)} />
+          <Avatar known={avatarAt(student.face ?? student.place)} size="30px" eyes={eyesOf(student)} />
           <span class="name">
             <strong translate="no" dir="auto">{student.name}</strong>
             {#if student.isSimulated}<span class="small muted">{rosterText.simulated}</span>{/if}

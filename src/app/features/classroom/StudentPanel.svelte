@@ -162,7 +162,7 @@
     <header class="flow apart">
       <span class="small muted">{s.in(board.joinCode, presentStudents(board).length)}</span>
       <span class="me"
-        ><Avatar known={avatarAt(me.place)} size="30px" eyes="open" />
+        ><Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
         <strong translate="no" dir="auto">{me.name}</strong></span
       >
     </header>

@@ -5,14 +5,13 @@
 
   /**
    * Gives child components an avatar lookup for lab nodes, which have numbers instead of public
-   * keys. `joinIndices` maps each node to its position in a room's join order, which selects its
-   * avatar. By default, the node's number is used.
+   * keys. `faces` gives each node the face that it has in a room. By default, the node's number is used.
    */
-  let { joinIndices = [], children }: { joinIndices?: readonly number[]; children: Snippet } = $props()
+  let { faces = [], children }: { faces?: readonly number[]; children: Snippet } = $props()
 
   const avatarOf = (node: string) => {
-    const joinIndex = joinIndices[Number(node)]
-    return joinIndex === undefined ? simulatedAvatarAt(Number(node)) : avatarAt(joinIndex)
+    const face = faces[Number(node)]
+    return face === undefined ? simulatedAvatarAt(Number(node)) : avatarAt(face)
   }
   provideApp({ ...useApp(), avatarOf })
 </script>

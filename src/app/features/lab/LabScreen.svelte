@@ -45,7 +45,7 @@
   {/await}
 {/snippet}
 
-<AvatarProvider joinIndices={parseLabLink(query)?.cast?.places}>
+<AvatarProvider faces={parseLabLink(query)?.cast?.places}>
   {#if page.show === 'workbench'}
     {@render lazy(import('./workbench/WorkbenchScreen.svelte'), { id: page.id, bugId: page.bugId })}
   {:else if page.show === 'exercise'}

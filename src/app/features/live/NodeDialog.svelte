@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { castMemberOf } from '../../../bridge/practiceNodes'
   import { t } from '../../i18n'
   import { liveText } from '../../i18n/live'
   import { useApp } from '../../shell/appContext'
@@ -17,7 +16,7 @@
   const { session, announcer } = useApp()
 
   const peers = $derived(session.node.peers)
-  const bot = $derived(node.kind === 'practice' ? castMemberOf(node.name) : null)
+  const bot = $derived(node.mine ? null : session.view.characterOf(node.publicKey))
 
   async function toggleOnline() {
     await session.simulation.fault({ kind: node.online ? 'offline' : 'online', node: node.index! })

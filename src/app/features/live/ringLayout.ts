@@ -4,7 +4,6 @@ import type { AgentView } from '../../../bridge/views/agents'
 import type { PeerView, Transport } from '../../../bridge/views/network'
 import type { Status } from '../../../bridge/views/status'
 import type { SimNodeView } from '../../../bridge/api'
-import { isPracticeNodeName } from '../../../bridge/practiceNodes'
 
 export interface RingNode {
   publicKey: Hex
@@ -85,9 +84,9 @@ export function liveNodes(
   status: Status | null,
   unattended: { servers: ReadonlySet<Hex>; inTab: readonly Hex[] } = { servers: new Set(), inTab: [] }
 ): RingNode[] {
-  const kindOf = ({ publicKey, name, mine }: AgentView): RingNode['kind'] => {
+  const kindOf = ({ publicKey, isBot, mine }: AgentView): RingNode['kind'] => {
     if (unattended.servers.has(publicKey)) return 'server'
-    return !mine && (unattended.inTab.includes(publicKey) || isPracticeNodeName(name)) ? 'practice' : null
+    return !mine && (unattended.inTab.includes(publicKey) || isBot === true) ? 'practice' : null
   }
   const peerByKey = new Map(peers.filter(p => p.publicKey !== null).map(p => [p.publicKey!, p]))
   const isCrowded = agents.length > RING_CROWD_THRESHOLD

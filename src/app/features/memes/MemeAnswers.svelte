@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { MemeView } from '../../../bridge/memes'
-  import { isPracticeNodeName } from '../../../bridge/practiceNodes'
   import { audienceText as text } from '../../i18n/memeAudience'
   import { useApp } from '../../shell/appContext'
   import CompanyOffer from '../live/CompanyOffer.svelte'
@@ -16,7 +15,7 @@
   const ANSWER_BLOCKS = 8
 
   const answers = $derived(meme?.reactedBy ?? [])
-  const bots = $derived(session.node.others.filter(({ name, online }) => online && isPracticeNodeName(name)))
+  const bots = $derived(session.node.others.filter(({ isBot, online }) => online && isBot))
   const isRecent = $derived(meme === null || (session.node.status?.height ?? 0) < meme.height + ANSWER_BLOCKS)
   const hasAnswered = (key: string): boolean => key === meme?.creator || answers.some(each => each.publicKey === key)
   const awaited = $derived(isRecent ? bots.filter(({ publicKey }) => !hasAnswered(publicKey)) : [])
@@ -33,7 +32,7 @@
   {#if answers.length + awaited.length === 0}
     <p class="muted">{bots.length === 0 ? text.noAnswersNoBots : text.noAnswers}</p>
     {#if bots.length === 0}<CompanyOffer />{/if}
-  {:else if !session.full && answers.some(({ name }) => isPracticeNodeName(name))}
+  {:else if !session.full && answers.some(({ publicKey }) => session.node.isBot(publicKey))}
     <p class="small muted">{text.noReasons}</p>
   {/if}
 </section>

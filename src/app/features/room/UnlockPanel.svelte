@@ -4,6 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import Dialog from '../../ui/Dialog.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { avatarNamed } from '../../ui/avatars/avatars'
 
   /**
    * Asks for the passphrase when the node's key is locked at start-up. It reports a wrong
@@ -27,7 +28,7 @@
 </script>
 
 <section class="card stack" aria-label={k.unlockTitle(agent.name)}>
-  <h2><Avatar publicKey={agent.publicKey} /> {k.unlockTitle(agent.name)}</h2>
+  <h2><Avatar known={avatarNamed(agent.name)} /> {k.unlockTitle(agent.name)}</h2>
   <p>{k.unlockText(agent.name)}</p>
   <form class="stack" onsubmit={unlock}>
     <label for="unlock-passphrase">{k.passphrase}</label>

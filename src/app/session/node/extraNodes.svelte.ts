@@ -6,7 +6,7 @@ import type { AgentProgram } from '../../../agent/config/config'
 import type { NodeApi, Result, StartOptions } from '../../../bridge/api'
 import type { Backend, Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
-import { isPracticeNodeName } from '../../../bridge/practiceNodes'
+import { castMemberOf } from '../../../bridge/practiceNodes'
 import { NodeState } from '../nodeState.svelte'
 
 /**
@@ -57,7 +57,7 @@ export class ExtraNodes {
       else {
         node.view.status ??= started.value
         node.place = started.place ?? null
-        node.isBot = [options.name ?? '', started.value.name].some(isPracticeNodeName)
+        node.isBot = [options.name ?? '', started.value.name].some(name => castMemberOf(name) !== null)
         node.phase = 'live'
       }
     } catch (error) {

@@ -1,9 +1,8 @@
 /**
- * Node avatars: coloured outlines that help users recognise each other. A room assigns avatars in
- * join order, so a class of thirty has no duplicates. The outline and the name identify a node, and
- * the colour is only an additional cue.
+ * Node avatars: coloured outlines that help users recognise each other. bridge/faces.ts chooses
+ * them for the members of a room, and a simulation takes them in order.
  */
-import type { Hex } from '../../../bridge/hex'
+import { faceOf } from '../../../bridge/faces'
 import { OUTLINES } from './outlines'
 import type { Outline } from './outlines'
 
@@ -44,24 +43,19 @@ export const AVATARS: readonly Avatar[] = HUES.flatMap((_, rotation) =>
   )
 )
 
-/** @param joinIndex the node's zero-based position in the room's join order */
-export const avatarAt = (joinIndex: number): Avatar => AVATARS[joinIndex % AVATARS.length]!
+/** Lab links and saved classes store faces, so the order of `AVATARS` must not change. */
+export const avatarAt = (face: number): Avatar => AVATARS[face % AVATARS.length]!
+
+/** The avatar of an agent with this name, unless an earlier member of its room has it. */
+export const avatarNamed = (name: string): Avatar => avatarAt(faceOf(name))
 
 /**
- * Returns the avatar of a node in a simulation. The first avatar of a real room is its server's, so
+ * Returns the avatar of a node in a simulation. The first avatar of a room is its server's, so
  * the first simulated node gets another outline in the same colour.
  */
 export const simulatedAvatarAt = (index: number): Avatar => (index === 0 ? FIRST_SIMULATED_AVATAR : avatarAt(index))
 
 const FIRST_SIMULATED_AVATAR = AVATARS.find(({ outline, fill }) => outline.name === 'moth' && fill === HUES[0]!.fill)!
 
-/**
- * Derives an avatar from the public key of a node that is unknown in this room, so that it looks
- * the same on every device.
- * @param publicKey an Ed25519 key in lower-case hex; a value that is not hex gets the first avatar
- */
-export function fallbackAvatar(publicKey: Hex): Avatar {
-  // The last bits of an Ed25519 public key are effectively random.
-  const tail = Number.parseInt(publicKey.slice(-8), 16)
-  return avatarAt(Number.isNaN(tail) ? 0 : tail)
-}
+/** Stands for a node whose name has not arrived yet. No member is grey. */
+export const UNKNOWN_AVATAR: Avatar = { outline: OUTLINES.at(-1)!, mouth: false, fill: '#b9bcc6', deep: '#6b6f7b' }

@@ -11,10 +11,7 @@ export interface Outline {
   eyes: readonly [x: number, y: number, apart: number, radius: number]
 }
 
-/**
- * The avatar outlines in assignment order. The room's founder gets the house shape, and the most
- * distinctive shapes follow.
- */
+/** The most distinctive shapes come first, because a simulation takes them in order. */
 export const OUTLINES: readonly Outline[] = [
   { name: 'house', path: 'M12 2.2 22 11H19.4V21.4H4.6V11H2Z', eyes: [12, 13.4, 3, 2.1] },
   {

@@ -11,10 +11,13 @@ import { toHex } from '../../../core/encoding/bytes'
 import { nameFromBytes } from '../../../core/names'
 import { AGENT_ACTIVE } from '../../../core/schema'
 import type { AgentRecord, AllianceRecord } from '../../../core/schema'
-import { defaultPersonality, PERSONALITY_TYPES } from '../../../core/social/personalities'
+import { defaultPersonality, PERSONALITY_TYPES, personalityOf } from '../../../core/social/personalities'
 import { botSituationOf } from '../../social/botSituation'
 import { draftQuality, seededRandom, socialMomentOf } from '../../social/socialAgent'
 import type { AgentHost } from './agentRunner'
+
+/** A bot that plays no character still declares a personality, which is what marks it as a bot. */
+const QUIET_PERSONALITY = { ...personalityOf('neutral'), type: 'neutral' } as const
 
 export class BotRunner {
   /**
@@ -44,7 +47,7 @@ export class BotRunner {
       const personality = member?.personality ?? moment.personality
       this.#situation = botSituationOf(core, head.state, own, { ...moment, personality }, habits)
     }
-    if (member !== null) this.#declare(own, this.#situation === null ? null : member.personality)
+    if (member !== null) this.#declare(own, this.#situation === null ? QUIET_PERSONALITY : member.personality)
     else if (core.rules.familyOf(head.state).tasteSlots > 0) this.#declareOwn(own)
     if (this.#situation === null) return
     const actions = botActions(this.#situation, seededRandom(core, head), draft => draftQuality(core, draft))
@@ -59,11 +62,11 @@ export class BotRunner {
   }
 
   /** Scores blocks with this personality, and lists its type on the chain so that others can predict it. */
-  #declare(own: AgentRecord, personality: CastMember['personality'] | null): void {
+  #declare(own: AgentRecord, personality: CastMember['personality']): void {
     if (this.host.core.production.config.personality !== personality)
       this.host.input({ type: 'configure', config: { ...DEFAULT_CONFIG, personality } })
-    const code = personality === null ? 0 : PERSONALITY_TYPES.indexOf(personality.type) + 1
-    if (own.personality !== code) void this.host.submit({ kind: 'profile', personality: personality?.type ?? 'unset' })
+    const code = PERSONALITY_TYPES.indexOf(personality.type) + 1
+    if (own.personality !== code) void this.host.submit({ kind: 'profile', personality: personality.type })
   }
 
   /** Lists the personality of a node that does not use its key's default, such as the server. */

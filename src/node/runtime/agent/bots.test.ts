@@ -21,7 +21,8 @@ import { MemoryStore } from '../../../platform/memoryStore'
 import { foundersPlot } from '../../production/foundersPlot'
 import { memeView } from '../../social/memeView'
 import { socialMomentOf } from '../../social/socialAgent'
-import { personalityOfRecord } from '../../queries/personality'
+import { isBot, personalityOfRecord } from '../../queries/personality'
+import { agentsView } from '../../views/nodeViews'
 import { Hub, TestClock } from '../../testing/inMemoryPorts'
 import { NodeRuntime } from '../nodeRuntime'
 
@@ -182,7 +183,21 @@ describe('the bots', { tags: 'slow' }, () => {
     for (const [index, node] of room.nodes.entries()) node.agent.setSociable(index === 3)
     await room.act(textMeme('Is anyone there?'))
     expect(room.memesBy(VISITOR)[0]!.reactors).toEqual([3])
-    expect(room.state.agentAt(GIGGLE).personality).toBe(0)
+    expect(personalityOfRecord(room.state.agentAt(GIGGLE)).type).toBe('neutral')
+    expect(isBot(room.state.agentAt(GIGGLE))).toBe(true)
+  })
+
+  it.each(['GiggleBot', 'Practice-1', 'Practice-7'])('do not include a person who is called %s', async name => {
+    const room = await Room.open([name, ...IN_TAB.slice(1)])
+    await room.runBlocks(12)
+    const { core } = room.visitor.agent.host
+    const { id } = [...recentMemes(room.state)][0]!
+    await room.act({ kind: 'react', meme: toHex(id), reaction: 'like' })
+    expect(agentsView(core, new Set()).map(agent => agent.isBot)).toEqual([undefined, true, true, true])
+    const meme = [...recentMemes(room.state)].find(record => equalBytes(record.id, id))!
+    const { reactedBy } = memeView(core, meme, { content: null, caption: '' })
+    expect(reactedBy.find(({ publicKey }) => publicKey === hexOf(VISITOR))).toMatchObject({ remark: null })
+    expect(reactedBy.some(({ remark }) => remark !== null)).toBe(true)
   })
 
   it('cost an idle proposer turns in chaos, which an attentive one keeps, without slowing the room', async () => {

@@ -100,7 +100,7 @@
   {#if linkedHeight !== null && !playback.room.timelines.some(({ height }) => height === linkedHeight)}
     <p class="caution">{text.notRecorded(linkedHeight)}</p>
   {/if}
-  <AvatarProvider joinIndices={playback.room.members.map(({ joinIndex }) => joinIndex)}>
+  <AvatarProvider faces={playback.room.members.map(({ face }) => face)}>
     <div class="lab-table">
       <RunDiagram
         {playback}

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { faceOf, facesOf } from '../../../../bridge/faces'
 import { parseLabLink, formatLabLink } from '../../../../bridge/labLink'
 import type { ReceivedBlock } from '../../../../bridge/arrivalHistory'
 import type { AgentView } from '../../../../bridge/views/agents'
@@ -60,7 +61,7 @@ describe('room replay', () => {
     expect(recorded.members.map(({ name }) => name)).toEqual(NAMES.slice(0, 4))
     expect(recorded.me).toBe(1)
     const watching = agents.map((agent, node) => ({ ...agent, mine: node === 4 }))
-    expect(membersOf(watching, []).map(({ joinIndex }) => joinIndex)).toEqual([0, 1, 2, 3, 4])
+    expect(membersOf(watching, []).map(({ face }) => face)).toEqual(facesOf(watching).slice(0, 5))
   })
 
   it('shows every vote that this tab’s node received, and shows each other node with only its own vote', () => {
@@ -106,7 +107,7 @@ describe('room replay', () => {
 
   it('builds a simulation link that copies the room’s settings and crashes the nodes that were silent', async () => {
     const link = simulationLinkOf(recorded, 5 * INTERVAL)
-    expect(link.cast).toEqual({ names: NAMES.slice(0, 4), places: [0, 1, 2, 3] })
+    expect(link.cast).toEqual({ names: NAMES.slice(0, 4), places: facesOf(agents).slice(0, 4) })
     expect(link.script).toMatchObject({
       family: 'midnight',
       mode: 'lowestHash',
@@ -141,7 +142,7 @@ describe('room replay', () => {
     )
     expect(simulationLinkOf(alone, 0)).toMatchObject({
       script: { nodes: 3 },
-      cast: { names: ['Moth', '', ''], places: [0, 1, 2] }
+      cast: { names: ['Moth', '', ''], places: [0, 1, 2].map(next => faceOf('Moth') + next) }
     })
   })
 })

@@ -10,6 +10,7 @@ import {
 import type { LabAction, LabBlock, LabPiece, LabScript } from '../../../../bridge/lab'
 import type { LabLink } from '../../../../bridge/labLink'
 import type { ReceivedBlock, ArrivalHistory } from '../../../../bridge/arrivalHistory'
+import { facesOf } from '../../../../bridge/faces'
 import type { Hex } from '../../../../bridge/hex'
 import type { AgentView } from '../../../../bridge/views/agents'
 import type { FamilyRules } from '../../../../bridge/views/room'
@@ -40,8 +41,8 @@ const SILENCE_INTERVALS = 1.5
 export interface Member {
   publicKey: Hex
   name: string
-  /** The node's position in the room's join order, which selects its avatar. */
-  joinIndex: number
+  /** The number of the node's avatar in its room. */
+  face: number
 }
 
 export interface CurrentRules extends FamilyRules {
@@ -72,14 +73,15 @@ export function membersOf(agents: readonly AgentView[], blocks: readonly Receive
       ...[...votes, ...finalVotes].map(({ voter }) => voter)
     ])
   )
-  const all = agents.flatMap(({ publicKey, name, mine, validator }, joinIndex) =>
-    mine || validator || activeKeys.has(publicKey) ? [{ publicKey, name, joinIndex, mine }] : []
+  const faces = facesOf(agents)
+  const all = agents.flatMap(({ publicKey, name, mine, validator }, index) =>
+    mine || validator || activeKeys.has(publicKey) ? [{ publicKey, name, face: faces[index]!, mine }] : []
   )
   // The ring has space for a limited number of nodes, and this tab's node is always included.
   const others = all.filter(({ mine }) => !mine).slice(0, MAX_LAB_NODES - 1)
   return all
     .filter(member => member.mine || others.includes(member))
-    .map(({ publicKey, name, joinIndex }) => ({ publicKey, name, joinIndex }))
+    .map(({ publicKey, name, face }) => ({ publicKey, name, face }))
 }
 
 interface MessageRow {
@@ -267,8 +269,7 @@ export function simulationLinkOf(
   // Nodes added to reach the lab's minimum size get the next unused avatars.
   const places = Array.from(
     { length: nodes },
-    (_, node) =>
-      members[node]?.joinIndex ?? Math.max(...members.map(({ joinIndex }) => joinIndex)) + 1 + node - members.length
+    (_, node) => members[node]?.face ?? Math.max(...members.map(({ face }) => face)) + 1 + node - members.length
   )
   const names = Array.from({ length: nodes }, (_, node) => members[node]?.name ?? '')
   return {

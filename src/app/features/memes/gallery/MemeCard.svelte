@@ -1,14 +1,15 @@
 <script lang="ts">
   import type { MemeView } from '../../../../bridge/memes'
-  import { isPracticeNodeName } from '../../../../bridge/practiceNodes'
   import { memeText } from '../../../i18n/memes'
   import AgentLabel from '../../../ui/AgentLabel.svelte'
+  import { useApp } from '../../../shell/appContext'
   import { blockHref, memeHref, remixHref } from '../../../shell/routes'
   import MemeImage from '../MemeImage.svelte'
   import Reactions from './Reactions.svelte'
 
   /** Shows one meme in the gallery, with its creator, scores and reactions. */
   let { meme, onhide }: { meme: MemeView; onhide: () => void } = $props()
+  const { session } = useApp()
   const text = memeText.gallery
 </script>
 
@@ -22,7 +23,7 @@
   <p class="who">
     <AgentLabel publicKey={meme.creator} name={meme.creatorName} mine={meme.mine} />
     <a class="small" href={blockHref(meme.height)}>{text.block(meme.height)}</a>
-    {#if meme.automatic && !isPracticeNodeName(meme.creatorName)}<span class="small muted">{text.automatic}</span>{/if}
+    {#if meme.automatic && !session.node.isBot(meme.creator)}<span class="small muted">{text.automatic}</span>{/if}
     {#if !meme.final}<span class="small muted">{text.notFinal}</span>{/if}
   </p>
   {#if meme.quality}
