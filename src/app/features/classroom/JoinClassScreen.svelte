@@ -40,7 +40,7 @@
   }
   /* The status bar would describe the simulation, which this screen does not show. */
   :global(body:has(.join-class) .head .status) {
-    visibility: hidden;
+    display: none;
   }
   ul {
     display: grid;
