@@ -150,8 +150,8 @@
 />
 
 <a class="skip" href="#main" onclick={event => (event.preventDefault(), main.focus())}>{t.skip}</a>
-<div class="head">
-  <header>
+<header class="head">
+  <div class="bar">
     <a class="brand" href="#/" translate="no">
       <svg viewBox="0 0 32 32" aria-hidden="true"
         ><circle cx="16" cy="17" r="12" /><path d="M16 17V9M16 17l5 3" /><rect
@@ -178,12 +178,12 @@
       >
     </button>
     <ThemeButton />
-  </header>
+  </div>
   <div class="title">
     <SectionTabs />
     {#if wasmProblem === null}<StatusBar />{/if}
   </div>
-</div>
+</header>
 <main class="stack far" id="main" tabindex="-1" bind:this={main}>
   <!--
     Show one banner at a time. The notice that this tab has diverged from its room takes priority.
@@ -260,7 +260,7 @@
     border-bottom: 1px solid var(--line);
     background: var(--card);
   }
-  header {
+  .bar {
     display: flex;
     align-items: center;
     gap: var(--gap-4);
@@ -342,7 +342,7 @@
     }
   }
   @media (max-width: 719px) {
-    header {
+    .bar {
       gap: 0;
       padding: 0 var(--gap-1) 0 var(--gap-3);
     }
