@@ -153,9 +153,9 @@ describe('the Testnet screen', () => {
       for (const [index, { family, mode }] of choices.entries()) {
         if (index > 0) await press(page, 'Start another testnet')
         await page.getByRole('radio', { name: family }).check()
-        if (await page.getByLabel('Mode').isVisible()) await page.getByLabel('Mode').selectOption(mode)
+        if (await page.getByLabel('Mode').isEnabled()) await page.getByLabel('Mode').selectOption(mode)
         const hasBots = index % 2 === 0
-        await page.getByRole('checkbox', { name: 'bots with personalities' }).setChecked(hasBots)
+        await page.getByRole('checkbox', { name: 'The other nodes are bots' }).setChecked(hasBots)
         await press(page, 'Start 4 nodes')
         await page.getByRole('heading', { level: 2, name: `(${family})` }).waitFor()
         await waitForAllBeyond(page, 1)

@@ -1,4 +1,4 @@
-/** Text for the step that offers bots to a visitor who is alone, and for the chaos room. */
+/** Text for the step that offers bots to a visitor who is alone, and for the button that opens a chaos testnet. */
 import { plural } from './en'
 
 export const companyText = {
@@ -27,13 +27,8 @@ export const companyText = {
 }
 
 export const chaosRoomText = {
-  label: 'Chaos room',
   about: 'A testnet in this browser with bots whose opinions can cost you a block. You can return at any time.',
   open: 'Open a chaos testnet',
   opening: 'Opening…',
-  failed: (reason: string) => `The chaos testnet could not be opened (${reason}). Reload the page and try again.`,
-  goal: 'Win the bots over, or they may cost you a block.',
-  back: 'Back to your room',
-  leave: 'Leave the chaos room',
-  kept: 'This room stays in your browser.'
+  failed: (reason: string) => `The chaos testnet could not be opened (${reason}). Reload the page and try again.`
 }

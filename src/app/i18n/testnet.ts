@@ -5,15 +5,11 @@ const needs = (needed: number) => `${needed} ${needed === 1 ? 'is' : 'are'} need
 const votesOf = (votes: number, total: number) => `${votes} of ${total} ${total === 1 ? 'vote' : 'votes'}`
 
 export const testnetText = {
-  link: {
-    note: 'Start a network of real nodes that you can stop and partition, or add nodes to this room.',
-    open: 'Open the Testnet screen'
-  },
   proposers: (rule: string, isJudged: boolean) =>
     isJudged ? `${rule} Validators judge each block, and vote late if they dislike it.` : rule,
   create: {
     heading: 'Start a testnet',
-    note: 'A testnet is a network of real nodes in this browser, which you can stop and split. This tab is one of them.',
+    note: 'It runs real nodes in this browser, which you can stop and split. This tab is one of them.',
     leavesRoom: 'You can return to your room at any time.',
     keepsCurrent: 'The current testnet stays stored, and you can open it again.',
     rules: 'How is a block’s proposer chosen?',
@@ -22,9 +18,9 @@ export const testnetText = {
       `A block needs ${needed} of ${size} votes, so ${
         size === needed ? 'every node must run' : `${size - needed} ${size - needed === 1 ? 'node' : 'nodes'} may fail`
       }.`,
-    bots: 'Make the other nodes bots with personalities',
+    bots: 'The other nodes are bots',
     botsNote: (isJudged: boolean) =>
-      `They answer memes and form alliances${isJudged ? ', and can cost you a block if you do not win them over' : ''}.`,
+      `Each has a personality, answers memes and forms alliances.${isJudged ? ' Win them over, or they may cost you a block.' : ''}`,
     start: (size: number) => `Start ${size} nodes`
   },
   stored: {
@@ -102,7 +98,6 @@ export const testnetText = {
   actionOn: (action: string, name: string) => `${action}: ${name}`,
   agentOf: (name: string) => `Agent of ${name}`,
   defaultAgent: 'Default agent',
-  botAgent: 'Its personality',
   ownAgent: 'Edit your agent',
   preset: (name: string) => name.slice(0, 1).toUpperCase() + name.slice(1),
   notes: (heartbeatTtl: number) => [

@@ -39,11 +39,12 @@
       </label>
     {/each}
   </fieldset>
-  <!-- The row keeps its place for a family with one mode, so that the controls below do not move. -->
-  <div class="mode" style:visibility={modes.length > 1 ? null : 'hidden'}>
+  <!-- A family with one mode keeps the row, so that nothing moves under the pointer. -->
+  <div class="mode">
     <label class="small muted" for="{id}-mode">{t.picker.mode}</label>
     <select
       id="{id}-mode"
+      disabled={modes.length < 2}
       value={modes.includes(rules.mode) ? rules.mode : modes[0]}
       onchange={event => onchoose({ family: rules.family, mode: event.currentTarget.value })}
     >
@@ -90,5 +91,9 @@
     align-items: center;
     gap: var(--gap-2);
     min-width: 0;
+  }
+  select:disabled {
+    border-style: dashed;
+    background: none;
   }
 </style>

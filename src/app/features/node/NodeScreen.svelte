@@ -5,6 +5,7 @@
   import { storageText } from '../../i18n/storage'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import NodeNeeded from '../room/NodeNeeded.svelte'
+  import TabBots from '../testnet/TabBots.svelte'
   import ConnectionsCard from './ConnectionsCard.svelte'
   import DiagnosticsCard from './DiagnosticsCard.svelte'
   import StopOrEraseCard from './StopOrEraseCard.svelte'
@@ -31,7 +32,7 @@
   </div>
   <DisclosureList>
     <MembershipCard /><ConnectionsCard /><StorageCard />{#if session.full}<PlotsCard />{/if}
-    <DiagnosticsCard /><StopOrEraseCard />
+    {#if !session.settings.isInTestnet}<TabBots />{/if}<DiagnosticsCard /><StopOrEraseCard />
   </DisclosureList>
 {:else}
   <NodeNeeded needsNode={nodeText.notYet} />

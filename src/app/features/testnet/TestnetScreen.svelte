@@ -49,7 +49,7 @@
     {:else}
       <section class="card stack wide" aria-labelledby="testnet-start">
         <h2 id="testnet-start">{text.create.heading}</h2>
-        <p>{text.create.note} {session.live ? text.create.leavesRoom : ''}</p>
+        <p class="muted small">{text.create.note} {session.live ? text.create.leavesRoom : ''}</p>
         <StartForm onstart={start} />
       </section>
     {/if}

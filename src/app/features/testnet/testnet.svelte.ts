@@ -12,6 +12,7 @@ import { testnetText } from '../../i18n/testnet'
 import { browserStorage, saveJson } from '../../session/browserStorage'
 import type { Session } from '../../session/session.svelte'
 import { TESTNET_STORAGE_KEY } from '../../session/settings.svelte'
+import { chosenName, nameToJoinUnder } from '../room/chosenName.svelte'
 import { Membership } from './membership'
 import type { NodeReport } from './nodeReports'
 import {
@@ -82,7 +83,7 @@ export class Testnet {
   /** Creates a testnet and makes this tab its first validator, under the user's name. */
   async create(choice: TestnetChoice): Promise<void> {
     await this.#run('creating', async () => {
-      const created = await this.#callWorker(api => api.createTestnet(choice, this.#session.settings.name))
+      const created = await this.#callWorker(api => api.createTestnet(choice, nameToJoinUnder(this.#session)))
       if (!created.ok) throw new Error(created.message)
       const { networkId, workers } = created.value
       const plan: TestnetPlan = {
@@ -216,6 +217,8 @@ export class Testnet {
     // The others keep running if another tab takes over, so tell them not to wait for this node.
     if (this.plan !== null) await tab.leave()
     await tab.stop()
+    // A user who has not joined a room yet is offered the name from the testnet.
+    chosenName.typed = settings.name ?? chosenName.typed
     // Do not wait for the start, which lasts until the room's server answers.
     if (settings.restoreRoom()) void tab.join()
   }
