@@ -470,10 +470,10 @@ describe('several nodes in one tab', () => {
     await waitForNode(page)
   })
 
-  const testnet = () => page.getByRole('region', { name: 'More nodes in your room' })
+  const bots = () => page.getByRole('region', { name: 'Bots in this tab' })
 
   async function stopExtraNode(): Promise<void> {
-    const listed = testnet().locator('li')
+    const listed = bots().locator('li')
     await listed.getByRole('button', { name: /^Stop/ }).click()
     await waitFor(
       'an empty list',
@@ -485,9 +485,9 @@ describe('several nodes in one tab', () => {
 
   it('starts an extra node with its own identity, and keeps the first node running after the extra node stops', () =>
     report('extra node', async () => {
-      await page.evaluate(() => void (location.hash = '#/testnet'))
-      const card = testnet()
-      await card.getByRole('button', { name: 'Start another node in this tab' }).click()
+      await page.evaluate(() => void (location.hash = '#/node?open=bots'))
+      const card = bots()
+      await card.getByRole('button', { name: 'Add a bot' }).click()
       await card.locator('li[data-phase="live"]').waitFor()
       const { name, finalHeight } = await status(page)
       await card
@@ -509,9 +509,9 @@ describe('several nodes in one tab', () => {
 
   it('names an extra node that has crashed and lets the user restart it, while the first node keeps running', () =>
     report('crashed node', async () => {
-      const card = testnet()
+      const card = bots()
       const before = new Set(page.workers())
-      await card.getByRole('button', { name: 'Start another node in this tab' }).click()
+      await card.getByRole('button', { name: 'Add a bot' }).click()
       await card.locator('li[data-phase="live"]').waitFor()
       const name = await card.locator('li strong').innerText()
       const [worker] = page.workers().filter(each => !before.has(each) && each.url().includes('node'))

@@ -4,7 +4,6 @@
   import { testnetText } from '../../i18n/testnet'
   import FamilyChoice from '../../ui/FamilyChoice.svelte'
   import { familyText } from '../../ui/familyText'
-  import SegmentedControl from '../../ui/SegmentedControl.svelte'
   import { DEFAULT_TESTNET } from './testnetPlan'
 
   /** Lets the user choose the rules, the size and the company of a new testnet, and start it. */
@@ -12,7 +11,7 @@
   const text = testnetText.create
 
   const FAMILIES = Object.entries(t.families).map(([name, { modes = {} }]) => ({ name, modes: Object.keys(modes) }))
-  const SIZES = Array.from({ length: MAX_TESTNET_WORKERS }, (_, index) => String(index + 2))
+  const SIZES = Array.from({ length: MAX_TESTNET_WORKERS }, (_, index) => index + 2)
   let rules = $state.raw(DEFAULT_TESTNET.rules)
   let size = $state(DEFAULT_TESTNET.size)
   let wantsBots = $state<boolean | null>(null)
@@ -33,16 +32,14 @@
     <FamilyChoice families={FAMILIES} {rules} onchoose={chosen => (rules = chosen)} />
     <p class="muted small">{testnetText.proposers(familyText(rules).rule, isJudged)}</p>
   </div>
-  <div class="stack">
-    <h3>{text.size}</h3>
-    <div class="flow">
-      <SegmentedControl
-        label={text.size}
-        options={SIZES.map(each => [each, each])}
-        bind:value={() => String(size), chosen => (size = Number(chosen))}
-      />
-      <p class="muted small">{text.tolerance(size, needed)}</p>
-    </div>
+  <div class="flow">
+    <label class="flow">
+      <strong>{text.size}</strong>
+      <select bind:value={size}
+        >{#each SIZES as each (each)}<option value={each}>{each}</option>{/each}</select
+      >
+    </label>
+    <p class="muted small">{text.tolerance(size, needed)}</p>
   </div>
   <label class="check">
     <input type="checkbox" bind:checked={() => hasBots, checked => (wantsBots = checked)} />
@@ -52,9 +49,7 @@
 </form>
 
 <style>
-  @media (max-width: 379px) {
-    .flow :global(fieldset label) {
-      min-width: 2.25rem;
-    }
+  select {
+    width: auto;
   }
 </style>
