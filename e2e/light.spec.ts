@@ -121,7 +121,6 @@ describe('a tab that runs a light node', () => {
         const text = await (window.quorumble as unknown as ProofApi).prove(`agent/${key}`)
         return text.ok ? text.value : ''
       }, own.publicKey)
-      await light.getByText('Light node').first().waitFor()
       await showScreen(light, '#/you')
       await light.getByRole('region', { name: 'Account' }).getByText('100 units').waitFor()
       await showScreen(light, '#/')
@@ -200,7 +199,9 @@ describe('a tab that runs a light node', () => {
       pages.push(guest)
       await guest.getByText('It trusts the sender of the link that the block is final').waitFor()
       await guest.getByRole('button', { name: /^Join as / }).tap()
-      const note = guest.getByRole('region', { name: 'Light node' })
+      await guest.waitForURL(url => !url.hash.includes('checkpoint'))
+      await showScreen(guest, '#/node')
+      const note = guest.getByRole('region', { name: 'Health' })
       await note
         .getByText(`Verification starts at the link’s checkpoint, block #${height} (${hash!.slice(0, 16)}`)
         .waitFor()

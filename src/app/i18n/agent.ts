@@ -187,7 +187,9 @@ export const agentText = {
   runJoin: 'Join and run it',
   running: 'Running',
   runPreset: 'Run',
-  runJoinNote: 'Running an agent also makes this tab a node in the room.',
+  runJoinNote: (name: string | null) =>
+    `To run an agent, this tab joins the room${name === null ? '' : ` as ${isolate(name)}`}.`,
+  chooseName: 'Choose a name first',
   runLightNote: 'No agent is running, because this tab is a light node. Running one makes it a full node.',
   ran: (height: number) => `Your agent runs from block #${height}.`,
   undoRun: 'Undo',

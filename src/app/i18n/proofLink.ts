@@ -7,7 +7,6 @@ export const proofLinkText = {
   balance: 'this balance',
   transaction: 'this transaction',
   validators: 'the list of validators',
-  head: 'the newest final block',
   balanceOf: (name: string) => `the balance of ${isolate(name)}`,
   agent: (name: string) => `the on-chain record of ${isolate(name)}`,
   drama: 'this list'

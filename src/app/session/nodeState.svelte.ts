@@ -30,7 +30,7 @@ import { batchChange } from '../ui/motion'
 export const MAX_EVENTS = 200
 /**
  * The maximum number of proposer rankings cached for the "Why?" panel, one per height. This covers
- * the recent blocks that the Live and Chain screens show first.
+ * the recent blocks that the Live and Blocks screens show first.
  */
 export const MAX_CACHED_RANKINGS = 64
 /** The most servers that are remembered. A node connects to far fewer at a time. */

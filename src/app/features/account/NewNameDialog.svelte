@@ -2,13 +2,13 @@
   import type { Status } from '../../../bridge/views/status'
   import { accountText } from '../../i18n/account'
   import { nodeText } from '../../i18n/node'
-  import { rememberDisplayName } from '../../session/displayName'
   import { eraseAgent } from '../../session/node/replaceNode'
   import { useApp } from '../../shell/appContext'
   import Dialog from '../../ui/Dialog.svelte'
   import NameInput from '../../ui/NameInput.svelte'
   import { nameProblem, onChainNote } from '../../ui/nameFeedback'
   import { saveKey } from '../node/saveKey'
+  import { chosenName, joinUnderChosenName } from '../room/chosenName.svelte'
 
   /** Explains why a registered name is fixed, and replaces the key in order to join under another. */
   let { status, onclose }: { status: Status; onclose: () => void } = $props()
@@ -24,16 +24,16 @@
     event.preventDefault()
     rejection = nameProblem(name)
     if (rejection !== '') return
-    // Erasing forgets the room and removes this dialog.
-    const [room, chosen] = [session.settings.room, name.trim()]
+    // Erasing forgets the room.
+    const { room } = session.settings
+    chosenName.typed = name
     isWorking = true
     await session.tab.leave()
     const erased = await eraseAgent(session)
     isWorking = false
     if (!erased.ok) return void (rejection = erased.message)
     onclose()
-    rememberDisplayName(chosen)
-    await session.tab.join(room, chosen)
+    await joinUnderChosenName(session, room)
   }
 </script>
 

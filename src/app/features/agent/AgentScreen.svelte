@@ -22,6 +22,7 @@
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import EarlierVersions from '../../ui/EarlierVersions.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import { nameToJoinUnder } from '../room/chosenName.svelte'
   import SocialActivity from './SocialActivity.svelte'
   import AgentActivity from './AgentActivity.svelte'
   import ProposalAttempts from './ProposalAttempts.svelte'
@@ -75,6 +76,7 @@
   const isAlreadyRunning = $derived(
     currentProgram?.toml === workbench.draft.toml && currentProgram.script === workbench.program.script
   )
+  const joinName = $derived(session.settings.name ?? workbench.config.name ?? nameToJoinUnder(session))
   const starting = $derived(session.tab.phase === 'starting')
 
   const fetchText = async (file: string): Promise<string> => {
@@ -120,7 +122,7 @@
     try {
       // A light node cannot propose blocks, so running an agent requires a full node.
       if (session.tab.role === 'light') await session.tab.changeRole('full')
-      if (!session.live) await session.tab.join(null, workbench.config.name)
+      if (!session.live) await session.tab.join(null, joinName)
       const before = currentProgram
       if (session.live && (await switchTo(program))) replaced = { program: before }
     } finally {
@@ -217,7 +219,8 @@
         <PresetCards {running} disabled={busy || starting} onrun={runPreset} />
         {#if starting}<p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
         {:else if !session.full}<p class="muted small">
-            {session.live ? agentText.runLightNote : agentText.runJoinNote}
+            {session.live ? agentText.runLightNote : agentText.runJoinNote(joinName)}
+            {#if !session.live && session.settings.name === null}<a href="#/you">{agentText.chooseName}</a>{/if}
           </p>{/if}
         {#if hasLoadFailed}<p role="alert">
             {agentText.presetFailed}

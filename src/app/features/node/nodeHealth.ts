@@ -4,6 +4,7 @@ import type { NodeInfoView, StorageView } from '../../../bridge/views/diagnostic
 import type { PeerView } from '../../../bridge/views/network'
 import type { MiningStatus } from '../../../bridge/views/production'
 import type { Status } from '../../../bridge/views/status'
+import { checkpointText } from '../../i18n/checkpoint'
 import { healthText } from '../../i18n/nodeHealth'
 import { isStorageNearlyFull } from '../../shell/nodeCondition'
 import { familyText } from '../../ui/familyText'
@@ -53,10 +54,15 @@ function checkChain({ status, info, hasDiverged }: HealthInput): Finding {
   const text = healthText.chain
   const { reasonCode, finalHeight } = status
   if (hasDiverged || info?.validation.mismatch || reasonCode === 'fork') return ['problem', text.diverged]
+  const checkpoint = info?.light?.checkpoint
+  if (checkpoint?.begun === false) return ['waiting', checkpointText.trust.waiting(checkpoint.height, checkpoint.hash)]
   if (status.syncing !== null || reasonCode === 'syncing') return ['waiting', text.syncing]
   if (status.stalledSince !== null || status.paused !== null || reasonCode === 'no-quorum' || reasonCode === 'called')
     return ['problem', text.stalled(finalHeight)]
-  return finalHeight === 0 ? ['waiting', text.noBlock] : ['good', text.final(finalHeight)]
+  if (finalHeight === 0) return ['waiting', text.noBlock]
+  if (status.role !== 'light') return ['good', text.final(finalHeight)]
+  const { genesis, link } = checkpointText.trust
+  return ['good', `${text.final(finalHeight)} ${checkpoint ? link(checkpoint.height, checkpoint.hash) : genesis}`]
 }
 
 function checkVoting({ status, me, agents }: HealthInput): Finding {
