@@ -20,7 +20,7 @@ const LEAVE_MS = 100_000
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true }
 
 const visit = withoutServer()
-const card = (page: Page) => page.getByRole('region', { name: 'Bots', exact: true })
+const card = (page: Page) => page.getByRole('region', { name: 'Next step' })
 
 async function addPracticeNodes(page: Page, label: string): Promise<void> {
   await card(page).getByRole('button', { name: label, exact: true }).click()
@@ -124,7 +124,11 @@ it('resumes by itself after the server is interrupted or killed, and offers only
       // The flag must not stop the server from recalling the nodes that hold half of the votes.
       await restart('SIGKILL', ['--no-practice-nodes'])
       await card(page).getByText('This server runs no bots. Invite 2 more people').waitFor()
-      expect(await card(page).getByRole('button').allInnerTexts()).toEqual(['Open a chaos room'])
+      expect(
+        await card(page)
+          .getByRole('button', { name: /^Add bots/ })
+          .count()
+      ).toBe(0)
     }
   )
 })
@@ -166,25 +170,29 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
     { ...PHONE, reducedMotion: 'reduce' }
   ))
 
-/** Visits the chaos room, reloads there, and checks that the way back leads to the same agent. */
+/** Visits the chaos testnet, reloads there, and checks that the way back leads to the same agent. */
 async function visitsChaosRoom(page: Page): Promise<void> {
   const before = await waitForStatus(page, 'the node to start', () => true, VOTE_MS)
-  await card(page).getByRole('button', { name: 'Open a chaos room' }).click()
-  const back = page.getByRole('button', { name: 'Back to your room' })
-  await back.waitFor()
+  await card(page)
+    .getByRole('button', { name: /goals$/ })
+    .click()
+  await page.getByRole('dialog', { name: 'Goals' }).getByRole('button', { name: /chaos/ }).click()
+  const place = page.getByRole('link', { name: 'Chaos testnet' })
+  await place.waitFor()
   await keepsVoting(page)
   await page.reload()
   await keepsVoting(page)
-  const inside = await waitForStatus(page, 'the chaos room', () => true, VOTE_MS)
+  const inside = await waitForStatus(page, 'the chaos testnet', () => true, VOTE_MS)
   expect(inside).toMatchObject({ name: before.name, family: 'chaos', quorum: { validators: 4 } })
-  await back.click()
+  await place.click()
+  await page.getByRole('button', { name: 'Leave the testnet' }).click()
   const after = await waitForStatus(page, 'the first room', each => each.networkId === before.networkId, VOTE_MS)
   expect(after.publicKey).toBe(before.publicKey)
 }
 
-it('takes a phone to a chaos room and back on a static host', () =>
+it('takes a phone to a chaos testnet and back on a static host', () =>
   visit(
-    'chaos room without a server',
+    'chaos testnet without a server',
     async ({ url, context, pages }) => {
       const page = await openPage(context, url)
       pages.push(page)
@@ -194,14 +202,14 @@ it('takes a phone to a chaos room and back on a static host', () =>
     { ...PHONE, reducedMotion: 'reduce' }
   ))
 
-it('takes a visitor from the server’s room to a chaos room and back', async () => {
+it('takes a visitor from the server’s room to a chaos testnet and back', async () => {
   const server = await startServer()
   onTestFinished(() => server.stop())
   const context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' })
   onTestFinished(() => context.close())
   const page = await joinTab(context, server.url)
   await withReport(
-    'chaos room with a server',
+    'chaos testnet with a server',
     () => [page],
     () => server.output(),
     () => visitsChaosRoom(page)

@@ -120,7 +120,7 @@ describe('a room of three tabs and a server', { tags: 'quick' }, () => {
     report('main job meme', async () => {
       const [author, viewer] = tabs as [Page, Page]
       await inForeground(author, async () => {
-        await author.getByRole('link', { name: 'Make', exact: true }).click()
+        await author.getByRole('link', { name: 'Memes', exact: true }).click()
         await button(author, /^Finish line/).click()
         await author.getByTestId('recipe-size').filter({ hasText: /\d/ }).waitFor()
         await button(author, 'Publish').click()

@@ -1,14 +1,13 @@
 /**
- * Tests nine tasks of a first-time user, in a room with a friend on another computer and a phone.
- * The tests find everything by its visible text or accessible name, without using URLs, the console
- * or the help.
+ * Tests the tasks of a first-time user, in a room with a friend on another computer and a phone.
+ * The tests find everything by its visible text or accessible name, without the console or the help.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { joinTab, status } from './support/node'
-import { showTab, hideTab, openPage } from './support/page'
+import { showTab, hideTab, openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -28,8 +27,7 @@ describe('a newcomer', () => {
   const pages: Page[] = []
   let page: Page
   let friend: Page
-  /** The display names of the newcomer and the friend. */
-  let ownName = ''
+  const ownName = 'Ada'
   let friendName = ''
 
   async function openContext(device: typeof LAPTOP | typeof PHONE): Promise<BrowserContext> {
@@ -38,10 +36,8 @@ describe('a newcomer', () => {
     return context
   }
   const nodeButton = (on: Page, name: string) => on.getByRole('button', { name: new RegExp(`^${name}, online`) })
-  const readOwnName = async (on: Page) =>
-    /^You are (.+)\. /.exec(
-      await on.getByText(/^You are .+\. (No other node is connected|Your messages reach)/).innerText()
-    )![1]!
+  const tab = (on: Page, name: string) => on.getByRole('link', { name, exact: true })
+  const overflow = (on: Page) => on.evaluate(() => document.documentElement.scrollHeight - innerHeight)
 
   beforeAll(async () => {
     server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
@@ -61,19 +57,30 @@ describe('a newcomer', () => {
     () => server.output()
   )
 
-  it('joins the room', () =>
+  it('sees what the page offers without scrolling, and the goals at their address', () =>
+    report('front page', async () => {
+      for (const name of [/^Teach a class/, /^Write a protocol/, /^Run a testnet/, 'Start the course'])
+        await page.getByRole('link', { name }).waitFor()
+      expect(await overflow(page)).toBe(0)
+      await showScreen(page, '#/?open=goals')
+      await page.getByRole('dialog', { name: 'Goals' }).getByRole('button', { name: 'Close' }).click()
+    }))
+
+  it('joins the room under a name of their choice', () =>
     report('take part', async () => {
+      await page.getByLabel('Your name').fill(' ')
       await page.getByRole('button', { name: 'Take part' }).click()
-      await page.locator('h1.live').waitFor()
-      ownName = await readOwnName(page)
+      await page.getByRole('alert').getByText('Type a name with at least one letter').waitFor()
+      await page.getByLabel('Your name').fill(ownName)
+      await page.getByRole('button', { name: 'Take part' }).click()
       await nodeButton(page, ownName).waitFor()
       await nodeButton(page, friendName).waitFor()
     }))
 
   it('finds out why a block won over the competing proposals', () =>
     report('why', async () => {
-      const sentence = page.getByRole('region', { name: 'Why it won' })
-      await sentence.getByText(/won|only proposer/).waitFor()
+      const sentence = page.getByRole('region', { name: 'Latest block' })
+      await sentence.getByText(/won block/).waitFor()
       await sentence.getByRole('button', { name: 'Why?' }).click()
       const answer = page.getByRole('dialog', { name: /^Why did .+ block win\?$/ })
       await answer.getByText('The block is therefore final.').waitFor()
@@ -82,7 +89,7 @@ describe('a newcomer', () => {
 
   it('invites a phone, which joins with one tap', () =>
     report('invite a phone', async () => {
-      await page.getByRole('button', { name: 'Invite someone' }).click()
+      await page.getByRole('button', { name: 'Invite', exact: true }).click()
       const invitation = page.getByRole('dialog', { name: 'Invite' })
       // The QR code in the dialog encodes the same link.
       const link = await invitation.getByText(/^http/).innerText()
@@ -93,18 +100,20 @@ describe('a newcomer', () => {
       const join = phone.getByRole('button', { name: /^Join as / })
       const name = (await join.innerText()).replace('Join as ', '')
       await join.tap()
-      await phone.getByRole('link', { name: 'Make a meme' }).waitFor()
+      const step = await phone.getByRole('region', { name: 'Next step' }).boundingBox()
+      const bar = await phone.getByRole('navigation', { name: 'Screens' }).boundingBox()
+      expect(step!.y + step!.height).toBeLessThanOrEqual(bar!.y)
       await nodeButton(page, name).waitFor()
       await hideTab(phone)
     }))
 
   it('makes a meme and sees it in a block', () =>
     report('make a meme', async () => {
-      await page.getByRole('link', { name: 'Make a meme' }).click()
+      await tab(page, 'Memes').click()
       await page.getByRole('button', { name: /^Finish line/ }).click()
       await page.getByRole('button', { name: 'Publish' }).click()
       await page.getByText(/Final in block #\d+/).waitFor()
-      await page.getByRole('link', { name: 'Live' }).click()
+      await tab(page, 'Live').click()
       await page
         .getByRole('region', { name: 'Newest blocks' })
         .getByRole('img', { name: /Finish line/ })
@@ -134,11 +143,14 @@ describe('a newcomer', () => {
       expect(await audit(page, 'dialog for another node')).toEqual([])
       await page.setViewportSize(LAPTOP.viewport)
       await card.getByRole('button', { name: 'Close' }).click()
+      await page.getByRole('region', { name: 'Activity' }).getByText(`Your 2.5 units reached ${friendName}.`).waitFor()
+      expect(await overflow(page)).toBe(0)
+      expect(await audit(page, 'Live')).toEqual([])
     }))
 
   it('finds the first block that their node proposed', () =>
     report('own first block', async () => {
-      await page.getByRole('link', { name: 'Look back' }).click()
+      await tab(page, 'Blocks').click()
       await page.getByRole('button', { name: 'My blocks' }).click()
       await page
         .getByRole('link', { name: /^#\d+$/ })
@@ -150,7 +162,7 @@ describe('a newcomer', () => {
 
   it('moves the slider to an earlier block and checks its certificate in the tab', () =>
     report('check a certificate', async () => {
-      await page.getByRole('link', { name: 'Look back' }).click()
+      await tab(page, 'Blocks').click()
       const slider = page.getByRole('slider', { name: 'Height of the chosen block' })
       await slider.press('End')
       const check = page.getByRole('button', { name: 'Check it yourself' })
@@ -169,7 +181,8 @@ describe('a newcomer', () => {
       const context = page.context()
       await page.close()
       pages.push((page = await openPage(context, server.url)))
-      await page.getByText(`You are ${ownName}.`).waitFor()
       await nodeButton(page, ownName).waitFor()
+      await page.getByRole('button', { name: /of 10 goals$/ }).click()
+      for (const goal of ['join', 'block', 'ally', 'meme']) await page.locator(`.done[data-goal="${goal}"]`).waitFor()
     }))
 })

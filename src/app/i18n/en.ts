@@ -89,11 +89,11 @@ export const en = {
     join: 'Take part',
     watch: 'Just watch',
     play: 'Play',
-    joinNote:
-      'These computers are simulated. Join a room, a small real network, and your tab becomes one of its nodes.',
+    joinNote: 'Join a room, a small blockchain network. Your tab becomes one of its computers, called nodes.',
     name: 'Your name',
     ways: {
       label: 'More to do',
+      learn: 'Learn how consensus works.',
       teach: { title: 'Teach a class', about: 'Your students’ phones vote, and you cause the faults.' },
       write: { title: 'Write a protocol', about: 'Code Raft or your own, and watch it being attacked.' },
       test: { title: 'Run a testnet', about: 'Real nodes in this browser, with rules that you choose.' },
@@ -125,7 +125,7 @@ export const en = {
       votes: 'Votes',
       place: 'Rank'
     },
-    state: { online: 'online', offline: 'offline', observer: 'not voting yet', cut: 'cut off' },
+    state: { online: 'online', offline: 'offline', observer: 'not voting yet', cut: 'out of reach' },
     nodeState: (online: boolean, height: number | null) =>
       online ? (height === null ? 'online' : `online, at block #${height}`) : 'offline',
     strip: 'Newest blocks',

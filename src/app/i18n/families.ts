@@ -21,7 +21,6 @@ export interface FamilyText {
   clock: readonly [before: string, running: string]
   /** @param time The formatted countdown, such as `0:07`. */
   emptyIn: (time: string) => string
-  noBlockYet: string
   /** Explains when a newly joined node will propose its first block. */
   willPropose: string
   /** The heading of the column that shows the value that determined the ranking. */
@@ -56,7 +55,6 @@ export const ANY_FAMILY: Omit<FamilyText, 'name'> = {
   summary: 'A ranking',
   clock: ['Next block in', 'Next block'],
   emptyIn: time => `No blocks yet; the first is due in ${time}.`,
-  noBlockYet: 'The first block has not arrived yet.',
   willPropose: 'This node will propose its first block when its turn comes.',
   ticket: 'Ticket',
   why: 'The room’s rules rank all proposers, and the highest-ranked block that arrives in time wins.',
@@ -90,7 +88,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     summary: 'Taking turns',
     clock: ['Next turn in', 'Round running'],
     emptyIn: time => `No blocks yet; the first turn starts in ${time}.`,
-    noBlockYet: 'The first turn has not started yet.',
     ticket: 'Position in rotation',
     why: 'Proposers take turns in a random order. The order is shuffled again once every proposer has had a turn. If a proposer misses its time slot, the next one may propose. The shuffle uses a shared random value that does not depend on what a block contains, so no node can choose a better position.',
     first: (name, mine) => `It was ${mine ? 'your' : `${name}’s`} turn, and the block arrived in time.`,
@@ -104,7 +101,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     summary: 'A lottery',
     clock: ['Next round in', 'Round running'],
     emptyIn: time => `No blocks yet; the first round starts in ${time}.`,
-    noBlockYet: 'The first round has not started yet.',
     willPropose: 'Your node proposes a block in every round once it has been a member for a few blocks.',
     waitsForTurn: false,
     first: byTicket,
@@ -144,7 +140,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     summary: 'Proof of disk space',
     clock: ['Challenge ends in', 'Proofs arriving'],
     emptyIn: time => `No blocks yet; the first challenge ends in ${time}.`,
-    noBlockYet: 'The first challenge is still open.',
     willPropose:
       'This node will propose its first block when its reserved disk space holds a value close enough to a random number, the challenge.',
     why: 'Each node reserves disk space and fills it with precomputed values. For each block, the node looks for the stored value closest to a random number, the challenge. The closer its value, the earlier the node may propose. The ranking is unknown until the nodes’ proofs arrive.',
@@ -167,7 +162,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     summary: 'A leader with backups',
     clock: ['First slot in', 'Round running'],
     emptyIn: time => `No blocks yet; the first time slot starts in ${time}.`,
-    noBlockYet: 'The first time slot has not started yet.',
     willPropose: 'This node will propose its first block in its next time slot.',
     ticket: 'Draw',
     why: 'A leader and several backup proposers are chosen at random from the members that were recently online. The leader has the first time slot, and each backup proposes only if no earlier block has arrived. If they all miss their slots, a new leader and new backups are chosen.',

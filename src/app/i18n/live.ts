@@ -40,19 +40,13 @@ export const activityText = {
   answerTo: (name: string) => `Answer ${isolate(name)}`,
   reached: (amount: string, name = 'the recipient') =>
     `Your ${amount} ${amount === '1' ? 'unit' : 'units'} reached ${isolate(name)}.`,
-  ownMeme: 'Your meme',
+  ownMeme: (byAgent: boolean): string => (byAgent ? 'Your agent’s meme' : 'Your meme'),
   memeBy: (name: string) => `${isolate(name)}’s meme`,
   noReactions: 'No reactions yet.',
   reacted: { love: 'loves it', like: 'likes it', neutral: 'shrugs', dislike: 'dislikes it' } satisfies Record<
     ReactionName,
     string
   >,
-  youReacted: {
-    love: 'You love it',
-    like: 'You like it',
-    neutral: 'You shrug',
-    dislike: 'You dislike it'
-  } satisfies Record<ReactionName, string>,
   remark: (remark: string) => `“${remark}”`,
   moreReactions: (count: number) => `and ${count} more`,
   react: 'React',

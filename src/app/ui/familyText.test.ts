@@ -45,7 +45,6 @@ describe('UI text for consensus families', () => {
         text.summary,
         ...text.clock,
         text.emptyIn('0:07'),
-        text.noBlockYet,
         text.willPropose,
         text.why,
         text.emptyLine

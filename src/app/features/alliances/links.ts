@@ -3,7 +3,6 @@ import type { Attachment } from 'svelte/attachments'
 import { repairHash } from '../../shell/repairHash'
 import type { Router } from '../../shell/router.svelte'
 
-export const STANDINGS_HREF = '#/alliances?open=standings'
 export const FIND_ALLY_HREF = '#/alliances?open=suggestions'
 
 /**

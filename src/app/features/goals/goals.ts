@@ -110,9 +110,9 @@ function voteStep({ status, me, agents, company }: GoalFacts): Step {
   if (outlook.kind === 'from' && outlook.height > status.height)
     return { title: companyText.votesIn(outlook.height - status.height), how: companyText.inAdvance }
   const how = voteText(status, me, agents)
-  if (outlook.kind === 'needs-deposit') return { title, how, action: link(text.toDeposit, '#/node?open=deposit') }
+  if (outlook.kind === 'needs-deposit') return { title, how, action: link(text.toDeposit, '#/you?open=deposit') }
   return outlook.kind === 'needs-space'
-    ? { title, how, action: link(text.toSpace, '#/chain?open=turns') }
+    ? { title, how, action: link(text.toSpace, '#/node?open=plots') }
     : { title, how }
 }
 
@@ -152,10 +152,10 @@ export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
   const { company, status, ownTurn, hasTie } = facts
   const isUninvited = status.registration.registeredAt === null && status.room.membership === 'invited'
   if (company !== null || isUninvited) return voteStep(facts)
-  const advice = ownTurn?.outcome === 'heldBack' ? adviceFor(ownTurn, key => nameIn(facts, key), hasTie) : null
-  if (advice !== null) return { title: text.winNextTurn, ...advice }
+  const advice = ownTurn && adviceFor(ownTurn, key => nameIn(facts, key), hasTie)
   const open = GOALS.filter(goal => !reached.includes(goal))
   const goal = open.find(each => isSuggested(each, facts))
+  if (advice && (ownTurn.outcome === 'heldBack' || goal === undefined)) return { title: text.winNextTurn, ...advice }
   if (goal !== undefined) return goalStep(goal, facts)
   return open.length === 0 ? { ...text.allReached, action: TO_AGENT } : { ...text.keepPlaying, action: TO_STUDIO }
 }

@@ -1,14 +1,12 @@
 <script lang="ts">
   import type { MemeView } from '../../../bridge/memes'
   import { activityText as text } from '../../i18n/live'
-  import { useApp } from '../../shell/appContext'
   import { memeHref } from '../../shell/routes'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import MemeImage from '../memes/MemeImage.svelte'
 
   /** A meme in the activity list, with its latest reactions. Its picture opens the meme's page. */
   let { meme }: { meme: MemeView } = $props()
-  const { session } = useApp()
 
   /** The number of reactions that fit beside the picture. */
   const MAX_REACTIONS = 2
@@ -23,7 +21,7 @@
   {/if}
   <div class="about">
     <p class="flow apart">
-      <strong>{meme.mine ? text.ownMeme : text.memeBy(meme.creatorName)}</strong>
+      <strong>{meme.mine ? text.ownMeme(meme.automatic) : text.memeBy(meme.creatorName)}</strong>
       {#if !meme.mine && meme.myReaction === null}<a class="small" href={memeHref(meme.id)}>{text.react}</a>{/if}
     </p>
     {#if meme.caption !== ''}<p class="caption muted small" dir="auto">{meme.caption}</p>{/if}
@@ -32,12 +30,7 @@
         <li>
           <Avatar {publicKey} size="18px" />
           <p>
-            <span class={reaction}
-              >{#if publicKey === session.node.status?.publicKey}{text.youReacted[reaction]}{:else}<bdi translate="no"
-                  >{name}</bdi
-                >
-                {text.reacted[reaction]}{/if}</span
-            >
+            <span class={reaction}><bdi translate="no">{name}</bdi> {text.reacted[reaction]}</span>
             {#if remark !== null}<span class="muted">{text.remark(remark)}</span>{/if}
           </p>
         </li>

@@ -37,4 +37,7 @@
   h1 {
     display: inline;
   }
+  section :global(button) {
+    font-size: max(0.875rem, 0.7em);
+  }
 </style>

@@ -81,7 +81,7 @@
     {#if Live}<Live.NextStep {onpick} onlist={() => (showsGoals = true)} />
     {:else if session.tab.phase === 'simulation'}
       <section class="card play" aria-label={t.now.play}>
-        <p><strong>{t.now.play}.</strong> {t.now.joinNote}</p>
+        <p><strong>{t.now.play}</strong> {t.now.joinNote}</p>
         <JoinPanel />
       </section>
     {:else}<JoinPanel />{/if}
@@ -184,16 +184,22 @@
     line-height: 1.35;
   }
   .play > p {
-    flex: 1 1 16rem;
+    flex: 1 1 18rem;
+    font-size: 0.875rem;
+  }
+  .play strong {
+    display: block;
+    color: var(--accent);
+    font-size: var(--step-1);
   }
   .side {
     grid-area: side;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
   }
-  /* Keep the next step above the navigation bar, unless it would cover most of a small window. */
+  /* Keep the next step above the navigation bar, unless a banner or a small window leaves no room. */
   @media (min-width: 360px) and (max-width: 719px) and (min-height: 600px) {
-    .step {
+    .live-screen:first-child .step {
       position: sticky;
       bottom: 3.875rem;
       z-index: 2;
@@ -201,8 +207,16 @@
   }
   @media (max-width: 479px) {
     .play {
+      row-gap: 0;
       padding: var(--gap-2) var(--gap-3);
       font-size: 0.875rem;
+    }
+    .play strong {
+      display: inline;
+      font-size: var(--step-0);
+    }
+    .play strong::after {
+      content: ':';
     }
   }
   /* The chain is level with the centre of the clock and extends to the dial. */
@@ -218,7 +232,7 @@
       gap: 0;
     }
     .chain {
-      margin-inline-end: -3.5rem;
+      margin-inline-end: -1.25rem;
     }
     .chain:has(:global(a))::after {
       inset: calc(50% - 1.5px) -10rem auto calc(100% - 6px);
@@ -230,10 +244,10 @@
       font-size: var(--step-0);
     }
     .clock {
-      min-height: 22rem;
+      min-height: 23rem;
     }
     .frame {
-      inset: 0;
+      inset: 0 0 0.75rem;
     }
     .step,
     .side {

@@ -1,22 +1,28 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
+  import { TAB_HREFS } from '../../shell/screenTable'
 
   /** The front page's ways into the rest of the page, for a visitor who has not come to play. */
   const text = t.now.ways
+  /** Each icon is an SVG path on a 24 × 24 grid. */
   const WAYS = [
-    ['teach', '#/learn/teach'],
-    ['write', '#/lab/workbench'],
-    ['test', '#/testnet'],
-    ['split', '#/lab']
-  ] as const
+    { ...text.teach, href: TAB_HREFS.teach, icon: 'M3 4h18M5 4v11h14V4M12 15v2l-4 4m4-4 4 4M9 12V9m3 3V7m3 5v-2' },
+    { ...text.write, href: TAB_HREFS.workbench, icon: 'm8 7-5 5 5 5m8-10 5 5-5 5M13.5 5l-3 14' },
+    { ...text.test, href: TAB_HREFS.testnet, icon: 'M4 4h16v6H4Zm0 10h16v6H4ZM7.5 7h.5m-.5 10h.5' },
+    { ...text.split, href: TAB_HREFS.simulator, icon: 'm13 3-3 6 4 5-3 7M2.5 12H7m10 0h4.5' }
+  ]
 </script>
 
 <section aria-label={text.label}>
-  {#each WAYS as [way, href] (way)}
-    <a class="card" {href}><strong>{text[way].title}</strong> <span class="muted">{text[way].about}</span></a>
+  {#each WAYS as { title, about, href, icon } (href)}
+    <a class="card" {href}>
+      <svg viewBox="0 0 24 24" width="44" height="44" aria-hidden="true"><path d={icon} /></svg>
+      <strong>{title}</strong> <span class="muted">{about}</span>
+    </a>
   {/each}
-  <div class="more stack">
+  <div class="more card stack">
+    <p>{text.learn}</p>
     {#await LAZY_COMPONENTS.continueCourse() then { default: ContinueCourse }}<ContinueCourse />{/await}
     {#await LAZY_COMPONENTS.classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
   </div>
@@ -25,7 +31,7 @@
 <style>
   section {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 11rem), 1fr));
+    grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: var(--gap-2);
   }
   a {
@@ -34,18 +40,36 @@
     gap: var(--gap-1);
     padding: var(--gap-3);
     line-height: 1.3;
+    overflow-wrap: anywhere;
     text-decoration: none;
   }
   a:hover {
     border-color: var(--accent);
+  }
+  svg {
+    display: none;
+    grid-row: span 2;
+    padding: 9px;
+    border-radius: 50%;
+    background: var(--accent-soft);
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 1.8;
+    stroke-linecap: round;
+    stroke-linejoin: round;
   }
   span {
     font-size: 0.875rem;
   }
   .more {
     grid-column: 1 / -1;
-    align-content: center;
-    min-height: var(--target);
+    align-content: start;
+    min-height: 6.875rem;
+  }
+  @media (min-width: 720px) {
+    section {
+      grid-template-columns: repeat(4, minmax(0, 1fr));
+    }
   }
   @media (min-width: 1180px) {
     section {
@@ -53,8 +77,14 @@
       gap: var(--gap-3);
     }
     a {
+      grid-template-columns: auto minmax(0, 1fr);
       align-content: center;
+      align-items: center;
+      column-gap: var(--gap-3);
       padding-inline: var(--gap-4);
+    }
+    svg {
+      display: block;
     }
     strong {
       font-size: var(--step-1);

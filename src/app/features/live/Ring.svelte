@@ -2,7 +2,6 @@
   import { untrack, type Snippet } from 'svelte'
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
-  import { isCutOff } from '../../shell/nodeCondition'
   import { familyText } from '../../ui/familyText'
   import { countdown } from '../../ui/format'
   import {
@@ -47,8 +46,8 @@
   } = $props()
   const { session } = useApp()
 
-  /** The space per node on the ring: a 44 px touch target plus a gap. */
-  const TILE_PX = 48
+  /** The space per node on the ring. A mouse needs less than a 44 px touch target and a gap. */
+  const TILE_PX = matchMedia('(pointer: fine)').matches ? 40 : 48
   /** With more nodes than this, avatars are smaller. */
   const MAX_LARGE_AVATARS = 8
   /** The most proposals that fit in the centre of the ring. */
@@ -174,11 +173,8 @@
     return () => clearTimeout(timer)
   })
 
-  /** A node that the user has cut off may well be running, so it is drawn awake but faint. */
-  const isUnseen = (node: RingNode) => node.cut || (!node.mine && isCutOff(view.peers))
   /** A node that has dropped out is drawn asleep, and one that was switched off has crossed eyes. */
-  const eyesOf = (node: RingNode) =>
-    node.online || isUnseen(node) ? 'open' : node.index === null ? 'closed' : 'crossed'
+  const eyesOf = (node: RingNode) => (node.online || node.cut ? 'open' : node.index === null ? 'closed' : 'crossed')
   const isOwn = (node: RingNode) => node.mine && session.live
   const roleOf = (node: RingNode) => (isOwn(node) ? t.you : node.kind && t.now.kind[node.kind])
   /**
@@ -215,7 +211,7 @@
       )
   }
   $effect(() => void (isSettled = nodes.length > 0))
-  const stateOf = (node: RingNode) => (isUnseen(node) ? t.now.state.cut : t.now.nodeState(node.online, node.headHeight))
+  const stateOf = (node: RingNode) => (node.cut ? t.now.state.cut : t.now.nodeState(node.online, node.headHeight))
 </script>
 
 <section aria-label={t.now.nodes} bind:clientWidth={availableWidth}>
@@ -259,7 +255,7 @@
               >{/if}
             <button
               type="button"
-              class={{ off: !node.online || isUnseen(node), mine: isOwn(node), observer: !node.validator }}
+              class={{ off: !node.online || node.cut, mine: isOwn(node), observer: !node.validator }}
               onclick={() => onpick(node)}
               title={node.name}
               aria-label="{isolate(node.name)}, {stateOf(node)}{role ? `, ${role}` : ''}"
@@ -268,7 +264,7 @@
               <Avatar publicKey={node.publicKey} size="var(--face)" eyes={eyesOf(node)} gaze={gazeOf(positions[i]!)} />
             </button>
             <span class="name" aria-hidden="true" translate="no" dir="auto">{node.name}</span>
-            {#if role}<span class="kind" aria-hidden="true">{isUnseen(node) ? t.now.state.cut : role}</span>{/if}
+            {#if role}<span class="kind" aria-hidden="true">{node.cut ? t.now.state.cut : role}</span>{/if}
             {@render mark?.(node, isCrowd)}
           </li>
         {/each}
@@ -450,14 +446,29 @@
   li:has(:global(.stance)) .bubble:not(.personal) {
     display: none;
   }
-  ul.dense .own {
-    z-index: 1;
+  @media (pointer: fine) {
+    ul.dense button {
+      min-width: 32px;
+      min-height: 32px;
+      margin-top: 6px;
+    }
+  }
+  /* In a crowd only the user is named, above the avatar and away from its neighbour. */
+  ul.dense .own .name {
+    position: absolute;
+    bottom: 100%;
+    left: 40%;
+  }
+  @media (min-width: 960px) {
+    ul.dense .own .name {
+      inset-inline: auto 50%;
+    }
   }
   ul.dense li:not(.own) {
     width: 48px;
   }
   ul.dense li:not(.own) .name,
-  ul.dense .own .kind {
+  ul.dense .kind {
     display: none;
   }
   @container (max-width: 400px) {

@@ -31,6 +31,9 @@ it('leaves out routine blocks, reactions and all but the latest lost turn, and c
   expect(keys({ ...activity, toldHeights: [4] }, 'mine')).toEqual(['own', '0'])
 })
 
+it('shows only the latest report on catching up, and none on the node’s start', () =>
+  expect(keys({ events: events([{ kind: 'sync' }, { kind: 'sync' }, { kind: 'sync', height: null }]) })).toEqual(['1']))
+
 it('replaces an offer with its answer, but not a later offer between the same agents', () => {
   const between = (topic: string, ...agents: string[]) => ({ kind: 'social', topic, agents })
   const story = [between('offer', 'a', 'b'), between('offer', 'a', 'c'), between('declined', 'b', 'a')]

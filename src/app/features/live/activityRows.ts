@@ -53,7 +53,8 @@ function eventRows({ events, me, toldHeights }: Activity): ActivityRow[] {
   const latestUpset = (mine: true | undefined) =>
     events.findLast(event => isAboutBlock(event) && event.topic !== undefined && event.mine === mine)
   const upsets = [latestUpset(true), latestUpset(undefined)]
-  const latestSync = events.findLast(({ kind }) => kind === 'sync')
+  // A sync event without a height is a step of the node's start, which is over.
+  const latestSync = events.findLast(({ kind, height }) => kind === 'sync' && height !== null)
   function hasRow(event: EventView): boolean {
     if (isAboutBlock(event)) return upsets.includes(event) && !toldHeights.includes(event.height!)
     if (event.kind === 'sync') return event === latestSync

@@ -34,16 +34,21 @@ it('calls the server the server until its name is known', () => {
   ])
 })
 
+it('marks every other node as out of reach once the user has cut all links, including those without a link', () => {
+  const nodes = liveNodes(agents, [{ ...peers[0]!, cut: true }], status)
+  expect(nodes.map(({ mine, cut }) => mine !== cut)).toEqual(agents.map(() => true))
+})
+
 it('gives the votes out of all votes, and the quorum separately', () =>
   expect([t.now.votes(0, 5), t.now.needed(4)]).toEqual(['0 of 5 votes', '4 needed']))
 
 it('uses neither "midnight" nor "ticket" on the first screen and on Live', () => {
-  const { first, only, fallback, clock, emptyIn, noBlockYet, willPropose } = familyText({
+  const { first, only, fallback, clock, emptyIn, willPropose } = familyText({
     family: 'midnight',
     mode: 'lowestHash'
   })
   const stories = [first('Fern', false, 7), only('Fern', false), fallback('Fern', false, 'Moth')]
-  const texts = [t.now.heading(5), t.now.joinNote, ...stories, ...clock, emptyIn('0:01'), noBlockYet, willPropose]
+  const texts = [t.now.heading(5), t.now.joinNote, ...stories, ...clock, emptyIn('0:01'), willPropose]
   expect(texts.join(' ')).not.toMatch(/midnight|ticket/i)
 })
 

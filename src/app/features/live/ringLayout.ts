@@ -4,6 +4,7 @@ import type { AgentView } from '../../../bridge/views/agents'
 import type { PeerView, Transport } from '../../../bridge/views/network'
 import type { Status } from '../../../bridge/views/status'
 import type { SimNodeView } from '../../../bridge/api'
+import { isCutOff } from '../../shell/nodeCondition'
 
 export interface RingNode {
   publicKey: Hex
@@ -19,6 +20,7 @@ export interface RingNode {
   finalHeight: number | null
   transport: Transport | null
   peerId: string | null
+  /** Whether the user has cut the links that lead to this node, which may well be running. */
   cut: boolean
   /** The node's index in the simulation, or null in a live network. */
   index: number | null
@@ -119,7 +121,7 @@ export function liveNodes(
         finalHeight: (ownStatus ?? peer)?.finalHeight ?? null,
         transport: peer?.transport ?? null,
         peerId: peer?.peerId ?? null,
-        cut: peer?.cut ?? false,
+        cut: peer?.cut ?? (!agent.mine && isCutOff(peers)),
         index: null
       }
     })
