@@ -145,8 +145,8 @@ it('runs the practice nodes in the tab on a static host, and after a reload rest
       await page.reload()
       await keepsVoting(page)
 
-      await showScreen(page, '#/testnet')
-      const nodes = page.getByRole('region', { name: 'More nodes in your room' })
+      await showScreen(page, '#/node?open=bots')
+      const nodes = page.getByRole('region', { name: 'Bots in this tab' })
       const names = () => nodes.locator('li[data-phase="live"] strong').allInnerTexts()
       async function stopAndReload(stopped: string[], remaining: string[]): Promise<void> {
         for (const name of stopped) await nodes.getByRole('button', { name: `Stop ${name}` }).click()
@@ -185,7 +185,7 @@ async function visitsChaosRoom(page: Page): Promise<void> {
   const inside = await waitForStatus(page, 'the chaos testnet', () => true, VOTE_MS)
   expect(inside).toMatchObject({ name: before.name, family: 'chaos', quorum: { validators: 4 } })
   await place.click()
-  await page.getByRole('button', { name: 'Leave the testnet' }).click()
+  await page.getByRole('button', { name: 'Back to your room' }).click()
   const after = await waitForStatus(page, 'the first room', each => each.networkId === before.networkId, VOTE_MS)
   expect(after.publicKey).toBe(before.publicKey)
 }
