@@ -72,7 +72,9 @@ not edit it.
 
 The four presets, the [attentive example](../../public/agents/attentive.js) and an idle agent, which only proposes and
 votes, each played the same ${settings.seeds} [simulated chaos rooms](../USING.md#try-an-agent) against the three bots. A room runs for
-${settings.blocks} blocks, so an equal share is ${settings.blocks / 4}. An agent loses a turn if all three bots hold back their votes.
+${settings.blocks} blocks, so an equal share is ${settings.blocks / 4}. An agent loses a turn if all three bots prefer the next proposer's block.
+It takes another's turn only if it is second in line, the other two bots prefer its block, and it holds back its own vote,
+which no preset does.
 
 | Agent | Blocks won | Lead over idle | Influence | Lead over idle | Turns lost | Memes |
 |---|---|---|---|---|---|---|

@@ -1,7 +1,8 @@
 /*
  * The attentive agent. It reads what each validator thought of its latest block, and works on those
  * that like it least: it aims its memes at them, praises theirs, supports them and asks them for an
- * alliance. It answers every offer and never breaks its word.
+ * alliance. It accepts every offer and breaks no alliance, but when it is second in line it holds
+ * back its vote, so that it takes the turn if the others prefer its block too.
  */
 function decide(view) {
   const { social } = view
@@ -14,13 +15,21 @@ function decide(view) {
   if (!critic) return { produce: true, note: 'nobody to win over' }
 
   const partners = new Set(social.alliances.flatMap(alliance => alliance.with))
-  const strangers = critics.filter(person => !partners.has(person.key))
-  const offers = social.alliances.filter(alliance => alliance.state === 'offered-to-me')
+  // An emotional agent that we support asks us itself, and a strategic one wants us to have influence.
+  const isWorthAsking = ({ personality }) =>
+    personality === 'strategic' ? social.influence >= 350 : personality !== 'emotional' || partners.size > 0
+  const strangers = critics.filter(person => !partners.has(person.key) && isWorthAsking(person))
+  // Support is wasted on a strategic agent, but the others return it.
+  const courted = critics.filter(person => person.personality !== 'strategic' && person.trusted < 900)
+  const offers = social.alliances.filter(alliance => alliance.state === 'offered-to-me').slice(0, 4)
+  // An offer stays open until a block includes our answer, so we remember those that we have answered.
+  const newOffers = offers.filter(offer => !view.memory?.includes(offer.id))
   const unanswered = social.memes.filter(meme => !meme.mine && !meme.answered)
   const complaint = critic.opinion?.reasons.find(reason => reason.points < 0)
 
   return {
     produce: true,
+    holdBack: view.turn?.rank === 1 ? critics.map(person => person.key) : [],
     social: {
       // The node publishes at most one meme in eight blocks, in our own next block.
       meme: {
@@ -30,11 +39,13 @@ function decide(view) {
         targets: critics.slice(0, 8).map(person => person.key)
       },
       reactions: unanswered.slice(0, 2).map(meme => ({ meme: meme.id, reaction: 'love' })),
-      words: view.height % 2 === 0 ? [{ to: critic.key, what: 'support' }] : [],
-      answers: offers.slice(0, 4).map(offer => ({ alliance: offer.id, accept: true })),
-      // The node skips an offer that comes too soon, so we take the strangers in turn.
-      offer: strangers.length > 0 ? strangers[view.height % strangers.length].key : null
+      words: courted.slice(0, 2).map(person => ({ to: person.key, what: 'support' })),
+      answers: newOffers.map(offer => ({ alliance: offer.id, accept: true })),
+      // Personalities reach the chain in the first two blocks. The node skips an offer that comes too
+      // soon, so we take the strangers in turn.
+      offer: view.height > 2 && strangers.length > 0 ? strangers[view.height % strangers.length].key : null
     },
+    memory: offers.map(offer => offer.id),
     note: `working on ${critic.name}${complaint ? `, whose complaint is “${complaint.name}”` : ''}`
   }
 }

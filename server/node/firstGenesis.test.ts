@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
+import { CHAOS_ROOM } from '../../src/bridge/practiceNodes'
 import { toHex } from '../../src/core/encoding/bytes'
 import { decodeGenesis, genesisState } from '../../src/core/chain/genesis'
 import { encode } from '../../src/core/encoding/codec'
 import { Genesis } from '../../src/core/schema'
 import { StateIndex } from '../../src/core/state/worldState'
 import { signerAt } from '../../src/core/testing/network'
-import { firstGenesis } from './firstGenesis'
+import { firstConfig, firstGenesis } from './firstGenesis'
 import { MEMBERSHIP_NAMES } from '../cli/optionValues'
 import { StartError } from '../cli/startError'
 
@@ -59,4 +60,10 @@ describe('firstGenesis', () => {
     expect(open).toThrow(StartError)
     expect(open).toThrow(/cannot be created with these options: the authority key/)
   })
+})
+
+it('gives a new chaos room the timing of the one in the browser, unless the operator sets an interval', () => {
+  const family = { name: 'chaos', mode: null, parameters: {} }
+  expect(firstConfig({ family, blockIntervalMs: null })).toMatchObject(CHAOS_ROOM)
+  expect(firstConfig({ family, blockIntervalMs: 5000 })).toMatchObject({ ...CHAOS_ROOM, blockIntervalMs: 5000 })
 })

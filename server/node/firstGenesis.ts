@@ -2,6 +2,7 @@
  * Builds the genesis of the network that a server creates on its first start, with the server as
  * the only validator.
  */
+import { CHAOS_ROOM } from '../../src/bridge/practiceNodes'
 import { fromHex } from '../../src/core/encoding/bytes'
 import {
   MEMBERSHIP_INVITED,
@@ -118,7 +119,8 @@ export function firstConfig({
     )
   }
   const familyConfig = configWith(module, mode, family.parameters)
-  const config = familyConfig.ok ? { ...playgroundConfig(familyConfig.value), ...intervalOverride } : null
+  const timing = { ...(module.name === 'chaos' && CHAOS_ROOM), ...intervalOverride }
+  const config = familyConfig.ok ? { ...playgroundConfig(familyConfig.value), ...timing } : null
   const problem = familyConfig.ok ? checkConfig(config!) : familyConfig
   if (config === null || problem !== null) throw new StartError(`The family settings are invalid: ${problem!.detail}.`)
   return config

@@ -259,6 +259,11 @@ export interface NodeApi {
    */
   runAgent(program: AgentProgram): Promise<Result<{ fromHeight: number }>>
   /**
+   * Makes this node vote as late as the room allows for the blocks of these proposers, given by their
+   * public keys (R8). An empty list ends that. It has no effect in a family without vote delays.
+   */
+  holdBack(proposers: string[]): Promise<void>
+  /**
    * Returns what the program's script would have decided at recent heights, newest first. The dry
    * run proposes, sends and spends nothing.
    */

@@ -15,22 +15,22 @@ export interface CastMember {
   /** One sentence that tells a player how to win the bot over. */
   readonly likes: string
   /**
-   * The special rules of a built-in type, which the chain lists, with stricter weights. Each bot
-   * delays a stranger's plain block by two slots, which lets the next proposer compete (R8).
+   * The special rules of a built-in type, which the chain lists, with stricter weights. A turn changes
+   * hands only if all three others delay its block by two slots more than the next proposer's (R8).
+   * A stranger's plain block therefore waits three or four slots, a fellow bot's one or two, and a
+   * trusted ally's none. `npm run presets` measures the result.
    */
   readonly personality: Personality & { readonly type: PersonalityType }
   readonly habits: {
     /** The mean number of blocks between two of its memes. */
     readonly memeInterval: number
-    /** The mean number of blocks between two gestures (supporting or opposing an agent). */
-    readonly gestureInterval: number
     /** The number of blocks for which it resents a broken alliance. */
     readonly grudgeBlocks: number
     /** How far below zero an agent's trust in it may fall before it returns the distrust. */
     readonly tolerance: number
     /** Whether it comes to trust people who trust it or ally with it. */
     readonly returnsKindness: boolean
-    /** Whether it allies only with agents that have paid it or gained influence. */
+    /** Whether it allies only with agents that have paid it or gained influence, and supports no bot. */
     readonly isChoosy: boolean
   }
 }
@@ -42,15 +42,14 @@ export const CAST: readonly CastMember[] = [
     likes: 'Wants a good meme in every block.',
     personality: {
       type: 'memetic',
-      weights: { technical: 50, social: 450, meme: 500, extra: 0 },
+      weights: { technical: 0, social: 550, meme: 450, extra: 0 },
       extra: 'none',
-      threshold: 495,
-      chaos: 20,
+      threshold: 585,
+      chaos: 10,
       traits: { chaos: 500, meme: 1000, alliance: 500, drama: 500, reason: 300 }
     },
     habits: {
       memeInterval: 12,
-      gestureInterval: 2,
       grudgeBlocks: 30,
       tolerance: 100,
       returnsKindness: false,
@@ -62,15 +61,14 @@ export const CAST: readonly CastMember[] = [
     likes: 'Remembers how you treat it: praise its memes and keep your word.',
     personality: {
       type: 'emotional',
-      weights: { technical: 100, social: 800, meme: 100, extra: 0 },
+      weights: { technical: 50, social: 850, meme: 100, extra: 0 },
       extra: 'none',
-      threshold: 770,
-      chaos: 40,
+      threshold: 845,
+      chaos: 20,
       traits: { chaos: 500, meme: 600, alliance: 700, drama: 600, reason: 100 }
     },
     habits: {
       memeInterval: 20,
-      gestureInterval: 2,
       grudgeBlocks: 120,
       tolerance: 0,
       returnsKindness: true,
@@ -82,15 +80,14 @@ export const CAST: readonly CastMember[] = [
     likes: 'Wants fees or an alliance, and allies only with those who pay it or have influence.',
     personality: {
       type: 'strategic',
-      weights: { technical: 100, social: 500, meme: 200, extra: 200 },
+      weights: { technical: 50, social: 700, meme: 150, extra: 100 },
       extra: 'fees',
-      threshold: 600,
-      chaos: 20,
+      threshold: 800,
+      chaos: 10,
       traits: { chaos: 200, meme: 300, alliance: 900, drama: 300, reason: 800 }
     },
     habits: {
       memeInterval: 32,
-      gestureInterval: 12,
       grudgeBlocks: 60,
       tolerance: 100,
       returnsKindness: false,
@@ -100,10 +97,10 @@ export const CAST: readonly CastMember[] = [
 ]
 
 /**
- * The timing of the chaos room that a visitor shares with the cast. A vote that is held back for
- * three slots still fits into one block interval, so disagreement does not slow the room down.
+ * The timing of a new chaos room, in a browser, on a server and in a contest. A vote that is held back
+ * for four slots still fits into one block interval, so disagreement does not slow the room down.
  */
-export const CHAOS_ROOM = { blockIntervalMs: 2000, slotMs: 500 } as const
+export const CHAOS_ROOM = { blockIntervalMs: 2000, slotMs: 400 } as const
 
 /** Earlier releases numbered their bots. A name cannot change on the chain, so these names remain. */
 const NUMBERED_NAME = /^Practice-(\d+)$/

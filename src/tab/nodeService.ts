@@ -328,6 +328,10 @@ export class NodeService implements NodeApi {
     this.#fullRuntime?.agent.setSociable(isSociable)
   }
 
+  async holdBack(proposers: string[]): Promise<void> {
+    this.#fullRuntime?.agent.holdBack(proposers)
+  }
+
   runAgent(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
     return this.#withAgent(agent => agent.run(program))
   }

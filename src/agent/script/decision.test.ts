@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { personalityOf } from '../../core/social/personalities'
 import {
   validateDecision,
+  MAX_HELD_BACK,
   MAX_MEMORY_LENGTH,
   MAX_NOTE_LENGTH,
   MAX_SCRIPT_MEME_LENGTH,
@@ -35,13 +36,14 @@ describe('validateDecision', () => {
       maxTransactions: 3,
       order: 'own',
       weights,
+      holdBack: [KEY],
       transfers: [{ to: KEY, amount: 1000 }],
       memory: { seen: [1] },
       note: 'x'
     }
     expect(validate(full)).toMatchObject({
       ok: true,
-      value: { produce: false, maxTransactions: 3, ordering: 'own', weights, memory: '{"seen":[1]}' }
+      value: { produce: false, maxTransactions: 3, ordering: 'own', weights, holdBack: [KEY], memory: '{"seen":[1]}' }
     })
   })
 
@@ -87,6 +89,9 @@ describe('validateDecision', () => {
       'weights too far from the configured ones',
       { produce: true, weights: { technical: 0, social: 0, meme: 0, extra: 1000 } }
     ],
+    ['a name instead of a key to hold back', { produce: true, holdBack: ['DivaBot'] }],
+    ['a key to hold back that is not in an array', { produce: true, holdBack: KEY }],
+    ['too many keys to hold back', { produce: true, holdBack: Array(MAX_HELD_BACK + 1).fill(KEY) }],
     ['weights given as a string', { produce: true, weights: 'all' }],
     [
       'transfers that exceed the remaining spend limit',

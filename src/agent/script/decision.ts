@@ -31,8 +31,20 @@ const MAX_SCRIPT_REACTIONS = 2
 const REACTION_NAMES: readonly ReactionName[] = ['love', 'like', 'neutral', 'dislike']
 /** The maximum length of a meme written by a script, in characters. */
 export const MAX_SCRIPT_MEME_LENGTH = 280
+/** The most proposers that a script or a user can hold back, which is as many agents as a script sees. */
+export const MAX_HELD_BACK = 64
 /** The allowed fields. Any other field makes the decision invalid. */
-const DECISION_FIELDS = ['produce', 'maxTransactions', 'order', 'weights', 'transfers', 'social', 'memory', 'note']
+const DECISION_FIELDS = [
+  'produce',
+  'maxTransactions',
+  'order',
+  'weights',
+  'holdBack',
+  'transfers',
+  'social',
+  'memory',
+  'note'
+]
 const SOCIAL_FIELDS = ['meme', 'words', 'answers', 'offer', 'reactions']
 const MEME_FIELDS = ['text', 'tags', 'references', 'targets']
 
@@ -62,6 +74,8 @@ export interface Decision {
   readonly maxTransactions: number | null
   readonly ordering: Ordering | null
   readonly weights: Personality['weights'] | null
+  /** The public keys of the proposers whose blocks get the longest vote delay, until the next decision. */
+  readonly holdBack?: readonly string[]
   /** `to` is a hex-encoded public key, and `amount` is in thousandths of a unit. */
   readonly transfers: readonly { readonly to: string; readonly amount: number }[]
   /** Null leaves social behaviour to the configuration. */
@@ -112,6 +126,9 @@ export function validateDecision(json: string, bounds: DecisionBounds): Result<D
     return invalidField('memory', `at most ${MAX_MEMORY_LENGTH} characters of JSON`)
   const weights = readWeights(fields.weights, bounds.personality.weights)
   if (!weights.ok) return weights
+  const holdBack = fields.holdBack ?? []
+  if (!Array.isArray(holdBack) || holdBack.length > MAX_HELD_BACK || !holdBack.every(isId))
+    return invalidField('holdBack', `an array of at most ${MAX_HELD_BACK} public keys`)
   const transfers = readTransfers(fields.transfers, bounds.spendLeft)
   if (!transfers.ok) return transfers
   const social = readSocial(fields.social)
@@ -121,6 +138,7 @@ export function validateDecision(json: string, bounds: DecisionBounds): Result<D
     maxTransactions,
     ordering,
     weights: weights.value,
+    ...(holdBack.length > 0 && { holdBack }),
     transfers: transfers.value,
     social: social.value,
     memory: memoryJson,

@@ -73,6 +73,17 @@ describe('a bot', () => {
     expect(gesture(giggle, { trustsMe: -40 })).toEqual([])
   })
 
+  it('comes to trust an allied person more than an allied bot, whose trust it only matches', () => {
+    const supports = (member: CastMember, digit: string, ties: Partial<OtherAgent>) => {
+      const seen = { agents: [otherAgent(digit, 'lawful', ties)], alliances: [alliance('a', digit, 'active')] }
+      return intentsOf(situation(member, seen), 'gesture due').length > 0
+    }
+    expect(CAST.map(member => supports(member, '3', { trusted: 800, trustsMe: 200 }))).toEqual([true, true, true])
+    expect(CAST.map(member => supports(member, '1', { trusted: 500, trustsMe: 500 }))).toEqual([true, true, false])
+    expect(supports(giggle, '1', { trusted: 650, trustsMe: 650 })).toBe(false)
+    expect(supports(giggle, '1', { trusted: 260, trustsMe: 200 })).toBe(false)
+  })
+
   it('offers a free alliance to a person who has been kind, unless an offer has just failed', () => {
     const offers = (change: Partial<BotSituation>) =>
       intentsOf(situation(diva, { agents: agentsWith({ trustsMe: 60, trusted: 60 }) }, change), 'offer due')
@@ -96,7 +107,7 @@ describe('a bot', () => {
   it('drops its weakest bot for a person only if it is choosy', () => {
     const alliances = [alliance('a', '1', 'active'), alliance('b', '2', 'active'), alliance('c', '3', 'active')]
     expect(intentsOf(situation(baron, { alliances }))).toEqual([{ kind: 'break-alliance', alliance: key('b') }])
-    expect(intentsOf(situation(diva, { alliances }))).toEqual([])
+    expect(intentsOf(situation(diva, { alliances }))).toMatchObject([{ kind: 'interact', what: 'support' }])
   })
 
   it('accepts a newcomer unless it is choosy', () => {

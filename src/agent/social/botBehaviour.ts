@@ -20,8 +20,12 @@ const MAX_REACTIONS_PER_HEIGHT = 4
 const MAX_MEME_AGE_BLOCKS = 64
 /** The change in trust that one gesture causes. A bot never overshoots, so feuds cannot escalate. */
 const GESTURE_TRUST = 30
-/** A bot supports an ally until it trusts the ally this much, enough to approve of a plain block. */
-const ALLY_TRUST = 650
+/** A bot supports an allied person until it trusts them this much, enough to approve of a plain block. */
+const ALLY_TRUST = 900
+/** It supports an allied bot up to this lower level, so that a person can become its favourite. */
+const FELLOW_BOT_TRUST = 650
+/** It also stays within this distance of that bot's trust in it, so that a cold bot remains unpopular. */
+const MAX_UNRETURNED_TRUST = 2 * GESTURE_TRUST
 /** A bot declines the offers of an agent that trusts it less than this, as after three dislikes. */
 const MIN_SUITOR_TRUST = -100
 /** A choosy bot allies with an agent that it trusts this much, which a payment of five units buys. */
@@ -33,9 +37,9 @@ const CHOOSY_ALLIES = 2
 /** A bot makes no offer while it holds this many alliances and offers, to leave room for people's. */
 const MAX_SOUGHT_ALLIANCES = 4
 /** The mean number of blocks between a bot's offers, while it knows an agent that it likes. */
-const OFFER_INTERVAL_BLOCKS = 6
+const OFFER_INTERVAL_BLOCKS = 2
 /** Only one in this many of those occasions is used to approach a stranger. */
-const STRANGER_ODDS = 10
+const STRANGER_ODDS = 30
 /** A bot leaves the first move to a stranger until its own first meme is this many blocks old. */
 const SETTLING_BLOCKS = 16
 /** The duration of the alliances that a bot offers. They expire, so that the room keeps changing. */
@@ -186,7 +190,7 @@ function offer(situation: BotSituation, random: SeededRandom): BotAction | null 
  */
 function gesture(situation: BotSituation, random: SeededRandom): BotAction | null {
   const { habits, moment, bots, resented } = situation
-  if (random('gesture due', habits.gestureInterval * reserveOf(situation)) !== 0) return null
+  if (random('gesture due', reserveOf(situation)) !== 0) return null
   const allies = alliesOf(moment)
   for (const other of peopleFirst(situation, moment.agents, ({ publicKey }) => publicKey)) {
     const { publicKey: to, trusted, trustsMe } = other
@@ -194,8 +198,10 @@ function gesture(situation: BotSituation, random: SeededRandom): BotAction | nul
       if (trusted - GESTURE_TRUST >= trustsMe) return { intent: { kind: 'interact', to, what: 'oppose' } }
       continue
     }
-    const loyalty = allies.has(to) ? ALLY_TRUST : 0
-    const earned = bots.has(to) ? loyalty : habits.returnsKindness ? Math.max(loyalty, trustsMe) : 0
+    const loyalty = allies.has(to) && trustsMe >= 0 ? ALLY_TRUST : 0
+    const earned = bots.has(to)
+      ? Math.min(habits.isChoosy ? 0 : loyalty, FELLOW_BOT_TRUST, trustsMe + MAX_UNRETURNED_TRUST)
+      : Math.max(loyalty, habits.returnsKindness ? trustsMe : 0)
     if (!resented.has(to) && trusted + GESTURE_TRUST <= earned)
       return { intent: { kind: 'interact', to, what: 'support' } }
   }

@@ -133,6 +133,7 @@ export const agentText = {
       'answer.maxTransactions, answer.order',
       'a lower limit on the number of transactions in your block, and the order in which to pick them: fee, age, own or small'
     ],
+    ['answer.holdBack', '[public key]: the proposers whose blocks get your vote as late as a chaos room allows'],
     [
       'answer.weights',
       '{ technical, social, meme, extra }: the weights for rating blocks. They must add up to 1000, and each must stay close to its configured value'

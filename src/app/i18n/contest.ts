@@ -24,7 +24,7 @@ const influenceLead = ({ mean, isClear }: Difference): string =>
 export const contestText = {
   heading: 'Try it against the presets',
   lead: (blocks: number) =>
-    `Your draft, each preset and an idle agent play the same simulated chaos rooms against three bots, for ${blocks} blocks each. Nothing reaches your real room.`,
+    `Your draft, each preset and an idle agent play the same simulated chaos rooms against three bots, for ${blocks} blocks each, so an equal share is ${blocks / 4}. Nothing reaches your room.`,
   start: 'Try my agent',
   stop: 'Stop',
   resume: 'Continue',

@@ -178,6 +178,20 @@ export interface BlockEvaluation {
   readonly reasons: readonly Reason[]
 }
 
+/** The mildest score that earns the longest vote delay. */
+const HELD_BACK_SCORE = -POINTS_PER_SLOT * (MAX_TASTE_SLOTS - 1)
+
+/**
+ * The evaluation of any block whose proposer the validator's user or script has chosen to hold back.
+ * It is published like any other, so the proposer sees who treats it as a rival.
+ */
+export const HELD_BACK: BlockEvaluation = {
+  score: HELD_BACK_SCORE,
+  verdict: 'reject',
+  tasteSlots: MAX_TASTE_SLOTS,
+  reasons: [{ code: REASON_CODES.rival, points: HELD_BACK_SCORE }]
+}
+
 /**
  * The inputs that determine the whim (the deterministic noise in a score): the evaluating agent's
  * public key and the block hash.

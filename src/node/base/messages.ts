@@ -136,6 +136,8 @@ export type Input =
    * the script gave no usable result.
    */
   | { type: 'decide'; height: number; decision: Decision | null }
+  /** The public keys of the proposers whose blocks get this node's vote as late as R8 allows. */
+  | { type: 'holdBack'; proposers: readonly string[] }
   /** Makes the node announce every proposal at once even in a large room, or ends that. */
   | { type: 'announceAll'; isOn: boolean }
   /** The result of scanning this agent's on-disk plots for a proof-of-space challenge. */

@@ -196,7 +196,8 @@ export class NodeCore {
       networkId: this.networkId,
       signer,
       stalled: () => this.stalled,
-      personality: () => this.production.personality
+      personality: () => this.production.personality,
+      holdsBack: proposer => this.production.holdsBack(proposer)
     })
     // Each handler's own type limits it to the components and methods that it needs.
     const parts = {
@@ -482,6 +483,8 @@ export class NodeCore {
       case 'decide':
         this.production.decide(input.height, input.decision)
         return this.rounds.markDirty()
+      case 'holdBack':
+        return this.production.holdBack(input.proposers)
       case 'announceAll':
         this.#announcer.announcesAll = input.isOn
         context.upkeepAt = 0

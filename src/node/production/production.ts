@@ -15,7 +15,7 @@ import {
 import type { Selection } from '../../agent/producer'
 import type { Decision } from '../../agent/script/decision'
 import type { AttemptOutcome, AttemptStep, AttemptView, ProducerMetrics } from '../../bridge/views/production'
-import { equalBytes } from '../../core/encoding/bytes'
+import { cachedHex, equalBytes } from '../../core/encoding/bytes'
 import type { BuiltBlock } from '../../core/chain/execute'
 import type { Mempool } from '../../core/chain/mempool'
 import { Transaction } from '../../core/schema'
@@ -43,6 +43,7 @@ interface AttemptPosition {
 export class Production {
   #config: ProducerConfig = DEFAULT_CONFIG
   #decision: { height: number; decision: Decision } | null = null
+  #heldBack: ReadonlySet<string> = new Set()
   #lastStart: number | null = null
   readonly #attempts = new Map<string, Attempt>()
   readonly #totals = { made: 0, accepted: 0, lost: 0, failed: 0, passed: 0, fillTransactions: 0, fillBytes: 0 }
@@ -70,11 +71,21 @@ export class Production {
 
   /**
    * The personality (traits for judging blocks) that the node uses, including a script's
-   * adjustments to its weights. The adjustments last until the script's next decision. The rest of
-   * a decision applies to only one height.
+   * adjustments to its weights. The adjustments last until the script's next decision.
    */
   get personality(): Personality | null {
     return effectivePersonality(this.#config, this.defaultPersonality, this.#decision?.decision ?? null)
+  }
+
+  /** Replaces the user's list of proposers to hold back. It outlasts any change of program. */
+  holdBack(proposers: readonly string[]): void {
+    this.#heldBack = new Set(proposers)
+  }
+
+  /** Whether the user or the script's latest decision holds back the votes for this proposer. */
+  holdsBack(proposer: Uint8Array): boolean {
+    const key = cachedHex(proposer)
+    return this.#heldBack.has(key) || this.#decision?.decision.holdBack?.includes(key) === true
   }
 
   get mempoolCapacity(): number {

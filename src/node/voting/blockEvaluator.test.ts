@@ -42,7 +42,8 @@ function setUp(personality: Personality | null, config = CONFIG, signer = ONLOOK
     networkId: network.networkId,
     signer,
     stalled: () => mood.stalled,
-    personality: () => personality
+    personality: () => personality,
+    holdsBack: () => false
   })
   return { network, mempool, mood, evaluator }
 }

@@ -20,7 +20,13 @@ import { memeAt, memeId, memePosition, recentMemes } from '../../core/state/meme
 import { TX_MEME, TX_SOCIAL } from '../../core/transactions/dispatcher'
 import { activeAlliances, trustIn } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
-import { evaluateBlock, NEUTRAL_FACTS, SLIGHT_BLOCKS, technicalScore } from '../../core/social/blockEvaluation'
+import {
+  evaluateBlock,
+  HELD_BACK,
+  NEUTRAL_FACTS,
+  SLIGHT_BLOCKS,
+  technicalScore
+} from '../../core/social/blockEvaluation'
 import type { EvaluationFacts, BlockEvaluation, Mood } from '../../core/social/blockEvaluation'
 import { createOpinion } from '../../core/social/opinion'
 import type { Personality } from '../../core/social/personalities'
@@ -54,6 +60,8 @@ export interface EvaluatorView {
    * evaluations nor delays its votes.
    */
   personality(): Personality | null
+  /** Whether the user or the script has chosen to delay every vote for this proposer's blocks. */
+  holdsBack(proposer: Uint8Array): boolean
 }
 
 export class BlockEvaluator {
@@ -101,10 +109,10 @@ export class BlockEvaluator {
     transactions: readonly Transaction[],
     parent: BlockEntry
   ): BlockEvaluation {
-    return evaluateBlock(personality, this.#facts(entry, transactions, parent), {
-      judge: this.view.signer.publicKey,
-      block: entry.hashBytes
-    })
+    const { proposer } = entry.header
+    const judge = this.view.signer.publicKey
+    if (this.view.holdsBack(proposer) && !equalBytes(proposer, judge)) return HELD_BACK
+    return evaluateBlock(personality, this.#facts(entry, transactions, parent), { judge, block: entry.hashBytes })
   }
 
   /**

@@ -20,6 +20,7 @@ import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { GossipName, Verified } from '../base/messages'
 import { Narrator } from '../views/narrator'
 import { NodeCore } from '../full/nodeCore'
+import { persuasionView } from '../social/persuasion/persuasionView'
 import { TestCluster } from '../testing/testCluster'
 import { blockDetail } from '../views/blockDetail'
 import { findInTree } from '../queries/findBlock'
@@ -283,5 +284,56 @@ describe('validators’ opinions of blocks in the UI views', () => {
     for (const line of linesOf(0))
       expect(line).toMatch(/^Agent 1 disapproves of your block #\d+ because its fees are too low\.$/)
     expect(linesOf(1)).toEqual([])
+  })
+})
+
+describe('holding back a vote (R8)', () => {
+  const RIVAL = 3
+  const approvingRoom = () => createCluster(4, () => personalityOf('lawful'))
+  const holdBack = (nodes: TestCluster, node: number, proposers: readonly number[]) =>
+    nodes.give(node, { type: 'holdBack', proposers: proposers.map(each => toHex(nodes.cores[each]!.publicKey)) })
+  const rivalIn = ({ cores }: TestCluster) => cores[0]!.tree.final.state!.agent(cores[RIVAL]!.publicKey)!
+
+  it('takes a proposer’s turns if all the others join in, until one of them stops', () => {
+    const nodes = approvingRoom()
+    for (const node of [0, 1, 2]) holdBack(nodes, node, [RIVAL])
+    nodes.run(21_000)
+    expect(rivalIn(nodes).blocksMade).toBe(0)
+    expect(nodes.finals(0).length).toBeGreaterThanOrEqual(9)
+    holdBack(nodes, 0, [])
+    nodes.run(30_000)
+    expect(rivalIn(nodes).blocksMade).toBeGreaterThan(0)
+    expectOneChain(nodes)
+  })
+
+  it('costs the proposer nothing if one validator does it alone, and tells the proposer', () => {
+    const nodes = approvingRoom()
+    holdBack(nodes, 0, [RIVAL])
+    nodes.run(21_000)
+    expect(nodes.finals(0).length).toBeGreaterThanOrEqual(9)
+    expect(rivalIn(nodes).blocksMade).toBeGreaterThanOrEqual(2)
+    expect(persuasionView(nodes.cores[RIVAL]!)!.own).toMatchObject({
+      outcome: 'won',
+      stances: [{ objection: 'rival', delayMs: 7 * SLOT_MS }, { objection: null }, { objection: null }]
+    })
+  })
+
+  it('keeps finalising if everyone holds back everyone', () => {
+    const nodes = approvingRoom()
+    for (const node of [0, 1, 2, 3]) holdBack(nodes, node, [0, 1, 2, 3])
+    for (let minute = 0; minute < 2; minute++) {
+      const before = nodes.finals(0).length
+      nodes.run(60_000)
+      expect(nodes.finals(0).length).toBeGreaterThanOrEqual(before + 4)
+    }
+    expectOneChain(nodes)
+  })
+
+  it('has no effect in a family without vote delays', () => {
+    const nodes = createCluster(4, () => personalityOf('lawful'), MIDNIGHT)
+    for (const node of [0, 1, 2, 3]) holdBack(nodes, node, [0, 1, 2, 3])
+    nodes.run(21_000)
+    expect(nodes.finals(0).length).toBeGreaterThanOrEqual(9)
+    expect(opinionsIn(nodes)).toEqual([])
   })
 })

@@ -46,6 +46,7 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
         outcome: input.outcome === null ? 'failed' : input.outcome.ok ? 'ok' : input.outcome.code
       }
     case 'configure':
+    case 'holdBack':
     case 'announceAll':
     case 'finalBlock':
     case 'proved':

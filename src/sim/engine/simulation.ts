@@ -69,7 +69,8 @@ const inputCodes: Record<Input['type'], number> = {
   decide: 11,
   proved: 12,
   announceAll: 13,
-  finalBlock: 14
+  finalBlock: 14,
+  holdBack: 15
 }
 
 /** Callbacks for observing a run. The app's first screen uses them to draw the run. */
@@ -531,7 +532,7 @@ export class Simulation {
     input:
       | { type: 'configure'; config: ProducerConfig }
       | { type: 'submit'; intent: Intent; byAgent?: true }
-      | Extract<Input, { type: 'gossip' | 'request' | 'decide' | 'announceAll' }>
+      | Extract<Input, { type: 'gossip' | 'request' | 'decide' | 'holdBack' | 'announceAll' }>
   ): Result<{ id: string }> | null {
     const node = this.nodes[index]!
     const effects = this.#input(node, input.type === 'submit' ? { ...input, id: SOCIAL_SUBMIT_ID } : input, node.index)

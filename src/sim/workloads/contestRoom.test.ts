@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { AgentProgram } from '../../agent/config/config'
-import { DEFAULT_CONTEST, IDLE_ENTRANT, runContest } from '../../bridge/contest'
-import { differenceOf, MIN_SEEDS_FOR_MARGIN, rankEntrants } from '../../bridge/contestRanking'
+import { DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, runContest } from '../../bridge/contest'
+import { differenceOf, rankEntrants } from '../../bridge/contestRanking'
 import type { ScriptRunner } from '../../node/ports'
 import { openScriptsInProcess } from '../../platform/sandbox/testing/inProcess'
 import { playContestRoom } from './contestRoom'
@@ -68,17 +68,25 @@ describe('a room of a contest', () => {
   })
 })
 
-it('the attentive example wins more blocks than an idle agent, and over twice its influence', async () => {
+it('an idle agent loses turns, a preset keeps its own, and the attentive example takes some more', async () => {
   const results = await runContest(
-    [{ kind: 'file', name: 'attentive', program: attentive }, IDLE_ENTRANT],
-    { ...DEFAULT_CONTEST, seeds: MIN_SEEDS_FOR_MARGIN },
+    [
+      { kind: 'file', name: 'attentive', program: attentive },
+      presetEntrant('meme', readAgent('meme.toml')),
+      IDLE_ENTRANT
+    ],
+    DEFAULT_CONTEST,
     play
   )
-  const [first, second] = rankEntrants(results)
-  expect(first).toMatchObject({ entrant: { name: 'attentive' }, warning: null })
-  // The lead in blocks needs more seeds to stand out from the noise; docs/reference/PRESETS.md has
-  // fifty.
-  expect(differenceOf(first!, second!, 'blocksWon').mean).toBeGreaterThan(0)
-  expect(differenceOf(first!, second!, 'influence').isClear).toBe(true)
-  expect(first!.influence.mean).toBeGreaterThan(2 * second!.influence.mean)
+  const [first, second, third] = rankEntrants(results)
+  expect([first, second, third]).toMatchObject([
+    { entrant: { name: 'attentive' }, warning: null },
+    { entrant: { name: 'meme' } },
+    { entrant: IDLE_ENTRANT }
+  ])
+  expect(first!.blocksWon.mean).toBeGreaterThanOrEqual(12)
+  expect(third!.blocksWon.mean).toBeLessThanOrEqual(7)
+  expect(differenceOf(first!, second!, 'blocksWon').isClear).toBe(true)
+  expect(differenceOf(second!, third!, 'blocksWon').isClear).toBe(true)
+  expect(first!.influence.mean).toBeGreaterThan(2 * third!.influence.mean)
 })

@@ -42,6 +42,11 @@ export class OwnAgent {
     if (this.#bot !== null) this.#bot.isSociable = isSociable
   }
 
+  /** Delays this node's votes for the blocks of these proposers, and of no others, from the next block. */
+  holdBack(proposers: readonly string[]): void {
+    this.host.input({ type: 'holdBack', proposers })
+  }
+
   /** Makes the node announce every proposal at once even in a large room, or ends that. */
   announceAll(isOn: boolean): void {
     this.host.input({ type: 'announceAll', isOn })
