@@ -206,6 +206,8 @@ for (const expected of RELEASES)
         const expectItems = async (name, pick) =>
           expect((await get(`/api/${name}`)).items.map(pick)).toEqual(expect.arrayContaining(released(name).map(pick)))
         await expectItems('agents', ({ publicKey, name }) => ({ publicKey, name }))
+        const bots = (await get('/api/agents')).items.flatMap(({ name, isBot }) => (isBot ? name : []))
+        expect(bots.sort()).toEqual(['DivaBot', 'GiggleBot'])
         await expectItems('memes', ({ id, content, reactedBy }) => ({ id, content, reactedBy }))
         await expectItems('alliances', ({ id, members, terms }) => ({ id, members, terms }))
       })
