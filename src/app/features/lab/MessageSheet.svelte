@@ -129,7 +129,7 @@
     }
   }
   /* The icons make the notes wrap, for which a short screen has no room. */
-  @media (max-width: 719px) and (max-height: 759px) {
+  @media (max-width: 719px) and (max-height: 799px) {
     svg {
       display: none;
     }

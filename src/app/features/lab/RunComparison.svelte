@@ -11,6 +11,7 @@
   import WaitStrip from './comparison/WaitStrip.svelte'
   import { ARRIVED, momentAt } from './moment'
   import { forkOf, haltOf } from './runStats'
+  import SeekInput from './SeekInput.svelte'
   import type { Trace } from './trace'
 
   /** Shows one or more runs as rows on a shared time axis. Each row is a slider for that time. */
@@ -94,15 +95,12 @@
           {/if}
           {#if marker !== null}<i class="marker" style:left={percent(marker.at)}></i>{/if}
           <i class="cursor" style:left={percent(at)}></i>
-          <input
-            type="range"
-            min="0"
+          <SeekInput
             max="1"
-            step="any"
             value={axis.position(at)}
             aria-label={text.slider(name)}
             aria-valuetext={text.sliderValue(at, finalHeightAt(trace, at))}
-            oninput={event => onseek(axis.time(event.currentTarget.valueAsNumber), row)}
+            onseek={position => onseek(axis.time(position), row)}
           />
         {/if}
       </div>
@@ -193,9 +191,8 @@
     min-height: 6.25rem;
     padding-block: var(--gap-2) var(--gap-3);
   }
-  .track:has(:focus-visible) {
-    border-radius: 7px;
-    outline: 3px solid var(--accent);
+  .track > :global(input) {
+    z-index: 3;
   }
   .nodes {
     grid-area: nodes;
@@ -240,19 +237,6 @@
     width: 16px;
     height: 16px;
     border-radius: 50%;
-  }
-  input {
-    position: absolute;
-    inset: 0 -8px;
-    z-index: 3;
-    width: calc(100% + 16px);
-    max-width: none;
-    height: 100%;
-    margin: 0;
-    padding: 0;
-    opacity: 0;
-    cursor: ew-resize;
-    touch-action: pan-y;
   }
   .foot {
     margin-bottom: var(--gap-2);

@@ -19,7 +19,11 @@
   const reseed = () => lab.open({ ...lab.script, seed: crypto.getRandomValues(new Uint32Array(1))[0]! }, lab.at)
 </script>
 
-<section class="lab-options card stack wide" aria-label={labText.settings}>
+<section
+  class="lab-options card stack wide"
+  aria-label={labText.settings}
+  {@attach card => card.scrollIntoView({ block: 'nearest' })}
+>
   <FamilyChoice
     families={trace.room.families}
     rules={trace.room.rules}
@@ -47,6 +51,9 @@
 </section>
 
 <style>
+  section {
+    scroll-margin-bottom: var(--bottom-bar, 3.6rem);
+  }
   input {
     width: 5rem;
   }

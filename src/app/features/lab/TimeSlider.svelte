@@ -6,12 +6,12 @@
   import { isSampled } from './diagram/scene'
   import { drawing } from './diagram/canvas'
   import type { Palette } from './diagram/palette'
+  import SeekInput from './SeekInput.svelte'
   import SliderChain from './SliderChain.svelte'
 
   /**
    * A miniature space-time diagram of the blocks and messages around the current time. A funnel
-   * joins its cursor to the diagram above. A native range input covers it and handles touch and
-   * keyboard input.
+   * joins its cursor to the diagram above.
    */
   let {
     playback,
@@ -150,16 +150,13 @@
   <div class={['veil', hidesFuture && 'opaque']} style:left="{cursor}px"></div>
   <i style:left="{cursor}px"></i>
   <b class="now" aria-hidden="true" style:left="clamp(3rem, {labelLeft}px, 100% - 3rem)">{formatNow(playback.at)}</b>
-  <input
-    type="range"
+  <SeekInput
     disabled={hidesFuture}
-    min="0"
     max="1000"
-    step="any"
     value={((position - windowStart) / length) * 1000}
     aria-label={labText.slider}
     aria-valuetext="{formatNow(playback.at)}: {valueText}"
-    oninput={event => playback.seek(scale.time(windowStart + (event.currentTarget.valueAsNumber / 1000) * length))}
+    onseek={value => playback.seek(scale.time(windowStart + (value / 1000) * length))}
   />
 </div>
 
@@ -243,18 +240,5 @@
   .veil.opaque {
     inset: calc(var(--chain-top) - 2px) 0 0;
     opacity: 1;
-  }
-  input {
-    position: absolute;
-    inset: 0 -8px;
-    width: calc(100% + 16px);
-    height: 100%;
-    padding: 0;
-    opacity: 0;
-    cursor: ew-resize;
-  }
-  .time:has(:focus-visible) {
-    outline: 3px solid var(--accent);
-    border-radius: 7px;
   }
 </style>

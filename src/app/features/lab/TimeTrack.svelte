@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { labText } from '../../i18n/lab'
+  import SeekInput from './SeekInput.svelte'
   import type { TimeScale } from './timeScale'
 
   /**
-   * A time axis over a whole run, with its partitions shaded and a cursor at `at`. A native
-   * range input covers it and handles touch and keyboard input. `children` draws on it, using a
+   * A time axis over a whole run, with its partitions shaded and a cursor at `at`.
+   * `children` draws on it, using a
    * function from time to px. The axis is linear and has ticks, unless a `scale` is given.
    */
   let {
@@ -72,22 +73,19 @@
     {/each}
     <b style:left="clamp(2.1rem, {x(at)}px, 100% - 2.1rem)">{now}</b>
   </div>
-  <input
-    type="range"
-    min="0"
+  <SeekInput
     max={position(until)}
-    step="any"
     value={position(at)}
     aria-label={label}
     aria-valuetext="{now}: {valueText}"
-    oninput={({ currentTarget: { valueAsNumber } }) => onseek(Math.round(scale?.time(valueAsNumber) ?? valueAsNumber))}
+    margin={MARGIN_PX}
+    onseek={value => onseek(Math.round(scale?.time(value) ?? value))}
   />
 </div>
 
 <style>
   .track {
     position: relative;
-    border-radius: var(--radius);
   }
   .frame {
     position: relative;
@@ -139,20 +137,5 @@
     width: 3px;
     margin-left: -1.5px;
     background: var(--accent);
-  }
-  input {
-    position: absolute;
-    inset: 0 12px;
-    width: calc(100% - 24px);
-    height: 100%;
-    margin: 0;
-    padding: 0;
-    opacity: 0;
-    cursor: ew-resize;
-    touch-action: pan-y;
-  }
-  .track:has(:focus-visible) {
-    outline: 3px solid var(--accent);
-    outline-offset: 2px;
   }
 </style>

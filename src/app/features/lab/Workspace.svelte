@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte'
-  import type { LabScript } from '../../../bridge/lab'
+  import type { LabMessageId, LabScript } from '../../../bridge/lab'
   import { MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '../../../bridge/labLink'
   import { useFrame } from '../../embed/frameContext'
   import { t } from '../../i18n'
@@ -9,7 +9,7 @@
   import { RulesDraft } from './customRules/rulesDraft.svelte'
   import { familyText } from '../../ui/familyText'
   import FaultButtons from './FaultButtons.svelte'
-  import FaultList from './FaultList.svelte'
+  import FaultChips from './FaultChips.svelte'
   import PlaybackControls from './PlaybackControls.svelte'
   import { BackgroundSearch } from './search/backgroundSearch.svelte'
   import { handleLabKey, handleUndoKey, isDiagramKey } from './keyboard'
@@ -19,6 +19,7 @@
   import { levelHref, type Level } from './levels/levels'
   import LevelSheet from './levels/LevelSheet.svelte'
   import MessageSheet from './MessageSheet.svelte'
+  import { findMessageIndex } from './moment'
   import NodeSheet from './NodeSheet.svelte'
   import { isPhone } from './phoneLayout'
   import { startPlaybackLoop, type StepBy } from './playback.svelte'
@@ -114,6 +115,12 @@
 
   const addPartition = (left: number[]) =>
     lab.setFaults([...lab.script.acts, { do: 'split', left, at: lab.at, until: null }])
+
+  function sentAt(message: LabMessageId): number | null {
+    void lab.version
+    const index = findMessageIndex(lab.trace!, message)
+    return index === null ? null : lab.trace!.messages.sentAt[index]!
+  }
 
   function compare(what: keyof typeof COMPARISONS) {
     lab.isPlaying = false
@@ -212,7 +219,7 @@
   </PlaybackControls>
   {#if lab.script.acts.length > givenFaults.length || lab.previous !== null}
     <div class="done">
-      <FaultList {lab} hidden={givenFaults} />
+      <FaultChips {lab} hidden={givenFaults} {sentAt} nameOf={node => lab.trace!.room.names[node]!} />
       {#if lab.previous !== null}<ChangeSummary {lab} oncompare={() => compare('both')} />{/if}
     </div>
   {:else if goal === null}<p class="hint">{isPhone.current ? labText.shortHint : labText.hint}</p>{/if}

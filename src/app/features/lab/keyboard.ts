@@ -7,7 +7,7 @@ import type { Playback, StepBy } from './playback.svelte'
 const targetIsInside = (event: KeyboardEvent, selector: string): boolean =>
   (event.composedPath()[0] as HTMLElement).closest(selector) !== null
 
-export const isTyping = (event: KeyboardEvent): boolean =>
+const isTyping = (event: KeyboardEvent): boolean =>
   targetIsInside(event, 'input:not([type=range]), select, textarea, dialog, [contenteditable="true"]')
 
 /**

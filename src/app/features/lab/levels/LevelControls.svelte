@@ -87,34 +87,19 @@
     border-color: var(--accent);
     background: var(--accent-soft);
   }
-  /* Only some families have modes. Their menu shares a row, so that the diagram stays in place. */
+  .rules > :global(div.choice) {
+    flex-basis: 60%;
+  }
   .rules {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto;
-    gap: var(--gap-1) var(--gap-3);
-    justify-items: start;
     width: 100%;
   }
-  .rules > :global(div.choice) {
-    display: contents;
-  }
-  .rules :global(:is(.mode, select)) {
-    min-width: 0;
-    max-width: 100%;
-  }
-  .rules > .link {
-    grid-column: -2;
+  .link {
     min-height: var(--target);
+    font-size: var(--step-small);
   }
   @media (max-width: 719px) {
-    .rules {
-      grid-template-columns: minmax(0, 1fr) auto;
-    }
-    .rules > :global(.choice > :first-child) {
-      grid-column: 1 / -1;
-    }
-    .rules > .link {
-      font-size: var(--step-small);
+    .rules > :global(div.choice) {
+      flex-basis: 100%;
     }
     dl {
       display: block;

@@ -137,7 +137,7 @@
     }
   }
   /* On a short screen, a selection's buttons need the narration's space. Screen readers still announce it. */
-  @media (max-width: 719px) and (max-height: 759px) {
+  @media (max-width: 719px) and (max-height: 799px) {
     :global(main:has(.inspector)) .goal p:not(:focus-within) {
       height: 0;
       overflow: hidden;

@@ -61,18 +61,3 @@
     {/each}
   </div>
 </Panel>
-
-<style>
-  kbd {
-    padding: 4px 7px;
-    border-radius: 6px;
-    background: var(--ground);
-    color: var(--muted);
-    font: 600 0.75rem/1 var(--mono);
-  }
-  @media (pointer: coarse) {
-    kbd {
-      display: none;
-    }
-  }
-</style>

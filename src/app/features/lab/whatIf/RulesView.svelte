@@ -10,8 +10,7 @@
   import type { StepBy } from '../playback.svelte'
   import PlaybackControls from '../PlaybackControls.svelte'
   import RunComparison from '../RunComparison.svelte'
-  import { disableCustomRules, rulesOfEveryFamily } from '../sideBySide'
-  import { RulesComparison } from './rulesComparison.svelte'
+  import { disableCustomRules, rulesOfEveryFamily, simulateWithRules, type ComparedRun } from '../sideBySide'
   import { rulesHeadline } from './rulesHeadline'
 
   /** The current run under every consensus family, or under every mode of its own family. */
@@ -20,7 +19,7 @@
   const { session } = useApp()
   let stepBy = $state<StepBy>('block')
 
-  const comparison = untrack(() => new RulesComparison(lab))
+  let compared = $state.raw<readonly ComparedRun[]>([])
   let kind = $state<'families' | 'modes'>('families')
   const families = $derived(lab.trace?.room.families ?? [])
   const family = $derived(lab.script.family)
@@ -28,16 +27,18 @@
 
   function compare(which: typeof kind) {
     kind = which
-    void comparison.simulate(
+    const choices =
       which === 'modes'
         ? modes.map(mode => ({ family, mode, ...disableCustomRules(lab.script) }))
         : rulesOfEveryFamily(lab.script, families)
-    )
+    void simulateWithRules(lab, choices, rows => {
+      if (kind === which) compared = rows
+    })
   }
   untrack(() => compare('families'))
 
   const runs = $derived(
-    comparison.runs.map(run => {
+    compared.map(run => {
       const rules = { family: run.script.family, mode: run.script.mode ?? '' }
       if (run.script.own?.isRule === true) return { ...run, name: labText.own.yours, note: labText.own.yoursNote }
       return {

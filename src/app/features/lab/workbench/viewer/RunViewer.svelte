@@ -79,7 +79,6 @@
     <div class="tools small">
       <TimeTrack
         until={run.axis.time(run.axis.length)}
-        partitions={[]}
         scale={run.axis}
         at={steps[playback.current]!.at}
         valueText={description}
