@@ -43,5 +43,5 @@ it('offers a bot on a static host, and forms an alliance with it', () =>
     await showScreen(page, '#/alliances')
     await page.getByText('No other agent is online.').waitFor()
     await page.getByRole('button', { name: 'Add a bot' }).click()
-    expect(await allyWithOnlySuggestion(page)).toContain('Proposing blocks')
+    expect(await allyWithOnlySuggestion(page)).toContain('Allied')
   }))

@@ -371,13 +371,7 @@ describe('alliances', () => {
       await target.getByRole('button', { name: 'Accept' }).click()
       await openDisclosure(watcher, 'Other alliances')
       await watcher.locator('[data-alliance][data-status="active"]').waitFor()
-      await (
-        await openDisclosure(watcher, 'Drama')
-      )
-        .getByRole('listitem')
-        .getByText(/are now allies/)
-        .first()
-        .waitFor()
+      await watcher.getByRole('region', { name: 'Other alliances' }).getByRole('button', { name: 'Details' }).click()
       const { height } = await status(watcher)
       await waitForStatus(watcher, 'a final block that covers the alliance', each => each.finalHeight > height, SOON_MS)
       await watcher

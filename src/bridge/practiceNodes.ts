@@ -39,7 +39,7 @@ export interface CastMember {
 export const CAST: readonly CastMember[] = [
   {
     name: 'GiggleBot',
-    likes: 'Wants a good meme in every block.',
+    likes: 'A good meme wins it over.',
     personality: {
       type: 'memetic',
       weights: { technical: 0, social: 550, meme: 450, extra: 0 },
@@ -58,7 +58,7 @@ export const CAST: readonly CastMember[] = [
   },
   {
     name: 'DivaBot',
-    likes: 'Remembers how you treat it: praise its memes and keep your word.',
+    likes: 'Wants praise for its memes, and loyalty.',
     personality: {
       type: 'emotional',
       weights: { technical: 50, social: 850, meme: 100, extra: 0 },
@@ -77,7 +77,7 @@ export const CAST: readonly CastMember[] = [
   },
   {
     name: 'BaronBot',
-    likes: 'Wants fees or an alliance, and allies only with those who pay it or have influence.',
+    likes: 'Allies with those who pay it or have influence.',
     personality: {
       type: 'strategic',
       weights: { technical: 50, social: 700, meme: 150, extra: 100 },

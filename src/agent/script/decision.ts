@@ -31,7 +31,7 @@ const MAX_SCRIPT_REACTIONS = 2
 const REACTION_NAMES: readonly ReactionName[] = ['love', 'like', 'neutral', 'dislike']
 /** The maximum length of a meme written by a script, in characters. */
 export const MAX_SCRIPT_MEME_LENGTH = 280
-/** The most proposers that a script or a user can hold back, which is as many agents as a script sees. */
+/** The most proposers that a script can hold back, which is as many agents as it sees. */
 export const MAX_HELD_BACK = 64
 /** The allowed fields. Any other field makes the decision invalid. */
 const DECISION_FIELDS = [

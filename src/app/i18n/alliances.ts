@@ -1,38 +1,66 @@
 /** Text for the Allies screen. */
-import type { AlliancePurpose, AllianceStatus } from '../../bridge/alliances'
+import { ACCEPT_ABOVE, PROPOSE_ABOVE } from '../../agent/allies'
+import type { AllianceStatus } from '../../bridge/alliances'
 import type { AllianceEffectView, AllianceRecordView, BeforeAndAfter } from '../../bridge/standings'
-import { interval, duration } from '../ui/format'
+import { duration } from '../ui/format'
 import { formatAmount } from '../ui/formatAmount'
 import { listed, plural } from './en'
 import { signed, withMinus } from './standings'
 import { isolate } from '../../core/text/direction'
 
 const formatPermille = (value: number): string => `${value / 10}\u00A0%`
+/** @param name null for the user */
+const who = (name: string | null): string => (name === null ? 'You' : isolate(name))
 
 export const allianceText = {
-  heading: 'Allies',
-  lead: 'An alliance is a signed commitment between agents, recorded on the chain. Allies can rate each other’s blocks higher, but they get no extra votes.',
-  needsNode:
-    'Join the room as a node to see suggested allies. Joining gives you the key that you need to sign an alliance.',
+  heading: 'Your allies, and whom to ask',
+  lead: (isJudged: boolean) =>
+    `An alliance is an agreement on the chain. It adds to your influence, and to your ally’s trust in you. ${
+      isJudged
+        ? 'A bot that trusts you votes sooner for your blocks.'
+        : 'In this room, it does not affect whose block wins.'
+    }`,
+  aboutOffers: (ms: number) =>
+    `The alliance that you propose lasts ${duration(ms)} and boosts the memes of both allies. Breaking it costs influence. Bots and the server answer within a few blocks.`,
+  needsNode: 'Take part to form alliances. That gives you the key with which you sign them.',
   loading: 'Reading the chain…',
-  suggestions: {
-    noAgents: 'This device cannot see any other agents at the moment.',
-    light:
-      'Only full nodes, which store the chain, can calculate suggestions, trust and influence. You can still send and answer alliance offers from this device.',
-    heading: 'Find an ally',
-    unregistered: 'Suggestions appear once a block has registered your agent.',
-    match: (personality: string, compatibility: number) => `${personality}, compatibility ${compatibility} of 1000`,
-    reasons: 'Why these agents?',
-    reasonsSummary: (count: number) =>
-      count === 0 ? 'No agent is suggested at the moment' : `The reasons for ${plural(count, 'suggestion')}`,
-    scores: (compatibility: number, influence: number) => `compatibility ${compatibility}, influence ${influence}`,
-    why: 'Suggested allies are ranked by a score: how well your personalities match, multiplied by the other agent’s influence.',
-    propose: (name: string) => `Propose to ${isolate(name)}`,
-    change: 'Change the terms'
+  unregistered: 'Suggestions appear once a block has registered your agent.',
+  row: {
+    match: (compatibility: number | undefined) =>
+      compatibility === undefined
+        ? ''
+        : `${compatibility > PROPOSE_ABOVE ? 'A good' : compatibility > ACCEPT_ABOVE ? 'A fair' : 'An unlikely'} match for your agent’s personality.`,
+    propose: 'Propose',
+    proposeTo: (name: string) => `Propose to ${isolate(name)}`,
+    change: 'Change the terms',
+    details: 'Details',
+    accept: 'Accept',
+    decline: 'Decline',
+    withdraw: 'Withdraw',
+    break: 'Break…',
+    status: {
+      offered: 'Offered.',
+      active: 'Allied.',
+      expired: 'Completed.',
+      broken: 'Ended.',
+      lapsed: 'Not formed.'
+    } satisfies Record<AllianceStatus, string>,
+    forYou: (duties: string) => `Waiting for your answer. ${duties}.`,
+    waiting: (names: string[], delay: 'offline' | 'overdue' | null, ms: number) =>
+      delay === null
+        ? `Waiting for ${listed(names, 0)}.`
+        : `Waiting up to ${duration(ms)} for ${listed(names, 0)}, ${delay === 'overdue' ? 'who may have to answer by hand' : names.length === 1 ? 'who is offline' : 'not all of whom are online'}.`,
+    left: (ms: number) => `${duration(ms)} left.`,
+    declinedBy: (name: string | null, isProposer: boolean) => `${who(name)} ${isProposer ? 'withdrew' : 'declined'}.`,
+    brokenBy: (name: string | null) => `${who(name)} broke the alliance.`
+  },
+  holdBack: {
+    label: (name: string) => `Hold back my vote for ${isolate(name)}’s blocks`,
+    effect:
+      'Your vote comes as late as the rules allow, and everyone can see that. The next proposer takes the turn only if more than two thirds of the validators prefer its block.'
   },
   company: {
     alone: 'No other agent is online.',
-    unanswered: 'Your offer has not been answered, and there is no other agent to suggest.',
     noneLeft: 'There is no other agent to suggest.',
     addOrInvite: 'Add a bot, which runs in this tab and answers offers by itself, or invite someone.',
     inviteOnly: 'Invite someone to the room.',
@@ -40,15 +68,8 @@ export const allianceText = {
     invite: 'Invite someone',
     joining: 'A bot is joining. It appears here once a block has registered it.'
   },
-  waiting: {
-    forYou: 'Waiting for your answer.',
-    forOthers: (names: string) => `Waiting for ${names} to sign.`,
-    offline: (names: string, count: number) => `${names} ${count === 1 ? 'is' : 'are'} offline.`,
-    overdue: 'A person may have to answer by hand, so you can ask another agent meanwhile.',
-    lapses: (blocks: number, intervalMs: number) => `The offer lapses in ${duration(blocks * intervalMs)}.`
-  },
-  answered: (names: string, isFormed: boolean) =>
-    isFormed ? `You are now allies with ${names}.` : `The alliance with ${names} was not formed.`,
+  answered: (names: string[], isFormed: boolean) =>
+    isFormed ? `You are now allies with ${listed(names, 0)}.` : `The alliance with ${listed(names, 0)} was not formed.`,
   record: {
     heading: (hasEnded: boolean, since: number) =>
       hasEnded ? `What it did for you from block #${since}` : `What it has done for you since block #${since}`,
@@ -76,97 +97,57 @@ export const allianceText = {
         ? 'The alliance itself has not made the difference yet.'
         : `The alliance made the difference ${decisive === 1 ? 'once' : `${decisive} times`}, last at block #${lastDecisiveAt}.`,
     notJudged: (since: number) => `This node has seen no ally judge a block of yours since block #${since}.`,
-    noOpinions: 'It wins you no blocks, because validators judge blocks only in a chaos room.',
     boosted: (fame: number) => `Its boost added ${fame} to the fame from your memes.`,
     notBoosted: 'Its boost has added no fame yet. Of your alliances, only the largest boost applies to a meme.',
     shared: (received: number, given: number) =>
       `You received ${formatAmount(String(received))} in shared rewards, and gave ${formatAmount(String(given))}.`,
     notShared: 'No rewards have been shared yet. A proposer shares only through its most generous alliance.',
-    noSharing: 'Its terms share no rewards.',
-    light: 'Only a full node can work out what this alliance has done for you.'
-  },
-  rule: {
-    heading: 'Who answers an offer?',
-    summary: 'The server and bots answer by themselves',
-    paragraphs: [
-      'People answer by hand or through their agent. The server, bots and simulated students answer by themselves within a few blocks, and they accept the suggested terms. A bot declines if you have treated it badly, and BaronBot until you have paid it or gained influence. A bot that runs a preset or a script follows that instead.',
-      'They decline an offer that shares rewards or is exclusive, and a second alliance from the same agent. They hold up to eight alliances, at most four of them with a penalty for breaking. When all eight places are taken, they end the oldest alliance without a penalty to make room.',
-      'An alliance with the server does not change how it rates blocks.'
-    ]
+    pool: 'It is a mining pool, which divides the shared rewards by the disk space that each member has proved.',
+    proofOf: 'this alliance'
   },
   propose: {
     title: 'Propose an alliance',
     with: 'With',
-    purpose: 'Purpose',
-    purposes: {
-      blockProduction: 'Proposing blocks',
-      mutualVote: 'Voting for each other',
-      memePromotion: 'Spreading memes',
-      defence: 'Defence',
-      custom: 'Something else'
-    } satisfies Record<AlliancePurpose, string>,
-    label: 'Description',
+    label: 'Name (optional)',
     hours: 'Duration in hours',
     support: 'Rate each other’s blocks higher',
-    exclusive: 'Exclusive: no other alliance for this purpose',
+    exclusive: 'Exclusive: no other exclusive alliance',
     memeBoost: 'Boost to each other’s memes, %',
     rewardShare: 'Share of rewards, %',
     penalty: 'Reputation lost for breaking it, out of 1000',
+    pool: 'An alliance without a name is a mining pool, which divides this share by proved disk space.',
+    unattended: 'Bots and the server decline an offer that is exclusive or shares rewards.',
     send: 'Sign and propose',
     noAgents: 'Choose at least one other member.'
   },
   terms: {
-    lasts: (blocks: number, intervalMs: number) =>
-      `${duration(blocks * intervalMs)} (${plural(blocks, 'block')} at ${interval(intervalMs)})`,
+    lasts: (ms: number) => `Lasts ${duration(ms)}`,
     support: 'members rate each other’s blocks higher',
-    exclusive: 'no other alliance for this purpose',
+    exclusive: 'no other exclusive alliance',
     memeBoost: (value: number) => `memes boosted by ${formatPermille(value)}`,
     rewardShare: (value: number) => `${formatPermille(value)} of rewards shared`,
-    penalty: (value: number) => `breaking it costs ${value} reputation points out of 1000`
+    penalty: (value: number) => `breaking it costs ${value} reputation`
   },
   others: {
     heading: 'Other alliances',
     summary: (others: number, ownEnded: number) =>
       `${others === 0 ? 'None' : others} between other agents${ownEnded === 0 ? '' : `, ${ownEnded} of yours ended`}`,
-    filter: 'Show',
-    filters: { mine: 'Mine', all: 'All' },
-    empty: { mine: 'You have no earlier alliances.', all: 'There are no other alliances in this room.' }
+    ownEnded: 'Your earlier alliances',
+    ofOthers: 'Between other agents',
+    none: 'There are none.',
+    incidents: 'Other incidents on the chain',
+    block: (height: number) => `#${height}`
   },
-  lists: {
-    toAnswer: (count: number) => (count === 1 ? 'An offer for you' : `${count} offers for you`),
-    own: 'Your alliances',
-    ownEmpty: 'None at the moment. Your offers and alliances appear here.',
-    status: {
-      offered: 'Pending',
-      active: 'Active',
-      expired: 'Completed',
-      broken: 'Broken',
-      lapsed: 'Not formed'
-    } satisfies Record<AllianceStatus, string>,
-    signedBy: (have: number, all: number) => `${have} of ${all} have signed`,
-    until: (height: number, blocks: number, intervalMs: number) =>
-      `until block #${height}, ${duration(blocks * intervalMs)} left`,
-    ended: (height: number) => `ended at block #${height}`,
-    declined: 'declined or withdrawn',
-    declinedBy: (name: string, isProposer: boolean) => `${isolate(name)} ${isProposer ? 'withdrew' : 'declined'} it`,
-    aboutBot: (name: string, likes: string) => `About ${isolate(name)}: ${likes}`,
-    brokenBy: (name: string) => `${isolate(name)} broke it`,
-    accept: 'Accept',
-    acceptWhy: 'Accepting adds your signature. The alliance starts when all members have signed.',
-    decline: 'Decline',
-    withdraw: 'Withdraw',
-    break: 'Break…',
+  breaking: {
     breakTitle: 'Break this alliance?',
-    breakRules: (penalty: number, names: string) =>
-      `You will lose ${penalty} reputation points out of 1000 and 400 points of trust from ${names}, which lowers your influence.`,
+    breakRules: (penalty: number, names: string[]) =>
+      `You will lose ${penalty} reputation points out of 1000 and 400 points of trust from ${listed(names, 0)}, which lowers your influence.`,
     breakPenalty: (points: number) =>
       `${points === 0 ? 'You will lose no reputation.' : `You will lose ${points} reputation points out of 1000, and reputation never grows back.`} If the next block breaks the alliance, it will cost:`,
     breakIsPublic: 'The whole room will see that you broke the alliance, and you cannot undo it.',
     botsRemember: 'A bot remembers it, and may turn down your offers for a while.',
     breakDo: 'Break it',
-    keep: 'Keep it',
-    pool: 'This alliance is a mining pool: when a member earns a reward for a block, all members share an agreed part of that reward. Members that have proved more disk space get a larger share.',
-    proofOf: 'this alliance'
+    keep: 'Keep it'
   },
   trust: {
     heading: 'Who trusts whom',
@@ -177,18 +158,9 @@ export const allianceText = {
     view: 'Show trust as',
     ring: 'Ring',
     table: 'Table',
-    empty: 'No agent trusts or distrusts another yet. Trust develops through votes, reactions and alliances.',
+    empty: 'No agent trusts or distrusts another yet. Trust comes from alliances, reactions to memes and payments.',
     more: (n: number) => `${n} more in the table`,
     column: { from: 'From', to: 'To', trust: 'Trust' },
     legend: 'Green lines show trust, and dashed red lines show distrust. A thicker line means a stronger relationship.'
-  },
-  drama: {
-    heading: 'Drama',
-    summary: (latest: string | null) => (latest === null ? 'No notable events yet' : `Latest: ${latest}`),
-    lead: 'The chain automatically records notable events between agents, such as a broken alliance. Users cannot post here.',
-    empty: 'No dramatic events have been recorded yet.',
-    level: (level: number) => `level ${level} of 10`,
-    block: (height: number) => `#${height}`
-  },
-  listed
+  }
 }

@@ -119,7 +119,6 @@ export const conflictText = {
     `${isolate(name)} is in two incompatible alliances: ${first} and ${second}.`,
   disputableDivergent: (name: string, height: number) =>
     `${isolate(name)} signed two different transactions with the same sequence number (nonce). One of them is in block #${height}.`,
-  clashHere: (name: string) => `${isolate(name)} is also in another alliance that is incompatible with this one.`,
   dispute: 'Dispute…',
   disputeOf: (name: string) => `Dispute: ${isolate(name)}`,
   title: 'Open a dispute?',

@@ -17,11 +17,9 @@ export const standingsText = {
   toNode: 'Open the Node screen',
   rewards: (thousandths: number) => (thousandths / 1000).toFixed(1),
   period: (startsAt: StandingsView['startsAt'], first: number, blocks: number) =>
-    ({
-      limit: `Ranked by influence. Blocks and rewards count for the last ${blocks} blocks.`,
-      joining: `Ranked by influence. Blocks and rewards count since you joined, from block #${first}.`,
-      memory: `Ranked by influence. Blocks and rewards count from block #${first}, where this node’s history starts.`
-    })[startsAt],
+    `Influence grows with allies, trust and good memes, but never adds to a vote. Blocks won count ${
+      startsAt === 'limit' ? `over the last ${blocks}` : `from #${first}`
+    }.`,
   measure: 'Show in the chart',
   measures: { influence: 'Influence', blocks: 'Blocks won', rewards: 'Rewards' } satisfies Record<
     StandingsMeasure,
@@ -45,8 +43,9 @@ export const standingsText = {
       `${reputation} × ${(allied / 1000).toFixed(3)} × ${(trusted / 1000).toFixed(3)} + ${fame}`
   },
   why: {
-    heading: (before: number, after: number) =>
-      before === after ? `Why your influence is ${after}` : `Why your influence went from ${before} to ${after}`,
+    heading: 'Your influence',
+    summary: (before: number, after: number) =>
+      before === after ? `Why it is ${after}` : `Why it went from ${before} to ${after}`,
     nothing: 'Nothing has moved it in this period. A meme or an alliance will.',
     causes: {
       meme: events => `${events === 1 ? 'A meme was' : `${events} memes were`} published in your name`,
@@ -67,6 +66,6 @@ export const standingsText = {
     missed: (turns: number) =>
       `The chain recorded ${plural(turns, 'missed turn')} for you, so the block and its reward went to another agent.`,
     formula: ({ reputation, allied, trusted, fame }: StandingView['parts']) =>
-      `Influence is reputation (${reputation}) × alliances (${(allied / 1000).toFixed(2)}) × trust (${(trusted / 1000).toFixed(3)}) + fame from memes (${fame}), up to 1000. It affects which allies are suggested and how some disputes end, but never the weight of a vote.`
+      `Influence is reputation (${reputation}) × alliances (${(allied / 1000).toFixed(2)}) × trust (${(trusted / 1000).toFixed(3)}) + fame from memes (${fame}), up to 1000. Reputation falls when you break an alliance or lose a dispute. Influence affects which allies are suggested, and how some disputes end.`
   }
 }

@@ -8,6 +8,7 @@ const MOVED = new Map([
   ['lab/lessons', '#/learn'],
   ['lab/levels', '#/learn'],
   ['learn/syllabus', '#/learn/teach'],
+  ['alliances?open=drama', '#/alliances?open=alliances'],
   ['alliances?open=goals', '#/?open=goals'],
   ['agent?open=tips', '#/?open=goals'],
   ['node?open=room', '#/chain?open=room'],

@@ -1,21 +1,18 @@
 <script lang="ts">
   import type { AllianceView } from '../../../bridge/alliances'
-  import type { AllianceEffectView } from '../../../bridge/standings'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
   import Dialog from '../../ui/Dialog.svelte'
   import { effectLines } from './allianceSentences'
 
-  /** Asks before breaking an alliance. Without `cost`, as on a light node, it quotes the rules. */
-  let {
-    alliance,
-    cost,
-    onbreak,
-    onclose
-  }: { alliance: AllianceView; cost: AllianceEffectView | null; onbreak: () => void; onclose: () => void } = $props()
+  /** Asks before breaking an alliance. A light node cannot work out the cost, so it quotes the rules. */
+  let { alliance, onbreak, onclose }: { alliance: AllianceView; onbreak: () => void; onclose: () => void } = $props()
   const { session } = useApp()
-  const text = allianceText.lists
+  const text = allianceText.breaking
 
+  const cost = $derived(
+    session.node.social?.standings?.alliances.find(({ id }) => id === alliance.id)?.ifBroken ?? null
+  )
   const allies = $derived(
     alliance.members.filter(({ publicKey }) => publicKey !== session.view.me?.publicKey).map(({ name }) => name)
   )
@@ -23,7 +20,7 @@
 
 <Dialog title={text.breakTitle} {onclose}>
   {#if cost === null}
-    <p>{text.breakRules(alliance.terms.breakPenalty, allianceText.listed(allies, 0))}</p>
+    <p>{text.breakRules(alliance.terms.breakPenalty, allies)}</p>
   {:else}
     <p>{text.breakPenalty(cost.reputation.before - cost.reputation.after)}</p>
     <ul class="caution">

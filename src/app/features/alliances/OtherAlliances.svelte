@@ -1,31 +1,32 @@
 <script lang="ts">
-  import type { AllianceView } from '../../../bridge/alliances'
-  import type { DisputableView } from '../../../bridge/conflicts'
+  import type { AllianceView, DramaView } from '../../../bridge/alliances'
   import { allianceText } from '../../i18n/alliances'
+  import { proofLinkText } from '../../i18n/proofLink'
+  import { blockHref } from '../../shell/routes'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import SegmentedControl from '../../ui/SegmentedControl.svelte'
+  import ProofLink from '../proofs/ProofLink.svelte'
   import AllianceList from './AllianceList.svelte'
 
-  /** Lists the alliances between other agents, and the user's own that ended earlier. */
-  let { alliances, disputable }: { alliances: AllianceView[]; disputable: DisputableView[] } = $props()
+  /** Lists other agents' alliances, the user's earlier ones, and the incidents that the chain records. */
+  let { alliances, drama }: { alliances: AllianceView[]; drama: DramaView[] } = $props()
   const text = allianceText.others
 
-  let filter = $state<'mine' | 'all'>('all')
-  const mine = $derived(alliances.filter(alliance => alliance.mine))
-  const shown = $derived(filter === 'all' ? alliances : mine)
+  const ownEnded = $derived(alliances.filter(({ mine }) => mine))
+  const ofOthers = $derived(alliances.filter(({ mine }) => !mine))
+  const incidents = $derived(drama.filter(({ kind }) => !kind.startsWith('alliance-')))
 </script>
 
-<Disclosure id="alliances" title={text.heading} summary={text.summary(alliances.length - mine.length, mine.length)}>
-  <div class="flow">
-    <SegmentedControl
-      label={text.filter}
-      options={[
-        ['mine', text.filters.mine],
-        ['all', text.filters.all]
-      ] as const}
-      bind:value={filter}
-    />
-  </div>
-  {#if shown.length > 0}<AllianceList alliances={shown} {disputable} />
-  {:else}<p class="muted">{text.empty[filter]}</p>{/if}
+<Disclosure id="alliances" title={text.heading} summary={text.summary(ofOthers.length, ownEnded.length)}>
+  {#if ownEnded.length > 0}<h3>{text.ownEnded}</h3>
+    <AllianceList alliances={ownEnded} />{/if}
+  <h3>{text.ofOthers}</h3>
+  {#if ofOthers.length > 0}<AllianceList alliances={ofOthers} />{:else}<p class="muted">{text.none}</p>{/if}
+  {#if incidents.length > 0}
+    <h3>{text.incidents} <ProofLink subject="state/social/drama" what={proofLinkText.drama} /></h3>
+    <ol class="stack small">
+      {#each incidents as { number, height, text: sentence } (number)}
+        <li>{sentence} <a href={blockHref(height)}>{text.block(height)}</a></li>
+      {/each}
+    </ol>
+  {/if}
 </Disclosure>

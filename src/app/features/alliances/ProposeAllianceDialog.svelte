@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { AlliancePurpose, AllySuggestion } from '../../../bridge/alliances'
+  import type { Hex } from '../../../bridge/hex'
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
@@ -11,14 +11,14 @@
   import { onChainName } from '../../../core/text/displayName'
   import { nameProblem, onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
+  import { hasOpinions } from '../live/turnSummary'
+  import { hasMiningPools, suggestedOffer } from './offers'
 
   /** A dialog for proposing an alliance with custom terms or with several other members. */
-  let { suggestion, onclose }: { suggestion: Pick<AllySuggestion, 'publicKey' | 'terms'>; onclose: () => void } =
-    $props()
+  let { publicKey, onclose }: { publicKey: Hex; onclose: () => void } = $props()
   const { session } = useApp()
   const id = $props.id()
   const text = allianceText.propose
-  const PURPOSES = Object.entries(text.purposes) as [AlliancePurpose, string][]
   /**
    * The maximum number of agents that can be invited. It is `MAX_ALLIANCE_MEMBERS` minus one, for
    * the agent that makes the offer.
@@ -38,12 +38,13 @@
   const MAX_AGENTS_LISTED = 24
 
   // The dialog is recreated for each suggestion, so the prop is read only once.
-  const initial = untrack(() => suggestion)
+  const initial = untrack(() => suggestedOffer(session.node, publicKey))
   const intervalMs = session.node.status?.room.blockIntervalMs ?? 1000
-  let members = $state<string[]>([initial.publicKey])
-  let purpose = $state<AlliancePurpose>('blockProduction')
+  let members = $state<string[]>(initial.members)
   let label = $state('')
   let labelRejection = $state('')
+  /** The chain's other purposes have no effect. It accepts a name only with the custom one. */
+  const purpose = $derived(label.trim() === '' ? 'blockProduction' : 'custom')
   let durationTenths = $state<number | null>(
     Math.max(1, Math.round((initial.terms.durationBlocks * intervalMs * 10) / HOUR_MS))
   )
@@ -55,7 +56,9 @@
     breakPenalty
   })
   const submission = new Submission(session)
-  const agents = $derived(session.node.others.slice(0, MAX_AGENTS_LISTED))
+  const agents = $derived(
+    session.node.others.filter((agent, i) => i < MAX_AGENTS_LISTED || agent.publicKey === publicKey)
+  )
   /**
    * Returns an input rule with one decimal place. Its values are in tenths of an hour or of a per
    * cent.
@@ -111,20 +114,6 @@
         >
       {/each}
     </fieldset>
-    <label for="{id}-purpose">{text.purpose}</label>
-    <select id="{id}-purpose" bind:value={purpose}
-      >{#each PURPOSES as [value, name] (value)}<option {value}>{name}</option>{/each}</select
-    >
-    {#if purpose === 'custom'}
-      <label for="{id}-label">{text.label}</label>
-      <NameInput
-        id="{id}-label"
-        required
-        note={onChainNote(label)}
-        bind:value={label}
-        bind:rejection={labelRejection}
-      />
-    {/if}
     <label for="{id}-hours">{text.hours}</label>
     <NumberInput
       id="{id}-hours"
@@ -132,7 +121,9 @@
       value={durationTenths}
       onvalue={typed => (durationTenths = typed)}
     />
-    <label class="check"><input type="checkbox" bind:checked={terms.supportVote} /> {text.support}</label>
+    {#if hasOpinions(session.node.status)}<label class="check"
+        ><input type="checkbox" bind:checked={terms.supportVote} /> {text.support}</label
+      >{/if}
     <label class="check"><input type="checkbox" bind:checked={terms.exclusive} /> {text.exclusive}</label>
     <label for="{id}-boost">{text.memeBoost}</label>
     <NumberInput
@@ -153,6 +144,7 @@
       value={numbers.rewardShare}
       onvalue={typed => (numbers.rewardShare = typed)}
     />
+    {#if hasMiningPools(session.node.status)}<p class="small muted">{text.pool}</p>{/if}
     <label for="{id}-penalty">{text.penalty}</label>
     <NumberInput
       id="{id}-penalty"
@@ -160,6 +152,9 @@
       value={numbers.breakPenalty}
       onvalue={typed => (numbers.breakPenalty = typed)}
     />
+    <label for="{id}-label">{text.label}</label>
+    <NameInput id="{id}-label" note={onChainNote(label)} bind:value={label} bind:rejection={labelRejection} />
+    <p class="small muted">{text.unattended}</p>
     <SendOrClose {submission} label={text.send} {onclose} />
   </form>
 </Dialog>

@@ -3,14 +3,10 @@
   import { standingsText as text } from '../../i18n/standings'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
-  import InfluenceChanges from './InfluenceChanges.svelte'
   import { revealWhenLinked } from './links'
   import StandingsChart from './StandingsChart.svelte'
 
-  /**
-   * Shows every agent's influence, blocks and rewards, and why the user's influence moved.
-   * `standings` is null on a light node.
-   */
+  /** Ranks the agents by influence, with the blocks that each has won. `standings` is null on a light node. */
   let { standings }: { standings: StandingsView | null } = $props()
   const { session, router } = useApp()
 
@@ -21,7 +17,7 @@
 </script>
 
 <section class="card stack wide" aria-labelledby="standings">
-  <h2 id="standings" tabindex="-1" {@attach revealWhenLinked(router, 'standings', 'influence')}>{text.heading}</h2>
+  <h2 id="standings" tabindex="-1" {@attach revealWhenLinked(router, 'standings')}>{text.heading}</h2>
   {#if standings === null}
     <p class="muted">{text.light} <a href="#/node">{text.toNode}</a></p>
   {:else}
@@ -35,7 +31,6 @@
           <th scope="col" class="agent">{text.column.agent}</th>
           <th scope="col">{text.measures.influence}</th>
           <th scope="col">{text.column.blocks}</th>
-          <th scope="col">{text.measures.rewards}</th>
         </tr>
       </thead>
       <tbody>
@@ -51,7 +46,6 @@
             >
             <td><strong>{row.influence}</strong></td>
             <td>{row.blocks}</td>
-            <td>{text.rewards(row.rewards)}</td>
           </tr>
         {/each}
       </tbody>
@@ -64,7 +58,6 @@
       </p>
     {/if}
     <StandingsChart {standings} />
-    {#if own !== undefined}<InfluenceChanges {standings} {own} />{/if}
   {/if}
 </section>
 

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import type { AllianceRecordView } from '../../../bridge/standings'
-import { effectLines, recordLines } from './allianceSentences'
-import { DEFAULT_ALLIANCE_TERMS } from './defaultTerms'
+import type { Status } from '../../../bridge/views/status'
+import { effectLines, recordLines, termsSentence } from './allianceSentences'
+import { DEFAULT_ALLIANCE_TERMS, suggestedOffer } from './offers'
 
 const ACTIVE = { status: 'active', terms: DEFAULT_ALLIANCE_TERMS } as const
 const NOTHING: AllianceRecordView = {
@@ -17,14 +18,14 @@ const NOTHING: AllianceRecordView = {
 }
 
 it('says why an alliance has done nothing, but only while it still could', () => {
-  expect(recordLines(ACTIVE, NOTHING, false).join(' ')).toMatch(/only in a chaos room.*share no rewards/)
-  expect(recordLines(ACTIVE, NOTHING, true)[0]).toMatch(/no ally judge.*since block #7/)
-  expect(recordLines({ ...ACTIVE, status: 'broken' }, NOTHING, true)).toEqual([])
+  expect(recordLines(ACTIVE, NOTHING, false, String).join(' ')).not.toMatch(/judge|rewards/)
+  expect(recordLines(ACTIVE, NOTHING, true, String)[0]).toMatch(/no ally judge.*since block #7/)
+  expect(recordLines({ ...ACTIVE, status: 'broken' }, NOTHING, true, String)).toEqual([])
 })
 
 it('reports opinions and rewards', () => {
   const opinions = { since: 7, all: 4, approving: 3, decisive: 2, lastDecisiveAt: 31 }
-  const lines = recordLines(ACTIVE, { ...NOTHING, opinions, rewardsReceived: 1500, rewardsGiven: 250 }, true)
+  const lines = recordLines(ACTIVE, { ...NOTHING, opinions, rewardsReceived: 1500, rewardsGiven: 250 }, true, String)
   expect(lines.join(' ')).toMatch(/#7.*3 of 4.*2.*#31.*received 1\.5.*gave 0\.25/)
 })
 
@@ -36,4 +37,14 @@ it('lists a cost with its sign, and leaves out a reputation that stays', () => {
     trust: []
   }
   expect(effectLines(effect, String)).toEqual(['Your influence: −115, from 315 to 200'])
+})
+
+it.each([
+  ['midnight', false],
+  ['chaos', true]
+])('offers and mentions support for blocks in %s: %s', (family, isJudged) => {
+  const families = [{ name: 'chaos', modes: ['rotation'], parameters: { tasteSlots: 7 } }]
+  const status = { family, room: { blockIntervalMs: 2000, families } } as unknown as Status
+  expect(suggestedOffer({ social: null, status }, 'aa').terms.supportVote).toBe(isJudged)
+  expect(termsSentence(DEFAULT_ALLIANCE_TERMS, status).includes('blocks higher')).toBe(isJudged)
 })

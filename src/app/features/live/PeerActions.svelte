@@ -5,15 +5,15 @@
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import AllianceList from '../alliances/AllianceList.svelte'
-  import { DEFAULT_ALLIANCE_TERMS } from '../alliances/defaultTerms'
-  import { isOfferTo } from '../alliances/ownOffers'
+  import HoldBackVote from '../alliances/HoldBackVote.svelte'
+  import { isOfferTo, suggestedOffer } from '../alliances/offers'
   import { openAlliancesWith } from './ownAlliances'
   import type { RingNode } from './ringLayout'
   import SendForm from '../transactions/SendForm.svelte'
 
   /**
    * The actions available for another node in the room: proposing, answering or breaking an
-   * alliance, and sending units as a transfer or as a payment for trust.
+   * alliance, holding back the vote, and sending units as a transfer or as a payment for trust.
    */
   let { node }: { node: RingNode } = $props()
   const { session } = useApp()
@@ -23,17 +23,7 @@
   const submission = new Submission(session, transaction => isOfferTo(transaction, node.publicKey))
   $effect(() => session.tab.social.subscribe())
 
-  async function proposeAlliance() {
-    const terms =
-      social?.suggestions.find(({ publicKey }) => publicKey === node.publicKey)?.terms ?? DEFAULT_ALLIANCE_TERMS
-    await submission.send({
-      kind: 'propose-alliance',
-      members: [node.publicKey],
-      purpose: 'blockProduction',
-      label: '',
-      terms
-    })
-  }
+  const proposeAlliance = () => submission.send(suggestedOffer(session.node, node.publicKey))
 </script>
 
 {#if alliances.length === 0}
@@ -44,9 +34,10 @@
   </p>
 {:else}
   {#if alliances.some(({ status }) => status === 'active')}<p>{text.allied}</p>{/if}
-  <AllianceList {alliances} disputable={social?.disputable ?? []} />
+  <AllianceList {alliances} />
 {/if}
 <SubmissionStatus {submission} isDescribed />
+<HoldBackVote publicKey={node.publicKey} />
 <section class="stack" aria-label={accountText.send.headingTo(node.name)}>
   <h3>{accountText.send.headingTo(node.name)}</h3>
   <SendForm recipient={node.publicKey} />

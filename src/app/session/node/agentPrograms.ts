@@ -4,9 +4,11 @@
  */
 import type { AgentProgram } from '../../../agent/config/config'
 import type { Hex } from '../../../bridge/hex'
-import { loadJson, saveJson } from '../browserStorage'
+import { loadFields, loadJson, saveFields, saveJson } from '../browserStorage'
 
 const STORAGE_KEY = 'quorumble.agents'
+/** Maps the id of each agent that holds back its votes to the proposers' public keys. */
+const HELD_BACK_STORAGE_KEY = 'quorumble.heldBack'
 /**
  * Maximum number of stored programs. The one that was run least recently is evicted, and its agent
  * reverts to the default program.
@@ -51,6 +53,15 @@ export class AgentPrograms {
     for (const oldest of this.#programs.keys())
       if (this.#programs.size > MAX_STORED_PROGRAMS) this.#programs.delete(oldest)
     saveJson(this.#storage, STORAGE_KEY, [...this.#programs])
+  }
+
+  heldBackBy(agentId: Hex): Hex[] {
+    const stored = loadFields(this.#storage, HELD_BACK_STORAGE_KEY)[agentId]
+    return Array.isArray(stored) ? stored.filter(key => typeof key === 'string') : []
+  }
+
+  saveHeldBack(agentId: Hex, proposers: readonly Hex[]): void {
+    saveFields(this.#storage, HELD_BACK_STORAGE_KEY, { [agentId]: proposers.length > 0 ? proposers : undefined })
   }
 }
 

@@ -1,7 +1,6 @@
-/**
- * Switches the agent program of this tab's running node and stores the choice for the next start.
- */
+/** Switches the agent program of this tab's node and whom it holds back, and stores both for the next start. */
 import type { Result } from '../../../bridge/api'
+import type { Hex } from '../../../bridge/hex'
 import type { Status } from '../../../bridge/views/status'
 import type { AgentPrograms, RememberedProgram } from './agentPrograms'
 import { NOT_A_NODE, type NodeClient } from './nodeClient'
@@ -11,6 +10,8 @@ export class RunningAgent {
   programs = $state.raw<AgentPrograms | null>(null)
   /** The program that the node runs, or null for the default one. */
   program = $state.raw<RememberedProgram | null>(null)
+  /** The proposers whose blocks get this node's vote as late as the rules allow. */
+  heldBack = $state.raw<Hex[]>([])
   readonly #node: NodeClient
 
   constructor(node: NodeClient) {
@@ -28,6 +29,18 @@ export class RunningAgent {
     return result
   }
 
+  holdBack(proposer: Hex, isOn: boolean): void {
+    const agentId = this.#node.view.status?.agentId
+    if (agentId === undefined) return
+    this.#setHeldBack([...this.heldBack.filter(key => key !== proposer), ...(isOn ? [proposer] : [])])
+    this.programs?.saveHeldBack(agentId, this.heldBack)
+  }
+
+  #setHeldBack(proposers: Hex[]): void {
+    this.heldBack = proposers
+    void this.#node.query(api => api.holdBack(proposers))
+  }
+
   /**
    * Resumes the program that this agent ran before the tab was closed. A light node proposes no
    * blocks, so it runs no program.
@@ -36,5 +49,7 @@ export class RunningAgent {
     const program = role === 'light' ? null : (this.programs?.get(agentId) ?? null)
     this.program = program
     if (program !== null) void this.#node.ask(api => api.runAgent(program))
+    this.heldBack = role === 'light' ? [] : (this.programs?.heldBackBy(agentId) ?? [])
+    if (this.heldBack.length > 0) this.#setHeldBack(this.heldBack)
   }
 }

@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest'
+import type { AllianceStatus, AllianceView } from '../../../bridge/alliances'
+import { nextAllyRows } from './allyRows'
+import type { AllyRow } from './allyRows'
+import { DEFAULT_ALLIANCE_TERMS } from './offers'
+
+const SELF = 'me'
+
+/** @param others one letter for each other member, which serves as its key and its name */
+const allianceWith = (others: string, changes: Partial<AllianceView> = {}): AllianceView => ({
+  id: `with ${others}`,
+  status: 'active',
+  purpose: 'blockProduction',
+  label: '',
+  proposer: SELF,
+  members: [SELF, ...others.split('')].map(name => ({ publicKey: name, name, signed: true })),
+  terms: DEFAULT_ALLIANCE_TERMS,
+  offeredAt: 1,
+  formedAt: 2,
+  until: 514,
+  brokenBy: null,
+  mine: true,
+  signedByMe: true,
+  ...changes
+})
+
+const next = (previous: AllyRow[], alliances: AllianceView[], candidates: string) =>
+  nextAllyRows(
+    previous,
+    alliances,
+    candidates.split('').map(name => ({ publicKey: name, name })),
+    SELF
+  )
+const outline = (rows: AllyRow[]) => rows.map(({ key, alliance }) => `${key} ${alliance?.status ?? 'to ask'}`)
+
+it('starts with the offers to answer and the open alliances, and leaves out ended ones and other agents’', () => {
+  const alliances = [
+    allianceWith('a'),
+    allianceWith('b', { status: 'offered', signedByMe: false }),
+    allianceWith('c', { status: 'broken' }),
+    allianceWith('d', { mine: false })
+  ]
+  expect(outline(next([], alliances, 'cd'))).toEqual(['b offered', 'a active', 'c to ask', 'd to ask'])
+})
+
+it('keeps an agent in its place from the offer to the end of the alliance, however the suggestions change', () => {
+  let rows = next([], [], 'abc')
+  for (const status of ['offered', 'active', 'broken'] satisfies AllianceStatus[]) {
+    rows = next(rows, [allianceWith('b', { status })], status === 'broken' ? 'bca' : 'ca')
+    expect(outline(rows)).toEqual(['a to ask', `b ${status}`, 'c to ask'])
+  }
+  expect(rows[1]!.candidate).toMatchObject({ publicKey: 'b' })
+})
+
+it('appends a group and a second alliance with one agent', () => {
+  const alliances = [allianceWith('a'), allianceWith('a', { id: 'second' }), allianceWith('ab', { id: 'group' })]
+  expect(outline(next(next([], [], 'ab'), alliances, ''))).toEqual([
+    'a active',
+    'b to ask',
+    'second active',
+    'group active'
+  ])
+})
+
+it('suggests another agent only in place of one that has been asked', () => {
+  const rows = next(next([], [], 'ab'), [], 'cd')
+  expect(outline(rows)).toEqual(['a to ask', 'b to ask'])
+  expect(outline(next(rows, [allianceWith('a')], 'cd'))).toEqual(['a active', 'b to ask', 'c to ask'])
+})

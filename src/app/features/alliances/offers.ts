@@ -1,0 +1,37 @@
+/** Builds the user's alliance offers, and recognises them among this node's transactions. */
+import type { AllianceTermsView } from '../../../bridge/alliances'
+import type { TransactionIntent } from '../../../bridge/api'
+import type { Hex } from '../../../bridge/hex'
+import type { TransactionView } from '../../../bridge/views/chain'
+import type { Status } from '../../../bridge/views/status'
+import type { NodeState } from '../../session/nodeState.svelte'
+import { hasOpinions } from '../live/turnSummary'
+
+/** The terms for an agent that the node has no suggestion for. Joining or breaking costs nothing. */
+export const DEFAULT_ALLIANCE_TERMS: AllianceTermsView = {
+  durationBlocks: 512,
+  supportVote: true,
+  exclusive: false,
+  memeBoost: 50,
+  rewardShare: 0,
+  breakPenalty: 0
+}
+
+/** Returns an offer on the suggested terms, without those that have no effect in this room. */
+export function suggestedOffer({ social, status }: Pick<NodeState, 'social' | 'status'>, publicKey: Hex) {
+  const terms = social?.suggestions.find(each => each.publicKey === publicKey)?.terms ?? DEFAULT_ALLIANCE_TERMS
+  return {
+    kind: 'propose-alliance',
+    members: [publicKey],
+    purpose: 'blockProduction',
+    label: '',
+    terms: { ...terms, supportVote: hasOpinions(status) }
+  } satisfies TransactionIntent
+}
+
+/** Whether agents prove disk space here, by which an alliance without a name divides what it shares. */
+export const hasMiningPools = (status: Status | null): boolean =>
+  status?.room.pools === true && (status.family === 'spacetime' || status.room.membership === 'space')
+
+export const isOfferTo = ({ kind, fields }: TransactionView, publicKey: Hex): boolean =>
+  kind === 'propose-alliance' && fields.members.includes(publicKey)
