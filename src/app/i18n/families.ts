@@ -91,7 +91,6 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     ticket: 'Position in rotation',
     why: 'Proposers take turns in a random order. The order is shuffled again once every proposer has had a turn. If a proposer misses its time slot, the next one may propose. The shuffle uses a shared random value that does not depend on what a block contains, so no node can choose a better position.',
     first: (name, mine) => `It was ${mine ? 'your' : `${name}’s`} turn, and the block arrived in time.`,
-    only: (name, mine) => (mine ? 'You were the only proposer.' : `${name} was the only proposer.`),
     fallback: (name, mine, skipped) => `${subject(name, mine)} took over because ${skipped} missed the turn.`,
     modes: { rotation: { mode: 'rotation' } }
   },
@@ -165,8 +164,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     willPropose: 'This node will propose its first block in its next time slot.',
     ticket: 'Draw',
     why: 'A leader and several backup proposers are chosen at random from the members that were recently online. The leader has the first time slot, and each backup proposes only if no earlier block has arrived. If they all miss their slots, a new leader and new backups are chosen.',
-    first: (name, mine) =>
-      `${mine ? 'You were' : `${name} was`} chosen at random as the leader and proposed a block in time.`,
+    first: LEADER.first,
     only: (name, mine) =>
       mine ? 'You were the only proposer in the draw.' : `${name} was the only proposer in the draw.`,
     fallback: (name, mine, skipped) =>

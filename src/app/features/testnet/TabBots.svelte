@@ -108,7 +108,7 @@
   }
   .who {
     display: grid;
-    flex: 1 1 9rem;
+    flex: 1 1 5rem;
     min-width: 0;
   }
   .bad {
