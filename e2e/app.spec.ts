@@ -85,9 +85,9 @@ const report = reporter(
   () => server.output()
 )
 
-const statusBar = (page: Page) => page.getByRole('region', { name: 'Status' })
 async function shownFinalHeight(page: Page): Promise<number> {
-  return Number(/final #(\d+)/.exec(await statusBar(page).innerText())?.[1] ?? -1)
+  const blocks = await page.locator('.strip a[data-status="final"]').allInnerTexts()
+  return Math.max(-1, ...blocks.map(text => Number(/#(\d+)/.exec(text)![1])))
 }
 
 async function tabTo(
@@ -174,7 +174,7 @@ describe('one visitor', () => {
         height => height > before,
         SOON_MS
       )
-      expect(await page.getByRole('region', { name: 'What happened' }).innerText()).not.toMatch(/\byour?\b/i)
+      expect(await page.getByRole('region', { name: 'Latest block' }).innerText()).not.toMatch(/\byour?\b/i)
       expect(await page.locator('main').innerText()).not.toMatch(/you were|your block/i)
       expect(await page.locator('button.mine, [data-mine="true"]').count()).toBe(0)
       // On a phone, the newest block must be centred above the countdown clock, because the page
@@ -195,37 +195,22 @@ describe('one visitor', () => {
       await page.setViewportSize({ width, height })
     }))
 
-  it('switches the simulated room to another consensus family by keyboard, and keeps that choice after a reload', () =>
+  it('sees the consensus family that a simulation link names, or that an earlier release stored', () =>
     report('families', async () => {
-      const page = visitor
-      const waitForWinnerText = (pattern: RegExp) =>
-        waitFor(
-          `a winner explanation that matches ${pattern}`,
-          () => page.getByRole('region', { name: 'Why it won' }).innerText(),
-          text => pattern.test(text),
-          JOIN_MS
-        )
-      await showScreen(page, '#/experiment')
-      await page.getByRole('radio', { name: 'Midnight' }).focus()
-      for (const [family, pattern] of [
-        ['Spacetime', /proof/],
-        ['Vision', /as the leader|in the draw|as a backup/],
-        ['Chaos', /turn/]
-      ] as const) {
-        await page.keyboard.press('ArrowRight')
-        expect(await page.getByRole('radio', { name: family }).isChecked()).toBe(true)
-        await waitForWinnerText(pattern)
+      const page = await visit()
+      const explanation = async () => {
+        await page.getByRole('region', { name: 'Latest block' }).getByRole('button', { name: 'Why?' }).click()
+        await page.getByRole('dialog').getByRole('listitem').first().waitFor()
+        return page.getByRole('dialog').innerText()
       }
+      await page.evaluate(() =>
+        localStorage.setItem('quorumble.settings', '{"simulated":{"family":"spacetime","mode":"proofOfSpace"}}')
+      )
       await page.reload()
-      await waitForWinnerText(/turn/)
-      await page.keyboard.press('1')
-      await page.getByRole('heading', { name: /^These five computers must agree/ }).waitFor()
-      await waitForWinnerText(/turn/)
-      await page.keyboard.press('0')
-      await page.getByRole('radio', { name: 'Midnight' }).check({ force: true })
-      await page.getByLabel('Mode').selectOption({ label: 'One random leader (leader alone)' })
-      await waitForWinnerText(/as the leader|took over .* ranked higher/)
-      await showScreen(page, '#/')
+      expect(await explanation()).toMatch(/proof/)
+      await page.goto(`${server.url}/?seed=7f3&family=vision&mode=adaptive`)
+      expect(await explanation()).toMatch(/leader|draw|backup/)
+      await page.close()
     }))
 
   it('joins with one tap, sees their own block highlighted, and can read why a block won over competing proposals', () =>
@@ -238,20 +223,12 @@ describe('one visitor', () => {
       console.log(
         `own block on screen ${seconds.toFixed(1)} s after the tap (blocks every ${server.intervalMs! / 1000} s)`
       )
-      const why = page.getByRole('region', { name: 'Why it won' })
-      await waitFor(
-        'an explanation of the winner',
-        () => why.innerText(),
-        text => /won the (lottery|vote)|won because|only proposer/.test(text),
-        SOON_MS
-      )
-      const steps = page.getByRole('region', { name: 'Your first steps' })
-      await waitFor(
-        'the outcome of this node’s first block',
-        () => steps.innerText(),
-        text => /Registered in block\s+#\d+/.test(text) && /you were \w+/.test(text),
-        SOON_MS
-      )
+      await page.getByRole('region', { name: 'Latest block' }).getByRole('button', { name: 'Why?' }).click()
+      await page
+        .getByRole('dialog')
+        .getByText(/won the (lottery|vote)|won because|only proposer/)
+        .first()
+        .waitFor()
       await page.close()
     }))
 
@@ -269,7 +246,7 @@ describe('one visitor', () => {
       await page.keyboard.press('Escape')
       await page.getByRole('dialog', { name: 'Help' }).waitFor({ state: 'detached' })
       await page.keyboard.press('2')
-      await waitForFocusedHeading(page, /^Chain$/)
+      await waitForFocusedHeading(page, /^Blocks$/)
       await waitFor(
         'three blocks on the screen',
         () => page.locator('a[href^="#/chain/block/"]').count(),
@@ -334,9 +311,6 @@ describe('one visitor', () => {
         JOIN_MS
       )
       found.push(...(await audit(watching, 'Live, simulation')))
-      await showScreen(watching, '#/experiment')
-      await watching.getByRole('radio', { name: 'Midnight' }).waitFor()
-      found.push(...(await audit(watching, 'Practice room')))
       await showScreen(watching, `#/room/${'ab'.repeat(32)}`)
       await watching.getByRole('heading', { name: 'Join a room' }).waitFor()
       found.push(...(await audit(watching, 'Room')))
@@ -351,11 +325,11 @@ describe('one visitor', () => {
       await page.keyboard.press('Escape')
       await showScreen(page, '#/chain')
       await page.getByRole('heading', { name: 'Blocks', exact: true, level: 1 }).waitFor()
-      found.push(...(await audit(page, 'Chain')))
+      found.push(...(await audit(page, 'Blocks')))
       await showScreen(page, '#/chain/block/1')
       await page.getByRole('heading', { name: 'Block #1' }).waitFor()
       found.push(...(await audit(page, 'Block')))
-      await showScreen(page, '#/miner')
+      await showScreen(page, '#/chain?open=turns')
       await page.getByRole('heading', { name: 'Who proposed the last' }).waitFor()
       found.push(...(await audit(page, 'Turns')))
       await showScreen(page, '#/memes')
@@ -369,7 +343,7 @@ describe('one visitor', () => {
       await page.locator('[data-meme] a.picture').first().click()
       await page.getByRole('link', { name: 'Remix' }).waitFor()
       found.push(...(await audit(page, 'Meme')))
-      await showScreen(page, '#/learn')
+      await showScreen(page, '#/learn/concepts')
       await page.getByRole('region', { name: 'What a Byzantine node can do' }).waitFor()
       found.push(...(await audit(page, 'Concepts')))
       await showScreen(page, '#/learn/messages/announce')

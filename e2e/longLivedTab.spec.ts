@@ -147,7 +147,8 @@ it('restarts a worker if the download of its script never finishes', () =>
 
 describe('a page that the browser translates', () => {
   const textOf = (page: Page, where = 'main') => page.locator(where).innerText()
-  const finalHeight = async (page: Page) => Number(/final #(\d+)/.exec(await textOf(page, '.head'))![1])
+  /** The header gives the final height separately only while it lags behind. */
+  const finalHeight = async (page: Page) => Number((await textOf(page, '.head')).match(/(?<=#)\d+/g)!.at(-1))
   /** Matches the winner's name, followed by translated (upper-case) text. */
   const WINNER = /(Fern|Moth|Otter|Quartz|Wren) [A-Z ]{8,}/
 

@@ -72,7 +72,7 @@ describe('a lesson with phones only', () => {
     lesson.step('why', async () => {
       const student = lesson.room.students[0]!
       await lesson.room.asStudent(student, async () => {
-        await student.locator('.winner-card').getByRole('button', { name: 'Why?' }).tap()
+        await student.getByRole('region', { name: 'Latest block' }).getByRole('button', { name: 'Why?' }).tap()
         await student
           .getByRole('dialog')
           .getByText(/ticket/)

@@ -37,9 +37,8 @@ const SCREENS: Screen[] = [
   { name: 'lab', reach: LAB, ready: '.stage .node' },
   { name: 'lab-rules', reach: click(/^Proposer rule:/), ready: '.lab-options' },
   { name: 'lab-compare', reach: click(/^Compare rules/), ready: '[aria-label="Time: Vision"]' },
-  { name: 'levels', reach: '#/lab/levels', ready: 'main h2' },
   { name: 'level', reach: '#/lab/level/6', ready: '.stage .node' },
-  { name: 'lessons', reach: '#/lab/lessons', ready: 'main li' },
+  { name: 'course', reach: '#/learn', ready: 'main li' },
   {
     name: 'lesson',
     async reach(tab) {
@@ -55,7 +54,8 @@ const SCREENS: Screen[] = [
   { name: 'flawed-rule', reach: '#/lab/rule/votes-not-persisted', ready: '.stage .node' },
   { name: 'workbench', reach: '#/lab/workbench', ready: '.viewer canvas' },
   { name: 'exercise', reach: '#/lab/exercise/majority', ready: '.viewer canvas' },
-  { name: 'learn', reach: '#/learn', ready: 'main section' },
+  { name: 'teach', reach: '#/learn/teach', ready: 'main table' },
+  { name: 'concepts', reach: '#/learn/concepts', ready: 'main section' },
   { name: 'protocols', reach: '#/learn/protocols', ready: 'main table' },
   { name: 'messages', reach: '#/learn/messages', ready: 'main h2' },
   {
@@ -71,7 +71,7 @@ const SCREENS: Screen[] = [
     async reach(tab) {
       await tab.show('#/')
       await tab.click(/^Take part$/)
-      await tab.waitForElement('.picture.live .act section')
+      await tab.waitForElement('[aria-label="Next step"]')
     },
     ready: FINAL_BLOCK
   },
@@ -98,7 +98,8 @@ const SCREENS: Screen[] = [
   { name: 'agent-form', reach: click(/^Settings and script/), ready: 'main details[open]' },
   { name: 'agent-toml', reach: click(/^TOML$/), ready: '.editor' },
   { name: 'alliances', reach: '#/alliances', ready: 'main section' },
-  { name: 'turns', reach: '#/miner', ready: 'main section' },
+  { name: 'turns', reach: '#/chain?open=turns', ready: 'main details[open]' },
+  { name: 'account', reach: '#/you', ready: 'main form' },
   { name: 'testnet', reach: '#/testnet', ready: 'main section' },
   { name: 'node', reach: '#/node', ready: 'main section' },
   { name: 'node-storage', reach: '#/node?open=storage', ready: 'main details[open]' },

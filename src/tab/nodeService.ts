@@ -142,7 +142,7 @@ export class NodeService implements NodeApi {
       this.#passphrase = (await this.#node.store.sealedKey()) === null ? null : options.passphrase
       for (const entry of this.#listeners.values()) entry.runtimeId = this.#node.runtime.subscribe(entry.listener)
       if (this.#socialWatched) await this.#node.runtime.watchSocial(true)
-      // The first call starts recording the received messages for the app's "Look back" view.
+      // The first call starts recording the received messages for the lab's replay of the room.
       roomHistoryOf(this.#node, 0)
       return { ok: true, value: this.#node.runtime.status(), place: this.#node.slotName }
     } catch (error) {

@@ -32,7 +32,7 @@ export function layoutFaults(): string[] {
     const { height } = icon.parentElement!.getBoundingClientRect()
     if (height > innerHeight / 3) faults.push(`${describe(icon.parentElement!)} is ${Math.round(height)} px high.`)
   }
-  const picture = document.querySelector('.picture.live')?.getBoundingClientRect()
+  const picture = document.querySelector('.live-screen')?.getBoundingClientRect()
   if (picture && innerWidth > innerHeight && picture.height > innerHeight)
     faults.push(`The live diagram is ${Math.round(picture.height)} px high, taller than the viewport.`)
   return faults

@@ -67,6 +67,7 @@ const ANIMATION_CONTEXT = {
   colorScheme: 'dark'
 } as const
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const
+const LATEST_BLOCK = '[aria-label="Latest block"]'
 const FRAME_MS = 150
 const ANIMATION_QUALITY = 0.6
 const MAX_ANIMATION_BYTES = 400 * 1024
@@ -137,26 +138,23 @@ async function finaliseTransfer(page: Page): Promise<number> {
   return (await waitFor('a final block with the transfer', find, height => height !== null, TIMEOUT_MS))!
 }
 
-async function capturePractice(camera: Camera, browser: Browser, url: string): Promise<void> {
+async function captureVisitor(camera: Camera, browser: Browser, url: string): Promise<void> {
   const context = await newContext(browser, url)
   const page = await openPage(context, `${url}/?seed=${SIMULATION_SEED}`)
   await page.locator('.strip a[data-status="final"]').nth(4).waitFor({ timeout: TIMEOUT_MS })
   await camera.take(page, 'first')
-  await goTo(page, '#/experiment')
-  await camera.take(page, 'experiment', 'main input[type=radio]')
-  await page.getByRole('button', { name: /^Split/ }).evaluate(button => (button as HTMLElement).click())
-  await page.getByRole('button', { name: 'Reconnect' }).waitFor({ timeout: TIMEOUT_MS })
-  await camera.take(page, 'split', '.ring .edge')
   await goTo(page, '#/memes/gallery')
   await camera.take(page, 'gallery-before')
   await goTo(page, '#/learn')
+  await camera.take(page, 'course', 'main section')
+  await goTo(page, '#/learn/concepts')
   await camera.take(page, 'learn', 'main section')
   await goTo(page, '#/learn/glossary')
   await camera.take(page, 'glossary', 'main article')
   await goTo(page, '#/learn/protocols')
   await camera.take(page, 'protocols', '#protocols-compare')
-  await goTo(page, '#/learn/syllabus')
-  await camera.take(page, 'syllabus', '#syllabus-heading')
+  await goTo(page, '#/learn/teach')
+  await camera.take(page, 'teach', '#syllabus-heading')
   await context.close()
 }
 
@@ -166,12 +164,12 @@ async function capturePractice(camera: Camera, browser: Browser, url: string): P
  */
 async function recordAnimation(browser: Browser, url: string): Promise<void> {
   const context = await newContext(browser, url, ANIMATION_CONTEXT)
-  const page = await openPage(context, `${url}/?seed=${SIMULATION_SEED}#/experiment`)
+  const page = await openPage(context, `${url}/?seed=${SIMULATION_SEED}`)
   await page.locator('.strip a[data-status="final"]').nth(4).waitFor({ timeout: TIMEOUT_MS })
   const shots = await recordFrames(page, FRAME_MS, async () => {
     await page.waitForTimeout(5000)
-    // The button may be below the fold, and a mouse click would scroll the page.
-    await page.getByRole('button', { name: 'Knock a node offline' }).evaluate(button => (button as HTMLElement).click())
+    await page.getByRole('button', { name: /^Wren, / }).click()
+    await page.getByRole('button', { name: 'Knock it offline' }).click()
     await page.waitForTimeout(7000)
   })
   const { webp } = await encodeAnimation(await browser.newPage(), shots, ANIMATION_QUALITY)
@@ -185,7 +183,7 @@ async function recordAnimation(browser: Browser, url: string): Promise<void> {
 /** Captures a room whose only peer is the server, before any memes or alliances exist. */
 async function captureEmptyRoom(camera: Camera, page: Page): Promise<void> {
   await page.locator('.strip a[data-status="final"]').nth(2).waitFor({ timeout: TIMEOUT_MS })
-  await page.getByRole('region', { name: 'Bots', exact: true }).waitFor({ timeout: TIMEOUT_MS })
+  await page.getByRole('region', { name: 'Next step' }).waitFor({ timeout: TIMEOUT_MS })
   await camera.take(page, 'alone')
   await goTo(page, '#/memes/gallery')
   await camera.take(page, 'gallery-empty')
@@ -224,7 +222,7 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await camera.take(page, 'gallery', 'main canvas, main svg')
   await goTo(page, '#/')
   await camera.take(page, 'room', '.strip a[data-status="final"]')
-  await openWhyDialog(page, '.winner-card')
+  await openWhyDialog(page, LATEST_BLOCK)
   await camera.take(page, 'why-won', 'dialog')
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: /^Lighthouse, online/ }).click()
@@ -243,19 +241,20 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await camera.take(page, 'chain', '.chain input[type=range]')
   await goTo(page, `#/chain/block/${await finaliseTransfer(page)}`)
   await camera.take(page, 'block', 'main section')
+  await goTo(page, '#/you')
+  await camera.take(page, 'account', 'main section')
   await goTo(page, '#/node')
   await camera.take(page, 'node', 'main section')
   await goTo(page, '#/testnet')
   await camera.take(page, 'testnet', 'main section')
-  await goTo(page, '#/miner')
+  await goTo(page, '#/chain?open=turns')
   await camera.take(page, 'turns', 'main section')
   await goTo(page, '#/alliances')
   await page
     .getByRole('button', { name: /^Propose to/ })
     .first()
     .click()
-  await page.locator('.toast.shown').waitFor({ timeout: TIMEOUT_MS })
-  await page.locator('.toast.shown').waitFor({ state: 'hidden', timeout: TIMEOUT_MS })
+  await page.getByRole('button', { name: /^Break/ }).waitFor({ timeout: TIMEOUT_MS })
   await camera.take(page, 'allies', 'main section')
   await goTo(page, '#/agent')
   await camera.take(page, 'agent', 'main section')
@@ -319,8 +318,9 @@ async function captureClass(camera: Camera, browser: Browser, server: RunningSer
 /** Captures the failure states: a disconnected tab, a lost quorum and an offline device. */
 async function captureFailures(camera: Camera, server: RunningServer, tabs: readonly Page[]): Promise<void> {
   const [page, otherTab] = tabs as [Page, Page]
+  await page.locator('.ring button.mine').click()
   await page.getByRole('button', { name: /^Cut me off/ }).click()
-  await page.getByText('You are cut off from the other nodes.').first().waitFor({ timeout: TIMEOUT_MS })
+  await page.getByText('You cut yourself off').first().waitFor({ timeout: TIMEOUT_MS })
   await waitForStatus(
     page,
     'the disconnected tab to propose tentative blocks',
@@ -355,7 +355,7 @@ async function captureFailures(camera: Camera, server: RunningServer, tabs: read
   await openWhyDialog(page, '.banner')
   await camera.take(page, 'why-no-quorum', 'dialog')
   await page.keyboard.press('Escape')
-  await openWhyDialog(page, '.winner-card')
+  await openWhyDialog(page, LATEST_BLOCK)
   await camera.take(page, 'why-not-final', 'dialog')
   await page.keyboard.press('Escape')
   for (const tab of tabs.slice(1)) await tab.context().close()
@@ -368,7 +368,7 @@ async function captureAll(camera: Camera, browser: Browser, server: RunningServe
   const { url } = server
   await captureLab(camera, await newContext(browser, url), url)
   if (camera.isDone()) return
-  await capturePractice(camera, browser, url)
+  await captureVisitor(camera, browser, url)
   if (camera.isDone()) return
   const tabs = [await joinTab(await newContext(browser, url), url)]
   const [page] = tabs as [Page]

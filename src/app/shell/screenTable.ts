@@ -117,4 +117,4 @@ export function sectionOf(route: Route): Section | null {
 }
 
 /** Whether a screen shows a simulation, to which the user would attribute the room's events. */
-export const showsSimulation = ({ screen }: Route): boolean => screen === 'lab'
+export const showsSimulation = (route: Route): boolean => route.screen === 'lab' && route.path !== 'room'
