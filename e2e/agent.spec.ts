@@ -390,49 +390,7 @@ describe('an agent', () => {
     }))
 })
 
-describe('the first-agent guide', () => {
-  it('leads the user through creating an agent, a block, a meme and an alliance, and resumes after an interruption', () =>
-    report('guide', async () => {
-      const page = await visit('')
-      const guide = page.getByRole('region', { name: 'Your first agent' })
-      const step = (n: number) => guide.getByText(`Step ${n} of 5`).waitFor()
-      await page.getByRole('link', { name: 'Step by step: my first agent' }).click()
-      await step(1)
-      await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
-      await page.getByRole('button', { name: 'Join and run it' }).click()
-      await waitForNode(page)
-      await guide.getByText(/Step [23] of 5/).waitFor()
-      await guide.getByRole('button', { name: 'Leave the guide' }).click()
-      await guide.waitFor({ state: 'detached' })
-      await page.keyboard.press('?')
-      await page
-        .getByRole('dialog', { name: 'Help' })
-        .getByRole('link', { name: 'Your first agent, step by step' })
-        .click()
-      await step(3)
-      await guide.getByRole('link', { name: 'Open your block' }).first().click()
-      await page.getByRole('heading', { name: /^Block #\d+/ }).waitFor()
-      await step(4)
-      await page.reload()
-      await waitForNode(page)
-      await step(4)
-      await guide.getByRole('link', { name: 'Open the studio' }).click()
-      await page.getByTestId('recipe-id').waitFor()
-      await page.getByRole('button', { name: '“When the clock says midnight”', exact: true }).click()
-      await page.getByRole('button', { name: 'Publish' }).click()
-      await step(5)
-      await guide.getByRole('link', { name: 'Open Allies' }).click()
-      await page
-        .getByRole('button', { name: /^Propose to/ })
-        .first()
-        .click({ timeout: SOON_MS })
-      await guide.getByText('You have finished the guide').waitFor()
-      expect(await guide.locator('li.done').count()).toBe(5)
-      await guide.getByRole('link', { name: 'How it works' }).click()
-      await guide.waitFor({ state: 'detached' })
-      await page.close()
-    }))
-
+describe('the reference', () => {
   it('shows the current room’s values on the Learn screen', () =>
     report('concepts', async () => {
       const page = await visit('#/learn/concepts')

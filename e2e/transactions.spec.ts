@@ -192,17 +192,16 @@ describe('the fate of a transaction', () => {
   it('shows why a poll has failed, in its form and in a notice', () =>
     report('failed poll', async () => {
       const rivals = [tabs[0]!, tabs[2]!]
-      const formOf = (page: Page) =>
-        page.locator('section', { has: page.locator('input[aria-label]'), hasText: 'Ask the room' })
+      const formOf = (page: Page) => page.getByRole('dialog', { name: 'Start a poll' })
       await split(tabs.slice(0, 2), tabs.slice(2))
       for (const [i, page] of rivals.entries()) {
         await showOnly(page)
         await showScreen(page, '#/')
-        await formOf(page).locator('summary').click()
+        await page.getByRole('button', { name: 'Start a poll' }).click()
         for (const [field, input] of (await formOf(page).getByRole('textbox').all()).entries())
           await input.fill([`Break ${i}?`, 'Yes', 'No'][field]!)
         await formOf(page).locator('[type="submit"]').click()
-        await fateIn(page.getByRole('main')).getByText('Pending.').waitFor()
+        await fateIn(formOf(page)).getByText('Pending.').waitFor()
       }
       await showOnly()
       await heal()
@@ -216,13 +215,14 @@ describe('the fate of a transaction', () => {
       expect(outcomes.toSorted()).toEqual(['dropped', 'final'])
       const loser = rivals[outcomes.indexOf('dropped')]!
       await showOnly(loser)
-      await toast(loser)
+      await formOf(loser)
         .getByText(/^Failed: .+ asks the room: .+ It had no effect and never will\.$/)
         .waitFor()
-      await fateIn(loser.getByRole('main'))
+      await fateIn(formOf(loser))
         .getByText(/Failed\..+It had no effect/)
         .waitFor()
       expect(await auditView(loser, 'a failed poll')).toEqual([])
+      await loser.keyboard.press('Escape')
     }))
 
   it('follows a pending transfer through a reload, and announces it on another screen', () =>

@@ -29,6 +29,7 @@ export const chainText = {
   syncing: 'Your node is catching up with the room, so newer blocks may exist.',
   light:
     'This tab is a light node. It verifies certificates but stores no blocks, so it cannot show who voted. Open a block to check it with data from a peer.',
+  toFull: 'Become a full node to see the votes',
   older: (n: number) => `Show ${n} older`,
   newer: 'Back to the newest',
   range: (from: number, to: number) => `#${from} to #${to}`,

@@ -3,6 +3,7 @@
   import { agentText } from '../../i18n/agent'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
+  import { makerOf } from '../transactions/makerOf'
 
   /** Lists the newest alliance offers that were made or received, with who asked and the answer. */
   const { session } = useApp()
@@ -12,15 +13,8 @@
 
   const self = $derived(session.node.status?.publicKey)
   const offers = $derived((session.node.social?.alliances ?? []).filter(({ mine }) => mine).slice(0, MAX_SHOWN))
-
-  /** The journal forgets old transactions, so it may not know who made an offer in the user's name. */
-  function askerOf({ id, proposer }: AllianceView) {
-    if (proposer !== self) return 'other'
-    const sent = session.node.transactions.find(
-      ({ transaction: { kind, fields } }) => kind === 'propose-alliance' && fields.alliance === id
-    )
-    return sent === undefined ? 'unknown' : sent.byAgent ? 'agent' : 'user'
-  }
+  const askerOf = ({ id, proposer }: AllianceView) =>
+    proposer === self ? (makerOf(session.node.transactions, 'propose-alliance', id) ?? 'unknown') : 'other'
 </script>
 
 <section class="stack" aria-label={text.heading}>

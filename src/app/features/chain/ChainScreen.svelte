@@ -56,6 +56,8 @@
 
   const view = $derived(session.view)
   const isSyncing = $derived(view.status?.syncing != null || view.status?.reasonCode === 'syncing')
+  /** A light node skips heights, so its blocks do not form a tree. */
+  const isLight = $derived(session.live && !session.full)
   let width = $state(0)
   /**
    * The maximum number of columns (lanes) in the block tree that still leaves room for the labels
@@ -114,11 +116,11 @@
   {#if noResult !== ''}<p role="alert">{noResult}</p>{/if}
 
   {#if !session.live}<p class="muted">{chainText.simulation}</p>
-  {:else if !session.full}<p class="muted">{chainText.light}</p>
+  {:else if isLight}<p class="muted">{chainText.light} <a href="#/node?open=membership">{chainText.toFull}</a></p>
   {:else if isSyncing}<p class="caution">{chainText.syncing}</p>{/if}
 
   {#if view.chain && view.chain.headHeight > 0}
-    {#if asked === '' && (session.full || !session.live)}<BlockBrowser chain={view.chain} />{/if}
+    {#if asked === '' && !isLight}<BlockBrowser chain={view.chain} />{/if}
   {:else if !isSyncing}<p class="card">{chainText.empty}</p>{/if}
   {#if session.live && asked === ''}<DisclosureList><RulesCard /><TurnsCard /></DisclosureList>{/if}
 
@@ -138,7 +140,7 @@
             >{found ? chainText.clear : chainText.mine}</button
           >
         {/if}
-        {#if !found}
+        {#if !found && !isLight}
           {#if session.full}<a class="button" href="#/lab/room">{chainText.minutes}</a>{/if}
           <SegmentedControl
             label={chainText.viewLabel}
@@ -151,7 +153,7 @@
         {/if}
       </div>
     </div>
-    {#if tree && shape === 'tree' && !found}
+    {#if tree && shape === 'tree' && !found && !isLight}
       <p class="muted small">{chainText.legend(session.full)}</p>
       <BlockTree
         {rows}

@@ -1,18 +1,23 @@
 <script lang="ts">
   import type { MemeView } from '../../../bridge/memes'
   import { activityText as text } from '../../i18n/live'
+  import { useApp } from '../../shell/appContext'
   import { memeHref } from '../../shell/routes'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import MemeImage from '../memes/MemeImage.svelte'
+  import { makerOf } from '../transactions/makerOf'
 
   /** A meme in the activity list, with its latest reactions. Its picture opens the meme's page. */
   let { meme }: { meme: MemeView } = $props()
+  const { session } = useApp()
 
   /** The number of reactions that fit beside the picture. */
   const MAX_REACTIONS = 2
 
   const reactions = $derived(meme.reactedBy.slice(-MAX_REACTIONS))
   const more = $derived(meme.reactedBy.length - reactions.length)
+  /** A script's meme does not carry the mark of a generated one. */
+  const isByAgent = $derived(meme.automatic || makerOf(session.node.transactions, 'meme', meme.id) === 'agent')
 </script>
 
 <div class="meme">
@@ -21,7 +26,7 @@
   {/if}
   <div class="about">
     <p class="flow apart">
-      <strong>{meme.mine ? text.ownMeme(meme.automatic) : text.memeBy(meme.creatorName)}</strong>
+      <strong>{meme.mine ? text.ownMeme(isByAgent) : text.memeBy(meme.creatorName)}</strong>
       {#if !meme.mine && meme.myReaction === null}<a class="small" href={memeHref(meme.id)}>{text.react}</a>{/if}
     </p>
     {#if meme.caption !== ''}<p class="caption muted small" dir="auto">{meme.caption}</p>{/if}

@@ -12,16 +12,15 @@
    */
   const { session } = useApp()
   const text = nodeText.membership
-  const status = $derived(session.live ? session.node.status : null)
-  const me = $derived(session.live ? session.node.me : null)
+  /** A light node gives up its membership by itself, so it has nothing more to choose. */
+  const status = $derived(session.full ? session.node.status : null)
+  const me = $derived(session.full ? session.node.me : null)
   const isLight = $derived(session.tab.role === 'light')
   const AVAILABILITIES = ['active', 'inactive', 'maintenance'] as const
   type Availability = (typeof AVAILABILITIES)[number]
   const availability = $derived(AVAILABILITIES.find(each => each === me?.status))
-  /** Whether the agent stays out until the user acts. A light node marks itself as away. */
-  const isOut = $derived(
-    me?.status === 'left' || (session.full && (availability === 'inactive' || availability === 'maintenance'))
-  )
+  /** Whether the agent stays out until the user acts. */
+  const isOut = $derived(me?.status === 'left' || availability === 'inactive' || availability === 'maintenance')
   const submission = new Submission(session)
   // The controls show a pending choice, and return to the chain's value if it fails.
   const pending = $derived(submission.pendingIntent)
@@ -30,7 +29,7 @@
 <Disclosure
   id="membership"
   title={nodeText.sections.membership}
-  summary="{isLight ? roleText.light : roleText.full}, {text[me?.status ?? 'unknown']}"
+  summary={isLight ? roleText.light : `${roleText.full}, ${text[me?.status ?? 'unknown']}`}
   needsAttention={isOut}
 >
   <p>{isLight ? roleText.lightText : roleText.fullText}</p>

@@ -34,7 +34,7 @@ it('calls a connected validator healthy, and counts a peer with two links once',
 
 it('calls a light node healthy although it does not vote', () => {
   const light = { ...status, role: 'light', validator: false, reasonCode: 'light' } as const
-  expect(nodeHealth({ ...HEALTHY, status: light, me: { ...me, status: 'inactive' } }).state).toBe('good')
+  expect(nodeHealth({ ...HEALTHY, status: light, me: { ...me, status: 'left' } }).state).toBe('good')
 })
 
 it.each<[string, Partial<HealthInput>, string, string[]]>([

@@ -68,8 +68,10 @@ function checkChain({ status, info, hasDiverged }: HealthInput): Finding {
 function checkVoting({ status, me, agents }: HealthInput): Finding {
   const text = healthText.voting
   if (status.reasonCode === 'below-watermark') return ['waiting', status.reason]
-  if (me?.status === 'penalised' || me?.status === 'left') return ['problem', text[me.status]]
+  if (me?.status === 'penalised') return ['problem', text.penalised]
+  // A light node leaves as soon as it registers, so that nobody waits for its vote.
   if (status.role === 'light') return ['good', text.light]
+  if (me?.status === 'left') return ['problem', text.left]
   if (status.reasonCode === 'store-doubtful' || status.reasonCode === 'called') return ['problem', text.abstains]
   if (me?.status === 'inactive' || me?.status === 'maintenance') return ['problem', text.away]
   if (status.validator) return ['good', text.votes]
