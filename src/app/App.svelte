@@ -23,7 +23,8 @@
   import RejoinCard from './features/room/RejoinCard.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
   import { LAZY_COMPONENTS } from './shell/lazyComponents'
-  import { HELP_ICON, SCREEN_LOADERS, sectionOf } from './shell/screenTable'
+  import { SCREEN_LOADERS } from './shell/screenTable'
+  import { HELP_ICON, sectionOf } from './shell/sections'
 
   /** The application shell: the header, banners, current screen, toast and open dialog. */
   let { session }: { session: Session } = $props()

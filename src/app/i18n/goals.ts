@@ -1,7 +1,7 @@
 /** Text for the goals and the next step. */
 import type { CriticView } from '../../bridge/standings'
 import { isolate } from '../../core/text/direction'
-import type { Goal } from '../features/goals/goals'
+import type { Goal } from '../features/goals/step'
 import { signed } from './standings'
 
 interface GoalText {

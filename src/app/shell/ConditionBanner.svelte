@@ -6,7 +6,7 @@
   import { whyText } from '../i18n/why'
   import { useApp } from './appContext'
   import { serverLink } from '../features/connection/serverLink.svelte'
-  import { sectionOf, showsSimulation } from './screenTable'
+  import { sectionOf, showsSimulation } from './sections'
   import { absentAuthority, presentAndMissing } from '../features/room/governance'
   import { conditionOf, type Condition } from './nodeCondition'
   import { missingInPause } from '../features/room/pauseDetection'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { useApp } from './appContext'
-  import { sectionOf, TAB_HREFS, tabOf } from './screenTable'
+  import { sectionOf, TAB_HREFS, tabOf } from './sections'
   import TabLinks from '../ui/TabLinks.svelte'
 
   /**

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../i18n'
   import { useApp } from './appContext'
-  import { showsSimulation } from './screenTable'
+  import { showsSimulation } from './sections'
   import { familyName } from '../ui/familyText'
   import { isVoting } from '../features/why/isVoting'
   import WhyButton from '../features/why/WhyButton.svelte'

@@ -3,7 +3,7 @@
  * dialog (WCAG 2.1.4).
  */
 import type { App } from './appContext'
-import { TAB_HREFS } from './screenTable'
+import { TAB_HREFS } from './sections'
 
 /** The address that each key opens. A released key keeps its meaning. */
 const SCREEN_KEYS = new Map([

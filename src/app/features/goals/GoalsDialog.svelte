@@ -4,7 +4,8 @@
   import Dialog from '../../ui/Dialog.svelte'
   import JoinPanel from '../room/JoinPanel.svelte'
   import { goalFacts } from './goalFacts'
-  import { GOALS, goalStep, type Step } from './goals'
+  import { goalStep } from './goals'
+  import { GOALS, type Step } from './step'
   import { reachedGoals } from './reachedGoals.svelte'
   import StepButton from './StepButton.svelte'
 

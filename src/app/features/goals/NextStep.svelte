@@ -3,7 +3,8 @@
   import { useApp } from '../../shell/appContext'
   import { practiceRequest } from '../live/practiceNodes.svelte'
   import { goalFacts } from './goalFacts'
-  import { GOALS, nextStep } from './goals'
+  import { nextStep } from './goals'
+  import { GOALS } from './step'
   import { reachedGoals } from './reachedGoals.svelte'
   import StepButton from './StepButton.svelte'
 

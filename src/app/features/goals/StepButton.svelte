@@ -6,7 +6,7 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
   import { addPracticeNodes } from '../live/practiceNodes.svelte'
-  import type { StepAction } from './goals'
+  import type { StepAction } from './step'
 
   /** The control that carries out a step. `onact` is called when it is pressed, and `onpick` opens a node's dialog. */
   let {

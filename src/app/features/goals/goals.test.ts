@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { JudgedBlockView } from '../../../bridge/persuasion'
 import type { Status } from '../../../bridge/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
-import { GOALS, goalStep, nextStep, type Goal, type GoalFacts } from './goals'
+import { goalStep, nextStep, type GoalFacts } from './goals'
+import { GOALS, type Goal } from './step'
 import { goalsShownBy, loadGoals } from './reachedGoals.svelte'
 
 const { status: base, agents } = new FakeNetwork(4).slices()

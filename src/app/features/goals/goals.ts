@@ -13,23 +13,7 @@ import type { CompanyStep, PracticeHost } from '../live/companyStep'
 import { voteOutlook } from '../live/newcomerProgress'
 import { adviceFor, hasOpinions } from '../live/turnSummary'
 import { voteText } from '../node/voteText'
-
-export const GOALS = ['join', 'vote', 'block', 'ally', 'meme', 'loved', 'agent', 'critic', 'memeBlock', 'lead'] as const
-export type Goal = (typeof GOALS)[number]
-
-export type StepAction =
-  | { kind: 'link'; label: string; href: string }
-  /** Opens a node's dialog on the Live screen. */
-  | { kind: 'node'; label: string; publicKey: Hex }
-  | { kind: 'addBots'; label: string; host: PracticeHost }
-  | { kind: 'becomeFull' | 'openChaos' | 'copyKey' }
-
-export interface Step {
-  title: string
-  how: string
-  /** Absent if the user only has to wait. */
-  action?: StepAction
-}
+import { GOALS, type Goal, type Step, type StepAction } from './step'
 
 export interface GoalFacts {
   status: Status

@@ -6,20 +6,21 @@ import type { NodeState } from '../../session/nodeState.svelte'
 import type { Session } from '../../session/session.svelte'
 import { blockMemes } from '../live/blockMemes.svelte'
 import { isVoting } from '../why/isVoting'
-import { GOALS, type Goal } from './goals'
+import { GOALS, type Goal } from './step'
 
 const STORAGE_KEY = 'quorumble.goals'
 const GUIDE_STORAGE_KEY = 'quorumble.guide'
 
 /** What releases up to 0.4.0 stored about their guide to a first agent. Only `passed` is read. */
 interface GuideProgress {
-  passed?: Partial<Record<string, 'done' | 'skipped'>> | null
-  block?: unknown
-  meme?: unknown
-  ally?: unknown
+  passed?: Partial<Record<GuideStep, 'done' | 'skipped'>> | null
+  block?: string | null
+  meme?: string | null
+  ally?: { members: string[] } | { id: string } | null
 }
+type GuideStep = 'start' | 'block' | 'votes' | 'meme' | 'ally'
 /** The guide's step for each goal. Its step `ally` needed only an offer, so it proves no alliance. */
-const GUIDE_STEPS: Partial<Record<Goal, string>> = { agent: 'start', block: 'block', meme: 'meme' }
+const GUIDE_STEPS: Partial<Record<Goal, GuideStep>> = { agent: 'start', block: 'block', meme: 'meme' }
 /** The later goals that cannot be reached without a goal. */
 const IMPLIED_BY: Partial<Record<Goal, readonly Goal[]>> = {
   join: GOALS,
@@ -33,7 +34,7 @@ const withImplied = (goals: readonly unknown[]): Goal[] =>
 export function loadGoals(storage: Storage | null): Goal[] {
   const stored = loadJson(storage, STORAGE_KEY)
   const { passed } = loadFields(storage, GUIDE_STORAGE_KEY) as GuideProgress
-  const fromGuide = GOALS.filter(goal => passed?.[GUIDE_STEPS[goal] ?? ''] === 'done')
+  const fromGuide = GOALS.filter(goal => GUIDE_STEPS[goal] && passed?.[GUIDE_STEPS[goal]] === 'done')
   return withImplied([...(Array.isArray(stored) ? (stored as unknown[]) : []), ...fromGuide])
 }
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
-  import { TAB_HREFS } from '../../shell/screenTable'
+  import { TAB_HREFS } from '../../shell/sections'
 
   /** The front page's ways into the rest of the page, for a visitor who has not come to play. */
   const text = t.now.ways

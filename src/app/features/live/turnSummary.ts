@@ -6,7 +6,7 @@ import { t } from '../../i18n'
 import { goalText } from '../../i18n/goals'
 import { persuasionText as text } from '../../i18n/persuasion'
 import { GALLERY_HREF } from '../../shell/routes'
-import type { Step, StepAction } from '../goals/goals'
+import type { Step, StepAction } from '../goals/step'
 
 /** Whether validators judge blocks under the room's current rules, as they do in the chaos family. */
 export const hasOpinions = (status: Status | null): boolean =>

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
-  import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import { buildDiagnosticReport } from '../../session/diagnosticReport'
   import type { StartStep } from '../../session/node/tabNode.svelte'
   import CopyButton from '../../ui/CopyButton.svelte'
@@ -39,6 +38,7 @@
   }
   const serverProblem = $derived(session.tab.step === 'server' ? session.tab.serverWait.problem : null)
   const lastEvent = $derived(session.node.events.at(-1)?.text)
+  const loadClassForm = () => import('../classroom/JoinClassForm.svelte')
 </script>
 
 {#snippet buttons()}
@@ -56,7 +56,7 @@
 
 {#if session.tab.phase === 'simulation'}
   <div class="join">
-    {#await LAZY_COMPONENTS.joinClassForm() then { default: JoinClassForm }}<JoinClassForm />{/await}
+    {#await loadClassForm() then { default: JoinClassForm }}<JoinClassForm />{/await}
     <!-- During a class, its own form asks for the name. -->
     {#if openClass.board === null}
       <form onsubmit={join} novalidate>
@@ -110,7 +110,7 @@
   <section class="card failed stack wide" aria-label={t.start.failed}>
     <h2>{t.start.failed}</h2>
     <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
-    {#if session.tab.failure.code === 'bad-name'}{#await LAZY_COMPONENTS.joinClassForm() then { default: JoinClassForm }}<JoinClassForm
+    {#if session.tab.failure.code === 'bad-name'}{#await loadClassForm() then { default: JoinClassForm }}<JoinClassForm
         />{/await}{/if}
     <div class="actions">
       {#if session.tab.failure.code === 'outdated'}
