@@ -29,7 +29,7 @@ export const allianceText = {
     match: (compatibility: number | undefined) =>
       compatibility === undefined
         ? ''
-        : `${compatibility > PROPOSE_ABOVE ? 'A good' : compatibility > ACCEPT_ABOVE ? 'A fair' : 'An unlikely'} match for your agent’s personality.`,
+        : `Its personality is ${compatibility > PROPOSE_ABOVE ? 'much like' : compatibility > ACCEPT_ABOVE ? 'a little like' : 'unlike'} your agent’s.`,
     propose: 'Propose',
     proposeTo: (name: string) => `Propose to ${isolate(name)}`,
     change: 'Change the terms',
@@ -39,13 +39,12 @@ export const allianceText = {
     withdraw: 'Withdraw',
     break: 'Break…',
     status: {
-      offered: 'Offered.',
+      offered: 'Alliance offered.',
       active: 'Allied.',
       expired: 'Completed.',
       broken: 'Ended.',
-      lapsed: 'Not formed.'
+      lapsed: 'No alliance.'
     } satisfies Record<AllianceStatus, string>,
-    forYou: (duties: string) => `Waiting for your answer. ${duties}.`,
     waiting: (names: string[], delay: 'offline' | 'overdue' | null, ms: number) =>
       delay === null
         ? `Waiting for ${listed(names, 0)}.`

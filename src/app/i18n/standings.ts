@@ -17,7 +17,7 @@ export const standingsText = {
   toNode: 'Open the Node screen',
   rewards: (thousandths: number) => (thousandths / 1000).toFixed(1),
   period: (startsAt: StandingsView['startsAt'], first: number, blocks: number) =>
-    `Influence grows with allies, trust and good memes, but never adds to a vote. Blocks won count ${
+    `Influence grows with allies, trust and good memes, but never adds to a vote. Blocks count ${
       startsAt === 'limit' ? `over the last ${blocks}` : `from #${first}`
     }.`,
   measure: 'Show in the chart',

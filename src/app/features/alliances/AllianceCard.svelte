@@ -96,23 +96,22 @@
   li {
     padding-block: var(--gap-2);
     border-top: 1px solid var(--line);
-    overflow-wrap: anywhere;
     container-type: inline-size;
   }
   .head {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
+    justify-content: end;
     gap: var(--gap-2);
   }
   .head p {
-    flex: 1;
+    flex: 1 1 7rem;
     min-width: 0;
-  }
-  .button {
-    flex: none;
   }
   .note {
     line-height: 24px;
+    overflow-wrap: anywhere;
   }
   @container (max-width: 34rem) {
     li:has(.button) .note {

@@ -68,30 +68,36 @@
       <ul>
         {#each rows as { key, alliance, candidate } (key)}<AllianceCard {alliance} {candidate} />{/each}
       </ul>
+      {#each heldBack as publicKey (publicKey)}<HoldBackVote {publicKey} isExplained={false} />{/each}
       {#if session.full && me === null}<p class="muted">{text.unregistered}</p>
       {:else if isAnyoneLeft}<p class="small muted">{text.aboutOffers(offerMs)}</p>
       {:else}<FindCompanyCard reason={online.length === 0 ? text.company.alone : text.company.noneLeft} />{/if}
-      {#each heldBack as publicKey (publicKey)}<HoldBackVote {publicKey} isExplained={false} />{/each}
     </section>
-    <div class="column">
-      <StandingsCard standings={social.standings} />
-      <DisclosureList>
-        {#if social.standings !== null}<InfluenceChanges standings={social.standings} />{/if}
-        <OtherAlliances
-          alliances={social.alliances.filter(each => !rows.some(({ alliance }) => alliance === each))}
-          drama={social.drama}
-        />
-        {#if session.full}
-          <TrustCard trust={social.trust} />
-          <ConflictList conflicts={social.conflicts} disputable={social.disputable} />
-        {/if}
-      </DisclosureList>
-    </div>
+    <div class="standings"><StandingsCard standings={social.standings} /></div>
+    <DisclosureList>
+      {#if social.standings !== null}<InfluenceChanges standings={social.standings} />{/if}
+      <OtherAlliances
+        alliances={social.alliances.filter(each => !rows.some(({ alliance }) => alliance === each))}
+        drama={social.drama}
+      />
+      {#if session.full}
+        <TrustCard trust={social.trust} />
+        <ConflictList conflicts={social.conflicts} disputable={social.disputable} />
+      {/if}
+    </DisclosureList>
   </div>
 {/if}
 
 <style>
   h2:focus-visible {
     outline: none;
+  }
+  @media (min-width: 960px) {
+    .cards {
+      grid-template-rows: auto 1fr;
+    }
+    .standings {
+      grid-row: span 2;
+    }
   }
 </style>

@@ -50,7 +50,7 @@ export function statusSentence(
     const by = social?.standings?.declined.find(({ id }) => id === alliance.id)?.by
     return by === undefined ? '' : row.declinedBy(nameOf(by), by === alliance.proposer)
   }
-  if (alliance.mine && !alliance.signedByMe) return row.forYou(duties(alliance.terms, status).join('; '))
+  if (alliance.mine && !alliance.signedByMe) return `${duties(alliance.terms, status).join('; ')}.`
   const missing = alliance.members.filter(({ signed }) => !signed)
   // A light node sees only its own peers, so it cannot tell who is offline.
   const isOffline =
