@@ -1,5 +1,4 @@
 /** Text for the Allies screen. */
-import { ACCEPT_ABOVE, PROPOSE_ABOVE } from '../../agent/allies'
 import type { AllianceStatus } from '../../bridge/alliances'
 import type { AllianceEffectView, AllianceRecordView, BeforeAndAfter } from '../../bridge/standings'
 import { duration } from '../ui/format'
@@ -9,6 +8,8 @@ import { signed, withMinus } from './standings'
 import { isolate } from '../../core/text/direction'
 
 const formatPermille = (value: number): string => `${value / 10}\u00A0%`
+/** The compatibility, in permille, above which two personalities are called similar. */
+const SIMILAR_ABOVE = 700
 /** @param name null for the user */
 const who = (name: string | null): string => (name === null ? 'You' : isolate(name))
 
@@ -29,7 +30,7 @@ export const allianceText = {
     match: (compatibility: number | undefined) =>
       compatibility === undefined
         ? ''
-        : `Its personality is ${compatibility > PROPOSE_ABOVE ? 'much like' : compatibility > ACCEPT_ABOVE ? 'a little like' : 'unlike'} your agent’s.`,
+        : `Its personality is ${compatibility > SIMILAR_ABOVE ? 'similar to' : 'different from'} your agent’s.`,
     propose: 'Propose',
     proposeTo: (name: string) => `Propose to ${isolate(name)}`,
     change: 'Change the terms',
