@@ -5,6 +5,7 @@
   import {
     bracketMatching,
     defaultHighlightStyle,
+    forceParsing,
     HighlightStyle,
     indentOnInput,
     StreamLanguage,
@@ -18,6 +19,7 @@
   import { tags } from '@lezer/highlight'
   import type { EditorProblem } from '../agentWorkbench.svelte'
   import { memberCompletion, type ObjectHelp } from './memberCompletion'
+  import { syntaxErrorLines } from './syntaxErrors'
 
   /**
    * Wraps CodeMirror in a shadow root to satisfy the content security policy. Inside a shadow root,
@@ -60,8 +62,8 @@
     onsyntax?: (problems: EditorProblem[]) => void
   } = $props()
 
-  /** The most syntax errors listed. Later errors are usually caused by the first one. */
-  const MAX_SYNTAX_PROBLEMS = 5
+  /** How long a new editor may parse before it is shown. The rest is parsed when the page is idle. */
+  const FIRST_PARSE_MS = 200
 
   const highlightStyle = HighlightStyle.define([
     { tag: [tags.comment, tags.lineComment, tags.blockComment], color: 'var(--muted)', fontStyle: 'italic' },
@@ -129,18 +131,8 @@
     return doc.line(Math.max(1, Math.min(line ?? 1, doc.lines)))
   }
 
-  function syntaxProblems(state: EditorState): EditorProblem[] {
-    const found: EditorProblem[] = []
-    syntaxTree(state).iterate({
-      enter: node => {
-        if (!node.type.isError || found.length >= MAX_SYNTAX_PROBLEMS) return
-        const { number } = state.doc.lineAt(node.from)
-        if (!found.some(({ line }) => line === number))
-          found.push({ line: number, severity: 'error', message: syntaxText(number) })
-      }
-    })
-    return found
-  }
+  const syntaxProblems = (state: EditorState): EditorProblem[] =>
+    syntaxErrorLines(state).map(line => ({ line, severity: 'error', message: syntaxText(line) }))
 
   let view: EditorView | null = null
 
@@ -189,6 +181,7 @@
       // A scrollable region must be focusable, and the axe accessibility checker does not count the
       // editable text inside it.
       view.scrollDOM.tabIndex = 0
+      forceParsing(view, view.state.doc.length, FIRST_PARSE_MS)
       if (language === 'javascript') onsyntax?.(syntaxProblems(view.state))
       if (caret !== null) {
         const { length } = view.state.doc
