@@ -35,7 +35,8 @@ export const viewerText = {
     altered: 'altered',
     cutOff: 'cut off',
     output: 'console.log',
-    faint: 'faint: not a cause'
+    faint: 'faint: not a cause',
+    scale: 'time is not to scale'
   },
   moreTypes: (types: number) => `and ${plural(types, 'more type')}`,
   zoomIn: 'Zoom in',

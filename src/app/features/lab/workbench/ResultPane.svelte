@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity'
   import { workbenchText as text } from '../../../i18n/workbench'
   import type { ProtocolRuns } from './protocolRuns.svelte'
   import RunViewer from './viewer/RunViewer.svelte'
@@ -16,17 +17,25 @@
     if (progress?.phase === 'search') return text.searching(progress.runs, progress.of)
     return progress?.phase === 'shrink' ? text.shrinking(progress.faults) : text.starting
   })
+
+  const isBelowEditor = new MediaQuery('max-width: 959px')
+  let pane: HTMLElement
+  function start(action: () => unknown) {
+    if (isBelowEditor.current) pane.scrollIntoView({ block: 'nearest' })
+    action()
+  }
 </script>
 
-<section class="stack" aria-label={text.result}>
+<section class="stack" aria-label={text.result} bind:this={pane}>
   <div class="bar">
-    <button class="button" type="button" title={text.runHint} onclick={() => runs.run()}>{text.run}</button>
+    <button class="button" type="button" title={text.runHint} onclick={() => start(() => runs.run())}>{text.run}</button
+    >
     <!-- One button, so that it keeps the focus when a search starts or ends. -->
     <button
       class={['button', 'attack', progress === null && 'primary']}
       type="button"
       title={progress === null ? text.attackHint : text.stopHint}
-      onclick={() => (progress === null ? onattack() : runs.stop())}
+      onclick={() => (progress === null ? start(onattack) : runs.stop())}
       >{progress === null ? text.attack : text.stop}</button
     >
     <div class="status">
@@ -56,6 +65,9 @@
 </section>
 
 <style>
+  section {
+    scroll-margin-block: var(--gap-2) var(--bottom-bar, 3.6rem);
+  }
   .bar {
     display: flex;
     flex-wrap: wrap;

@@ -185,8 +185,8 @@
 <style>
   .workbench {
     --editor-font-size: var(--step-small);
-    /* In a single column, the buttons that run the code stay in view below it. */
-    --editor-height: clamp(14rem, 100svh - 27rem, 26rem);
+    /* In a single column, the buttons that run the code and their verdict stay in view below it. */
+    --editor-height: clamp(14rem, 100svh - 29.5rem, 26rem);
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-items: start;

@@ -89,9 +89,9 @@
         {:else if words}
           <p class="small">{words.summary}</p>
         {:else}
-          <p class="small">
-            <a href="{ADDRESS}/raft/figure-8">{text.figure8}</a> ·
-            <a href="#/lab/exercise/{EXERCISES[0]!.id}">{text.exercises}</a> ·
+          <p class="links flow small">
+            <a href="{ADDRESS}/raft/figure-8">{text.figure8}</a>
+            <a href="#/lab/exercise/{EXERCISES[0]!.id}">{text.exercises}</a>
             <a href="#/lab/proposer-rule">{text.proposerRule}</a>
           </p>
         {/if}
@@ -123,6 +123,9 @@
   select {
     max-width: 24rem;
     background-color: var(--card);
+  }
+  .links {
+    column-gap: var(--gap-4);
   }
   .change {
     display: grid;

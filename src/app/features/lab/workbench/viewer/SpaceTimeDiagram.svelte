@@ -108,6 +108,7 @@
       {/each}
       {#if run.types.length > MAX_LEGEND_TYPES}<li>{text.moreTypes(run.types.length - MAX_LEGEND_TYPES)}</li>{/if}
       {#if run.hasCauses}<li>{text.legend.faint}</li>{/if}
+      <li>{text.legend.scale}</li>
     </ul>
     {#if run.fields.length > 0}
       <label>
