@@ -144,7 +144,7 @@ export const en = {
     heldBack: (loser: string | null, winner: string | null, height: number) =>
       `Voters held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
   },
-  picker: { family: 'Family', mode: 'Mode' },
+  picker: { family: 'Family', mode: 'Mode', called: (name: string) => `called ${name}` },
 
   story: {
     checkpoint: (name: string) =>

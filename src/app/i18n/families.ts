@@ -84,7 +84,7 @@ const LEADER: Partial<FamilyText> = {
 export const FAMILIES: Record<string, FamilyTextOverrides> = {
   chaos: {
     name: 'Chaos',
-    rule: 'Nodes take turns to propose blocks in a random order, and a node that misses its turn is skipped.',
+    rule: 'Nodes take turns to propose blocks, in a shuffled order, and a node that misses its turn is skipped.',
     summary: 'Taking turns',
     clock: ['Next turn in', 'Round running'],
     emptyIn: time => `No blocks yet; the first turn starts in ${time}.`,

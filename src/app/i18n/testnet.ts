@@ -9,8 +9,8 @@ export const testnetText = {
     isJudged ? `${rule} Validators judge each block, and vote late if they dislike it.` : rule,
   create: {
     heading: 'Start a testnet',
-    note: 'It runs real nodes in this browser, which you can stop and split. This tab is one of them.',
-    leavesRoom: 'You can return to your room at any time.',
+    note: 'A testnet is a trial network in this browser, with real nodes to stop and split. This tab is one of them.',
+    leavesRoom: 'You can return to your room.',
     keepsCurrent: 'The current testnet stays stored, and you can open it again.',
     rules: 'How is a block’s proposer chosen?',
     size: 'Number of nodes',
@@ -20,7 +20,7 @@ export const testnetText = {
       }.`,
     bots: 'The other nodes are bots',
     botsNote: (isJudged: boolean) =>
-      `Each has a personality, answers memes and forms alliances.${isJudged ? ' Win them over, or they may cost you a block.' : ''}`,
+      `They answer memes and form alliances.${isJudged ? ' Win them over, or they may cost you a block.' : ''}`,
     start: (size: number) => `Start ${size} nodes`
   },
   stored: {
@@ -32,7 +32,7 @@ export const testnetText = {
     remove: 'Remove…'
   },
   busy: {
-    creating: 'Creating the keys and the genesis block…',
+    creating: 'Creating the testnet…',
     moving: 'Switching networks…',
     removing: 'Stopping the nodes and deleting their data…'
   },
@@ -98,6 +98,7 @@ export const testnetText = {
   actionOn: (action: string, name: string) => `${action}: ${name}`,
   agentOf: (name: string) => `Agent of ${name}`,
   defaultAgent: 'Default agent',
+  botAgent: 'Built-in bot',
   ownAgent: 'Edit your agent',
   preset: (name: string) => name.slice(0, 1).toUpperCase() + name.slice(1),
   notes: (heartbeatTtl: number) => [

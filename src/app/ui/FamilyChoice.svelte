@@ -2,6 +2,7 @@
   import type { FamilyRules } from '../../bridge/views/room'
   import { t } from '../i18n'
   import { familyText, modeName } from './familyText'
+  import { capitalise } from './format'
 
   /**
    * Lets the user select a consensus family and, if it has several variants (modes), one of them.
@@ -20,6 +21,14 @@
 
   const modes = $derived(families.find(each => each.name === rules.family)?.modes ?? [])
   const firstMode = (family: string) => families.find(each => each.name === family)?.modes[0] ?? ''
+
+  /** Leaves out a summary that the family's own label already shows. */
+  function modeLabel(mode: string): string {
+    const each = { family: rules.family, mode }
+    const { summary } = familyText(each)
+    const isRepeated = summary === familyText({ ...each, mode: '' }).summary
+    return isRepeated ? capitalise(modeName(each)) : `${summary} (${modeName(each)})`
+  }
 </script>
 
 <div class="choice">
@@ -35,11 +44,10 @@
           checked={family === rules.family}
           onchange={() => onchoose({ family, mode: firstMode(family) })}
         />
-        <span>{summary} <span class="small muted below">{name}</span></span>
+        <span>{summary} <span class="small muted below">{t.picker.called(name)}</span></span>
       </label>
     {/each}
   </fieldset>
-  <!-- A family with one mode keeps the row, so that nothing moves under the pointer. -->
   <div class="mode">
     <label class="small muted" for="{id}-mode">{t.picker.mode}</label>
     <select
@@ -49,8 +57,7 @@
       onchange={event => onchoose({ family: rules.family, mode: event.currentTarget.value })}
     >
       {#each modes as mode (mode)}
-        {@const each = { family: rules.family, mode }}
-        <option value={mode}>{familyText(each).summary} ({modeName(each)})</option>
+        <option value={mode}>{modeLabel(mode)}</option>
       {/each}
     </select>
   </div>
@@ -92,8 +99,13 @@
     gap: var(--gap-2);
     min-width: 0;
   }
-  select:disabled {
-    border-style: dashed;
-    background: none;
+  /* A single mode is no choice. Its place stays empty, so that the families beside it do not move. */
+  .mode:has(:disabled) {
+    visibility: hidden;
+  }
+  @media (max-width: 719px) {
+    .mode:has(:disabled) {
+      display: none;
+    }
   }
 </style>

@@ -14,9 +14,8 @@
   const SIZES = Array.from({ length: MAX_TESTNET_WORKERS }, (_, index) => index + 2)
   let rules = $state.raw(DEFAULT_TESTNET.rules)
   let size = $state(DEFAULT_TESTNET.size)
-  let wantsBots = $state<boolean | null>(null)
+  let hasBots = $state(false)
   const isJudged = $derived(rules.family === 'chaos')
-  const hasBots = $derived(wantsBots ?? isJudged)
   /** A quorum is more than two thirds of the votes. */
   const needed = $derived(Math.floor((2 * size) / 3) + 1)
 
@@ -26,7 +25,7 @@
   }
 </script>
 
-<form class="stack wide" onsubmit={start}>
+<form class="stack" onsubmit={start}>
   <div class="stack">
     <h3>{text.rules}</h3>
     <FamilyChoice families={FAMILIES} {rules} onchoose={chosen => (rules = chosen)} />
@@ -39,16 +38,20 @@
         >{#each SIZES as each (each)}<option value={each}>{each}</option>{/each}</select
       >
     </label>
-    <p class="muted small">{text.tolerance(size, needed)}</p>
+    <p class="tolerance muted small">{text.tolerance(size, needed)}</p>
   </div>
   <label class="check">
-    <input type="checkbox" bind:checked={() => hasBots, checked => (wantsBots = checked)} />
+    <input type="checkbox" bind:checked={hasBots} />
     <span>{text.bots} <span class="muted small below">{text.botsNote(isJudged)}</span></span>
   </label>
   <p><button class="button primary" type="submit">{text.start(size)}</button></p>
 </form>
 
 <style>
+  .tolerance {
+    flex: 1 1 7rem;
+    line-height: 1.25;
+  }
   select {
     width: auto;
   }

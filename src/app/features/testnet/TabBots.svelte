@@ -72,7 +72,7 @@
             <label class="small"
               ><span class="visually-hidden">{text.runs}</span>
               <select value={node.label} onchange={event => runPreset(node, event.currentTarget.value as PresetName)}>
-                <option value="" disabled={node.label !== ''}>{testnetText.defaultAgent}</option>
+                <option value="" disabled={node.label !== ''}>{testnetText.botAgent}</option>
                 {#each PRESETS as name (name)}<option value={name}>{testnetText.preset(name)}</option>{/each}
               </select></label
             >

@@ -47,7 +47,7 @@
         onremove={() => (toRemove = net.plan)}
       />
     {:else}
-      <section class="card stack wide" aria-labelledby="testnet-start">
+      <section class="card stack" aria-labelledby="testnet-start">
         <h2 id="testnet-start">{text.create.heading}</h2>
         <p class="muted small">{text.create.note} {session.live ? text.create.leavesRoom : ''}</p>
         <StartForm onstart={start} />

@@ -72,7 +72,7 @@
               value={testnet.plan?.workers[worker]?.preset ?? ''}
               onchange={event => testnet.setPreset(worker, (event.currentTarget.value || null) as PresetName | null)}
             >
-              <option value="">{text.defaultAgent}</option>
+              <option value="">{isBot ? text.botAgent : text.defaultAgent}</option>
               {#each PRESETS as preset (preset)}<option value={preset}>{text.preset(preset)}</option>{/each}
             </select>
           {:else if row.place === 'thisTab'}<a href="#/agent">{text.ownAgent}</a>{/if}
