@@ -13,7 +13,11 @@
 </script>
 
 <span class="bar" aria-hidden={rest.role === undefined ? 'true' : undefined} {...rest}
-  ><span style:width="{100 * Math.max(0, Math.min(1, share))}%" style:background="var(--{tone})"></span></span
+  ><span
+    class={{ started: share > 0 }}
+    style:width="{100 * Math.max(0, Math.min(1, share))}%"
+    style:background="var(--{tone})"
+  ></span></span
 >
 
 <style>
@@ -26,9 +30,11 @@
   }
   .bar span {
     display: block;
-    min-width: 3px;
     height: 100%;
     border-radius: 99px;
     transition: width var(--quick);
+  }
+  .started {
+    min-width: 3px;
   }
 </style>

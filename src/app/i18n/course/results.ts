@@ -27,6 +27,7 @@ export const runNames = {
 }
 
 export const facts = {
+  paymentBlocks: 'The simulation counts Otter’s block as the payment to Bob, and Fern’s as the payment to Carol.',
   firstArrivals: (bob: number, carol: number) =>
     `The payment to Bob reached ${plural(bob, 'node')} first, and the payment to Carol reached ${plural(carol, 'node')} first.`,
   caughtUp: (name: string, at: number) => `${name} had caught up with the other nodes at ${seconds(at)}.`,
@@ -85,8 +86,7 @@ export const figureText = {
     columns: ['Node', 'By first arrival', 'After voting'],
     owners: { bob: 'Bob', carol: 'Carol' },
     after: (ms: number) => (ms === 0 ? 'own block' : `after ${ms} ms`),
-    offline: 'switched off',
-    note: 'The first blocks of Otter and Fern in a simulated run stand for the two payments.'
+    offline: 'switched off'
   },
   overlap: {
     quorum: (index: number, votes: number) => `Block ${'AB'[index]}: ${plural(votes, 'vote')}`,

@@ -39,6 +39,7 @@ export const courseText = {
   inPractice: 'In real protocols',
   forPapers: 'For reading the papers',
   sources: 'Sources',
+  lessonDone: (label: string) => `You have completed lesson ${label}.`,
   next: (title: string) => `Next lesson: ${title}`,
 
   exercise: {

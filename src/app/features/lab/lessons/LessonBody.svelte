@@ -69,6 +69,7 @@
     <h2>{text.sources}</h2>
     <SourceList ids={lesson.text.sources} />
   </section>
+  <p class="done"><span aria-hidden="true">✓</span> {text.lessonDone(entry.label)}</p>
   <div class="actions">
     {#if next === undefined}
       {@const { href, title } = EXERCISE_PART.exercises[0]!}
@@ -89,6 +90,11 @@
     font-size: 1.0625rem;
     line-height: 1.6;
   }
+  .done {
+    color: var(--good);
+    font-size: var(--step-1);
+    font-weight: 700;
+  }
   dl {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 22rem), 1fr));
@@ -107,6 +113,11 @@
   @media (max-width: 599px) {
     .prose {
       padding-inline: 0;
+    }
+  }
+  @media print {
+    .done {
+      display: none;
     }
   }
 </style>

@@ -36,7 +36,7 @@
       <EmbedButton hash={entry.href} title={embedText.lessonTitle(entry.title)} />
     </div>
   </header>
-  {#if isPrintBlocked}<p class="caution" role="alert">{text.printBlocked}</p>{/if}
+  {#if isPrintBlocked}<p class="caution blocked" role="alert">{text.printBlocked}</p>{/if}
   {#await loadLesson(slug)}
     <p class="muted" role="status">{text.loading}</p>
   {:then lesson}
@@ -51,6 +51,16 @@
     width: 100%;
     max-width: 58rem;
     margin-inline: auto;
+  }
+  /* On a phone, the lesson comes before the buttons. */
+  @media screen and (max-width: 599px) {
+    header {
+      display: contents;
+    }
+    .actions,
+    .blocked {
+      order: 1;
+    }
   }
   @media print {
     /* A grid cannot be split across pages reliably. */

@@ -38,7 +38,8 @@
     isRunning = false
     // The button disappears, so the focus moves to the result.
     await tick()
-    resultHeading?.focus()
+    resultHeading?.focus({ preventScroll: true })
+    resultHeading?.parentElement!.scrollIntoView({ block: 'nearest' })
   }
 </script>
 
@@ -159,9 +160,7 @@
     margin-top: var(--gap-2);
     padding-top: var(--gap-4);
     border-top: 1px solid var(--line);
-  }
-  h3 {
-    scroll-margin-block: 6rem 16rem;
+    scroll-margin-bottom: var(--bottom-bar, 3.6rem);
   }
   h3:focus-visible {
     outline: none;

@@ -26,7 +26,6 @@
       </tr>
     {/each}
   </Table>
-  <figcaption class="muted small">{text.note}</figcaption>
 </figure>
 
 <style>

@@ -33,7 +33,7 @@ const raceOfPayments: Experiment = async api => {
   const count = (payee: Payee): number => rows.filter(({ first }) => first?.payee === payee).length
   return {
     answer: count('bob') > 0 && count('carol') > 0 ? 'disagree' : 'same',
-    facts: [facts.firstArrivals(count('bob'), count('carol'))],
+    facts: [facts.paymentBlocks, facts.firstArrivals(count('bob'), count('carol'))],
     figures: [{ kind: 'payments', rows }],
     href: momentHref(run, 2030)
   }
