@@ -16,8 +16,8 @@ export const teachText = {
       flags: '--host 0.0.0.0'
     },
     {
-      title: 'Open the teacher’s address,',
-      more: 'which starts the class. Keep it private. If the terminal does not show it after “To teach a class, open”, run this in a second terminal:',
+      title: 'Open the teacher’s address.',
+      more: 'It starts and controls the class, so keep it private. To see it, run this in a second terminal:',
       flags: '--host 0.0.0.0 --teacher-url'
     },
     {
@@ -31,8 +31,10 @@ export const teachText = {
   ],
   command: (step: number) => `Command for step ${step}`,
   requirements: {
-    checkout: 'Run the commands in your copy of Quorumble’s repository. In PowerShell, write npm.cmd for npm.',
-    installed: 'Run the commands in the folder where you installed the package. In PowerShell, write npx.cmd for npx.'
+    checkout:
+      'You need Node.js 20.19, 22.12, 24 or newer, which includes npm, and a copy of Quorumble’s source code (its repository). Open a terminal in that folder. In PowerShell, write npm.cmd for npm.',
+    installed:
+      'You need Node.js and Quorumble’s npm package. Open a terminal in the folder where you installed the package. In PowerShell, write npx.cmd for npx.'
   },
   tabs: {
     heading: 'Try it in this browser',

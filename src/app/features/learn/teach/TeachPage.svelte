@@ -1,6 +1,7 @@
 <script lang="ts">
   import { teachText as text } from '../../../i18n/teach'
   import CopyButton from '../../../ui/CopyButton.svelte'
+  import NoBreakText from '../../../ui/NoBreakText.svelte'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'
   import SyllabusTable from './SyllabusTable.svelte'
   import TabClassCard from './TabClassCard.svelte'
@@ -30,7 +31,7 @@
             {#if flags !== undefined}
               {@const command = `${COMMANDS[source]} ${flags}`}
               <p class="command">
-                <code>{command}</code><CopyButton text={command} what={text.command(index + 1)} />
+                <code><NoBreakText text={command} /></code><CopyButton text={command} what={text.command(index + 1)} />
               </p>
             {/if}
           </div>
