@@ -21,7 +21,7 @@ const STATES: readonly { name: string; path: string; keys?: string; buttons?: re
     name: 'whatif',
     path: `?${RUN_QUERY}&n=5&t=6160&a=off.2.4400`,
     keys: 'md',
-    buttons: ['See both'],
+    buttons: ['Before and after'],
     ready: '.comparison .marker'
   },
   {

@@ -11,6 +11,8 @@ const names = (all: string[]) => (all.length <= MAX_NAMES ? listed(all, 0) : lis
 /** A subject of one or more names, followed by the verb that agrees with it. */
 const subject = (all: string[], one: string, many: string) => `${names(all)} ${all.length === 1 ? one : many}`
 const counted = (n: number, noun: string) => `${number(n)} ${noun}${n === 1 ? '' : 's'}`
+const competing = (kind: LabMessageKind) =>
+  kind === 'block' ? 'competing block' : `${MESSAGE[kind]} for a competing block`
 const FAILED_DELIVERY: Record<Exclude<Fate, 'arrived'>, string> = {
   lost: 'is lost',
   cut: 'is stopped by the split',
@@ -98,9 +100,9 @@ export const narrationText = {
       `${isolate(node)} fetches ${counted(messages, 'missed message')} from ${isolate(peer)}.`,
     evidence: 'The evidence is complete.',
     violation: 'It has just happened.',
-    delivery: (from: string, kind: LabMessageKind, to: string, fate: Fate) =>
+    delivery: (from: string, kind: LabMessageKind, to: string, fate: Fate, isCompeting: boolean) =>
       fate === 'arrived'
-        ? `${possessive(from)} ${MESSAGE[kind]} reaches ${isolate(to)}.`
+        ? `${possessive(from)} ${isCompeting ? competing(kind) : MESSAGE[kind]} reaches ${isolate(to)}.`
         : `${possessive(from)} ${MESSAGE[kind]} to ${isolate(to)} ${FAILED_DELIVERY[fate]}.`
   },
   faultStarts: (act: LabAction, name: (node: number) => string) => `${labText.act(act, name)}.`,

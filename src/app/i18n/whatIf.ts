@@ -98,7 +98,7 @@ export const whatIfText = {
 
   summary: 'What this changed',
   measuring: 'Comparing the run with and without your change …',
-  open: 'See both',
+  open: 'Before and after',
   undo: 'Undo the change',
   keep: 'Keep the change',
 

@@ -54,12 +54,14 @@
       })
       .sort((a, b) => a.left - b.left)
   })
+  /** The current time is written above the cursor, in the row of the faults' labels. */
+  const isClearOfCursor = (left: number) => Math.abs(left + LABEL_PX / 3 - x(playback.at)) > LABEL_PX * 0.8
 </script>
 
 <div aria-hidden="true">
   {#each flags as { left, right, label }, i (i)}
     <span class="flag" style:left="{left}px" style:width="{right - left}px">
-      {#if i === 0 || left - flags[i - 1]!.left > LABEL_PX}<b>{label}</b>{/if}
+      {#if isClearOfCursor(left) && (i === 0 || left - flags[i - 1]!.left > LABEL_PX)}<b>{label}</b>{/if}
     </span>
   {/each}
   {#each chips as { height, proposedAt, finalAt, proposer, left, size, next } (height)}

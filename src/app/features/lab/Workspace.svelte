@@ -235,13 +235,15 @@
   }
   @media (max-width: 719px) {
     .with-results {
-      --below: 1.25rem;
+      --below: 3rem;
     }
     :global(.coach) ~ .with-results,
     .with-results:has(> :global(.inspector)) {
       --below: 0rem;
     }
     .hint {
+      align-content: center;
+      min-height: var(--target);
       font-size: var(--step-small);
       line-height: 1.2;
       text-align: center;

@@ -1,7 +1,7 @@
 /** Says what has just happened at a moment of a run. */
 import { FATES, LAB_MESSAGE_KINDS, type LabFetch, type LabScript } from '../../../bridge/lab'
 import { narrationText as text } from '../../i18n/labNarration'
-import { ARRIVED, FINAL_VOTE, outageAt } from './moment'
+import { ARRIVED, FINAL_VOTE, outageAt, type Moment } from './moment'
 import { hasLeader, longWaitMs, roundStart, type BlockEvent, type RunEvent } from './runEvents'
 import type { Trace } from './trace'
 import { byzantineAt } from './voters'
@@ -71,12 +71,16 @@ export function describeEvents(trace: Trace, script: LabScript, together: readon
 }
 
 /** Describes a message whose journey ends at exactly this time, or returns ''. */
-export function describeDelivery(trace: Trace, script: LabScript, time: number): string {
-  const { messages: m, room } = trace
+export function describeDelivery(trace: Trace, script: LabScript, { at: time, leadingBlock }: Moment): string {
+  const { messages: m, room, blocks } = trace
   for (let i = trace.sentBy(time - trace.maxLatencyMs - 1), end = trace.sentBy(time); i < end; i++) {
     if (m.arriveAt[i] !== time || m.kind[i]! > FINAL_VOTE) continue
     const fate = m.fate[i] === ARRIVED && outageAt(script, m.to[i]!, time) !== null ? 'off' : FATES[m.fate[i]!]!
-    return text.event.delivery(room.names[m.from[i]!]!, LAB_MESSAGE_KINDS[m.kind[i]!]!, room.names[m.to[i]!]!, fate)
+    const block = m.block[i]!
+    const isCompeting =
+      leadingBlock !== null && block !== leadingBlock && blocks[block]?.height === blocks[leadingBlock]!.height
+    const [from, to] = [room.names[m.from[i]!]!, room.names[m.to[i]!]!]
+    return text.event.delivery(from, LAB_MESSAGE_KINDS[m.kind[i]!]!, to, fate, isCompeting)
   }
   return ''
 }

@@ -179,3 +179,12 @@ describe('the narration', { tags: 'slow' }, () => {
     expect(noteOf(one, two, true)).not.toContain('can vote')
   })
 })
+
+it('calls a block competing only if the headline is about another one', async () => {
+  const { narrate } = await runOf('r=midnight.lowestHash&n=5')
+  expect(narrate(6120).headline).toContain('Quartz’s block #3')
+  expect(narrate(6120).event?.text).toBe('Otter’s competing block reaches Moth.')
+  const events = Array.from({ length: 200 }, (_, ms) => narrate(6120 + ms).event?.text).join(' ')
+  expect(events).toContain('Otter’s vote reaches')
+  expect(events).not.toContain('Quartz’s competing')
+})

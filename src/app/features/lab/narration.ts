@@ -283,6 +283,6 @@ export function narrateMoment(trace: Trace, script: LabScript, moment: Moment, h
     narrateMissingProposal(scene) ??
     narrateRound(scene)
   const now = past.filter(({ at }) => at === moment.at)
-  const event = now.length > 0 ? describeEvents(trace, script, now) : describeDelivery(trace, script, moment.at)
+  const event = now.length > 0 ? describeEvents(trace, script, now) : describeDelivery(trace, script, moment)
   return event === '' ? narration : { ...narration, event: { text: event, isMinor: now.length === 0 } }
 }

@@ -12,7 +12,7 @@ const STALL_INTERVALS = 1.5
 
 export function narrateRecordedMoment(room: RecordedRoom, moment: Moment): Narration {
   const narration = narrateRound(room, moment)
-  const delivery = describeDelivery(room.trace, { ...room.script, acts: [] }, moment.at)
+  const delivery = describeDelivery(room.trace, { ...room.script, acts: [] }, moment)
   return delivery === '' ? narration : { ...narration, event: { text: delivery, isMinor: true } }
 }
 
