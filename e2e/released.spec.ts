@@ -131,8 +131,9 @@ describe('browser data from release 83bdf80b', () => {
       const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 4, START_MS)
       expect(status).toMatchObject({ name: 'Vole-64', family: 'chaos', quorum: { validators: 4 } })
       expect(await hashAt(page, 4)).toBe('f265dc80c1041bde6f229553549c28c46a88a4b423bf49a7a1cf152295813330')
-      await showScreen(page, '#/alliances?open=standings')
+      await showScreen(page, '#/alliances?open=goals')
       await page.locator('li.done[data-goal="ally"]').waitFor()
+      await page.keyboard.press('Escape')
       await waitForStatus(page, 'new final blocks', each => each.finalHeight > status.finalHeight + 2, START_MS)
     }))
 

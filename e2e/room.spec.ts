@@ -170,7 +170,7 @@ describe('a room with an authority (administrator key)', () => {
       await waitFor(
         'the new family on the room card',
         () => card.innerText(),
-        text => /Family\s+Chaos/.test(text),
+        text => /Taking turns/.test(text),
         SOON_MS
       )
       await hideTab(page)

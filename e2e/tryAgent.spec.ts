@@ -28,7 +28,7 @@ it('ranks a scripted draft, keeps the results when stopped, and names the line o
     const editor = await openDisclosure(page, 'Settings and script')
     await editor.getByRole('group', { name: 'Edit as' }).getByText('Script').click()
     await page.getByRole('button', { name: 'The attentive agent' }).click()
-    await editor.getByText('Custom, with a script').waitFor()
+    await editor.getByText('custom, with a script').waitFor()
     await card.getByRole('button', { name: 'Try my agent' }).click()
     await stopEarly()
     const names = await rows.allInnerTexts()
