@@ -20,6 +20,7 @@
   import ThemeButton from './shell/ThemeButton.svelte'
   import { openClass } from './features/classroom/openClass.svelte'
   import LiveScreen from './features/live/LiveScreen.svelte'
+  import JoinPanel from './features/room/JoinPanel.svelte'
   import RejoinCard from './features/room/RejoinCard.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
   import { LAZY_COMPONENTS } from './shell/lazyComponents'
@@ -89,7 +90,10 @@
     if (isStudying || isCutOff(session.node.peers)) return
     // The testnet's summary knows the faults that one node's events can only guess at.
     if (route.screen === 'testnet' && session.settings.isInTestnet) return
-    for (const event of events) if (shouldAnnounce(event, Date.now())) app.announcer.announce(event.text)
+    const showsAlliances = ['now', 'alliances', 'agent'].includes(route.screen)
+    for (const event of events)
+      if (shouldAnnounce(event, Date.now()))
+        app.announcer.announce(event.text, { isOnScreen: showsAlliances && event.kind === 'social' })
   }
 
   onMount(() => {
@@ -99,6 +103,7 @@
       app.router.start(() => {
         hasNavigated = true
         overlay.loadFailures = 0
+        app.announcer.dismiss()
         void tick().then(() => focusHeading(main))
       }),
       app.clock.start(),
@@ -205,6 +210,9 @@
     {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}<NoWebAssembly
         problem={wasmProblem}
       />{/await}
+  {:else if session.tab.isRestarting && ['now', 'chain', 'block'].includes(route.screen)}
+    <h1 class="visually-hidden" tabindex="-1">{t.nav.sections.room}</h1>
+    <JoinPanel />
   {:else if route.screen === 'now' && !session.live && openClass.board}
     {#await import('./features/classroom/JoinClassScreen.svelte') then { default: JoinClass }}<JoinClass
         board={openClass.board}
@@ -235,7 +243,13 @@
   {/if}
 </main>
 
-<div class={['toast', app.announcer.text !== '' && 'shown']} role="status" aria-live="polite">{app.announcer.text}</div>
+<div
+  class={['toast', app.announcer.isOnScreen ? 'visually-hidden' : app.announcer.text !== '' && 'shown']}
+  role="status"
+  aria-live="polite"
+>
+  {app.announcer.text}
+</div>
 {#if overlay.open !== null}
   {#await DIALOGS[overlay.open]() then { default: Opened }}
     <Opened onclose={() => (overlay.open = null)} />

@@ -99,7 +99,9 @@ function start(): void {
     // link may lead to a different network than last time.
     const isRoomLink = parseRoute(location.hash).screen === 'room'
     // A student who follows a class may already have a tab at this address.
-    void (settings.wasNode && !isRoomLink && returningName() === null ? session.tab.join() : session.simulation.open())
+    void (settings.wasNode && !isRoomLink && returningName() === null
+      ? session.tab.joinAgain()
+      : session.simulation.open())
   }
   void import('./shell/browserTranslation').then(({ supportBrowserTranslation }) =>
     supportBrowserTranslation(document.body, () =>

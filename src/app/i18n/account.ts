@@ -9,13 +9,12 @@ export const accountText = {
   noRewards: 'Units are play money. Blocks pay their rewards to full nodes, and this tab is a light node.',
   name: {
     change: 'Change name…',
-    title: 'Change your name',
-    why: (name: string) =>
-      `The chain records a name once, for one key, so ${isolate(name)} cannot be renamed. You can start again with a new key and a new name.`,
+    title: 'Start again under another name',
+    why: 'A name belongs to one key for good, so a new name needs a new key.',
     cost: (name: string) =>
       `You get a new face and a new balance. The units, allies and influence of ${isolate(name)} stay with the old key, which is erased from this browser.`,
     needsInvitation: 'This room is by invitation only, so the new key must be invited too.',
-    isFounder: 'This network depends on your present key, so do that in another room.',
+    isFounder: 'This network depends on your present key, so you can start again only in another room.',
     label: 'New name',
     confirm: 'Erase the old key and join again'
   },

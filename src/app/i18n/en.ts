@@ -71,6 +71,7 @@ export const en = {
     notJoined: 'You have not joined a room',
     join: 'Join a room',
     joining: { room: 'Joining the room', testnet: 'Joining the testnet' },
+    restarting: 'Reconnecting to the room',
     failed: 'Not joined',
     peers: (n: number) => plural(n, 'peer'),
     height: (h: number) => `#${h}`,
@@ -91,6 +92,7 @@ export const en = {
     play: 'Play',
     joinNote: 'Join a room, a small blockchain network. Your tab becomes one of its computers, called nodes.',
     name: 'Your name',
+    nameIsFixed: '(permanent)',
     ways: {
       label: 'More to do',
       learn: 'Learn how consensus works.',
@@ -113,9 +115,9 @@ export const en = {
     simFailed: (why: string) => `The simulation could not be started (${why}). You can still join as a node.`,
     forBlock: (h: number) => `for block #${h}`,
     votes: (have: number, all: number) => `${have} of ${plural(all, 'vote')}`,
+    madeFinal: (h: number) => `made #${h} final`,
     needed: (quorum: number) => `${quorum} needed`,
     kind: { server: 'the server', practice: 'bot' },
-    serverTag: 'server',
     column: {
       node: 'Node',
       state: 'State',
@@ -129,7 +131,7 @@ export const en = {
     nodeState: (online: boolean, height: number | null) =>
       online ? (height === null ? 'online' : `online, at block #${height}`) : 'offline',
     strip: 'Newest blocks',
-    emptyStrip: 'No blocks yet.',
+    emptyStrip: 'Waiting for blocks.',
     others: (n: number) => `+${n}`,
     openNode: (name: string) => `${isolate(name)}: details`
   },
@@ -184,10 +186,11 @@ export const en = {
 
   start: {
     heading: 'Joining',
+    restarting: 'Restarting your node',
     steps: {
       server: 'Ask the server for the network’s details',
       worker: 'Load the node',
-      node: 'Open your key and chain, and find peers'
+      node: 'Find the other nodes'
     } satisfies Record<StartStep, string>,
     done: 'done',
     elapsed: (ms: number) => `${duration(ms)} so far`,

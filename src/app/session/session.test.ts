@@ -181,6 +181,22 @@ describe('starting and stopping the tab’s node', () => {
     expect(page.sim.nodes).toHaveLength(5)
   })
 
+  it('does not show the simulation between one node and the next', async () => {
+    const page = session()
+    await page.tab.join()
+    const open = vi.spyOn(page.simulation, 'open')
+    await page.tab.stop(() => {
+      const joined = page.tab.join()
+      expect(page.tab).toMatchObject({ phase: 'starting', isRestarting: true })
+      return joined
+    })
+    expect(open).not.toHaveBeenCalled()
+    expect(page.tab).toMatchObject({ phase: 'live', isRestarting: false })
+    await page.tab.stop(() => undefined)
+    expect(page.tab).toMatchObject({ phase: 'simulation', isRestarting: false })
+    expect(page.sim.nodes).toHaveLength(5)
+  })
+
   it('resolves pending requests with the error "not-a-node" when the node stops', async () => {
     const page = session()
     await page.tab.join()

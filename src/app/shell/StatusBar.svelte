@@ -51,7 +51,8 @@
       <WhyButton about={{ about: 'me' }} />
     </p>
   {:else}
-    <ul><li class="place">{tab.phase === 'failed' ? text.failed : text.joining[place]}</li></ul>
+    {@const starting = tab.isRestarting && place === 'room' ? text.restarting : text.joining[place]}
+    <ul><li class="place">{tab.phase === 'failed' ? text.failed : starting}</li></ul>
   {/if}
 </section>
 
@@ -65,6 +66,7 @@
     min-width: 0;
     min-height: 28px;
     font-size: 0.875rem;
+    line-height: 24px;
     font-variant-numeric: tabular-nums;
   }
   ul {
@@ -73,6 +75,11 @@
     align-items: center;
     gap: 0 var(--gap-2);
   }
+  p {
+    gap: var(--gap-1);
+    height: 24px;
+  }
+  p,
   li,
   li a {
     display: flex;
@@ -111,7 +118,6 @@
     display: block;
     max-width: min(18em, 48vw);
     color: inherit;
-    line-height: 24px;
     white-space: nowrap;
     text-overflow: ellipsis;
     overflow: hidden;

@@ -12,11 +12,18 @@ const OUTCOME_MS = 10_000
 /** The most outcomes that wait to be shown. Any more would be shown too late to be of use. */
 const MAX_WAITING_OUTCOMES = 8
 
+interface Message {
+  text: string
+  /** The screen shows the same news, so only a screen reader needs the message. */
+  isOnScreen?: boolean
+}
+
 export class Announcer {
   /** The current announcement, or ''. */
   text = $state('')
+  isOnScreen = $state(false)
   paused = $state(false)
-  #pending: string | null = null
+  #pending: Message | null = null
   #outcomes: string[] = []
   #isShowingOutcome = false
   #timer: ReturnType<typeof setTimeout> | null = null
@@ -25,9 +32,9 @@ export class Announcer {
    * Announces the text now, or after the current message. A newer message replaces one that is
    * still waiting.
    */
-  announce(text: string): void {
+  announce(text: string, options?: Omit<Message, 'text'>): void {
     if (this.paused) return
-    this.#pending = text
+    this.#pending = { text, ...options }
     if (this.#timer === null) this.#showNext()
   }
 
@@ -35,9 +42,9 @@ export class Announcer {
    * Announces the result of a user action (such as "Copied") immediately, ahead of any chain
    * events.
    */
-  announceNow(text: string): void {
+  announceNow(text: string, options?: Omit<Message, 'text'>): void {
     this.#pending = null
-    this.#show(text)
+    this.#show({ text, ...options })
   }
 
   /**
@@ -49,18 +56,25 @@ export class Announcer {
     if (!this.#isShowingOutcome) this.#showNext()
   }
 
+  /** Drops the current and the waiting message. Outcomes stay, because the user may have missed them. */
+  dismiss(): void {
+    this.#pending = null
+    if (!this.#isShowingOutcome) this.#showNext()
+  }
+
   #showNext(): void {
     const outcome = this.#outcomes.shift()
-    if (outcome !== undefined) return this.#show(outcome, true)
+    if (outcome !== undefined) return this.#show({ text: outcome }, true)
     const next = this.#pending
     this.#pending = null
     this.#show(next)
   }
 
-  #show(text: string | null, isOutcome = false): void {
+  #show(message: Message | null, isOutcome = false): void {
     if (this.#timer !== null) clearTimeout(this.#timer)
-    this.text = text ?? ''
+    this.text = message?.text ?? ''
+    this.isOnScreen = message?.isOnScreen ?? false
     this.#isShowingOutcome = isOutcome
-    this.#timer = text === null ? null : setTimeout(() => this.#showNext(), isOutcome ? OUTCOME_MS : MESSAGE_GAP_MS)
+    this.#timer = message === null ? null : setTimeout(() => this.#showNext(), isOutcome ? OUTCOME_MS : MESSAGE_GAP_MS)
   }
 }

@@ -53,6 +53,26 @@ describe('Announcer', () => {
     expect(announcer.text).toBe('Copied.')
   })
 
+  it('dismisses the current and the waiting message, but not an outcome', () => {
+    const announcer = new Announcer()
+    announcer.announce('one')
+    announcer.announce('two')
+    announcer.dismiss()
+    expect(announcer.text).toBe('')
+    announcer.announceOutcome('Failed.')
+    announcer.dismiss()
+    expect(announcer.text).toBe('Failed.')
+  })
+
+  it('marks only the message that repeats the screen', () => {
+    const announcer = new Announcer()
+    announcer.announce('one', { isOnScreen: true })
+    announcer.announce('two')
+    expect([announcer.text, announcer.isOnScreen]).toEqual(['one', true])
+    vi.advanceTimersToNextTimer()
+    expect([announcer.text, announcer.isOnScreen]).toEqual(['two', false])
+  })
+
   it('shows no message while announcements are paused', () => {
     const announcer = new Announcer()
     announcer.paused = true

@@ -163,6 +163,12 @@ describe('speechBubbles', () => {
     ])
     expect([...speechBubbles(events, 12_500).keys()]).toEqual(['a'])
   })
+  it('drops an offer’s bubble once the offer has its answer', () => {
+    const offer = { ...event(1000, 'a', 'Allies?'), topic: 'offer' as const, agents: ['a', 'b'] }
+    const answer = { ...event(2000, 'b', 'Allies!'), topic: 'alliance' as const, agents: ['b', 'a'] }
+    expect([...speechBubbles([offer, answer], 3000).keys()]).toEqual(['b'])
+    expect([...speechBubbles([answer, offer], 3000).keys()]).toEqual(['b', 'a'])
+  })
   it('prefers a remark to the user to a later one', () => {
     const events = [{ ...event(1000, 'a', 'Nice meme!'), mine: true as const }, event(2000, 'a', 'Hm.')]
     expect(speechBubbles(events, 3000).get('a')!.says).toBe('Nice meme!')

@@ -65,7 +65,7 @@
     <!--
       The page's own status message is behind the dialog, where it is neither visible nor announced.
     -->
-    <p class="told" role="status">{announcer.text}</p>
+    <p class={announcer.isOnScreen ? 'visually-hidden' : 'told'} role="status">{announcer.text}</p>
   </div>
 </dialog>
 

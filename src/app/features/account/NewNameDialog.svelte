@@ -29,16 +29,17 @@
     chosenName.typed = name
     isWorking = true
     await session.tab.leave()
-    const erased = await eraseAgent(session)
+    const erased = await eraseAgent(session, () => {
+      onclose()
+      return joinUnderChosenName(session, room)
+    })
     isWorking = false
-    if (!erased.ok) return void (rejection = erased.message)
-    onclose()
-    await joinUnderChosenName(session, room)
+    if (!erased.ok) rejection = erased.message
   }
 </script>
 
 <Dialog title={text.title} {onclose}>
-  <p>{text.why(status.name)}</p>
+  <p>{text.why}</p>
   {#if status.room.authority?.mine || session.settings.isInTestnet}
     <p class="caution">{text.isFounder}</p>
   {:else}

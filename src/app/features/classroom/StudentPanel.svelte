@@ -129,7 +129,7 @@
   async function rejoinAsNewNode() {
     const displayName = me!.name
     rememberDisplayName(displayName)
-    if ((await eraseAgent(session)).ok) await session.tab.join(null, displayName)
+    await eraseAgent(session, () => session.tab.join(null, displayName))
   }
   let tapped = $state.raw<typeof client.answer>()
   function answer(option: number) {

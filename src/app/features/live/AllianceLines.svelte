@@ -2,7 +2,7 @@
   import { t } from '../../i18n'
   import { storyText } from '../../i18n/roomStory'
   import { useApp } from '../../shell/appContext'
-  import { RING_CROWD_THRESHOLD, type RingGeometry } from './ringLayout'
+  import { dialRadius, RING_CROWD_THRESHOLD, type RingGeometry } from './ringLayout'
   import { ringTies, type Tie } from './ringTies'
 
   /** Draws alliances, open offers and recent breaks as lines between the members on the ring. */
@@ -21,6 +21,7 @@
   const me = $derived(view.status?.publicKey)
   const ties = $derived(ringTies(view.social?.alliances ?? [], view.events, height, geometry))
   const size = $derived(geometry.size)
+  const rim = $derived(dialRadius(geometry.radius) + 2)
   const isCrowd = $derived(geometry.positions.size > RING_CROWD_THRESHOLD)
 
   function describe({ status, mine, members }: Tie): string {
@@ -31,9 +32,15 @@
 
 {#if ties.length > 0}
   <svg viewBox="{-size / 2} {-size / 2} {size} {size}" role="group" aria-label={storyText.ties.label}>
+    <clipPath id="outside-dial">
+      <path
+        clip-rule="evenodd"
+        d="M{-size} {-size}H{size}V{size}H{-size}ZM{-rim} 0A{rim} {rim} 0 0 0 {rim} 0A{rim} {rim} 0 0 0 {-rim} 0"
+      />
+    </clipPath>
     {#each ties as tie (tie.id)}
       <g class={[tie.status, tie.mine && 'mine']} role="img" aria-label={describe(tie)}>
-        <path class="line" d={tie.path} />
+        <path class="line" d={tie.path} clip-path="url(#outside-dial)" />
         {#if tie.mine || tie.status === 'broken' || !isCrowd}
           <g transform="translate({tie.symbol.x} {tie.symbol.y}) scale({tie.mine ? 1 : 0.8})">
             <circle r="10" /><path class="symbol" d={SYMBOLS[tie.status]} />

@@ -78,7 +78,6 @@
           <span class="picture">
             <Avatar publicKey={block.proposer} size="34px" eyes="open" />
             {#if outlineMine && BlockPicture}<BlockPicture height={block.height} />{/if}
-            {#if view.servers.has(block.proposer)}<span class="tag">{t.now.serverTag}</span>{/if}
           </span>
           <span class="proposer struck"
             ><Avatar publicKey={block.proposer} size="20px" />
@@ -163,13 +162,6 @@
     overflow: hidden;
     border-radius: 5px;
     background: var(--accent-soft);
-  }
-  .tag {
-    position: absolute;
-    inset: auto auto 0 0;
-    padding-inline: 4px;
-    background: var(--accent-soft);
-    font-size: 0.6875rem;
   }
   .foot {
     display: flex;

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { dialRadius, MIN_RADIUS_FOR_TICKS } from './ringLayout'
+
   /** The clock face and its hand, which shows the elapsed fraction of the block interval. */
   let { radius, size, share }: { radius: number; size: number; share: number } = $props()
 
@@ -8,18 +10,13 @@
    */
   const TICKS = 60
   const TICKS_PER_HOUR = 5
-  /**
-   * The smallest dial radius, in pixels, at which tick marks are drawn. On a smaller dial they
-   * would overlap the text.
-   */
-  const MIN_RADIUS_FOR_TICKS = 170
   /** The hand is drawn as four arcs, so that each step repaints only a quarter of the face. */
   const QUARTERS = [0, 0.25, 0.5, 0.75]
 
   const pointAt = (fraction: number, distance: number) =>
     `${Math.sin(fraction * 2 * Math.PI) * distance} ${-Math.cos(fraction * 2 * Math.PI) * distance}`
-  const inner = $derived(radius * (radius < MIN_RADIUS_FOR_TICKS ? 0.56 : 0.64))
-  const rail = $derived(inner + 5)
+  const rail = $derived(dialRadius(radius))
+  const inner = $derived(rail - 5)
   const minutes = $derived(tickPath(i => i % TICKS_PER_HOUR !== 0, inner - 7))
   const hours = $derived(tickPath(i => i % TICKS_PER_HOUR === 0, inner - 12))
 

@@ -235,8 +235,13 @@
                   {@attach animateProposal}><Avatar publicKey={proposer} size="16px" /></span
                 >{/each}
             </p>
-            <p class="label votes">{t.now.votes(leadingVotes, round.totalWeight)}</p>
-            <p class="label votes">{t.now.needed(round.neededWeight)}</p>
+            {#if leadingVotes === 0 && remainingMs > 0 && head?.status === 'final' && 3 * head.finalisedWeight > 2 * head.totalWeight}
+              <p class="label votes">{t.now.votes(head.finalisedWeight, head.totalWeight)}</p>
+              <p class="label votes">{t.now.madeFinal(head.height)}</p>
+            {:else}
+              <p class="label votes">{t.now.votes(leadingVotes, round.totalWeight)}</p>
+              <p class="label votes">{t.now.needed(round.neededWeight)}</p>
+            {/if}
           {/if}
         {/if}
       </div>

@@ -49,9 +49,20 @@ const ASIDE_SHOWN_MS = 4000
  *   the user, or else the latest.
  */
 export function speechBubbles(events: readonly EventView[], now: number): Map<string, EventView> {
-  const recent = events.filter(
-    ({ at, says, aside, mine }) => says !== undefined && now - at < (aside && !mine ? ASIDE_SHOWN_MS : RECENT_EVENT_MS)
-  )
+  const isAnswered = (offer: EventView): boolean =>
+    offer.topic === 'offer' &&
+    events
+      .slice(events.indexOf(offer))
+      .some(
+        ({ topic, agents }) =>
+          (topic === 'alliance' || topic === 'declined') && offer.agents.every(key => agents.includes(key))
+      )
+  const recent = events
+    .filter(
+      ({ at, says, aside, mine }) =>
+        says !== undefined && now - at < (aside && !mine ? ASIDE_SHOWN_MS : RECENT_EVENT_MS)
+    )
+    .filter(event => !isAnswered(event))
   return new Map([...recent, ...recent.filter(({ mine }) => mine)].map(event => [event.agents[0]!, event]))
 }
 

@@ -143,3 +143,9 @@ export function ringPositions(count: number, gap: 'left' | 'top' = 'top'): RingP
   const first = (gap === 'left' ? -Math.PI / 2 : 0) + Math.PI - ((count - 1) / 2) * step
   return Array.from({ length: count }, (_, i) => ({ x: Math.sin(first + i * step), y: -Math.cos(first + i * step) }))
 }
+
+/** The smallest radius of a ring, in pixels, whose clock has room for tick marks beside its text. */
+export const MIN_RADIUS_FOR_TICKS = 170
+
+/** Returns the radius of the clock's rim in a ring of the given radius. */
+export const dialRadius = (radius: number): number => radius * (radius < MIN_RADIUS_FOR_TICKS ? 0.56 : 0.64) + 5

@@ -2,7 +2,7 @@
 import type { AllianceView } from '../../../bridge/alliances'
 import type { Hex } from '../../../bridge/hex'
 import type { EventView } from '../../../bridge/views/events'
-import { RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from './ringLayout'
+import { dialRadius, RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from './ringLayout'
 
 export interface Tie {
   id: Hex
@@ -19,8 +19,6 @@ export interface Tie {
 const BREAK_SHOWN_BLOCKS = 6
 /** The most alliances between other agents that are drawn. More lines could not be told apart. */
 const MAX_OTHER_TIES = 10
-/** No symbol is nearer to the centre than this fraction of the ring's radius, where the dial has text. */
-const DIAL_TEXT_RADIUS = 0.58
 /** How far inside the rim the middle of a line is at least, so that no avatar covers it. */
 const MIN_BEND_PX = 30
 
@@ -65,7 +63,8 @@ function lineBetween(from: RingPosition, to: RingPosition, radius: number): Pick
     const inwards = (px: number) => ({ x: middle.x * (1 - px / distance), y: middle.y * (1 - px / distance) })
     return { path: `M${point(from)}Q${point(inwards(2 * bend))} ${point(to)}`, symbol: inwards(bend) }
   }
-  const shift = Math.sqrt(Math.max(0, (DIAL_TEXT_RADIUS * radius) ** 2 - distance ** 2)) / length
+  // A line passes behind the clock, so its symbol moves out to the clock's rim.
+  const shift = Math.sqrt(Math.max(0, dialRadius(radius) ** 2 - distance ** 2)) / length
   return {
     path: `M${point(from)}L${point(to)}`,
     symbol: { x: middle.x + shift * (from.x - to.x), y: middle.y + shift * (from.y - to.y) }

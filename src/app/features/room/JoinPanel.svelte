@@ -61,7 +61,7 @@
     {#if openClass.board === null}
       <form onsubmit={join} novalidate>
         {#if session.settings.name === null}
-          <label class="small muted" for={id}>{t.now.name}</label>
+          <label class="small muted" for={id}>{t.now.name} {t.now.nameIsFixed}</label>
           <NameInput
             {id}
             autocomplete="nickname"
@@ -80,8 +80,9 @@
     {/if}
   </div>
 {:else if session.tab.phase === 'starting'}
-  <section class="card steps" aria-label={t.start.heading}>
-    <h2>{t.start.heading}</h2>
+  {@const heading = session.tab.isRestarting ? t.start.restarting : t.start.heading}
+  <section class="card steps" aria-label={heading}>
+    <h2>{heading}</h2>
     <ol class="stack wide">
       {#each STEPS as step, i (step)}
         <li
@@ -176,5 +177,11 @@
   }
   .failed {
     border-color: var(--bad);
+  }
+  /* The whole list would cover the ring. */
+  @media (max-width: 719px) {
+    li:not(.active) {
+      display: none;
+    }
   }
 </style>

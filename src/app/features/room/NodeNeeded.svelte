@@ -14,7 +14,7 @@
 {#if session.live}
   <p data-testid="needs-full">{needsFull}</p>
 {:else}
-  <p>{needsNode}</p>
+  {#if session.tab.phase !== 'starting'}<p>{needsNode}</p>{/if}
   <div><JoinPanel /></div>
 {/if}
 

@@ -20,6 +20,6 @@ export async function joinUnderChosenName(session: Session, room: Room | null = 
   chosenName.rejection = name === null ? nameProblem(chosenName.typed) : ''
   if (name === null) return
   if (session.settings.name === null) rememberDisplayName(chosenName.typed.trim())
-  if (session.live) await session.tab.stop()
-  await session.tab.join(room, name)
+  const join = () => session.tab.join(room, name)
+  await (session.live ? session.tab.stop(join) : join())
 }

@@ -200,14 +200,15 @@ export class Testnet {
     const { tab, settings } = this.#session
     settings.rememberRoom()
     await tab.leave()
-    await tab.stop()
-    // The testnet needs this tab's vote.
-    if (settings.role === 'light') settings.change({ role: null })
-    await tab.join({
-      networkId: plan.networkId,
-      relays: [],
-      isTestnet: true,
-      ...(isChaosTestnet(plan) && { isChaosRoom: true })
+    await tab.stop(() => {
+      // The testnet needs this tab's vote.
+      if (settings.role === 'light') settings.change({ role: null })
+      return tab.join({
+        networkId: plan.networkId,
+        relays: [],
+        isTestnet: true,
+        ...(isChaosTestnet(plan) && { isChaosRoom: true })
+      })
     })
   }
 
@@ -216,11 +217,12 @@ export class Testnet {
     if (!settings.isInTestnet) return
     // The others keep running if another tab takes over, so tell them not to wait for this node.
     if (this.plan !== null) await tab.leave()
-    await tab.stop()
-    // A user who has not joined a room yet is offered the name from the testnet.
-    chosenName.typed = settings.name ?? chosenName.typed
-    // Do not wait for the start, which lasts until the room's server answers.
-    if (settings.restoreRoom()) void tab.join()
+    await tab.stop(() => {
+      // A user who has not joined a room yet is offered the name from the testnet.
+      chosenName.typed = settings.name ?? chosenName.typed
+      // Do not wait for the start, which lasts until the room's server answers.
+      if (settings.restoreRoom()) void tab.join()
+    })
   }
 
   async #run(task: NonNullable<Testnet['task']>, work: () => Promise<void>): Promise<void> {

@@ -31,12 +31,13 @@ export async function startImportedNode({ tab, settings }: Session, { networkId 
 /**
  * Erases this agent's identity and chain and returns to the simulation. The caller must confirm
  * with the user first.
+ * @param next joins as a new agent instead of returning to the simulation
  */
-export async function eraseAgent({ tab, settings }: Session): Promise<Result<null>> {
+export async function eraseAgent({ tab, settings }: Session, next?: () => Promise<void>): Promise<Result<null>> {
   const result = await tab.ask(api => api.erase())
   if (result.ok) {
     settings.change({ name: null })
-    await tab.stop()
+    await tab.stop(next)
   }
   return result
 }

@@ -64,6 +64,8 @@ export class TabNode implements NodeClient {
   phase = $state<Phase>('simulation')
   step = $state<StartStep>('server')
   stepSince = $state(0)
+  /** Whether the start in progress replaces an earlier node, so that there is no simulation to show. */
+  isRestarting = $state(false)
   failure = $state.raw<StartFailure | null>(null)
   /** The server's bootstrap data from the last start, or null before the first start. */
   server = $state.raw<Bootstrap | null>(null)
@@ -333,14 +335,17 @@ export class TabNode implements NodeClient {
     this.resubmission = history.ok ? await this.ask(api => api.resubmit(history.value)) : history
   }
 
-  /** Stops the node. Its identity and chain stay in storage. */
-  async stop(): Promise<void> {
+  /**
+   * Stops the node. Its identity and chain stay in storage.
+   * @param next may join again at once, in which case the simulation is not shown in between
+   */
+  async stop(next?: () => Promise<void> | void): Promise<void> {
     this.key.passphrase = null
     this.key.locked = null
     this.#environment.settings.change({ wasNode: false, room: null })
     await this.extras?.removeAll()
     await this.#stopNode()
-    await this.#fallback.open()
+    await Promise.all([next?.(), this.phase === 'simulation' && this.#showFallback()])
   }
 
   async setVisible(visible: boolean): Promise<void> {
@@ -374,7 +379,13 @@ export class TabNode implements NodeClient {
 
   /** Call this when the page returns from the back/forward cache. */
   async resume(): Promise<void> {
-    if (this.#wasSuspended) await this.join()
+    if (this.#wasSuspended) await this.joinAgain()
+  }
+
+  /** Starts the node that this tab ran before a reload or a suspension. */
+  async joinAgain(): Promise<void> {
+    this.isRestarting = !this.live
+    await this.join()
   }
 
   async #start(
@@ -479,6 +490,7 @@ export class TabNode implements NodeClient {
   #onStarted(status: Status, place: string | null = null): void {
     this.view.status ??= status
     this.phase = 'live'
+    this.isRestarting = false
     // Request persistent storage now that there is data to lose. If the browser shows a prompt, the
     // user has just pressed the join button and has the context for it.
     void this.#environment.requestPersistence?.().catch(() => false)
@@ -536,7 +548,12 @@ export class TabNode implements NodeClient {
     if (code.startsWith('checkpoint-')) this.#environment.settings.forgetCheckpoint()
     this.phase = 'failed'
     this.#closeWorker()
-    void this.#fallback.open()
+    void this.#showFallback()
+  }
+
+  #showFallback(): Promise<void> {
+    this.isRestarting = false
+    return this.#fallback.open()
   }
 
   async #stopNode(): Promise<void> {
@@ -548,6 +565,7 @@ export class TabNode implements NodeClient {
       await Promise.race([this.#connection?.api.stop(), timeout])
     } finally {
       this.#closeWorker()
+      this.isRestarting ||= this.live
       this.phase = 'simulation'
     }
   }
