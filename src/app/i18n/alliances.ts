@@ -140,10 +140,9 @@ export const allianceText = {
   },
   breaking: {
     breakTitle: 'Break this alliance?',
-    breakRules: (penalty: number, names: string[]) =>
-      `You will lose ${penalty} reputation points out of 1000 and 400 points of trust from ${listed(names, 0)}, which lowers your influence.`,
-    breakPenalty: (points: number) =>
-      `${points === 0 ? 'You will lose no reputation.' : `You will lose ${points} reputation points out of 1000, and reputation never grows back.`} If the next block breaks the alliance, it will cost:`,
+    breakCost: (influence: BeforeAndAfter | null, names: string[]) =>
+      `${influence === null ? 'You will lose influence' : `Your influence will go from ${influence.before} to ${influence.after}`}, and ${listed(names, 0)} will trust you less.`,
+    breakLasts: 'Part of the loss is permanent.',
     breakIsPublic: 'The whole room will see that you broke the alliance, and you cannot undo it.',
     botsRemember: 'A bot remembers it, and may turn down your offers for a while.',
     breakDo: 'Break it',

@@ -17,8 +17,8 @@ export const standingsText = {
   toNode: 'Open the Node screen',
   rewards: (thousandths: number) => (thousandths / 1000).toFixed(1),
   period: (startsAt: StandingsView['startsAt'], first: number, blocks: number) =>
-    `Influence grows with allies, trust and good memes, but never adds to a vote. Blocks count ${
-      startsAt === 'limit' ? `over the last ${blocks}` : `from #${first}`
+    `Influence grows with allies, trust and good memes, but never adds to a vote. The table counts the blocks won ${
+      startsAt === 'limit' ? `among the last ${blocks}` : `since block #${first}`
     }.`,
   measure: 'Show in the chart',
   measures: { influence: 'Influence', blocks: 'Blocks won', rewards: 'Rewards' } satisfies Record<

@@ -49,7 +49,7 @@
     openOffers = own.flatMap(({ id, status }) => (status === 'offered' ? id : []))
     if (answered === undefined) return
     const names = answered.members.flatMap(({ publicKey, name }) => (publicKey === me?.publicKey ? [] : name))
-    announcer.announceNow(text.answered(names, answered.status === 'active'))
+    announcer.announceNow(text.answered(names, answered.status === 'active'), { isOnScreen: true })
   })
 </script>
 

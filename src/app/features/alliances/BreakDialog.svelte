@@ -3,9 +3,8 @@
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../shell/appContext'
   import Dialog from '../../ui/Dialog.svelte'
-  import { effectLines } from './allianceSentences'
 
-  /** Asks before breaking an alliance. A light node cannot work out the cost, so it quotes the rules. */
+  /** Asks before breaking an alliance. A light node cannot work out the cost, so it gives no figures. */
   let { alliance, onbreak, onclose }: { alliance: AllianceView; onbreak: () => void; onclose: () => void } = $props()
   const { session } = useApp()
   const text = allianceText.breaking
@@ -19,14 +18,10 @@
 </script>
 
 <Dialog title={text.breakTitle} {onclose}>
-  {#if cost === null}
-    <p>{text.breakRules(alliance.terms.breakPenalty, allies)}</p>
-  {:else}
-    <p>{text.breakPenalty(cost.reputation.before - cost.reputation.after)}</p>
-    <ul class="caution">
-      {#each effectLines(cost, key => session.node.names.get(key) ?? '?') as line, i (i)}<li>{line}</li>{/each}
-    </ul>
-  {/if}
+  <p class="caution">
+    {text.breakCost(cost?.influence ?? null, allies)}
+    {#if cost ? cost.reputation.after < cost.reputation.before : alliance.terms.breakPenalty > 0}{text.breakLasts}{/if}
+  </p>
   <p>
     {text.breakIsPublic}{alliance.members.some(({ publicKey }) => session.node.isBot(publicKey))
       ? ` ${text.botsRemember}`

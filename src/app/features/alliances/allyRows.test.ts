@@ -67,3 +67,15 @@ it('suggests another agent only in place of one that has been asked', () => {
   expect(outline(rows)).toEqual(['a to ask', 'b to ask'])
   expect(outline(next(rows, [allianceWith('a')], 'cd'))).toEqual(['a active', 'b to ask', 'c to ask'])
 })
+
+it.each([
+  ['lapsed', 'active'],
+  ['active', 'lapsed']
+] as const)('lists an agent once when two crossed offers end up %s and %s', (theirs, ours) => {
+  const pair = (first: AllianceStatus, second: AllianceStatus) => [
+    allianceWith('a', { id: 'theirs', status: first, signedByMe: false }),
+    allianceWith('a', { id: 'ours', status: second })
+  ]
+  const crossed = next(next([], [], 'ab'), pair('offered', 'offered'), 'b')
+  expect(outline(next(crossed, pair(theirs, ours), 'b'))).toEqual(['a active', 'b to ask'])
+})

@@ -31,7 +31,18 @@ export function nextAllyRows(
   candidates: readonly Candidate[],
   self: Hex | undefined
 ): AllyRow[] {
-  const rows = previous.map(row => ({ ...row, alliance: alliances.find(({ id }) => id === row.alliance?.id) ?? null }))
+  const updated = previous.map(row => ({
+    ...row,
+    alliance: alliances.find(({ id }) => id === row.alliance?.id) ?? null
+  }))
+  // A second alliance with one agent, as when two offers cross, has its own row only while both are open.
+  const rows = updated.filter(
+    ({ alliance, candidate }) =>
+      candidate !== null ||
+      alliance?.members.length !== 2 ||
+      (isOpen(alliance) &&
+        updated.some(row => isOpen(row.alliance) && alliance.members.some(({ publicKey }) => publicKey === row.key)))
+  )
   const added = alliances.filter(each => each.mine && isOpen(each) && !rows.some(row => row.alliance === each))
   for (const alliance of added.toSorted((a, b) => Number(needsAnswer(b)) - Number(needsAnswer(a)))) {
     const [partner, another] = alliance.members.filter(({ publicKey }) => publicKey !== self)

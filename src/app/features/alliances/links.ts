@@ -18,7 +18,8 @@ export const revealWhenLinked =
       ids.includes(new URLSearchParams(repairHash(location.hash).query).get('open') ?? '')
     const reveal = () => {
       heading.focus({ preventScroll: true })
-      heading.closest('section')?.scrollIntoView({ block: 'start' })
+      const { top } = heading.getBoundingClientRect()
+      if (top < 0 || top > innerHeight / 2) heading.closest('section')?.scrollIntoView({ block: 'start' })
     }
     // Following a link to the current address causes no navigation.
     const revealAgain = ({ target }: MouseEvent) => {
