@@ -1,5 +1,13 @@
 /** Text about the outcomes of this node's own transactions. */
-import { plural } from './en'
+import { isolate } from '../../core/text/direction'
+import { listed, plural } from './en'
+
+const ANSWERS = {
+  accepts: 'accepts an alliance with',
+  declines: 'declines an alliance with',
+  withdraws: 'withdraws the offer to',
+  breaks: 'breaks the alliance with'
+}
 
 export const transactionText = {
   pending: 'Pending.',
@@ -12,6 +20,8 @@ export const transactionText = {
   noQuorum: 'Too few validators are reachable for a quorum.',
   noPeers: 'This node has no peers.',
   doNotRepeat: 'Do not send it again: your node keeps trying.',
+  answer: (sender: string, answer: keyof typeof ANSWERS, others: string[]) =>
+    `${isolate(sender)} ${ANSWERS[answer]} ${listed(others, 0)}`,
   list: {
     title: 'Your transactions',
     empty: 'You have not sent a transaction yet. Transfers, memes, offers and poll answers will appear here.',

@@ -23,6 +23,8 @@
     font-weight: 550;
   }
   .name {
+    /* Gives the label the name's baseline, rather than the avatar's lower edge. */
+    align-self: baseline;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;

@@ -27,6 +27,7 @@
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
   import ProposerRankingTable from './ProposerRankingTable.svelte'
+  import { transactionLine } from '../transactions/transactionLine'
   import WhyButton from '../why/WhyButton.svelte'
   import '../../ui/cards.css'
 
@@ -165,7 +166,10 @@
             <li>
               <p class="what">
                 <Avatar publicKey={tx.sender} />
-                {#if tx.meme !== null}<a href={memeHref(tx.meme)}>{tx.text}</a>{:else}{tx.text}{/if}
+                {#if tx.meme !== null}<a href={memeHref(tx.meme)}>{tx.text}</a>{:else}{transactionLine(
+                    tx,
+                    session.node.social?.alliances
+                  )}{/if}
               </p>
               <div class="flow muted small">
                 {#if tx.fee !== '0'}{blockText.fee(formatAmount(tx.fee))}{/if}
@@ -209,7 +213,7 @@
   header {
     display: flex;
     flex-wrap: wrap;
-    align-items: center;
+    align-items: baseline;
     gap: var(--gap-2) var(--gap-5);
   }
   header.block-frame {

@@ -42,7 +42,20 @@
     gap: 0 var(--gap-4);
   }
   li {
-    gap: var(--gap-1);
+    gap: 0;
+  }
+  /* A piece of rail, without which a mark looks like a radio button. */
+  li::before {
+    content: '';
+    width: 1.25rem;
+    border-top: 5px solid var(--edge);
+  }
+  li:has([data-vote='none'], [data-vote='other'])::before {
+    border-top: 3px dotted var(--edge);
+  }
+  .vote-mark {
+    --fill: var(--line);
+    margin-inline: -1px var(--gap-1);
   }
   @media (min-width: 720px) {
     .drawing {

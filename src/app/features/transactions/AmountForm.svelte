@@ -14,8 +14,7 @@
     intent,
     isOwn,
     hint = '',
-    children,
-    options
+    children
   }: {
     /** The buttons in display order. Enter triggers the first one that is enabled. */
     actions: readonly { kind: Kind; text: string; disabled?: boolean }[]
@@ -32,8 +31,6 @@
     hint?: string
     /** The fields above the amount. */
     children?: Snippet<[errorId: string]>
-    /** The fields below the amount. */
-    options?: Snippet
   } = $props()
   const { session } = useApp()
   const id = $props.id()
@@ -71,7 +68,6 @@
         onclick={i === 0 ? undefined : () => send(action.kind)}>{action.text}</button
       >{/each}
   </div>
-  {@render options?.()}
   <div class="outcome" bind:this={outcome}>
     <p id="{id}-error" class="error" role="alert">{submission.refusal}</p>
     <TransactionFate id={submission.id} isDescribed />

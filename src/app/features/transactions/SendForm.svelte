@@ -59,8 +59,6 @@
       <label for={id}>{text.key}</label>
       <input {id} class="mono" bind:value={typed} autocomplete="off" spellcheck="false" aria-describedby={errorId} />
     {/if}
-  {/snippet}
-  {#snippet options()}
     <label class="check">
       <input type="checkbox" bind:checked={isForTrust} />
       <span>{text.forTrust} <span class="below muted small">{text.forTrustNote}</span></span>

@@ -4,6 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import { dateAndTime } from '../../ui/format'
   import TransactionFate from './TransactionFate.svelte'
+  import { transactionLine } from './transactionLine'
 
   /** Lists this node's recent transactions, newest first, with the agent's apart from the user's. */
   const { session } = useApp()
@@ -15,6 +16,8 @@
   const byUser = $derived(session.node.transactions.filter(({ byAgent }) => !byAgent))
   const byAgent = $derived(session.node.transactions.filter(({ byAgent }) => byAgent))
   const firstRows = $derived(byUser.filter(({ status }, i) => i < FIRST_ROWS || status === 'pending'))
+
+  $effect(() => session.tab.social.subscribe())
 </script>
 
 {#snippet rows(transactions: OwnTransaction[])}
@@ -22,7 +25,7 @@
     {#each transactions as { id, transaction, submittedAt } (id)}
       <li>
         <p class="what">
-          <span>{transaction.text}</span>
+          <span>{transactionLine(transaction, session.node.social?.alliances)}</span>
           <time class="small muted" datetime={new Date(submittedAt).toISOString()}>{dateAndTime(submittedAt)}</time>
         </p>
         <p class="small"><TransactionFate {id} isSilent /></p>

@@ -1,0 +1,15 @@
+/** Describes a transaction, with what only the chain's state can tell. */
+import type { AllianceView } from '../../../bridge/alliances'
+import type { TransactionView } from '../../../bridge/views/chain'
+import { transactionText } from '../../i18n/transactions'
+
+/** An answer names its alliance only by id, and one kind of answer declines, withdraws and breaks. */
+export function transactionLine(transaction: TransactionView, alliances: readonly AllianceView[] = []): string {
+  const { kind, fields, sender, senderName, text } = transaction
+  if (kind !== 'accept-alliance' && kind !== 'break-alliance') return text
+  const alliance = alliances.find(({ id }) => id === fields.alliance)
+  if (alliance === undefined) return text
+  const ending = alliance.formedAt > 0 ? 'breaks' : alliance.proposer === sender ? 'withdraws' : 'declines'
+  const others = alliance.members.flatMap(({ publicKey, name }) => (publicKey === sender ? [] : name))
+  return transactionText.answer(senderName, kind === 'accept-alliance' ? 'accepts' : ending, others)
+}
