@@ -6,7 +6,7 @@ import type { MemeView } from '../../bridge/memes'
 import type { DryRunRow, Restraint } from '../../bridge/views/agents'
 import type { AttemptOutcome, AttemptStep } from '../../bridge/views/production'
 import { isolate } from '../../core/text/direction'
-import { byteSize, interval, percent } from '../ui/format'
+import { byteSize, interval } from '../ui/format'
 import { plural } from './en'
 
 function whatWasHeldBack({ kind, height, agent }: Restraint): string {
@@ -66,7 +66,9 @@ export const agentText = {
   editor: {
     heading: 'Settings and script',
     summary: (preset: string | null, hasScript: boolean) =>
-      `Edit, import or share. Your draft is ${hasScript ? 'custom, with a script' : preset === null ? 'custom' : `a copy of ${preset}`}.`,
+      hasScript || preset === null
+        ? `Edit, import or share. Your draft is custom${hasScript ? ', with a script' : ''}.`
+        : `Write your own agent, starting from ${preset}, or import one.`,
     startFrom: 'Start from',
     draftNote: 'This is a draft. Nothing changes until you run it with the button at the end.',
     label: 'Edit as',
@@ -226,8 +228,8 @@ export const agentText = {
   now: {
     heading: 'What your agent did',
     noProposal: 'None of its blocks has been decided yet.',
-    won: (accepted: number, decided: number, share: string, voters: number) =>
-      `${accepted} of the ${plural(decided, 'block')} that it proposed won (${share})${voters > 1 ? `; an equal share among ${voters} validators is ${percent(1000 / voters)}` : ''}.`,
+    won: (accepted: number, decided: number, share: string) =>
+      `${accepted} of the ${plural(decided, 'block')} that it proposed won (${share}).`,
     discarded: 'The draft that it discarded',
     change: (field: string) => `Change “${field}”`,
     fill: 'Average block fill',
@@ -332,8 +334,8 @@ export const agentText = {
   },
   life: {
     heading: 'Scores and log',
-    inactive: 'None until you run a preset',
-    none: 'The default agent creates no memes and forms no alliances. Run a preset to see its scores here.',
+    inactive: 'The Default preset keeps none',
+    none: 'The default agent creates no memes and forms no alliances. Run another preset to see its scores here.',
     waiting: 'Your agent’s social activity starts with the next block.',
     influence: 'Influence',
     influenceValue: (influence: number, threshold: number) =>

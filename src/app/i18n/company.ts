@@ -4,6 +4,8 @@ import { plural } from './en'
 export const companyText = {
   findCompany: 'Find some company',
   serverVotesAlone: (needed: number) => `Only the server votes until the room has ${needed} members.`,
+  onlyProposes: (needed: number) =>
+    `Your node proposes blocks by itself, but only the server votes until the room has ${needed} members.`,
   youVoteAlone: (needed: number) => `You decide alone until the room has ${needed} members.`,
   tooFew: (needed: number) => `The room has fewer than ${needed} members online.`,
   pitch: 'Bots are automatic members that make up the number.',
@@ -19,9 +21,10 @@ export const companyText = {
   votesIn: (blocks: number) => `You vote in ${plural(blocks, 'block')}.`,
   votesSoon: 'You vote in a few blocks.',
   othersVoteSoon: 'The bots vote in a few blocks.',
-  inAdvance: 'The nodes that vote, the validators, are chosen a few blocks in advance.',
+  inAdvance: 'Nodes vote by themselves. The voters, called validators, are chosen a few blocks in advance.',
   voting: 'You vote now.',
-  quorum: (needed: number, validators: number) => `Each block needs the votes of ${needed} of the ${validators} nodes.`,
+  quorum: (needed: number, validators: number) =>
+    `Your node does it by itself. Each block needs the votes of ${needed} of the ${validators} nodes.`,
   unreachable: 'The server did not answer. Check your connection and try again.',
   notConnected: 'The server has no connection to your node yet. Try again in a moment.'
 }

@@ -24,7 +24,7 @@ const influenceLead = ({ mean, isClear }: Difference): string =>
 export const contestText = {
   heading: 'Try it against the presets',
   lead: (blocks: number) =>
-    `Your draft, each preset and an idle agent play the same simulated chaos rooms against three bots, for ${blocks} blocks each, so an equal share is ${blocks / 4}. Nothing reaches your room.`,
+    `Your agent from “Settings and script” and each preset compete with three critical bots in simulated rooms of ${blocks} blocks, where an equal share is ${blocks / 4}. Nothing reaches your room.`,
   start: 'Try my agent',
   stop: 'Stop',
   resume: 'Continue',
@@ -56,9 +56,10 @@ export const contestText = {
   replay: 'This command gives the same results:',
   replayDraft: 'After you export your agent, this command gives the same results:',
   command: 'command',
+  workshop: 'For a workshop',
   rankFiles: 'Rank agent files…',
   download: 'Download as CSV',
   filesNote: (agents: number, kilobytes: number) =>
-    `For a workshop, choose the files of up to ${agents} agents, at most ${kilobytes} kB each. A .toml and a .js file with the same name are one agent.`,
+    `Choose the files of up to ${agents} agents, at most ${kilobytes} kB each. A .toml and a .js file with the same name are one agent.`,
   tooMany: (found: number, limit: number) => `These are ${found} agents, and the limit is ${limit}. Choose fewer files.`
 }

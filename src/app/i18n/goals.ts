@@ -34,7 +34,7 @@ export const goalText = {
   copyKey: 'Copy your public key',
   lightVote: 'This device is a light node, which only checks final blocks. Voting uses tens of MB of data an hour.',
   needsFullNode: 'This needs a full node, which stores the chain and votes.',
-  needsChaos: 'Validators here do not judge blocks. In a chaos testnet, bots do, and can cost you your turn.',
+  needsChaos: 'Nodes here vote for any valid block. In a chaos testnet, bots are critics and can make yours lose.',
   goals: {
     join: {
       title: 'Take part',
@@ -44,7 +44,8 @@ export const goalText = {
     vote: {
       title: 'Vote on blocks',
       how: 'Members start voting a few blocks after they join. If the room is too small, you can add bots.',
-      lesson: 'The nodes that vote are called validators. A block needs more than two thirds of their votes.'
+      lesson:
+        'Your node votes by itself. The nodes that vote are called validators, and a block needs more than two thirds of their votes.'
     },
     block: {
       title: 'Win a block',
@@ -73,7 +74,7 @@ export const goalText = {
       lesson: 'A fuller block earns more fees, but a late one earns nothing. “Max transactions” sets the balance.'
     },
     critic: {
-      title: 'Win over your harshest critic',
+      title: 'Win over a critic',
       how: 'Once the validators have judged a block of yours, the one that likes it least is named here.',
       lesson:
         'Each validator weighs a block in its own way, and publishes its reasons. Read them, and you can change its mind.'

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { agentText } from '../../i18n/agent'
   import { useApp } from '../../shell/appContext'
-  import { familyText } from '../../ui/familyText'
   import { percent } from '../../ui/format'
   import MemeImage from '../memes/MemeImage.svelte'
   import AgentMemes from './AgentMemes.svelte'
@@ -14,10 +13,6 @@
   const text = agentText.now
   const run = $derived(session.full ? session.node.agent : null)
   const hasOwnProgram = $derived(run?.program === 'own')
-  /** Where proposers wait for their turn, nearly every proposal wins, so no share is expected. */
-  const competitors = $derived(
-    familyText(session.node.rules).waitsForTurn ? 0 : (session.node.status?.quorum.validators ?? 0)
-  )
 
   $effect(() => (hasOwnProgram ? session.tab.social.subscribe() : undefined))
 </script>
@@ -29,7 +24,7 @@
     <p>
       {acceptanceMilli === null
         ? text.noProposal
-        : text.won(accepted, accepted + lost + failed, percent(acceptanceMilli), competitors)}
+        : text.won(accepted, accepted + lost + failed, percent(acceptanceMilli))}
     </p>
     {#if hasOwnProgram}<AgentMemes hasScript={run.script !== null} /><AgentOffers />{/if}
     {#each run.social?.restraints ?? [] as restraint (restraint.kind)}

@@ -133,7 +133,7 @@
   async function switchTo(program: RememberedProgram | null): Promise<boolean> {
     const result = await session.tab.agent.run(program)
     failure = result.ok ? '' : result.message
-    if (result.ok) announcer.announceNow(agentText.ran(result.value.fromHeight))
+    if (result.ok) announcer.announceNow(agentText.ran(result.value.fromHeight), { isOnScreen: !isEditorOpen })
     return result.ok
   }
 

@@ -34,6 +34,14 @@ describe('the next step', () => {
     expect(nextStep(['join'], facts(soon)).title).toBe('You vote in 5 blocks.')
   })
 
+  it('explains a win without a vote, but only to a node that has won a block', () => {
+    const status = { validator: false, quorum: { ...base.quorum, validators: 1 } }
+    const company = { host: 'server', step: { kind: 'offer' } } as const
+    const how = (blocksFinal: number) => nextStep([], facts(status, { company, me: { ...critic, blocksFinal } })).how
+    expect(how(1)).toMatch(/^Your node proposes blocks by itself, but only the server votes/)
+    expect(how(0)).toMatch(/^Only the server votes/)
+  })
+
   it('tells a stranger in an invited room whom to send the key to', () => {
     const room = { ...base.room, membership: 'invited', authority: { name: 'Fern' } } as Status['room']
     const step = nextStep(GOALS, facts({ room, registration: { ...base.registration, registeredAt: null } }))

@@ -55,9 +55,10 @@ const needsFullNode = (goal: Goal, { role }: Status): boolean =>
   role === 'light' && !['ally', 'meme', 'loved'].includes(goal)
 const nameIn = ({ agents }: GoalFacts, key: Hex): string => agents.find(each => each.publicKey === key)?.name ?? '?'
 
-function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, status: Status): Step {
+function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, { status, me }: GoalFacts): Step {
   const { quorum, role, validator, registration } = status
-  const alone = host === 'server' ? companyText.serverVotesAlone : companyText.youVoteAlone
+  const serverAlone = role !== 'light' && me?.blocksFinal ? companyText.onlyProposes : companyText.serverVotesAlone
+  const alone = host === 'server' ? serverAlone : companyText.youVoteAlone
   const problem = (quorum.validators === 1 ? alone : companyText.tooFew)(registration.membersNeeded)
   const title = validator ? companyText.findCompany : text.goals.vote.title
   switch (step.kind) {
@@ -82,10 +83,11 @@ function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, status
   }
 }
 
-function voteStep({ status, me, agents, company }: GoalFacts): Step {
+function voteStep(facts: GoalFacts): Step {
+  const { status, me, agents, company } = facts
   const { title } = text.goals.vote
   const { registration, room } = status
-  if (company !== null) return companyStepOf(company, status)
+  if (company !== null) return companyStepOf(company, facts)
   if (status.role === 'light') return { title, how: text.lightVote, action: { kind: 'becomeFull' } }
   if (registration.registeredAt === null && room.membership === 'invited')
     return { title, how: stepsText.uninvited(room.authority?.name ?? ''), action: { kind: 'copyKey' } }

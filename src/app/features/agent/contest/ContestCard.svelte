@@ -141,12 +141,15 @@
         <p class="muted">{Object.keys(own?.files ?? {}).length > 0 ? text.replayDraft : text.replay}</p>
         <p class="command"><code>{command}</code><CopyButton text={command} what={text.command} /></p>
       </div>
+      <p><button class="button" type="button" onclick={download}>{text.download}</button></p>
     {/if}
   {/if}
 
-  <div class="workshop">
+  <details class="small">
+    <summary>{text.workshop}</summary>
     <div class="flow">
-      <label class="button plain"
+      <p class="muted">{text.filesNote(MAX_ENTRANTS, MAX_AGENT_FILE_BYTES / 1000)}</p>
+      <label class="button"
         >{text.rankFiles}<input
           class="visually-hidden"
           type="file"
@@ -154,13 +157,9 @@
           onchange={event => rankFiles(pickedFiles(event.currentTarget))}
         /></label
       >
-      {#if standings.length > 0 && !isRunning}
-        <button class="button plain" type="button" onclick={download}>{text.download}</button>
-      {/if}
     </div>
-    <p class="muted small">{text.filesNote(MAX_ENTRANTS, MAX_AGENT_FILE_BYTES / 1000)}</p>
-    {#if refusal !== ''}<p class="error" role="alert">{refusal}</p>{/if}
-  </div>
+  </details>
+  {#if refusal !== ''}<p class="error" role="alert">{refusal}</p>{/if}
 </section>
 
 <style>
@@ -178,15 +177,5 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
-  }
-  .workshop {
-    padding-top: var(--gap-2);
-    border-top: 1px solid var(--line);
-  }
-  .workshop .flow {
-    margin-inline: calc(-1 * var(--gap-3));
-  }
-  .workshop .button {
-    color: var(--accent);
   }
 </style>
