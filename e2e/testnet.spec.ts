@@ -1,7 +1,6 @@
 /** Tests the Testnet screen: starting nodes, faults, a reload, a second tab and removal. */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { FAMILIES } from '../src/core/families/registry'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { hashAt, joinTab, status, waitForStatus } from './support/node'
@@ -148,7 +147,12 @@ describe('the Testnet screen', () => {
     visit('testnet rules', async ({ url, context, pages }) => {
       const page = await openPage(context, `${url}#/testnet`)
       pages.push(page)
-      const choices = FAMILIES.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))
+      const choices = Object.entries({
+        chaos: ['rotation'],
+        midnight: ['lowestHash', 'vrf', 'firstToQuorum', 'leader'],
+        spacetime: ['proofOfSpace'],
+        vision: ['fixed', 'adaptive']
+      }).flatMap(([family, modes]) => modes.map(mode => ({ family, mode })))
       const users = new Set<string>()
       for (const [index, { family, mode }] of choices.entries()) {
         if (index > 0) await press(page, 'Start another testnet')
