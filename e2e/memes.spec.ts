@@ -175,7 +175,7 @@ describe('memes', () => {
     report('meme in three taps', async () => {
       const [author, ...others] = pages as [Page, Page, Page]
       for (const page of others) await showScreen(page, '#/memes/gallery')
-      await author.getByRole('link', { name: 'Make', exact: true }).click()
+      await author.getByRole('link', { name: 'Memes', exact: true }).click()
       await author.getByRole('button', { name: /^Finish line/ }).click()
       // The editor must show the meme's size even while the node keeps sending status updates.
       await author.getByTestId('recipe-size').filter({ hasText: /\d/ }).waitFor()
@@ -364,7 +364,7 @@ describe('alliances', () => {
       const { name } = await status(target)
       for (const page of pages) {
         await showScreen(page, '#/')
-        await page.getByRole('link', { name: 'You', exact: true }).click()
+        await page.getByRole('link', { name: 'Room', exact: true }).click()
         await page.getByRole('link', { name: 'Allies' }).click()
       }
       await proposer.getByRole('button', { name: `Propose to ${name}` }).click()
@@ -383,7 +383,7 @@ describe('alliances', () => {
       await openDisclosure(watcher, 'Other alliances')
       await target.getByRole('button', { name: 'Break…' }).click()
       const dialog = target.getByRole('dialog', { name: 'Break this alliance?' })
-      expect(await dialog.innerText()).toMatch(/You will lose \d+ reputation points out of 1000/)
+      expect(await dialog.innerText()).toMatch(/Your influence will go from \d+ to \d+/)
       await dialog.getByRole('button', { name: 'Break it' }).click()
       await watcher.locator('[data-alliance][data-status="broken"]').waitFor()
     }))

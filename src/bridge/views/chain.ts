@@ -158,7 +158,7 @@ interface TransactionSummary {
   senderName: string
   nonce: number
   fee: string
-  /** A one-sentence description, such as "Moth sends 5 units to Fern". */
+  /** A one-sentence description, such as "Moth sends 5 to Fern". */
   text: string
   signature: Hex
 }

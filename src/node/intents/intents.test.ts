@@ -66,7 +66,7 @@ describe('transaction requests (intents) for profiles, interactions, polls and d
       askedBy: room.agentIndex(2),
       answers: [{ agent: room.agentIndex(3), option: 1 }]
     })
-    expect(sentenceOf(offer)).toBe('Ada pays Bob 5 units to gain its trust')
+    expect(sentenceOf(offer)).toBe('Ada pays Bob 5 to gain its trust')
     expect(sentenceOf(transactionOf({ kind: 'poll', question: 'Tea?', options: ['a', 'b'] }))).toBe(
       'Ada asks the room: Tea?'
     )

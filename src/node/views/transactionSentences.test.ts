@@ -18,16 +18,12 @@ describe('describeTransaction', () => {
   })
 
   it('names the amount and recipient of a transfer', () => {
-    expect(sentenceOf(TX_TRANSFER, encode(TransferPayload, { to: bob, amount: 5250n }))).toBe(
-      'Ada sends 5.25 units to Bob'
-    )
+    expect(sentenceOf(TX_TRANSFER, encode(TransferPayload, { to: bob, amount: 5250n }))).toBe('Ada sends 5.25 to Bob')
   })
 
   it('isolates right-to-left names, so that the amount stays between them', () => {
     const payload = encode(TransferPayload, { to: bob, amount: 5000n })
-    expect(sentenceOf(TX_TRANSFER, payload, ['שרה', 'علی 2'])).toBe(
-      '\u2068שרה\u2069 sends 5 units to \u2068علی 2\u2069'
-    )
+    expect(sentenceOf(TX_TRANSFER, payload, ['שרה', 'علی 2'])).toBe('\u2068שרה\u2069 sends 5 to \u2068علی 2\u2069')
   })
 
   it('describes every kind even if its payload is malformed', () => {

@@ -25,12 +25,12 @@ interface SentenceContext {
 /** `payload` is null if the kind has no payload or the bytes do not decode. */
 type Sentence<P> = (context: SentenceContext, payload: P | null) => string
 
-/** Formats an amount in thousandths as a decimal number of units. */
+/** Formats an amount in thousandths as a decimal number. */
 function formatAmount(thousandths: bigint): string {
   const fraction = String(thousandths % 1000n)
     .padStart(3, '0')
     .replace(/0+$/, '')
-  return `${thousandths / 1000n}${fraction && `.${fraction}`} ${thousandths === 1000n ? 'unit' : 'units'}`
+  return fraction === '' ? String(thousandths / 1000n) : `${thousandths / 1000n}.${fraction}`
 }
 
 /** Memes and alliances have their sentences beside the other social code. */
