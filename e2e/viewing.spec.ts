@@ -168,11 +168,13 @@ it('needs no horizontal scrolling at 400 % zoom, with a large default font or on
   onTestFinished(() => room.stop())
   const page = await open(room.url)
   const devtools = await page.context().newCDPSession(page)
-  for (const [hash, ready] of [
+  for (const [hash, ready, joins] of [
     ['#/', '.ring li'],
     [LAB, '.stage .node'],
-    ['#/lab/lesson/1', 'main fieldset']
+    ['#/lab/lesson/1', 'main fieldset'],
+    ['#/', '[aria-label="Next step"]', 'as a node']
   ]) {
+    if (joins) await page.evaluate(() => window.quorumble!.join())
     await showScreen(page, hash)
     await page.locator(ready).first().waitFor()
     for (const [width, height, standard] of [

@@ -29,8 +29,9 @@
 <style>
   .section {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: var(--gap-3);
+    gap: 0 var(--gap-3);
     min-height: var(--target);
   }
   p {
@@ -40,7 +41,7 @@
   }
   @media (max-width: 479px) {
     .section {
-      gap: var(--gap-2);
+      column-gap: var(--gap-2);
     }
     p {
       font-size: var(--step-1);

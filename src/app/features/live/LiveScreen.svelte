@@ -219,6 +219,15 @@
       content: ':';
     }
   }
+  /* A large font leaves no room beside the newest block. */
+  @media (max-width: 319px) {
+    .live-screen {
+      grid-template-areas: 'head head' 'chain .' 'clock clock' 'beside beside' 'step step' 'side side';
+    }
+    .beside {
+      contain: none;
+    }
+  }
   /* The chain is level with the centre of the clock and extends to the dial. */
   @media (min-width: 960px) {
     .live-screen {

@@ -364,7 +364,7 @@
     translate: -50% calc(-1 * max(24px, var(--face) / 2));
     display: grid;
     justify-items: center;
-    width: 6.5rem;
+    width: min(6.5rem, 30vw);
     pointer-events: none;
   }
   li button {
