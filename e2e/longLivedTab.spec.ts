@@ -141,14 +141,13 @@ it('restarts a worker if the download of its script never finishes', () =>
     await waitFor('the request for the worker’s script', async () => requests, Boolean, BLOCKS_MS)
     expect(await page.locator('main').innerText()).toContain('is loading')
     await page.clock.runFor(20_000)
-    await page.getByText('is final').first().waitFor({ timeout: BLOCKS_MS })
+    await page.locator('.strip a[data-status="final"]').first().waitFor({ timeout: BLOCKS_MS })
     expect(requests).toBe(2)
   }))
 
 describe('a page that the browser translates', () => {
   const textOf = (page: Page, where = 'main') => page.locator(where).innerText()
-  /** The header gives the final height separately only while it lags behind. */
-  const finalHeight = async (page: Page) => Number((await textOf(page, '.head')).match(/(?<=#)\d+/g)!.at(-1))
+  const finalHeight = async (page: Page) => Number(/#(\d+)/.exec(await textOf(page, '.beside'))![1])
   /** Matches the winner's name, followed by translated (upper-case) text. */
   const WINNER = /(Fern|Moth|Otter|Quartz|Wren) [A-Z ]{8,}/
 
@@ -182,7 +181,7 @@ describe('a page that the browser translates', () => {
       await page.getByRole('button', { name: 'Help' }).click()
       await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
       await showScreen(page, '#/chain')
-      await page.getByRole('heading', { name: 'CHAIN' }).waitFor()
+      await page.getByRole('heading', { name: 'BLOCKS', exact: true }).waitFor()
       await showScreen(page, '#/proof')
       const proofs = await textOf(plain)
       await waitFor(

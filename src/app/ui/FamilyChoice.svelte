@@ -99,13 +99,8 @@
     gap: var(--gap-2);
     min-width: 0;
   }
-  /* A single mode is no choice. Its place stays empty, so that the families beside it do not move. */
+  /* A single mode is no choice. Its place stays empty, so that nothing around it moves. */
   .mode:has(:disabled) {
     visibility: hidden;
-  }
-  @media (max-width: 719px) {
-    .mode:has(:disabled) {
-      display: none;
-    }
   }
 </style>
