@@ -54,7 +54,7 @@ describe('the offline copy', () => {
       const [oldCache] = await cacheNames(page)
 
       host.deployNewBuild()
-      await showScreen(page, '#/lab/lessons')
+      await showScreen(page, '#/lab/lesson/1')
       await page.getByText('There is a newer version of this page').waitFor()
       await page.reload()
       expect(await page.locator('script[type=module]').getAttribute('src')).toContain('newer-assets')
