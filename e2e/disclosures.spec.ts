@@ -138,7 +138,7 @@ it('gives the user a new name, with a new key', () =>
   report('new name', async () => {
     const before = await status(page)
     await showScreen(page, '#/you')
-    await button('Change name…').click()
+    await button('Use another name…').click()
     await page.getByLabel('New name').fill('Ada')
     await button('Erase the old key and join again').click()
     await page.getByRole('heading', { name: 'Ada', exact: true }).waitFor()

@@ -188,6 +188,7 @@ async function visitsChaosRoom(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Back to your room' }).click()
   const after = await waitForStatus(page, 'the first room', each => each.networkId === before.networkId, VOTE_MS)
   expect(after.publicKey).toBe(before.publicKey)
+  await page.getByRole('region', { name: 'Latest block' }).waitFor()
 }
 
 it('takes a phone to a chaos testnet and back on a static host', () =>

@@ -7,8 +7,10 @@ export const accountText = {
   noBalance: 'You get a balance once a block has recorded your registration.',
   rewards: 'Units are play money. Blocks pay rewards, so your balance can rise without a transfer.',
   noRewards: 'Units are play money. Blocks pay their rewards to full nodes, and this tab is a light node.',
+  saveKey: 'Save your key',
+  keyNote: 'The account belongs to a key that this browser may delete.',
   name: {
-    change: 'Change name…',
+    change: 'Use another name…',
     title: 'Start again under another name',
     why: 'A name belongs to one key for good, so a new name needs a new key.',
     cost: (name: string) =>

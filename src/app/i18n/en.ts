@@ -223,7 +223,7 @@ export const en = {
   inLine: 'Proposer ranking',
   transport: {
     webrtc: ['direct', 'A direct browser-to-browser connection over WebRTC. It keeps working if the server stops.'],
-    tab: ['tab', 'A connection to another tab of this browser, which needs no network.'],
+    tab: ['tab', 'A connection to another node in this browser, which needs no network.'],
     websocket: ['server', 'A WebSocket connection to a server that also runs a node.'],
     relayed: [
       'relayed',

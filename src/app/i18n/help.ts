@@ -3,6 +3,7 @@ export const helpText = {
   title: 'Help',
   learn: 'Learn',
   concepts: 'How it works',
+  glossary: 'Glossary',
   goals: 'What to do next',
   teach: 'Teach a class',
   keys: 'Keyboard',

@@ -46,7 +46,7 @@ export const testnetText = {
   agentFailed: (why: string) => `The agent could not be changed. Restart the node to try again. ${why}`,
   summary: {
     starting: 'Starting nodes:',
-    waiting: 'Waiting for the next final block:',
+    waiting: 'Enough nodes are running to finalise the next block:',
     final: 'Blocks are becoming final:',
     halted: 'No block can become final:',
     conflict: 'The chain has forked:',

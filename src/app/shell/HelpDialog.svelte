@@ -13,6 +13,7 @@
 <Dialog title={helpText.title} {onclose}>
   <nav class="actions" aria-label={helpText.learn}>
     <a class="button" href="#/learn/concepts" onclick={onclose}>{helpText.concepts}</a>
+    <a class="button" href="#/learn/glossary" onclick={onclose}>{helpText.glossary}</a>
     <a class="button" href="#/?open=goals" onclick={onclose}>{helpText.goals}</a>
     <a class="button" href="#/learn/teach" onclick={onclose}>{helpText.teach}</a>
     <a class="button" href="#/check" onclick={onclose}>{t.checkConnection}</a>

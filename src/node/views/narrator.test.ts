@@ -32,7 +32,7 @@ describe('end of a sync', () => {
   it.each([{ claims: [] }, { claims: [47] }, { claims: [45, 46, 1_000_000] }])(
     'reports that the node has caught up when most peers are not ahead (peer heights: $claims)',
     ({ claims }) => {
-      expect(syncEndText(claims)).toBe('This node reached the latest block, #46.')
+      expect(syncEndText(claims)).toBe('This node caught up with the others at block #46.')
     }
   )
 

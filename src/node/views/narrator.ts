@@ -156,7 +156,7 @@ function describeStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 
 function describeSyncEnd(core: NodeCore, height: number): FeedEntry {
   const fullPeers = core.peers.all().filter(({ publicKey, light }) => publicKey !== null && !light)
   const ahead = medianLead(fullPeers.map(({ finalHeight }) => finalHeight - height)) ?? 0
-  if (ahead <= 1) return { kind: 'sync', text: `This node reached the latest block, #${height}.`, height }
+  if (ahead <= 1) return { kind: 'sync', text: `This node caught up with the others at block #${height}.`, height }
   return {
     kind: 'sync',
     text: `Peers report that #${height + ahead} is final, but none is sending the blocks after #${height}. Retrying.`,

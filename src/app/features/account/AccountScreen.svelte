@@ -45,6 +45,7 @@
           </div>
         </div>
         <p class="muted small">{!me ? text.noBalance : session.full ? text.rewards : text.noRewards}</p>
+        <p class="muted small">{text.keyNote} <a href="#/node">{text.saveKey}</a></p>
       </section>
       <section class="card" aria-label={text.send.heading}>
         <h2>{text.send.heading}</h2>

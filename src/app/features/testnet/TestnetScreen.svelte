@@ -12,7 +12,7 @@
   import type { TestnetPlan } from './testnetPlan'
 
   /** The Testnet screen, which starts and controls networks of real nodes in this browser. */
-  const { session } = useApp()
+  const { session, router } = useApp()
   let testnet = $state.raw<Testnet | null>(null)
   let isChoosing = $state(false)
   let toRemove = $state.raw<TestnetPlan | null>(null)
@@ -28,6 +28,12 @@
     await operation
   }
   const start = (choice: TestnetChoice) => run(testnet!.create(choice))
+
+  async function leave(net: Testnet) {
+    const hadRoom = session.settings.beforeTestnet?.wasNode === true
+    await run(net.leave())
+    if (hadRoom && net.problem === '' && router.route.screen === 'testnet') router.go('#/')
+  }
 </script>
 
 <h1 class="visually-hidden" tabindex="-1" bind:this={heading}>{t.nav.tabs.testnet}</h1>
@@ -43,7 +49,7 @@
         testnet={net}
         plan={net.plan}
         onanother={() => (isChoosing = true)}
-        onleave={() => run(net.leave())}
+        onleave={() => leave(net)}
         onremove={() => (toRemove = net.plan)}
       />
     {:else}
