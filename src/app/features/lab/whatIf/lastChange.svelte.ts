@@ -15,7 +15,9 @@ import type { Effect } from './effect'
 export function trackLastChange(getLab: () => Lab, { matchesLength = false } = {}): { readonly effect: Effect | null } {
   /** Whether the earlier run ends too soon to show all that the change does. */
   function isTooShort(lab: Lab): boolean {
-    const needed = matchesLength ? (void lab.version, Infinity) : digestHorizonMs(lab.shownScript!) + PIECE_MS
+    // A trace grows in place, so only its version tells the caller's effect to run again.
+    if (matchesLength && lab.version === 0) return false
+    const needed = matchesLength ? Infinity : digestHorizonMs(lab.shownScript!) + PIECE_MS
     return lab.previous !== null && lab.previous.trace.until < Math.min(lab.trace!.until, needed)
   }
 
