@@ -169,7 +169,7 @@
   .frame {
     container-type: size;
     position: absolute;
-    inset: -0.75rem 0 0;
+    inset: -0.75rem 0 0.5rem;
   }
   .step {
     grid-area: step;

@@ -20,7 +20,7 @@
 
   async function toggleOnline() {
     await session.simulation.fault({ kind: node.online ? 'offline' : 'online', node: node.index! })
-    if (node.online) announcer.announceNow(liveText.knocked(node.name))
+    if (node.online) announcer.announceNow(liveText.knocked(node.name), { isOnScreen: true })
     onclose()
   }
   async function focus() {
