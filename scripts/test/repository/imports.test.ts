@@ -302,8 +302,12 @@ it(
       reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
         /^src\/(core|node|agent|sim)\//.test(source)
       )
-    // The first screen shows names. This file only isolates their direction, and imports nothing.
-    expect(protocolFiles(false)).toEqual(['src/core/text/direction.ts'])
+    // The first screen shows names, and checks the one that the user types.
+    expect(protocolFiles(false)).toEqual(
+      ['encoding/bytes', 'limits', 'names', 'result', 'text/direction', 'text/displayName', 'text/graphemes'].map(
+        name => `src/core/${name}.ts`
+      )
+    )
     expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
   }
 )
