@@ -32,8 +32,10 @@ export function layoutFaults(): string[] {
     const { height } = icon.parentElement!.getBoundingClientRect()
     if (height > innerHeight / 3) faults.push(`${describe(icon.parentElement!)} is ${Math.round(height)} px high.`)
   }
-  const picture = document.querySelector('.live-screen')?.getBoundingClientRect()
-  if (picture && innerWidth > innerHeight && picture.height > innerHeight)
-    faults.push(`The live diagram is ${Math.round(picture.height)} px high, taller than the viewport.`)
+  // The activity list follows the next step in all but the widest layout.
+  const [screen, step] = ['.live-screen', '.live-screen > .step'].map(part => document.querySelector(part))
+  const liveHeight = screen && step ? step.getBoundingClientRect().bottom - screen.getBoundingClientRect().top : 0
+  if (innerWidth > innerHeight && liveHeight > innerHeight)
+    faults.push(`The live diagram is ${Math.round(liveHeight)} px high, taller than the viewport.`)
   return faults
 }

@@ -72,6 +72,8 @@
     font-weight: 700;
   }
   svg {
+    width: 22px;
+    height: 22px;
     fill: none;
     stroke: currentColor;
     stroke-width: 1.8;
