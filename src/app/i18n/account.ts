@@ -12,7 +12,7 @@ export const accountText = {
   name: {
     change: 'Use another name…',
     title: 'Start again under another name',
-    why: 'A name belongs to one key for good, so a new name needs a new key.',
+    why: 'A key keeps its name permanently, so a new name needs a new key.',
     cost: (name: string) =>
       `You get a new face and a new balance. The units, allies and influence of ${isolate(name)} stay with the old key, which is erased from this browser.`,
     needsInvitation: 'This room is by invitation only, so the new key must be invited too.',
