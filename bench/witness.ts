@@ -48,7 +48,7 @@ function replySizes({ agents, voting }: (typeof ROOMS)[number]): { whole: number
   edit.decideSets(epochOf(HEIGHT + 1, genesis.epochLength), edit.decidedSets().sets)
   edit.chain.height = HEIGHT
   edit.chain.timestamp = genesis.time + HEIGHT * genesis.config.blockIntervalMs
-  settleAttendance(edit, HEIGHT, genesis.heartbeatTtl, true)
+  settleAttendance(edit, edit.presencePredicate(HEIGHT, genesis.heartbeatTtl), true)
   const state = edit.finish()
   const parent = rootEntry(
     taggedHash('bench-parent'),

@@ -7,10 +7,11 @@ import type { ServerOptions } from './options'
 
 type RequestedOptions = Pick<
   ServerOptions,
-  'membership' | 'authority' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs' | 'family' | 'join'
+  'membership' | 'authority' | 'leakAfter' | 'committeeSize' | 'carriesOn' | 'blockIntervalMs' | 'family' | 'join'
 >
 type CurrentRules = Pick<RoomRules, 'membership' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs'> & {
   authority: { publicKey: string } | null
+  terms: Pick<RoomRules['terms'], 'committeeSize'>
 }
 
 /**
@@ -20,12 +21,13 @@ type CurrentRules = Pick<RoomRules, 'membership' | 'leakAfter' | 'carriesOn' | '
  */
 export function ignoredOptionsWarning(
   room: CurrentRules,
-  { membership, authority, leakAfter, carriesOn, blockIntervalMs, family, join }: RequestedOptions
+  { membership, authority, leakAfter, committeeSize, carriesOn, blockIntervalMs, family, join }: RequestedOptions
 ): string | null {
   const options: [name: string, asked: string | number | null, ruling: string | number | null][] = [
     ['membership', membership, room.membership],
     ['authority', authority, room.authority?.publicKey ?? 'none'],
     ['leak', leakAfter, room.leakAfter ?? 'none'],
+    ['committee', committeeSize, room.terms.committeeSize ?? 'none'],
     // --block-interval is not ignored if --family is also given, because the server then submits
     // the interval to the chain as a rule change.
     ['block-interval', family === null ? blockIntervalMs : null, room.blockIntervalMs]

@@ -2,7 +2,7 @@
 import { domainToASCII } from 'node:url'
 import { RECOVERY_MODES } from '../../src/core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../src/core/consensus/recoveryMode'
-import { MAX_AGENT_SPACE_BYTES, PLOT_BYTES } from '../../src/core/limits'
+import { DEFAULT_COMMITTEE_SIZE, MAX_AGENT_SPACE_BYTES, MAX_VALIDATORS, PLOT_BYTES } from '../../src/core/limits'
 import { cleanPastedHex } from '../../src/core/encoding/pastedText'
 import { StartError } from './startError'
 
@@ -44,6 +44,8 @@ const FORCED_RESTART_DELAY_S = { min: 10, max: 86_400 }
  * throughout could still be in the validator set when the leak starts.
  */
 export const LEAK_HEIGHTS = { min: 24, max: 56 }
+/** The range and default of `--committee`. Four is the smallest set that tolerates a fault. */
+export const COMMITTEE_SEATS = { min: 4, max: MAX_VALIDATORS, default: DEFAULT_COMMITTEE_SIZE }
 
 export function readRecovery(text: string | undefined): RecoveryMode | undefined {
   const mode = RECOVERY_MODES.find(each => each === text)
@@ -128,6 +130,16 @@ export function readInterval(text: string): number {
   if (/^\d+$/.test(text) && interval >= min && interval <= max) return interval
   throw new StartError(
     `The block interval is "${text}". Give a whole number of milliseconds from ${min} to ${max}, for example --block-interval 2000.`
+  )
+}
+
+export function readCommittee(text: string | undefined): number | null {
+  if (!text) return null
+  const { min, max } = COMMITTEE_SEATS
+  const seats = Number(text)
+  if (/^\d+$/.test(text) && seats >= min && seats <= max) return seats
+  throw new StartError(
+    `--committee is "${text}". Give a whole number of seats from ${min} to ${max}, for example --committee 16.`
   )
 }
 

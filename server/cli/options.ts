@@ -16,6 +16,7 @@ import {
   readHost,
   readInterval,
   readInvited,
+  readCommittee,
   readLeak,
   readMembership,
   readPlot,
@@ -83,6 +84,8 @@ export interface ServerOptions {
    * Null disables the leak.
    */
   leakAfter: number | null
+  /** The number of members of a new room that vote at once, or null for the default. */
+  committeeSize: number | null
   /**
    * Whether the room uses the newer protocol rules, which let the chain continue when validators
    * leave. An existing room with the older rules is upgraded.
@@ -165,6 +168,7 @@ export function readOptions(
     membership: readMembership(flags.membership),
     authority: readAuthority(flags.authority),
     invited: readInvited(flags.invite),
+    committeeSize: readCommittee(flags.committee),
     leakAfter: readLeak(flags.leak, flags.authority),
     carriesOn: flags['carry-on'] ?? true,
     anchorAfterMs: readForcedRestartDelay(flags['anchor-after']),
@@ -183,7 +187,12 @@ export function readOptions(
 }
 
 /** Rejects conflicting options before any room is archived or created. */
-function rejectConflictingOptions({ leakAfter, membership, newNetwork, recovery, reopen }: ServerOptions): void {
+function rejectConflictingOptions(options: ServerOptions): void {
+  const { carriesOn, committeeSize, leakAfter, membership, newNetwork, recovery, reopen } = options
+  if (committeeSize !== null && (leakAfter !== null || !carriesOn))
+    throw new StartError(
+      `Every member votes in a room with ${carriesOn ? '--leak' : '--no-carry-on'}, so it has no --committee. Leave out one of the two options.`
+    )
   if (reopen !== null && newNetwork)
     throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
   if (recovery === 'crash-safe' && (membership ?? 'open') !== 'open')

@@ -1,7 +1,7 @@
 /** The server's flags and environment variables, and the help that is derived from them. */
 import { formatFlags, HELP_FLAG } from './flags'
 import type { FlagTable } from './flags'
-import { LEAK_HEIGHTS } from './optionValues'
+import { COMMITTEE_SEATS, LEAK_HEIGHTS } from './optionValues'
 
 /** The default data folder when the server runs from a source checkout. */
 export const DEFAULT_DATA_DIRECTORY = './data'
@@ -83,6 +83,13 @@ export const SERVER_FLAGS = {
     help:
       'invite these agents, if membership is by invitation and this server is the authority. ' +
       "An agent's Node screen shows its key"
+  },
+  committee: {
+    value: '<seats>',
+    env: 'QUORUMBLE_COMMITTEE',
+    help:
+      `how many members of a new room vote at once (${COMMITTEE_SEATS.min} to ${COMMITTEE_SEATS.max}, ` +
+      `default: ${COMMITTEE_SEATS.default}). In a larger room they take turns. The server's work grows with the square of this number`
   },
   leak: {
     value: '<heights>',

@@ -41,7 +41,7 @@ const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
 /** The server options that determine the genesis. */
 type GenesisOptions = Pick<
   ServerOptions,
-  'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'carriesOn'
+  'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'committeeSize' | 'carriesOn'
 >
 type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
 
@@ -79,7 +79,7 @@ export function firstGenesis(
   options: GenesisOptions,
   unique: Pick<NetworkOptions, 'time' | 'salt'>
 ): Genesis {
-  const { authority, carriesOn, leakAfter, membership } = options
+  const { authority, carriesOn, committeeSize, leakAfter, membership } = options
   const ruleParameters = carriesOn ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS
   const recoveryRules =
     leakAfter === null
@@ -96,7 +96,8 @@ export function firstGenesis(
       config: firstConfig(options),
       ...ADMISSIONS[membership ?? 'open'](founder, ruleParameters.schemaVersion),
       ...recoveryRules,
-      ...ruleParameters
+      ...ruleParameters,
+      ...(carriesOn && committeeSize !== null && { committeeSize })
     })
   )
   if (!checked.ok) throw new StartError(`The network cannot be created with these options: ${checked.detail}.`)

@@ -42,7 +42,8 @@ export function sameRulesOptions(options: ServerOptions, { family, mode, room }:
     membership,
     blockIntervalMs,
     authority: null,
-    leakAfter: null
+    leakAfter: null,
+    committeeSize: room.terms.committeeSize
   }
 }
 

@@ -34,7 +34,8 @@ export const fakeStatus: Status = {
       epochLength: 4,
       lookahead: 3,
       heartbeatTtl: 16,
-      minCommittee: 4
+      minCommittee: 4,
+      committeeSize: 32
     },
     payout: { amount: '1000', recipients: 1, feesToProposerPermille: 1000, feesToMakerMilli: 1000 }
   },
@@ -62,6 +63,7 @@ export const fakeStatus: Status = {
   validator: true,
   registration: { registeredAt: 0, votesFrom: 1, members: 4, membersNeeded: 4 },
   seat: { registeredAt: 0, votesFrom: 1, members: 4, membersNeeded: 4 },
+  committee: null,
   quorum: { validators: 4, weight: 4, present: 3, needed: 3 },
   stalledSince: null,
   paused: null,

@@ -90,6 +90,33 @@ export const BLOCK_HEADROOM_BYTES = 4096
 export const MAX_CLAIM_BYTES = 1024
 /** Maximum validators in one set: this keeps a certificate below 13 kB. */
 export const MAX_VALIDATORS = 128
+/**
+ * Default number of seats on a room's committee: everybody in a class of 30 votes, and one laptop
+ * can still forward every vote.
+ */
+export const DEFAULT_COMMITTEE_SIZE = 32
+/**
+ * Number of blocks between two changes of a committee seat: with 2 s blocks, 300 members all get a
+ * turn within a 45-minute lesson, and a light node can still skip about 50 blocks at a time.
+ */
+export const ROTATION_BLOCKS = 4
+/**
+ * Number of members on standby for a committee seat: enough answer their call to keep the seats
+ * rotating even if three in four have gone.
+ */
+export const STANDBY_MEMBERS = 8
+/** Maximum number of members on standby while seats are empty: their list fits in one state record. */
+export const MAX_STANDBY = 40
+/**
+ * Factor by which a heartbeat lasts longer while its sender waits for a committee seat: 300 waiting
+ * members then send three or four heartbeats per block.
+ */
+export const WAITING_LIFETIMES = 16
+/**
+ * The number of blocks from an agent's registration until the beacon may rank it. The wait ensures
+ * that the agent chose its key before the beacon value was known.
+ */
+export const SETTLING_BLOCKS = 3
 /** Maximum agents in the registry: this gives its Merkle tree 20 levels. */
 export const MAX_AGENTS = 1 << 20
 /**

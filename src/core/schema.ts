@@ -163,7 +163,12 @@ export const Genesis = new ContainerType({
    * browser tab closed. With fewer agents present, the previous set stays or the longest-registered
    * agent validates alone (see `selectCommittee`).
    */
-  minCommittee: U16,
+  minCommittee: U8,
+  /**
+   * The number of members that vote at once (R20), or 0 if all do, up to `MAX_VALIDATORS`. Before
+   * rules version 8 this was the high byte of `minCommittee`, which was always zero.
+   */
+  committeeSize: U8,
   /**
    * The number of heights without a final block after which the inactivity leak lets the remaining
    * validators continue alone (R12). Zero disables the leak.

@@ -17,6 +17,13 @@ export type PeerId = string
 export const TOPICS = ['announce', 'vote', 'tx', 'presence', 'rest', 'fallback'] as const
 export type Topic = (typeof TOPICS)[number]
 
+/**
+ * What a server pushes to the nodes that follow it instead of taking part in gossip: each final block
+ * with its certificate, or only each state header.
+ */
+export const FEEDS = ['blocks', 'headers'] as const
+export type Feed = (typeof FEEDS)[number]
+
 /** The result of validating a gossip message. It determines peer scoring and forwarding. */
 export type Verdict = 'accept' | 'ignore' | 'reject'
 
@@ -29,6 +36,8 @@ export interface PeerLink {
   since: number
   /** Set if the link is known to stay on this machine. */
   isLocal?: true
+  /** Set if the link carries this feed, in either direction, instead of gossip. */
+  feed?: Feed
 }
 
 export interface NetworkHandlers {
@@ -42,6 +51,8 @@ export interface NetworkHandlers {
    * the stream.
    */
   onRequest(from: PeerId, bytes: Uint8Array): Promise<Uint8Array>
+  /** Handles a message from the feed that this node follows. It is never forwarded. */
+  onFeed?(from: PeerId, bytes: Uint8Array): Promise<Verdict>
   /** Receives the full list of links whenever it changes, with one entry per peer and transport. */
   onLinks(links: PeerLink[]): void
   /**
@@ -98,6 +109,18 @@ export interface Network {
    * without relays lacks this method.
    */
   moveRelay?(address: string): void
+  /**
+   * Makes this node follow a feed, or take part in gossip again if `feed` is null. It may be called
+   * before `start`. A follower holds links only to servers, receives no gossip, and hands what it
+   * publishes to a server. While its servers offer no feeds, and on a network that lacks this method,
+   * the node stays in gossip.
+   */
+  follow?(feed: Feed | null): void
+  /**
+   * Sends a message to the peers that follow this feed of this node.
+   * @param encode called once, and only if there is such a peer
+   */
+  broadcast?(feed: Feed, encode: () => Uint8Array): void
   /** Reports a peer that sent invalid data. The adapter lowers its score and may disconnect it. */
   penalise(peer: PeerId, reason: string): void
   stop(): Promise<void>

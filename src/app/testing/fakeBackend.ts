@@ -104,7 +104,8 @@ export class FakeNetwork {
           epochLength: 4,
           lookahead: 3,
           heartbeatTtl: 16,
-          minCommittee: 4
+          minCommittee: 4,
+          committeeSize: 32
         },
         payout: { amount: '1000', recipients: 1, feesToProposerPermille: 1000, feesToMakerMilli: 1000 }
       },
@@ -125,6 +126,7 @@ export class FakeNetwork {
       validator: true,
       registration: { registeredAt: 3, votesFrom: 17, members: weight, membersNeeded: 4 },
       seat: { registeredAt: 3, votesFrom: 17, members: weight, membersNeeded: 4 },
+      committee: null,
       quorum: { validators: weight, weight, present: weight, needed: Math.floor((2 * weight) / 3) + 1 },
       stalledSince: null,
       paused: null,

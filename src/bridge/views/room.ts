@@ -95,6 +95,8 @@ export interface RoomTerms {
    * one votes alone.
    */
   minCommittee: number
+  /** The number of members that vote at once, or null if all of them do, up to 128. */
+  committeeSize: number | null
 }
 
 /** The consensus family and its variant (mode) in force at a height. */

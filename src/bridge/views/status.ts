@@ -59,6 +59,8 @@ export interface Status {
   registration: ValidatorSlotView
   /** @deprecated Use `registration`. */
   seat: ValidatorSlotView
+  /** Null unless the room has more members than seats, and always on a light node. */
+  committee: CommitteeView | null
   /**
    * The quorum status at the next height. `weight` is the total weight of the validator set.
    * `present` is the weight of the validators seen in recent rounds. A light node counts the
@@ -104,6 +106,31 @@ export interface Status {
    * rough estimate, and only for offsets of a minute or more.
    */
   roomAheadMs: number
+}
+
+/** The committee of a room in which only some of the members vote at once (R20). */
+export interface CommitteeView {
+  seats: number
+  /** The number of members, with or without a seat. Light nodes are not members. */
+  members: number
+  /** The number of blocks between two changes of a seat. */
+  rotationBlocks: number
+  /** This node's turn, or null if it is not a member with voting weight. */
+  turn: CommitteeTurnView | null
+}
+
+/**
+ * When a member gets or gives up its seat. The height is a prediction unless `seat` is `elected`.
+ * - `voting`: it votes up to `height`, or indefinitely if that is null.
+ * - `elected`: it votes from `height`.
+ * - `queued`: its turn should come at `height`.
+ * - `next-lap`: its turn comes after `height`, when everyone ahead of it has had one and the order
+ *   is drawn again.
+ * - `outweighed`: every validator has more stake or space, so `height` is null.
+ */
+export interface CommitteeTurnView {
+  seat: 'voting' | 'elected' | 'queued' | 'next-lap' | 'outweighed'
+  height: number | null
 }
 
 /**

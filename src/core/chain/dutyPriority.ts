@@ -8,6 +8,7 @@ import { MAX_VALIDATORS } from '../limits'
 import { AGENT_ACTIVE, AGENT_INVITED } from '../schema'
 import type { Genesis, Transaction } from '../schema'
 import { spaceOf } from '../state/provedSpace'
+import { seatingOf } from '../state/seating'
 import { TX_EVIDENCE, TX_HEARTBEAT, TX_LEAVE, TX_SHARES, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
 import type { WorldState } from '../state/worldState'
 import { bodyBytesOf, CHAIN_LIMITS } from './execute'
@@ -23,8 +24,8 @@ const prioritySendersByState = new WeakMap<WorldState, ReadonlySet<string>>()
 
 /**
  * Returns the public keys (hex) of the senders whose duties, such as heartbeats, have priority.
- * They are the members of all decided validator sets, plus some other agents that have voting
- * weight. Those agents must be able to rejoin with a heartbeat, or an attacker who fills blocks
+ * They are the members of all decided validator sets and those on standby, plus some other agents
+ * that have voting weight. Those agents must be able to rejoin with a heartbeat, or an attacker who fills blocks
  * with paid transactions could push out the validators one by one.
  * Two groups of up to `MAX_VALIDATORS` such agents are included: the earliest registered, which a
  * flood of new keys cannot displace, and those with the latest heartbeats, in case the first group
@@ -40,7 +41,7 @@ export function prioritySenders(state: WorldState, { membership }: Pick<Genesis,
     const last = [...returning].sort((a, b) => b.lastHeartbeat - a.lastHeartbeat).slice(0, MAX_VALIDATORS)
     known = new Set([
       ...state.sets.flatMap(({ weights }) => [...weights.keys()]),
-      ...[...first, ...last].map(({ publicKey }) => toHex(publicKey))
+      ...[...first, ...last, ...(seatingOf(state)?.standby ?? [])].map(({ publicKey }) => toHex(publicKey))
     ])
     prioritySendersByState.set(state, known)
   }

@@ -4,7 +4,8 @@
  * validator set if an epoch ends, and update the state's record of the chain.
  */
 import { cachedHex, equalBytes, u32le } from '../encoding/bytes'
-import { selectCommittee, epochOf, isLastOfEpoch } from '../consensus/validatorSet'
+import { elect, memberPredicate } from '../consensus/committee'
+import { epochOf, isLastOfEpoch } from '../consensus/validatorSet'
 import { taggedHash } from '../crypto/hash'
 import type { VrfScheme } from '../crypto/vrfScheme'
 import type { PendingHeader, Turn } from '../families/family'
@@ -20,7 +21,8 @@ import { expectedAgents, settleAttendance } from '../state/attendance'
 import { beginBlock, sharedBlockStart } from '../state/blockStart'
 import { recordDrama } from '../state/drama'
 import { rewardWeightsOf } from '../state/miningPool'
-import { settleSpace, spaceOf } from '../state/provedSpace'
+import { settleSpace } from '../state/provedSpace'
+import { writeSeating } from '../state/seating'
 import type { TransactionContext } from '../transactions/rule'
 import { applyTransaction, checkTransaction, TX_REGISTER } from '../transactions/dispatcher'
 import { isImmediateLeave, isLightRegistration } from '../transactions/lightRegistration'
@@ -165,15 +167,19 @@ function settleTurns(edit: StateEdit, rules: ChainRules, parent: WorldState, hea
     recordDrama(edit, 'partitionHealed', header.height, [header.proposer])
 }
 
-function closeEpoch(edit: StateEdit, rules: ChainRules, height: number): void {
-  const { epochLength, lookahead } = rules.genesis
-  if (!isLastOfEpoch(height, epochLength)) return
+/** Updates the attendance list and, at the end of an epoch, decides the next validator set (R9). */
+function settleMembers(edit: StateEdit, rules: ChainRules, parent: WorldState, height: number): void {
+  const { genesis } = rules
+  const { epochLength, heartbeatTtl, lookahead } = genesis
+  const isRecent = edit.presencePredicate(height, Math.max(heartbeatTtl, rules.familyOf(parent).heartbeatTtl))
+  if (!isLastOfEpoch(height, epochLength)) return settleAttendance(edit, isRecent, false)
+  const isMember = memberPredicate(edit, height, genesis)
+  const members = expectedAgents(edit).filter(isMember)
+  settleAttendance(edit, agent => isRecent(agent) || isMember(agent), true)
+  const { set, seating } = elect(edit, members, height, genesis)
+  writeSeating(edit, seating)
   const { sets } = edit.decidedSets()
-  const last = sets.at(-1)!
-  const present = expectedAgents(edit).filter(edit.presencePredicate(height, rules.genesis.heartbeatTtl))
-  const members = selectCommittee(present, spaceOf(edit), height, rules.genesis, edit.knowsLeaving ? last : null)
-  const nextSet = members.length > 0 ? members : last
-  edit.decideSets(epochOf(height + 1, epochLength), [...sets.slice(1), nextSet].slice(-(lookahead + 1)))
+  edit.decideSets(epochOf(height + 1, epochLength), [...sets.slice(1), set].slice(-(lookahead + 1)))
 }
 
 /**
@@ -213,10 +219,7 @@ function finishBlock(
   )
   settleTurns(edit, rules, parent, header)
   settleSpace(edit, header.height)
-  const { epochLength, heartbeatTtl } = rules.genesis
-  const longest = Math.max(heartbeatTtl, rules.familyOf(parent).heartbeatTtl)
-  settleAttendance(edit, header.height, longest, isLastOfEpoch(header.height, epochLength))
-  closeEpoch(edit, rules, header.height)
+  settleMembers(edit, rules, parent, header.height)
   const { chain } = edit
   chain.height = header.height
   chain.parent = header.parent
@@ -266,8 +269,9 @@ export const bodyBytesOf = (transaction: Transaction): number =>
 /**
  * Builds a block on `parent` from the candidate transactions, in the given order. A candidate that
  * is invalid or does not fit is skipped, and later ones are still considered. A candidate with a
- * nonce gap is retried after the others. A light node's registration is included together with its
- * leave or not at all, because an epoch that ended between them would make it a validator.
+ * nonce gap is retried after the others. Before rules version 8, a light node's registration is
+ * included together with its leave or not at all, because an epoch that ended between them would
+ * make it a validator.
  * @param turn The author's right to propose on `parent`, as assigned by the consensus rules.
  * @param timestamp The block timestamp that belongs to `turn` (see `Family.timestamp`).
  */
@@ -344,7 +348,8 @@ function selectTransactions(
     const sender = cachedHex(transaction.sender)
     const leave = leaves.get(sender)
     if (transaction === leave) return
-    const group = kind === TX_REGISTER && leave !== undefined ? [transaction, leave] : [transaction]
+    const isNonVoter = context.state.knowsCommittee && isLightRegistration(transaction)
+    const group = kind === TX_REGISTER && leave !== undefined && !isNonVoter ? [transaction, leave] : [transaction]
     if (!fits(...group)) {
       skipped.full += group.length
       return
@@ -353,7 +358,7 @@ function selectTransactions(
     const byNonce = blocked.get(sender) ?? new Map<number, number[]>()
     if (failure?.code === 'nonce-gap')
       return void blocked.set(sender, byNonce.set(nonce, [...(byNonce.get(nonce) ?? []), position]))
-    if (failure !== null || (leave === undefined && isLightRegistration(transaction))) {
+    if (failure !== null || (leave === undefined && !isNonVoter && isLightRegistration(transaction))) {
       skipped.rejected += group.length
       return
     }

@@ -9,13 +9,13 @@ import { taggedHash } from '../crypto/hash'
 import { assert, fail, ok } from '../result'
 import type { Result } from '../result'
 import { checkConfig, FAMILIES, createFamilyResolver } from '../families/registry'
-import { MAX_LEAK_HEIGHTS, MAX_LOOKAHEAD_EPOCHS } from '../limits'
+import { DEFAULT_COMMITTEE_SIZE, MAX_LEAK_HEIGHTS, MAX_LOOKAHEAD_EPOCHS, MAX_VALIDATORS } from '../limits'
 import { Genesis, State, STRATEGY_MAJORITY, STRATEGY_SOCIAL } from '../schema'
 import type { ChainConfig, Plot } from '../schema'
 import { selectCommittee, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, MEMBERSHIPS } from '../consensus/validatorSet'
 import { networkIdOf } from '../crypto/signing'
 import { newAgent } from '../state/agentRecord'
-import { RULES_VERSION, SHARE_RULES, STATE_VERSION } from '../state/version'
+import { COMMITTEE_RULES, RULES_VERSION, SHARE_RULES, STATE_VERSION } from '../state/version'
 import { linkInKeyOrder } from '../state/orderedList'
 import { WorldState } from '../state/worldState'
 import type { StateIndex, StateView } from '../state/worldState'
@@ -98,6 +98,7 @@ export type NetworkOptions = {
     | 'lookahead'
     | 'heartbeatTtl'
     | 'minCommittee'
+    | 'committeeSize'
     | 'leakAfter'
     | 'membership'
     | 'authority'
@@ -119,10 +120,13 @@ export function createGenesis(options: NetworkOptions): Genesis {
   // Rooms that weight votes by stake pay nothing to newly registered agents. Keys are free, so an
   // attacker could otherwise combine the grants of many keys into one deposit.
   const grant = parameters.membership === MEMBERSHIP_STAKE ? { registrationGrant: 0n } : {}
+  const chosen = { ...DEFAULT_PARAMETERS, ...grant, ...parameters }
+  const isBounded = chosen.schemaVersion >= COMMITTEE_RULES && chosen.leakAfter === 0
   return {
-    ...DEFAULT_PARAMETERS,
-    ...grant,
-    ...parameters,
+    ...chosen,
+    committeeSize:
+      parameters.committeeSize ??
+      (isBounded ? Math.max(DEFAULT_COMMITTEE_SIZE, chosen.minCommittee, agents.length) : 0),
     config,
     name: nameToBytes(name),
     time,
@@ -148,8 +152,8 @@ export function checkGenesis(genesis: Genesis): Result<Genesis> {
     return reject(`the heartbeat lifetime must be at least one epoch (got ${genesis.heartbeatTtl} blocks)`)
   if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS)
     return reject(`the look-ahead must be from 1 to ${MAX_LOOKAHEAD_EPOCHS} epochs (got ${genesis.lookahead})`)
-  const leakError = checkLeak(genesis)
-  if (leakError !== null) return reject(leakError)
+  const ruleError = checkLeak(genesis) ?? checkCommittee(genesis)
+  if (ruleError !== null) return reject(ruleError)
   if (!MEMBERSHIPS.includes(genesis.membership)) return reject(`membership type ${genesis.membership} is unknown`)
   if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL)
     return reject(`conflict resolution strategy ${genesis.conflictStrategy} is unknown`)
@@ -189,6 +193,17 @@ function checkLeak(genesis: Genesis): string | null {
   const minHeights = minLeakHeights(genesis)
   return leakAfter < minHeights || leakAfter > MAX_LEAK_HEIGHTS
     ? `the leak must be from ${minHeights} to ${MAX_LEAK_HEIGHTS} heights (got ${leakAfter})`
+    : null
+}
+
+function checkCommittee({ agents, committeeSize, leakAfter, minCommittee, schemaVersion }: Genesis): string | null {
+  if (committeeSize === 0) return null
+  if (schemaVersion < COMMITTEE_RULES) return `a bounded committee needs rules version ${COMMITTEE_RULES}`
+  // A leak takes its set from tentative blocks, which the members without a seat do not see.
+  if (leakAfter > 0) return 'a room can have a bounded committee or a leak, but not both'
+  const smallest = Math.max(minCommittee, agents.length)
+  return committeeSize < smallest || committeeSize > MAX_VALIDATORS
+    ? `the committee must have from ${smallest} to ${MAX_VALIDATORS} seats (got ${committeeSize})`
     : null
 }
 

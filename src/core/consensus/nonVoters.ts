@@ -6,7 +6,7 @@
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { AGENT_LEFT } from '../schema'
 import type { AgentRecord, Genesis } from '../schema'
-import { hasLightMark } from '../transactions/lightRegistration'
+import { hasLightMark } from '../transactions/lightMark'
 import { recoveryModeOf } from './recoveryMode'
 import { lastVoteHeight } from './validatorSet'
 

@@ -3,7 +3,7 @@
  * of epoch e + 1 + `lookahead`. Every node therefore knows a set well before it takes effect.
  * A set of two or three tolerates no Byzantine member (f = 0) and halts when a single tab closes.
  * The longest-registered live member therefore validates alone until `minCommittee` members are
- * present, and from then on all of them vote.
+ * present, and from then on all of them vote, until they outnumber the seats (committee.ts).
  */
 import { compareBytes, equalBytes, toHex } from '../encoding/bytes'
 import { MAX_VALIDATORS } from '../limits'

@@ -4,11 +4,14 @@
  */
 import { compareBytes, equalBytes, cachedHex } from '../encoding/bytes'
 import { taggedHash } from '../crypto/hash'
+import { SETTLING_BLOCKS } from '../limits'
 import { fail } from '../result'
 import type { Failure } from '../result'
 import { AGENT_PENALISED } from '../schema'
 import type { AgentRecord, ChainConfig, Genesis, Header } from '../schema'
 import { expectedAgents } from '../state/attendance'
+import { seatingOf } from '../state/seating'
+import type { Seating } from '../state/seating'
 import type { WorldState } from '../state/worldState'
 import type { Family, Payout, RankedProposer, RoundClock, Turn } from './family'
 import { gridTimestamp } from './grid'
@@ -18,15 +21,30 @@ export const NO_CLAIM = new Uint8Array(0)
 const isUnpenalised = ({ status }: AgentRecord): boolean => status !== AGENT_PENALISED
 
 /**
- * Returns the agents that are alive, meaning that they have a recent heartbeat.
+ * Returns the agents that propose in a crowded room (R20), in registry order. While seats are empty,
+ * members on standby make up the number, so that a newcomer without a deposit can still earn one.
+ */
+function committeeProposers(parent: WorldState, { standby, vacancies }: Seating): AgentRecord[] {
+  const members = [...parent.decidedSets().sets[0]!, ...standby.slice(0, vacancies)]
+  const positions = new Set(members.map(({ publicKey }) => parent.positionOf(publicKey)!))
+  return [...positions].sort((a, b) => a - b).map(position => parent.agentAt(position))
+}
+
+/**
+ * Returns the agents that are alive, meaning that they have a recent heartbeat. In a crowded room,
+ * it returns only those on the committee.
  * A chain must be able to resume after every heartbeat has expired, so there are two fallbacks. The
  * first is the unpenalised agents that were alive most recently. The second is all unpenalised
  * agents. Before rules version 7 the state does not record which agents were alive most recently,
  * so only the second fallback applies.
  */
 export function eligibleAgents(parent: WorldState, ttl: number): readonly AgentRecord[] {
+  const isPresent = parent.presencePredicate(parent.height + 1, ttl)
+  const seating = seatingOf(parent)
+  const seated = seating === null ? [] : committeeProposers(parent, seating).filter(isPresent)
+  if (seated.length > 0) return seated
   const agents = expectedAgents(parent)
-  const alive = agents.filter(parent.presencePredicate(parent.height + 1, ttl))
+  const alive = agents.filter(isPresent)
   if (alive.length > 0) return alive
   const last = agents.filter(isUnpenalised)
   return last.length > 0 ? last : parent.agents().filter(isUnpenalised)
@@ -34,12 +52,6 @@ export function eligibleAgents(parent: WorldState, ttl: number): readonly AgentR
 
 /** The highest rank, because a header stores its rank as a u32. */
 export const MAX_RANK = 0xffff_ffff
-
-/**
- * The number of blocks from an agent's registration until it is ranked as a proposer. The wait
- * ensures that the agent chose its key before the beacon value that ranks it was known.
- */
-export const SETTLING_BLOCKS = 3
 
 function isSettled({ registeredAt }: AgentRecord, parent: WorldState): boolean {
   return registeredAt === 0 || registeredAt + SETTLING_BLOCKS <= parent.height + 1

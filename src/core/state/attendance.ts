@@ -61,6 +61,14 @@ export function expectedAgents(state: StateReader): readonly AgentRecord[] {
     : positions.map(position => state.agentAt(position))
 }
 
+/** Whether a registered agent is on the attendance list of a committed state. */
+export function isListed(state: StateReader, publicKey: Uint8Array): boolean {
+  const position = state.positionOf(publicKey)
+  if (position === null) return false
+  const bits = readCustomRecord(state, FIRST_RECORD_NUMBER + Math.floor(position / AGENTS_PER_PART))
+  return (((bits?.[(position % AGENTS_PER_PART) >> 3] ?? 0) >> (position & 7)) & 1) === 1
+}
+
 function write(edit: StateEdit, positions: readonly number[]): void {
   for (let part = 0; part < partCount(edit.agentCount); part++) {
     const first = part * AGENTS_PER_PART
@@ -76,11 +84,15 @@ function write(edit: StateEdit, positions: readonly number[]): void {
 
 /**
  * Updates the list of agents that may be present, after the transactions of a block.
- * @param ttl the longest heartbeat lifetime that any rule uses, in blocks
+ * @param isPresent whether any rule still counts an agent as present
  * @param endsEpoch whether this is the last block of an epoch. That block removes absent agents
  *   from the list, unless all agents are absent.
  */
-export function settleAttendance(edit: StateEdit, height: number, ttl: number, endsEpoch: boolean): void {
+export function settleAttendance(
+  edit: StateEdit,
+  isPresent: (agent: AgentRecord) => boolean,
+  endsEpoch: boolean
+): void {
   if (!edit.knowsAttendance) return
   const positions = expectedPositions(edit)
   if (positions !== null && !endsEpoch) {
@@ -88,7 +100,6 @@ export function settleAttendance(edit: StateEdit, height: number, ttl: number, e
     return
   }
   const all = positions ?? Array.from({ length: edit.agentCount }, (_, position) => position)
-  const isPresent = edit.presencePredicate(height, ttl)
   const present = all.filter(position => isPresent(edit.agentAt(position)))
   write(edit, present.length > 0 ? present : all)
 }

@@ -9,8 +9,14 @@ export const STATE_VERSION = 3
  * - 5: plots made of pages, and faster changes of the block interval.
  * - 6: voting weight by proved disk space.
  * - 7: the list of agents that may be present (the attendance list).
+ * - 8: a bounded committee (R20), and a light node's registration in one transaction.
  */
-export const RULES_VERSION = 7
+export const RULES_VERSION = 8
+/**
+ * The newest version to which an older room upgrades. Version 8 needs a committee size in the
+ * genesis, and staying below it lets tabs of earlier releases remain in their rooms.
+ */
+export const HIGHEST_UPGRADE = 7
 /** The first rules version in which validators can leave without halting the room (R13 to R17). */
 export const LEAVING_RULES = 4
 /**
@@ -38,3 +44,5 @@ export const SHARE_RULES = 6
  * need not read the others (see attendance.ts).
  */
 export const ATTENDANCE_RULES = 7
+/** The first rules version in which a room can limit how many members vote at once (R20). */
+export const COMMITTEE_RULES = 8

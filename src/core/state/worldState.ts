@@ -25,7 +25,15 @@ import type { OrderedList } from './orderedList'
 import { PlotIndex } from './plotIndex'
 import { applyAgentChange } from './agentChange'
 import type { AgentChange } from './agentChange'
-import { ATTENDANCE_RULES, LEAVING_RULES, LONE_RULES, PACE_RULES, PAGE_RULES, SHARE_RULES } from './version'
+import {
+  ATTENDANCE_RULES,
+  COMMITTEE_RULES,
+  LEAVING_RULES,
+  LONE_RULES,
+  PACE_RULES,
+  PAGE_RULES,
+  SHARE_RULES
+} from './version'
 
 export type StateView = CompositeViewDU<typeof State>
 
@@ -237,6 +245,14 @@ export abstract class StateReader {
   /** Whether the state maintains the list of agents that may be present (see attendance.ts). */
   get knowsAttendance(): boolean {
     return this.rulesVersion >= ATTENDANCE_RULES
+  }
+
+  /**
+   * Whether the room may have a bounded committee (R20), and a light node registers as a non-voter in
+   * one transaction.
+   */
+  get knowsCommittee(): boolean {
+    return this.rulesVersion >= COMMITTEE_RULES
   }
 
   /**

@@ -12,7 +12,8 @@ import { configBytes } from '../crypto/signing'
 import { isAncestor, isAuthority, reject } from './rule'
 import type { PayloadOf, Rule } from './rule'
 import { expectedAgents } from '../state/attendance'
-import { RULES_VERSION } from '../state/version'
+import { seatingOf } from '../state/seating'
+import { HIGHEST_UPGRADE } from '../state/version'
 import { isQuorum, validatorSet } from '../state/worldState'
 
 /**
@@ -69,7 +70,9 @@ export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
         'no-change',
         `the network has rules version ${state.rulesVersion} and can upgrade only to the next version`
       )
-    return version > RULES_VERSION ? reject('newer-rules', `this node does not support rules version ${version}`) : null
+    return version > HIGHEST_UPGRADE
+      ? reject('newer-rules', `this node cannot upgrade a room to rules version ${version}`)
+      : null
   },
   apply({ state }, _transaction, { version }) {
     state.rulesVersion = version
@@ -98,6 +101,8 @@ export const checkpoint: Rule<CheckpointPayload> = {
       return reject('not-authority', 'only the authority of this network can issue a recovery checkpoint')
     if (payload.height >= height || payload.height + MAX_RANGE_BLOCKS < height || !isAncestor(state, payload))
       return reject('bad-anchor', 'the checkpoint block is not a recent ancestor')
+    if (genesis.committeeSize > 0 && payload.validators.length > genesis.committeeSize)
+      return reject('bad-validators', `the committee has only ${genesis.committeeSize} seats`)
     return payload.validators.every(({ publicKey }) => state.agent(publicKey) !== null)
       ? null
       : reject('bad-validators', 'a validator is not registered')
@@ -106,12 +111,13 @@ export const checkpoint: Rule<CheckpointPayload> = {
     const named = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
     // Mark the agents that the checkpoint omits as having left. Otherwise their unexpired
     // heartbeats would put them into the next validator set, which would again lack a quorum. Their
-    // next heartbeat reactivates them.
+    // next heartbeat reactivates them. In a crowded room, those without a seat were never asked.
     const isPresent = state.presencePredicate(height, genesis.heartbeatTtl)
-    for (const agent of expectedAgents(state))
-      if (isPresent(agent) && !named.has(toHex(agent.publicKey)))
-        state.update(agent.publicKey, { status: AGENT_LEFT, lastHeartbeat: height })
     const { epoch, sets } = state.decidedSets()
+    const seated = seatingOf(state) === null ? null : new Set(sets.flat().map(({ publicKey }) => toHex(publicKey)))
+    for (const agent of expectedAgents(state))
+      if (isPresent(agent) && !named.has(toHex(agent.publicKey)) && seated?.has(toHex(agent.publicKey)) !== false)
+        state.update(agent.publicKey, { status: AGENT_LEFT, lastHeartbeat: height })
     state.decideSets(
       epoch,
       sets.map(() => validators)

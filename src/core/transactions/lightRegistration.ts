@@ -1,30 +1,21 @@
 /**
- * A light node's registration. The chain knows only one way to register, which makes the sender a
- * future validator, so a light node also signs a leave with the next nonce. Proposers include the
- * two together or not at all. That is a policy; block validity does not depend on it.
- *
- * The leave may be lost or late, so the registration itself says that one follows. It carries a
- * mark in the only field that the rules leave free: the traits hash of a custom personality.
+ * A light node's registration, which carries a mark (lightMark.ts). From rules version 8, that makes
+ * its sender a non-voter. Under earlier rules every registration makes a future validator, so a light
+ * node also signs a leave with the next nonce, and the mark says that one follows. Proposers include
+ * the two together or not at all. That is a policy; block validity does not depend on it.
  */
 import type { Signer } from '../crypto/ed25519'
-import { taggedHash } from '../crypto/hash'
 import { signTransaction, transactionId } from '../crypto/signing'
-import { compareBytes, concat, equalBytes } from '../encoding/bytes'
+import { compareBytes, concat } from '../encoding/bytes'
 import { decode, encode } from '../encoding/codec'
 import { RegisterPayload } from '../schema'
-import type { AgentRecord, Transaction } from '../schema'
+import type { Transaction } from '../schema'
 import { PERSONALITY_CUSTOM } from '../social/personalities'
 import { TX_LEAVE, TX_REGISTER } from './dispatcher'
+import { hasLightMark, LIGHT_MARK } from './lightMark'
 
-/** The mark fills the traits hash except for its last byte, which selects a variant. */
-const LIGHT_MARK = taggedHash('light-node').slice(0, -1)
 /** The number of variants of a registration, one for each value of a byte. */
 const VARIANTS = 256
-
-/** Whether a registration's payload, or the record that it created, carries a light node's mark. */
-export function hasLightMark({ traitsHash }: Pick<AgentRecord, 'traitsHash'>): boolean {
-  return equalBytes(traitsHash.subarray(0, LIGHT_MARK.length), LIGHT_MARK)
-}
 
 export function isLightRegistration({ kind, payload }: Transaction): boolean {
   const decoded = kind === TX_REGISTER ? decode(RegisterPayload, payload) : null

@@ -23,6 +23,7 @@ import {
 import type { AgentRecord, Genesis } from '../schema'
 import { PERSONALITY_CUSTOM } from '../social/personalities'
 import { newAgent } from '../state/agentRecord'
+import { hasLightMark } from './lightMark'
 import { isAncestor, isAuthority, mayRegister, reject } from './rule'
 import type { PayloadOf, Rejection, Rule } from './rule'
 
@@ -65,6 +66,7 @@ export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
     state.treasury -= grant
     state.append({
       ...newAgent(transaction.sender, payload.name, grant, height),
+      ...(state.knowsCommittee && hasLightMark(payload) && { status: AGENT_LEFT }),
       nonce: 1,
       personality: payload.personality,
       traitsHash: payload.traitsHash

@@ -1,4 +1,5 @@
 /** The transaction rule for registering a plot. */
+import { memberPredicate } from '../consensus/committee'
 import { equalBytes } from '../encoding/bytes'
 import { HASH_BYTES } from '../crypto/hash'
 import { LARGEST_PLOT_BYTES, MAX_PLOTS, MAX_PLOTS_PER_OWNER } from '../limits'
@@ -35,7 +36,7 @@ function positionForNewPlot({ state, height, genesis }: TransactionContext, owne
   if (own.length >= MAX_PLOTS_PER_OWNER) return own[0]!
   if (state.plotCount < MAX_PLOTS) return state.plotCount
   const first = (height * EVICTION_SCAN_SIZE) % MAX_PLOTS
-  const isPresent = state.presencePredicate(height, genesis.heartbeatTtl)
+  const isPresent = memberPredicate(state, height, genesis)
   for (let position = first; position < first + EVICTION_SCAN_SIZE; position++) {
     const other = state.agent(state.plotAt(position).owner)
     if (other === null || !isPresent(other)) return position

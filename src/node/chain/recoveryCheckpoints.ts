@@ -9,6 +9,7 @@
 import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, encode } from '../../core/encoding/codec'
+import { survivors } from '../../core/consensus/committee'
 import { agentsWithWeight } from '../../core/consensus/validatorSet'
 import { HEIGHT_WINDOW, MAX_TENTATIVE_HEIGHTS, MAX_VALIDATORS } from '../../core/limits'
 import { assert, fail, ok } from '../../core/result'
@@ -355,10 +356,9 @@ export class RecoveryCheckpoints {
     // Keep only the agents that have voting weight under the room's membership rule. In a room
     // where weight comes from an invitation, stake or disk space, a new key must not gain weight
     // just because other validators have left.
-    const voters = agentsWithWeight(present, spaceOf(state), head.height, context.genesis.membership).slice(
-      0,
-      MAX_VALIDATORS
-    )
+    const { committeeSize, membership } = context.genesis
+    const weighed = agentsWithWeight(present, spaceOf(state), head.height, membership)
+    const voters = committeeSize === 0 ? weighed.slice(0, MAX_VALIDATORS) : survivors(weighed, state, context.genesis)
     const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
     const self = named.filter(({ publicKey }) => equalBytes(publicKey, context.publicKey))
     // If fewer than `minCommittee` validators remain, the authority becomes the only one. A set of

@@ -7,11 +7,12 @@ import { membershipIntent } from '../../agent/membership'
 import { plotIntent } from '../../agent/plotting'
 import { equalBytes } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
+import { heartbeatLifetime } from '../../core/consensus/committee'
 import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
 import { plotRoot } from '../../core/families/spacetime/plot'
 import { AGENT_ACTIVE, ProfilePayload } from '../../core/schema'
 import { TX_HEARTBEAT, TX_PLOT, TX_PRODUCER, TX_PROFILE, TX_REGISTER } from '../../core/transactions/dispatcher'
-import { hasLightMark } from '../../core/transactions/lightRegistration'
+import { hasLightMark } from '../../core/transactions/lightMark'
 import type { NodeContext } from '../base/nodeContext'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 import { leafFunctionFor, PAGE_FUNCTION } from '../../core/plots/leafFunctions'
@@ -33,7 +34,9 @@ export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds'
  */
 export function maintainMembership(context: NodeContext, own: OwnTransactions, name: string, now: number): void {
   const record = context.agent(context.publicKey)
+  const { genesis, head } = context
   const { family } = context.rounds
+  const shortest = Math.min(genesis.heartbeatTtl, family.heartbeatTtl)
   // Whether this agent has a transaction of this kind that is still waiting for a block. The
   // mempool also holds transactions that are already in an unfinalised block. The nonce check
   // excludes those.
@@ -44,7 +47,7 @@ export function maintainMembership(context: NodeContext, own: OwnTransactions, n
   const intent = membershipIntent({
     record,
     height: context.head.height + 1,
-    heartbeatTtl: Math.min(context.genesis.heartbeatTtl, family.heartbeatTtl),
+    heartbeatTtl: head.state === null ? shortest : heartbeatLifetime(head.state, genesis, context.publicKey, shortest),
     producersAsk: family.producersAsk && !own.optedOutOfTurns,
     pending: kind => isPending(MEMBERSHIP_KINDS[kind]),
     leaving: own.leaving

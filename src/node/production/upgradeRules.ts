@@ -1,10 +1,10 @@
-/** Upgrades a network created by an earlier release to the latest rules. */
+/** Upgrades a network created by an earlier release to the newest rules that it can have. */
 import { toHex } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
 import { UpgradePayload } from '../../core/schema'
 import { isAuthority } from '../../core/transactions/rule'
 import { TX_UPGRADE } from '../../core/transactions/dispatcher'
-import { RULES_VERSION } from '../../core/state/version'
+import { HIGHEST_UPGRADE } from '../../core/state/version'
 import type { NodeContext } from '../base/nodeContext'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 
@@ -18,8 +18,8 @@ export function upgradeRules(
   own: OwnTransactions,
   now: number
 ): void {
-  const version = head.state?.rulesVersion ?? RULES_VERSION
-  if (version >= RULES_VERSION || !isAuthority(genesis, publicKey)) return
+  const version = head.state?.rulesVersion ?? HIGHEST_UPGRADE
+  if (version >= HIGHEST_UPGRADE || !isAuthority(genesis, publicKey)) return
   // After a restore, the validator sets below the watermark are history, and others may have joined.
   if (tree.final.height < closedUpTo) return
   const voters = rounds.setAt(rounds.round)?.weights

@@ -97,6 +97,7 @@ export function lightStatus(
     registration,
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     seat: registration,
+    committee: null,
     quorum: {
       validators: set.weights.size,
       weight: set.total,

@@ -2,6 +2,7 @@
  * Derives a node's status, chain, round and agent views. They are recomputed from the core on each
  * call, so they cannot go stale. The same functions serve live and simulated cores.
  */
+import { committeeView } from './committeeView'
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { recoveryModeOf } from '../../core/consensus/recoveryMode'
@@ -145,6 +146,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     registration,
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     seat: registration,
+    committee: committeeView(core),
     quorum: { validators, weight, present, needed: quorumWeight(weight) },
     stalledSince: core.stalled ? final.header.timestamp - (now - at) : null,
     paused: pauseView(core, at, publicKey => nameOf(core, publicKey)),
@@ -282,7 +284,8 @@ export function roomTerms({
   epochLength,
   lookahead,
   heartbeatTtl,
-  minCommittee
+  minCommittee,
+  committeeSize
 }: Genesis): RoomTerms {
   return {
     registrationGrant: String(registrationGrant),
@@ -290,7 +293,8 @@ export function roomTerms({
     epochLength,
     lookahead,
     heartbeatTtl,
-    minCommittee
+    minCommittee,
+    committeeSize: committeeSize === 0 ? null : committeeSize
   }
 }
 

@@ -11,6 +11,7 @@
 import { decodeTrusted, encode } from '../../encoding/codec'
 import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
 import type { WorldState } from '../../state/worldState'
+import { SETTLING_BLOCKS } from '../../limits'
 import {
   checkKnownRank,
   eligibleAgents,
@@ -18,7 +19,6 @@ import {
   createRankLookup,
   NO_CLAIM,
   cachePerParent,
-  SETTLING_BLOCKS,
   slotAfterStart
 } from '../common'
 import type { Family, FamilyModule, RankedProposer, RoundClock } from '../family'

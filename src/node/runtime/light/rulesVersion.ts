@@ -1,6 +1,6 @@
 /** Tracks the rules version for a light node. A room may have upgraded since its genesis. */
 import type { Result } from '../../../core/result'
-import { RULES_VERSION } from '../../../core/state/version'
+import { HIGHEST_UPGRADE } from '../../../core/state/version'
 import type { LookupResult } from '../../light/messages'
 
 /** The number of blocks between two proofs of the version. An upgrade takes a block per version. */
@@ -16,9 +16,10 @@ export class ProvedRulesVersion {
     readonly lookUp: (subject: string) => Promise<Result<LookupResult>>
   ) {}
 
-  /** Asks peers for a proof if one is due. A room on the newest known rules costs no traffic. */
+  /** Asks peers for a proof if one is due. A room that cannot upgrade costs no traffic. */
   async refresh(height: number): Promise<void> {
-    if (this.value >= RULES_VERSION || height === 0 || this.#isAsking || height < this.#askedAt + REFRESH_BLOCKS) return
+    if (this.value >= HIGHEST_UPGRADE || height === 0 || this.#isAsking || height < this.#askedAt + REFRESH_BLOCKS)
+      return
     this.#isAsking = true
     this.#askedAt = height
     const found = await this.lookUp('state/blocks/schemaVersion').finally(() => (this.#isAsking = false))

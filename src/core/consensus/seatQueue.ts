@@ -1,0 +1,44 @@
+/**
+ * The order in which the members of a crowded room are offered a seat on the committee (R20).
+ *
+ * The beacon shuffles every lap, so colluding members cannot arrange to be seated together, and
+ * nobody is called twice in one lap. A key that is newer than the lap's seed could have been chosen
+ * to suit it, so such members come last, in order of registration.
+ */
+import { taggedHash } from '../crypto/hash'
+import { compareBytes, concat, u32le } from '../encoding/bytes'
+import { SETTLING_BLOCKS } from '../limits'
+import type { AgentRecord } from '../schema'
+import type { Lap } from '../state/seating'
+
+const [SHUFFLED, LATE] = [Uint8Array.of(0), Uint8Array.of(1)]
+
+export interface Queued {
+  agent: AgentRecord
+  /** Members are called in ascending order of these bytes. */
+  place: Uint8Array
+}
+
+export const newLap = (start: number, seed: Uint8Array): Lap => ({ start, seed, cursor: new Uint8Array(0) })
+
+const isLate = ({ registeredAt }: AgentRecord, { start }: Lap): boolean =>
+  registeredAt > 0 && registeredAt + SETTLING_BLOCKS > start
+
+function placeOf(agent: AgentRecord, lap: Lap): Uint8Array {
+  return isLate(agent, lap)
+    ? concat(LATE, u32le(agent.registeredAt).reverse(), agent.publicKey)
+    : concat(SHUFFLED, taggedHash('seat', lap.seed, agent.publicKey))
+}
+
+/**
+ * Returns those of `waiting` that the rest of the lap will call, in order.
+ * @param admitsLate whether members that registered during the lap take part in it. They choose when
+ *   they register and so could be seated together, which matters wherever keys are not free anyway.
+ */
+export function restOfLap(waiting: readonly AgentRecord[], lap: Lap, admitsLate: boolean): Queued[] {
+  return waiting
+    .filter(agent => admitsLate || !isLate(agent, lap))
+    .map(agent => ({ agent, place: placeOf(agent, lap) }))
+    .filter(({ place }) => compareBytes(place, lap.cursor) > 0)
+    .sort((a, b) => compareBytes(a.place, b.place))
+}

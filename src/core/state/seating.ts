@@ -1,0 +1,59 @@
+/**
+ * The state's record of who is next for a seat on the committee (R20). A room has the record only
+ * while it is *crowded*, which means that it has more members than seats.
+ */
+import { cachedHex } from '../encoding/bytes'
+import { decodeTrusted, encode } from '../encoding/codec'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
+import type { ValueOf } from '../encoding/ssz'
+import { MAX_STANDBY } from '../limits'
+import { memo } from '../memo'
+import { cachedRecordReader, readCustomRecord, writeCustomRecord } from './customRecords'
+import type { StateEdit, StateReader } from './worldState'
+
+/** The number of the state record (see customRecords.ts). Custom transactions cannot write to it. */
+const RECORD_NUMBER = 3
+/** The length of the longest place in a lap: a group byte, a height and a public key. */
+const MAX_PLACE_BYTES = 37
+
+const U32 = new UintNumberType(4)
+const Bytes32 = new ByteVectorType(32)
+
+/**
+ * A *lap* is one pass through the queue, in which every member is offered a seat once. It began at
+ * height `start`, and `seed` orders it. `cursor` is the place of the member that was called last.
+ */
+const Lap = new ContainerType({ start: U32, seed: Bytes32, cursor: new ByteListType(MAX_PLACE_BYTES) })
+export type Lap = ValueOf<typeof Lap>
+
+/**
+ * - `members` counts the room's members, seated or not, at the end of the last epoch.
+ * - `vacancies` counts the empty seats in the newest decided set.
+ * - `standby` lists the members that have been called and are next for a seat, first called first.
+ */
+const Seating = new ContainerType({
+  members: U32,
+  vacancies: new UintNumberType(1),
+  lap: Lap,
+  standby: new ListCompositeType(new ContainerType({ publicKey: Bytes32, calledAt: U32 }), MAX_STANDBY)
+})
+export type Seating = ValueOf<typeof Seating>
+
+const read = cachedRecordReader(RECORD_NUMBER, bytes => ({
+  seating: bytes.length === 0 ? null : decodeTrusted(Seating, bytes)
+}))
+
+/** Returns null unless the room is crowded. */
+export const seatingOf = (state: StateReader): Seating | null =>
+  state.knowsCommittee ? (read(state)?.seating ?? null) : null
+
+/** Returns the public keys (hex) of the members on standby. */
+export const standbyKeys = memo(
+  ({ standby }: Seating): ReadonlySet<string> => new Set(standby.map(({ publicKey }) => cachedHex(publicKey)))
+)
+
+export function writeSeating(edit: StateEdit, seating: Seating | null): void {
+  if (!edit.knowsCommittee) return
+  if (seating !== null) writeCustomRecord(edit, RECORD_NUMBER, encode(Seating, seating))
+  else if (readCustomRecord(edit, RECORD_NUMBER)?.length) writeCustomRecord(edit, RECORD_NUMBER, new Uint8Array(0))
+}

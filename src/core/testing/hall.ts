@@ -1,0 +1,78 @@
+/**
+ * A linear chain of a crowded room, whose members send the heartbeats that an honest node would.
+ * Every block is built by the production code.
+ */
+import type { BlockEntry } from '../chain/blockTree'
+import { heartbeatLifetime } from '../consensus/committee'
+import type { Signer } from '../crypto/ed25519'
+import { cachedHex } from '../encoding/bytes'
+import type { Genesis, Transaction } from '../schema'
+import { COMMITTEE_RULES } from '../state/version'
+import type { WorldState } from '../state/worldState'
+import { compose, createNetwork, makeBlock, signerAt } from './network'
+import type { TestNetwork } from './network'
+
+export class Hall {
+  readonly network: TestNetwork
+  /** The numbers of the members that send nothing. */
+  readonly silent = new Set<number>()
+  tip: BlockEntry
+  readonly #numbers = new Map<string, number>()
+  #arriving: Signer[] = []
+
+  /** Member 0 founds the room and is its authority. The other parameters are those of a new room. */
+  constructor(parameters: Partial<Genesis> = {}) {
+    const authority = signerAt(0).publicKey
+    const defaults = { schemaVersion: COMMITTEE_RULES, epochLength: 2, lookahead: 2, committeeSize: 32, authority }
+    this.network = createNetwork(1, { ...defaults, ...parameters })
+    this.#numbers.set(cachedHex(authority), 0)
+    this.tip = this.network.tree.final
+  }
+
+  get state(): WorldState {
+    return this.tip.state!
+  }
+
+  /** The numbers of the validators of the next height. */
+  get validators(): number[] {
+    return [...this.state.currentSet.weights.keys()].map(key => this.numberOf(key))
+  }
+
+  numberOf(key: string): number {
+    return this.#numbers.get(key)!
+  }
+
+  /** Lets this many members register in the next block. */
+  admit(count: number): this {
+    const { signers } = this.network
+    this.#arriving = Array.from({ length: count }, (_, i) => signerAt(signers.length + i))
+    for (const signer of this.#arriving) this.#numbers.set(cachedHex(signer.publicKey), signers.push(signer) - 1)
+    return this
+  }
+
+  /** @param extra transactions for the first of the blocks, which replace their senders' heartbeats */
+  mine(blocks = 1, extra: Transaction[] = []): this {
+    const { networkId, signers } = this.network
+    for (let i = 0; i < blocks; i++) {
+      const registrations = this.#arriving.map(signer => compose.register(networkId, signer, 'Student'))
+      const heartbeats = signers.flatMap((signer, number) => (this.silent.has(number) ? [] : this.#heartbeatOf(signer)))
+      const ranking = this.network.rules.familyOf(this.state).ranking(this.state)
+      const rank = ranking.findIndex(({ publicKey }) => !this.silent.has(this.numberOf(cachedHex(publicKey))))
+      const proposers = ranking.map(({ publicKey }) => signers[this.numberOf(cachedHex(publicKey))]!)
+      const transactions = [...(i === 0 ? extra : []), ...registrations, ...heartbeats]
+      this.tip = makeBlock({ ...this.network, signers: [proposers[rank]!] }, this.tip, { rank, transactions })
+      this.#arriving = []
+    }
+    return this
+  }
+
+  #heartbeatOf(signer: Signer): Transaction[] {
+    const { genesis, networkId } = this.network
+    const record = this.state.agent(signer.publicKey)
+    if (record === null || this.tip.height === 0) return []
+    const lifetime = heartbeatLifetime(this.state, genesis, signer.publicKey, genesis.heartbeatTtl)
+    return record.lastHeartbeat + Math.floor(lifetime / 3) > this.tip.height + 1
+      ? []
+      : [compose.heartbeat(networkId, signer, record.nonce, this.tip.height, this.tip.hashBytes)]
+  }
+}

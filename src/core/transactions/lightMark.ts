@@ -1,0 +1,15 @@
+/**
+ * The mark by which a registration says that its sender is a light node. It is in the only field
+ * that every version of the rules leaves free: the traits hash of a custom personality.
+ */
+import { taggedHash } from '../crypto/hash'
+import { equalBytes } from '../encoding/bytes'
+import type { AgentRecord } from '../schema'
+
+/** The mark fills the traits hash except for its last byte, which selects a variant. */
+export const LIGHT_MARK = taggedHash('light-node').slice(0, -1)
+
+/** Whether a registration's payload, or the record that it created, carries a light node's mark. */
+export function hasLightMark({ traitsHash }: Pick<AgentRecord, 'traitsHash'>): boolean {
+  return equalBytes(traitsHash.subarray(0, LIGHT_MARK.length), LIGHT_MARK)
+}
