@@ -1,0 +1,30 @@
+/** Text for a room that has more members than seats, so that they take turns on a committee. */
+import { plural } from './en'
+
+/** A time span, in whole minutes. Zero stands for less than one. */
+const about = (minutes: number): string => {
+  if (minutes === 0) return 'less than a minute'
+  return `about ${minutes < 120 ? plural(minutes, 'minute') : plural(Math.round(minutes / 60), 'hour')}`
+}
+const brief = (minutes: number): string =>
+  minutes < 120 ? `${minutes}\u00A0min` : `${Math.round(minutes / 60)}\u00A0h`
+
+export const committeeText = {
+  size: (seats: number, members: number) => `A committee of ${seats} votes for the room’s ${members} members.`,
+  label: {
+    voting: 'You vote',
+    soon: 'Your turn is soon',
+    queued: (minutes: number) => `Your turn in ${brief(minutes)}`,
+    waiting: 'You wait for a seat',
+    outweighed: 'You check blocks'
+  },
+  turn: {
+    staying: 'You have a seat on the committee.',
+    voting: (minutes: number) => `You have a seat on the committee for ${about(minutes)}.`,
+    queued: (minutes: number) => `Your turn on the committee comes in ${about(minutes)}.`,
+    undrawn: (minutes: number) =>
+      `You are waiting for a seat. The order of the next turns is drawn in ${about(minutes)}.`,
+    outweighed: (isBySpace: boolean) =>
+      `Seats go to the members with the ${isBySpace ? 'most disk space' : 'largest deposits'}, so you need more to get one.`
+  }
+}
