@@ -46,7 +46,7 @@ export const LEGACY_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4,
 export const RECOVERABLE_PARAMETERS = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 } as const
 
 /** Default parameters of a playground network. */
-const DEFAULT_PARAMETERS = {
+export const DEFAULT_PARAMETERS = {
   ...RECOVERABLE_PARAMETERS,
   heartbeatTtl: 16,
   minCommittee: 4,
@@ -196,14 +196,13 @@ function checkLeak(genesis: Genesis): string | null {
     : null
 }
 
-function checkCommittee({ agents, committeeSize, leakAfter, minCommittee, schemaVersion }: Genesis): string | null {
+function checkCommittee({ committeeSize, leakAfter, minCommittee, schemaVersion }: Genesis): string | null {
   if (committeeSize === 0) return null
   if (schemaVersion < COMMITTEE_RULES) return `a bounded committee needs rules version ${COMMITTEE_RULES}`
   // A leak takes its set from tentative blocks, which the members without a seat do not see.
   if (leakAfter > 0) return 'a room can have a bounded committee or a leak, but not both'
-  const smallest = Math.max(minCommittee, agents.length)
-  return committeeSize < smallest || committeeSize > MAX_VALIDATORS
-    ? `the committee must have from ${smallest} to ${MAX_VALIDATORS} seats (got ${committeeSize})`
+  return committeeSize < minCommittee || committeeSize > MAX_VALIDATORS
+    ? `the committee must have from ${minCommittee} to ${MAX_VALIDATORS} seats (got ${committeeSize})`
     : null
 }
 
@@ -229,7 +228,7 @@ const genesisTrees = new WeakMap<Genesis, StateView['node']>()
 
 /**
  * Returns the state at height 0. All genesis members count as online. If there are enough of them,
- * they form the first validator set.
+ * they form the first validator set, in which the first ones listed take the seats.
  */
 export function genesisState(genesis: Genesis, index: StateIndex): WorldState {
   const tree = genesisTrees.get(genesis)
@@ -262,14 +261,10 @@ function makeGenesisState(genesis: Genesis, index: StateIndex): WorldState {
   // values, as all later heights do.
   value.blocks.chain.previousSeed = taggedHash('seed', seed)
   value.blocks.config.active = genesis.config
-  const validators = [
-    ...selectCommittee(
-      value.agents.records,
-      genesis.schemaVersion < SHARE_RULES ? value.agents.plots : { proved: null },
-      0,
-      genesis
-    )
-  ]
+  const space = genesis.schemaVersion < SHARE_RULES ? value.agents.plots : { proved: null }
+  const founders =
+    genesis.committeeSize === 0 ? value.agents.records : value.agents.records.slice(0, genesis.committeeSize)
+  const validators = [...selectCommittee(founders, space, 0, genesis)]
   value.blocks.validators = { epoch: 0, sets: Array.from({ length: genesis.lookahead + 1 }, () => validators) }
   value.social.relationships = records.map(() => [])
   const state = WorldState.of(State.toViewDU(value), index)

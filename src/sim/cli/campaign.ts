@@ -1,11 +1,12 @@
 /** Turns the command-line options into a campaign: the runs for a range of seeds. */
 import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
 import { FAMILIES } from '../../core/families/registry'
-import { RULES_VERSION } from '../../core/state/version'
+import { HIGHEST_UPGRADE, RULES_VERSION } from '../../core/state/version'
 import { attackRun, defaultFamilyFor } from '../adversaries/attacks'
 import { MUTANTS } from '../checkers/mutants'
 import type { Run } from '../engine/runFile'
 import { BREAKS, LEAKS, STANDARD, createScenario } from '../engine/scenario'
+import { checkCommitteeSize } from '../engine/simGenesis'
 import { planFaults } from '../faults/faultPlan'
 import { roomMixRun } from '../faults/roomMix'
 import { withLightNodes } from '../workloads/lightArrivals'
@@ -66,7 +67,7 @@ export function planCampaign(options: Options): Campaign {
       '--visitors can only be combined with --family, --mode, --byzantine, --adversaries, --minutes and the seed options. --attack accepts the same options except --adversaries, plus --nodes and --leaks.'
     )
   const needsFixedMix =
-    rules !== RULES_VERSION || plots || breaks || leaks || (mutant !== null && MUTANTS.includes(mutant))
+    rules < HIGHEST_UPGRADE || plots || breaks || leaks || (mutant !== null && MUTANTS.includes(mutant))
   const mix = options.mix ?? (needsFixedMix ? 'fixed' : 'room')
   if (mix === 'room' && needsFixedMix)
     reject(
@@ -79,7 +80,7 @@ export function planCampaign(options: Options): Campaign {
   const seedPicksNodes = isRoomMix && options.nodes === undefined
   const seedPicksByzantine = isRoomMix && (options.byzantine ?? options.adversaries) === undefined
 
-  function createRun(job: Job): Run {
+  function planRun(job: Job): Run {
     const common = { ...job, virtualMs: minutes * 60_000 }
     if (attack !== undefined) return attackRun({ ...common, behaviour: attack, nodes, byzantine, rules, leaks })
     if (habits !== undefined) return withAudience(createVisitorRun({ ...common, byzantine, liars, rules, habits }))
@@ -91,6 +92,7 @@ export function planCampaign(options: Options): Campaign {
           byzantine: seedPicksByzantine ? null : byzantine,
           liars,
           mutant,
+          rules,
           blockIntervalMs: (interval ?? 2) * 1000
         })
       )
@@ -111,6 +113,15 @@ export function planCampaign(options: Options): Campaign {
     })
     return { scenario, plan: planFaults(scenario) }
   }
+
+  function createRun(job: Job): Run {
+    const { scenario, plan } = planRun(job)
+    const { committee: committeeSize } = options
+    return { scenario: committeeSize === undefined ? scenario : { ...scenario, committeeSize }, plan }
+  }
+
+  const committeeError = checkCommitteeSize(createRun(jobs[0]!).scenario)
+  if (committeeError !== null) reject(`--committee ${committeeError}.`)
 
   const formatFlags = (...names: ('mutant' | PrintableFlag)[]): string[] =>
     names.flatMap(name => {
@@ -133,7 +144,7 @@ export function planCampaign(options: Options): Campaign {
     replayCommand: ({ family, seed }) =>
       [
         `npm run sim -- --family ${family}`,
-        ...formatFlags('mix', 'visitors', 'nodes', 'byzantine', 'minutes'),
+        ...formatFlags('mix', 'visitors', 'nodes', 'byzantine', 'committee', 'minutes'),
         `--seeds 1 --seed-start ${seed}`,
         ...formatFlags('mode', 'attack', 'adversaries', 'plots', 'by-space', 'rules', 'leaks', 'breaks'),
         ...formatFlags('interval', 'mutant', 'real-vrf'),

@@ -1,6 +1,6 @@
 /** The simulator's flags. Parsing, validation and `--help` all come from the `FLAGS` table. */
 import { FAMILIES } from '../../core/families/registry'
-import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import { HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import { MUTANTS } from '../checkers/mutants'
 import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
 import { ADVERSARY_KINDS } from '../engine/scenario'
@@ -92,6 +92,7 @@ export const FLAGS = {
   mix: valued('NAME', mix, 'room (default): a realistic room with an authority; fixed: a fixed validator set'),
   nodes: valued('N', integer(1), 'the number of nodes (default: 4, or 4 to 7 by seed in the room mix)'),
   byzantine: valued('N', integer(0), 'how many are Byzantine (default: 1, or 0 to 1 by seed in the room mix)'),
+  committee: valued('N', integer(0), 'how many members vote at once, or 0 for all (default: 32, or every founder)'),
   adversaries: valued('KIND,KIND', listOf(behaviour), 'the behaviours that Byzantine nodes choose from'),
   liars: alias('adversaries'),
   seeds: { ...valued('N', integer(1, MAX_SEEDS), 'how many seeds to run'), default: '20' },
@@ -99,7 +100,11 @@ export const FLAGS = {
   'max-seconds': valued('N', seconds, 'start no further seed after this much real time'),
   minutes: { ...valued('N', integer(2), 'virtual minutes per run'), default: '10' },
   interval: valued('N', integer(1), 'seconds between blocks (default: 2)'),
-  rules: valued('N', integer(STATE_VERSION, RULES_VERSION), 'the rules version; older ones imply --mix fixed'),
+  rules: valued(
+    'N',
+    integer(STATE_VERSION, RULES_VERSION),
+    `the rules version; those below ${HIGHEST_UPGRADE} imply --mix fixed`
+  ),
   mutant: valued('NAME', mutant, 'inject a deliberate bug; most imply --mix fixed'),
   plots: toggle("register the founders' plots before the first block; implies --mix fixed"),
   'by-space': toggle('like --plots, and weight each vote by recently proved space, in any family'),

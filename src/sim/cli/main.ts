@@ -9,7 +9,6 @@ import { homedir } from 'node:os'
 import { dirname } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ECVRF } from '../../core/crypto/vrfScheme'
-import { RULES_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { readLines } from '../../platform/server/fileLines'
 import { openSandbox } from '../../platform/sandbox/quickjs'
@@ -140,9 +139,8 @@ function withFile<T>(path: string, access: 'read' | 'written', work: () => T): T
   }
 }
 
-/** The first line of a run file. It names the chain rules, since a later release may have newer. */
-const headerOf = ({ scenario, plan }: Run): string =>
-  `${encodeRun({ scenario: { ...scenario, rules: scenario.rules ?? RULES_VERSION }, plan })}\n`
+/** The first line of a run file. */
+const headerOf = (run: Run): string => `${encodeRun(run)}\n`
 
 /** Runs the simulation once and writes its event log to a file. */
 function exportLog(run: Run, path: string): Attempt {

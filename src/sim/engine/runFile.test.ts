@@ -32,7 +32,18 @@ describe('run files', () => {
     }
   })
 
+  it('that name no rules keep the rules of the releases that wrote such files', () => {
+    const rulesOf = (fields: object): number | undefined =>
+      decodeRun(editedRun(file => void (file.scenario = { seed: 1, nodes: 9, byzantine: 0, ...fields }))).scenario.rules
+    expect([{}, { committeeSize: 4 }, { rules: 5 }].map(rulesOf)).toEqual([7, 8, 5])
+  })
+
   it.each<[string, string]>([
+    ['"committeeSize" must be 0, or from 1 to 128', editedRun(file => void (file.scenario.committeeSize = 200))],
+    [
+      '"committeeSize" needs rules version 8',
+      editedRun(file => void Object.assign(file.scenario, { committeeSize: 4, rules: 7 }))
+    ],
     ['not JSON', '{'],
     ['does not begin with a run', '{"quorumble":"key"}'],
     ['a server’s recording', '{"quorumble":"recording"}'],

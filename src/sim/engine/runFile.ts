@@ -5,11 +5,12 @@
  */
 import { RECOVERY_MODES } from '../../core/consensus/recoveryMode'
 import { familyModule } from '../../core/families/registry'
-import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import { COMMITTEE_RULES, RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import { checkPlan } from '../faults/faultPlan'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MUTANTS } from '../checkers/mutants'
 import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
+import { checkCommitteeSize } from './simGenesis'
 import { RECOVERY_REVISION } from './recoveryRevision'
 import { ADVERSARY_KINDS, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
@@ -26,14 +27,17 @@ export interface Run {
   plan: FaultPlan
 }
 
-/** Serialises a run. The scenario's functions are omitted, and a mutant is stored by name. */
+/**
+ * Serialises a run. The scenario's functions are omitted, and a mutant is stored by name. The chain
+ * rules are always named, since a later release may have newer ones.
+ */
 export function encodeRun({ scenario, plan }: Run): string {
   const { mutant, familyOf: _familyOf, genesis: _genesis, ...plain } = scenario
   return JSON.stringify({
     quorumble: 'run',
     version: VERSION,
     recoveryRevision: RECOVERY_REVISION,
-    scenario: { ...plain, mutant: mutant?.name ?? null },
+    scenario: { ...plain, rules: plain.rules ?? RULES_VERSION, mutant: mutant?.name ?? null },
     faults: plan
   })
 }
@@ -61,10 +65,14 @@ export function decodeRun(text: string): Run {
       `The run has format version ${JSON.stringify(value.version)}, but this program reads only version ${VERSION}.`
     )
   if (!isRecord(value.scenario)) throw new Error('The run has no scenario.')
-  const scenario = parseScenario(
-    predatesRulesField(value.scenario) ? { ...value.scenario, rules: STATE_VERSION } : value.scenario
-  )
+  const scenario = parseScenario({ ...value.scenario, rules: value.scenario.rules ?? impliedRules(value.scenario) })
   return { scenario, plan: checkPlan(value.faults, scenario.nodes) }
+}
+
+/** A file that names no rules has the newest ones of the first release that could have written it. */
+function impliedRules(fields: Record<string, unknown>): number {
+  if ('committeeSize' in fields) return COMMITTEE_RULES
+  return predatesRulesField(fields) ? STATE_VERSION : COMMITTEE_RULES - 1
 }
 
 /**
@@ -96,6 +104,8 @@ function parseScenario(fields: Record<string, unknown>): Scenario {
   const scenario = { ...STANDARD, ...plain, mutant } as Scenario
   if (familyModule(scenario.family)?.modes[scenario.mode] === undefined)
     throw new Error(`The scenario names an unknown family or mode: "${scenario.family}", mode ${scenario.mode}.`)
+  const committeeError = checkCommitteeSize(scenario)
+  if (committeeError !== null) throw new Error(`The scenario field "committeeSize" ${committeeError}.`)
   return scenario
 }
 
@@ -107,7 +117,7 @@ function validateField(name: string, field: unknown): string | null {
   if (['nodes', 'slotMs'].includes(name) && typeof field === 'number' && field < 1) return 'must be at least 1'
   if (name === 'rules' && typeof field === 'number' && (field < STATE_VERSION || field > RULES_VERSION))
     return `must be a version that this release knows, from ${STATE_VERSION} to ${RULES_VERSION}`
-  if (REQUIRED_INTEGERS.includes(name))
+  if (REQUIRED_INTEGERS.includes(name) || name === 'committeeSize')
     return Number.isSafeInteger(field) && isNumber(field) ? null : 'must be a non-negative integer'
   if (OPTIONAL_NUMBERS.includes(name))
     return field === null || isNumber(field) ? null : 'must be a non-negative number or null'

@@ -10,6 +10,7 @@ import type { FamilyOf } from '../../core/families/registry'
 import type { NetworkOptions } from '../../core/chain/genesis'
 import type { Genesis, Header } from '../../core/schema'
 import type { Personality } from '../../core/social/personalities'
+import { RULES_VERSION } from '../../core/state/version'
 import type { NodeOptions } from '../../node/full/nodeOptions'
 import type { CommitBatch } from '../../node/ports'
 import type { Invariant } from '../checkers/violation'
@@ -169,6 +170,11 @@ export interface Scenario {
    */
   minCommittee: number
   /**
+   * The number of members that vote at once (R20), or 0 if all do. Defaults to that of a new room,
+   * which seats every founder.
+   */
+  committeeSize?: number
+  /**
    * The number of heights without finality after which the remaining validators continue without
    * the absent ones (the inactivity leak, R12). If 0, there is no leak, and node 0 is the authority
    * that recovers the room instead.
@@ -300,6 +306,7 @@ export interface Scenario {
 }
 
 export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
+  rules: RULES_VERSION,
   family: 'midnight',
   mode: 0,
   liars: STANDARD_ADVERSARIES,

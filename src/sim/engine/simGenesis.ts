@@ -3,10 +3,11 @@ import { nameAt } from '../../agent/names'
 import { MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import type { Signer } from '../../core/crypto/ed25519'
 import { familyModule } from '../../core/families/registry'
-import { RECOVERABLE_PARAMETERS, createGenesis, LEGACY_PARAMETERS } from '../../core/chain/genesis'
+import { RECOVERABLE_PARAMETERS, createGenesis, DEFAULT_PARAMETERS, LEGACY_PARAMETERS } from '../../core/chain/genesis'
 import type { NetworkOptions } from '../../core/chain/genesis'
+import { MAX_VALIDATORS } from '../../core/limits'
 import { assert } from '../../core/result'
-import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import { COMMITTEE_RULES, RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import type { ChainConfig, Genesis, Plot } from '../../core/schema'
 import { foundersPlot } from '../../node/production/foundersPlot'
 import type { Random } from './random'
@@ -50,6 +51,18 @@ function parametersOf({
   return { schemaVersion: rules, epochLength, lookahead, heartbeatTtl, minCommittee, membership }
 }
 
+/** @returns why the scenario's room cannot have its `committeeSize`, or null if it can */
+export function checkCommitteeSize(scenario: Scenario): string | null {
+  const { committeeSize = 0, leakAfter, minCommittee, rules = RULES_VERSION } = scenario
+  if (committeeSize === 0) return null
+  if (rules < COMMITTEE_RULES) return `needs rules version ${COMMITTEE_RULES} or newer (got ${rules})`
+  if (leakAfter > 0) return 'cannot be combined with an inactivity leak'
+  const fewest = scenario.visitors ? DEFAULT_PARAMETERS.minCommittee : minCommittee
+  return committeeSize < fewest || committeeSize > MAX_VALIDATORS
+    ? `must be 0, or from ${fewest} to ${MAX_VALIDATORS} (got ${committeeSize})`
+    : null
+}
+
 /**
  * Returns each founder's proof-of-space plot. Byzantine founders may have a different plot size.
  */
@@ -83,6 +96,7 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
     ...(scenario.visitors
       ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_VERSION }
       : parametersOf(scenario)),
+    ...(scenario.committeeSize === undefined ? {} : { committeeSize: scenario.committeeSize }),
     ...(scenario.rules === STATE_VERSION ? LEGACY_PARAMETERS : {}),
     // Set the block reward so that ten blocks earn the minimum deposit for voting rights, as in a
     // stake-weighted room on a real server.

@@ -40,7 +40,7 @@ const OPERATOR_MS = 30_000
 
 export interface RoomMixOptions extends Pick<
   Scenario,
-  'seed' | 'family' | 'mode' | 'liars' | 'virtualMs' | 'mutant' | 'blockIntervalMs'
+  'seed' | 'family' | 'mode' | 'liars' | 'virtualMs' | 'mutant' | 'blockIntervalMs' | 'rules'
 > {
   /** The number of nodes. If null, the seed picks a number from 4 to 7. */
   nodes: number | null
