@@ -79,6 +79,14 @@ describe('the installed package', () => {
                 code: 0,
                 output: expect.stringMatching(/^Sent 1\.5 in transaction/m)
               })
+              await copyFile(
+                new URL('../docs/examples/light.mjs', import.meta.url),
+                path(installed.folder, 'light.mjs')
+              )
+              expect(await installed.node('light.mjs', server.url)).toMatchObject({
+                code: 0,
+                output: expect.stringMatching(/^The transfer is final\. The proved balance is \d+ thousandths\.$/m)
+              })
             }
             // The server prints its data directory, which belongs to the user and is outside the
             // package.

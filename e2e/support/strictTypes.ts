@@ -36,6 +36,13 @@ for await (const { transactionList } of node.finalBlocks()) {
   transactionList.filter(({ kind }) => kind === 'refund')
 }
 
+const light = await startNode({ join: 'http://127.0.0.1:8080', role: 'light' })
+for await (const { height } of light.finalHeads()) await light.prove('block/' + height.toFixed())
+// @ts-expect-error a light node stores no blocks
+await light.block(1)
+// @ts-expect-error a light node runs no agent
+await startNode({ join: '', role: 'light', agent: {} })
+
 const net = await startTestnet({ nodes: 4 })
 // @ts-expect-error the number of nodes is a number
 await startTestnet({ nodes: 'four' })

@@ -50,10 +50,24 @@ describe('readAgentOptions', () => {
     expect(await read(['--help'])).toBeNull()
   })
 
+  it('gives a light node a data folder of its own, or one named after its key file', async () => {
+    expect(await read(['--role', 'light'])).toMatchObject({ dataDirectory: join('/home/ada', 'agents', 'light') })
+    await writeFile(pathOf('ada.json'), '{}')
+    expect(await read(['--role', 'light', '--key', pathOf('ada.json')])).toMatchObject({
+      role: 'light',
+      key: '{}',
+      dataDirectory: join('/home/ada', 'agents', 'ada')
+    })
+  })
+
   it.each([
     [['poet.txt'], /Unexpected file "poet.txt".*one .toml file/],
     [['a.toml', 'b.toml'], /Unexpected file "b.toml"/],
     [['nowhere.toml'], /nowhere.toml cannot be read \(ENOENT\)/],
+    [['--role', 'light', 'a.toml'], /light node proposes no blocks.*"a.toml".*leave out --role light/],
+    [['--role', 'archive'], /--role is "archive". Give full or light/],
+    [['--key', 'ada.json'], /--key is only for a light node/],
+    [['--role', 'light', '--key', 'nowhere.json'], /nowhere.json cannot be read/],
     [['--prot'], /--prot.*quorumble agent --help/]
   ])('rejects the arguments %j with a helpful message', async (args, message) => {
     await expect(read(args)).rejects.toThrow(message)

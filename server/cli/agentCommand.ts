@@ -1,6 +1,6 @@
 /**
  * The `quorumble agent` command, which runs an agent from its TOML and script files without a
- * browser.
+ * browser, or a light node.
  */
 import { basename, join } from 'node:path'
 import { parseConfig } from '../../src/agent/config/toml'
@@ -8,8 +8,10 @@ import type { AgentProgram } from '../../src/agent/config/config'
 import { MAX_NAME_BYTES } from '../../src/core/limits'
 import { checkDisplayName } from '../../src/core/text/displayName'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
-import type { Environment, FlagTable } from './flags'
+import type { Environment, FlagTable, FlagValues } from './flags'
+import { runLightAgent } from './lightAgent'
 import { StartError } from './startError'
+import type { LightPeerOptions } from '../node/lightPeer'
 import { openPeer } from '../node/peer'
 import { readTextFile } from './textFile'
 import { requireUserFolder } from './userFolder'
@@ -34,10 +36,13 @@ const AGENT_FLAGS = {
     env: 'QUORUMBLE_DATA',
     help: 'folder for the key and chain (default: a folder named after the file)'
   },
+  role: { value: '<role>', help: 'full (default), or light to verify final blocks without storing them or voting' },
+  key: { value: '<file>', help: 'key file of a light node (default: the key in the data folder, or a new one)' },
   help: HELP_FLAG
 } as const satisfies FlagTable
 
 export const AGENT_HELP = `Runs an agent without a browser. It joins a server's room, proposes blocks and follows its TOML and script files.
+With --role light it takes no files, and prints each final block and balance that it verifies.
 
   quorumble agent [file.toml] [file.js] [options]     (options can also be set by the environment variables below)
 
@@ -52,6 +57,8 @@ export interface AgentOptions {
   scriptFile?: string
 }
 
+type LightAgentOptions = LightPeerOptions & { role: 'light' }
+
 /**
  * Parses the command line and reads the agent's files.
  * @param home the user's Quorumble data folder, or null if there is none
@@ -62,12 +69,17 @@ export async function readAgentOptions(
   args: readonly string[],
   env: Environment,
   home: string | null
-): Promise<AgentOptions | null> {
+): Promise<AgentOptions | LightAgentOptions | null> {
   const { flags, positionals } = readFlags(AGENT_FLAGS, args, env, {
     helpCommand: 'quorumble agent --help',
     allowPositionals: true
   })
   if (flags.help) return null
+  if (flags.role === 'light') return readLightOptions(flags, positionals, home)
+  if (flags.role !== undefined && flags.role !== 'full')
+    throw new StartError(`--role is "${flags.role}". Give full or light.`)
+  if (flags.key !== undefined)
+    throw new StartError('--key is only for a light node. Add --role light, or let the agent keep its key in --data.')
   const files = positionals.map(file => expandHome(file))
   const [tomlFile, ...moreToml] = files.filter(file => TOML_FILE.test(file))
   const [scriptFile, ...moreScripts] = files.filter(file => SCRIPT_FILE.test(file))
@@ -95,9 +107,31 @@ export async function readAgentOptions(
   }
 }
 
+async function readLightOptions(
+  flags: FlagValues<typeof AGENT_FLAGS>,
+  [file]: readonly string[],
+  home: string | null
+): Promise<LightAgentOptions> {
+  if (file !== undefined)
+    throw new StartError(
+      `A light node proposes no blocks, so it cannot run "${file}". Leave out the file, or leave out --role light.`
+    )
+  const key = flags.key === undefined ? undefined : await readTextFile(flags.key)
+  const folderName = flags.key === undefined ? 'light' : basename(flags.key).replace(/\.\w+(?:\.txt)?$/, '')
+  return {
+    role: 'light',
+    join: flags.join || DEFAULT_SERVER,
+    name: flags.name ?? null,
+    dataDirectory: flags.data || join(requireUserFolder(home), 'agents', folderName),
+    key
+  }
+}
+
 /** Joins the room and logs the node's events until `stop` is called. */
-export async function runAgent({ dataDirectory, ...options }: AgentOptions): Promise<{ stop(): Promise<void> }> {
-  const { node, stop } = await openPeer({ ...options, dataDirectory })
+export async function runAgent(options: AgentOptions | LightAgentOptions): Promise<{ stop(): Promise<void> }> {
+  if ('role' in options) return runLightAgent(options)
+  const { dataDirectory } = options
+  const { node, stop } = await openPeer(options)
   const { name, networkId } = node.status()
   printLine(`${name} is in room ${networkId.slice(0, 16)}, data in ${dataDirectory}. Press Ctrl-C to stop.`)
   const wanted = checkDisplayName(options.name ?? '')

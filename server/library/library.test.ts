@@ -58,7 +58,7 @@ it('starts a node with unknown options, and warns about each once', async () => 
   const options = { join: 'unused', dat: '.', unset: undefined, agent: { js: '', toml: '' } }
   for (let count = 0; count < 2; count++) await (await startNode(options)).stop()
   expect(warn.mock.calls.map(([message]) => message)).toEqual([
-    "startNode() ignores the unknown option 'dat'. Did you mean data? It takes join, name, data, agent.",
+    "startNode() ignores the unknown option 'dat'. Did you mean data? It takes join, role, name, data, agent.",
     "The agent of startNode() ignores the unknown option 'js'. It takes toml, script, onMessage."
   ])
 })

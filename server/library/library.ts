@@ -8,6 +8,7 @@ import type { AgentAccount, DropReason, OwnTransaction, TransactionStatus } from
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { TransactionFields } from '../../src/bridge/transactionFields'
 import type { BlockDetail, TransactionView } from '../../src/bridge/views/chain'
+import type { FinalHead } from '../../src/bridge/views/light'
 import type { Status } from '../../src/bridge/views/status'
 import type { Update } from '../../src/bridge/views/update'
 import type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '../../src/bridge/workbench'
@@ -15,6 +16,7 @@ import type { Testnet, TestnetOptions } from '../testnet/types'
 import { expandHome } from '../../src/platform/server/homePath'
 import { StartError } from '../cli/startError'
 import type { ProtocolOptions } from './protocolOptions'
+import type { RunningLightNode } from './runningLightNode'
 import type { RunningNode } from './runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
 import { domObstacle, fakeTimersObstacle } from './testEnvironment'
@@ -27,9 +29,11 @@ export type {
   CheckResult,
   DropReason,
   Fault,
+  FinalHead,
   Newcomer,
   ProtocolOptions,
   Result,
+  RunningLightNode,
   RunningNode,
   Scenario,
   ScriptMessage,
@@ -69,6 +73,8 @@ export interface NodeOptions {
    * link.
    */
   join: string
+  /** Defaults to `full`. See `LightNodeOptions` for a light node. */
+  role?: 'full'
   /** The name of a new agent. If omitted, a name is generated. */
   name?: string
   /**
@@ -88,16 +94,60 @@ export interface NodeOptions {
   }
 }
 
+export interface LightNodeOptions extends Pick<NodeOptions, 'name' | 'data'> {
+  /**
+   * The address of the server whose room to join, or an invitation link. If the link names a trusted
+   * checkpoint, the node starts from that block instead of the genesis.
+   */
+  join: string
+  role: 'light'
+  /** The text of a key file, as `newKey` returns it. If omitted, the node uses the key in `data` or a new one. */
+  key?: string
+}
+
 /**
- * Starts a node and joins the room. Rejects with a message that gives the cause and the remedy if
+ * Starts a light node and joins the room. Rejects with a message that gives the cause and the remedy
+ * if the server is unreachable, or the data folder, the key or the link's checkpoint is unusable.
+ */
+export function startNode(options: LightNodeOptions): Promise<RunningLightNode>
+/**
+ * Starts a full node and joins the room. Rejects with a message that gives the cause and the remedy if
  * the server is unreachable, the data folder is unusable or the agent's script cannot be loaded.
  */
-export async function startNode(options: NodeOptions): Promise<RunningNode> {
-  const { join, name, data, agent } = options
+export function startNode(options: NodeOptions): Promise<RunningNode>
+export async function startNode(options: NodeOptions | LightNodeOptions): Promise<RunningNode | RunningLightNode> {
   const obstacle = fakeTimersObstacle() ?? domObstacle('startNode')
   if (obstacle !== null) throw new StartError(obstacle.message)
+  return options.role === 'light' ? startLightNode(options) : startFullNode(options)
+}
+
+async function startLightNode(options: LightNodeOptions): Promise<RunningLightNode> {
+  const { join, name, data, key } = options
+  if ((options as { agent?: unknown }).agent !== undefined)
+    throw new StartError(
+      "A light node proposes no blocks, so it cannot run an agent. Leave out 'agent', or use role: 'full'."
+    )
+  if (key !== undefined && typeof key !== 'string')
+    throw new StartError(
+      "'key' must be the text of a key file. Read the file as UTF-8, or pass the value from newKey()."
+    )
   const { warnOfUnknownOptions } = await import('./unknownOptions')
-  warnOfUnknownOptions('startNode()', options, ['join', 'name', 'data', 'agent'])
+  warnOfUnknownOptions('startNode() for a light node', options, ['join', 'role', 'name', 'data', 'key'])
+  const { openLightPeer } = await import('../node/lightPeer')
+  const { lightNodeHandle } = await import('./lightNodeHandle')
+  const dataDirectory = data == null ? null : expandHome(data)
+  return lightNodeHandle(await openLightPeer({ join, name: name ?? null, dataDirectory, key }))
+}
+
+async function startFullNode(options: NodeOptions): Promise<RunningNode> {
+  const { join, name, data, agent } = options
+  const { warnOfUnknownOptions } = await import('./unknownOptions')
+  // Earlier releases ignored `role`, so a program that passes one of its own must still start.
+  if (![undefined, 'full'].includes(options.role))
+    process.emitWarning("startNode() starts a full node, because 'role' is neither 'full' nor 'light'.", {
+      code: 'QUORUMBLE_UNKNOWN_OPTION'
+    })
+  warnOfUnknownOptions('startNode()', options, ['join', 'role', 'name', 'data', 'agent'])
   warnOfUnknownOptions('The agent of startNode()', agent, ['toml', 'script', 'onMessage'])
   const { openPeer } = await import('../node/peer')
   const { nodeHandle } = await import('./nodeHandle')

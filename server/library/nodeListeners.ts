@@ -6,9 +6,10 @@ import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import { printError } from '../../src/platform/server/output'
 import { finalBlocks } from '../node/finalBlocks'
 
-type Run = Pick<NodeRuntime, 'status' | 'subscribe' | 'unsubscribe' | 'block' | 'finalAbove'>
+type AnyRun = Pick<NodeRuntime, 'status' | 'subscribe' | 'unsubscribe'>
+type FullRun = AnyRun & Pick<NodeRuntime, 'block' | 'finalAbove'>
 
-export class NodeListeners {
+export class NodeListeners<Run extends AnyRun = FullRun> {
   /** The node's latest run, which may have crashed. It is null before the first and after the last. */
   #run: Run | null = null
   readonly #onChange = new Set<() => void>()
@@ -51,7 +52,7 @@ export class NodeListeners {
     }
   }
 
-  async *finalBlocks(from: number): AsyncGenerator<BlockDetail, void> {
+  async *finalBlocks(this: NodeListeners, from: number): AsyncGenerator<BlockDetail, void> {
     let height = from
     for (let run = this.#run; run !== null; run = await this.#runAfter(run))
       for await (const found of finalBlocks(run, height)) {

@@ -43,3 +43,17 @@ export interface CheckpointTrustView extends Checkpoint {
   /** @deprecated Use `problem`. */
   trouble: { code: string; message: string } | null
 }
+
+/** The header of a block that a light node has verified to be final. */
+export interface FinalHead {
+  height: number
+  hash: Hex
+  parent: Hex
+  stateRoot: Hex
+  proposer: Hex
+  /** Unix time in ms. */
+  timestamp: number
+  /** The voting weight that signed the certificate of this block, or of the descendant that finalised it. */
+  signedWeight: number
+  totalWeight: number
+}

@@ -4,9 +4,11 @@
  * to it. A header is dropped as soon as its successor can be verified without it. The chain
  * therefore grows with validator set changes and not with time.
  */
-import { inspectStateHeader, linkStateHeader } from '../../core/light/stateHeader'
+import { inspectStateHeader, linkStateHeader, weightIn } from '../../core/light/stateHeader'
 import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
+import { blockHash } from '../../core/crypto/signing'
+import type { Header } from '../../core/schema'
 import { equalBytes } from '../../core/encoding/bytes'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
@@ -16,6 +18,14 @@ import type { Result } from '../../core/result'
  * needed for replies from peers that are a few blocks behind.
  */
 const MAX_RECENT_STATES = 32
+
+/** A block that is known to be final, with the weight of the certificate that showed it. */
+export interface VerifiedBlock {
+  header: Header
+  hash: Uint8Array
+  signedWeight: number
+  totalWeight: number
+}
 
 export class HeaderChain {
   readonly #network: LightNetwork
@@ -27,6 +37,7 @@ export class HeaderChain {
   readonly #states: TrustedState[] = []
   /** The headers of recent heads in ascending order. Each links to the previous one. */
   readonly #recent: InspectedHeader[] = []
+  readonly #blocks: VerifiedBlock[] = []
 
   /** @param startHeader the header that proves `start`, if `start` is a checkpoint */
   constructor(network: LightNetwork, start: TrustedState, startHeader: StateHeader | null = null) {
@@ -38,6 +49,22 @@ export class HeaderChain {
 
   get head(): TrustedState {
     return this.#states.at(-1)!
+  }
+
+  /** The most recent blocks that are known to be final, in ascending order. */
+  get blocks(): readonly VerifiedBlock[] {
+    return this.#blocks
+  }
+
+  /**
+   * The newest block that is known to be final. It can be above the head, because the state after the
+   * last block of an epoch is proved only by the next block.
+   */
+  get tip(): Omit<TrustedState, 'sets'> {
+    const last = this.#blocks.at(-1)
+    if (last === undefined) return this.head
+    const { height, stateRoot, timestamp } = last.header
+    return { height, hash: last.hash, stateRoot, timestamp }
   }
 
   /**
@@ -64,12 +91,28 @@ export class HeaderChain {
   /**
    * Adds a header to the chain.
    * @param header a header whose signatures are already verified
+   * @param ancestors blocks directly below the header's, whose hashes the caller has checked
    * @returns whether the head advanced. Fails with `fork` for a different block at a trusted
    *   height, or with the reason why the header does not link.
    */
-  take(header: StateHeader): Result<boolean> {
+  take(header: StateHeader, ancestors: readonly Header[] = []): Result<boolean> {
     const inspected = inspectStateHeader(this.#network, header)
-    return inspected.ok ? this.#take(inspected.value) : inspected
+    if (!inspected.ok) return inspected
+    const taken = this.#take(inspected.value)
+    if (taken.ok && inspected.value.state.height === this.head.height) this.#noteBlocks(inspected.value, ancestors)
+    return taken
+  }
+
+  #noteBlocks({ header, signedBy, signers }: InspectedHeader, ancestors: readonly Header[]): void {
+    const weights = { signedWeight: weightIn(signedBy, signers), totalWeight: signedBy.total }
+    for (const block of [...ancestors, header.header, ...header.descendants]) {
+      const last = this.#blocks.at(-1)
+      if (block.height <= (last?.header.height ?? 0)) continue
+      const extendsOtherBlock = last?.header.height === block.height - 1 && !equalBytes(last.hash, block.parent)
+      if (extendsOtherBlock && block.height > this.head.height) return
+      this.#blocks.push({ header: block, hash: blockHash(this.#network.networkId, block), ...weights })
+      if (this.#blocks.length > MAX_RECENT_STATES) this.#blocks.shift()
+    }
   }
 
   #take(next: InspectedHeader): Result<boolean> {
@@ -94,6 +137,8 @@ export class HeaderChain {
   hashAt(height: number): Uint8Array | null {
     const state = this.#states.find(known => known.height === height)
     if (state !== undefined) return state.hash
+    const verified = this.#blocks.findLast(({ header }) => header.height === height)
+    if (verified !== undefined) return verified.hash
     for (const { header, descendants, certificate } of this.headers) {
       if (certificate.height === height) return certificate.hash
       const child = [header, ...descendants].find(block => block.height === height + 1)

@@ -26,6 +26,7 @@ import { Account } from './account'
 import { FinalBlockFinder } from './finalBlockFinder'
 import { TrustTracker } from './trustTracker'
 import { ClockSkewEstimator } from './clockSkewEstimator'
+import type { HeaderChain } from './headerChain'
 import { LightContext } from './lightContext'
 import { LookupQueue } from './lookupQueue'
 import { RecentBlocks } from './recentBlocks'
@@ -135,6 +136,11 @@ export class LightCore {
     return this.trust.headerChain.head
   }
 
+  /** The newest block that is known to be final. */
+  get tip(): HeaderChain['tip'] {
+    return this.trust.headerChain.tip
+  }
+
   /**
    * This agent's latest proved record, or null before the first proof. `record` is null if the
    * agent is not in the registry.
@@ -177,7 +183,7 @@ export class LightCore {
     const { config, genesis } = this
     const extraSlots = FAMILIES.find(({ id }) => id === config.family)?.create(config, genesis).graceSlots ?? 0
     return this.trust.fork === null && this.#stallDetector.isStalled(config, extraSlots)
-      ? this.head.timestamp - this.roomAheadMs
+      ? this.tip.timestamp - this.roomAheadMs
       : null
   }
 
@@ -187,8 +193,8 @@ export class LightCore {
     if (now < this.#handledAt) this.#resetTimers()
     this.#handledAt = now
     this.#dispatch(input, now)
-    this.#clockSkew.note(this.head, now, this.config.blockIntervalMs)
-    this.#stallDetector.note(this.head.height, now, this.config.blockIntervalMs)
+    this.#clockSkew.note(this.tip, now, this.config.blockIntervalMs)
+    this.#stallDetector.note(this.tip.height, now, this.config.blockIntervalMs)
     this.#upkeep(now)
     return this.#context.takeEffects()
   }

@@ -101,4 +101,6 @@ export type LightEffect =
   | { type: 'refuse'; id: number }
   /** Stores these state headers for the node's next start, replacing the headers stored earlier. */
   | { type: 'keep'; steps: readonly StateHeader[] }
+  /** The header chain knows a newer final block. */
+  | { type: 'finalised' }
   | { type: 'event'; event: LightEvent }

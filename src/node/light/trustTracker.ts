@@ -19,7 +19,7 @@ import { formatSubject } from '../../core/proofs/subject'
 import { openProof } from '../../core/proofs/verifyProof'
 import { assert, fail } from '../../core/result'
 import type { Failure } from '../../core/result'
-import type { BlockRecord } from '../../core/schema'
+import type { BlockRecord, Header } from '../../core/schema'
 import { blockHash } from '../../core/crypto/signing'
 import { historiesCanConflict } from '../network/historyConflicts'
 import type { PeerId } from '../ports'
@@ -247,14 +247,16 @@ export class TrustTracker {
    * Accepts a header after checking only that its certificate links to the trusted chain. The
    * caller is responsible for the header's ancestry.
    */
-  accept(header: StateHeader): Failure | null {
+  accept(header: StateHeader, ancestors: readonly Header[] = []): Failure | null {
     if (this.fork !== null) return fail('fork', 'this node has seen a fork and accepts no more headers')
-    const taken = this.headerChain.take(header)
+    const { height } = this.headerChain.tip
+    const taken = this.headerChain.take(header, ancestors)
     if (!taken.ok) {
       if (taken.code === 'fork') this.#noteFork(header)
       return taken
     }
     if (taken.value) this.#emitHead()
+    if (this.headerChain.tip.height > height) this.context.effect({ type: 'finalised' })
     return null
   }
 

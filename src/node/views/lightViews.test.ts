@@ -37,12 +37,12 @@ it("makes a light node's status show the time at which the chain stalled and the
   light.give({ type: 'links', peers: linked.map(String) })
   runHalfMinute()
   expect(status()).toMatchObject({
-    stalledSince: light.core.head.timestamp,
+    stalledSince: light.core.tip.timestamp,
     reasonCode: 'light',
     quorum: { present: 2, needed: 3 }
   })
   const gone = [0, 1].map(node => toHex(cluster.cores[node]!.publicKey))
-  expect(status().paused).toMatchObject({ since: light.core.head.timestamp, newcomers: 0 })
+  expect(status().paused).toMatchObject({ since: light.core.tip.timestamp, newcomers: 0 })
   expect(new Set(status().paused!.missing.map(({ publicKey }) => publicKey))).toEqual(new Set(gone))
 })
 

@@ -4,18 +4,23 @@
  */
 import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
 import { FAMILIES } from '../../core/families/registry'
+import { memo } from '../../core/memo'
 import { nameFromBytes } from '../../core/names'
-import { agentIdOf, blockHash } from '../../core/crypto/signing'
+import { agentIdOf } from '../../core/crypto/signing'
 import { quorumWeight } from '../../core/state/worldState'
 import { weightIn } from '../../core/light/stateHeader'
 import type { AgentRecord } from '../../core/schema'
+import type { AgentAccount } from '../../bridge/lookups'
 import type { AgentView } from '../../bridge/views/agents'
 import type { BlockView, ChainView } from '../../bridge/views/chain'
+import type { FinalHead } from '../../bridge/views/light'
 import type { PauseView, Status } from '../../bridge/views/status'
 import { agentView, FAMILY_VIEWS, modeName, roomOf } from './nodeViews'
 import type { NodeEnvironment } from './nodeViews'
 import { reasonOf } from './eligibilityReasons'
+import type { VerifiedBlock } from '../light/headerChain'
 import type { LightCore } from '../light/lightCore'
+import type { LookupResult } from '../light/messages'
 
 /**
  * The number of connections at which a tab stops seeking more peers. A tab with fewer connections
@@ -52,7 +57,7 @@ export function lightStatus(
   now: number,
   rulesVersion = core.genesis.schemaVersion
 ): Status {
-  const { genesis, head, config } = core
+  const { genesis, tip: head, config } = core
   const set = core.head.sets[0]!
   const family = FAMILIES.find(({ id }) => id === config.family)
   const hash = toHex(head.hash)
@@ -148,35 +153,37 @@ function presentWeight(core: LightCore, links: number): number {
   return weightIn(set, core.stalledSince !== null && links < TARGET_LINKS ? linked() : signers())
 }
 
+export const finalHeadOf = memo(({ header, hash, signedWeight, totalWeight }: VerifiedBlock): FinalHead => ({
+  height: header.height,
+  hash: toHex(hash),
+  parent: toHex(header.parent),
+  stateRoot: toHex(header.stateRoot),
+  proposer: toHex(header.proposer),
+  timestamp: header.timestamp,
+  signedWeight,
+  totalWeight
+}))
+
 /**
  * Lists the recent final blocks whose certificates this node has seen. Blocks in between are never
  * fetched.
  */
 export function lightChain(core: LightCore): ChainView {
-  const blocks = core.trust.headerChain.headers.map(({ header, certificate }): BlockView => {
-    const total = core.head.sets[0]!.total
-    const weight = weightIn(
-      core.head.sets[0]!,
-      certificate.signatures.map(({ voter }) => toHex(voter))
-    )
+  const blocks = core.trust.headerChain.blocks.map((block): BlockView => {
+    const { stateRoot: _stateRoot, signedWeight, ...head } = finalHeadOf(block)
     return {
-      hash: toHex(blockHash(core.network.networkId, header)),
-      height: header.height,
-      parent: toHex(header.parent),
+      ...head,
       status: 'final',
-      proposer: toHex(header.proposer),
-      proposerName: lightNameOf(core, header.proposer),
-      rank: header.rank,
-      timestamp: header.timestamp,
+      proposerName: lightNameOf(core, block.header.proposer),
+      rank: block.header.rank,
       transactions: 0,
-      notarisedWeight: weight,
-      finalisedWeight: weight,
-      totalWeight: total,
+      notarisedWeight: signedWeight,
+      finalisedWeight: signedWeight,
       acceptance: 'accepted'
     }
   })
-  const { height } = core.head
-  const hash = toHex(core.head.hash)
+  const { height } = core.tip
+  const hash = toHex(core.tip.hash)
   return {
     from: blocks[0]?.height ?? height,
     headHash: hash,
@@ -206,4 +213,13 @@ export function lightAgents(core: LightCore, online: ReadonlySet<string>): Agent
       online: record === own || online.has(key)
     })
   })
+}
+
+/** Describes an agent's proved record. */
+export function lightAccount(core: LightCore, { value, height, hash }: LookupResult): AgentAccount {
+  const record = value as AgentRecord
+  const validator = core.head.sets[0]!.weights.has(toHex(record.publicKey))
+  const { mine: _mine, online: _online, ...view } = agentView(record, { validator, mine: false, online: false })
+  const signed = equalBytes(record.publicKey, core.publicKey) ? core.account.journal.nextNonce : 0
+  return { ...view, nonce: record.nonce, nextNonce: Math.max(record.nonce, signed), height, blockHash: toHex(hash) }
 }

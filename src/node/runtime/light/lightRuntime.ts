@@ -19,9 +19,9 @@ import type {
   SharedCheckpoint,
   TransactionIntent
 } from '../../../bridge/api'
-import type { OwnTransaction, TransactionStatus } from '../../../bridge/lookups'
+import type { AgentAccount, OwnTransaction, TransactionStatus } from '../../../bridge/lookups'
 import type { BlockDetail } from '../../../bridge/views/chain'
-import type { CheckpointTrustView } from '../../../bridge/views/light'
+import type { CheckpointTrustView, FinalHead } from '../../../bridge/views/light'
 import type { MiningStatus } from '../../../bridge/views/production'
 import type { Status } from '../../../bridge/views/status'
 import type { NodeSlices } from '../../../bridge/views/update'
@@ -48,7 +48,7 @@ import { formatForkFile } from '../../light/forkFile'
 import { toStoredHeaders } from '../../storage/storedHeaders'
 import { LightCore } from '../../light/lightCore'
 import { LightSocial } from '../../views/lightSocial'
-import { lightAgents, lightChain, lightNameOf, lightStatus } from '../../views/lightViews'
+import { finalHeadOf, lightAccount, lightAgents, lightChain, lightNameOf, lightStatus } from '../../views/lightViews'
 import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
 import { toSharedCheckpoint } from '../../views/sharedCheckpoint'
 import { ProvedRulesVersion } from './rulesVersion'
@@ -82,6 +82,12 @@ const NOT_OWN_TRANSACTION = {
     'A light node knows only its own recent transactions. Switch to a full node, or ask the room’s server, to look up others.'
 } as const
 
+const NEEDS_PUBLIC_KEY = {
+  ok: false,
+  code: 'bad-agent-key',
+  message: 'A light node looks up other agents by their public key only. Give its 64 hex digits.'
+} as const
+
 type LightRuntimeOptions = LiveOptions & {
   /** The trusted checkpoint to start from instead of genesis. */ checkpoint?: Checkpoint | undefined
 }
@@ -100,6 +106,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   #isWatched = false
   readonly #rulesVersion: ProvedRulesVersion
   readonly #ownTransactions: OwnTransactionList
+  /** Called when a newer block is final or the node stops. */
+  readonly #finalWaiters: (() => void)[] = []
+  #hasStopped = false
 
   /**
    * Opens and starts a light node. Rejects if the store cannot be read (with `StoreError`), if the
@@ -177,6 +186,8 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         this.#unsavedHeaders = effect.steps
         if (now >= this.#persistAt) this.#persistHeaders()
         return
+      case 'finalised':
+        return this.#wakeFinalWaiters()
       case 'event':
         return this.#onEvent(effect.event, now)
     }
@@ -196,6 +207,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         return
       case 'newest':
         this.#newestHeadMs = now - this.#startedAt
+        this.#wakeFinalWaiters()
         // Persist immediately, because the tab may close at any moment.
         return this.#persistHeaders()
       case 'checkpoint':
@@ -203,14 +215,14 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'fork':
         return this.notify(
           'error',
-          `Two certificates for #${event.height} contradict each other, so more than a third of the validators are Byzantine. This tab no longer trusts any peer.`
+          `Two certificates for #${event.height} contradict each other, so more than a third of the validators are Byzantine. This node no longer trusts any peer.`
         )
       case 'conflict':
         return this.notify('warning', event.isAuthority ? CONFLICT_WITH_AUTHORITY : CONFLICT_WITH_PEER)
       case 'ancestry-unproved':
         return this.notify(
           'sync',
-          `Peers have pruned block #${event.height}, so this tab could not check that the newest final block descends from it. It relies on the signatures.`
+          `Peers have pruned block #${event.height}, so this node could not check that the newest final block descends from it. It relies on the signatures.`
         )
       case 'broken':
         return this.notify(
@@ -239,6 +251,12 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** Persists the header chain before the node stops. */
   protected onHalt(): void {
     this.#persistHeaders()
+    this.#hasStopped = true
+    this.#wakeFinalWaiters()
+  }
+
+  #wakeFinalWaiters(): void {
+    for (const wake of this.#finalWaiters.splice(0)) wake()
   }
 
   // ----------------------------------------------------------------------------------- public API
@@ -269,6 +287,38 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         light: { bytesRead: this.requests.bytesRead, firstHeadMs, newestHeadMs, checkpoint: this.#checkpointView() }
       })
     }
+  }
+
+  /**
+   * Waits until the node has caught up and has verified a final block above `height`.
+   * @returns the recent blocks above that height, or null if the node has stopped
+   */
+  async finalAbove(height: number): Promise<FinalHead[] | null> {
+    const { trust } = this.#core
+    while (!this.#hasStopped) {
+      const blocks = trust.isCurrent ? trust.headerChain.blocks.filter(({ header }) => header.height > height) : []
+      if (blocks.length > 0) return blocks.map(block => ({ ...finalHeadOf(block) }))
+      await new Promise<void>(resolve => this.#finalWaiters.push(resolve))
+    }
+    return null
+  }
+
+  /** Yields the newest final block and each later one that the node verifies, until it stops. */
+  async *finalHeads(): AsyncGenerator<FinalHead, void> {
+    for (let heads = (await this.finalAbove(0))?.slice(-1) ?? null; heads !== null;) {
+      const { height } = heads.at(-1)!
+      yield* heads
+      heads = await this.finalAbove(height)
+    }
+  }
+
+  /** Requests an agent's record with its proof. Only this node's own agent can be named by its id. */
+  async account(keyOrId: string): Promise<ApiResult<AgentAccount>> {
+    if (!/^([0-9a-f]{40}|[0-9a-f]{64})$/i.test(keyOrId)) return NEEDS_PUBLIC_KEY
+    const key = keyOrId.toLowerCase() === this.agentId ? toHex(this.#core.publicKey) : keyOrId.toLowerCase()
+    if (key.length !== 64) return NEEDS_PUBLIC_KEY
+    const found = await this.#lookUp(`agent/${key}`)
+    return found.ok ? { ok: true, value: lightAccount(this.#core, found.value) } : apiFailure(found)
   }
 
   transactions(): OwnTransaction[] {

@@ -1,0 +1,48 @@
+/** Runs the light node of `quorumble agent --role light`, and prints what it verifies. */
+import type { FinalHead } from '../../src/bridge/views/light'
+import type { LightRuntime } from '../../src/node/runtime/light/lightRuntime'
+import { printError, printLine } from '../../src/platform/server/output'
+import { openLightPeer } from '../node/lightPeer'
+import type { LightPeerOptions } from '../node/lightPeer'
+
+export async function runLightAgent(options: LightPeerOptions): Promise<{ stop(): Promise<void> }> {
+  const { node, stop } = await openLightPeer(options)
+  const { name, networkId, publicKey } = node.status()
+  printLine(
+    `${name} follows room ${networkId.slice(0, 16)} as a light node, data in ${options.dataDirectory}. Press Ctrl-C to stop.`
+  )
+  printLine(`Its public key is ${publicKey}.`)
+  printChanges(node)
+  void printFinalHeads(node)
+  return { stop }
+}
+
+async function printFinalHeads(node: LightRuntime): Promise<void> {
+  for await (const head of node.finalHeads()) printLine(describeHead(head))
+}
+
+const describeHead = ({ height, hash, signedWeight, totalWeight }: FinalHead): string =>
+  `Block #${height} (${hash.slice(0, 8)}) is final: verified signatures hold ${signedWeight} of ${totalWeight} of the voting weight.`
+
+/** Prints the node's events, and each change of its balance or of what keeps it from following. */
+function printChanges(node: LightRuntime): void {
+  const printed = new Map<string, string | null>()
+  const report = (topic: string, text: string | null, print = printLine): void => {
+    if (text !== null && printed.get(topic) !== text) print(text)
+    printed.set(topic, text)
+  }
+  node.subscribe(({ events, slices: { agents, info, status } }) => {
+    for (const { text } of events) printLine(text)
+    const own = agents?.find(({ mine }) => mine)
+    if (own !== undefined) report('balance', `Its proved balance is ${units(own.balance)}.`)
+    if (info !== undefined) report('checkpoint', info.light?.checkpoint?.problem?.message ?? null, printError)
+    if (status === undefined || status.finalHeight === 0) return
+    const cause = status.peers.length === 0 ? 'No server is reachable' : 'The room has paused'
+    report('stall', status.stalledSince === null ? null : `${cause}. Waiting for block #${status.finalHeight + 1}.`)
+  })
+}
+
+function units(thousandths: string): string {
+  const digits = thousandths.padStart(4, '0')
+  return `${digits.slice(0, -3)}.${digits.slice(-3)}`.replace(/\.?0+$/, '')
+}

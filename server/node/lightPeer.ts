@@ -1,0 +1,95 @@
+/** Runs a standalone light node that joins a server's room. It needs no thread of its own. */
+import '../../src/platform/server/polyfills'
+import type { Checkpoint as NamedCheckpoint } from '../../src/bridge/views/light'
+import type { Checkpoint } from '../../src/core/light/stateHeader'
+import type { NodeStore } from '../../src/node/ports'
+import { createNodeVerifier } from '../../src/node/runtime/driver/signatureVerifier'
+import { LightRuntime } from '../../src/node/runtime/light/lightRuntime'
+import { startingCheckpoint } from '../../src/node/runtime/light/startingCheckpoint'
+import { loadChain } from '../../src/node/storage/storedChain'
+import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/nodeFast'
+import { printError } from '../../src/platform/server/output'
+import { systemClock } from '../../src/platform/systemClock'
+import { StartError } from '../cli/startError'
+import { version } from '../version'
+import { createPeerNetwork, freshIdentity, openPeerStore } from './peerSetup'
+import { findRoom, parseServerAddress } from './roomDiscovery'
+import type { Room } from './roomDiscovery'
+
+export interface LightPeerOptions {
+  /**
+   * A server address, an invitation link, or a room that has been found already. If a link names a
+   * trusted checkpoint, the node starts from it.
+   */
+  join: string | Room
+  /** The name of a new agent. If null, a name is generated. */
+  name: string | null
+  /** The folder for the key and the verified headers. If null, both are held in memory. */
+  dataDirectory: string | null
+  /** The text of the key file to use. Defaults to the identity in the data folder. */
+  key?: string | undefined
+}
+
+export interface LightPeer {
+  node: LightRuntime
+  stop: () => Promise<void>
+}
+
+/** The light nodes of a process receive the same certificates, so each signature is verified once. */
+let sharedVerification: ReturnType<typeof createNodeVerifier> | undefined
+
+function verification(): ReturnType<typeof createNodeVerifier> {
+  if (sharedVerification !== undefined) return sharedVerification
+  const fast = createNodeFastVerifier()
+  return (sharedVerification = createNodeVerifier({ verify: async check => fast.verify(check) }, null))
+}
+
+/** @throws StartError if the room is unreachable, or the options or the store are unusable */
+export async function openLightPeer({ join, name, dataDirectory, key }: LightPeerOptions): Promise<LightPeer> {
+  const fresh = freshIdentity(name)
+  const named = typeof join === 'string' ? checkpointInLink(join) : null
+  const room = typeof join === 'string' ? await findRoom(join) : join
+  const store = await openPeerStore({ dataDirectory, networkId: room.networkId, key, otherKey: 'refuse' })
+  try {
+    const identity = await store.identity(() => fresh)
+    const chain = await loadChain(store, text => printError(text))
+    const checkpoint = named === null ? undefined : await compareCheckpoint(store, room, named)
+    const node = await LightRuntime.open(
+      {
+        store,
+        network: await createPeerNetwork(identity, room),
+        identity,
+        genesis: room.genesis,
+        checkpoint,
+        clock: systemClock,
+        ...verification(),
+        fastSign: nodeFastSign,
+        version
+      },
+      chain
+    )
+    return { node, stop: () => node.stop() }
+  } catch (error) {
+    await store.close()
+    throw error
+  }
+}
+
+/** Reads `checkpoint=<height>-<hash>` without validating it, which `startingCheckpoint` does. */
+function checkpointInLink(link: string): NamedCheckpoint | null {
+  const [, query = ''] = parseServerAddress(link).hash.split('?')
+  const text = new URLSearchParams(query).get('checkpoint')
+  if (text === null) return null
+  const [, height = '', hash = ''] = /^(\d+)-(.*)$/.exec(text) ?? []
+  return { height: Number(height), hash: hash.toLowerCase() }
+}
+
+async function compareCheckpoint(
+  store: NodeStore,
+  room: Room,
+  named: NamedCheckpoint
+): Promise<Checkpoint | undefined> {
+  const found = await startingCheckpoint(store, room.networkId, named)
+  if (!found.ok) throw new StartError(found.message)
+  return found.value
+}

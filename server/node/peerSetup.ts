@@ -1,0 +1,97 @@
+/** The steps that standalone full and light nodes share: their key, their store and their network. */
+import '../../src/platform/server/polyfills'
+import { getRandomValues } from 'node:crypto'
+import { join } from 'node:path'
+import { defaultName } from '../../src/agent/names'
+import { publicKeyOf } from '../../src/core/crypto/ed25519'
+import { checkDisplayName } from '../../src/core/text/displayName'
+import { abbreviate } from '../../src/core/text/graphemes'
+import { importWatermark, readKeyFile } from '../../src/node/storage/keyFile'
+import { agentIdText, watermarkFileName } from '../../src/node/storage/watermarkFileName'
+import { StoreError } from '../../src/node/ports'
+import type { Identity, Network, NodeStore } from '../../src/node/ports'
+import { createTabNetwork } from '../../src/platform/libp2p/tabNode'
+import type { TabNodeInit } from '../../src/platform/libp2p/tabNode'
+import { MemoryDatabase, MemoryStore } from '../../src/platform/memoryStore'
+import { openLevelStore } from '../../src/platform/server/levelStore'
+import { watermarksInFolder } from '../../src/platform/server/watermarkFiles'
+import { StartError } from '../cli/startError'
+import { WATERMARKS_FOLDER } from './dataDirectory'
+import type { Room } from './roomDiscovery'
+
+/** @throws StartError if the name is invalid */
+export function freshIdentity(name: string | null): Identity {
+  const secretKey = getRandomValues(new Uint8Array(32))
+  if (name === null) return { secretKey, name: defaultName(publicKeyOf(secretKey)) }
+  const checked = checkDisplayName(name)
+  if (!checked.ok) throw new StartError(`"${abbreviate(name, 64)}" is not a valid name: ${checked.detail}.`)
+  return { secretKey, name: checked.onChain }
+}
+
+export interface StoreChoice {
+  /** If null, the store is held in memory. */
+  dataDirectory: string | null
+  networkId: string
+  /** The text of a key file, whose key the store is to hold. */
+  key: string | undefined
+  /** What to do if the folder holds a key other than `key`. */
+  otherKey: 'replace' | 'refuse'
+}
+
+/**
+ * A key file also gives the height up to which its key has signed, and the node must not sign there
+ * again. A store reads that limit only when it opens, so it is reopened after the key is installed.
+ * @throws StartError if the key file is invalid or the store cannot be opened
+ */
+export async function openPeerStore({ dataDirectory, networkId, key, otherKey }: StoreChoice): Promise<NodeStore> {
+  const memory = new MemoryDatabase()
+  const open = async () => (dataDirectory === null ? new MemoryStore(memory) : openOnDisk(dataDirectory, networkId))
+  if (key === undefined) return open()
+  const file = readKeyFile(key)
+  if (!file.ok) throw new StartError(file.detail)
+  const { identity, promised: watermark } = file.value
+  const store = await open()
+  const lookup = { wasEmpty: false }
+  const storedIdentity = await store.identity(() => {
+    lookup.wasEmpty = true
+    return identity
+  })
+  const isDifferentKey = agentIdText(storedIdentity) !== agentIdText(identity)
+  if (!isDifferentKey && !(lookup.wasEmpty && watermark?.promises !== 0)) return store
+  if (isDifferentKey && otherKey === 'refuse') {
+    await store.close()
+    throw new StartError(
+      `${dataDirectory} holds the key of another agent, ${storedIdentity.name}. Choose another data folder, or leave out the key file.`
+    )
+  }
+  await store.replaceIdentity(identity, importWatermark(file.value, networkId, 0))
+  await store.close()
+  return open()
+}
+
+async function openOnDisk(dataDirectory: string, networkId: string): Promise<NodeStore> {
+  try {
+    return await openLevelStore(
+      join(dataDirectory, networkId.slice(0, 16)),
+      watermarksInFolder(join(dataDirectory, WATERMARKS_FOLDER), watermarkFileName)
+    )
+  } catch (error) {
+    if (error instanceof StoreError) throw new StartError(error.message)
+    throw error
+  }
+}
+
+/** Creates a network that connects through the room's relays, as a tab's does. */
+export function createPeerNetwork(
+  { secretKey }: Identity,
+  { networkId, relays }: Pick<Room, 'networkId' | 'relays'>,
+  webrtc: TabNodeInit['webrtc'] = null
+): Promise<Network> {
+  return createTabNetwork({
+    secretKey,
+    networkId,
+    relays,
+    webrtc,
+    rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
+  })
+}
