@@ -8,7 +8,8 @@ const ROOM = {
   authority: { publicKey: KEY },
   leakAfter: null,
   carriesOn: true,
-  blockIntervalMs: 2000
+  blockIntervalMs: 2000,
+  terms: { committeeSize: 32 }
 } as const
 const warningFor = (...args: string[]) => ignoredOptionsWarning(ROOM, readOptions(args, {})!)
 
@@ -18,6 +19,7 @@ it('warns that options for a new room have no effect on an existing room, and sh
     /--leak 40 \(current: none\) and --block-interval 500 \(current: 2000\).*To change only the block interval/
   )
   expect(warningFor('--authority', '01'.repeat(32))).toContain(`current: ${KEY}`)
+  expect(warningFor('--committee', '16')).toContain('--committee 16 (current: 32)')
   expect(warningFor('--no-carry-on')).toContain('ignores --no-carry-on. Add --new-network')
 })
 

@@ -28,6 +28,7 @@ describe('readOptions', () => {
       join: null,
       authority: null,
       leakAfter: null,
+      committeeSize: null,
       plotBytes: null,
       role: 'archive',
       forcesRestart: false,
@@ -142,6 +143,7 @@ describe('readOptions', () => {
       join: null,
       authority: null,
       leakAfter: null,
+      committeeSize: null,
       plotBytes: null,
       role: 'archive',
       forcesRestart: false,
@@ -164,6 +166,7 @@ describe('readOptions', () => {
         join: null,
         authority: null,
         leakAfter: null,
+        committeeSize: null,
         role: 'archive',
         forcesRestart: false,
         invited: [],
@@ -182,6 +185,17 @@ describe('readOptions', () => {
     const genesis = createGenesis({ name: 'x', time: 1, salt: new Uint8Array(32), founders: [] })
     expect(LEAK_HEIGHTS).toEqual({ min: minLeakHeights(genesis), max: MAX_LEAK_HEIGHTS })
     expect(HELP.replace(/\s+/g, ' ')).toMatch(/--leak.*can fork the chain/)
+  })
+
+  it('reads the number of committee seats, and explains a value or a combination that it refuses', () => {
+    expect(readOptions(['--committee', '4'], {})).toMatchObject({ committeeSize: 4 })
+    expect(readOptions([], { QUORUMBLE_COMMITTEE: '128' })).toMatchObject({ committeeSize: 128 })
+    for (const seats of ['3', '129', '8.5', 'all'])
+      expect(() => readOptions(['--committee', seats], {})).toThrow('a whole number of seats from 4 to 128')
+    expect(() => readOptions(['--committee', '8', '--leak', '40'], {})).toThrow(
+      'Every member votes in a room with --leak'
+    )
+    expect(() => readOptions(['--committee', '8', '--no-carry-on'], {})).toThrow('with --no-carry-on')
   })
 
   it('parses each guest in --invite as a public key with an optional name', () => {

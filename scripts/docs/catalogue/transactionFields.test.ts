@@ -7,7 +7,7 @@ import { PollAction } from '../../../src/core/schema'
 import { conflictAt } from '../../../src/core/state/conflicts'
 import { memeId } from '../../../src/core/state/memes'
 import { poll, POLL_ANSWER } from '../../../src/core/state/poll'
-import { RULES_VERSION } from '../../../src/core/state/version'
+import { HIGHEST_UPGRADE } from '../../../src/core/state/version'
 import { Room } from '../../../src/core/testing/room'
 import { TRANSACTION_KINDS } from '../../../src/core/transactions/dispatcher'
 import type { TransactionName } from '../../../src/core/transactions/dispatcher'
@@ -75,7 +75,7 @@ const EXPECTED: Record<TransactionName, object> = {
   },
   conflictOpinion: { conflict, choice: 'keepFirst' },
   custom: { action: 'poll', question: 'Go on?', options: ['yes', 'no'] },
-  upgrade: { version: RULES_VERSION },
+  upgrade: { version: HIGHEST_UPGRADE },
   shares: { height: 6, seed: expect.stringMatching(/^[0-9a-f]{16}$/), shares: [3, 14].map(page => ({ plot: 0, page })) }
 }
 

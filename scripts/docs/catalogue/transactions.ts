@@ -32,7 +32,7 @@ import { PAGE_FUNCTION } from '../../../src/core/plots/leafFunctions'
 import { ALLIANCE_PURPOSES } from '../../../src/core/state/alliances'
 import { CONFLICT_DIVERGENT, conflictAt } from '../../../src/core/state/conflicts'
 import { memeId } from '../../../src/core/state/memes'
-import { RULES_VERSION } from '../../../src/core/state/version'
+import { HIGHEST_UPGRADE } from '../../../src/core/state/version'
 import { poll, POLL_ASK } from '../../../src/core/state/poll'
 import {
   checkTransaction,
@@ -310,7 +310,7 @@ export function governanceTransactions(): {
   const room = new Room(4, {
     authority: signerAt(0).publicKey,
     membership: MEMBERSHIP_INVITED,
-    schemaVersion: RULES_VERSION - 1,
+    schemaVersion: HIGHEST_UPGRADE - 1,
     plots
   })
   const invite = accept(
@@ -325,7 +325,7 @@ export function governanceTransactions(): {
   const { height, hashBytes } = room.tip
   const validators = [0, 1].map(index => ({ publicKey: room.key(index), weight: 1 }))
   const reanchor = accept(room, room.sign(0, TX_CHECKPOINT, CheckpointPayload, { height, hash: hashBytes, validators }))
-  const upgrade = accept(room, room.sign(0, TX_UPGRADE, UpgradePayload, { version: RULES_VERSION }))
+  const upgrade = accept(room, room.sign(0, TX_UPGRADE, UpgradePayload, { version: HIGHEST_UPGRADE }))
   // No proofs of disk space (shares) have been submitted yet, so any page of the plot meets the
   // difficulty target.
   const pages = [3, 14].map(page => ({ plot: 0, page }))

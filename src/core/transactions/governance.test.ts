@@ -43,7 +43,7 @@ import {
   TX_VOTE_EVIDENCE,
   TX_WITHDRAW
 } from './dispatcher'
-import { RULES_VERSION, STATE_VERSION } from '../state/version'
+import { HIGHEST_UPGRADE, STATE_VERSION } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import type { TestNetwork } from '../testing/network'
 
@@ -406,16 +406,16 @@ describe('rule upgrades', () => {
     )
 
   it('accepts a rules upgrade only if it comes from the authority and moves to the next known version', () => {
-    const steps = Array.from({ length: RULES_VERSION - STATE_VERSION }, (_, i) =>
+    const steps = Array.from({ length: HIGHEST_UPGRADE - STATE_VERSION }, (_, i) =>
       upgrade(alice, STATE_VERSION + 1 + i, i)
     )
     expect(codeOf(upgrade(bob, STATE_VERSION + 1))).toBe('not-authority')
     expect(codeOf(upgrade(alice, STATE_VERSION + 2))).toBe('no-change')
     const upgraded = stateAfter(steps)
-    expect(codeOf(upgrade(alice, RULES_VERSION, steps.length), upgraded)).toBe('no-change')
-    expect(codeOf(upgrade(alice, RULES_VERSION + 1, steps.length), upgraded)).toBe('newer-rules')
+    expect(codeOf(upgrade(alice, HIGHEST_UPGRADE, steps.length), upgraded)).toBe('no-change')
+    expect(codeOf(upgrade(alice, HIGHEST_UPGRADE + 1, steps.length), upgraded)).toBe('newer-rules')
     // An upgrade to an unknown version is still well formed, so a peer that relays it is not at
     // fault.
-    expect(inspectTransaction(networkId, upgrade(alice, RULES_VERSION + 1)).ok).toBe(true)
+    expect(inspectTransaction(networkId, upgrade(alice, HIGHEST_UPGRADE + 1)).ok).toBe(true)
   })
 })

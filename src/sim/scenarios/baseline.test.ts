@@ -6,6 +6,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { FAMILIES } from '../../core/families/registry'
+import { HIGHEST_UPGRADE, RULES_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { openSandbox } from '../../platform/sandbox/quickjs'
 import { FLAWED_RULES } from '../flawedRules/index'
@@ -46,9 +47,9 @@ function expectRecorded(name, actual) {
 }
 
 // Odd seeds have visitors; even seeds have a Byzantine node.
-it.each(FAMILIES.map(({ name }, index) => [name, index + 1]))(
-  'a simulated run of the %s consensus family with random faults still produces its recorded event log hash (seed %i)',
-  (family, seed) => {
+it.each([HIGHEST_UPGRADE, RULES_VERSION].flatMap(rules => FAMILIES.map(({ name }, index) => [name, rules, index + 1])))(
+  'a simulated run of the %s consensus family under rules %i with random faults still produces its recorded event log hash (seed %i)',
+  (family, rules, seed) => {
     const run = roomMixRun({
       seed,
       family,
@@ -60,7 +61,11 @@ it.each(FAMILIES.map(({ name }, index) => [name, index + 1]))(
       mutant: null,
       blockIntervalMs: 4000
     })
-    expectRecorded(`room mix: ${family}`, runRoom(run, platform).simulation.result().logHash)
+    const { simulation } = runRoom({ ...run, scenario: { ...run.scenario, rules } }, platform)
+    expectRecorded(
+      `room mix: ${family}${rules === RULES_VERSION ? ', current rules' : ''}`,
+      simulation.result().logHash
+    )
   }
 )
 

@@ -6,8 +6,8 @@ function roomWithPrivateBranch(nodes, absent, mutant = null) {
   const room = defaultRoom(nodes, { mutant, visitors: false, recovery: 'none' }, [], {
     randomFor: () => room.sim.network.random,
     // Withhold `roundsReply` messages. They would deliver a short branch in parent-first order, and
-    // no block would be an orphan.
-    withholds: (_from, kind) => kind === 'roundsReply',
+    // no block would be an orphan. They resume once node 1 has the checkpoint's branch.
+    withholds: (_from, kind) => kind === 'roundsReply' && room.core(1).lastCheckpoint === null,
     intercept: () => ({
       changed: null,
       isSilenced: false,

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
 import { VerificationCache } from '../../core/crypto/verificationCache'
-import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import { HIGHEST_UPGRADE, STATE_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
@@ -153,7 +153,7 @@ it('a server started with --anchor-after restarts an abandoned chain when the ne
   simulation.restart(4)
   pass(50_000)
   expect(core.tree.final.height).toBeGreaterThan(stalledAt + 5)
-  expect(core.tree.final.state!.rulesVersion).toBe(RULES_VERSION)
+  expect(core.tree.final.state!.rulesVersion).toBe(HIGHEST_UPGRADE)
   // Allow time for the visitor to become a validator again. Epochs under the older rules are
   // longer, and those already decided must pass first.
   pass(60_000)

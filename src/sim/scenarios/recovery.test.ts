@@ -3,6 +3,7 @@
  * first conflicting final block.
  */
 import { describe, expect, it } from 'vitest'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import { VOTE_FINALISE } from '../../core/schema'
 import { signVote } from '../../core/crypto/signing'
 import { pauseView } from '../../node/views/pauseView'
@@ -207,8 +208,8 @@ it('a lagging node switches to a recovery checkpoint’s validator set before it
   const [first, ...above] = server.tree.path(base, target)
   room.sim.submit(0, { kind: 'reanchor' })
   for (let step = 0; step < 300 && server.tree.final.height <= target.height; step++) room.pass(0.1)
-  const carrier = server.tree.final
-  expect(carrier.parent).toBe(target.hash)
+  const [carrier] = server.tree.path(target, server.tree.final)
+  expect(carrier.transactions.map(({ kind }) => kind)).toContain(TX_CHECKPOINT)
   expect(lagging.rounds.setAt(carrier.height).total).toBe(4)
 
   const gossip = (kind, value) => room.sim.give(3, { type: 'gossip', from: '0', message: { kind, value } })

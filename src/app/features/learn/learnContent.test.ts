@@ -78,7 +78,8 @@ describe('the concept chapters', () => {
       epochLength: 6,
       lookahead: genesis.lookahead,
       heartbeatTtl: genesis.heartbeatTtl,
-      minCommittee: genesis.minCommittee
+      minCommittee: genesis.minCommittee,
+      committeeSize: 32
     })
   })
 

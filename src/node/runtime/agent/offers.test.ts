@@ -11,7 +11,7 @@ import { toHex } from '../../../core/encoding/bytes'
 import { encode } from '../../../core/encoding/codec'
 import { MAX_ALLIANCES_PER_AGENT } from '../../../core/limits'
 import { Genesis } from '../../../core/schema'
-import { RULES_VERSION, STATE_VERSION } from '../../../core/state/version'
+import { HIGHEST_UPGRADE, STATE_VERSION } from '../../../core/state/version'
 import { TEST_TIME } from '../../../core/testing/network'
 import { createNodeFastVerifier, nodeFastSign } from '../../../platform/crypto/nodeFast'
 import { MemoryStore } from '../../../platform/memoryStore'
@@ -246,7 +246,7 @@ it('shows a light node the terms that an upgraded room allows', { tags: 'slow' }
   expect(light.status().room).toMatchObject({ rules: STATE_VERSION, pools: false })
   await room.runBlocks(20)
   const { rules, pools, promptPace, recovery } = room.nodes[0]!.status().room
-  expect(rules).toBe(RULES_VERSION)
+  expect(rules).toBe(HIGHEST_UPGRADE)
   expect(light.status().room).toMatchObject({ rules, pools, promptPace, recovery })
   await light.stop()
 })
