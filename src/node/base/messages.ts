@@ -11,9 +11,9 @@ import type { WitnessRequest } from '../../core/proofs/blockWitnessSchema'
 import type { Failure, Result } from '../../core/result'
 import type { ChainConfig, SharesPayload, Transaction } from '../../core/schema'
 import type { DecodedOpinion } from '../../core/social/opinion'
-import type { MessageOf } from '../../core/encoding/wire'
+import type { MessageName, MessageOf } from '../../core/encoding/wire'
 import type { ClaimReceipt, NetworkSnapshot } from './turnReports'
-import type { CommitBatch, PeerId, StoredBlock, StoredChunk, Topic } from '../ports'
+import type { CommitBatch, Feed, PeerId, StoredBlock, StoredChunk, Topic } from '../ports'
 
 declare const verified: unique symbol
 /** A message that has been decoded, is within its size limits and has only valid signatures. */
@@ -56,6 +56,13 @@ export const TOPIC_KINDS: Record<Topic, readonly GossipName[]> = {
   rest: ['rest'],
   fallback: ['fallback']
 }
+
+/** The message kinds that each feed may carry. A transaction on a feed is a recovery checkpoint. */
+export const FEED_KINDS = {
+  blocks: ['rangeReply', 'transaction'],
+  headers: ['stateHeaderReply']
+} as const satisfies Record<Feed, readonly MessageName[]>
+export type FeedName = (typeof FEED_KINDS)[Feed][number]
 
 export function replyTo(request: RequestName): ReplyName {
   return request.replace('Request', 'Reply') as ReplyName
@@ -106,14 +113,19 @@ export interface FinalBlock {
 export type Input =
   | { type: 'tick' }
   | { type: 'gossip'; from: PeerId; message: Verified<MessageOf<GossipName>> }
+  /** A message from the feed that this node follows. */
+  | { type: 'feed'; from: PeerId; message: Verified<MessageOf<FeedName>> }
   | { type: 'request'; id: number; from: PeerId; message: Verified<MessageOf<RequestName>> }
   /**
    * The reply to a `request` effect. The result is a failure if the request timed out, the peer
    * rejected it, or the reply failed validation.
    */
   | { type: 'reply'; id: number; from: PeerId; result: Result<Verified<MessageOf<ReplyName>>> }
-  /** The connected peers. `local` lists those that are known to run on this machine. */
-  | { type: 'links'; peers: readonly PeerId[]; local?: readonly PeerId[] }
+  /**
+   * The connected peers, without a server's followers. `local` lists those that are known to run on
+   * this machine, and `feeding` the servers that send this node a feed instead of gossip.
+   */
+  | { type: 'links'; peers: readonly PeerId[]; local?: readonly PeerId[]; feeding?: readonly PeerId[] }
   /**
    * The result of storing a vote or proposal (a `store` effect). A null outcome means that the
    * store failed, so the node must not publish that vote or proposal.
@@ -210,6 +222,10 @@ export type JournalEffect =
  */
 export type Effect =
   | { type: 'publish'; topic: Topic; message: MessageOf<GossipName> }
+  /** Follow this feed, or take part in gossip if it is null. See `Network.follow`. */
+  | { type: 'follow'; feed: Feed | null }
+  /** Send the message to those that follow this feed of this node. */
+  | { type: 'broadcast'; feed: Feed; message: MessageOf<FeedName> }
   | { type: 'request'; id: number; to: PeerId; message: MessageOf<RequestName> }
   | { type: 'reply'; id: number; message: MessageOf<ReplyName> }
   /**
@@ -246,5 +262,5 @@ export type Effect =
 /** The effects that full nodes and light nodes have in common. */
 export type SharedEffect = Extract<
   Effect,
-  { type: 'publish' | 'request' | 'reply' | 'wake' | 'penalise' | 'submitted' | 'keepJournal' }
+  { type: 'publish' | 'follow' | 'broadcast' | 'request' | 'reply' | 'wake' | 'penalise' | 'submitted' | 'keepJournal' }
 >

@@ -69,6 +69,10 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
    * cover heights at which the node has not tried to sign yet.
    */
   closedUpTo = 0
+  /** Whether this node is a server, which sends feeds to its followers. */
+  isRelay = false
+  /** Whether this node gets final blocks from a server's feed, and no gossip. */
+  isFollowing = false
   readonly publicKey: Uint8Array
   /** The block that this node builds on. */
   head: BlockEntry

@@ -158,6 +158,7 @@ export class NodeCore {
       options.agentIndex
     )
     context.closedUpTo = options.closedUpTo ?? 0
+    context.isRelay = options.isRelay === true
     this.#context = context
     this.production = new Production(options.personality ?? null)
     this.#turns = new TurnTracker(context, this.production)
@@ -314,6 +315,11 @@ export class NodeCore {
     return this.#headTracker.stalled
   }
 
+  /** Whether this node gets final blocks from a server's feed, and hears no votes or presence messages. */
+  get isFollowing(): boolean {
+    return this.#context.isFollowing
+  }
+
   get syncTarget(): number {
     return this.#catchUp.target
   }
@@ -445,6 +451,8 @@ export class NodeCore {
         return
       case 'gossip':
         return this.#gossip.take(input.message, input.from, now)
+      case 'feed':
+        return
       case 'request':
         return this.#requests.answer(input.id, input.message, now)
       case 'reply':

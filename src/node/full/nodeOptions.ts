@@ -32,6 +32,8 @@ export interface NodeOptions extends RecoveryOptions {
    * oldest snapshot onwards.
    */
   role?: 'full' | 'archive'
+  /** Set for a server, which sends feeds to its followers and never follows one itself. */
+  isRelay?: boolean
   /** Whether the node starts as after an `announceAll` input. Only the simulator sets it. */
   announcesAll?: boolean
   /** Encoded state headers from the store, in ascending order, to serve to light nodes. */

@@ -14,6 +14,7 @@ export interface Opening {
   anchorAfterMs: number | null | undefined
   recovery: RecoveryMode | undefined
   renewsRules: boolean
+  isRelay: boolean
   /** The encoded state headers. */
   stateHeaders: readonly Uint8Array[]
   stored: Stored | null

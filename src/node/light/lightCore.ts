@@ -209,6 +209,7 @@ export class LightCore {
     const context = this.#context
     switch (input.type) {
       case 'tick':
+      case 'feed':
         return
       case 'links':
         for (const peer of this.peers.replaceLinks(input.peers)) this.#greet(peer)

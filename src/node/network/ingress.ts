@@ -37,9 +37,9 @@ import { checkOpinion } from '../../core/social/opinion'
 import { decodeMessage, MESSAGES } from '../../core/encoding/wire'
 import type { Message, MessageOf } from '../../core/encoding/wire'
 import { GenerationMap } from '../../core/generationMap'
-import { REQUEST_NAMES, TOPIC_KINDS, replyTo } from '../base/messages'
-import type { GossipName, ReplyName, RequestName, Verified } from '../base/messages'
-import type { PeerId, Topic } from '../ports'
+import { FEED_KINDS, REQUEST_NAMES, TOPIC_KINDS, replyTo } from '../base/messages'
+import type { FeedName, GossipName, ReplyName, RequestName, Verified } from '../base/messages'
+import type { Feed, PeerId, Topic } from '../ports'
 import type { KnownTransactions } from './knownTransactions'
 
 /**
@@ -101,10 +101,10 @@ const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.packedWitnessRequest.id]: WITNESS_COST_BYTES
 }
 /**
- * The maximum number of token buckets, one per peer. Even a relay server has fewer connections than
- * this.
+ * The maximum number of token buckets, one per peer. The more recently used half always stays, which
+ * covers a server's connections.
  */
-const MAX_BUCKETS = 512
+const MAX_BUCKETS = 8192
 /**
  * The kinds of gossip that bypass the duplicate filter, because the core may refuse or discard one
  * and need it again: the mempool and the block tree evict, and a recovery checkpoint voids votes.
@@ -276,6 +276,24 @@ export class Ingress<Id = string> {
     // The first byte is the message kind, so an expensive request is charged before it is decoded.
     const replyCost = ANSWER_COST_BYTES[bytes[0] ?? 0] ?? 0
     return this.#spend(from, bytes.length + replyCost, now) ? lazyMessage.opened : RATE_LIMITED
+  }
+
+  /** Runs all checks on a message from a feed except signature verification. */
+  openFeed(
+    from: PeerId,
+    feed: Feed,
+    bytes: Uint8Array,
+    now: number,
+    lazyMessage: ParsableMessage<FeedName> = this.#read<FeedName>(bytes, FEED_KINDS[feed])
+  ): OpenedMessage<FeedName> | Rejection {
+    if (!this.#spend(from, bytes.length, now)) return RATE_LIMITED
+    const { decoded } = lazyMessage
+    // A node with several servers gets each block from all of them.
+    const certificate =
+      decoded.ok && decoded.value.kind === 'rangeReply' ? decoded.value.value.certificate[0] : undefined
+    return certificate !== undefined && certificate.height <= this.#context.finalHeight()
+      ? BELOW_FINAL
+      : lazyMessage.opened
   }
 
   /** Opens a reply, which must be well formed and of the kind that matches the request. */

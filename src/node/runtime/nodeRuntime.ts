@@ -32,7 +32,7 @@ import { sharedCheckpoint } from '../views/sharedCheckpoint'
 import { witnessReply } from '../queries/witnessService'
 import { submitSignedTransaction } from './submitSignedTransaction'
 import { LiveNode } from './driver/liveNode'
-import type { LiveOptions } from './driver/liveNode'
+import type { LiveOptions, SharedInput } from './driver/liveNode'
 import type { CoreEvent, Effect, Input, Intent, SharedEffect, RequestName } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
 import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../network/historyConflicts'
@@ -78,8 +78,6 @@ const BEAT_INTERVAL_MS = 500
 const MAX_FORWARDING_LAG = 2
 
 export interface RuntimeOptions extends LiveOptions, CoreOptions {
-  /** Set for a server, whose tabs get most gossip from it and so ask it first for block bodies. */
-  isRelay?: boolean
   /** Set for a node without a user, which then answers alliance offers and may play a bot. */
   isUnattended?: boolean
   /** Set for a node with a screen, which records the standings of every block as it becomes final. */
@@ -95,7 +93,7 @@ export interface RuntimeOptions extends LiveOptions, CoreOptions {
   onInput?: (input: Input | Opening, now: number, effects: readonly Effect[]) => void
 }
 
-type OwnInput = Exclude<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>
+type OwnInput = Exclude<Input, SharedInput>
 type OwnEffect = Exclude<Effect, SharedEffect>
 
 export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
@@ -152,6 +150,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         isAgent: publicKey => core.agent(publicKey) !== null,
         transactions: new KnownTransactions(core)
       },
+      feed: 'blocks',
       events: narrator,
       log,
       keepsAll: options.role === 'archive',
@@ -258,6 +257,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return this.#core.blocksBehind > MAX_FORWARDING_LAG || this.#divergenceMonitor.divergence !== null
   }
 
+  /** A server's tabs ask it first for block bodies. */
   protected override prepareAnswer(request: MessageOf<RequestName>): Promise<void> | null {
     return this.#isRelay && request.kind === 'bodiesRequest'
       ? awaitBodies(this.#core.tree, request.value.hashes, this.timers)

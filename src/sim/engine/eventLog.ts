@@ -30,6 +30,8 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
         ...(kind === 'vote' ? { vote: value.kind, hash: toHex(value.hash).slice(0, 16) } : {})
       }
     }
+    case 'feed':
+      return { from: Number(input.from), message: input.message.kind }
     case 'request':
       return { from: Number(input.from), id: input.id, message: input.message.kind }
     case 'reply':

@@ -64,6 +64,7 @@ export function createRecorder(
           anchorAfterMs: input.anchorAfterMs,
           recovery: input.recovery,
           renewsRules: input.renewsRules,
+          isRelay: input.isRelay,
           closedUpTo: input.closedUpTo,
           personality: input.personality,
           stateHeaders: input.stateHeaders.map(toHex),
@@ -77,7 +78,7 @@ export function createRecorder(
 
 /** Replaces the message in an input with its encoded bytes, which are its only canonical form. */
 function encodeMessages(input: Input): unknown {
-  if (input.type === 'gossip' || input.type === 'request')
+  if (input.type === 'gossip' || input.type === 'feed' || input.type === 'request')
     return { ...input, message: { kind: input.message.kind, bytes: messageBytes(input.message) } }
   if (input.type === 'reply' && input.result.ok)
     return {
@@ -128,6 +129,7 @@ export interface PlaybackOptions extends Omit<
   | 'anchorAfterMs'
   | 'recovery'
   | 'renewsRules'
+  | 'isRelay'
   | 'closedUpTo'
 > {
   /** The signer of the recorded node. */
@@ -221,6 +223,7 @@ function openRecordedNode(
     anchorAfterMs: step.anchorAfterMs as NodeOptions['anchorAfterMs'],
     recovery: step.recovery as NodeOptions['recovery'],
     renewsRules: step.renewsRules === true,
+    isRelay: step.isRelay === true,
     closedUpTo: Number(step.closedUpTo ?? 0),
     personality: step.personality as Personality,
     stateHeaders: (step.stateHeaders as string[]).map(header => fromHex(header)!)
@@ -245,7 +248,7 @@ function replayStep(playback: Progress, step: Record<string, unknown>, verifier:
 }
 
 function inputOf(core: NodeCore, input: Input, verifier: SyncVerifier): Input {
-  if (input.type === 'gossip' || input.type === 'request')
+  if (input.type === 'gossip' || input.type === 'feed' || input.type === 'request')
     return { ...input, message: admit(core, input.message, verifier) } as Input
   if (input.type === 'reply' && input.result.ok)
     return { ...input, result: { ok: true, value: admit(core, input.result.value, verifier) } } as Input

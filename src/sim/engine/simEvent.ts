@@ -1,8 +1,10 @@
 /** The events on a simulation's queue, and what the parts that schedule them see of the run. */
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import type { Effect, Input, Intent } from '../../node/base/messages'
+import type { Feed } from '../../node/ports'
 import type { Interrupt } from '../faults/faultInjector'
 import type { Scenario } from './scenario'
+import type { SimLinks } from './simLinks'
 import type { SimNetwork } from './simNetwork'
 import type { SimNode } from './simNode'
 import type { Delivery } from './simTransport'
@@ -13,6 +15,7 @@ export type SimEvent =
   | { kind: 'stored'; node: number; life: number; row: VoteRow; outcome: VoteOutcome; number: number; doneAt: number }
   | { kind: 'opened'; node: number; life: number; effect: Extract<Effect, { type: 'store' }> }
   | { kind: 'links'; node: number; life: number }
+  | { kind: 'follow'; node: number; life: number; feed: Feed | null }
   | {
       kind: 'disk'
       node: number
@@ -31,6 +34,7 @@ export interface SimHost {
   readonly nodes: SimNode[]
   readonly scenario: Scenario
   readonly network: SimNetwork
+  readonly links: SimLinks
   give(index: number, input: { type: 'submit'; intent: Intent }): void
 }
 

@@ -14,6 +14,7 @@ import { Ingress } from '../../node/network/ingress'
 import type { AgentIndex } from '../../node/base/agentIndex'
 import type { RequestName } from '../../node/base/messages'
 import { NodeCore } from '../../node/full/nodeCore'
+import type { Feed } from '../../node/ports'
 import { pauseView } from '../../node/views/pauseView'
 import type { BucketTable } from './bucketTable'
 import type { SimClock } from './simClock'
@@ -23,6 +24,7 @@ import type { Random } from './random'
 import type { AdversaryKind, Scenario } from './scenario'
 import { createUnsharedSeenIds } from './seenTable'
 import type { TrackedMessage, SeenTable } from './seenTable'
+import { serverCount } from './simLinks'
 import { SimStore } from './simStore'
 
 export interface SimNode {
@@ -35,6 +37,8 @@ export interface SimNode {
   adversary: Adversary | null
   clock: SimClock
   online: boolean
+  /** The feed that the node follows, or null while it takes part in gossip. */
+  feed: Feed | null
   /** True while the device is suspended. The node is then frozen and has no links. */
   asleep: boolean
   /**
@@ -96,6 +100,7 @@ export function createNode(
     clock,
     // Visitors start offline.
     online: !environment.scenario.visitors || index === 0,
+    feed: null,
     asleep: false,
     life: 0,
     frozenUntil: 0,
@@ -110,6 +115,7 @@ export const personalityAt = (index: number): Personality => PERSONALITIES[index
 /** Restarts a node from its store. */
 export function reopen(environment: SimEnvironment, node: SimNode, now: number): void {
   node.online = true
+  node.feed = null
   node.core = openCore(environment, node.index, node.signer, node.store, node.clock.at(now))
   node.ingress = ingressFor(environment, node.index, node.core)
   node.wakeAt = Infinity
@@ -149,6 +155,7 @@ function openCore(
       // Every run has archive nodes, which keep all blocks, and full nodes, which prune old ones.
       // Visitors are never archive nodes.
       role: (visitors ? index < servers : index % 2 === 0) ? 'archive' : 'full',
+      isRelay: index < serverCount({ visitors, servers }),
       announcesAll: announcesAll?.(index),
       rounds: mutant?.rounds,
       coordinator: mutant?.coordinator,

@@ -1,5 +1,5 @@
 /**
- * The simulated transport, which carries gossip, requests and replies through each node's ingress
+ * The simulated transport, which carries gossip, feeds, requests and replies through each node's ingress
  * into its core. It schedules arrivals on the simulated network and validates each message once on
  * behalf of all its receivers.
  */
@@ -13,13 +13,14 @@ import type { Message, MessageOf } from '../../core/encoding/wire'
 import { isRejection, LazyMessage } from '../../node/network/ingress'
 import type { OpenedMessage, ParsableMessage, Rejection } from '../../node/network/ingress'
 import { replyTo } from '../../node/base/messages'
-import type { Effect, GossipName, Input, ReplyName, RequestName, Verified } from '../../node/base/messages'
+import type { Effect, FeedName, GossipName, Input, ReplyName, RequestName, Verified } from '../../node/base/messages'
 import { rangeReply } from '../../node/runtime/network/serveRange'
-import type { PeerId, Topic } from '../../node/ports'
+import type { Feed, PeerId, Topic } from '../../node/ports'
 import { InProcessMessage } from './inProcessMessage'
 import type { VerifiedParts } from './inProcessMessage'
 import type { OutgoingMessage } from '../adversaries/adversary'
 import { withoutProofs } from '../checkers/mutants'
+import type { SimLinks } from './simLinks'
 import { LOST } from './simNetwork'
 import type { SimNetwork } from './simNetwork'
 import type { Random } from './random'
@@ -37,8 +38,12 @@ const MAX_CACHED_SIGNATURES = 4096
 
 /** A scheduled event for a message in flight. */
 export type Delivery =
-  /** All receivers of a gossip message share one event object. */
-  | { kind: 'gossip'; from: number; message: SharedMessage }
+  /**
+   * All receivers of a gossip message share one event object. `isHandedIn` is set if a follower has
+   * sent it to a server, which puts it into gossip.
+   */
+  | { kind: 'gossip'; from: number; message: SharedMessage; isHandedIn?: true }
+  | { kind: 'feed'; from: number; feed: Feed; bytes: Uint8Array; reading: ParsableMessage<FeedName> }
   | { kind: 'request'; from: number; to: number; life: number; id: number; asked: ParsableMessage<RequestName> }
   /** `answer` is null if the request has timed out. */
   | { kind: 'reply'; from: number; to: number; life: number; id: number; answer: ParsableMessage<ReplyName> | null }
@@ -49,13 +54,14 @@ type Gossip = Extract<Delivery, { kind: 'gossip' }>
 export interface TransportHost {
   readonly now: number
   readonly nodes: readonly SimNode[]
+  readonly links: SimLinks
   readonly scenario: Scenario
   readonly observer: SentObserver
   readonly interceptor: MessageInterceptor | null
   readonly platform: { readonly shareMessages?: boolean }
   /**
    * Schedules a delivery for virtual time `at`.
-   * @param to the receiver, needed only for gossip
+   * @param to the receiver, needed only for gossip and feeds
    */
   plan(at: number, delivery: Delivery, to?: number): void
   /** Called for each message that an honest node publishes. */
@@ -153,9 +159,41 @@ export class SimTransport {
     const { decoded } = message.reading
     assert(decoded.ok, 'a message from an honest node must be decodable')
     this.host.onHonestPublish(node, decoded.value)
+    if (node.feed === null) return this.#sendToAll(node, message)
+    const [server] = this.host.links.peersOf(node)
+    if (server !== undefined)
+      this.#send({ kind: 'gossip', from: node.index, message, isHandedIn: true }, server.index, this.host.now)
+  }
+
+  #sendToAll({ index }: SimNode, message: SharedMessage): void {
     const { nodes, now } = this.host
-    const gossip = { kind: 'gossip', from: node.index, message } as const
-    for (let to = 0; to < nodes.length; to++) if (to !== node.index) this.#send(gossip, to, now)
+    const gossip = { kind: 'gossip', from: index, message } as const
+    for (let to = 0; to < nodes.length; to++) if (to !== index) this.#send(gossip, to, now)
+  }
+
+  /** Sends a server's message to those that follow the feed. */
+  broadcast({ index: from }: SimNode, { feed, message }: Extract<Effect, { type: 'broadcast' }>): void {
+    const followers = this.host.nodes.filter(node => node.feed === feed && node.online && !node.asleep)
+    if (followers.length === 0) return
+    const reading = this.#readable<FeedName>(message)
+    const event = { kind: 'feed', from, feed, bytes: reading.bytes, reading } as const
+    for (const { index: to } of followers) {
+      this.messages++
+      const arriveAt = this.#arrival(from, to)
+      if (arriveAt !== LOST) this.host.plan(arriveAt, event, to)
+    }
+  }
+
+  deliverFeed(event: Extract<Delivery, { kind: 'feed' }>, to: number): void {
+    const { feed, bytes, reading } = event
+    const node = this.host.nodes[to]!
+    if (!node.online || node.feed !== feed) return
+    if (!awake(node, this.host.now)) return this.host.plan(node.frozenUntil, event, to)
+    const from = this.#peerIds[event.from]!
+    const opened = node.ingress.openFeed(from, feed, bytes, node.clock.at(this.host.now), reading)
+    const message = isRejection(opened) ? opened : this.#admit(node, opened, reading)
+    if (isRejection(message)) return this.countRejection(`feed-${message.code}`)
+    this.host.input(node, { type: 'feed', from, message }, reading.size)
   }
 
   /** Sends an adversary's messages, each to its chosen receivers and with its chosen delay. */
@@ -174,7 +212,14 @@ export class SimTransport {
     const { now, nodes } = this.host
     const soonest = now + this.network.minLatencyMs
     for (const to of node.adversary?.isActive === true ? node.adversary.forwardTargets(message.topic) : nodes.keys()) {
-      if (to === node.index || to === from || !nodes[to]!.online || dueAt(message, to) <= soonest) continue
+      if (
+        to === node.index ||
+        to === from ||
+        !nodes[to]!.online ||
+        nodes[to]!.feed !== null ||
+        dueAt(message, to) <= soonest
+      )
+        continue
       const arriveAt = this.#arrival(node.index, to)
       if (arriveAt === LOST || arriveAt >= dueAt(message, to)) continue
       this.messages++
@@ -198,13 +243,8 @@ export class SimTransport {
   }
 
   /** Like `#send`, but lets the interceptor decide what happens to the message. */
-  #sendIntercepted(
-    interceptor: MessageInterceptor,
-    from: number,
-    to: number,
-    message: SharedMessage,
-    sentAt: number
-  ): void {
+  #sendIntercepted(interceptor: MessageInterceptor, gossip: Gossip, to: number, sentAt: number): void {
+    const { from, message } = gossip
     const { now, nodes, scenario } = this.host
     const interception = interceptor.intercept(from, to, message, now)
     const carried = interception.changed === null ? message : this.pool.of(message.topic, interception.changed)
@@ -218,7 +258,7 @@ export class SimTransport {
       interception.sent(arriveAt)
       if (arriveAt === LOST) continue
       if (scenario.handsOn) (carried.due ??= new Map<number, number>()).set(to, Math.min(arriveAt, dueAt(carried, to)))
-      this.host.plan(arriveAt, { kind: 'gossip', from, message: carried }, to)
+      this.host.plan(arriveAt, { ...gossip, message: carried }, to)
     }
   }
 
@@ -231,7 +271,8 @@ export class SimTransport {
   #send(gossip: Gossip, to: number, sentAt: number): void {
     const { from, message } = gossip
     const { interceptor } = this.host
-    if (interceptor !== null) return this.#sendIntercepted(interceptor, from, to, message, sentAt)
+    if (this.host.nodes[to]!.feed !== null) return
+    if (interceptor !== null) return this.#sendIntercepted(interceptor, gossip, to, sentAt)
     this.messages++
     const online = this.host.nodes[to]!.online
     for (let copies = this.network.shouldDuplicate() ? 2 : 1; copies > 0; copies--) {
@@ -262,6 +303,7 @@ export class SimTransport {
   deliverGossip(event: Gossip, to: number, now: number): void {
     const { from, message } = event
     const node = this.host.nodes[to]!
+    if (node.feed !== null) return
     if (!awake(node, now)) {
       if (node.online) this.host.plan(node.frozenUntil, event, to)
       return
@@ -282,7 +324,10 @@ export class SimTransport {
       : this.#admit(node, opened)
     if (isRejection(admitted)) return this.countRejection(admitted.code)
     if (this.host.scenario.handsOn) this.#forward(node, from, message)
-    this.host.input(node, { type: 'gossip', from: this.#peerIds[from]!, message: admitted }, message.word)
+    const input = { type: 'gossip', from: this.#peerIds[from]!, message: admitted } as const
+    const effects = this.host.input(node, input, message.word)
+    if (event.isHandedIn && effects.some(effect => effect.type === 'verdict' && effect.verdict === 'accept'))
+      this.#sendToAll(node, message)
   }
 
   /**

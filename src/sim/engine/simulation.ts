@@ -41,6 +41,7 @@ import { Random, streams } from './random'
 import type { Scenario } from './scenario'
 import type { SimEvent, PassInput } from './simEvent'
 import { SIM_EPOCH_MS } from './simGenesis'
+import { SimLinks } from './simLinks'
 import { SimNetwork } from './simNetwork'
 import { awake, describeNode } from './simNode'
 import type { SimNode } from './simNode'
@@ -56,6 +57,7 @@ export type { SimNode } from './simNode'
 const MAX_EVENTS_PER_MS = 100_000
 /** The code of each input type in the event log's hash. */
 const inputCodes: Record<Input['type'], number> = {
+  feed: 0,
   tick: 1,
   gossip: 2,
   request: 3,
@@ -127,6 +129,7 @@ export class Simulation {
   readonly inclusion: InclusionWatch
   readonly outcomes: OutcomeChecks
   readonly network: SimNetwork
+  readonly links: SimLinks
   readonly room: RoomWatch
   /** The virtual time, in ms since 1970. */
   now = SIM_EPOCH_MS
@@ -156,6 +159,7 @@ export class Simulation {
     this.#verifiedBefore = this.#cache.stats().misses
     this.#log = new EventLog(observer.log?.bind(observer) ?? null)
     this.network = new SimNetwork(scenario.nodes, scenario.latencyMs, new Random(scenario.seed, streams.network))
+    this.links = new SimLinks(this.nodes, scenario)
     const { signers, rules } = createRoom(scenario, platform, this.#cache)
     this.genesis = rules.genesis
     this.rules = rules
@@ -189,10 +193,11 @@ export class Simulation {
   }
 
   #transportHost(): TransportHost {
-    const { nodes, scenario, observer, platform } = this
+    const { nodes, links, scenario, observer, platform } = this
     const now = (): number => this.now
     return {
       nodes,
+      links,
       scenario,
       observer,
       platform,
@@ -304,6 +309,8 @@ export class Simulation {
     switch (event.kind) {
       case 'gossip':
         return this.#transport.deliverGossip(event, this.#queue.node, this.now)
+      case 'feed':
+        return this.#transport.deliverFeed(event, this.#queue.node)
       case 'tick':
         return this.#tick(event.node, event.life)
       case 'request':
@@ -313,6 +320,7 @@ export class Simulation {
       case 'stored':
       case 'opened':
       case 'links':
+      case 'follow':
       case 'disk':
         return this.#deliverLocal(event)
       case 'restart':
@@ -345,7 +353,7 @@ export class Simulation {
    * Delivers news from a node's own disk or connections. An event for an earlier incarnation is
    * dropped, and an event for a frozen tab is rescheduled for when it thaws.
    */
-  #deliverLocal(event: Extract<SimEvent, { kind: 'stored' | 'opened' | 'links' | 'disk' }>): void {
+  #deliverLocal(event: Extract<SimEvent, { kind: 'stored' | 'opened' | 'links' | 'follow' | 'disk' }>): void {
     const node = this.nodes[event.node]!
     if (node.life !== event.life || !node.online) return
     if (!awake(node, this.now)) return this.#queue.push(node.frozenUntil, event)
@@ -356,6 +364,8 @@ export class Simulation {
         return this.#disks.store(node, event.effect)
       case 'links':
         return this.#nodeFaults.deliverLinks(node)
+      case 'follow':
+        return this.#nodeFaults.follow(node, event.feed)
       case 'disk':
         return this.#disks.deliverRead(node, event)
     }
@@ -409,6 +419,10 @@ export class Simulation {
       case 'publish':
         if (node.index === 0) this.#watchAuthority(effect.message)
         return this.#transport.publish(node, effect.topic, effect.message)
+      case 'follow':
+        return this.#nodeFaults.planFollow(node, effect.feed)
+      case 'broadcast':
+        return this.#transport.broadcast(node, effect)
       case 'request':
         return this.#transport.sendRequest(node, effect)
       case 'store':

@@ -2,6 +2,7 @@
  * Applies faults to the nodes of a simulation: power cuts, lost storage, suspension, clock errors
  * and closed links. `FaultInjector` decides when the planned ones happen.
  */
+import type { Feed } from '../../node/ports'
 import type { RunMonitor } from '../checkers/runMonitor'
 import { violationFromError } from '../checkers/violation'
 import type { EventQueue } from '../engine/eventQueue'
@@ -23,11 +24,6 @@ export class NodeFaults implements FaultTarget {
   readonly #input: PassInput
   readonly #monitor: RunMonitor
   readonly #environment: SimEnvironment
-  /**
-   * The partitions that have closed the links between their two sides. Each entry lists the nodes
-   * on one side.
-   */
-  readonly #closedPartitions = new Set<readonly number[]>()
 
   /** @param planWake schedules a node's timer again after the rate of its clock has changed */
   constructor(
@@ -58,7 +54,7 @@ export class NodeFaults implements FaultTarget {
     node.requests.clear()
     node.store.crash(this.#host.now, writes)
     this.#monitor.recordCrash(node)
-    this.#announceLinks()
+    this.#announceLinks(this.#host.links.concernedBy(node))
     return true
   }
 
@@ -72,7 +68,7 @@ export class NodeFaults implements FaultTarget {
     }
     this.#monitor.checkRestart(node)
     this.#input(node, { type: 'tick' }, 0)
-    this.#announceLinks()
+    this.#announceLinks(this.#host.links.concernedBy(node))
   }
 
   /** Switches a node on after `downMs`, unless it has been restarted by then. */
@@ -100,9 +96,10 @@ export class NodeFaults implements FaultTarget {
   }
 
   sleep(index: number, until: number): void {
-    this.#host.nodes[index]!.asleep = true
+    const node = this.#host.nodes[index]!
+    node.asleep = true
     this.freeze(index, until)
-    this.#announceLinks()
+    this.#announceLinks(this.#host.links.concernedBy(node))
   }
 
   /** Resumes a suspended node, which first learns that all of its links have closed. */
@@ -110,7 +107,7 @@ export class NodeFaults implements FaultTarget {
     const node = this.#host.nodes[index]!
     node.asleep = false
     if (awake(node, this.#host.now)) this.#input(node, { type: 'links', peers: [] }, 0)
-    this.#announceLinks()
+    this.#announceLinks(this.#host.links.concernedBy(node))
   }
 
   drift(index: number, driftPermille: number | null): void {
@@ -157,26 +154,35 @@ export class NodeFaults implements FaultTarget {
   }
 
   closeLinks(left: readonly number[]): () => void {
-    this.#closedPartitions.add(left)
+    this.#host.links.closedPartitions.add(left)
     this.#announceLinks()
     return () => {
-      this.#closedPartitions.delete(left)
+      this.#host.links.closedPartitions.delete(left)
       this.#announceLinks()
     }
   }
 
   /** Tells a node which peers it is connected to now. */
   deliverLinks(node: SimNode): void {
-    const isLinked = ({ index }: SimNode): boolean =>
-      [...this.#closedPartitions].every(left => left.includes(index) === left.includes(node.index))
-    const peers = this.#host.nodes
-      .filter(other => other !== node && other.online && !other.asleep && isLinked(other))
-      .map(other => String(other.index))
-    this.#input(node, { type: 'links', peers }, peers.length)
+    const input = this.#host.links.inputFor(node)
+    this.#input(node, input, input.peers.length)
   }
 
-  #announceLinks(): void {
-    for (const node of this.#host.nodes)
+  /** Performs a `follow` effect. It takes as long as a message to the server. */
+  planFollow(node: SimNode, feed: Feed | null): void {
+    const { links, now, scenario } = this.#host
+    if (!links.offersFeeds) return
+    this.#queue.push(now + scenario.latencyMs[1], { kind: 'follow', node: node.index, life: node.life, feed })
+  }
+
+  follow(node: SimNode, feed: Feed | null): void {
+    if (node.feed === feed) return
+    node.feed = feed
+    this.#announceLinks(this.#host.nodes.filter(other => other === node || other.feed === null))
+  }
+
+  #announceLinks(nodes = this.#host.nodes): void {
+    for (const node of nodes)
       if (node.online)
         this.#queue.push(this.#host.now + LINK_DELAY_MS, { kind: 'links', node: node.index, life: node.life })
   }

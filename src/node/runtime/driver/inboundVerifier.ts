@@ -10,11 +10,11 @@ import { messageId } from '../../../core/crypto/signing'
 import type { Message, MessageOf } from '../../../core/encoding/wire'
 import type { NodeInfoView } from '../../../bridge/views/diagnostics'
 import type { Clock } from '../../clock'
-import type { GossipName, ReplyName, RequestName, Verified } from '../../base/messages'
+import type { FeedName, GossipName, ReplyName, RequestName, Verified } from '../../base/messages'
 import { isKeyOf } from '../../peerIds'
 import { Ingress, isOrdinaryTransaction, isRejection, readGossip } from '../../network/ingress'
 import type { IngressContext, LazyMessage, OpenedMessage, Rejection } from '../../network/ingress'
-import type { PeerId, Topic, Verdict } from '../../ports'
+import type { Feed, PeerId, Topic, Verdict } from '../../ports'
 import { TransactionQueue } from './transactionQueue'
 
 /**
@@ -51,6 +51,10 @@ export class InboundVerifier {
       return this.#admit(this.#ingress.openGossip(from, topic, bytes, messageId(bytes), now))
     const message = readTransaction(this.context.networkId, bytes)
     return this.#admit(this.#ingress.openGossip(from, topic, bytes, null, now, message), this.#transactions)
+  }
+
+  feed(from: PeerId, feed: Feed, bytes: Uint8Array): Promise<Verified<MessageOf<FeedName>> | Rejection> {
+    return this.#admit(this.#ingress.openFeed(from, feed, bytes, this.clock.now()))
   }
 
   request(from: PeerId, bytes: Uint8Array): Promise<Verified<MessageOf<RequestName>> | Rejection> {

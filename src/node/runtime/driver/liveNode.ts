@@ -26,7 +26,7 @@ import { DeliveryCounter } from './deliveryCounter'
 import { isRejection } from '../../network/ingress'
 import type { IngressContext } from '../../network/ingress'
 import { RequestError } from '../../ports'
-import type { Identity, Network, NodeStore, PeerId, PeerLink, Topic, Verdict } from '../../ports'
+import type { Feed, Identity, Network, NodeStore, PeerId, PeerLink, Topic, Verdict } from '../../ports'
 import type { EventFeed } from '../../views/eventFeed'
 import type { LogBuffer } from '../../views/logBuffer'
 import { LIVE_MAX_BURST_MS, LIVE_PACE_MS, Publisher } from './publisher'
@@ -56,11 +56,13 @@ export interface LiveOptions {
   signatures?: () => SignatureCountView
   fastSign?: FastSign
   version: string
+  /** Set for a server. Its tabs get most gossip from it, and may follow its feeds instead. */
+  isRelay?: boolean
   /** Features that this origin or browser lacks, shown on the Node screen. */
   missing?: NodeInfoView['missing']
 }
 
-type SharedInput = Extract<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>
+export type SharedInput = Extract<Input, { type: 'tick' | 'feed' | 'request' | 'reply' | 'links' | 'submit' }>
 
 /** The core and settings that a full or light node supplies to `LiveNode`. */
 export interface NodeKind<OwnInput, OwnEffect> {
@@ -68,12 +70,21 @@ export interface NodeKind<OwnInput, OwnEffect> {
   publicKey: Uint8Array
   /** The chain data that ingress needs to validate inbound messages. */
   context: IngressContext
+  /** The feed that this kind of node follows. */
+  feed: Feed
+  /** Whether the node starts as a follower, before any `follow` effect. */
+  startsFollowing?: boolean
   events: EventFeed
   log: LogBuffer
   /** True for an archive, whose store is pruned only when it is full. */
   keepsAll: boolean
   beatIntervalMs: number
 }
+
+const peersOf = (links: readonly PeerLink[]): PeerId[] => [...new Set(links.map(({ peerId }) => peerId))]
+
+const haveSamePeers = (a: readonly PeerLink[], b: readonly PeerLink[]): boolean =>
+  a.length === b.length && a.every(({ peerId }, i) => peerId === b[i]!.peerId)
 
 export abstract class LiveNode<OwnInput, OwnEffect> {
   readonly networkId: string
@@ -94,6 +105,8 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   readonly #deliveries = new DeliveryCounter()
   readonly #journalWriter: JournalWriter
   readonly #ticker: Ticker
+  /** The links in the core's latest `links` input. */
+  #coreLinks: readonly PeerLink[] | null = null
   #halting: Promise<void> | null = null
 
   protected constructor(
@@ -132,8 +145,10 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
    */
   protected async start(logMessage: string): Promise<void> {
     try {
+      if (this.kind.startsFollowing === true) this.options.network.follow?.(this.kind.feed)
       await this.options.network.start({
         onGossip: (from, topic, bytes) => this.onGossip(from, topic, bytes),
+        onFeed: (from, bytes) => this.#onFeed(from, bytes),
         onRequest: (from, bytes) => this.#onRequest(from, bytes),
         onLinks: links => this.onLinks(links),
         isOutOfSync: () => this.isOutOfSync()
@@ -215,6 +230,10 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     switch (shared.type) {
       case 'publish':
         return this.publish(shared.topic, messageBytes(shared.message))
+      case 'follow':
+        return this.options.network.follow?.(shared.feed)
+      case 'broadcast':
+        return this.options.network.broadcast?.(shared.feed, () => messageBytes(shared.message))
       case 'request':
         return void this.#request(shared)
       case 'reply':
@@ -256,6 +275,13 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     })
   }
 
+  async #onFeed(from: PeerId, bytes: Uint8Array): Promise<Verdict> {
+    const message = await this.inbound.feed(from, this.kind.feed, bytes)
+    if (isRejection(message)) return message.verdict
+    this.input({ type: 'feed', from, message })
+    return this.inbound.count('accept', 'ok')
+  }
+
   async #onRequest(from: PeerId, bytes: Uint8Array): Promise<Uint8Array> {
     const message = await this.inbound.request(from, bytes)
     const preparing = isRejection(message) ? null : this.prepareAnswer(message)
@@ -267,9 +293,21 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     throw new RequestError('refused', answer.code)
   }
 
-  protected onLinks(links: PeerLink[]): void {
-    const local = links.filter(link => link.isLocal).map(link => link.peerId)
-    this.input({ type: 'links', peers: this.links.update(links), ...(local.length > 0 && { local }) })
+  /** A server's core never hears of its followers, so that it does no work for each of them. */
+  protected onLinks(all: PeerLink[]): void {
+    this.links.update(all)
+    const links = this.options.isRelay === true ? all.filter(({ feed }) => feed === undefined) : all
+    const before = this.#coreLinks
+    this.#coreLinks = links
+    if (links.length < all.length && before !== null && haveSamePeers(before, links)) return
+    const local = peersOf(links.filter(link => link.isLocal))
+    const feeding = peersOf(links.filter(link => link.feed !== undefined))
+    this.input({
+      type: 'links',
+      peers: peersOf(links),
+      ...(local.length > 0 && { local }),
+      ...(feeding.length > 0 && { feeding })
+    })
   }
 
   protected beat(): void {

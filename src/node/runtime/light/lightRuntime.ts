@@ -144,6 +144,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         setAt: () => null,
         isAgent: () => false
       },
+      feed: 'headers',
       events: new EventFeed(),
       log,
       keepsAll: false,

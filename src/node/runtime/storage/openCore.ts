@@ -29,11 +29,12 @@ export interface CoreOptions {
   personality?: Personality
   /**
    * How long the room may be stuck before the authority forces a restart. See `NodeOptions` for
-   * this option and the next two.
+   * this option and the next three.
    */
   anchorAfterMs?: number | null
   recovery?: RecoveryMode
   renewsRules?: boolean
+  isRelay?: boolean
 }
 
 /**
@@ -54,7 +55,8 @@ export async function openCore(
     personality: configuredPersonality,
     anchorAfterMs,
     recovery,
-    renewsRules = false
+    renewsRules = false,
+    isRelay = false
   }: CoreOptions,
   now: number,
   warn: (text: string) => void,
@@ -74,7 +76,7 @@ export async function openCore(
     if (isAuthority(decoded.value, signer.publicKey)) throw error
     return 0
   })
-  const settings = { name, personality, role, anchorAfterMs, recovery, renewsRules, closedUpTo }
+  const settings = { name, personality, role, anchorAfterMs, recovery, renewsRules, isRelay, closedUpTo }
   const open = ({ stored, stateHeaders }: StoredChain) =>
     NodeCore.open({ ...settings, genesis: decoded.value, signer, stateHeaders }, stored, now)
   let opened = open(chain)
