@@ -37,11 +37,11 @@ const KEEP_ALIVE_MS = 5_000
 /** How often requests are checked against the two sending timeouts. Node's default is 30 s. */
 const TIMEOUT_CHECK_MS = 1_000
 /**
- * The maximum number of concurrent TCP connections. Half is enough for all relay sockets, which
- * leaves the other half for HTTP clients. At the limit, a new connection replaces the HTTP
+ * The maximum number of concurrent TCP connections. All relay sockets together leave almost half
+ * for HTTP clients. At the limit, a new connection replaces the HTTP
  * connection with the oldest request, so slow clients cannot lock others out.
  */
-const MAX_CONNECTIONS = 2_048
+const MAX_CONNECTIONS = 4_096
 /**
  * The maximum number of requests that may wait behind a response on one connection. More close the
  * connection. Browsers do not pipeline requests.

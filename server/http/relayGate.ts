@@ -5,6 +5,7 @@
 import type { Socket } from 'node:net'
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
+import { MAX_RELAY_CONNECTIONS } from '../../src/platform/libp2p/limits'
 import type { WebSocketUpgrade } from '../../src/platform/server/sharedPort'
 import { ownPath } from './mountPath'
 import { isLocalClient } from './requestAddress'
@@ -22,15 +23,15 @@ export interface RelayLimits {
 
 export const RELAY_LIMITS: RelayLimits = {
   /**
-   * Maximum concurrent WebSockets. This is twice the relay's reservation limit, because a reloading
-   * tab briefly overlaps with its old connection.
+   * Maximum concurrent WebSockets. This allows all followers and twice the relay's reservations,
+   * because a reloading tab briefly overlaps with its old connection.
    */
-  maxSockets: 1_024,
+  maxSockets: MAX_RELAY_CONNECTIONS,
   /**
-   * Maximum WebSockets per IP address. A classroom behind one router shares an address, so this
-   * must allow a full relay (512 tabs) and some tabs that are reloading.
+   * Maximum WebSockets per IP address. A lecture hall behind one router shares an address, so this
+   * must allow all followers, the nodes in gossip and some tabs that are reloading.
    */
-  maxSocketsPerAddress: 640,
+  maxSocketsPerAddress: 1_840,
   /**
    * Sustained rate at which one socket may send to the relay. The gossip of a busy room stays far
    * below it, but relayed block bodies can reach it.

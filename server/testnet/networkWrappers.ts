@@ -11,6 +11,8 @@ function override(network: Network, changes: Partial<Network>): Network {
     links: () => network.links(),
     info: () => network.info(),
     cut: peers => network.cut(peers),
+    follow: feed => network.follow?.(feed),
+    broadcast: (feed, encode) => network.broadcast?.(feed, encode),
     penalise: (peer, reason) => network.penalise(peer, reason),
     stop: () => network.stop(),
     ...changes

@@ -38,6 +38,8 @@ export interface PeerLink {
   isLocal?: true
   /** Set if the link carries this feed, in either direction, instead of gossip. */
   feed?: Feed
+  /** Set if the peer follows this node, which is then a server. */
+  isFollower?: true
 }
 
 export interface NetworkHandlers {
@@ -51,9 +53,12 @@ export interface NetworkHandlers {
    * the stream.
    */
   onRequest(from: PeerId, bytes: Uint8Array): Promise<Uint8Array>
-  /** Handles a message from the feed that this node follows. It is never forwarded. */
+  /** Handles a message from the feed that this node follows. It is never forwarded. Calls do not overlap. */
   onFeed?(from: PeerId, bytes: Uint8Array): Promise<Verdict>
-  /** Receives the full list of links whenever it changes, with one entry per peer and transport. */
+  /**
+   * Receives the full list of links whenever it changes, with one entry per peer and transport. Changes
+   * among this node's followers may be reported a second later.
+   */
   onLinks(links: PeerLink[]): void
   /**
    * Whether the node is too far from the room's chain to validate current gossip, so that its peers
@@ -113,12 +118,13 @@ export interface Network {
    * Makes this node follow a feed, or take part in gossip again if `feed` is null. It may be called
    * before `start`. A follower holds links only to servers, receives no gossip, and hands what it
    * publishes to a server. While its servers offer no feeds, and on a network that lacks this method,
-   * the node stays in gossip.
+   * the node stays in gossip. So does a server.
    */
   follow?(feed: Feed | null): void
   /**
-   * Sends a message to the peers that follow this feed of this node.
-   * @param encode called once, and only if there is such a peer
+   * Sends a message to the peers that follow this feed of this node. Until the next message, it is also
+   * sent to each peer that starts to follow.
+   * @param encode called at most once, as soon as there is such a peer
    */
   broadcast?(feed: Feed, encode: () => Uint8Array): void
   /** Reports a peer that sent invalid data. The adapter lowers its score and may disconnect it. */

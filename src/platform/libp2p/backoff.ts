@@ -17,12 +17,15 @@ export class Backoff {
     return now >= this.#notBefore || now < this.#failedAt
   }
 
-  /** Adds up to 25 % of random jitter, so that nodes that failed together do not retry together. */
-  recordFailure(now: number): void {
+  /**
+   * Adds up to 25 % of random jitter, so that nodes that failed together do not retry together.
+   * @param extraMs a further delay
+   */
+  recordFailure(now: number, extraMs = 0): void {
     const wait = Math.min(this.maxMs, this.minMs * 2 ** this.#failures)
     this.#failures++
     this.#failedAt = now
-    this.#notBefore = now + wait * (1 + Math.random() / 4)
+    this.#notBefore = now + wait * (1 + Math.random() / 4) + extraMs
   }
 
   recordSuccess(): void {

@@ -44,12 +44,17 @@ export async function* readFrames(stream: Stream, maxBodyBytes: number): AsyncGe
   }
 }
 
-/** Writes a frame in chunks, waiting whenever the stream signals backpressure. */
-export async function writeFrame(stream: Stream, kind: number, body: Uint8Array, signal: AbortSignal): Promise<void> {
+export function encodeFrame(kind: number, body: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(HEADER_BYTES + body.length)
   bytes[0] = kind
   new DataView(bytes.buffer).setUint32(1, body.length)
   bytes.set(body, HEADER_BYTES)
+  return bytes
+}
+
+/** Writes a frame in chunks, waiting whenever the stream signals backpressure. */
+export async function writeFrame(stream: Stream, kind: number, body: Uint8Array, signal: AbortSignal): Promise<void> {
+  const bytes = encodeFrame(kind, body)
   for (let offset = 0; offset < bytes.length; offset += SEND_CHUNK_BYTES) {
     signal.throwIfAborted()
     if (!stream.send(bytes.subarray(offset, offset + SEND_CHUNK_BYTES))) await waitForDrain(stream, signal)

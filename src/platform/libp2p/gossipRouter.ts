@@ -56,6 +56,7 @@ export class GossipRouter {
   #forwarders = new Map<PeerId, ReadonlyMap<PeerId, boolean>>()
   /** Whether a working server already delivers every message to all of this tab's peers. */
   #isForwardingRedundant = false
+  #working = new Set<PeerId>()
   readonly #relayWatch = new RelayWatch()
 
   constructor(parts: NodeParts, init: GossipRouterInit) {
@@ -79,6 +80,11 @@ export class GossipRouter {
     return recipients.has(peer) || this.#forwardersOf(peer).some(relay => recipients.has(relay))
   }
 
+  /** Whether gossip with this peer worked at the last upkeep. */
+  isWorking(peer: PeerId): boolean {
+    return this.#working.has(peer)
+  }
+
   /** Lets gossip with all peers be attached again without delay. */
   resetBackoff(): void {
     this.#attachedAt.clear()
@@ -96,17 +102,18 @@ export class GossipRouter {
     const ownId = this.#parts.libp2p.peerId.toString()
     const attached = new Set(pubsub.getPeers().map(String))
     const subscribed = new Set(pubsub.getSubscribers(topicName(networkId, TOPICS[0])).map(String))
-    const isWorking = (peer: PeerId): boolean =>
-      subscribed.has(peer) && hasGossipStream(peers.get(peer) ?? []) && !this.#init.isGraylisted(peer)
+    this.#working = new Set(
+      [...subscribed].filter(peer => hasGossipStream(peers.get(peer) ?? []) && !this.#init.isGraylisted(peer))
+    )
     this.#forwarders = new Map(
-      [...this.#init.relayTables()].filter(([relay, table]) => table.get(ownId) === true && isWorking(relay))
+      [...this.#init.relayTables()].filter(([relay, table]) => table.get(ownId) === true && this.isWorking(relay))
     )
 
     const served = new Set<PeerId>()
     for (const [peer, connections] of peers) {
       const best = connections.toSorted(byPreference)[0]!
       const isRelayed = transportOf(best) === 'relayed'
-      if (directory !== null && !isRelayed && isWorking(peer)) served.add(peer)
+      if (directory !== null && !isRelayed && this.isWorking(peer)) served.add(peer)
       if (isRelayed && this.#forwardersOf(peer).length > 0) this.#detach(peer, connections, now)
       else {
         this.#neededAt.set(peer, now)

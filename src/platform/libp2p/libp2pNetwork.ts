@@ -1,9 +1,10 @@
-import type { Connection, IdentifyResult } from '@libp2p/interface'
-import type { Message } from '@libp2p/gossipsub'
+import type { Connection, IdentifyResult, PeerId as Libp2pPeerId } from '@libp2p/interface'
+import type { GossipSub, Message, SubscriptionChangeData } from '@libp2p/gossipsub'
 import { TopicValidatorResult } from '@libp2p/gossipsub'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import type {
   Delivery,
+  Feed,
   Network,
   NetworkHandlers,
   NetworkInfo,
@@ -13,13 +14,16 @@ import type {
   Verdict
 } from '../../node/ports'
 import { RequestError, TOPICS } from '../../node/ports'
+import { ConnectionTable } from './connectionTable'
 import type { NodeParts } from './createNode'
 import { EstablishedLinks } from './establishedLinks'
+import { FeedClient } from './feedClient'
+import { FeedServer } from './feedServer'
 import { SCORE_THRESHOLDS } from './gossip'
 import { GossipRouter } from './gossipRouter'
 import { IceServerCache, serveIceServers } from './iceServerExchange'
 import type { IceServer } from './iceServerExchange'
-import { MAX_GOSSIP_BYTES, PRESENCE_BATCH_MS, UPKEEP_INTERVAL_MS } from './limits'
+import { GOSSIP_DRAIN_TICKS, MAX_GOSSIP_BYTES, PRESENCE_BATCH_MS, UPKEEP_INTERVAL_MS } from './limits'
 import { byPreference, connectionsByPeer, LinkManager, transportOf } from './linkManager'
 import { PeerDirectory } from './peerDirectory'
 import { directoryProtocol, requestProtocol, topicName } from './protocols'
@@ -46,9 +50,11 @@ export interface Libp2pNetworkInit {
   /** Multiaddrs of the relays to stay connected to. Empty for a standalone relay. */
   relays: readonly string[]
   reservations: Reservations
+  /** Frees the reservation that a peer holds at this relay. */
+  releaseReservation?(peer: Libp2pPeerId): void
   /** Whether to upgrade relayed links to WebRTC. */
   webrtc: boolean
-  /** Whether to serve the list of connected peers, as a relay does. */
+  /** Whether to serve the list of connected peers and the feeds, as a relay does. */
   directory: boolean
   /** Returns the STUN and TURN servers that a relay names to its tabs. Defaults to none. */
   iceServers?(): IceServer[]
@@ -67,6 +73,9 @@ export class Libp2pNetwork implements Network {
   readonly #parts: NodeParts
   readonly #init: Libp2pNetworkInit
   readonly #requests: RequestProtocol
+  readonly #connections: ConnectionTable
+  readonly #feeds: FeedClient
+  readonly #followers: FeedServer
   readonly #relays: RelayManager
   readonly #links: LinkManager
   readonly #directory = new PeerDirectory()
@@ -86,20 +95,41 @@ export class Libp2pNetwork implements Network {
   #timer: ReturnType<typeof setInterval> | undefined
   #cut: ReadonlySet<PeerId> = new Set()
   #handlers: NetworkHandlers | null = null
-  #reportedLinks: PeerLink[] = []
+  #reported: { own: PeerLink[]; followers: readonly PeerLink[] } = { own: [], followers: [] }
+  #ticksAsFollower = 0
 
   /** @throws if a relay address is invalid */
   constructor(parts: NodeParts, init: Libp2pNetworkInit) {
     this.#parts = parts
     this.#init = init
     this.peerId = parts.libp2p.peerId.toString()
-    this.#liveness = new LivenessMonitor(parts.libp2p)
+    this.#connections = new ConnectionTable(init.directory)
+    // A feed has keep-alives of its own.
+    this.#liveness = new LivenessMonitor({
+      getConnections: () => this.#connections.all().filter(connection => this.#feeds.statusOf(connection) === null)
+    })
+    this.#feeds = new FeedClient({
+      networkId: init.networkId,
+      onMessage: async (from, bytes) => this.#score(from, await this.#handlers!.onFeed?.(from, bytes)),
+      onChange: () => this.#upkeep(),
+      isBlocked: peer => this.#isBlocked(peer),
+      isGossiping: peer => this.#router.isWorking(peer)
+    })
+    this.#followers = new FeedServer({
+      onRole: (connection, isFollower) => this.#setRole(connection, isFollower),
+      onPublish: (from, topic, bytes) => this.#publishFor(from, topic, bytes),
+      isBlocked: peer => this.#isBlocked(peer),
+      isOutOfSync: () => this.#handlers?.isOutOfSync?.() === true,
+      relayLines: () => this.#directory.relayLines(),
+      linkOf: connection => this.#linkOf(connection)
+    })
     this.#requests = new RequestProtocol(parts.libp2p, init.networkId)
     this.#iceServers = new IceServerCache(init.networkId)
     this.#relays = new RelayManager(parts.libp2p, {
       networkId: init.networkId,
       addresses: init.relays,
       reservations: init.reservations,
+      feeds: this.#feeds,
       discoversRelays: !init.directory,
       onChange: () => this.#upkeep()
     })
@@ -113,7 +143,11 @@ export class Libp2pNetwork implements Network {
       isOutOfSync: () => this.#handlers?.isOutOfSync?.() === true
     })
     this.#links = new LinkManager({
-      libp2p: parts.libp2p,
+      libp2p: {
+        peerId: parts.libp2p.peerId,
+        dial: (address, options) => parts.libp2p.dial(address, options),
+        getConnections: () => this.#connections.decided()
+      },
       webrtc: init.webrtc,
       isRelay: peer => this.#relays.isRelay(peer),
       knownPeers: (): Map<string, Multiaddr[]> => this.#relays.knownPeers()
@@ -122,7 +156,7 @@ export class Libp2pNetwork implements Network {
 
   /** Decides for the connection gater whether this peer may open a link to this node. */
   admits(peer: PeerId): boolean {
-    return this.#links.admits(peer, Date.now())
+    return !this.#feeds.isFollowing && this.#links.admits(peer, Date.now())
   }
 
   /**
@@ -138,10 +172,9 @@ export class Libp2pNetwork implements Network {
     this.#handlers = handlers
     await this.#requests.serve(
       (from, bytes) => handlers.onRequest(from, bytes),
-      peer => this.#cut.has(peer) || this.#isGraylisted(peer)
+      peer => this.#isBlocked(peer)
     )
-    if (this.#init.directory) await this.#directory.serve(libp2p, this.#init.networkId, () => this.#upkeep())
-    if (this.#init.directory) await serveIceServers(libp2p, this.#init.networkId, () => this.#init.iceServers?.() ?? [])
+    if (this.#init.directory) await this.#serve()
     for (const topic of TOPICS) {
       const name = topicName(this.#init.networkId, topic)
       libp2p.services.pubsub.topicValidators.set(name, (from, message) =>
@@ -151,23 +184,23 @@ export class Libp2pNetwork implements Network {
     this.#listen()
     await libp2p.start()
     for (const topic of TOPICS) libp2p.services.pubsub.subscribe(topicName(this.#init.networkId, topic))
-    this.#timer = setInterval(() => this.#upkeep(), UPKEEP_INTERVAL_MS)
+    this.#timer = setInterval(() => this.#tick(), UPKEEP_INTERVAL_MS)
     this.#upkeep()
   }
 
   publish(topic: Topic, bytes: Uint8Array): Promise<Delivery> {
     if (bytes.length > MAX_GOSSIP_BYTES)
       throw new RangeError(`the gossip message has ${bytes.length} bytes, but the limit is ${MAX_GOSSIP_BYTES}`)
-    const data = new Uint8Array(NONCE_BYTES + bytes.length)
-    data.set(this.#nonce)
-    new DataView(data.buffer).setUint32(NONCE_BYTES - 4, this.#published++)
-    data.set(bytes, NONCE_BYTES)
-    const linked = [...new Set(this.links().map(({ peerId }) => peerId))]
-    return this.#parts.libp2p.services.pubsub.publish(topicName(this.#init.networkId, topic), data).then(
+    const server = this.#feeds.publish(topic, bytes)
+    const linked = [...new Set(this.#ownConnections().map(({ remotePeer }) => remotePeer.toString()))]
+    if (this.#feeds.isFollowing)
+      return Promise.resolve(server === null ? { sent: [], failed: linked } : { sent: [server], failed: [] })
+    return this.#gossip(topic, bytes).then(
       ({ recipients }) => {
         this.#parts.gate.flushSoon()
         const written = new Set(recipients.map(String))
-        const isSent = (peer: PeerId): boolean => !this.#cut.has(peer) && this.#router.reaches(peer, written)
+        const isSent = (peer: PeerId): boolean =>
+          peer === server || (!this.#cut.has(peer) && this.#router.reaches(peer, written))
         return { sent: linked.filter(isSent), failed: linked.filter(peer => !isSent(peer)) }
       },
       // Publishing fails before `start` and after `stop`.
@@ -175,27 +208,30 @@ export class Libp2pNetwork implements Network {
     )
   }
 
+  /** A server stays in gossip, because its followers depend on it. */
+  follow(feed: Feed | null): void {
+    if (this.#init.directory || feed === this.#feeds.wanted) return
+    this.#feeds.wanted = feed
+    if (feed === null) {
+      this.#relays.resetBackoff()
+      this.#router.resetBackoff()
+    }
+    // The node may be in the middle of an input, so it must not hear of changed links yet.
+    queueMicrotask(() => this.#upkeep())
+  }
+
+  broadcast(feed: Feed, encode: () => Uint8Array): void {
+    if (this.#init.directory) this.#followers.broadcast(feed, encode)
+  }
+
   async request(peer: PeerId, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
-    const connection = this.#cut.has(peer) ? undefined : this.#connections(peer).sort(byPreference)[0]
+    const connection = this.#cut.has(peer) ? undefined : this.#bestConnection(peer)
     if (!connection) throw new RequestError('unreachable', `no link to ${peer}`)
     return this.#requests.send(connection, bytes, timeoutMs)
   }
 
   links(): PeerLink[] {
-    const links = new Map<string, PeerLink>()
-    for (const connection of this.#establishedConnections()) {
-      const peerId = connection.remotePeer.toString()
-      const transport = transportOf(connection)
-      const link = links.get(peerId + transport)
-      if (!this.#members.has(peerId) || (link && link.since <= connection.timeline.open)) continue
-      links.set(peerId + transport, {
-        peerId,
-        transport,
-        since: connection.timeline.open,
-        ...(this.#init.isLocal?.(connection) && { isLocal: true })
-      })
-    }
-    return [...links.values()]
+    return [...this.#ownLinks(), ...this.#followers.links()]
   }
 
   info(): NetworkInfo {
@@ -209,7 +245,7 @@ export class Libp2pNetwork implements Network {
 
   cut(peers: readonly PeerId[]): void {
     this.#cut = new Set(peers)
-    this.#parts.gate.block(this.#cut, this.#parts.libp2p.getConnections())
+    this.#parts.gate.block(this.#cut, this.#connections.all())
     this.#router.resetBackoff()
     this.#upkeep()
   }
@@ -226,12 +262,68 @@ export class Libp2pNetwork implements Network {
   async stop(): Promise<void> {
     this.#stopped.abort()
     clearInterval(this.#timer)
+    this.#followers.stop()
+    await this.#feeds.close()
     await this.#parts.libp2p.stop()
+  }
+
+  /** Starts the protocols that only a server offers. */
+  async #serve(): Promise<void> {
+    const { libp2p } = this.#parts
+    const { networkId } = this.#init
+    await this.#directory.serve(
+      libp2p,
+      networkId,
+      connection => {
+        if (this.#connections.isUndecided(connection)) this.#setRole(connection, false)
+        else this.#upkeep()
+      },
+      connection => {
+        // A follower forgets its reservation when it leaves the directory.
+        if (this.#followers.connectionOf(connection.remotePeer.toString()) === connection)
+          this.#init.releaseReservation?.(connection.remotePeer)
+      }
+    )
+    await serveIceServers(libp2p, networkId, () => this.#init.iceServers?.() ?? [])
+    await this.#followers.serve(libp2p, networkId)
+  }
+
+  /** Records whether a client of this server follows it or takes part in gossip. */
+  #setRole(connection: Connection, isFollower: boolean): void {
+    // Each of the protocols that decide a role is this network's own.
+    this.#members.add(connection.remotePeer.toString())
+    if (isFollower) {
+      if (this.#connections.remove(connection)) this.#upkeep()
+    } else {
+      this.#connections.decide(connection)
+      this.#followers.dropStale(connection)
+      this.#upkeep()
+    }
+  }
+
+  #gossip(topic: Topic, bytes: Uint8Array): ReturnType<GossipSub['publish']> {
+    const data = new Uint8Array(NONCE_BYTES + bytes.length)
+    data.set(this.#nonce)
+    new DataView(data.buffer).setUint32(NONCE_BYTES - 4, this.#published++)
+    data.set(bytes, NONCE_BYTES)
+    return this.#parts.libp2p.services.pubsub.publish(topicName(this.#init.networkId, topic), data)
+  }
+
+  /** Puts a follower's message into gossip if it is valid. It is batched like a forwarded message. */
+  async #publishFor(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<void> {
+    const verdict = await this.#handlers!.onGossip(from, topic, bytes.slice())
+    this.#score(from, verdict)
+    if (verdict === 'accept') await this.#gossip(topic, bytes)
+  }
+
+  /** Does for a message on a feed's stream what gossipsub's scoring does for gossip. */
+  #score(from: PeerId, verdict: Verdict | undefined): void {
+    if (verdict === 'reject') this.#parts.penalties.add(from, Date.now())
   }
 
   async #validate(from: PeerId, topic: Topic, message: Message): Promise<TopicValidatorResult> {
     // Gossipsub does not apply its graylist to direct peers.
-    if (this.#cut.has(from) || this.#isGraylisted(from)) return TopicValidatorResult.Ignore
+    if (this.#isBlocked(from)) return TopicValidatorResult.Ignore
     this.#liveness.recordMessage(from, Date.now())
     // A server of an earlier release does not compress, so the gate does not report its gossip.
     this.#router.noteGossip(from)
@@ -266,12 +358,26 @@ export class Libp2pNetwork implements Network {
       if (detail.protocols.includes(requestProtocol(this.#init.networkId))) this.#members.add(detail.peerId.toString())
       if (this.#init.directory && detail.protocols.includes(directoryProtocol(this.#init.networkId)))
         this.#directory.addRelay(detail.peerId.toString(), this.#credibleAddresses(detail))
+      if (this.#connections.isDecided(detail.connection)) changed()
+    }
+    const onSubscriptions = ({ detail }: CustomEvent<SubscriptionChangeData>) => {
+      // A tab for which the relay has no room gossips without subscribing to the directory.
+      for (const connection of libp2p.getConnections(detail.peerId))
+        if (this.#connections.isUndecided(connection) && detail.subscriptions.length > 0)
+          this.#setRole(connection, false)
       changed()
     }
+    const onOpen = ({ detail }: CustomEvent<Connection>) => {
+      this.#connections.add(detail)
+      if (this.#connections.isDecided(detail)) changed()
+    }
+    const onClose = ({ detail }: CustomEvent<Connection>) => {
+      if (this.#connections.remove(detail)) changed()
+    }
     libp2p.addEventListener('peer:identify', onIdentify, { signal })
-    libp2p.services.pubsub.addEventListener('subscription-change', changed, { signal })
-    libp2p.addEventListener('connection:open', changed, { signal })
-    libp2p.addEventListener('connection:close', changed, { signal })
+    libp2p.services.pubsub.addEventListener('subscription-change', onSubscriptions, { signal })
+    libp2p.addEventListener('connection:open', onOpen, { signal })
+    libp2p.addEventListener('connection:close', onClose, { signal })
     libp2p.addEventListener(
       'peer:disconnect',
       ({ detail }) => {
@@ -279,10 +385,20 @@ export class Libp2pNetwork implements Network {
         this.#router.forget(detail.toString())
         this.#directory.removeRelay(detail.toString())
         this.#liveness.forget(detail.toString())
-        changed()
       },
       { signal }
     )
+  }
+
+  /** Does the periodic work, including all that grows with the number of followers. */
+  #tick(): void {
+    this.#feeds.tick()
+    this.#followers.tick()
+    this.#upkeep()
+    this.#liveness.upkeep(Date.now())
+    if (this.#feeds.isFollowing && ++this.#ticksAsFollower >= GOSSIP_DRAIN_TICKS)
+      this.#parts.gate.reset(this.#feeds.connections())
+    if (this.#init.directory && this.#followers.links() !== this.#reported.followers) this.#report(this.#ownLinks())
   }
 
   /**
@@ -293,10 +409,13 @@ export class Libp2pNetwork implements Network {
     if (this.#stopped.signal.aborted || this.#parts.libp2p.status !== 'started') return
     const now = Date.now()
     this.#relays.upkeep(now)
+    for (const { remotePeer } of this.#feeds.connections()) this.#members.add(remotePeer.toString())
+    if (this.#feeds.isFollowing) this.#links.closeAll()
+    else this.#ticksAsFollower = 0
     this.#links.upkeep(now)
-    this.#liveness.upkeep(now)
     this.#router.upkeep(this.#gossipPeers(), now)
-    this.#reportLinks()
+    const own = this.#ownLinks()
+    if (!sameLinks(own, this.#reported.own)) this.#report(own)
   }
 
   /**
@@ -312,28 +431,64 @@ export class Libp2pNetwork implements Network {
       .map(withoutPeerId)
   }
 
-  /** Returns the open connections to each member that is not cut. */
+  /** Returns the connections that may carry gossip to each member that is not cut. */
   #gossipPeers(): Map<PeerId, Connection[]> {
-    const peers = [...connectionsByPeer({ getConnections: () => this.#establishedConnections() })]
-    return new Map(peers.filter(([peer]) => this.#members.has(peer) && !this.#cut.has(peer)))
+    if (this.#feeds.isFollowing) return new Map()
+    const peers = [...connectionsByPeer({ getConnections: () => this.#ownConnections() })]
+    return new Map(peers.filter(([peer]) => !this.#cut.has(peer)))
   }
 
-  #reportLinks(): void {
-    const links = this.links()
-    const same =
-      links.length === this.#reportedLinks.length &&
-      links.every((link, index) => sameLink(link, this.#reportedLinks[index]!))
-    if (same) return
-    this.#reportedLinks = links
-    this.#handlers?.onLinks(links)
+  /** Returns the connections that count as links, except those of this node's followers. */
+  #ownConnections(): Connection[] {
+    if (this.#feeds.isFollowing) return this.#feeds.connections()
+    return this.#connections.decided().filter(connection => {
+      const peer = connection.remotePeer.toString()
+      return (
+        this.#established.has(connection) &&
+        this.#members.has(peer) &&
+        this.#relays.allowsGossip(connection) &&
+        this.#followers.connectionOf(peer) === undefined
+      )
+    })
   }
 
-  #connections(peer: PeerId): Connection[] {
-    return this.#establishedConnections().filter(({ remotePeer }) => remotePeer.toString() === peer)
+  #ownLinks(): PeerLink[] {
+    const feed = this.#feeds.isFollowing ? this.#feeds.wanted : null
+    const links = new Map<string, PeerLink>()
+    for (const connection of this.#ownConnections()) {
+      const link = { ...this.#linkOf(connection), ...(feed !== null && { feed }) }
+      const known = links.get(link.peerId + link.transport)
+      if (known === undefined || link.since < known.since) links.set(link.peerId + link.transport, link)
+    }
+    return [...links.values()]
   }
 
-  #establishedConnections(): Connection[] {
-    return this.#parts.libp2p.getConnections().filter(connection => this.#established.has(connection))
+  #linkOf(connection: Connection): PeerLink {
+    return {
+      peerId: connection.remotePeer.toString(),
+      transport: transportOf(connection),
+      since: connection.timeline.open,
+      ...(this.#init.isLocal?.(connection) && { isLocal: true })
+    }
+  }
+
+  #report(own: PeerLink[]): void {
+    this.#reported = { own, followers: this.#followers.links() }
+    this.#handlers?.onLinks([...own, ...this.#reported.followers])
+  }
+
+  #bestConnection(peer: PeerId): Connection | undefined {
+    return (
+      this.#followers.connectionOf(peer) ??
+      this.#connections
+        .all()
+        .filter(connection => connection.remotePeer.toString() === peer && this.#established.has(connection))
+        .sort(byPreference)[0]
+    )
+  }
+
+  #isBlocked(peer: PeerId): boolean {
+    return this.#cut.has(peer) || this.#isGraylisted(peer)
   }
 
   #isGraylisted(peer: PeerId): boolean {
@@ -343,5 +498,8 @@ export class Libp2pNetwork implements Network {
 
 const withoutPeerId = (address: Multiaddr): string => address.toString().replace(/\/p2p\/\w+$/, '')
 
-const sameLink = (a: PeerLink, b: PeerLink) =>
-  a.peerId === b.peerId && a.transport === b.transport && a.since === b.since
+const sameLink = (a: PeerLink, b: PeerLink): boolean =>
+  a.peerId === b.peerId && a.transport === b.transport && a.since === b.since && a.feed === b.feed
+
+const sameLinks = (a: readonly PeerLink[], b: readonly PeerLink[]): boolean =>
+  a.length === b.length && a.every((link, index) => sameLink(link, b[index]!))

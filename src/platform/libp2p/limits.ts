@@ -76,6 +76,62 @@ export const INBOUND_REQUEST_TIMEOUT_MS = 20_000
 export const SEND_CHUNK_BYTES = 64 * 1024
 
 /**
+ * Maximum size of a message of a feed. A larger one is not sent, because a request could not fetch
+ * it in one piece either.
+ */
+export const MAX_FEED_MESSAGE_BYTES = MAX_RESPONSE_BYTES
+/**
+ * Maximum amount of a feed that waits for a slow follower. Above this, the follower is disconnected
+ * and catches up by request. It is several minutes of ordinary blocks.
+ */
+export const MAX_FEED_BACKLOG_BYTES = 1024 * 1024
+/**
+ * Maximum number of a feed's messages that wait for the follower's own node. Above this, the oldest
+ * is dropped, and the node fetches it by request.
+ */
+export const MAX_WAITING_FEED_MESSAGES = 32
+/**
+ * Maximum number of one follower's messages that a server validates at once. Further ones are
+ * dropped. It leaves room for a script that sends a block's worth of transactions.
+ */
+export const MAX_PENDING_PUBLISHES = 1024
+/**
+ * Maximum number of followers that a server writes to in one task. That takes a few milliseconds, so
+ * a vote that arrives during a broadcast waits no longer.
+ */
+export const FAN_OUT_WRITES_PER_TASK = 32
+/** A task of a broadcast also ends after this many bytes, because each copy is encrypted separately. */
+export const FAN_OUT_BYTES_PER_TASK = 512 * 1024
+/**
+ * A server sends a keep-alive on a feed that has been idle for this many ticks. A tick lasts
+ * `UPKEEP_INTERVAL_MS`, but a suspension of any length counts as one.
+ */
+export const FEED_KEEPALIVE_TICKS = 5
+/** A follower drops a server after this many ticks of silence, as long as a ping and its timeout take. */
+export const FEED_SERVER_TIMEOUT_TICKS = 20
+/**
+ * A follower answers a frame if it has sent nothing for this many ticks. Each answer costs the server
+ * about as much as a block does.
+ */
+export const FOLLOWER_ALIVE_TICKS = 10
+/** A server drops a follower after this many ticks of silence, 15 more than its answer can take. */
+export const FOLLOWER_TIMEOUT_TICKS = 30
+/** How long a follower that stops waits for its servers to read what it has published. */
+export const FEED_CLOSE_TIMEOUT_MS = 500
+/**
+ * A new follower keeps its gossip streams to servers for this many ticks, so that the messages that
+ * it has already published arrive.
+ */
+export const GOSSIP_DRAIN_TICKS = 2
+/**
+ * After a failed dial, a follower waits a random time of up to this long per follower of that server.
+ * It is about what a handshake costs the server, so they return at the pace that it can take.
+ */
+export const REDIAL_SPREAD_MS_PER_FOLLOWER = 10
+/** How long a follower waits, on average, before it asks a full server again. */
+export const FULL_SERVER_RETRY_MS = 20_000
+
+/**
  * Number of links that a tab opens itself. With up to nine tabs this links every pair. In larger
  * rooms, this many links are still enough for gossip.
  */
@@ -92,10 +148,15 @@ export const MAX_RELAY_ADDRESSES = 4
  */
 export const MAX_TAB_CONNECTIONS = 4 * MAX_LINKS
 /**
- * Maximum number of tabs and other nodes that one server lists and relays for at the same time. It
- * is enough for a lecture hall behind one address.
+ * Maximum number of nodes in gossip that one server lists and relays for at the same time. Followers
+ * do not count.
  */
 export const MAX_TABS_PER_RELAY = 512
+/**
+ * Maximum number of nodes that follow one server: light nodes, and members that are not on the
+ * committee. It is enough for 1,000 light nodes beside a room's full nodes.
+ */
+export const MAX_FOLLOWERS = 1_200
 /**
  * Lifetime of a relay reservation, which also ends when its node disconnects. The relay states the
  * expiry on its own clock and the node reads it on another, so the lifetime must exceed any likely
@@ -103,10 +164,10 @@ export const MAX_TABS_PER_RELAY = 512
  */
 export const RESERVATION_TTL_MS = 24 * 24 * 3_600_000
 /**
- * Maximum number of connections of a relay. It allows each tab one stale connection and one new
- * connection.
+ * Maximum number of connections of a relay. Beside its followers, it allows each tab one stale
+ * connection and one new connection.
  */
-export const MAX_RELAY_CONNECTIONS = 2 * MAX_TABS_PER_RELAY
+export const MAX_RELAY_CONNECTIONS = MAX_FOLLOWERS + 2 * MAX_TABS_PER_RELAY
 /**
  * Maximum relayed streams per relay connection. This lets one tab be relayed to every possible peer
  * in both directions.

@@ -43,7 +43,7 @@ export function connectionsByPeer(libp2p: Pick<Libp2p, 'getConnections'>): Map<s
 }
 
 export interface LinkManagerInit {
-  libp2p: Libp2p
+  libp2p: Pick<Libp2p, 'peerId' | 'dial' | 'getConnections'>
   /** Whether to try to replace relayed links with direct ones. */
   webrtc: boolean
   isRelay(peer: string): boolean
@@ -110,6 +110,12 @@ export class LinkManager {
     for (const [peer, relays] of shuffled([...known]))
       this.#dialIfDue(peer, relays[0]!, open.get(peer) ?? [], links, now)
     this.#closeDuplicates(open, now)
+  }
+
+  /** Closes every link except the WebSockets, which lead to servers. */
+  closeAll(): void {
+    for (const connection of this.#init.libp2p.getConnections())
+      if (connection.status === 'open' && transportOf(connection) !== 'websocket') closeConnection(connection)
   }
 
   #dialIfDue(peer: string, relay: Multiaddr, connections: readonly Connection[], links: number, now: number): void {

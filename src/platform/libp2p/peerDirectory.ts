@@ -64,13 +64,22 @@ export class PeerDirectory {
   readonly #entries = new Map<string, string>()
   readonly #relays = new Set<string>()
 
-  /** @param onSubscribe called after a peer has been added */
-  async serve(libp2p: Libp2p, networkId: string, onSubscribe: () => void): Promise<void> {
+  /**
+   * @param onSubscribe called after a peer has been added
+   * @param onUnsubscribe called after its stream has ended
+   */
+  async serve(
+    libp2p: Libp2p,
+    networkId: string,
+    onSubscribe: (connection: Connection) => void,
+    onUnsubscribe: (connection: Connection) => void
+  ): Promise<void> {
     await libp2p.handle(
       [directoryProtocol(networkId), peerListProtocol(networkId)],
       (stream, connection) => {
         this.#subscribe(connection.remotePeer.toString(), stream, stream.protocol === peerListProtocol(networkId))
-        onSubscribe()
+        stream.addEventListener('close', () => onUnsubscribe(connection))
+        onSubscribe(connection)
       },
       { maxInboundStreams: 2 }
     )
@@ -93,6 +102,11 @@ export class PeerDirectory {
 
   removeRelay(peer: string): void {
     if (this.#relays.delete(peer)) this.#set(`relay ${peer}`, undefined)
+  }
+
+  /** Returns the entries of the other servers, which is all of the table that a follower needs. */
+  relayLines(): string {
+    return [...this.#relays].map(peer => `relay ${peer} ${this.#entries.get(`relay ${peer}`)}`).join('\n')
   }
 
   #subscribe(peer: string, stream: Stream, wantsFullList: boolean): void {
@@ -154,17 +168,20 @@ export class PeerDirectory {
 
 /**
  * The tab's side of peer discovery. Keeps `directory` up to date, calls `onChange` after every
- * frame and resolves when the stream ends. Never rejects.
+ * frame and resolves when the stream ends or `signal` aborts. Never rejects.
  */
 export async function followDirectory(
   connection: Connection,
   networkId: string,
   directory: Directory,
-  onChange: () => void
+  onChange: () => void,
+  signal: AbortSignal
 ): Promise<void> {
   let stream: Stream | null = null
+  signal.addEventListener('abort', () => stream?.abort(asError(signal.reason)))
   try {
     stream = await connection.newStream([directoryProtocol(networkId), peerListProtocol(networkId)])
+    signal.throwIfAborted()
     const isFullList = stream.protocol === peerListProtocol(networkId)
     for await (const { body } of readFrames(stream, MAX_FRAME_BYTES)) {
       if (isFullList) directory.peers.clear()
@@ -175,6 +192,13 @@ export async function followDirectory(
   } catch (error) {
     stream?.abort(asError(error))
   }
+}
+
+/** Reads the result of `PeerDirectory.relayLines`. */
+export function parseRelayLines(text: string): Directory['relays'] {
+  const directory = emptyDirectory()
+  for (const line of text.split('\n', MAX_RELAYS)) applyLine(directory, line)
+  return directory.relays
 }
 
 function applyLine({ peers, relays }: Directory, line: string): void {

@@ -3,17 +3,22 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { NetworkInfo } from '../../node/ports'
 import { Backoff } from './backoff'
+import type { FeedClient } from './feedClient'
+import type { ServerStatus } from './feedFrames'
 import { asError } from './frames'
 import {
+  FULL_SERVER_RETRY_MS,
   MAX_DIAL_BACKOFF_MS,
+  MAX_FOLLOWERS,
   MAX_RELAY_BACKOFF_MS,
   MAX_RELAYS,
   MAX_TABS_PER_RELAY,
   MIN_RELAY_BACKOFF_MS,
+  REDIAL_SPREAD_MS_PER_FOLLOWER,
   RELAY_DIAL_TIMEOUT_MS
 } from './limits'
 import type { Directory } from './peerDirectory'
-import { emptyDirectory, followDirectory } from './peerDirectory'
+import { emptyDirectory, followDirectory, parseRelayLines } from './peerDirectory'
 
 /**
  * Makes a circuit relay reservation, so that other peers can reach this node through the relay. The
@@ -21,6 +26,8 @@ import { emptyDirectory, followDirectory } from './peerDirectory'
  */
 export interface Reservations {
   reserve(relay: PeerId): Promise<void>
+  /** Forgets all reservations, so that `reserve` asks the relays again. */
+  forget(): void
 }
 
 export interface RelayManagerInit {
@@ -28,6 +35,7 @@ export interface RelayManagerInit {
   /** The multiaddrs of the relays that this node was told to use. */
   addresses: readonly string[]
   reservations: Reservations
+  feeds: FeedClient
   /** Whether to connect also to the other servers that those relays list. */
   discoversRelays: boolean
   /** Called when a relay connects or disconnects and when its directory changes. */
@@ -43,7 +51,13 @@ interface Relay {
   state: NetworkInfo['relays'][number]['state']
   error: string | null
   connection: Connection | null
+  /** Set while this node takes part in gossip through the relay. Aborting it leaves the directory. */
+  membership: AbortController | null
   directory: Directory
+  /** The relay's last status as the server of a feed, or null if it has sent none. */
+  feedStatus: ServerStatus | null
+  /** Whether the relay has refused this node a feed. A node that follows another does without it. */
+  hasRefusedFeed: boolean
   backoff: Backoff
   busy: boolean
 }
@@ -55,14 +69,17 @@ const newRelay = (addresses: Multiaddr[], isDiscovered: boolean): Relay => ({
   state: 'connecting',
   error: null,
   connection: null,
+  membership: null,
   directory: emptyDirectory(),
+  feedStatus: null,
+  hasRefusedFeed: false,
   backoff: new Backoff(MIN_RELAY_BACKOFF_MS, isDiscovered ? MAX_DIAL_BACKOFF_MS : MAX_RELAY_BACKOFF_MS),
   busy: false
 })
 
 /**
- * Maintains a connection, a reservation and a peer directory for each relay of the room, and
- * redials relays that were lost.
+ * Maintains a connection to each relay of the room, and redials relays that were lost. A node in
+ * gossip also holds a reservation and a peer directory at each, and a follower holds neither.
  */
 export class RelayManager {
   #relays: Relay[]
@@ -94,6 +111,23 @@ export class RelayManager {
     relay.backoff.recordSuccess()
     // A connection to the old address can look open for many seconds, and a dial would reuse it.
     relay.connection?.abort(new Error('the relay has a new address'))
+  }
+
+  /** Lets all relays be dialled without delay. */
+  resetBackoff(): void {
+    for (const { backoff } of this.#relays) backoff.recordSuccess()
+  }
+
+  /**
+   * Whether a connection may carry gossip. A node that wants a feed keeps the gossip that it has
+   * until a server accepts it, but starts gossip with a server only if that offers no feeds.
+   */
+  allowsGossip(connection: Connection): boolean {
+    const { feeds } = this.#init
+    if (feeds.wanted === null) return true
+    if (feeds.isFollowing) return false
+    const relay = this.#relays.find(other => other.connection === connection)
+    return relay?.membership !== null || feeds.refusalOf(connection) === 'unsupported'
   }
 
   /** Whether the peer is a relay that this node is connected to. */
@@ -128,7 +162,7 @@ export class RelayManager {
 
   /** Returns the relayed addresses at which other peers can reach this node. */
   ownAddresses(webrtc: boolean): string[] {
-    const connected = this.#relays.filter(({ state }) => state === 'connected')
+    const connected = this.#relays.filter(({ state, membership }) => state === 'connected' && membership !== null)
     const suffix = `/p2p-circuit${webrtc ? '/webrtc' : ''}/p2p/${this.#libp2p.peerId.toString()}`
     return connected.map(
       ({ addresses, connection }) => withPeerId(addresses[0]!, connection!.remotePeer).toString() + suffix
@@ -140,11 +174,40 @@ export class RelayManager {
    * and periodically.
    */
   upkeep(now: number): void {
-    if (this.#init.discoversRelays) this.#updateDiscovered()
-    for (const relay of this.#relays) {
+    const { feeds } = this.#init
+    for (const relay of this.#relays)
       if (relay.connection && relay.connection.status !== 'open')
         this.#markFailed(relay, 'the connection to the relay was lost', now)
-      if (!relay.connection && !relay.busy && relay.backoff.isReady(now)) void this.#connect(relay)
+    feeds.upkeep(this.#relays.flatMap(({ connection }) => connection ?? []))
+    for (const relay of this.#relays) if (relay.connection && !relay.busy) this.#reconcile(relay, relay.connection, now)
+    if (this.#init.discoversRelays) this.#updateDiscovered()
+    for (const relay of this.#relays) {
+      const isNeeded = !relay.hasRefusedFeed || !feeds.isFollowing
+      if (!relay.connection && !relay.busy && isNeeded && relay.backoff.isReady(now)) void this.#connect(relay)
+    }
+  }
+
+  /** Joins or leaves gossip at a connected relay, or disconnects if it is of no use to a follower. */
+  #reconcile(relay: Relay, connection: Connection, now: number): void {
+    const { feeds } = this.#init
+    if (this.allowsGossip(connection)) {
+      if (relay.membership === null) void this.#join(relay, connection)
+      return
+    }
+    const [status, refusal] = [feeds.statusOf(connection), feeds.refusalOf(connection)]
+    if (relay.membership !== null) {
+      this.#leave(relay)
+      this.#init.reservations.forget()
+    }
+    if (status !== null) {
+      if (status !== relay.feedStatus) relay.directory.relays = parseRelayLines(status.relayLines)
+      Object.assign(relay, { feedStatus: status, hasRefusedFeed: false })
+      this.#markConnected(relay)
+    } else if (refusal !== null) {
+      relay.hasRefusedFeed = true
+      if (refusal === 'full') this.#markFailed(relay, FULL_SERVER, now, (0.5 + Math.random()) * FULL_SERVER_RETRY_MS)
+      else this.#markFailed(relay, 'the server runs an earlier release, which this node cannot follow', now)
+      connection.abort(new Error('the server offers this node no feed'))
     }
   }
 
@@ -164,23 +227,45 @@ export class RelayManager {
   async #connect(relay: Relay): Promise<void> {
     relay.busy = true
     relay.state = 'connecting'
+    const audience = this.#init.feeds.wanted === null ? 0 : Math.min(MAX_FOLLOWERS, relay.feedStatus?.audience ?? 0)
+    const spreadMs = audience * REDIAL_SPREAD_MS_PER_FOLLOWER
     try {
       const connection = await this.#libp2p.dial(relay.addresses[0]!, {
-        signal: AbortSignal.timeout(RELAY_DIAL_TIMEOUT_MS)
+        signal: AbortSignal.timeout(RELAY_DIAL_TIMEOUT_MS + spreadMs)
       })
-      await this.#init.reservations.reserve(connection.remotePeer)
       const same = this.#relays.find(other => other.connection?.remotePeer.equals(connection.remotePeer) === true)
       if (same !== undefined) return this.#merge(relay, same)
-      Object.assign(relay, { connection, peer: connection.remotePeer.toString(), state: 'connected', error: null })
-      relay.backoff.recordSuccess()
-      void this.#followPeerList(relay, connection)
+      Object.assign(relay, { connection, peer: connection.remotePeer.toString() })
     } catch (error) {
-      this.#markFailed(relay, dialFailure(asError(error)), Date.now())
+      this.#markFailed(relay, asError(error).message, Date.now(), Math.random() * spreadMs)
       relay.addresses.push(relay.addresses.shift()!)
     } finally {
       relay.busy = false
       this.#init.onChange()
     }
+  }
+
+  /** Makes a reservation and subscribes to the directory, so that other nodes can link to this one. */
+  async #join(relay: Relay, connection: Connection): Promise<void> {
+    const { signal } = (relay.membership = new AbortController())
+    relay.busy = true
+    try {
+      await this.#init.reservations.reserve(connection.remotePeer)
+      if (signal.aborted) return
+      this.#markConnected(relay)
+      void this.#followPeerList(relay, connection, signal)
+    } catch (error) {
+      if (!signal.aborted) this.#markFailed(relay, reservationFailure(asError(error)), Date.now())
+    } finally {
+      relay.busy = false
+      this.#init.onChange()
+    }
+  }
+
+  #leave(relay: Relay): void {
+    relay.membership?.abort(new Error('this node has left the peer directory'))
+    relay.membership = null
+    relay.directory = { ...emptyDirectory(), relays: relay.directory.relays }
   }
 
   /** One relay can be known under several addresses, but accepts only one subscription per tab. */
@@ -194,18 +279,25 @@ export class RelayManager {
    * Follows the relay's peer list. If the stream ends, for example because the relay dropped a slow
    * reader, the connection is aborted so that the next dial subscribes again.
    */
-  async #followPeerList(relay: Relay, connection: Connection): Promise<void> {
-    await followDirectory(connection, this.#init.networkId, relay.directory, () => this.#init.onChange())
-    if (relay.connection !== connection) return
+  async #followPeerList(relay: Relay, connection: Connection, signal: AbortSignal): Promise<void> {
+    await followDirectory(connection, this.#init.networkId, relay.directory, () => this.#init.onChange(), signal)
+    if (signal.aborted) return
+    this.#markFailed(relay, 'the relay is not providing a peer list for this room', Date.now())
     if (connection.status === 'open')
       connection.abort(new Error('the relay is not providing a peer list for this room'))
-    this.#markFailed(relay, 'the relay is not providing a peer list for this room', Date.now())
     this.#init.onChange()
   }
 
-  #markFailed(relay: Relay, error: string, now: number): void {
+  #markConnected(relay: Relay): void {
+    Object.assign(relay, { state: 'connected', error: null })
+    relay.backoff.recordSuccess()
+  }
+
+  /** @param extraMs how much longer than usual to wait before the next dial */
+  #markFailed(relay: Relay, error: string, now: number, extraMs = 0): void {
+    this.#leave(relay)
     Object.assign(relay, { connection: null, state: 'failed', error, directory: emptyDirectory() })
-    relay.backoff.recordFailure(now)
+    relay.backoff.recordFailure(now, extraMs)
   }
 }
 
@@ -228,7 +320,9 @@ function parseAddress(text: string): Multiaddr[] {
   }
 }
 
-const dialFailure = ({ message }: Error): string =>
+const FULL_SERVER = `the server already has ${MAX_FOLLOWERS} followers, so this node can join only when one leaves`
+
+const reservationFailure = ({ message }: Error): string =>
   message.includes('RESERVATION_REFUSED')
     ? `the server already relays for ${MAX_TABS_PER_RELAY} nodes, so other nodes cannot link to this one until one leaves`
     : message

@@ -19,7 +19,10 @@ type Components = Parameters<TransportFactory>[0]
  * transport only as a generic `Transport`.
  */
 interface CircuitTransport extends Transport {
-  reservationStore: { addRelay(relay: Parameters<Reservations['reserve']>[0], type: 'configured'): Promise<unknown> }
+  reservationStore: {
+    addRelay(relay: Parameters<Reservations['reserve']>[0], type: 'configured'): Promise<unknown>
+    cancelReservations(): void
+  }
 }
 
 export interface TabNodeInit {
@@ -34,10 +37,10 @@ export interface TabNodeInit {
 }
 
 /**
- * Creates the circuit relay transport and its reservation function, which let a node dial and be
+ * Creates the circuit relay transport and its reservations, which let a node dial and be
  * dialled through relays.
  */
-export function createRelayClient(): { transport: TransportFactory; reserve: Reservations['reserve'] } {
+export function createRelayClient(): { transport: TransportFactory } & Reservations {
   let circuit: CircuitTransport | null = null
   // Whenever one reservation succeeds, libp2p discards those in its queue without settling their
   // promises. No reservation or renewal may therefore wait there. `RelayManager` limits their number.
@@ -50,7 +53,8 @@ export function createRelayClient(): { transport: TransportFactory; reserve: Res
       } catch (error) {
         if (!seemsExpired(asError(error))) throw error
       }
-    }
+    },
+    forget: () => circuit?.reservationStore.cancelReservations()
   }
 }
 
@@ -65,7 +69,7 @@ const seemsExpired = ({ message, name }: Error): boolean => name === 'InvalidPar
  * directly if WebRTC works.
  */
 export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork> {
-  const { transport, reserve } = createRelayClient()
+  const { transport, ...reservations } = createRelayClient()
   const admission = { admits: (_peer: string): boolean => true }
   const parts = await createNode({
     secretKey: init.secretKey,
@@ -93,7 +97,7 @@ export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork
   const network = new Libp2pNetwork(parts, {
     networkId,
     relays,
-    reservations: { reserve },
+    reservations,
     webrtc: init.webrtc !== null,
     directory: false,
     rtc

@@ -2,6 +2,7 @@ import { toHex } from '../../core/encoding/bytes'
 import { sha256 } from '@noble/hashes/sha2.js'
 import type {
   Delivery,
+  Feed,
   Network,
   NetworkHandlers,
   NetworkInfo,
@@ -118,6 +119,16 @@ export class CompositeNetwork implements Network {
     for (const network of this.#running) network.moveRelay?.(address)
   }
 
+  /** An adapter without feeds stays in gossip. */
+  follow(feed: Feed | null): void {
+    for (const network of this.#networks) network.follow?.(feed)
+  }
+
+  broadcast(feed: Feed, encode: () => Uint8Array): void {
+    let bytes: Uint8Array | undefined
+    for (const network of this.#networks) network.broadcast?.(feed, () => (bytes ??= encode()))
+  }
+
   penalise(peer: PeerId, reason: string): void {
     for (const network of this.#running) network.penalise(peer, reason)
   }
@@ -130,6 +141,8 @@ export class CompositeNetwork implements Network {
 
   #handlersOf(index: number, handlers: NetworkHandlers): NetworkHandlers {
     return {
+      onFeed: async (from, bytes) => (await handlers.onFeed?.(from, bytes)) ?? 'ignore',
+      isOutOfSync: () => handlers.isOutOfSync?.() === true,
       onGossip: (from, topic, bytes) =>
         this.#deliverOnce(index, topic, bytes, () => handlers.onGossip(from, topic, bytes)),
       onRequest: (from, bytes) => handlers.onRequest(from, bytes),

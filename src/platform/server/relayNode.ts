@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events'
 import './polyfills'
 import { circuitRelayServer } from '@libp2p/circuit-relay-v2'
 import type { CircuitRelayService } from '@libp2p/circuit-relay-v2'
-import type { Connection, Libp2p } from '@libp2p/interface'
+import type { Connection, Libp2p, PeerId } from '@libp2p/interface'
 import type { Network } from '../../node/ports'
 import { createNode } from '../libp2p/createNode'
 import type { IceServer } from '../libp2p/iceServerExchange'
@@ -95,11 +95,12 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
       })
     }
   })
-  releaseReservationsOnDisconnect(parts.libp2p)
+  parts.libp2p.addEventListener('peer:disconnect', ({ detail: peer }) => releaseReservation(parts.libp2p, peer))
   const network = new Libp2pNetwork(parts, {
     networkId: init.networkId,
     relays,
-    reservations: { reserve: async relay => relayClient?.reserve(relay) },
+    reservations: relayClient ?? { reserve: async () => undefined, forget: () => undefined },
+    releaseReservation: peer => releaseReservation(parts.libp2p, peer),
     webrtc: false,
     directory: true,
     iceServers: init.iceServers,
@@ -118,13 +119,11 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
  * The relay would keep a reservation for weeks after its tab has gone, so former visitors would
  * fill the server.
  */
-function releaseReservationsOnDisconnect(libp2p: Libp2p): void {
+function releaseReservation(libp2p: Libp2p, peer: PeerId): void {
   const { reservations } = libp2p.services['relay'] as CircuitRelayService
-  libp2p.addEventListener('peer:disconnect', ({ detail: peer }) => {
-    // The expiry timer deletes by peer id, so it would also delete this peer's next reservation.
-    reservations.get(peer)?.signal.clear()
-    reservations.delete(peer)
-  })
+  // The expiry timer deletes by peer id, so it would also delete this peer's next reservation.
+  reservations.get(peer)?.signal.clear()
+  reservations.delete(peer)
 }
 
 /** Whether the peer is on this machine. */

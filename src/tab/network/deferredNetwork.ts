@@ -1,7 +1,8 @@
 /**
  * A `Network` wrapper that can go online before the node exists. A room link identifies a network
  * only by its hash, so the genesis must first be fetched from a peer. Until the node attaches its
- * handlers, gossip is ignored and requests are rejected.
+ * handlers, messages are ignored and requests are rejected. Meanwhile the tab follows the smallest
+ * feed, so that a class that arrives at once does not crowd into gossip.
  */
 import { decodeMessage, encodeMessage } from '../../core/encoding/wire'
 import { checkGenesis } from '../../core/chain/genesis'
@@ -11,7 +12,7 @@ import { Genesis } from '../../core/schema'
 import { networkIdOf } from '../../core/crypto/signing'
 import { RULES_VERSION } from '../../core/state/version'
 import { RequestError } from '../../node/ports'
-import type { Network, NetworkHandlers, PeerId, PeerLink } from '../../node/ports'
+import type { Feed, Network, NetworkHandlers, PeerId, PeerLink } from '../../node/ports'
 import { outdatedFailure } from '../startFailure'
 
 /**
@@ -32,8 +33,11 @@ export class DeferredNetwork implements Network {
   #linkWaiters: (() => void)[] = []
   /** The only peer whose messages are accepted, or null to accept all peers. */
   #onlyPeer: PeerId | null = null
+  #hasChosenFeed = false
 
-  constructor(readonly inner: Network) {}
+  constructor(readonly inner: Network) {
+    inner.follow?.('headers')
+  }
 
   get peerId(): PeerId {
     return this.inner.peerId
@@ -45,6 +49,8 @@ export class DeferredNetwork implements Network {
       onGossip: async (from, topic, bytes) =>
         this.#isAllowed(from) ? this.#handlers.onGossip(from, topic, bytes) : 'ignore',
       onRequest: (from, bytes) => (this.#isAllowed(from) ? this.#handlers : idleHandlers).onRequest(from, bytes),
+      onFeed: async (from, bytes) =>
+        (this.#isAllowed(from) ? await this.#handlers.onFeed?.(from, bytes) : undefined) ?? 'ignore',
       onLinks: () => {
         for (const wake of this.#linkWaiters.splice(0)) wake()
         this.#handlers.onLinks(this.links())
@@ -63,6 +69,7 @@ export class DeferredNetwork implements Network {
 
   async start(handlers: NetworkHandlers): Promise<void> {
     this.#handlers = handlers
+    if (!this.#hasChosenFeed) this.follow(null)
     await this.open()
     handlers.onLinks(this.links())
   }
@@ -95,6 +102,11 @@ export class DeferredNetwork implements Network {
     if (genesis.schemaVersion > RULES_VERSION) throw outdatedFailure()
     if (!checkGenesis(genesis).ok) return null
     return encode(Genesis, genesis)
+  }
+
+  follow(feed: Feed | null): void {
+    this.#hasChosenFeed = true
+    this.inner.follow?.(feed)
   }
 
   publish: Network['publish'] = (topic, bytes) => this.inner.publish(topic, bytes)

@@ -1,19 +1,29 @@
 /** Tracks the best link to each connected peer, for display to the user. */
 import type { PeerView } from '../../../bridge/views/network'
 import type { PeerBook } from '../../base/peerBook'
+import { toHex } from '../../../core/encoding/bytes'
+import { publicKeyOfPeerId } from '../../peerIds'
 import type { LinkTransport, PeerId, PeerLink } from '../../ports'
 
 const TRANSPORT_PREFERENCE: readonly LinkTransport[] = ['webrtc', 'tab', 'websocket', 'relayed']
 
+function keyOf(peerId: PeerId): string | null {
+  const key = publicKeyOfPeerId(peerId)
+  return key === null ? null : toHex(key)
+}
+
 export class PeerLinks {
   /** The best link to each peer. */
   #best: readonly PeerLink[] = []
+  #transports: Pick<PeerLink, 'peerId' | 'transport'>[] = []
+  /** The public key of each follower, which its peer id contains. */
+  #followerKeys = new Map<PeerId, string | null>()
   cut: readonly PeerId[] = []
 
   /**
    * Replaces the known links.
    * @param links all current links in any order, possibly several per peer
-   * @returns the distinct peers
+   * @returns the distinct peers, except this node's followers, which the core neither tracks nor asks
    */
   update(links: readonly PeerLink[]): PeerId[] {
     const best = new Map<PeerId, PeerLink>()
@@ -26,7 +36,13 @@ export class PeerLinks {
         best.set(link.peerId, link)
     }
     this.#best = [...best.values()]
-    return [...best.keys()]
+    this.#transports = this.#best.map(({ peerId, transport }) => ({ peerId, transport }))
+    this.#followerKeys = new Map(
+      this.#best.flatMap(({ peerId, isFollower }) =>
+        isFollower ? [[peerId, this.#followerKeys.get(peerId) ?? keyOf(peerId)] as const] : []
+      )
+    )
+    return [...best.keys()].filter(peer => !this.#followerKeys.has(peer))
   }
 
   get size(): number {
@@ -34,7 +50,7 @@ export class PeerLinks {
   }
 
   transports(): Pick<PeerLink, 'peerId' | 'transport'>[] {
-    return this.#best.map(({ peerId, transport }) => ({ peerId, transport }))
+    return this.#transports
   }
 
   /**
@@ -43,8 +59,13 @@ export class PeerLinks {
    */
   view(now: number, peers: PeerBook, nameOf: (publicKey: string) => string | null): PeerView[] {
     const notes = new Map(peers.all().map(note => [note.peer, note]))
+    const cut = new Set(this.cut)
     return this.#best.map(({ peerId, transport, since }) => {
-      const { publicKey = null, light = false, finalHeight = null } = notes.get(peerId) ?? {}
+      const {
+        publicKey = this.#followerKeys.get(peerId) ?? null,
+        light = false,
+        finalHeight = null
+      } = notes.get(peerId) ?? {}
       return {
         peerId,
         transport,
@@ -53,7 +74,7 @@ export class PeerLinks {
         // Light nodes store no blocks, so they have no final height to report.
         finalHeight: publicKey === null || light ? null : finalHeight,
         sinceS: Math.floor((now - since) / 1000),
-        cut: this.cut.includes(peerId)
+        cut: cut.has(peerId)
       }
     })
   }

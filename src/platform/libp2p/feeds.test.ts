@@ -1,0 +1,305 @@
+/** @module-tag slow */
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import '../server/polyfills'
+import type { Feed, Network, PeerLink, Verdict } from '../../node/ports'
+import { createRelayNetwork } from '../server/relayNode'
+import { FeedServer } from './feedServer'
+import { createTabNetwork } from './tabNode'
+
+const networkId = 'feeds'
+const eventually = { timeout: 20_000, interval: 20 }
+const newKey = () => crypto.getRandomValues(new Uint8Array(32))
+const bytesOf = (text: string) => new TextEncoder().encode(text)
+const textOf = (bytes: Uint8Array) => new TextDecoder().decode(bytes)
+
+/** A started network and what it has received. */
+class TestNode {
+  readonly gossip: string[] = []
+  readonly feed: string[] = []
+  /** The server that sent the newest message of the feed. */
+  source: string | null = null
+  reported: PeerLink[] = []
+  verdict: Verdict = 'accept'
+  isOutOfSync = false
+  address = ''
+
+  constructor(readonly network: Network) {}
+
+  get id(): string {
+    return this.network.peerId
+  }
+
+  async start(): Promise<this> {
+    running.push(this.network)
+    await this.network.start({
+      onGossip: async (_from, _topic, bytes) => (this.gossip.push(textOf(bytes)), this.verdict),
+      onFeed: async (from, bytes) => ((this.source = from), this.feed.push(textOf(bytes)), this.verdict),
+      onRequest: async (_from, bytes) => bytes,
+      onLinks: links => void (this.reported = links),
+      isOutOfSync: () => this.isOutOfSync
+    })
+    return this
+  }
+
+  broadcast(text: string, feed: Feed = 'blocks'): void {
+    this.network.broadcast!(feed, () => bytesOf(text))
+  }
+
+  publish(text: string) {
+    return this.network.publish('tx', bytesOf(text))
+  }
+
+  /** Waits until the reported links are exactly these, each with its feed or `gossip`. */
+  hasLinks(...expected: [TestNode, Feed | 'gossip'][]): Promise<void> {
+    return vi.waitFor(
+      () =>
+        expect(this.reported.map(({ peerId, feed }) => `${peerId} ${feed ?? 'gossip'}`).sort()).toEqual(
+          expected.map(([{ id }, mode]) => `${id} ${mode}`).sort()
+        ),
+      eventually
+    )
+  }
+
+  hasFeed(...texts: string[]): Promise<void> {
+    return vi.waitFor(() => expect(this.feed).toEqual(texts), eventually)
+  }
+
+  /** Publishes until the other node has the message. */
+  reaches(other: TestNode): Promise<void> {
+    const text = `probe ${Math.random()}`
+    return vi.waitFor(
+      () => {
+        void this.publish(text)
+        expect(other.gossip).toContain(text)
+      },
+      { ...eventually, interval: 100 }
+    )
+  }
+}
+
+let running: Network[] = []
+afterEach(async () => {
+  await Promise.all(running.map(network => network.stop()))
+  running = []
+})
+
+async function startServer({ secretKey = newKey(), listenPort = 0, relays = [] as string[] } = {}): Promise<TestNode> {
+  const { network, localAddress } = await createRelayNetwork({ secretKey, networkId, listenPort, announce: [], relays })
+  return Object.assign(new TestNode(network), { address: localAddress }).start()
+}
+
+async function startServerWithoutFeeds(): Promise<TestNode> {
+  const serve = vi.spyOn(FeedServer.prototype, 'serve').mockResolvedValue()
+  return startServer().finally(() => serve.mockRestore())
+}
+
+async function startTab(servers: TestNode[], feed: Feed | null, secretKey = newKey()): Promise<TestNode> {
+  const network = await createTabNetwork({
+    secretKey,
+    networkId,
+    relays: servers.map(({ address }) => address),
+    webrtc: null,
+    rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
+  })
+  network.follow(feed)
+  return new TestNode(network).start()
+}
+
+describe('a follower', () => {
+  it('receives its own feed, starting with the newest message, and each message is encoded once', async () => {
+    const server = await startServer()
+    const unused = vi.fn(() => bytesOf('block 1'))
+    server.network.broadcast!('blocks', unused)
+    server.broadcast('block 2')
+    const [a, b, light] = await Promise.all([
+      startTab([server], 'blocks'),
+      startTab([server], 'blocks'),
+      startTab([server], 'headers')
+    ])
+    await server.hasLinks([a, 'blocks'], [b, 'blocks'], [light, 'headers'])
+    const encode = vi.fn(() => bytesOf('block 3'))
+    server.network.broadcast!('blocks', encode)
+    server.broadcast('header 3', 'headers')
+    await Promise.all([a.hasFeed('block 2', 'block 3'), b.hasFeed('block 2', 'block 3'), light.hasFeed('header 3')])
+    expect([unused.mock.calls.length, encode.mock.calls.length]).toEqual([0, 1])
+    expect(server.network.links().map(({ isFollower }) => isFollower)).toEqual([true, true, true])
+    expect(a.network.links()).toEqual([expect.not.objectContaining({ isFollower: true })])
+    expect(a.network.info()).toMatchObject({ addresses: [], relays: [{ state: 'connected' }] })
+  })
+
+  it('is linked only to the server, hears no gossip, and exchanges requests with it', async () => {
+    const server = await startServer()
+    const follower = await startTab([server], 'blocks')
+    const [a, b] = [await startTab([server], null), await startTab([server], null)]
+    await a.hasLinks([server, 'gossip'], [b, 'gossip'])
+    await a.reaches(b)
+    await follower.hasLinks([server, 'blocks'])
+    expect(await follower.network.request(server.id, Uint8Array.of(1), 10_000)).toEqual(Uint8Array.of(1))
+    expect(await server.network.request(follower.id, Uint8Array.of(2), 10_000)).toEqual(Uint8Array.of(2))
+    expect(follower.gossip).toEqual([])
+  })
+
+  it('publishes through the server, which forwards only what it accepts, up to a last goodbye', async () => {
+    const server = await startServer()
+    const [follower, member] = [await startTab([server], 'headers'), await startTab([server], null)]
+    await server.reaches(member)
+    await follower.hasLinks([server, 'headers'])
+    server.verdict = 'ignore'
+    expect(await follower.publish('ignored')).toEqual({ sent: [server.id], failed: [] })
+    await vi.waitFor(() => expect(server.gossip).toContain('ignored'), eventually)
+    server.verdict = 'accept'
+    void follower.publish('goodbye')
+    await follower.network.stop()
+    await vi.waitFor(() => expect(member.gossip).toContain('goodbye'), eventually)
+    expect(member.gossip).not.toContain('ignored')
+    await server.hasLinks([member, 'gossip'])
+  })
+
+  it('joins and leaves gossip repeatedly without losing what it publishes', async () => {
+    const server = await startServer()
+    const [node, member] = [await startTab([server], 'blocks'), await startTab([server], null)]
+    await server.reaches(member)
+    await node.hasLinks([server, 'blocks'])
+    const sent: string[] = []
+    const publish = (): void => void node.publish(`tx ${sent.push(`tx ${sent.length + 1}`)}`)
+    const publisher = setInterval(publish, 10)
+    onTestFinished(() => clearInterval(publisher))
+    for (const turn of [1, 2]) {
+      node.network.follow!(null)
+      publish()
+      await node.hasLinks([server, 'gossip'], [member, 'gossip'])
+      await member.reaches(node)
+      // A request over the relayed link shows that the node has a reservation again.
+      expect(await member.network.request(node.id, Uint8Array.of(turn), 10_000)).toEqual(Uint8Array.of(turn))
+      node.network.follow!('blocks')
+      publish()
+      await Promise.all([server.hasLinks([node, 'blocks'], [member, 'gossip']), member.hasLinks([server, 'gossip'])])
+      server.broadcast(`block ${turn}`)
+      await vi.waitFor(() => expect(node.feed).toContain(`block ${turn}`), eventually)
+      await vi.waitFor(
+        async () => {
+          const text = `vote ${Math.random()}`
+          await server.publish(text)
+          await vi.waitFor(() => expect(member.gossip).toContain(text), eventually)
+          await node.network.request(server.id, Uint8Array.of(0), 10_000)
+          expect(node.gossip).not.toContain(text)
+        },
+        { ...eventually, interval: 200 }
+      )
+    }
+    clearInterval(publisher)
+    await vi.waitFor(() => expect(sent.filter(text => !member.gossip.includes(text))).toEqual([]), eventually)
+  })
+
+  it('ends in the mode that it asked for last, however quickly it changes its mind', async () => {
+    const server = await startServer()
+    const [node, member] = [await startTab([server], 'headers'), await startTab([server], null)]
+    for (const last of [null, 'blocks', null] as const) {
+      for (let step = 0; step < 12; step++) {
+        node.network.follow!(([null, 'headers', 'blocks'] as const)[step % 3]!)
+        await new Promise(resolve => setTimeout(resolve, 2 * step))
+      }
+      node.network.follow!(last)
+      await server.hasLinks([node, last ?? 'gossip'], [member, 'gossip'])
+      await node.reaches(member)
+      if (last === null)
+        await Promise.all([member.reaches(node), member.hasLinks([server, 'gossip'], [node, 'gossip'])])
+      else await node.hasLinks([server, last])
+    }
+  })
+
+  it('receives nothing of its previous feed after it has changed to another', async () => {
+    const server = await startServer()
+    const node = await startTab([server], 'headers')
+    await server.hasLinks([node, 'headers'])
+    server.broadcast('block 1')
+    server.broadcast('header 1', 'headers')
+    node.network.follow!('blocks')
+    await node.hasFeed('block 1')
+    await server.hasLinks([node, 'blocks'])
+  })
+
+  it.each(['server', 'follower'])(
+    'loses all traffic while the %s cuts the link, and then gets the newest message',
+    async side => {
+      const server = await startServer()
+      const [node, witness] = [await startTab([server], 'blocks'), await startTab([server], 'blocks')]
+      await server.hasLinks([node, 'blocks'], [witness, 'blocks'])
+      const [cutter, other] = side === 'server' ? [server, node] : [node, server]
+      cutter.network.cut([other.id])
+      void node.publish('lost')
+      for (const text of ['block 1', 'block 2']) server.broadcast(text)
+      await witness.hasFeed('block 1', 'block 2')
+      await expect(node.network.request(server.id, Uint8Array.of(1), 2_000)).rejects.toThrow()
+      await witness.reaches(server)
+      expect([node.feed, server.gossip.includes('lost')]).toEqual([[], false])
+      cutter.network.cut([])
+      await node.hasFeed('block 2')
+      await node.reaches(server)
+    }
+  )
+
+  it('is ignored after the server has rejected many of its messages', async () => {
+    const server = await startServer()
+    const node = await startTab([server], 'blocks')
+    await node.hasLinks([server, 'blocks'])
+    server.verdict = 'reject'
+    for (let count = 0; count < 12; count++) void node.publish('forged')
+    await vi.waitFor(
+      () => expect(node.network.request(server.id, Uint8Array.of(1), 5_000)).rejects.toThrow(),
+      eventually
+    )
+    void node.publish('ignored')
+    await node.network.stop()
+    expect(server.gossip).not.toContain('ignored')
+  })
+
+  it('learns of a second server, and fails over when its source falls behind or stops', async () => {
+    const first = await startServer()
+    const second = await startServer({ relays: [first.address] })
+    second.network.follow!('blocks')
+    const node = await startTab([first], 'blocks')
+    await node.hasLinks([first, 'blocks'], [second, 'blocks'])
+    await first.hasLinks([node, 'blocks'], [second, 'gossip'])
+    for (const server of [first, second]) server.broadcast('block 1')
+    await node.hasFeed('block 1')
+    expect(node.source).toBe(first.id)
+
+    first.isOutOfSync = true
+    second.broadcast('block 2')
+    await node.hasFeed('block 1', 'block 2')
+    first.isOutOfSync = false
+    first.broadcast('block 3')
+    await second.network.stop()
+    await node.hasFeed('block 1', 'block 2', 'block 3')
+    await node.reaches(first)
+  })
+
+  it('returns to a restarted server', async () => {
+    const secretKey = newKey()
+    const first = await startServer({ secretKey })
+    const node = await startTab([first], 'headers')
+    await node.hasLinks([first, 'headers'])
+    await first.network.stop()
+    await node.hasLinks()
+    const second = await startServer({ secretKey, listenPort: Number(first.address.split('/')[4]) })
+    second.broadcast('header 9', 'headers')
+    await node.hasFeed('header 9')
+  })
+
+  it('stays in gossip with a server of an earlier release', async () => {
+    const server = await startServerWithoutFeeds()
+    const [node, member] = [await startTab([server], 'blocks'), await startTab([server], null)]
+    await node.hasLinks([server, 'gossip'], [member, 'gossip'])
+    await Promise.all([node.reaches(member), member.reaches(node)])
+  })
+
+  it('does without a server of an earlier release until no other is left', async () => {
+    const [old, current] = [await startServerWithoutFeeds(), await startServer()]
+    const node = await startTab([old, current], 'blocks')
+    await Promise.all([node.hasLinks([current, 'blocks']), old.hasLinks()])
+    await current.network.stop()
+    await node.hasLinks([old, 'gossip'])
+    await old.reaches(node)
+  })
+})
