@@ -14,6 +14,14 @@ import { DIAL_TIMEOUT_MS } from './limits'
 import { Penalties } from './penalties'
 import { withContainedWrites } from './containedWrites'
 import { withContiguousSends } from './contiguousSends'
+import { withUntracedDecoding } from './untracedDecoding'
+import { withMergedWindowUpdates } from './windowUpdates'
+
+/**
+ * Yamux pings only to learn the round-trip time, from which it sizes its windows. At its default of
+ * 30 s, the pings on relayed links would be a large share of a server's packets.
+ */
+const MUXER_PING_INTERVAL_MS = 600_000
 
 /** The libp2p services that `Libp2pNetwork` accesses by name. */
 type NodeServices = { identify: Identify; ping: unknown; pubsub: GossipSub }
@@ -58,8 +66,8 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     start: false,
     addresses: { listen: init.listen, announce: init.announce },
     transports: init.transports,
-    connectionEncrypters: [withContiguousSends(noise())],
-    streamMuxers: [withContainedWrites(yamux())],
+    connectionEncrypters: [withUntracedDecoding(withContiguousSends(noise()))],
+    streamMuxers: [withContainedWrites(withMergedWindowUpdates(yamux({ keepAliveInterval: MUXER_PING_INTERVAL_MS })))],
     // A peer whose id contains no Ed25519 key could claim to be any agent (see node/peerIds.ts).
     connectionGater: {
       ...init.gater,
