@@ -1,20 +1,22 @@
 /** Lets gossipsub use compressed streams as if they were its own. */
 import type { Connection, Stream } from '@libp2p/interface'
 import { asError } from './frames'
-import { GossipCompressor, GossipDecompressor } from './gossipCodec'
+import type { GossipBatcher } from './gossipBatcher'
+import { GossipDecompressor } from './gossipCodec'
 import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from './protocols'
 
-/** Opens a gossip stream, which is compressed unless the peer runs an earlier release. */
-export async function openGossipStream(connection: Connection, gossipsubProtocols: string[]): Promise<Stream> {
+/** Opens a batched gossip stream, which is compressed unless the peer runs an earlier release. */
+export async function openGossipStream(
+  connection: Connection,
+  gossipsubProtocols: string[],
+  batcher: GossipBatcher
+): Promise<Stream> {
   const protocols = [COMPRESSED_GOSSIP_PROTOCOL, ...gossipsubProtocols]
   const stream = await connection.newStream(protocols, { runOnLimitedConnection: true })
-  if (stream.protocol !== COMPRESSED_GOSSIP_PROTOCOL) return stream
-  const compressor = new GossipCompressor()
-  const send = stream.send.bind(stream)
-  stream.send = data => send(compressor.compress(data.subarray()))
+  const isCompressed = stream.protocol === COMPRESSED_GOSSIP_PROTOCOL
   // Gossipsub derives the features of a peer from the protocol of its outbound stream.
-  stream.protocol = GOSSIPSUB_PROTOCOL
-  return stream
+  if (isCompressed) stream.protocol = GOSSIPSUB_PROTOCOL
+  return batcher.wrap(stream, isCompressed)
 }
 
 /**

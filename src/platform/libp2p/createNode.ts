@@ -5,23 +5,15 @@ import type { GossipSub } from '@libp2p/gossipsub'
 import type { Libp2p } from '@libp2p/interface'
 import { noise } from '@libp2p/noise'
 import { ping } from '@libp2p/ping'
-import { yamux } from '@libp2p/yamux'
 import { createLibp2p } from 'libp2p'
 import type { Libp2pOptions } from 'libp2p'
 import { createGossipsub } from './gossip'
 import { GossipGate } from './gossipGate'
 import { DIAL_TIMEOUT_MS } from './limits'
+import { createMuxerFactory } from './muxer'
 import { Penalties } from './penalties'
-import { withContainedWrites } from './containedWrites'
 import { withContiguousSends } from './contiguousSends'
 import { withUntracedDecoding } from './untracedDecoding'
-import { withMergedWindowUpdates } from './windowUpdates'
-
-/**
- * Yamux pings only to learn the round-trip time, from which it sizes its windows. At its default of
- * 30 s, the pings on relayed links would be a large share of a server's packets.
- */
-const MUXER_PING_INTERVAL_MS = 600_000
 
 /** The libp2p services that `Libp2pNetwork` accesses by name. */
 type NodeServices = { identify: Identify; ping: unknown; pubsub: GossipSub }
@@ -67,7 +59,7 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     addresses: { listen: init.listen, announce: init.announce },
     transports: init.transports,
     connectionEncrypters: [withUntracedDecoding(withContiguousSends(noise()))],
-    streamMuxers: [withContainedWrites(withMergedWindowUpdates(yamux({ keepAliveInterval: MUXER_PING_INTERVAL_MS })))],
+    streamMuxers: [createMuxerFactory],
     // A peer whose id contains no Ed25519 key could claim to be any agent (see node/peerIds.ts).
     connectionGater: {
       ...init.gater,

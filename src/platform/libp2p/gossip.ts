@@ -89,6 +89,8 @@ export function createGossipsub(networkId: string, penalty: (peerId: string) => 
     // rest (see gossipRouter.ts). The mesh takes over without a server. It is kept small, because
     // each mesh link carries a copy of every message.
     floodPublish: true,
+    // All streams get the same encoded message, by which `BatchEncoder` recognises equal batches.
+    batchPublish: true,
     D: MESH_DEGREE,
     Dlo: 2,
     Dhi: MESH_DEGREE,

@@ -18,7 +18,7 @@ describe('GossipBatcher', () => {
       },
       close: async () => void (fake.writeStatus = 'closed')
     }
-    return batcher.wrap(fake as unknown as Stream)
+    return batcher.wrap(fake as unknown as Stream, false)
   }
 
   beforeEach(() => {

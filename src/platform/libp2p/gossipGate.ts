@@ -57,10 +57,7 @@ export class GossipGate {
     const peer = connection.remotePeer.toString()
     if (this.#blocked.has(peer) || this.#opening.has(connection)) return
     this.#opening.add(connection)
-    const stream = await openGossipStream(connection, this.#protocols).then(
-      opened => this.#batcher.wrap(opened),
-      () => null
-    )
+    const stream = await openGossipStream(connection, this.#protocols, this.#batcher).catch(() => null)
     this.#opening.delete(connection)
     if (stream === null) return
     const abortUnused = (): void => stream.abort(new Error('gossip does not need this stream'))

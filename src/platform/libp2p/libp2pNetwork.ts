@@ -20,6 +20,7 @@ import { EstablishedLinks } from './establishedLinks'
 import { FeedClient } from './feedClient'
 import { FeedServer } from './feedServer'
 import { SCORE_THRESHOLDS } from './gossip'
+import { forwardToAll } from './gossipForwarding'
 import { GossipRouter } from './gossipRouter'
 import { IceServerCache, serveIceServers } from './iceServerExchange'
 import type { IceServer } from './iceServerExchange'
@@ -332,12 +333,17 @@ export class Libp2pNetwork implements Network {
     // Ask before verifying, because the server's copy may arrive in the meantime.
     const shouldForward = this.#router.shouldForward(from, topic)
     const verdict = await this.#handlers!.onGossip(from, topic, message.data.slice(NONCE_BYTES))
-    if (verdict === 'accept' && topic === 'presence' && this.#init.directory) await this.#nextPresenceBatch()
+    if (verdict === 'accept' && this.#init.directory) {
+      if (topic === 'presence') await this.#nextPresenceBatch()
+      forwardToAll(this.#parts.libp2p.services.pubsub, from, message)
+      // Gossipsub would forward an accepted message again.
+      return TopicValidatorResult.Ignore
+    }
     const isRedundant = verdict === 'accept' && !(await shouldForward)
     return VERDICTS[isRedundant ? 'ignore' : verdict]
   }
 
-  /** Resolves for all waiting messages at once, so that gossipsub forwards them in one write. */
+  /** Resolves for all waiting messages at once, so that they are forwarded in one write. */
   #nextPresenceBatch(): Promise<void> {
     return (this.#presenceBatch ??= new Promise(resolve =>
       setTimeout(() => {

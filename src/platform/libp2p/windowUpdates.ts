@@ -1,4 +1,4 @@
-import type { Stream, StreamMuxerFactory } from '@libp2p/interface'
+import type { MessageStream, Stream } from '@libp2p/interface'
 
 /**
  * The credit that a stream collects before it returns it to the sender. It is a quarter of yamux's
@@ -14,38 +14,28 @@ const STREAM_ID_OFFSET = 4
 const LENGTH_OFFSET = 8
 
 /**
- * Wraps yamux so that a stream's window updates are added up and sent as one. Yamux answers every
- * data frame with an update, so each small message would cost a second packet, with its encryption
- * and system calls on both sides. The protocol lets a receiver choose when it returns credit, so
- * the peer needs no support for this.
+ * Adds up the window updates of each stream on a connection, and sends them as one. Yamux answers
+ * every data frame with an update, so each small message would cost a second packet, with its
+ * encryption and system calls on both sides. The protocol lets a receiver choose when it returns
+ * credit, so the peer needs no support for this.
  */
-export function withMergedWindowUpdates(create: () => StreamMuxerFactory): () => StreamMuxerFactory {
-  return () => {
-    const factory = create()
-    return {
-      protocol: factory.protocol,
-      createStreamMuxer: connection => {
-        const send = connection.send.bind(connection)
-        const credits = new WeakMap<Stream, number>()
-        // Yamux writes one frame per call.
-        connection.send = frame => {
-          if (frame.byteLength !== HEADER_BYTES) return send(frame)
-          const bytes = frame.subarray()
-          const header = new DataView(bytes.buffer, bytes.byteOffset)
-          if (header.getUint32(0) !== PLAIN_WINDOW_UPDATE) return send(frame)
-          const streamId = String(header.getUint32(STREAM_ID_OFFSET))
-          const stream = muxer.streams.find(({ id }) => id === streamId)
-          if (stream === undefined) return true
-          const credit = (credits.get(stream) ?? 0) + header.getUint32(LENGTH_OFFSET)
-          const isDue = credit >= MIN_WINDOW_UPDATE_BYTES
-          credits.set(stream, isDue ? 0 : credit)
-          if (!isDue) return true
-          header.setUint32(LENGTH_OFFSET, credit)
-          return send(bytes)
-        }
-        const muxer = factory.createStreamMuxer(connection)
-        return muxer
-      }
-    }
+export function mergeWindowUpdates(connection: MessageStream, streams: () => readonly Stream[]): void {
+  const send = connection.send.bind(connection)
+  const credits = new WeakMap<Stream, number>()
+  // Yamux writes one frame per call.
+  connection.send = frame => {
+    if (frame.byteLength !== HEADER_BYTES) return send(frame)
+    const bytes = frame.subarray()
+    const header = new DataView(bytes.buffer, bytes.byteOffset)
+    if (header.getUint32(0) !== PLAIN_WINDOW_UPDATE) return send(frame)
+    const streamId = String(header.getUint32(STREAM_ID_OFFSET))
+    const stream = streams().find(({ id }) => id === streamId)
+    if (stream === undefined) return true
+    const credit = (credits.get(stream) ?? 0) + header.getUint32(LENGTH_OFFSET)
+    const isDue = credit >= MIN_WINDOW_UPDATE_BYTES
+    credits.set(stream, isDue ? 0 : credit)
+    if (!isDue) return true
+    header.setUint32(LENGTH_OFFSET, credit)
+    return send(bytes)
   }
 }

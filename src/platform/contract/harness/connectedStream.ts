@@ -4,12 +4,15 @@ import type { Connection, MessageStream, Stream } from '@libp2p/interface'
 import { webSockets } from '@libp2p/websockets'
 import { onTestFinished } from 'vitest'
 import { createNode } from '../../libp2p/createNode'
-import type { NodeParts } from '../../libp2p/createNode'
+import type { NodeInit, NodeParts } from '../../libp2p/createNode'
 
 export const STREAM_PROTOCOL = '/test/1'
 
 /** Starts a node of the network `test`, which stops when the current test ends. */
-export async function startBareNode(listen: string[] = []): Promise<NodeParts> {
+export async function startBareNode(
+  listen: string[] = [],
+  connectionManager: NodeInit['connectionManager'] = {}
+): Promise<NodeParts> {
   const parts = await createNode({
     secretKey: crypto.getRandomValues(new Uint8Array(32)),
     networkId: 'test',
@@ -17,7 +20,7 @@ export async function startBareNode(listen: string[] = []): Promise<NodeParts> {
     announce: [],
     transports: [webSockets()],
     gater: {},
-    connectionManager: {},
+    connectionManager,
     services: {}
   })
   await parts.libp2p.start()

@@ -1,0 +1,35 @@
+import type { MessageStream } from '@libp2p/interface'
+import { concat } from '../../core/encoding/bytes'
+
+/** The most bytes that wait on one connection. A larger write gains nothing from more company. */
+export const MAX_COALESCED_BYTES = 16 * 1024
+/** The type, in a yamux header's second byte, of the last frame before the connection closes. */
+const GO_AWAY = 3
+
+/** Runs a function after the current task. Node first also reads the other sockets that have data. */
+const afterThisTask = (globalThis as { setImmediate?: (run: () => void) => unknown }).setImmediate ?? setTimeout
+
+/**
+ * Joins the yamux frames of one task into one write. Opening, using and closing a stream takes a
+ * dozen small frames, and each write is encrypted, sent and perhaps relayed by itself.
+ */
+export function coalesceWrites(connection: MessageStream): void {
+  const send = connection.send.bind(connection)
+  let frames: Uint8Array[] = []
+  let size = 0
+  const flush = (): boolean => {
+    if (size === 0) return true
+    const bytes = frames.length === 1 ? frames[0]! : concat(...frames)
+    frames = []
+    size = 0
+    return send(bytes)
+  }
+  connection.send = data => {
+    const frame = data.subarray()
+    frames.push(frame)
+    size += frame.length
+    if (size >= MAX_COALESCED_BYTES || frame[1] === GO_AWAY) return flush()
+    if (frames.length === 1) afterThisTask(flush)
+    return !connection.writableNeedsDrain
+  }
+}
