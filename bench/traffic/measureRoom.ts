@@ -10,11 +10,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Status } from '../../src/bridge/views/status'
+import { DEFAULT_COMMITTEE_SIZE } from '../../src/core/limits'
 import { median } from '../measure'
 import type { VoterAnswers } from '../../scripts/test/fixtures/voters'
 
 export interface RoomPlan {
   serverProgram: string
+  /** The built library from which the voters start, or null for the sources. */
+  library: string | null
   /** The number of validators, including the server. */
   voters: number
   links: 'direct' | 'relayed'
@@ -94,11 +97,19 @@ async function untilValidators(count: number): Promise<void> {
 const options = ['--port', String(PORT), '--data', data, '--block-interval', String(plan.blockIntervalMs)]
 // Without recovery, a split ends in votes and not in a checkpoint.
 if (plan.splitSeconds > 0) options.push('--recovery', 'none')
-adopt(spawn(process.execPath, [plan.serverProgram, ...options], { stdio: ['ignore', 'ignore', 'inherit'] }))
+// Every voter needs a seat. Earlier releases have no committee, and would reject the flag.
+const env = { ...process.env, QUORUMBLE_COMMITTEE: String(Math.max(DEFAULT_COMMITTEE_SIZE, plan.voters)) }
+adopt(spawn(process.execPath, [plan.serverProgram, ...options], { env, stdio: ['ignore', 'ignore', 'inherit'] }))
 await untilValidators(1)
+const library = plan.library === null ? [] : [plan.library]
 const hosts = [Math.floor((plan.voters - 1) / 2), Math.ceil((plan.voters - 1) / 2)].map(count =>
   adopt(
-    fork(new URL('../../scripts/test/fixtures/voters.ts', import.meta.url), [SERVER_URL, plan.links, String(count)])
+    fork(new URL('../../scripts/test/fixtures/voters.ts', import.meta.url), [
+      SERVER_URL,
+      plan.links,
+      String(count),
+      ...library
+    ])
   )
 )
 await untilValidators(plan.voters)

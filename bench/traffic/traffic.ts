@@ -5,6 +5,8 @@
  *
  * `QUORUMBLE_ROOMS=30:relayed:600` selects rooms as voters:links:seconds, optionally followed by
  * :block interval in ms, and by :seconds for which the room is then split in halves.
+ * `QUORUMBLE_RELEASE` names the folder of a built release. Each relayed room without a split then also
+ * runs with that release's server and voters. The voters of one process share their signature checks.
  */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -13,6 +15,8 @@ import { programFile } from '../../scripts/build/testPrograms.mjs'
 import { formatDuration, formatNumber, formatRatio } from '../report'
 import type { Report, Row } from '../report'
 import type { RoomPlan, RoomResult } from './measureRoom'
+import { findRelease } from './release'
+import type { Release } from './release'
 import { simulateTraffic } from './simulatedRoom'
 
 const DEFAULT_ROOMS =
@@ -49,7 +53,33 @@ async function measureRoom(plan: RoomPlan): Promise<RoomResult> {
   return results[0]
 }
 
-async function rowsOf(room: string): Promise<Row[]> {
+const detail = (what: string, absolute: string, ratio = ''): Row => ({ what: `  ${what}`, absolute, ratio })
+
+/** Runs the same room with an earlier release, and relates the current costs to its costs. */
+async function comparisonRows({ version, ...programs }: Release, plan: RoomPlan, current: RoomResult): Promise<Row[]> {
+  console.error(`Measuring the same room with release ${version} …`)
+  const released = await measureRoom({ ...plan, ...programs })
+  const compare = (
+    what: string,
+    field: 'bytesPerBlock' | `${'server' | 'voter'}MsPerBlock` | 'finalityMs',
+    format = formatDuration
+  ): Row =>
+    detail(
+      `  ${what}`,
+      `${format(released[field])} → ${format(current[field])}`,
+      formatRatio(current[field] / released[field])
+    )
+  return [
+    detail(`from release ${version}, in ${released.blocks} blocks, to the current code`, '', `of ${version}`),
+    compare('CPU of the server', 'serverMsPerBlock'),
+    compare('CPU per voter', 'voterMsPerBlock'),
+    compare('traffic', 'bytesPerBlock', kB),
+    compare('time to finality, median', 'finalityMs'),
+    detail('  smallest validator set', `${released.minValidators} → ${current.minValidators}`)
+  ]
+}
+
+async function rowsOf(room: string, release: Release | null): Promise<Row[]> {
   const [size, links, seconds, interval, split = '0'] = room.split(':')
   const [voters, blockIntervalMs] = [Number(size), Number(interval ?? DEFAULT_BLOCK_INTERVAL_MS)]
   if (!(voters >= 4 && (links === 'simulated' || ((links === 'direct' || links === 'relayed') && Number(seconds) > 0))))
@@ -59,7 +89,6 @@ async function rowsOf(room: string): Promise<Row[]> {
   const title = `${voters} voters, ${links}, a block every ${blockIntervalMs / 1000} s`
   console.error(`Measuring ${title} …`)
   const minimum = simulateTraffic(voters, blockIntervalMs)
-  const detail = (what: string, absolute: string): Row => ({ what: `  ${what}`, absolute, ratio: '' })
   const traffic = (bytes: number): string => `${kB(bytes)}, ${kB(bytes / voters)} per node`
   if (links === 'simulated')
     return [
@@ -68,7 +97,10 @@ async function rowsOf(room: string): Promise<Row[]> {
     ]
   const serverProgram = await programFile('server')
   const durations = { seconds: Number(seconds), splitSeconds: Number(split) }
-  const result = await measureRoom({ serverProgram, voters, links, blockIntervalMs, ...durations })
+  // The library offers neither WebRTC nor a way to split a room.
+  const library = links === 'relayed' && durations.splitSeconds === 0 ? await programFile('library') : null
+  const plan: RoomPlan = { serverProgram, library, voters, links, blockIntervalMs, ...durations }
+  const result = await measureRoom(plan)
   return [
     {
       what: title,
@@ -91,7 +123,8 @@ async function rowsOf(room: string): Promise<Row[]> {
             `${kB(result.split.bytesPerSecond)}/s, ${formatNumber(result.split.cores)} cores`
           ),
           detail('from healing to the next final block', formatDuration(result.split.resumedMs))
-        ])
+        ]),
+    ...(release === null || library === null ? [] : await comparisonRows(release, plan, result))
   ]
 }
 
@@ -99,7 +132,8 @@ export async function traffic(): Promise<Report> {
   const rooms = (process.env['QUORUMBLE_ROOMS'] ?? DEFAULT_ROOMS).split(',')
   const hasNamespaces = spawnSync('unshare', inNamespace('true')).status === 0
   if (!hasNamespaces) console.error('Real rooms are skipped: they need Linux with network namespaces and iproute2.')
+  const release = findRelease()
   const rows: Row[] = []
-  for (const room of rooms) if (hasNamespaces || room.includes('simulated')) rows.push(...(await rowsOf(room)))
+  for (const room of rooms) if (hasNamespaces || room.includes('simulated')) rows.push(...(await rowsOf(room, release)))
   return { title: 'Cost of an empty final block', ratioOf: 'of the minimum', rows }
 }
