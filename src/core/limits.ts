@@ -255,6 +255,18 @@ export const MAX_ROUND_VOTES = 512
  */
 export const MAX_ROUND_CERTIFICATES = 64
 /**
+ * Maximum number of blocks that a poll lists as known: this covers the longest tentative chain on
+ * both sides of a partition, with forks.
+ */
+export const MAX_DIGEST_BLOCKS = 256
+/** Maximum number of ballots (the votes of one kind for one block) that a poll lists as known. */
+export const MAX_DIGEST_BALLOTS = 64
+/**
+ * The bytes of a hash by which a poll names a block. With fewer, a proposer could find two blocks of
+ * one name, and so hide its equivocation.
+ */
+export const DIGEST_HASH_BYTES = 20
+/**
  * Number of heights above the final block for which a node processes peer messages: during an
  * inactivity leak (R12), a chain built without a quorum can grow this long.
  */

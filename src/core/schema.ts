@@ -6,6 +6,7 @@
  * milliseconds since 1970 below 2^53, and amounts are u64 values held as bigint.
  */
 import {
+  DIGEST_HASH_BYTES,
   HEIGHT_WINDOW,
   MAX_AGENDA,
   MAX_AGENTS,
@@ -26,6 +27,8 @@ import {
   MAX_CUSTOM_ACTION_BYTES,
   MAX_CUSTOM_BYTES,
   MAX_CUSTOM_KINDS,
+  MAX_DIGEST_BALLOTS,
+  MAX_DIGEST_BLOCKS,
   MAX_DRAMA_EVENTS,
   MAX_DRAMA_PARTICIPANTS,
   MAX_DRAMA_REFS,
@@ -428,6 +431,20 @@ export const RangeReply = new ContainerType({
 })
 export type RangeReply = ValueOf<typeof RangeReply>
 export const RoundsRequest = new ContainerType({ from: U32 })
+const ShortHash = new ByteVectorType(DIGEST_HASH_BYTES)
+/**
+ * What a node has above its final height `from`: the blocks with their bodies, and for each ballot
+ * one bit per validator, in order of public key. All bits are set if it has the certificate.
+ */
+export const RoundDigest = new ContainerType({
+  from: U32,
+  blocks: new ListCompositeType(ShortHash, MAX_DIGEST_BLOCKS),
+  ballots: new ListCompositeType(
+    new ContainerType({ kind: U8, height: U32, hash: ShortHash, voters: new ByteVectorType(MAX_VALIDATORS / 8) }),
+    MAX_DIGEST_BALLOTS
+  )
+})
+export type RoundDigest = ValueOf<typeof RoundDigest>
 /**
  * The proposals, votes and certificates above `from` that are not yet final. Nodes request them to
  * recover anything that gossip failed to deliver.

@@ -3,6 +3,7 @@
  * Every transaction is valid in its state and every signature is real. Keys are derived from fixed
  * indices, so the bytes are the same on every machine.
  */
+import { DIGEST_HASH_BYTES } from '../../../src/core/limits'
 import { makeStateHeader } from '../../../src/core/light/stateHeader'
 import { compareBytes, fromHex, utf8 } from '../../../src/core/encoding/bytes'
 import type { BlockEntry } from '../../../src/core/chain/blockTree'
@@ -170,6 +171,7 @@ function messageExamples(): {
     bodiesRequest: { hashes: [first.hashBytes] },
     rangeRequest: { from: 1, count: 2 },
     roundsRequest: { from: 1 },
+    roundGapsRequest: { from: 0, blocks: [first.hashBytes.slice(0, DIGEST_HASH_BYTES)], ballots: [] },
     genesisRequest: { networkId },
     submitRequest: { transactions: [transfer] },
     stateHeaderRequest: { above: 0, height: 2 },

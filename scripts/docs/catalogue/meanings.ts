@@ -109,6 +109,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A node whose round is overdue. It asks two peers in turn, because gossip messages can be lost.',
     rules: ['R7']
   },
+  roundGapsRequest: {
+    what: 'Lists the blocks and votes that the sender has, and requests the rest. The answer is a roundsReply.',
+    who: 'From rules 8, a node whose round is overdue in a room of more than seven validators.',
+    rules: ['R7']
+  },
   genesisRequest: {
     what: 'Requests a network’s genesis (its initial settings) by network id.',
     who: 'A node that joins through a room link, which contains the id but not the genesis.',

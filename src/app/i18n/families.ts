@@ -72,7 +72,7 @@ const byTicket: FamilyText['first'] = (name, mine, height) =>
 
 const AT_ONCE =
   'Nodes normally propose at the same time. New members wait for a turn, and in a room of more than seven validators all take turns while blocks are not becoming final.'
-const BEST_TWO = 'Such a room also sends only the two best blocks unless the round is late.'
+const BEST_TWO = 'In such a room, only the two best-ranked nodes send a block unless the round is late.'
 
 const LEADER: Partial<FamilyText> = {
   first: (name, mine) =>
@@ -96,11 +96,12 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
   },
   midnight: {
     name: 'Midnight',
-    rule: 'Every node proposes a block and draws a random number, its lottery ticket, and the smallest ticket ranks first.',
+    rule: 'Every node may propose a block and draws a random number, its lottery ticket, and the smallest ticket ranks first.',
     summary: 'A lottery',
     clock: ['Next round in', 'Round running'],
     emptyIn: time => `No blocks yet; the first round starts in ${time}.`,
-    willPropose: 'Your node proposes a block in every round once it has been a member for a few blocks.',
+    willPropose:
+      'Your node draws a lottery ticket in every round once it has been a member for a few blocks, and the best ticket’s block wins.',
     waitsForTurn: false,
     first: byTicket,
     why: `Each node’s lottery ticket is the hash of its key and a shared random value (the beacon). The smallest ticket ranks first. Neither depends on what a block contains, so a node cannot get a better ticket by changing its block. ${AT_ONCE} ${BEST_TWO}`,
@@ -109,15 +110,15 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
       vrf: {
         mode: 'leader first',
         summary: 'A leader, then a lottery',
-        rule: 'All nodes propose a block; a randomly chosen leader ranks first, and a lottery ranks the others.',
+        rule: 'All nodes may propose a block; a randomly chosen leader ranks first, and a lottery ranks the others.',
         why: `A leader is chosen at random from the list of members. The list is fixed before the leader is chosen, so no node can change the list in order to win. The leader’s block ranks first, and the others follow in the order of their lottery tickets, which are random numbers. ${AT_ONCE} ${BEST_TWO}`,
         ...LEADER
       },
       firstToQuorum: {
         mode: 'first to quorum',
         summary: 'A race for votes',
-        rule: 'Every node proposes a block, and the first block to collect enough votes wins.',
-        why: `Each validator votes immediately for the first block that it receives. If more blocks arrive, the validator votes for those too, but waits before each vote. Rank matters only once finality falls behind, so nodes with fast connections win more often, and blocks take longer to become final. ${AT_ONCE}`,
+        rule: 'Every node may propose a block, and the first block to collect enough votes wins.',
+        why: `Each validator votes immediately for the first block that it receives. If more blocks arrive, the validator votes for those too, but waits before each vote. Rank matters only once finality falls behind, so nodes with fast connections win more often, and blocks take longer to become final. ${AT_ONCE} In a large room with a committee, only two nodes start the race.`,
         first: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         fallback: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         places: false

@@ -13,7 +13,7 @@ import { byVoter } from './certificates'
  * Assigns an index to each member of a validator set, in ascending order of public key.
  * Certificates list their signers in the same order.
  */
-const voterIndicesOf = memo(
+export const voterIndicesOf = memo(
   (weights: ValidatorSet['weights']) =>
     new Map([...weights.keys()].sort().map((voter, voterIndex) => [voter, voterIndex]))
 )

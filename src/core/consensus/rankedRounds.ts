@@ -31,7 +31,7 @@
  * R11 follows from the other rules. The node implements R7 (fetching from peers) and R14
  * (recovery).
  */
-import { cachedHex } from '../encoding/bytes'
+import { cachedHex, equalBytes } from '../encoding/bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits'
 import type { Family, RoundClock, Turn } from '../families/family'
@@ -44,15 +44,23 @@ import { stepToRow } from './fallbackMessages'
 import { childrenOf, countsFrom, familyAt } from './forkChoice'
 import { KnownRounds } from './knownRounds'
 import { missingBodies } from './missingBodies'
-import { fadedTaste, grownSlot } from './roundBackoff'
+import { isSimultaneous, LEADING_RANKS, reserveWaitSlots, TENTATIVE_AFTER_SLOTS } from './reserveProposers'
+import { fadedTaste, grownSlot, repeatDelay } from './roundBackoff'
 import { forbidsVoteAt } from './abstention'
 import type { AbstentionRange } from './abstention'
 import type { RoundRecord } from './roundRecord'
-import { disqualify, disqualifyEquivocators, hasVotedForEquivocation, isDisqualified } from './equivocation'
+import {
+  disqualify,
+  disqualifyEquivocators,
+  hasVotedForEquivocation,
+  isDisqualified,
+  isEquivocation
+} from './equivocation'
 import { epochOf } from './validatorSet'
 import type { VoteRow } from './voteGuard'
 
 export type { ConsensusAction } from './consensusAction'
+export { TENTATIVE_AFTER_SLOTS } from './reserveProposers'
 
 /**
  * A proposer delays its block if a better-ranked one already exists, as happens after a partition
@@ -71,12 +79,6 @@ const SMALL_ROOM_VALIDATORS = 7
  * would vote for different blocks.
  */
 const MAX_SOLO_WAIT_SLOTS = 2
-
-/**
- * The number of slots after which a round without a certificate counts as stalled. The node then
- * starts to build a provisional (tentative) chain.
- */
-export const TENTATIVE_AFTER_SLOTS = 6
 
 /**
  * In a mode where validators vote for blocks in order of arrival, they switch to voting by rank
@@ -111,6 +113,11 @@ export interface RankedRoundsOptions {
    * (R12).
    */
   finalElsewhere?: (height: number) => boolean
+  /**
+   * Returns the factor by which this node lengthens its wait for better-ranked proposers. While
+   * messages are slow, their blocks are probably on the way, and another would delay them further.
+   */
+  patience?: () => number
 }
 
 export class RankedRounds extends KnownRounds {
@@ -118,11 +125,13 @@ export class RankedRounds extends KnownRounds {
   readonly #taste: (header: Header) => number
   readonly #proposeFrom: NonNullable<RankedRoundsOptions['proposeFrom']>
   readonly #finalElsewhere: (height: number) => boolean
+  readonly #patience: () => number
   #round = 0
   #wakeAt = Infinity
   /** The node neither votes nor proposes before this time (ms). */
   #passiveUntil = 0
   #abstention: AbstentionRange | null = null
+  #proposesAlways = false
   /** When this validator next repeats its status in the fallback (ms). */
   #fallbackRepeatAt = 0
   /** The votes and proposals that the store has given up on, and when they are written again (ms). */
@@ -135,6 +144,7 @@ export class RankedRounds extends KnownRounds {
     this.#taste = options.taste ?? (() => 0)
     this.#proposeFrom = options.proposeFrom ?? (() => 0)
     this.#finalElsewhere = options.finalElsewhere ?? (() => false)
+    this.#patience = options.patience ?? (() => 1)
     this.#enter(tree.final.height + 1, now)
   }
 
@@ -397,6 +407,23 @@ export class RankedRounds extends KnownRounds {
     return (this.setAt(height)?.weights.size ?? 0) > SMALL_ROOM_VALIDATORS
   }
 
+  /**
+   * Whether the room is large and has rules 8 or later. Few nodes then propose, repeats back off,
+   * and a node sends only what its peers cannot know otherwise.
+   */
+  get savesTraffic(): boolean {
+    const { state, height } = this.tree.final
+    return state!.knowsCommittee && this.isLargeRoom(height + 1)
+  }
+
+  /**
+   * Returns how long to wait before a message is sent again.
+   * @param waitedMs how long the sender has been waiting for the message to take effect
+   */
+  repeatDelay(usualMs: number, waitedMs: number): number {
+    return this.savesTraffic ? repeatDelay(usualMs, waitedMs) : usualMs
+  }
+
   // ---------------------------------------------------------------------------------- round timing
 
   /**
@@ -517,7 +544,54 @@ export class RankedRounds extends KnownRounds {
     if (parent === undefined || this.#hasProposed(this.record(this.#round), parent)) return
     const turn = this.turnOn(parent)
     if (turn === null || !this.#isTimeReached(this.#proposalTime(parent, turn, now), now)) return
-    this.#useTurn(parent, turn, false, now)
+    if (!this.#isOutranked(parent, turn, now)) this.#useTurn(parent, turn, false, now)
+  }
+
+  /** Whether this node uses every turn even in a large room, as an experiment with equivocation needs. */
+  get proposesAlways(): boolean {
+    return this.#proposesAlways
+  }
+
+  set proposesAlways(isOn: boolean) {
+    this.#proposesAlways = isOn
+    if (this.savesTraffic) this.dirty = true
+  }
+
+  get #keepsReserve(): boolean {
+    return this.savesTraffic && !this.#proposesAlways
+  }
+
+  /**
+   * Returns the time before which a proposer of a large room stays in reserve, or 0.
+   * @param usualTime when it would propose in a small room
+   */
+  #reserveTime(parent: BlockEntry, { rank }: Turn, { start, slotMs }: RoundClock, usualTime: number): number {
+    if (!this.#keepsReserve) return 0
+    const isAuthority = equalBytes(this.#self, this.tree.rules.genesis.authority)
+    const slots = isSimultaneous(this.#familyOn(parent)) ? reserveWaitSlots(rank, isAuthority) : 0
+    const waitMs = Math.max(usualTime - start, Math.floor(slots * slotMs))
+    return waitMs > 0 ? start + waitMs * (isAuthority ? 1 : this.#patience()) : 0
+  }
+
+  /**
+   * Whether a large room already has a block that every validator prefers to this node's, whatever
+   * its taste. Validators that lack that block get it by polling (R7). The turn stays open, and is
+   * used if that block's proposer turns out to equivocate.
+   */
+  #isOutranked(parent: BlockEntry, { rank }: Turn, now: number): boolean {
+    const family = this.#familyOn(parent)
+    if (!this.#keepsReserve || (isSimultaneous(family) && rank < LEADING_RANKS)) return false
+    const record = this.record(this.#round)
+    return this.#ranked(record).some(
+      entry =>
+        entry.header.rank + family.tasteSlots < rank &&
+        entry.transactions !== null &&
+        countsFrom(entry, this.tree.get(entry.parent)!) <= now &&
+        !isDisqualified(record, entry) &&
+        !this.tree.proposedBy(entry.header).some(other => isEquivocation(other, entry)) &&
+        this.followsCheckpoint(entry) &&
+        this.tree.stateOf(entry) !== null
+    )
   }
 
   /**
@@ -557,7 +631,11 @@ export class RankedRounds extends KnownRounds {
       this.#familyOn(parent).proposalTime(parent.state!, turn, this.#self, clock),
       this.#soloDeadline(parent, clock)
     )
-    return Math.max(time + deferralSlots * clock.slotMs, this.#afterRivals(parent, turn, clock))
+    return Math.max(
+      time + deferralSlots * clock.slotMs,
+      this.#afterRivals(parent, turn, clock),
+      this.#reserveTime(parent, turn, clock, time)
+    )
   }
 
   /**
@@ -635,7 +713,8 @@ export class RankedRounds extends KnownRounds {
       this.tree.stateOf(entry) !== null
     const ranked = this.#ranked(record)
     const { readyFor } = fallback
-    const repeatMs = FALLBACK_REPEAT_SLOTS * this.tree.final.state!.config.slotMs
+    const usualMs = FALLBACK_REPEAT_SLOTS * this.tree.final.state!.config.slotMs
+    const repeatMs = this.repeatDelay(usualMs, now - this.startOf(this.tree.get(preferred.parent)!))
     // Room time may have stepped back since the last status.
     this.#fallbackRepeatAt = Math.min(this.#fallbackRepeatAt, now + repeatMs)
     const steps = fallback.advance(
@@ -916,7 +995,8 @@ export class RankedRounds extends KnownRounds {
     if (turn === null) return
     // A tentative block carries its body, and every node executes it. In a large room the proposers
     // therefore take turns, and the first block to arrive becomes the others' next parent.
-    const waitSlots = family.compact && this.isLargeRoom(this.#round) ? Math.min(turn.rank, MAX_DEFERRAL_SLOTS) : 0
+    const takesTurns = this.savesTraffic ? isSimultaneous(family) : family.compact && this.isLargeRoom(this.#round)
+    const waitSlots = takesTurns ? Math.min(turn.rank, MAX_DEFERRAL_SLOTS) : 0
     const time = family.proposalTime(parent.state!, turn, this.#self, clock) + waitSlots * clock.slotMs
     if (this.#isTimeReached(time, now)) this.#useTurn(parent, turn, true, now)
   }

@@ -34,3 +34,16 @@ export function grownSlot(slotMs: number, lag: number): number {
 export function fadedTaste(slots: number, lag: number): number {
   return Math.floor(slots / 2 ** Math.max(0, lag - 1))
 }
+
+/** The longest delay of a repeated message, as a multiple of its usual delay. */
+const MAX_REPEAT_FACTOR = 4
+
+/**
+ * Returns the delay before a message is repeated. Loss explains a short wait, but a long one
+ * suggests overload or a partition, in which repeats do not help. The delay is half of the wait so
+ * far, so backing off lengthens an outage by at most that share.
+ * @param waitedMs How long the sender has been waiting for the message to take effect.
+ */
+export function repeatDelay(usualMs: number, waitedMs: number): number {
+  return Math.min(MAX_REPEAT_FACTOR * usualMs, Math.max(usualMs, Math.floor(waitedMs / 2)))
+}

@@ -40,11 +40,16 @@ export const REQUEST_NAMES = [
   'manifestRequest',
   'chunksRequest',
   'witnessRequest',
-  'packedWitnessRequest'
+  'packedWitnessRequest',
+  'roundGapsRequest'
 ] as const
 export type RequestName = (typeof REQUEST_NAMES)[number]
 /** Maps a request kind to the kind of its reply. */
-export type ReplyTo<N extends RequestName> = N extends `${infer Stem}Request` ? `${Stem}Reply` : never
+export type ReplyTo<N extends RequestName> = N extends 'roundGapsRequest'
+  ? 'roundsReply'
+  : N extends `${infer Stem}Request`
+    ? `${Stem}Reply`
+    : never
 export type ReplyName = ReplyTo<RequestName>
 
 /** The message kinds that each gossip topic may carry. A message on the wrong topic is rejected. */
@@ -65,7 +70,7 @@ export const FEED_KINDS = {
 export type FeedName = (typeof FEED_KINDS)[Feed][number]
 
 export function replyTo(request: RequestName): ReplyName {
-  return request.replace('Request', 'Reply') as ReplyName
+  return request === 'roundGapsRequest' ? 'roundsReply' : (request.replace('Request', 'Reply') as ReplyName)
 }
 
 /**
@@ -150,7 +155,7 @@ export type Input =
   | { type: 'decide'; height: number; decision: Decision | null }
   /** The public keys of the proposers whose blocks get this node's vote as late as R8 allows. */
   | { type: 'holdBack'; proposers: readonly string[] }
-  /** Makes the node announce every proposal at once even in a large room, or ends that. */
+  /** Makes the node propose and announce in every round even in a large room, or ends that. */
   | { type: 'announceAll'; isOn: boolean }
   /** The result of scanning this agent's on-disk plots for a proof-of-space challenge. */
   | { type: 'proved'; challenge: Uint8Array; answer: ExternalAnswer }

@@ -29,12 +29,16 @@ import { AgentIndex, AgentTimes } from './agentIndex'
  * A validator counts as absent once it has sent no message for one block interval plus this many
  * slots.
  */
-const ABSENT_AFTER_SLOTS = 5
+export const ABSENT_AFTER_SLOTS = 5
 /**
  * A running node has an input at least every second slot, when its presence message is due. A gap
  * of more slots than this is an interruption.
  */
 const MAX_INPUT_GAP_SLOTS = 5
+/** A sign of congestion counts for this many slots, which is longer than the time between two failed polls. */
+const CONGESTION_SLOTS = 16
+/** In a congested room, other agents send a third of their presence messages, so waits are this much longer. */
+const CONGESTED_PATIENCE = 3
 
 /**
  * An unanswered request. `hashes` lists the requested blocks, and `from` is the first height of a
@@ -74,6 +78,10 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   /** Whether this node gets final blocks from a server's feed, and no gossip. */
   isFollowing = false
   readonly publicKey: Uint8Array
+  /** When this node last published a new vote, in room time. */
+  votedAt = -Infinity
+  /** When this node's polls last showed that messages take longer than a slot assumes, by the local clock. */
+  congestedAt = -Infinity
   /** The block that this node builds on. */
   head: BlockEntry
   /**
@@ -177,6 +185,16 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     return this.tree.final.state!.knowsLeaving
   }
 
+  /** Whether messages have recently been taking longer than a slot assumes. */
+  get isCongested(): boolean {
+    return Math.abs(this.localNow - this.congestedAt) < CONGESTION_SLOTS * this.tree.final.state!.config.slotMs
+  }
+
+  /** The factor by which this node lengthens its waits for other agents. */
+  get patience(): number {
+    return this.isCongested ? CONGESTED_PATIENCE : 1
+  }
+
   /** Looks up an agent in the registry of the head state. */
   agent(publicKey: Uint8Array): AgentRecord | null {
     return this.head.state?.agent(publicKey) ?? null
@@ -198,7 +216,7 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
    * count as present.
    */
   presentSince(now: number): number {
-    return now - ABSENT_AFTER_SLOTS * this.rounds.slotMs - this.rounds.intervalMs
+    return now - this.patience * ABSENT_AFTER_SLOTS * this.rounds.slotMs - this.rounds.intervalMs
   }
 
   /**

@@ -39,9 +39,9 @@ const MAX_GAP_MS = 30_000
 const MAX_GAP_SLOTS = 4
 /**
  * A peer's clock sample is ignored if the final height in it is more than this many blocks below
- * this node's. Blocks are seconds apart, and peers send a sample every second slot.
+ * this node's. Peers send their samples more often than that.
  */
-const MAX_SAMPLE_LAG_BLOCKS = 4
+export const MAX_SAMPLE_LAG_BLOCKS = 4
 
 /**
  * The layout of one agent's sample in the flat array:

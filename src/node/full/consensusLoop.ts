@@ -1,5 +1,7 @@
 /** Applies the consensus rules, which only return actions, and carries out those actions. */
 import type { ConsensusAction } from '../../core/consensus/rankedRounds'
+import { isOnCommittee } from '../../core/consensus/committee'
+import { isSimultaneous } from '../../core/consensus/reserveProposers'
 import { assert } from '../../core/result'
 import type { BlockEvaluator } from '../voting/blockEvaluator'
 import type { NodeContext } from '../base/nodeContext'
@@ -22,7 +24,7 @@ interface Parts {
   fallbackSigner: Pick<FallbackSigner, 'store' | 'publish'>
   finality: Pick<Finality, 'storeCheckpoint'>
   production: Pick<Production, 'notarised'>
-  ownTransactions: Pick<OwnTransactions, 'releaseAttached' | 'reportBlocks' | 'reportVotes'>
+  ownTransactions: Pick<OwnTransactions, 'memeAttached' | 'releaseAttached' | 'reportBlocks' | 'reportVotes'>
   evaluator: Pick<BlockEvaluator, 'noteEquivocation'>
   abstention: Pick<OwnAbstention, 'recordEnd'>
   finalBlocks: Pick<FinalBlockHandler, 'takeFinalised'>
@@ -84,7 +86,14 @@ export class ConsensusLoop {
       case 'leaked':
         return context.event({ kind: 'leaked', height: action.height, validators: action.set.weights.size })
       case 'finalised':
-        return this.#parts.finalBlocks.takeFinalised(action, now)
+        this.#parts.finalBlocks.takeFinalised(action, now)
+        if (ownTransactions.memeAttached && this.#isTurnUnlikely()) ownTransactions.releaseAttached()
     }
+  }
+
+  /** Whether a meme would wait in vain for this node's block, because a large room leaves most turns unused. */
+  #isTurnUnlikely(): boolean {
+    const { rounds, tree, publicKey } = this.#parts.context
+    return (rounds.savesTraffic && isSimultaneous(rounds.family)) || !isOnCommittee(tree.final.state!, publicKey)
   }
 }

@@ -3,6 +3,7 @@
  * message's size and signatures; the component checks it against the chain.
  */
 import { cachedHex, toHex } from '../../core/encoding/bytes'
+import { fail } from '../../core/result'
 import type { Failure } from '../../core/result'
 import type { Opinion, Transaction, Vote } from '../../core/schema'
 import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
@@ -71,7 +72,8 @@ export class GossipHandler {
       case 'rest':
         abstention.receive(message.value)
         recovery?.receive(message.value)
-        return null
+        // Validators address these messages to the authority, so a large room needs no copies from it.
+        return recovery !== null && context.rounds.savesTraffic ? fail('for-the-authority') : null
     }
   }
 

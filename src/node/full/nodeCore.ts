@@ -96,7 +96,6 @@ export class NodeCore {
   /** Serves light nodes. */
   readonly light: LightService
   readonly #ownTransactions: OwnTransactions
-  readonly #announcer: ProposalAnnouncer
   readonly #consensusSigner: ConsensusSigner
   readonly #fallbackSigner: FallbackSigner
   readonly #abstention: OwnAbstention
@@ -147,7 +146,8 @@ export class NodeCore {
       this.#proposeFrom(parent, turn, tentative, now)
     const taste = (header: Header): number => this.#evaluator.delaySlotsFor(header) ?? options.taste?.(header) ?? 0
     const finalElsewhere = (height: number): boolean => context.peers.maxLead(height) > 0
-    this.rounds = new Rounds(this.tree, { self: signer.publicKey, proposeFrom, taste, finalElsewhere }, now)
+    const patience = (): number => context.patience
+    this.rounds = new Rounds(this.tree, { self: signer.publicKey, proposeFrom, taste, finalElsewhere, patience }, now)
     const context = new NodeContext(
       this.rules,
       signer,
@@ -173,7 +173,8 @@ export class NodeCore {
     this.#stateSync = new StateSync(context, options.role === 'archive')
     this.#catchUp = new CatchUp(context, this.#contact, this.#intake, this.#checkpoints, this.#stateSync)
     const finality = new Finality(context, this.#checkpoints, stored)
-    this.#announcer = new ProposalAnnouncer(context, options.announcesAll === true)
+    this.rounds.proposesAlways = options.announcesAll === true
+    const announcer = new ProposalAnnouncer(context)
     this.#consensusSigner = new ConsensusSigner(
       context,
       this.#checkpoints,
@@ -181,7 +182,7 @@ export class NodeCore {
       finality,
       this.#turns,
       this.production,
-      this.#announcer
+      announcer
     )
     this.#fallbackSigner = new FallbackSigner(context, finality)
     const Coordinator = options.coordinator ?? RecoveryCoordinator
@@ -208,7 +209,7 @@ export class NodeCore {
       shares,
       abstention: this.#abstention,
       checkpoints: this.#checkpoints,
-      announcer: this.#announcer,
+      announcer,
       catchUp: this.#catchUp,
       consensusSigner: this.#consensusSigner,
       contact: this.#contact,
@@ -494,7 +495,7 @@ export class NodeCore {
       case 'holdBack':
         return this.production.holdBack(input.proposers)
       case 'announceAll':
-        this.#announcer.announcesAll = input.isOn
+        this.rounds.proposesAlways = input.isOn
         context.upkeepAt = 0
         return
       case 'proved':
@@ -522,6 +523,7 @@ export class NodeCore {
    */
   #proposeFrom(parent: BlockEntry, { rank }: Turn, tentative: boolean, now: number): number {
     if (!this.#context.canSign) return Infinity
+    if (tentative && this.#contact.isMerelySlow(now)) return now + parent.state!.config.slotMs
     const gated =
       !tentative && this.rules.familyOf(parent.state!).gate !== undefined && this.sync.latest?.eligible !== true
     return gated

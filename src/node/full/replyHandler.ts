@@ -8,13 +8,16 @@ import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
 import type { BlockIntake } from '../chain/blockIntake'
 import type { CatchUp } from '../sync/catchUp'
+import type { PeerContact } from '../network/peerContact'
 import type { NodeContext } from '../base/nodeContext'
+import { replyTo } from '../base/messages'
 import type { ReplyName } from '../base/messages'
 import type { PeerId } from '../ports'
 import type { StateSync } from '../sync/stateSync'
 
 interface Parts {
   context: NodeContext
+  contact: Pick<PeerContact, 'notePollOutcome'>
   intake: Pick<BlockIntake, 'takeAnnounce' | 'takeBlocks'>
   catchUp: Pick<CatchUp, 'takeRange'>
   stateSync: Pick<StateSync, 'take' | 'failed'>
@@ -28,11 +31,12 @@ export class ReplyHandler {
   }
 
   take(id: number, from: PeerId, result: Result<MessageOf<ReplyName>>, now: number): void {
-    const { context, intake, catchUp, stateSync } = this.#parts
+    const { context, contact, intake, catchUp, stateSync } = this.#parts
     const pending = context.takeRequest(id)
     if (pending === undefined) return
     if (!result.ok) {
       context.peers.noteFailure(pending.to)
+      if (replyTo(pending.name) === 'roundsReply') contact.notePollOutcome(pending.to, 'failed')
       stateSync.failed(id, pending.to, now)
       if (result.code === 'bad-reply') context.penalise(from, result.detail)
       return
@@ -46,11 +50,14 @@ export class ReplyHandler {
         return
       case 'bodiesReply':
         return intake.takeBlocks(value.blocks, from, now)
-      case 'roundsReply':
-        for (const certificate of value.certificates) context.rounds.addCertificate(certificate)
-        for (const announce of value.announces) intake.takeAnnounce(announce, from, now)
-        for (const vote of value.votes) context.rounds.addVote(vote, now)
-        return
+      case 'roundsReply': {
+        const failures = [
+          ...value.certificates.map(certificate => context.rounds.addCertificate(certificate)),
+          ...value.announces.map(announce => intake.takeAnnounce(announce, from, now)),
+          ...value.votes.map(vote => context.rounds.addVote(vote, now))
+        ]
+        return contact.notePollOutcome(pending.to, failures.includes(null) ? 'useful' : 'fruitless')
+      }
       case 'rangeReply':
         return catchUp.takeRange(value, pending.from, from, now)
       case 'stateHeaderReply':

@@ -5,6 +5,7 @@
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import type { MessageOf } from '../../core/encoding/wire'
 import { blocksForReply, chunksForReply, buildRoundsReply } from '../network/replies'
+import { PeerGaps } from '../network/roundDigest'
 import { wholeBlock } from '../storage/storedBlock'
 import { maxRangeLength } from '../sync/catchUp'
 import type { PeerContact } from '../network/peerContact'
@@ -49,13 +50,15 @@ export class RequestHandler {
           count: Math.min(message.value.count, maxRangeLength(context.genesis))
         })
       case 'roundsRequest':
+      case 'roundGapsRequest':
         return reply(
           'roundsReply',
           buildRoundsReply(
             context.tree,
             context.rounds,
             message.value.from,
-            Math.max(context.rounds.round, context.tree.top + 1)
+            Math.max(context.rounds.round, context.tree.top + 1),
+            message.kind === 'roundGapsRequest' ? new PeerGaps(context.rounds, message.value) : undefined
           )
         )
       case 'genesisRequest':

@@ -79,10 +79,11 @@ export class Upkeep {
     if (name !== null) maintainMembership(context, ownTransactions, name, now)
     shares.follow(now)
     if (renewsRules) upgradeRules(context, ownTransactions, now)
-    catchUp.fetchBodies(now)
+    const fetchAt = catchUp.fetchBodies(now)
     const syncAt = stateSync.tick(now)
     const hasNext = !stateSync.active && catchUp.synchronise()
     context.upkeepAt = Math.min(
+      fetchAt,
       syncAt,
       announcer.announceDue(now),
       contact.retryHellos(now),

@@ -8,34 +8,21 @@ import type { Hello } from '../../core/schema'
 import { presenceBytes } from '../../core/crypto/signing'
 import { isAlive, isQuorum } from '../../core/state/worldState'
 import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
+import { isAuthority } from '../../core/transactions/rule'
+import { ABSENT_AFTER_SLOTS } from '../base/nodeContext'
 import type { NodeContext } from '../base/nodeContext'
+import { MAX_SAMPLE_LAG_BLOCKS } from '../base/roomClock'
 import type { PeerId } from '../ports'
+import { nextBackoff, PEERS_PER_POLL, POLL_INTERVAL_SLOTS, RoundPoller } from './roundPoller'
+import type { PollOutcome } from './roundPoller'
 
-/**
- * The number of slots between polls while a round is overdue. Each poll asks peers for their
- * unfinalised blocks and votes.
- */
-export const POLL_INTERVAL_SLOTS = 2
-/**
- * The number of slots between polls in a large room that lacks a quorum. Each reply repeats the
- * whole tentative chain, so at the usual rate the replies would be most of the room's traffic.
- */
-const IDLE_POLL_INTERVAL_SLOTS = 8
-/**
- * After reconnecting or catching up, a node first waits only this fraction of the polling interval,
- * and doubles the wait after each poll.
- */
-const INITIAL_BACKOFF_FRACTION = 1 / 16
-/**
- * The number of peers asked in each poll. With two, a single Byzantine peer cannot withhold data
- * from the node.
- */
-const PEERS_PER_POLL = 2
 /**
  * The number of slots between the presence messages in which this node announces itself and its
  * height.
  */
 export const PRESENCE_SLOTS = 2
+/** The most slots between two presence messages in a large room. It is less than the silence of R14. */
+const MAX_PRESENCE_SLOTS = 6
 /**
  * The maximum number of slots that a reconnected node waits for every peer's hello message before
  * it votes.
@@ -54,15 +41,12 @@ const CATCH_UP_WAIT_SLOTS = 12
 const PEER_WAIT_SLOTS = 3
 
 export class PeerContact {
-  #pollAt = 0
-  /** The delay between the last poll and the next. */
-  #pollBackoffMs = 0
-  /** The round of the last poll, and the number of its votes that this node had then. */
-  #polled = { round: 0, votes: 0 }
-  /** Whether a poll is being put off until more validators are present. */
-  #isAwaitingQuorum = false
+  readonly #poller: RoundPoller
+  #presenceSentAt = -Infinity
   #presenceAt = 0
   #helloAt = 0
+  /** When this node last gained a peer. */
+  #linkedAt = 0
   /** The delay before hello is sent again to peers that have not answered. */
   #helloBackoffMs = 0
   /**
@@ -79,6 +63,7 @@ export class PeerContact {
     readonly context: NodeContext,
     now: number
   ) {
+    this.#poller = new RoundPoller(context, this)
     this.#awaitingPeersSince = this.#hasQuorumAlone() ? now : null
   }
 
@@ -112,8 +97,8 @@ export class PeerContact {
     const alone = this.context.peers.size === 0
     const fresh = this.context.peers.replaceLinks(peers)
     for (const peer of fresh) this.context.requestOnce(peer, 'helloRequest', this.hello())
-    if (fresh.length > 0) [this.#helloAt, this.#helloBackoffMs] = [now, 0]
-    this.#pollAt = 0
+    if (fresh.length > 0) [this.#linkedAt, this.#helloAt, this.#helloBackoffMs] = [now, now, 0]
+    if (fresh.length > 0 || !this.context.rounds.savesTraffic) this.#poller.pollSoon()
     if (!alone) return
     this.resetPollBackoff()
     this.#reconnectedAt = now
@@ -121,7 +106,9 @@ export class PeerContact {
 
   /** Restarts every timer after room time has stepped back. */
   resetTimers(now: number): void {
-    this.#pollAt = this.#presenceAt = this.#helloAt = 0
+    this.#poller.pollSoon()
+    this.#presenceAt = this.#helloAt = 0
+    this.#presenceSentAt = -Infinity
     this.#reconnectedAt &&= now
     this.#awaitingPeersSince &&= now
     this.context.rounds.stayPassiveUntil(now)
@@ -159,8 +146,7 @@ export class PeerContact {
    * blocks may have been behind too. The next presence message could be seconds away.
    */
   resetPollBackoff(): void {
-    this.#pollAt = 0
-    this.#pollBackoffMs = 0
+    this.#poller.reset()
   }
 
   hello(): Hello {
@@ -186,15 +172,13 @@ export class PeerContact {
   retryHellos(now: number): number {
     if (!this.context.peers.hasUnidentifiedPeers) return Infinity
     if (this.#helloAt > now) return this.#helloAt
-    const maxBackoffMs = POLL_INTERVAL_SLOTS * this.context.tree.final.state!.config.slotMs
+    const { rounds, tree } = this.context
+    const maxBackoffMs = rounds.repeatDelay(POLL_INTERVAL_SLOTS * tree.final.state!.config.slotMs, now - this.#linkedAt)
     // Send nothing on the first call, because `takeLinks` has only just sent a hello.
     if (this.#helloBackoffMs > 0)
       for (const peer of this.context.peers.unidentifiedPeers().slice(0, PEERS_PER_POLL))
         this.context.requestOnce(peer, 'helloRequest', this.hello())
-    this.#helloBackoffMs = Math.min(
-      maxBackoffMs,
-      Math.max(2 * this.#helloBackoffMs, Math.ceil(maxBackoffMs * INITIAL_BACKOFF_FRACTION))
-    )
+    this.#helloBackoffMs = nextBackoff(this.#helloBackoffMs, maxBackoffMs)
     return (this.#helloAt = now + this.#helloBackoffMs)
   }
 
@@ -203,35 +187,12 @@ export class PeerContact {
    * @returns the local time at which to call again
    */
   pollRounds(now: number): number {
-    const { peers, rounds, tree } = this.context
-    const { slotMs } = tree.final.state!.config
-    const maxBackoffMs = POLL_INTERVAL_SLOTS * slotMs
-    // A round is overdue one block interval and two slots after this node entered it. Just after
-    // joining or catching up, while the backoff is still growing, the entry time says nothing about
-    // the room's progress. The delay is then measured from the final block's timestamp.
-    const entered = this.#pollBackoffMs < maxBackoffMs ? 0 : (rounds.record(rounds.round).enteredAt ?? now)
-    const late = Math.max(entered, tree.final.header.timestamp) + rounds.intervalMs + 2 * slotMs
-    const due = Math.max(late, this.#pollAt)
-    this.#isAwaitingQuorum = false
-    if (due > now) return due
-    const idleUntil = this.#pollAt + (IDLE_POLL_INTERVAL_SLOTS - POLL_INTERVAL_SLOTS) * slotMs
-    this.#isAwaitingQuorum = now < idleUntil && this.#pollBackoffMs === maxBackoffMs && this.#isPollFutile(now)
-    if (this.#isAwaitingQuorum) return idleUntil
-    this.#polled = { round: rounds.round, votes: this.#votesInRound() }
-    this.#pollBackoffMs = Math.min(
-      maxBackoffMs,
-      Math.max(2 * this.#pollBackoffMs, Math.ceil(maxBackoffMs * INITIAL_BACKOFF_FRACTION))
-    )
-    this.#pollAt = now + this.#pollBackoffMs
-    for (let i = 0; i < PEERS_PER_POLL; i++) {
-      const peer = peers.next()
-      if (peer === null) break
-      this.context.requestOnce(peer, 'roundsRequest', { from: tree.final.height })
-      // Also ask for the peer's height, because a rounds reply does not show how many blocks it has
-      // finalised.
-      this.context.requestOnce(peer, 'helloRequest', this.hello())
-    }
-    return this.#pollAt
+    return this.#poller.poll(now)
+  }
+
+  /** Must be called when a poll has been answered or has failed. */
+  notePollOutcome(peer: PeerId, outcome: PollOutcome): void {
+    this.#poller.noteOutcome(peer, outcome)
   }
 
   /**
@@ -241,24 +202,39 @@ export class PeerContact {
   noteReturn(agent: string): void {
     const { context } = this
     if (context.rounds.isLargeRoom(context.rounds.round)) context.peers.stopSkipping(agent)
-    if (this.#isAwaitingQuorum) context.upkeepAt = 0
+    this.#poller.noteReturn(agent)
   }
 
   /**
-   * Whether a large room has too few validators present to end its round, and the last poll brought
-   * no vote. Polls that bring votes continue, because they are all that a node has if gossip fails.
+   * Whether a large room has stalled although a quorum is present. Tentative blocks would then only
+   * add to its load and split the next rounds' votes. A leak needs them in any case (R12).
    */
-  #isPollFutile(now: number): boolean {
-    const { rounds } = this.context
-    const { round, votes } = this.#polled
-    if (!rounds.isLargeRoom(round) || round !== rounds.round || votes !== this.#votesInRound()) return false
+  isMerelySlow(now: number): boolean {
+    const { rounds, genesis } = this.context
+    if (!rounds.savesTraffic || genesis.leakAfter > 0) return false
     const { present, weight } = this.present(now)
-    return !isQuorum(present, weight)
+    return isQuorum(present, weight)
   }
 
-  #votesInRound(): number {
-    const { rounds } = this.context
-    return [...rounds.record(rounds.round).notarise.values()].reduce((sum, { size }) => sum + size, 0)
+  /**
+   * Returns until when a large room can do without this node's presence message. A vote shows its
+   * presence just as well, and a congested room needs its capacity for votes. Some messages remain,
+   * because votes carry no clock, and one that arrives after its block is final is dropped. The
+   * authority skips none, because a goodbye depends on having seen it (R13).
+   */
+  #presenceSparedUntil(): number {
+    const { rounds, tree, genesis, publicKey, votedAt, isCongested } = this.context
+    if (!rounds.savesTraffic || isAuthority(genesis, publicKey)) return 0
+    const { slotMs } = tree.final.state!.config
+    const { intervalMs } = rounds
+    const latest =
+      this.#presenceSentAt +
+      Math.min(
+        MAX_PRESENCE_SLOTS * slotMs,
+        intervalMs + (ABSENT_AFTER_SLOTS - 1) * slotMs,
+        MAX_SAMPLE_LAG_BLOCKS * intervalMs
+      )
+    return isCongested ? latest : Math.min(latest, votedAt + PRESENCE_SLOTS * slotMs)
   }
 
   /**
@@ -269,6 +245,10 @@ export class PeerContact {
     const { context } = this
     if (this.#presenceAt > now) return this.#presenceAt
     const { final } = context.tree
+    const sparedUntil = this.#presenceSparedUntil()
+    // The node must wake at the usual rate all the same, or it would seem to have slept.
+    if (sparedUntil > now) return Math.min(sparedUntil, now + PRESENCE_SLOTS * final.state!.config.slotMs)
+    this.#presenceSentAt = now
     this.#presenceAt = now + PRESENCE_SLOTS * final.state!.config.slotMs
     if (context.agent(context.publicKey) === null || !context.canSign) return this.#presenceAt
     const unsigned = {

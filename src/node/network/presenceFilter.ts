@@ -16,6 +16,11 @@ const MAX_SPACING_MS = 12_000
  * everyone by the time that the round stalls, and can name the missing validators.
  */
 const LATE_SLOTS = 4
+/**
+ * From rules 8, even a late round forwards only every second message. They are most of what an
+ * overloaded room sends, and half of them still keep every agent present.
+ */
+const MIN_SPACING_SLOTS = 3
 
 export class PresenceFilter {
   #forwardedAt: AgentTimes
@@ -39,6 +44,7 @@ export class PresenceFilter {
     // Room time may have stepped back since the last message.
     const ageMs = Math.abs(now - this.#forwardedAt.get(sender))
     if (!isLate && ageMs < Math.min(intervalMs - slotMs, MAX_SPACING_MS)) return false
+    if (rounds.savesTraffic && ageMs < MIN_SPACING_SLOTS * slotMs) return false
     this.#forwardedAt.set(sender, now)
     return true
   }

@@ -4,7 +4,8 @@
  * Where everyone proposes at once, a round normally ends before any but the best block can get a
  * vote. In a large room the other announcements would be a quarter of all messages, so they are held
  * back and sent only if the round goes on. Each still leaves a slot before its vote time (R3), and
- * peers that ask about the round get it at any time (R7).
+ * peers that ask about the round get it at any time (R7). From rules 8 nothing is held, because such
+ * a block is not built until it is needed (reserveProposers.ts).
  */
 import type { BlockEntry } from '../../core/chain/blockTree'
 import type { NodeContext } from '../base/nodeContext'
@@ -20,11 +21,7 @@ export class ProposalAnnouncer {
   /** At most one block per parent in the current round (R6). */
   #held: BlockEntry[] = []
 
-  /** @param announcesAll whether to announce every block at once, whatever its rank */
-  constructor(
-    readonly context: NodeContext,
-    public announcesAll: boolean
-  ) {}
+  constructor(readonly context: NodeContext) {}
 
   /** Announces a stored block of this node, now or from `announceDue`. */
   add(entry: BlockEntry): void {
@@ -47,7 +44,7 @@ export class ProposalAnnouncer {
 
   #dueAt(entry: BlockEntry): number {
     const { rounds, tree } = this.context
-    if (this.announcesAll || !isReserveProposal(tree, rounds, entry)) return 0
+    if (rounds.savesTraffic || rounds.proposesAlways || !isReserveProposal(tree, rounds, entry)) return 0
     const parent = tree.get(entry.parent)!
     return rounds.startOf(parent) + Math.min(entry.header.rank - 1, MAX_HOLD_SLOTS) * parent.state!.config.slotMs
   }

@@ -4,8 +4,8 @@
  */
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
 import { toHex } from '../../core/encoding/bytes'
-import type { Ballot } from '../../core/consensus/ballot'
 import type { RankedRounds } from '../../core/consensus/rankedRounds'
+import { LEADING_RANKS } from '../../core/consensus/reserveProposers'
 import {
   INLINE_BODY_BYTES,
   RETAINED_FINAL_BLOCKS,
@@ -17,13 +17,7 @@ import {
 import { Block, TransactionList } from '../../core/schema'
 import type { Announce, Certificate, RoundsReply, Vote } from '../../core/schema'
 import { wholeBlock } from '../storage/storedBlock'
-
-/**
- * The number of best-ranked proposals that a large room announces at once and with the certificate.
- * By the time a worse proposal may get votes, a node that lacks the certificate has asked its peers
- * for it (R7).
- */
-const LEADING_RANKS = 2
+import type { PeerGaps } from './roundDigest'
 
 /**
  * The size at which a reply stops taking more state chunks. A slow link can deliver this much
@@ -40,8 +34,15 @@ const NO_BYTES = new Uint8Array(0)
  * reply and the peer cannot make progress without that round. Votes and certificates follow from
  * the newest down, since each one settles the heights below it. Proposals follow from the lowest
  * up, since each one needs its parent.
+ * @param gaps limits the reply to what the peer lacks
  */
-export function buildRoundsReply(tree: BlockTree, rounds: RankedRounds, from: number, top: number): RoundsReply {
+export function buildRoundsReply(
+  tree: BlockTree,
+  rounds: RankedRounds,
+  from: number,
+  top: number,
+  gaps?: PeerGaps
+): RoundsReply {
   // Nothing below this height is in memory, even if the peer asks for it.
   const lowest = Math.max(from, tree.final.height - RETAINED_FINAL_BLOCKS - 1, 0) + 1
   const heights = Array.from({ length: Math.max(0, top + 1 - lowest) }, (_, i) => lowest + i)
@@ -54,11 +55,14 @@ export function buildRoundsReply(tree: BlockTree, rounds: RankedRounds, from: nu
   for (const height of [...current, ...decided.reverse(), ...later]) {
     const record = rounds.peek(height)
     if (record === undefined) continue
-    const proofs = [
-      ...(record.finalisation === null ? [] : [record.finalisation]),
-      ...record.notarisations.values()
-    ].slice(0, certificatesLeft)
-    const cast = selectVotes([...record.notarise.values(), ...record.finalise.values()], votesLeft)
+    const proofs = [...(record.finalisation === null ? [] : [record.finalisation]), ...record.notarisations.values()]
+      .filter(proof => gaps?.needsCertificate(proof) ?? true)
+      .slice(0, certificatesLeft)
+    const ballots = [...record.notarise.values(), ...record.finalise.values()]
+    const cast = selectVotes(
+      ballots.map(ballot => gaps?.neededVotes(ballot.votes) ?? ballot.votes),
+      votesLeft
+    )
     certificatesLeft -= proofs.length
     votesLeft -= cast.length
     certificates.set(height, proofs)
@@ -69,9 +73,9 @@ export function buildRoundsReply(tree: BlockTree, rounds: RankedRounds, from: nu
   // The current round may use at most half of the reply's block announcements. A flood of headers
   // in that round therefore cannot crowd out the ancestor blocks.
   for (const height of current)
-    announces.set(height, announcesAt(tree, rounds, height, budget, MAX_ROUND_ANNOUNCES / 2))
+    announces.set(height, announcesAt(tree, rounds, height, budget, MAX_ROUND_ANNOUNCES / 2, gaps))
   for (const height of heights)
-    if (height !== rounds.round) announces.set(height, announcesAt(tree, rounds, height, budget, budget.count))
+    if (height !== rounds.round) announces.set(height, announcesAt(tree, rounds, height, budget, budget.count, gaps))
   const ascending = <T>(parts: ReadonlyMap<number, T[]>): T[] => heights.flatMap(height => parts.get(height) ?? [])
   return { announces: ascending(announces), votes: ascending(votes), certificates: ascending(certificates) }
 }
@@ -87,9 +91,10 @@ function announcesAt(
   rounds: RankedRounds,
   height: number,
   budget: { bytes: number; count: number },
-  max: number
+  max: number,
+  gaps?: PeerGaps
 ): Announce[] {
-  const entries = tree.at(height).filter(entry => entry.invalid === null)
+  const entries = tree.at(height).filter(entry => entry.invalid === null && (gaps?.needsBlock(entry) ?? true))
   const votes = rounds.peek(height)?.notarise
   const executed = ({ state }: BlockEntry): number => (state === null ? 0 : 1)
   const votesFor = ({ hash }: BlockEntry): number => votes?.get(hash)?.size ?? 0
@@ -104,7 +109,8 @@ function announcesAt(
   const provenParents = new Set<string>()
   for (const entry of chosen.sort((a, b) => a.header.rank - b.header.rank)) {
     if (budget.bytes <= 0) break
-    const isRepeat = provenParents.has(entry.parent) && rounds.isLargeRoom(height)
+    // A reply to a digest lists the certificates that the peer lacks on their own.
+    const isRepeat = gaps !== undefined || (provenParents.has(entry.parent) && rounds.isLargeRoom(height))
     provenParents.add(entry.parent)
     const announce = { ...announceOf(tree, rounds, entry), ...(isRepeat && { parentCertificate: [] }) }
     budget.bytes -= 512 + (announce.body[0] === undefined ? 0 : INLINE_BODY_BYTES)
@@ -118,24 +124,24 @@ function announcesAt(
  * Returns votes grouped by block hash. If there are too many, it prefers the hashes with the most
  * votes, because a Byzantine node can vote for many hashes that no other node supports.
  */
-function selectVotes(byHash: readonly Ballot[], budget: number): Vote[] {
-  const all = byHash.reduce((sum, { size }) => sum + size, 0)
-  const chosen = all <= budget ? byHash : [...byHash].sort((a, b) => b.size - a.size)
-  return chosen.flatMap(({ votes }) => votes).slice(0, budget)
+function selectVotes(byHash: readonly (readonly Vote[])[], budget: number): Vote[] {
+  const all = byHash.reduce((sum, { length }) => sum + length, 0)
+  const chosen = all <= budget ? byHash : [...byHash].sort((a, b) => b.length - a.length)
+  return chosen.flat().slice(0, budget)
 }
 
 /**
  * Builds the announcement of a block. It includes the parent's certificate, so that a peer that
  * missed the parent's votes can still accept the block (R2, R7).
  * @param isRequested false for a broadcast. If all proposers broadcast at the same time, only the
- *   first-ranked one includes its body, and in a large room only the first few include the
- *   certificate.
+ *   first-ranked one includes its body. In a large room only the first few include the certificate,
+ *   because a node that lacks it polls (R7) before a worse block may get votes.
  */
 export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEntry, isRequested = true): Announce {
   const parent = tree.get(entry.parent)
   const proof = parent === undefined ? null : rounds.parentProof(parent)
   const body = entry.transactions
-  const compact = !isRequested && entry.header.rank > 0 && isSimultaneous(tree, rounds, entry)
+  const compact = !isRequested && entry.header.rank > 0 && !rounds.savesTraffic && isSimultaneous(tree, rounds, entry)
   const inline = body !== null && !compact && TransactionList.value_serializedSize(body) <= INLINE_BODY_BYTES
   const omitsProof = !isRequested && isReserveProposal(tree, rounds, entry)
   return {

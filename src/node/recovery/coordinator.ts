@@ -46,6 +46,8 @@ const AWAY_SLOTS = 4
  * would count as missing, plus a presence period and a slot for that one's first message to arrive.
  */
 const HEALING_SLOTS = SILENCE_SLOTS + 3
+/** Congestion explains a round of at most this many slots, so that a room on slow links can still recover. */
+const MAX_CONGESTED_ROUND_SLOTS = 100
 /** How often an overdue round is examined. */
 const POLL_MS = 250
 
@@ -220,7 +222,8 @@ export class RecoveryCoordinator {
     const { rounds, tree } = this.context
     const start = rounds.startOf(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)
     const overdueAt = Math.max(start + OVERDUE_SLOTS * this.#slotMs, this.#awakeSince + SILENCE_SLOTS * this.#slotMs)
-    const isStuck = now >= overdueAt && (this.#isLongStalled(now) || !this.#hasQuorum(now))
+    const isStuck =
+      now >= overdueAt && ((this.#isLongStalled(now) && !this.#isCongested(now, start)) || !this.#hasQuorum(now))
     const mayRecover = !this.#isHealing(now) && isStuck
     if (mayRecover && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now), now))
       this.#recover(now)
@@ -265,6 +268,14 @@ export class RecoveryCoordinator {
   }
 
   /**
+   * Whether the votes of a stalled round may still be waiting in queues. A recovery would then only
+   * add its own messages to them.
+   */
+  #isCongested(now: number, start: number): boolean {
+    return this.#call === null && this.context.isCongested && now < start + MAX_CONGESTED_ROUND_SLOTS * this.#slotMs
+  }
+
+  /**
    * Whether the validators that are present and able to vote form a quorum. Returns false if the
    * block that decides this round's validator set is not final yet (R9). The authority counts even
    * while it abstains, because it can end its own abstention.
@@ -279,7 +290,7 @@ export class RecoveryCoordinator {
   }
 
   #isPresent(validator: string, now: number): boolean {
-    return this.context.isPresent(validator, now - SILENCE_SLOTS * this.#slotMs)
+    return this.context.isPresent(validator, now - this.context.patience * SILENCE_SLOTS * this.#slotMs)
   }
 
   /** A validator that takes part in the fallback (R18) is withholding its vote by the rules. */
@@ -347,7 +358,8 @@ export class RecoveryCoordinator {
     // from an old copy may lack a checkpoint that the authority has already signed. Such a database
     // rejects the write, which stops the authority from signing a conflicting checkpoint.
     const isReady = this.#abstains(cachedHex(context.publicKey))
-    if (now >= call.sentAt + this.#slotMs || (isReady && !call.isSent)) {
+    const repeatMs = context.rounds.repeatDelay(this.#slotMs, now - call.startedAt)
+    if (now >= call.sentAt + repeatMs || (isReady && !call.isSent)) {
       Object.assign(call, { sentAt: now, isSent: isReady })
       if (isReady) publishAbstentionMessage(context, { what: ABSTENTION_CALL, height: round, until: round })
       else own.begin(round)

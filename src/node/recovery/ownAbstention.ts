@@ -42,6 +42,8 @@ export class OwnAbstention {
   isLeaving = false
   #serial = 0
   #repeatAt = 0
+  /** When this node began to repeat its current message, or null. */
+  #repeatingSince: number | null = null
   /** The newest record if the store failed to write it, and when to try again. */
   #failed: { row: VoteRow; retryAt: number } | null = null
   /**
@@ -203,9 +205,13 @@ export class OwnAbstention {
 
   #repeatMessage(now: number): number {
     const { stored, context } = this
-    if (stored === null || this.active === null || this.isLeaving || this.#isAuthority) return Infinity
+    if (stored === null || this.active === null || this.isLeaving || this.#isAuthority) {
+      this.#repeatingSince = null
+      return Infinity
+    }
+    const delayMs = context.rounds.repeatDelay(REPEAT_MS, now - (this.#repeatingSince ??= now))
     // Room time may have stepped back since the last message.
-    this.#repeatAt = Math.min(this.#repeatAt, now + REPEAT_MS)
+    this.#repeatAt = Math.min(this.#repeatAt, now + delayMs)
     if (now < this.#repeatAt) return this.#repeatAt
     if (stored.until !== GOODBYE) this.#announce(stored)
     else
@@ -217,7 +223,7 @@ export class OwnAbstention {
         }),
         ...this.#requests
       ].slice(0, MAX_REQUESTS)
-    return (this.#repeatAt = now + REPEAT_MS)
+    return (this.#repeatAt = now + delayMs)
   }
 }
 

@@ -12,7 +12,7 @@ import type { Genesis, RangeReply } from '../../core/schema'
 import { blockHash } from '../../core/crypto/signing'
 import { PROBE } from './ancestryProbes'
 import { historiesCanConflict } from '../network/historyConflicts'
-import { POLL_INTERVAL_SLOTS } from '../network/peerContact'
+import { POLL_INTERVAL_SLOTS } from '../network/roundPoller'
 import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { BlockIntake } from '../chain/blockIntake'
 import type { PeerContact } from '../network/peerContact'
@@ -33,6 +33,11 @@ export const maxRangeLength = ({ leakAfter }: Pick<Genesis, 'leakAfter'>): numbe
  * few blocks, so sequential requests could be slower than the chain and never catch up.
  */
 const MAX_PARALLEL_RANGES = 4
+
+/** In a large room, a body is requested this many times without delay before the requests back off. */
+const PROMPT_BODY_REQUESTS = 4
+/** The first delay of those requests, as a fraction of the polling interval. It doubles up to that interval. */
+const FIRST_BODY_DELAY_FRACTION = 1 / 32
 
 interface BufferedRange {
   reply: RangeReply
@@ -66,45 +71,51 @@ export class CatchUp {
     return this.#target
   }
 
-  fetchBodies(now: number): void {
+  /** @returns when to call again */
+  fetchBodies(now: number): number {
     const { context } = this
     const missing = [
       ...context.rounds.missingBodies(),
       ...this.checkpoints.missingBlocks(),
       ...this.intake.missingParents()
     ]
-    if (missing.length + this.#bodyRequests.size === 0) return
+    if (missing.length + this.#bodyRequests.size === 0) return Infinity
     const wanted = new Set(missing)
     for (const hash of this.#bodyRequests.keys()) if (!wanted.has(hash)) this.#bodyRequests.delete(hash)
-    if (wanted.size === 0) return
+    if (wanted.size === 0) return Infinity
     const asked = new Set([...context.pendingRequests()].flatMap(pending => pending.hashes))
-    const retryCutoff = now - POLL_INTERVAL_SLOTS * context.tree.final.state!.config.slotMs
-    const peers = context.peers.size
+    let retryAt = Infinity
     const due: string[] = []
     // Stop as soon as there are enough hashes to fill one request. This loop runs after every
     // message, and Byzantine blocks can name hundreds of nonexistent parents.
     for (const hash of wanted) {
       if (due.length === MAX_BODY_REQUEST) break
-      if (!asked.has(hash) && this.#mayRequest(hash, peers, retryCutoff)) due.push(hash)
+      if (asked.has(hash)) continue
+      const at = this.#requestTime(hash)
+      if (at <= now) due.push(hash)
+      else if (context.rounds.savesTraffic) retryAt = Math.min(retryAt, at)
     }
     for (const [peer, hashes] of this.#assignPeers(due)) {
-      if (context.request(peer, 'bodiesRequest', { hashes: hashes.map(hashBytesOf) }, { hashes }) === null) return
+      if (context.request(peer, 'bodiesRequest', { hashes: hashes.map(hashBytesOf) }, { hashes }) === null) break
       for (const hash of hashes)
         this.#bodyRequests.set(hash, { times: (this.#bodyRequests.get(hash)?.times ?? 0) + 1, at: now })
     }
+    return retryAt
   }
 
   /**
    * Chooses which peer to ask for each block body. The first request goes to the peer that
    * announced the block or supplied its child, because other peers may not have the body yet. Later requests go to the
-   * peers in round-robin order.
+   * peers in round-robin order. A large room tries that source again in between, because it is
+   * usually the server, which is fetching the body too.
    */
   #assignPeers(due: readonly string[]): Map<PeerId, string[]> {
-    const { peers } = this.context
+    const { peers, rounds } = this.context
     const asked = new Map<PeerId, string[]>()
     let next: PeerId | null = null
     for (const hash of due) {
-      const source = this.#bodyRequests.has(hash) ? null : this.intake.sourceOf(hash)
+      const times = this.#bodyRequests.get(hash)?.times ?? 0
+      const source = times === 0 || (rounds.savesTraffic && times % 2 === 0) ? this.intake.sourceOf(hash) : null
       const peer = source !== null && peers.isAvailable(source) ? source : (next ??= peers.next())
       if (peer !== null) asked.set(peer, [...(asked.get(peer) ?? []), hash])
     }
@@ -112,12 +123,19 @@ export class CatchUp {
   }
 
   /**
-   * Returns whether a missing body may be requested now. Every peer is asked once without delay. If
-   * none has the body, the node waits for the round polling interval before it asks them again.
+   * Returns when a missing body may next be requested. Every peer is asked once without delay. If
+   * none has the body, the node waits for the round polling interval before it asks them again. A
+   * large room backs off sooner, or all its nodes would ask all others for a withheld body.
    */
-  #mayRequest(hash: string, peers: number, retryCutoff: number): boolean {
+  #requestTime(hash: string): number {
+    const { peers, rounds, tree } = this.context
     const previous = this.#bodyRequests.get(hash)
-    return previous === undefined || previous.times % peers !== 0 || previous.at <= retryCutoff
+    if (previous === undefined) return 0
+    const { times, at } = previous
+    const intervalMs = POLL_INTERVAL_SLOTS * tree.final.state!.config.slotMs
+    if (!rounds.savesTraffic) return times % peers.size === 0 ? at + intervalMs : 0
+    if (times < PROMPT_BODY_REQUESTS) return 0
+    return at + Math.ceil(intervalMs * Math.min(1, FIRST_BODY_DELAY_FRACTION * 2 ** (times - PROMPT_BODY_REQUESTS)))
   }
 
   /** Allows every missing body to be requested again, after room time has stepped back. */

@@ -384,8 +384,12 @@ export class OwnTransactions {
     const own = context.mempool.of(context.publicKey).sort(byNonce)
     const waiting = checkpoint === null ? own : [checkpoint, ...own]
     if (waiting.length === 0) return Infinity
-    if (this.#resubmitAt > now) return this.#resubmitAt
-    this.#resubmitAt = now + RESUBMIT_INTERVALS * context.rounds.intervalMs
+    const usualMs = RESUBMIT_INTERVALS * context.rounds.intervalMs
+    // A transaction that waits because nothing becomes final has probably not been lost.
+    const stalledMs = checkpoint === null ? now - context.tree.final.header.timestamp : 0
+    const dueAt = this.#resubmitAt + context.rounds.repeatDelay(usualMs, stalledMs) - usualMs
+    if (dueAt > now) return dueAt
+    this.#resubmitAt = now + usualMs
     const peer = this.#recipient()
     if (peer === null) return this.#resubmitAt
     do context.request(peer, 'submitRequest', { transactions: waiting.splice(0, MAX_SUBMIT_TRANSACTIONS) })

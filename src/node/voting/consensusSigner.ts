@@ -125,8 +125,10 @@ export class ConsensusSigner {
       return context.noteRefusedVote(row, outcome)
     }
     if (row.height <= context.tree.final.height) return
-    if (row.kind !== 'propose') return context.publish('vote', 'vote', this.#signAndCount(row))
-    if (proposal !== undefined) this.#announce(proposal, now)
+    if (row.kind !== 'propose') {
+      context.votedAt = now
+      context.publish('vote', 'vote', this.#signAndCount(row))
+    } else if (proposal !== undefined) this.#announce(proposal, now)
   }
 
   /** Adds a stored proposal to this node's tree and announces it to peers. */

@@ -36,4 +36,21 @@ describe('RelayWatch', () => {
     await vi.advanceTimersByTimeAsync(1)
     expect(answers).toHaveLength(3)
   })
+
+  /** Lets the server stay silent for `ms` after a message, and returns whether the tab forwarded it. */
+  async function forwardsAfter(ms: number): Promise<boolean> {
+    const answer = watch.staysSilent()
+    await vi.advanceTimersByTimeAsync(ms)
+    watch.noteGossip()
+    return answer
+  }
+
+  it('stops forwarding for a server that is merely slow, for as long as it is slow', async () => {
+    const forwarded: boolean[] = []
+    for (let round = 0; round < 100; round++) forwarded.push(await forwardsAfter(3 * RELAY_SILENCE_MS))
+    expect(forwarded.lastIndexOf(true)).toBe(1)
+    expect(await forwardsAfter(4 * RELAY_SILENCE_MS)).toBe(true)
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(await forwardsAfter(RELAY_SILENCE_MS)).toBe(true)
+  })
 })

@@ -48,7 +48,7 @@ import type { SimNode } from './simNode'
 import { createEnvironment, createNodes, createRoom } from './simSetup'
 import type { NodePlatform } from './simSetup'
 import { SimTransport } from './simTransport'
-import type { TransportHost, MessageInterceptor, SentObserver } from './simTransport'
+import type { Delivery, TransportHost, MessageInterceptor, SentObserver } from './simTransport'
 
 export { SIM_EPOCH_MS } from './simGenesis'
 export type { SimNode } from './simNode'
@@ -99,6 +99,8 @@ export interface SimPlatform extends NodePlatform {
   skipsChecks?: boolean
   /** Lets the lab drop, delay or alter individual messages. */
   interceptor?: MessageInterceptor
+  /** Adds a delay to each delivery, by which a test can limit the network's speed. */
+  delayOf?: (delivery: Delivery, now: number) => number
 }
 
 export interface SimResult {
@@ -206,7 +208,7 @@ export class Simulation {
         return now()
       },
       onHonestPublish: (node, message) => this.#monitor.checkPublished(node, message),
-      plan: (at, delivery, to) => this.#queue.push(at, delivery, to),
+      plan: (at, delivery, to) => this.#queue.push(at + (platform.delayOf?.(delivery, this.now) ?? 0), delivery, to),
       input: (node, input, word) => this.#input(node, input, word)
     }
   }

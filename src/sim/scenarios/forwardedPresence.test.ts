@@ -7,8 +7,8 @@ import { CountedRoom } from '../testing/countedRoom'
 const SLOT_MS = 1200
 
 /** Records when node 0 accepts, and so forwards, a presence message of node 1. */
-function watchedRoom(nodes, blockIntervalMs) {
-  const room = new CountedRoom(nodes, { blockIntervalMs, recovery: 'none' })
+function watchedRoom(nodes, blockIntervalMs, rules = 8) {
+  const room = new CountedRoom(nodes, { blockIntervalMs, rules, recovery: 'none' })
   const { core } = room.sim.nodes[0]
   const handle = core.handle.bind(core)
   const presence = { received: 0, forwardedAt: [] }
@@ -30,7 +30,7 @@ describe('the authority', () => {
     ['in a small room', 7, 10_000]
   ])('forwards every presence message %s', (_, nodes, intervalMs) => {
     const { room, presence } = watchedRoom(nodes, intervalMs)
-    room.run(8)
+    room.run(16)
     expect(presence.received).toBeGreaterThan(2)
     expect(presence.forwardedAt).toHaveLength(presence.received)
   })
@@ -56,15 +56,18 @@ describe('the authority', () => {
     expect(presence.forwardedAt).toHaveLength(before + 1)
   })
 
-  it('forwards every presence message by the time that a round stalls', () => {
-    const { room, presence, core } = watchedRoom(8, 10_000)
+  it.each([
+    [7, 1],
+    [8, 2]
+  ])('under rules %i forwards one presence message in %i by the time that a round stalls', (rules, share) => {
+    const { room, presence, core } = watchedRoom(8, 10_000, rules)
     room.run(12)
     for (const node of [5, 6, 7]) room.sim.crash(node, null, 'kept')
     while (!core.stalled && room.height < 3) room.run(0.5)
     expect(core.stalled).toBe(true)
-    expect(core.now - presence.forwardedAt.at(-1)).toBeLessThan(2 * SLOT_MS + 100)
+    expect(core.now - presence.forwardedAt.at(-1)).toBeLessThan(share * 2 * SLOT_MS + 100)
     Object.assign(presence, { received: 0, forwardedAt: [] })
-    room.run(8)
-    expect(presence.forwardedAt).toHaveLength(presence.received)
+    room.run(9.6)
+    expect(presence.forwardedAt).toHaveLength(presence.received / share)
   })
 })

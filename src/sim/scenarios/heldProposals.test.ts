@@ -1,9 +1,10 @@
 /** @module-tag slow */
-/** Tests that a large room saves the announcements of worse proposals without waiting longer (R2). */
+/** Tests that a large room with rules 7 saves the announcements of worse proposals without waiting longer (R2). */
 import { describe, expect, it } from 'vitest'
 import { CountedRoom, HOP_MS } from '../testing/countedRoom'
 
 const NODES = 10
+const RULES = { rules: 7 }
 const SLOT_MS = 1200
 /** The time to finality of the best block: three message delays of two hops each. */
 const PROMPT_MS = 6 * HOP_MS
@@ -19,7 +20,7 @@ function settled(room) {
 
 describe('a large room in which everyone proposes', () => {
   it.each([0, 1])('announces two proposals per block, and finalises in three message delays (mode %i)', mode => {
-    const traffic = settled(new CountedRoom(NODES, { mode })).run(8)
+    const traffic = settled(new CountedRoom(NODES, { ...RULES, mode })).run(8)
     expect(announcersPerBlock(traffic)).toBe(2)
     expect(Math.max(...traffic.delays)).toBeLessThanOrEqual(PROMPT_MS)
   })
@@ -29,18 +30,18 @@ describe('a large room in which everyone proposes', () => {
     ['votes by arrival', 8, 2]
   ])('announces every proposal with %s', (_, nodes, mode) => {
     // The first round starts after two seconds.
-    expect(new CountedRoom(nodes, { mode }).run(2.5).copies.announce).toBe(nodes * (nodes - 1))
+    expect(new CountedRoom(nodes, { ...RULES, mode }).run(2.5).copies.announce).toBe(nodes * (nodes - 1))
   })
 
   it('finalises as fast if some nodes announce every proposal', () => {
-    const traffic = settled(new CountedRoom(NODES, {}, { announcesAll: node => node % 2 === 0 })).run(8)
+    const traffic = settled(new CountedRoom(NODES, RULES, { announcesAll: node => node % 2 === 0 })).run(8)
     expect(announcersPerBlock(traffic)).toBeGreaterThanOrEqual(NODES / 2)
     expect(announcersPerBlock(traffic)).toBeLessThanOrEqual(NODES / 2 + 2)
     expect(Math.max(...traffic.delays)).toBeLessThanOrEqual(PROMPT_MS)
   })
 
   it('lets a node announce every proposal on request', () => {
-    const room = settled(new CountedRoom(NODES))
+    const room = settled(new CountedRoom(NODES, RULES))
     const heights = new Set()
     const { core } = room.sim.nodes[3]
     room.isDropped = ({ kind, value }) => {
@@ -54,7 +55,7 @@ describe('a large room in which everyone proposes', () => {
   })
 
   it.each([1, 2, 4])('loses one slot for each of the best %i proposals if the relay drops them', dropped => {
-    const room = settled(new CountedRoom(NODES))
+    const room = settled(new CountedRoom(NODES, RULES))
     const height = Number(room.height) + 1
     room.isDropped = ({ kind, value }) =>
       kind === 'announce' && value.header.height === height && value.header.rank < dropped
@@ -65,7 +66,7 @@ describe('a large room in which everyone proposes', () => {
 
   it('finalises as many blocks as with every announcement if three validators crash', () => {
     const [held, earlier] = [{}, EARLIER].map(platform => {
-      const room = settled(new CountedRoom(NODES, {}, platform))
+      const room = settled(new CountedRoom(NODES, RULES, platform))
       for (const node of [7, 8, 9]) room.sim.crash(node, null, 'kept')
       return room.run(24).delays
     })
@@ -75,7 +76,7 @@ describe('a large room in which everyone proposes', () => {
 
   it('keeps finalising through requests if the relay forwards no gossip', () => {
     const [held, earlier] = [{}, EARLIER].map(platform => {
-      const room = settled(new CountedRoom(NODES, {}, platform))
+      const room = settled(new CountedRoom(NODES, RULES, platform))
       room.isDropped = () => true
       return room.run(40).delays
     })
