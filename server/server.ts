@@ -85,7 +85,11 @@ export async function startServer(
   const gate = new RelayGate(() => opened?.acceptWebSocket ?? null)
   const openOnPort: OpenNode = (store, roomOptions) => openNode(store, { ...roomOptions, port })
   const files = await loadStaticFiles(dist)
-  const metrics = createMetrics(node, () => gate.size)
+  const metrics = createMetrics(
+    node,
+    () => gate.size,
+    () => gate.traffic()
+  )
   let secret: string | null = null
   let students: ServerStudentPool | null = null
   let practice: PracticeNodes | null = null

@@ -18,7 +18,7 @@ const SECTIONS: readonly Section[] = [
   {
     heading: 'Rooms and participants',
     limits: [
-      'src/platform/libp2p/limits.ts MAX_TABS_PER_RELAY',
+      'src/platform/libp2p/limits.ts MAX_FOLLOWERS MAX_TABS_PER_RELAY',
       'server/http/relayGate.ts RELAY_LIMITS.maxSocketsPerAddress',
       'src/platform/browser/tabNetwork.ts MAX_TABS',
       'src/platform/browser/identitySlots.ts MAX_SLOTS',
@@ -68,7 +68,7 @@ const SECTIONS: readonly Section[] = [
     limits: [
       'src/node/network/ingress.ts MAX_GOSSIP_BYTES PEER_BYTES_PER_SECOND PEER_BURST_BYTES CONSENSUS_RESERVE_BYTES MESSAGE_COST_BYTES',
       'src/node/runtime/driver/transactionQueue.ts MAX_QUEUED_TRANSACTIONS',
-      'src/platform/libp2p/limits.ts MAX_REQUEST_BYTES MAX_RESPONSE_BYTES MAX_INBOUND_REQUESTS_PER_PEER MAX_INBOUND_REQUESTS INBOUND_REQUEST_TIMEOUT_MS',
+      'src/platform/libp2p/limits.ts MAX_REQUEST_BYTES MAX_RESPONSE_BYTES MAX_INBOUND_REQUESTS_PER_PEER MAX_INBOUND_REQUESTS MAX_FOLLOWER_REQUESTS MAX_QUEUED_FOLLOWER_REQUESTS INBOUND_REQUEST_TIMEOUT_MS',
       'src/node/runtime/driver/peerRequests.ts MIN_TIMEOUT_MS',
       'src/core/limits.ts HEIGHT_WINDOW MAX_ORPHANS MAX_EQUIVOCATING_BLOCKS MAX_PROPOSALS_PER_PROPOSER MAX_KNOWN_PEERS',
       'src/node/base/peerBook.ts DISTRUST_AFTER',

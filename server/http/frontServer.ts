@@ -6,6 +6,7 @@ import { createServer } from 'node:http'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
+import { socketBudget } from '../../src/platform/server/socketBudget'
 import { listensEverywhere } from '../address/hostAddresses'
 import { answerPreflight } from './cors'
 import { POST_PATHS } from './endpoints'
@@ -61,7 +62,7 @@ export interface FrontServerInit {
   gate: RelayGate
   /** Defaults to `IDLE_TIMEOUT_MS`. */
   idleTimeoutMs?: number
-  /** Defaults to `MAX_CONNECTIONS`. */
+  /** Defaults to `MAX_CONNECTIONS`, or fewer if file descriptors are short. */
   maxConnections?: number
 }
 
@@ -71,8 +72,10 @@ export class FrontServer {
   /** The sockets that have not been handed to the relay, least recently used first. */
   private readonly httpSockets = new Set<Duplex>()
   private readonly waitingRequests = new WeakMap<Socket, number>()
+  private readonly maxConnections: number
 
   constructor(private readonly init: FrontServerInit) {
+    this.maxConnections = init.maxConnections ?? Math.min(MAX_CONNECTIONS, socketBudget())
     this.server = createServer({
       maxHeaderSize: MAX_HEADER_BYTES,
       headersTimeout: HEADERS_TIMEOUT_MS,
@@ -96,7 +99,7 @@ export class FrontServer {
     this.sockets.add(socket)
     this.httpSockets.add(socket)
     socket.once('close', () => this.forget(socket))
-    if (this.sockets.size <= (this.init.maxConnections ?? MAX_CONNECTIONS)) return
+    if (this.sockets.size <= this.maxConnections) return
     const [oldest = socket] = this.httpSockets
     this.forget(oldest)
     oldest.destroy()

@@ -4,6 +4,7 @@
  */
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client'
 import type { ServerNode } from '../node/serverNode'
+import type { RelayTraffic } from './relayGate'
 
 /**
  * The maximum number of distinct values per metric label. Normally there are only a few, so this
@@ -23,7 +24,7 @@ const DELIVERY_HELP = {
 }
 
 /** The parts of a node from which metrics are read. */
-type MetricsSource = Pick<ServerNode, 'status' | 'slices' | 'mining' | 'counters'>
+type MetricsSource = Pick<ServerNode, 'status' | 'slices' | 'mining' | 'counters' | 'followers'>
 
 type Read<T> = (node: MetricsSource) => T
 
@@ -59,6 +60,7 @@ function cachePerScrape(node: () => ServerNode | null): () => MetricsSource | nu
       status: once(() => currentNode.status()),
       slices: once(() => currentNode.slices()),
       mining: once(() => currentNode.mining()),
+      followers: () => currentNode.followers?.() ?? {},
       counters: currentNode.counters
     })
   }
@@ -71,7 +73,11 @@ function cachePerScrape(node: () => ServerNode | null): () => MetricsSource | nu
 let processMetrics: Registry | undefined
 
 /** @param relaySockets returns the number of WebSockets that are open through the relay gate */
-export function createMetrics(running: () => ServerNode | null, relaySockets: () => number): Registry {
+export function createMetrics(
+  running: () => ServerNode | null,
+  relaySockets: () => number,
+  relayTraffic: () => RelayTraffic = () => ({ sent: 0, received: 0 })
+): Registry {
   const node = cachePerScrape(running)
   const registry = Registry.merge([(processMetrics ??= createProcessMetrics())])
   const register = (kind: typeof Gauge | typeof Counter, { name, help, label, read }: Definition): void => {
@@ -169,6 +175,12 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
     read: n => ({ ...n.slices().info.signatures })
   })
   labelledGauge('peers', 'Peers by transport.', 'transport', n => countBy(n.status().peers.map(peer => peer.transport)))
+  labelledGauge(
+    'followers',
+    'Nodes that follow this server instead of taking part in gossip, by feed: blocks (full nodes) or headers (light nodes).',
+    'feed',
+    n => n.followers?.() ?? {}
+  )
   labelledGauge('round_votes', 'Notarisation votes seen in the current round, by candidate rank.', 'rank', n =>
     Object.fromEntries((n.slices().round?.candidates ?? []).map(candidate => [candidate.rank, candidate.votes]))
   )
@@ -229,6 +241,16 @@ export function createMetrics(running: () => ServerNode | null, relaySockets: ()
       this.set(relaySockets())
     }
   })
+  for (const direction of ['sent', 'received'] as const)
+    new Counter({
+      name: `quorumble_relay_${direction}_bytes_total`,
+      help: `Bytes that the relay has ${direction} on its WebSockets since the start.`,
+      registers: [registry],
+      collect() {
+        this.reset()
+        this.inc(relayTraffic()[direction])
+      }
+    })
   return registry
 }
 

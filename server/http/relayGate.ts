@@ -7,11 +7,18 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { MAX_RELAY_CONNECTIONS } from '../../src/platform/libp2p/limits'
 import type { WebSocketUpgrade } from '../../src/platform/server/sharedPort'
+import { socketBudget } from '../../src/platform/server/socketBudget'
 import { ownPath } from './mountPath'
 import { isLocalClient } from './requestAddress'
 import { throttledSocket } from './throttledSocket'
 
 export type AcceptWebSocket = (upgrade: WebSocketUpgrade) => void
+
+/** The bytes on all of the relay's sockets since the start, without TCP's own headers. */
+export interface RelayTraffic {
+  sent: number
+  received: number
+}
 
 export interface RelayLimits {
   maxSockets: number
@@ -53,9 +60,12 @@ export const RELAY_LIMITS: RelayLimits = {
 const PATHS = new Set(['/', '/relay'])
 
 export class RelayGate {
-  private readonly sockets = new Map<Duplex, string>()
+  private readonly sockets = new Set<Socket>()
   private readonly perAddress = new Map<string, number>()
   private readonly browserSockets = new Set<Duplex>()
+  /** With few file descriptors, a quarter of them stays free for HTTP. */
+  private readonly affordableSockets = 0.75 * socketBudget()
+  private readonly closedTraffic: RelayTraffic = { sent: 0, received: 0 }
   private closed = false
 
   /** @param relay returns the relay's upgrade handler, or null while the relay is not running */
@@ -67,6 +77,12 @@ export class RelayGate {
   /** The number of open sockets. */
   get size(): number {
     return this.sockets.size
+  }
+
+  traffic(): RelayTraffic {
+    const total = { ...this.closedTraffic }
+    for (const socket of this.sockets) addTraffic(total, socket)
+    return total
   }
 
   /** Whether a page is connected. Browsers send an `Origin` header, and this program's nodes do not. */
@@ -82,9 +98,9 @@ export class RelayGate {
     const accept = this.relay()
     const rejection = this.rejectionStatus(request, address)
     if (rejection !== null || accept === null) return sendRejection(client, rejection ?? '503 Service Unavailable')
-    this.track(client, address)
-    if (request.headers.origin !== undefined) this.browserSockets.add(client)
     const socket = client as Socket
+    this.track(socket, address)
+    if (request.headers.origin !== undefined) this.browserSockets.add(client)
     socket.setTimeout(this.limits.idleTimeoutMs, () => socket.destroy())
     accept({ request, socket: throttledSocket(socket, this.limits), head, isLocal: isLocalClient(request) })
   }
@@ -92,29 +108,36 @@ export class RelayGate {
   /** Closes all sockets and rejects new ones. */
   close(): void {
     this.closed = true
-    for (const socket of [...this.sockets.keys()]) socket.destroy()
+    for (const socket of this.sockets) socket.destroy()
   }
 
   private rejectionStatus(request: IncomingMessage, address: string): string | null {
     if (!PATHS.has(ownPath((request.url ?? '').split('?')[0] ?? ''))) return '404 Not Found'
     if (request.method !== 'GET' || String(request.headers.upgrade).toLowerCase() !== 'websocket')
       return '400 Bad Request'
-    if (this.closed || this.sockets.size >= this.limits.maxSockets) return '503 Service Unavailable'
+    if (this.closed || this.sockets.size >= Math.min(this.limits.maxSockets, this.affordableSockets))
+      return '503 Service Unavailable'
     if ((this.perAddress.get(address) ?? 0) >= this.limits.maxSocketsPerAddress) return '429 Too Many Requests'
     return null
   }
 
-  private track(client: Duplex, address: string): void {
-    this.sockets.set(client, address)
+  private track(client: Socket, address: string): void {
+    this.sockets.add(client)
     this.perAddress.set(address, (this.perAddress.get(address) ?? 0) + 1)
     client.once('close', () => {
       this.sockets.delete(client)
+      addTraffic(this.closedTraffic, client)
       this.browserSockets.delete(client)
       const remaining = (this.perAddress.get(address) ?? 1) - 1
       if (remaining === 0) this.perAddress.delete(address)
       else this.perAddress.set(address, remaining)
     })
   }
+}
+
+function addTraffic(total: RelayTraffic, { bytesWritten, bytesRead }: Socket): void {
+  total.sent += bytesWritten
+  total.received += bytesRead
 }
 
 function sendRejection(client: Duplex, status: string): void {

@@ -38,7 +38,11 @@ export async function openGateway(host: string, wantedPort: number, node: () => 
     now: () => node()?.status().at ?? Date.now(),
     // Process metrics start monitors that cannot be stopped, so they wait for the first scrape.
     get metrics() {
-      return (metrics ??= createMetrics(node, () => gate.size))
+      return (metrics ??= createMetrics(
+        node,
+        () => gate.size,
+        () => gate.traffic()
+      ))
     }
   })
   const front = new FrontServer({ files, gate, handler })

@@ -187,7 +187,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     })
     this.#blocks = new BlockQueries(core, options.store, question => this.requests.askPeers(core.peers, question))
     this.#proofs = new ProofQueries(core, options.store, {
-      peers: () => this.links.transports().map(({ peerId }) => peerId),
+      peers: () => core.peers.all().map(({ peer }) => peer),
       ask: (peer, bytes) => this.requests.ask(peer, 'proofRequest', bytes)
     })
     this.#miner = new MinerLauncher(

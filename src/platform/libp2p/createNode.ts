@@ -83,7 +83,8 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     connectionMonitor: { enabled: false },
     services: {
       ...init.services,
-      identify: identify({ runOnConnectionOpen: true }),
+      // `Libp2pNetwork` identifies only its peers in gossip, because a feed does not need it.
+      identify: identify({ runOnConnectionOpen: false }),
       ping: ping({ runOnLimitedConnection: true }),
       pubsub: gate.wrapFactory(pubsub)
     }

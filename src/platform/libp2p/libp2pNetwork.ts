@@ -19,6 +19,7 @@ import type { NodeParts } from './createNode'
 import { EstablishedLinks } from './establishedLinks'
 import { FeedClient } from './feedClient'
 import { FeedServer } from './feedServer'
+import { asError } from './frames'
 import { SCORE_THRESHOLDS } from './gossip'
 import { forwardToAll } from './gossipForwarding'
 import { GossipRouter } from './gossipRouter'
@@ -90,6 +91,7 @@ export class Libp2pNetwork implements Network {
    * links.
    */
   readonly #members = new Set<PeerId>()
+  readonly #identifying = new WeakSet<Connection>()
   readonly #nonce = crypto.getRandomValues(new Uint8Array(NONCE_BYTES))
   #published = 0
   #presenceBatch: Promise<void> | null = null
@@ -171,10 +173,11 @@ export class Libp2pNetwork implements Network {
   async start(handlers: NetworkHandlers): Promise<void> {
     const { libp2p } = this.#parts
     this.#handlers = handlers
-    await this.#requests.serve(
-      (from, bytes) => handlers.onRequest(from, bytes),
-      peer => this.#isBlocked(peer)
-    )
+    await this.#requests.serve({
+      onRequest: (from, bytes) => handlers.onRequest(from, bytes),
+      isBlocked: peer => this.#isBlocked(peer),
+      isFollower: peer => this.#followers.connectionOf(peer) !== undefined
+    })
     if (this.#init.directory) await this.#serve()
     for (const topic of TOPICS) {
       const name = topicName(this.#init.networkId, topic)
@@ -228,7 +231,7 @@ export class Libp2pNetwork implements Network {
   async request(peer: PeerId, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     const connection = this.#cut.has(peer) ? undefined : this.#bestConnection(peer)
     if (!connection) throw new RequestError('unreachable', `no link to ${peer}`)
-    return this.#requests.send(connection, bytes, timeoutMs)
+    return this.#requests.send(connection, bytes, timeoutMs, this.#feeds.statusOf(connection) !== null)
   }
 
   links(): PeerLink[] {
@@ -418,10 +421,21 @@ export class Libp2pNetwork implements Network {
     for (const { remotePeer } of this.#feeds.connections()) this.#members.add(remotePeer.toString())
     if (this.#feeds.isFollowing) this.#links.closeAll()
     else this.#ticksAsFollower = 0
+    for (const connection of this.#connections.decided())
+      if (this.#relays.allowsGossip(connection)) this.#identify(connection)
     this.#links.upkeep(now)
     this.#router.upkeep(this.#gossipPeers(), now)
     const own = this.#ownLinks()
     if (!sameLinks(own, this.#reported.own)) this.#report(own)
+  }
+
+  /** Asks a peer for its protocols and addresses, and asks again if it does not answer in time. */
+  #identify(connection: Connection): void {
+    if (this.#identifying.has(connection)) return
+    this.#identifying.add(connection)
+    this.#parts.libp2p.services.identify.identify(connection).catch((error: unknown) => {
+      if (['TimeoutError', 'AbortError'].includes(asError(error).name)) this.#identifying.delete(connection)
+    })
   }
 
   /**

@@ -62,11 +62,21 @@ export const MAX_INBOUND_REQUESTS_PER_PEER = 16
  */
 export const MAX_INBOUND_REQUESTS = 64
 /**
+ * Maximum number of its followers' requests that a server answers at once. They are counted apart
+ * from the others, so that they never cause a request of the committee to be rejected.
+ */
+export const MAX_FOLLOWER_REQUESTS = 32
+/**
+ * Maximum number of followers' requests that wait for their turn. Further ones are rejected. It
+ * allows almost two from each follower, which a server answers within seconds.
+ */
+export const MAX_QUEUED_FOLLOWER_REQUESTS = 2_048
+/**
  * Maximum number of concurrent outbound requests per connection. libp2p rejects further streams.
  */
 export const MAX_OUTBOUND_REQUESTS_PER_CONNECTION = 64
 /**
- * Time allowed to read, handle and answer an inbound request: a slow peer must not tie up memory.
+ * Time allowed to read an inbound request, and again to answer it: a slow peer must not tie up memory.
  */
 export const INBOUND_REQUEST_TIMEOUT_MS = 20_000
 /**
@@ -168,6 +178,11 @@ export const RESERVATION_TTL_MS = 24 * 24 * 3_600_000
  * connection and one new connection.
  */
 export const MAX_RELAY_CONNECTIONS = MAX_FOLLOWERS + 2 * MAX_TABS_PER_RELAY
+/**
+ * Maximum number of handshakes that a server has under way. It can finish these within a dial's
+ * timeout, and refuses further connections before it spends any cryptography on them.
+ */
+export const MAX_PENDING_HANDSHAKES = 256
 /**
  * Maximum relayed streams per relay connection. This lets one tab be relayed to every possible peer
  * in both directions.

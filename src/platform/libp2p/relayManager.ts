@@ -17,6 +17,7 @@ import {
   REDIAL_SPREAD_MS_PER_FOLLOWER,
   RELAY_DIAL_TIMEOUT_MS
 } from './limits'
+import { transportOf } from './linkManager'
 import type { Directory } from './peerDirectory'
 import { emptyDirectory, followDirectory, parseRelayLines } from './peerDirectory'
 
@@ -127,7 +128,9 @@ export class RelayManager {
     if (feeds.wanted === null) return true
     if (feeds.isFollowing) return false
     const relay = this.#relays.find(other => other.connection === connection)
-    return relay?.membership !== null || feeds.refusalOf(connection) === 'unsupported'
+    // A WebSocket leads to a relay, even while its dial has yet to return.
+    if (relay === undefined) return transportOf(connection) !== 'websocket'
+    return relay.membership !== null || feeds.refusalOf(connection) === 'unsupported'
   }
 
   /** Whether the peer is a relay that this node is connected to. */

@@ -9,7 +9,13 @@ import type { IceServer } from '../libp2p/iceServerExchange'
 import { withHttpPaths } from '../libp2p/httpPath'
 import { Libp2pNetwork } from '../libp2p/libp2pNetwork'
 import { transportOf } from '../libp2p/linkManager'
-import { MAX_RELAY_CONNECTIONS, MAX_RELAYED_STREAMS, MAX_TABS_PER_RELAY, RESERVATION_TTL_MS } from '../libp2p/limits'
+import {
+  MAX_PENDING_HANDSHAKES,
+  MAX_RELAY_CONNECTIONS,
+  MAX_RELAYED_STREAMS,
+  MAX_TABS_PER_RELAY,
+  RESERVATION_TTL_MS
+} from '../libp2p/limits'
 import { createRelayClient } from '../libp2p/tabNode'
 import { findFreePort } from './freePort'
 import { isOwnAddress } from './ownAddress'
@@ -78,7 +84,7 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
     gater: {},
     connectionManager: {
       maxConnections: MAX_RELAY_CONNECTIONS,
-      maxIncomingPendingConnections: MAX_TABS_PER_RELAY,
+      maxIncomingPendingConnections: MAX_PENDING_HANDSHAKES,
       inboundConnectionThreshold: MAX_INBOUND_PER_SECOND
     },
     services: {
@@ -95,7 +101,11 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
       })
     }
   })
-  parts.libp2p.addEventListener('peer:disconnect', ({ detail: peer }) => releaseReservation(parts.libp2p, peer))
+  parts.libp2p.addEventListener('peer:disconnect', ({ detail: peer }) => {
+    releaseReservation(parts.libp2p, peer)
+    // libp2p would remember every visitor until the server stops.
+    parts.libp2p.peerStore.delete(peer).catch(() => undefined)
+  })
   const network = new Libp2pNetwork(parts, {
     networkId: init.networkId,
     relays,

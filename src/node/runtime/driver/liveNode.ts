@@ -330,6 +330,11 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     return this.#ticker.lastBeatAt
   }
 
+  /** Returns the number of nodes that follow this one, by feed. */
+  followers(): Readonly<Record<string, number>> {
+    return this.links.followers()
+  }
+
   get agentId(): string {
     return toHex(agentIdOf(this.kind.publicKey))
   }

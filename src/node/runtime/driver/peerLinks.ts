@@ -3,7 +3,7 @@ import type { PeerView } from '../../../bridge/views/network'
 import type { PeerBook } from '../../base/peerBook'
 import { toHex } from '../../../core/encoding/bytes'
 import { publicKeyOfPeerId } from '../../peerIds'
-import type { LinkTransport, PeerId, PeerLink } from '../../ports'
+import type { Feed, LinkTransport, PeerId, PeerLink } from '../../ports'
 
 const TRANSPORT_PREFERENCE: readonly LinkTransport[] = ['webrtc', 'tab', 'websocket', 'relayed']
 
@@ -23,9 +23,8 @@ export class PeerLinks {
   /**
    * Replaces the known links.
    * @param links all current links in any order, possibly several per peer
-   * @returns the distinct peers, except this node's followers, which the core neither tracks nor asks
    */
-  update(links: readonly PeerLink[]): PeerId[] {
+  update(links: readonly PeerLink[]): void {
     const best = new Map<PeerId, PeerLink>()
     for (const link of links) {
       const known = best.get(link.peerId)
@@ -42,11 +41,17 @@ export class PeerLinks {
         isFollower ? [[peerId, this.#followerKeys.get(peerId) ?? keyOf(peerId)] as const] : []
       )
     )
-    return [...best.keys()].filter(peer => !this.#followerKeys.has(peer))
   }
 
   get size(): number {
     return this.#best.length
+  }
+
+  /** Returns the number of nodes that follow this one, by feed. */
+  followers(): Record<Feed, number> {
+    const counts = { blocks: 0, headers: 0 }
+    for (const { feed, isFollower } of this.#best) if (isFollower && feed !== undefined) counts[feed]++
+    return counts
   }
 
   transports(): Pick<PeerLink, 'peerId' | 'transport'>[] {
