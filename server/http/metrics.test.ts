@@ -50,6 +50,24 @@ it('reads each part of the node’s state only once per metrics scrape, and read
   expect(calls).toEqual({ status: 2, slices: 2, mining: 2 })
 })
 
+it('reports the followers of each feed and the traffic of the relay', async () => {
+  const node = Object.assign(new FakeNode(), { followers: () => ({ blocks: 268, headers: 900 }) })
+  const registry = createMetrics(
+    () => node,
+    () => 0,
+    () => ({ sent: 5000, received: 70 })
+  )
+  await registry.metrics()
+  expect((await registry.metrics()).split('\n')).toEqual(
+    expect.arrayContaining([
+      'quorumble_followers{feed="blocks"} 268',
+      'quorumble_followers{feed="headers"} 900',
+      'quorumble_relay_sent_bytes_total 5000',
+      'quorumble_relay_received_bytes_total 70'
+    ])
+  )
+})
+
 describe('the Prometheus conventions', () => {
   /** Scrapes twice, so that a value that accumulates over scrapes shows. */
   async function scrape(counters: Record<string, number> = { votesCast: 9 }) {

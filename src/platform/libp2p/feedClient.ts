@@ -73,6 +73,11 @@ export class FeedClient {
     return this.#subscriptions.get(connection)?.status ?? null
   }
 
+  /** Whether this server has been asked for a feed. */
+  hasAsked(connection: Connection): boolean {
+    return this.#subscriptions.has(connection)
+  }
+
   refusalOf(connection: Connection): FeedRefusal | null {
     return this.#subscriptions.get(connection)?.refusal ?? null
   }

@@ -11,13 +11,13 @@ import {
   FOLLOWER_TIMEOUT_TICKS,
   MAX_FEED_BACKLOG_BYTES,
   MAX_FEED_MESSAGE_BYTES,
-  MAX_FOLLOWERS,
   MAX_GOSSIP_BYTES,
   MAX_PENDING_PUBLISHES
 } from './limits'
 import { feedProtocol } from './protocols'
 
 export interface FeedServerInit {
+  maxFollowers: number
   /** Called when a connection starts or stops being a follower's, unless it has closed. */
   onRole(connection: Connection, isFollower: boolean): void
   /** Validates a follower's message and passes it on to gossip. */
@@ -150,7 +150,7 @@ export class FeedServer {
       this.#forget(previous)
       previous.stream.abort(new Error('replaced by a newer stream'))
     }
-    if (this.#followers.size >= MAX_FOLLOWERS) return null
+    if (this.#followers.size >= this.#init.maxFollowers) return null
     const follower: Follower = {
       peer,
       connection,

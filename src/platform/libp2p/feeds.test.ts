@@ -1,9 +1,16 @@
 /** @module-tag slow */
+import { webSockets } from '@libp2p/websockets'
+import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import '../server/polyfills'
 import type { Feed, Network, PeerLink, Verdict } from '../../node/ports'
 import { createRelayNetwork } from '../server/relayNode'
+import { createNode } from './createNode'
+import { FeedClient } from './feedClient'
+import { encodeFeedFrame } from './feedFrames'
 import { FeedServer } from './feedServer'
+import { FEED_SERVER_TIMEOUT_TICKS, FOLLOWER_TIMEOUT_TICKS, MAX_FEED_BACKLOG_BYTES, MAX_FOLLOWERS } from './limits'
+import { feedProtocol } from './protocols'
 import { createTabNetwork } from './tabNode'
 
 const networkId = 'feeds'
@@ -83,8 +90,20 @@ afterEach(async () => {
   running = []
 })
 
-async function startServer({ secretKey = newKey(), listenPort = 0, relays = [] as string[] } = {}): Promise<TestNode> {
-  const { network, localAddress } = await createRelayNetwork({ secretKey, networkId, listenPort, announce: [], relays })
+async function startServer({
+  secretKey = newKey(),
+  listenPort = 0,
+  relays = [] as string[],
+  maxFollowers = MAX_FOLLOWERS
+} = {}): Promise<TestNode> {
+  const { network, localAddress } = await createRelayNetwork({
+    secretKey,
+    networkId,
+    listenPort,
+    announce: [],
+    relays,
+    maxFollowers
+  })
   return Object.assign(new TestNode(network), { address: localAddress }).start()
 }
 
@@ -105,7 +124,109 @@ async function startTab(servers: TestNode[], feed: Feed | null, secretKey = newK
   return new TestNode(network).start()
 }
 
+/** Returns a function that performs an extra tick of the instance that has a feed open. */
+async function tickOf(prototype: { tick(): void }, isBusy: (instance: never) => boolean): Promise<() => void> {
+  const tick = vi.spyOn(prototype, 'tick')
+  const instance = await vi.waitUntil(() => tick.mock.contexts.find(context => isBusy(context as never)), eventually)
+  tick.mockRestore()
+  return () => prototype.tick.call(instance)
+}
+const serverTick = () => tickOf(FeedServer.prototype, (server: FeedServer) => server.links().length > 0)
+const followerTick = () => tickOf(FeedClient.prototype, (client: FeedClient) => client.isFollowing)
+
+describe('a server', () => {
+  it('drops a follower that does not read, and keeps feeding the others', async () => {
+    const server = await startServer()
+    const node = await startTab([server], 'blocks')
+    const { libp2p } = await createNode({
+      secretKey: newKey(),
+      networkId,
+      listen: [],
+      announce: [],
+      transports: [webSockets()],
+      gater: {},
+      connectionManager: {},
+      services: {}
+    })
+    await libp2p.start()
+    onTestFinished(() => libp2p.stop())
+    const stream = await libp2p.dialProtocol(multiaddr(server.address), feedProtocol(networkId))
+    stream.send(encodeFeedFrame({ kind: 'subscribe', feed: 'blocks', isSource: true }))
+    stream.pause()
+    await vi.waitFor(() => expect(server.network.links()).toHaveLength(2), eventually)
+    const block = 'x'.repeat(MAX_FEED_BACKLOG_BYTES / 8)
+    for (let count = 1; count <= 16; count++) {
+      server.broadcast(block)
+      await vi.waitFor(() => expect(node.feed).toHaveLength(count), eventually)
+    }
+    expect(server.network.links().map(({ peerId }) => peerId)).toEqual([node.id])
+    await vi.waitFor(() => expect(libp2p.getConnections()).toEqual([]), eventually)
+  })
+
+  it('refuses a follower when it is full, but still lets it take part in gossip', async () => {
+    const server = await startServer({ maxFollowers: 1 })
+    const first = await startTab([server], 'headers')
+    await server.hasLinks([first, 'headers'])
+    const late = await startTab([server], 'headers')
+    await vi.waitFor(() => expect(late.network.info().relays[0]!.error).toContain('the server is full'), eventually)
+    expect([late.network.links(), server.network.links().length]).toEqual([[], 1])
+    late.network.follow!(null)
+    await server.reaches(late)
+    late.network.follow!('blocks')
+    await late.network.request(server.id, Uint8Array.of(1), 10_000)
+    await Promise.all([server.reaches(late), late.reaches(server)])
+    await server.hasLinks([first, 'headers'], [late, 'gossip'])
+  })
+
+  it('keeps an idle feed open, and either end drops it when the other is silent', async () => {
+    const server = await startServer()
+    const node = await startTab([server], 'headers')
+    const [tickServer, tickFollower] = await Promise.all([serverTick(), followerTick()])
+    const since = () => server.network.links()[0]?.since
+    const linkedAt = since()
+    for (let tick = 0; tick < 3 * FOLLOWER_TIMEOUT_TICKS; tick++) {
+      tickServer()
+      tickFollower()
+      await node.network.request(server.id, Uint8Array.of(1), 10_000)
+    }
+    expect(since()).toBe(linkedAt)
+
+    // Nothing can arrive between the ticks of one task.
+    for (let tick = 0; tick <= FOLLOWER_TIMEOUT_TICKS; tick++) tickServer()
+    expect(server.network.links()).toEqual([])
+    await vi.waitFor(() => expect(since()).toBeGreaterThan(linkedAt!), eventually)
+    await node.hasLinks([server, 'headers'])
+    for (let tick = 0; tick <= FEED_SERVER_TIMEOUT_TICKS; tick++) tickFollower()
+    expect(node.network.links()).toEqual([])
+    await node.reaches(server)
+  })
+
+  it.each(['blocks', null] as const)('forgets a follower whose key comes back to follow %s', async feed => {
+    const server = await startServer()
+    const secretKey = newKey()
+    const stale = await startTab([server], 'headers', secretKey)
+    await server.hasLinks([stale, 'headers'])
+    const reloaded = await startTab([server], feed, secretKey)
+    await vi.waitFor(() => expect(stale.network.info().relays[0]!.state).toBe('failed'), eventually)
+    await stale.network.stop()
+    await server.hasLinks([reloaded, feed ?? 'gossip'])
+  })
+})
+
 describe('a follower', () => {
+  it('keeps its peers until the server can feed it', async () => {
+    const server = await startServer()
+    const [node, member] = [await startTab([server], null), await startTab([server], null)]
+    await node.hasLinks([server, 'gossip'], [member, 'gossip'])
+    server.network.cut([node.id, member.id])
+    await member.reaches(node)
+    node.network.follow!('blocks')
+    await member.reaches(node)
+    await node.hasLinks([server, 'gossip'], [member, 'gossip'])
+    server.network.cut([])
+    await node.hasLinks([server, 'blocks'])
+  })
+
   it('receives its own feed, starting with the newest message, and each message is encoded once', async () => {
     const server = await startServer()
     const unused = vi.fn(() => bytesOf('block 1'))

@@ -16,19 +16,18 @@ import type {
 import { RequestError, TOPICS } from '../../node/ports'
 import { ConnectionTable } from './connectionTable'
 import type { NodeParts } from './createNode'
-import { EstablishedLinks } from './establishedLinks'
 import { FeedClient } from './feedClient'
 import { FeedServer } from './feedServer'
-import { asError } from './frames'
 import { SCORE_THRESHOLDS } from './gossip'
 import { forwardToAll } from './gossipForwarding'
 import { GossipRouter } from './gossipRouter'
 import { IceServerCache, serveIceServers } from './iceServerExchange'
 import type { IceServer } from './iceServerExchange'
-import { GOSSIP_DRAIN_TICKS, MAX_GOSSIP_BYTES, PRESENCE_BATCH_MS, UPKEEP_INTERVAL_MS } from './limits'
-import { byPreference, connectionsByPeer, LinkManager, transportOf } from './linkManager'
+import { GOSSIP_DRAIN_TICKS, MAX_FOLLOWERS, MAX_GOSSIP_BYTES, PRESENCE_BATCH_MS, UPKEEP_INTERVAL_MS } from './limits'
+import { LinkList } from './linkList'
+import { connectionsByPeer, LinkManager, transportOf } from './linkManager'
 import { PeerDirectory } from './peerDirectory'
-import { directoryProtocol, requestProtocol, topicName } from './protocols'
+import { directoryProtocol, topicName } from './protocols'
 import { LivenessMonitor } from './livenessMonitor'
 import type { Reservations } from './relayManager'
 import { RelayManager } from './relayManager'
@@ -58,6 +57,8 @@ export interface Libp2pNetworkInit {
   webrtc: boolean
   /** Whether to serve the list of connected peers and the feeds, as a relay does. */
   directory: boolean
+  /** Defaults to `MAX_FOLLOWERS`. */
+  maxFollowers?: number
   /** Returns the STUN and TURN servers that a relay names to its tabs. Defaults to none. */
   iceServers?(): IceServer[]
   /** Whether a connection comes from this machine. Only a server can determine that. */
@@ -82,23 +83,16 @@ export class Libp2pNetwork implements Network {
   readonly #links: LinkManager
   readonly #directory = new PeerDirectory()
   readonly #iceServers: IceServerCache
-  readonly #established = new EstablishedLinks()
+  readonly #list: LinkList
   readonly #router: GossipRouter
   readonly #liveness: LivenessMonitor
   readonly #stopped = new AbortController()
-  /**
-   * Connected peers that support this network's request protocol. Only their connections count as
-   * links.
-   */
-  readonly #members = new Set<PeerId>()
-  readonly #identifying = new WeakSet<Connection>()
   readonly #nonce = crypto.getRandomValues(new Uint8Array(NONCE_BYTES))
   #published = 0
   #presenceBatch: Promise<void> | null = null
   #timer: ReturnType<typeof setInterval> | undefined
   #cut: ReadonlySet<PeerId> = new Set()
   #handlers: NetworkHandlers | null = null
-  #reported: { own: PeerLink[]; followers: readonly PeerLink[] } = { own: [], followers: [] }
   #ticksAsFollower = 0
 
   /** @throws if a relay address is invalid */
@@ -119,12 +113,23 @@ export class Libp2pNetwork implements Network {
       isGossiping: peer => this.#router.isWorking(peer)
     })
     this.#followers = new FeedServer({
+      maxFollowers: init.maxFollowers ?? MAX_FOLLOWERS,
       onRole: (connection, isFollower) => this.#setRole(connection, isFollower),
       onPublish: (from, topic, bytes) => this.#publishFor(from, topic, bytes),
       isBlocked: peer => this.#isBlocked(peer),
       isOutOfSync: () => this.#handlers?.isOutOfSync?.() === true,
       relayLines: () => this.#directory.relayLines(),
-      linkOf: connection => this.#linkOf(connection)
+      linkOf: connection => this.#list.linkOf(connection)
+    })
+    this.#list = new LinkList({
+      networkId: init.networkId,
+      connections: this.#connections,
+      feeds: this.#feeds,
+      followers: this.#followers,
+      allowsGossip: connection => this.#relays.allowsGossip(connection),
+      identify: connection => parts.libp2p.services.identify.identify(connection),
+      isLocal: connection => init.isLocal?.(connection) === true,
+      onChange: links => this.#handlers?.onLinks(links)
     })
     this.#requests = new RequestProtocol(parts.libp2p, init.networkId)
     this.#iceServers = new IceServerCache(init.networkId)
@@ -196,7 +201,7 @@ export class Libp2pNetwork implements Network {
     if (bytes.length > MAX_GOSSIP_BYTES)
       throw new RangeError(`the gossip message has ${bytes.length} bytes, but the limit is ${MAX_GOSSIP_BYTES}`)
     const server = this.#feeds.publish(topic, bytes)
-    const linked = [...new Set(this.#ownConnections().map(({ remotePeer }) => remotePeer.toString()))]
+    const linked = [...new Set(this.#list.ownConnections().map(({ remotePeer }) => remotePeer.toString()))]
     if (this.#feeds.isFollowing)
       return Promise.resolve(server === null ? { sent: [], failed: linked } : { sent: [server], failed: [] })
     return this.#gossip(topic, bytes).then(
@@ -229,13 +234,13 @@ export class Libp2pNetwork implements Network {
   }
 
   async request(peer: PeerId, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
-    const connection = this.#cut.has(peer) ? undefined : this.#bestConnection(peer)
+    const connection = this.#cut.has(peer) ? undefined : this.#list.bestConnection(peer)
     if (!connection) throw new RequestError('unreachable', `no link to ${peer}`)
     return this.#requests.send(connection, bytes, timeoutMs, this.#feeds.statusOf(connection) !== null)
   }
 
   links(): PeerLink[] {
-    return [...this.#ownLinks(), ...this.#followers.links()]
+    return this.#list.all()
   }
 
   info(): NetworkInfo {
@@ -294,9 +299,8 @@ export class Libp2pNetwork implements Network {
 
   /** Records whether a client of this server follows it or takes part in gossip. */
   #setRole(connection: Connection, isFollower: boolean): void {
-    // Each of the protocols that decide a role is this network's own.
-    this.#members.add(connection.remotePeer.toString())
     if (isFollower) {
+      this.#list.addMember(connection.remotePeer.toString())
       if (this.#connections.remove(connection)) this.#upkeep()
     } else {
       this.#connections.decide(connection)
@@ -363,8 +367,7 @@ export class Libp2pNetwork implements Network {
     gate.onStream = changed
     gate.onData = peer => this.#router.noteGossip(peer)
     const onIdentify = ({ detail }: CustomEvent<IdentifyResult>) => {
-      this.#established.recordIdentify(detail.connection)
-      if (detail.protocols.includes(requestProtocol(this.#init.networkId))) this.#members.add(detail.peerId.toString())
+      this.#list.recordIdentify(detail)
       if (this.#init.directory && detail.protocols.includes(directoryProtocol(this.#init.networkId)))
         this.#directory.addRelay(detail.peerId.toString(), this.#credibleAddresses(detail))
       if (this.#connections.isDecided(detail.connection)) changed()
@@ -390,7 +393,7 @@ export class Libp2pNetwork implements Network {
     libp2p.addEventListener(
       'peer:disconnect',
       ({ detail }) => {
-        this.#members.delete(detail.toString())
+        this.#list.forget(detail.toString())
         this.#router.forget(detail.toString())
         this.#directory.removeRelay(detail.toString())
         this.#liveness.forget(detail.toString())
@@ -407,7 +410,7 @@ export class Libp2pNetwork implements Network {
     this.#liveness.upkeep(Date.now())
     if (this.#feeds.isFollowing && ++this.#ticksAsFollower >= GOSSIP_DRAIN_TICKS)
       this.#parts.gate.reset(this.#feeds.connections())
-    if (this.#init.directory && this.#followers.links() !== this.#reported.followers) this.#report(this.#ownLinks())
+    this.#list.reportFollowers()
   }
 
   /**
@@ -418,24 +421,11 @@ export class Libp2pNetwork implements Network {
     if (this.#stopped.signal.aborted || this.#parts.libp2p.status !== 'started') return
     const now = Date.now()
     this.#relays.upkeep(now)
-    for (const { remotePeer } of this.#feeds.connections()) this.#members.add(remotePeer.toString())
     if (this.#feeds.isFollowing) this.#links.closeAll()
     else this.#ticksAsFollower = 0
-    for (const connection of this.#connections.decided())
-      if (this.#relays.allowsGossip(connection)) this.#identify(connection)
     this.#links.upkeep(now)
     this.#router.upkeep(this.#gossipPeers(), now)
-    const own = this.#ownLinks()
-    if (!sameLinks(own, this.#reported.own)) this.#report(own)
-  }
-
-  /** Asks a peer for its protocols and addresses, and asks again if it does not answer in time. */
-  #identify(connection: Connection): void {
-    if (this.#identifying.has(connection)) return
-    this.#identifying.add(connection)
-    this.#parts.libp2p.services.identify.identify(connection).catch((error: unknown) => {
-      if (['TimeoutError', 'AbortError'].includes(asError(error).name)) this.#identifying.delete(connection)
-    })
+    this.#list.upkeep()
   }
 
   /**
@@ -454,57 +444,8 @@ export class Libp2pNetwork implements Network {
   /** Returns the connections that may carry gossip to each member that is not cut. */
   #gossipPeers(): Map<PeerId, Connection[]> {
     if (this.#feeds.isFollowing) return new Map()
-    const peers = [...connectionsByPeer({ getConnections: () => this.#ownConnections() })]
+    const peers = [...connectionsByPeer({ getConnections: () => this.#list.ownConnections() })]
     return new Map(peers.filter(([peer]) => !this.#cut.has(peer)))
-  }
-
-  /** Returns the connections that count as links, except those of this node's followers. */
-  #ownConnections(): Connection[] {
-    if (this.#feeds.isFollowing) return this.#feeds.connections()
-    return this.#connections.decided().filter(connection => {
-      const peer = connection.remotePeer.toString()
-      return (
-        this.#established.has(connection) &&
-        this.#members.has(peer) &&
-        this.#relays.allowsGossip(connection) &&
-        this.#followers.connectionOf(peer) === undefined
-      )
-    })
-  }
-
-  #ownLinks(): PeerLink[] {
-    const feed = this.#feeds.isFollowing ? this.#feeds.wanted : null
-    const links = new Map<string, PeerLink>()
-    for (const connection of this.#ownConnections()) {
-      const link = { ...this.#linkOf(connection), ...(feed !== null && { feed }) }
-      const known = links.get(link.peerId + link.transport)
-      if (known === undefined || link.since < known.since) links.set(link.peerId + link.transport, link)
-    }
-    return [...links.values()]
-  }
-
-  #linkOf(connection: Connection): PeerLink {
-    return {
-      peerId: connection.remotePeer.toString(),
-      transport: transportOf(connection),
-      since: connection.timeline.open,
-      ...(this.#init.isLocal?.(connection) && { isLocal: true })
-    }
-  }
-
-  #report(own: PeerLink[]): void {
-    this.#reported = { own, followers: this.#followers.links() }
-    this.#handlers?.onLinks([...own, ...this.#reported.followers])
-  }
-
-  #bestConnection(peer: PeerId): Connection | undefined {
-    return (
-      this.#followers.connectionOf(peer) ??
-      this.#connections
-        .all()
-        .filter(connection => connection.remotePeer.toString() === peer && this.#established.has(connection))
-        .sort(byPreference)[0]
-    )
   }
 
   #isBlocked(peer: PeerId): boolean {
@@ -517,9 +458,3 @@ export class Libp2pNetwork implements Network {
 }
 
 const withoutPeerId = (address: Multiaddr): string => address.toString().replace(/\/p2p\/\w+$/, '')
-
-const sameLink = (a: PeerLink, b: PeerLink): boolean =>
-  a.peerId === b.peerId && a.transport === b.transport && a.since === b.since && a.feed === b.feed
-
-const sameLinks = (a: readonly PeerLink[], b: readonly PeerLink[]): boolean =>
-  a.length === b.length && a.every((link, index) => sameLink(link, b[index]!))

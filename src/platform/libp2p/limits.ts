@@ -109,7 +109,7 @@ export const MAX_PENDING_PUBLISHES = 1024
  * Maximum number of followers that a server writes to in one task. That takes a few milliseconds, so
  * a vote that arrives during a broadcast waits no longer.
  */
-export const FAN_OUT_WRITES_PER_TASK = 32
+export const FAN_OUT_WRITES_PER_TASK = 16
 /** A task of a broadcast also ends after this many bytes, because each copy is encrypted separately. */
 export const FAN_OUT_BYTES_PER_TASK = 512 * 1024
 /**

@@ -181,13 +181,26 @@ export class RelayManager {
     for (const relay of this.#relays)
       if (relay.connection && relay.connection.status !== 'open')
         this.#markFailed(relay, 'the connection to the relay was lost', now)
-    feeds.upkeep(this.#relays.flatMap(({ connection }) => connection ?? []))
+    feeds.upkeep(this.#feedServers())
     for (const relay of this.#relays) if (relay.connection && !relay.busy) this.#reconcile(relay, relay.connection, now)
     if (this.#init.discoversRelays) this.#updateDiscovered()
     for (const relay of this.#relays) {
       const isNeeded = !relay.hasRefusedFeed || !feeds.isFollowing
       if (!relay.connection && !relay.busy && isNeeded && relay.backoff.isReady(now)) void this.#connect(relay)
     }
+  }
+
+  /**
+   * Returns the connections to the relays that may serve this node a feed. A node in gossip does not
+   * give up its peers for a relay that is cut off from it or out of sync.
+   */
+  #feedServers(): Connection[] {
+    const ownId = this.#libp2p.peerId.toString()
+    return this.#relays.flatMap(({ connection, directory }) =>
+      connection !== null && (directory.peers.get(ownId) !== false || this.#init.feeds.hasAsked(connection))
+        ? [connection]
+        : []
+    )
   }
 
   /** Joins or leaves gossip at a connected relay, or disconnects if it is of no use to a follower. */
@@ -323,7 +336,7 @@ function parseAddress(text: string): Multiaddr[] {
   }
 }
 
-const FULL_SERVER = `the server already has ${MAX_FOLLOWERS} followers, so this node can join only when one leaves`
+const FULL_SERVER = 'the server is full, so this node will join when another leaves'
 
 const reservationFailure = ({ message }: Error): string =>
   message.includes('RESERVATION_REFUSED')

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import '../server/polyfills'
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import type { Delivery, LinkTransport, Network, NetworkHandlers, Verdict } from '../../node/ports'
@@ -95,6 +95,20 @@ const defaultHandlers: NetworkHandlers = {
 const fails = (code: RequestError['code']) => () => Promise.reject(new RequestError(code, code))
 
 describe('CompositeNetwork', () => {
+  it('passes a feed to and from the adapters that have feeds, even before it starts', async () => {
+    const feeds = { follow: vi.fn(), broadcast: vi.fn() }
+    const libp2p = Object.assign(new FakeAdapter('websocket', fails('refused')), feeds)
+    const composite = new CompositeNetwork([new FakeAdapter('tab', fails('refused')), libp2p])
+    composite.follow('blocks')
+    composite.broadcast('headers', () => Uint8Array.of(1))
+    await composite.start({ ...defaultHandlers, onFeed: async () => 'reject' })
+    expect(feeds.follow.mock.calls).toEqual([['blocks']])
+    expect(feeds.broadcast.mock.calls.map(([feed, encode]) => [feed, encode()])).toEqual([
+      ['headers', Uint8Array.of(1)]
+    ])
+    expect(await libp2p.handlers!.onFeed!('friend', Uint8Array.of(2))).toBe('reject')
+  })
+
   it('validates a message only once when two adapters deliver it, but validates a deliberate resend again (R7)', async () => {
     const [a, b] = [new FakeAdapter('tab', fails('refused')), new FakeAdapter('webrtc', fails('refused'))]
     const verdicts: Verdict[] = ['ignore', 'accept']

@@ -48,6 +48,8 @@ export interface RelayNodeInit {
   relays?: readonly string[]
   /** Returns the STUN and TURN servers that tabs should use. Defaults to none. */
   iceServers?: () => IceServer[]
+  /** Defaults to `MAX_FOLLOWERS`. */
+  maxFollowers?: number
 }
 
 export interface RelayNode {
@@ -114,6 +116,7 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
     webrtc: false,
     directory: true,
     iceServers: init.iceServers,
+    maxFollowers: init.maxFollowers,
     isLocal: connection => isLocal(connection, sharedPort),
     rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
   })
