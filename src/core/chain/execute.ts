@@ -47,6 +47,8 @@ export interface ChainRules {
   readonly vrf: VrfScheme
   /** Overrides the transaction rules. The simulator uses this to inject deliberate bugs. */
   readonly transactions?: TransactionRules
+  /** Overrides the choice of each validator set, for the same purpose. */
+  readonly elect?: typeof elect
   /**
    * A cache of block execution results that all nodes in one process share. The block hash is a
    * safe key, because it covers every input of the execution.
@@ -176,7 +178,7 @@ function settleMembers(edit: StateEdit, rules: ChainRules, parent: WorldState, h
   const isMember = memberPredicate(edit, height, genesis)
   const members = expectedAgents(edit).filter(isMember)
   settleAttendance(edit, agent => isRecent(agent) || isMember(agent), true)
-  const { set, seating } = elect(edit, members, height, genesis)
+  const { set, seating } = (rules.elect ?? elect)(edit, members, height, genesis)
   writeSeating(edit, seating)
   const { sets } = edit.decidedSets()
   edit.decideSets(epochOf(height + 1, epochLength), [...sets.slice(1), set].slice(-(lookahead + 1)))

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { checkGenesis, createGenesis } from '../chain/genesis'
+import { verifyZip215 } from '../crypto/ed25519'
 import { signTransaction } from '../crypto/signing'
 import { cachedHex } from '../encoding/bytes'
 import { encode } from '../encoding/codec'
@@ -7,12 +8,14 @@ import { nameToBytes } from '../names'
 import { AGENT_ACTIVE, AGENT_LEFT, CheckpointPayload, DepositPayload, UpgradePayload } from '../schema'
 import { seatingOf } from '../state/seating'
 import { Hall } from '../testing/hall'
+import { checkWitness, makeWitness } from '../state/witness'
 import { compose, signerAt } from '../testing/network'
 import { Room } from '../testing/room'
 import { TX_CHECKPOINT, TX_DEPOSIT, TX_UPGRADE } from '../transactions/dispatcher'
 import { signLightRegistration } from '../transactions/lightRegistration'
 import { committeeTurns } from './committeeTurns'
-import { MEMBERSHIP_STAKE } from './validatorSet'
+import { isOnCommittee } from './committee'
+import { MEMBERSHIP_INVITED, MEMBERSHIP_STAKE } from './validatorSet'
 
 const range = (from, to) => Array.from({ length: to - from }, (_, i) => from + i)
 const keyOf = number => cachedHex(signerAt(number).publicKey)
@@ -31,6 +34,25 @@ function newcomers(hall, blocks, onBlock = () => {}) {
     return hall.validators.filter(number => !before.includes(number))
   })
 }
+
+const [BRONZE, SILVER] = [1_000_000n, 10_000_000n]
+
+/** A room whose authority has a bronze deposit, and whose other members have these deposits. */
+function stakeHall(committeeSize, amounts) {
+  const founder = { publicKey: signerAt(0).publicKey, name: nameToBytes('Server'), balance: 0n, deposit: BRONZE }
+  const hall = new Hall({ committeeSize, membership: MEMBERSHIP_STAKE, registrationGrant: SILVER, agents: [founder] })
+  hall.admit(amounts.length).mine(2)
+  const deposits = amounts.flatMap((amount, i) =>
+    amount === 0n ? [] : sign(hall, i + 1, TX_DEPOSIT, DepositPayload, { amount })
+  )
+  return hall.mine(20, deposits)
+}
+
+const proposersOf = hall =>
+  hall.network.rules
+    .familyOf(hall.state)
+    .ranking(hall.state)
+    .map(({ publicKey }) => hall.numberOf(cachedHex(publicKey)))
 
 describe('R20: a bounded committee', () => {
   it('lets everybody vote in a class that fits, without a queue', () => {
@@ -57,10 +79,65 @@ describe('R20: a bounded committee', () => {
 
   it('lets only validators propose', () => {
     const hall = new Hall({ committeeSize: 6 }).admit(40).mine(12)
-    const proposers = hall.network.rules.familyOf(hall.state).ranking(hall.state)
-    expect(new Set(proposers.map(({ publicKey }) => cachedHex(publicKey)))).toEqual(
-      new Set(hall.state.currentSet.weights.keys())
+    expect(new Set(proposersOf(hall))).toEqual(new Set(hall.validators))
+  })
+
+  it('ranks only proposers that take part in the rounds, also while seats are empty', () => {
+    const open = new Hall({ committeeSize: 8 }).admit(30).mine(12)
+    for (const number of range(1, 31)) if (!open.validators.slice(0, 5).includes(number)) open.silent.add(number)
+    const stake = stakeHall(
+      8,
+      range(0, 30).map(i => (i < 3 ? BRONZE : 0n))
     )
+    const guests = new Set()
+    for (const hall of [open, stake])
+      newcomers(hall, 36, ({ state, validators }) => {
+        for (const number of proposersOf(hall)) {
+          expect(isOnCommittee(state, signerAt(number).publicKey)).toBe(true)
+          if (hall === stake && !validators.includes(number)) guests.add(number)
+        }
+      })
+    expect(guests.size, 'members without a deposit that can earn one').toBeGreaterThan(8)
+  })
+
+  it('gives equal deposits turns, although the authority has a smaller one', { tags: 'slow' }, () => {
+    const hall = stakeHall(
+      4,
+      range(0, 24).map(() => SILVER)
+    )
+    expect(new Set(newcomers(hall, 4 * 56)).size).toBe(24)
+  })
+
+  it('R17: lets no proposer fill the seats with its friends by censoring heartbeats', { tags: 'slow' }, () => {
+    const hall = new Hall({ committeeSize: 16, membership: MEMBERSHIP_INVITED }, 64).mine(16)
+    const isFriend = number => number % 8 === 7
+    for (const number of range(0, 64)) if (!isFriend(number)) hall.silent.add(number)
+    newcomers(hall, 200, ({ state, validators }) => {
+      expect(3 * validators.filter(isFriend).length).toBeLessThan(validators.length)
+      expect(seatingOf(state).members).toBe(64)
+    })
+  })
+
+  it('keeps an open room rotating past silent members while one agent proposes every block', { tags: 'slow' }, () => {
+    const hall = new Hall({ committeeSize: 6 })
+    hall.soleProposer = 0
+    hall.admit(40).mine(12)
+    for (const number of range(1, 41)) if (number % 2 === 0) hall.silent.add(number)
+    hall.mine(80)
+    expect(newcomers(hall, 60).length).toBeGreaterThan(10)
+  })
+
+  it('lets a light node execute the blocks of a crowded room from their witnesses', { tags: 'slow' }, () => {
+    const hall = new Hall({ committeeSize: 5 }).admit(20)
+    for (let height = 1; height <= 28; height++) {
+      if (height === 6) for (const number of range(10, 18)) hall.silent.add(number)
+      const parent = hall.tip
+      const { header, signature, transactions } = hall.mine().tip
+      const block = { header, signature, transactions }
+      const { value: witness } = makeWitness(hall.network.rules, parent.state, block)
+      const checked = checkWitness(hall.network.rules, parent.header.stateRoot, block, witness, verifyZip215)
+      expect(checked.value, `height ${height}`).toEqual(header.stateRoot)
+    }
   })
 
   it('draws a new order for every lap', { tags: 'slow' }, () => {
@@ -119,14 +196,10 @@ describe('R20: a bounded committee', () => {
   })
 
   it('never gives the seat of a large deposit to a small one', () => {
-    const founder = { publicKey: signerAt(0).publicKey, name: nameToBytes('Server'), balance: 0n, deposit: 1_000_000n }
-    const parameters = { membership: MEMBERSHIP_STAKE, registrationGrant: 10_000_000n, agents: [founder] }
-    const hall = new Hall({ committeeSize: 5, ...parameters }).admit(30).mine(2)
-    const amountOf = number => (number > 28 ? 10_000_000n : 1_000_000n)
-    const deposits = range(1, 31).map(number =>
-      sign(hall, number, TX_DEPOSIT, DepositPayload, { amount: amountOf(number) })
-    )
-    hall.mine(60, deposits)
+    const hall = stakeHall(
+      5,
+      range(1, 31).map(number => (number > 28 ? SILVER : BRONZE))
+    ).mine(40)
     const rotated = newcomers(hall, 40, ({ validators }) =>
       expect(validators).toEqual(expect.arrayContaining([29, 30]))
     )

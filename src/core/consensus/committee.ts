@@ -14,12 +14,12 @@ import { MAX_STANDBY, ROTATION_BLOCKS, STANDBY_MEMBERS, WAITING_LIFETIMES } from
 import type { AgentRecord, Genesis, ValidatorEntry } from '../schema'
 import { expectedAgents, isListed } from '../state/attendance'
 import { spaceOf } from '../state/provedSpace'
-import { seatingOf, standbyKeys } from '../state/seating'
+import { guestsOf, seatingOf, standbyKeys } from '../state/seating'
 import type { Lap, Seating } from '../state/seating'
 import { isAlive } from '../state/worldState'
 import type { StateReader, WorldState } from '../state/worldState'
 import { newLap, restOfLap } from './seatQueue'
-import { agentsWithWeight, MEMBERSHIP_OPEN, selectCommittee } from './validatorSet'
+import { agentsWithWeight, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, selectCommittee } from './validatorSet'
 
 const keyOf = ({ publicKey }: { publicKey: Uint8Array }): string => cachedHex(publicKey)
 
@@ -41,14 +41,36 @@ export function memberPredicate(state: StateReader, height: number, genesis: Gen
   const isPresent = state.presencePredicate(height, genesis.heartbeatTtl)
   const seating = seatingOf(state)
   if (seating === null) return isPresent
-  const overdue = seating.standby.filter(({ calledAt }) => calledAt + answerBlocks(genesis) <= height)
+  const overdue = overdueCalls(state, seating, height, genesis)
   const expected = new Set([...state.decidedSets().sets.at(-1)!, ...overdue].map(keyOf))
-  return agent => isPresent(agent) || (!expected.has(keyOf(agent)) && isAlive(agent, height, waitingLifetime(genesis)))
+  const isWaiting = state.presencePredicate(height, waitingLifetime(genesis))
+  return agent => (expected.has(keyOf(agent)) ? isPresent(agent) : isWaiting(agent))
 }
 
-/** Whether the agent is in one of the decided sets of a crowded room, or the room is not crowded. */
-export const isOnCommittee = (state: WorldState, publicKey: Uint8Array): boolean =>
-  seatingOf(state) === null || state.sets.some(({ weights }) => weights.has(cachedHex(publicKey)))
+/**
+ * Returns the calls whose time for an answer has passed. That time lasts until an honest proposer
+ * could have included the answer (R17), or a censor could give every seat to its friends. An open
+ * room does without this delay, because free keys are an easier way to its seats.
+ */
+function overdueCalls(state: StateReader, { standby }: Seating, height: number, genesis: Genesis): Seating['standby'] {
+  const expired = standby.filter(({ calledAt }) => calledAt + answerBlocks(genesis) <= height)
+  if (expired.length === 0 || genesis.membership === MEMBERSHIP_OPEN) return expired
+  const honestProposerSince = state.honestProposerSince()
+  return expired.filter(({ calledAt }) => calledAt + answerBlocks(genesis) / 2 <= honestProposerSince)
+}
+
+/**
+ * Whether the agent takes part in the rounds. In a crowded room, that takes a place in one of the
+ * decided sets, or a turn as a guest proposer.
+ */
+export function isOnCommittee(state: WorldState, publicKey: Uint8Array): boolean {
+  const seating = seatingOf(state)
+  return (
+    seating === null ||
+    state.sets.some(({ weights }) => weights.has(cachedHex(publicKey))) ||
+    guestsOf(seating).some(guest => equalBytes(guest.publicKey, publicKey))
+  )
+}
 
 /**
  * Returns the lifetime, in blocks, that the agent's heartbeats must keep to in this state.
@@ -93,7 +115,9 @@ export function elect(state: StateReader, members: readonly AgentRecord[], heigh
   seats.dismissStandby(set)
   seats.callStandby()
   const { lap, standby } = seats
-  return { set, seating: { members: members.length, vacancies: genesis.committeeSize - set.length, lap, standby } }
+  const vacancies = genesis.committeeSize - set.length
+  const guests = genesis.membership === MEMBERSHIP_STAKE ? vacancies : 0
+  return { set, seating: { members: members.length, vacancies, guests, lap, standby } }
 }
 
 /**
@@ -160,8 +184,8 @@ class Seats {
   callStandby(): void {
     const wanted = (): number => Math.min(MAX_STANDBY, STANDBY_MEMBERS + this.vacancies) - this.standby.length
     if (wanted() <= 0) return
-    const lightest = Math.min(...this.seated.map(agent => this.#weightOf(agent)))
-    const heavier = this.#waiting().filter(agent => this.#weightOf(agent) > lightest)
+    const lightest = this.#nextToRetire() ?? this.seated[0]
+    const heavier = this.#waiting().filter(agent => lightest && this.#weightOf(agent) > this.#weightOf(lightest))
     for (const agent of this.#heaviestFirst(heavier).slice(0, wanted())) this.#call(agent)
     this.#callFromLap(wanted())
     if (wanted() <= 0 || this.#waiting().length === 0 || this.lap.start === this.height) return
@@ -182,15 +206,22 @@ class Seats {
     this.seated.push(next)
   }
 
-  /** Ends the standby of those in `set`, and of those that have been too light for a seat for long enough. */
+  /**
+   * Ends the standby of those in `set`, and of those that have been too light for a seat for long
+   * enough. In an open room it also ends that of silent members, which R17 may keep from expiring.
+   */
   dismissStandby(set: readonly ValidatorEntry[]): void {
     const keys = new Set(set.map(keyOf))
     const retiring = this.vacancies > 0 ? undefined : this.#nextToRetire()
     const needed = retiring === undefined ? 1 : this.#weightOf(retiring)
+    const { genesis, height } = this
+    const mayStay = (agent: AgentRecord): boolean =>
+      this.#weightOf(agent) >= needed &&
+      (genesis.membership !== MEMBERSHIP_OPEN || isAlive(agent, height, genesis.heartbeatTtl))
     this.standby = this.standby.filter(
       entry =>
         !keys.has(keyOf(entry)) &&
-        (this.#weightOf(entry) >= needed || this.height < entry.calledAt + answerBlocks(this.genesis))
+        (height < entry.calledAt + answerBlocks(genesis) || mayStay(this.#members.get(keyOf(entry))!))
     )
   }
 

@@ -10,7 +10,7 @@ import type { Failure } from '../result'
 import { AGENT_PENALISED } from '../schema'
 import type { AgentRecord, ChainConfig, Genesis, Header } from '../schema'
 import { expectedAgents } from '../state/attendance'
-import { seatingOf } from '../state/seating'
+import { guestsOf, seatingOf } from '../state/seating'
 import type { Seating } from '../state/seating'
 import type { WorldState } from '../state/worldState'
 import type { Family, Payout, RankedProposer, RoundClock, Turn } from './family'
@@ -20,12 +20,13 @@ export const NO_CLAIM = new Uint8Array(0)
 
 const isUnpenalised = ({ status }: AgentRecord): boolean => status !== AGENT_PENALISED
 
-/**
- * Returns the agents that propose in a crowded room (R20), in registry order. While seats are empty,
- * members on standby make up the number, so that a newcomer without a deposit can still earn one.
- */
-function committeeProposers(parent: WorldState, { standby, vacancies }: Seating): AgentRecord[] {
-  const members = [...parent.decidedSets().sets[0]!, ...standby.slice(0, vacancies)]
+/** A guest is ranked this many blocks after its call, which gives its node time to join the rounds. */
+const GUEST_NOTICE_BLOCKS = 2
+
+/** Returns the agents that propose in a crowded room (R20), in registry order. */
+function committeeProposers(parent: WorldState, seating: Seating): AgentRecord[] {
+  const guests = guestsOf(seating).filter(({ calledAt }) => calledAt + GUEST_NOTICE_BLOCKS <= parent.height)
+  const members = [...parent.decidedSets().sets[0]!, ...guests]
   const positions = new Set(members.map(({ publicKey }) => parent.positionOf(publicKey)!))
   return [...positions].sort((a, b) => a - b).map(position => parent.agentAt(position))
 }

@@ -16,6 +16,7 @@ const RECORD_NUMBER = 3
 /** The length of the longest place in a lap: a group byte, a height and a public key. */
 const MAX_PLACE_BYTES = 37
 
+const U8 = new UintNumberType(1)
 const U32 = new UintNumberType(4)
 const Bytes32 = new ByteVectorType(32)
 
@@ -29,11 +30,13 @@ export type Lap = ValueOf<typeof Lap>
 /**
  * - `members` counts the room's members, seated or not, at the end of the last epoch.
  * - `vacancies` counts the empty seats in the newest decided set.
+ * - `guests` is the number of members on standby that may propose (see `guestsOf`).
  * - `standby` lists the members that have been called and are next for a seat, first called first.
  */
 const Seating = new ContainerType({
   members: U32,
-  vacancies: new UintNumberType(1),
+  vacancies: U8,
+  guests: U8,
   lap: Lap,
   standby: new ListCompositeType(new ContainerType({ publicKey: Bytes32, calledAt: U32 }), MAX_STANDBY)
 })
@@ -51,6 +54,12 @@ export const seatingOf = (state: StateReader): Seating | null =>
 export const standbyKeys = memo(
   ({ standby }: Seating): ReadonlySet<string> => new Set(standby.map(({ publicKey }) => cachedHex(publicKey)))
 )
+
+/**
+ * Returns the members that propose without a seat. While a stake room has empty seats, members on
+ * standby make up the number of proposers, so that a newcomer can earn a deposit.
+ */
+export const guestsOf = ({ standby, guests }: Seating): Seating['standby'] => standby.slice(0, guests)
 
 export function writeSeating(edit: StateEdit, seating: Seating | null): void {
   if (!edit.knowsCommittee) return

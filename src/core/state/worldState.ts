@@ -274,7 +274,7 @@ export abstract class StateReader {
    * proposer, or 0 if there is none (R17). It walks back through the chain until the distinct
    * proposers hold a third of the current weight, which is more than Byzantine validators hold.
    */
-  #honestProposerSince(): number {
+  honestProposerSince(): number {
     const weights = new Map(
       (this.decidedSets().sets[0] ?? []).map(({ publicKey, weight }) => [cachedHex(publicKey), weight])
     )
@@ -305,7 +305,7 @@ export abstract class StateReader {
     return agent => {
       if (isAlive(agent, height, ttl)) return true
       if (agent.status !== AGENT_ACTIVE || !this.knowsLeaving) return false
-      honestProposerSince ??= this.#honestProposerSince()
+      honestProposerSince ??= this.honestProposerSince()
       return agent.lastHeartbeat + Math.floor(ttl / 2) > honestProposerSince
     }
   }

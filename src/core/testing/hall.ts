@@ -16,16 +16,18 @@ export class Hall {
   readonly network: TestNetwork
   /** The numbers of the members that send nothing. */
   readonly silent = new Set<number>()
+  /** The member that proposes every block, like the owner of a huge plot, or null to follow the ranking. */
+  soleProposer: number | null = null
   tip: BlockEntry
   readonly #numbers = new Map<string, number>()
   #arriving: Signer[] = []
 
-  /** Member 0 founds the room and is its authority. The other parameters are those of a new room. */
-  constructor(parameters: Partial<Genesis> = {}) {
+  /** Member 0 is the first founder and the authority. The other parameters are those of a new room. */
+  constructor(parameters: Partial<Genesis> = {}, founders = 1) {
     const authority = signerAt(0).publicKey
     const defaults = { schemaVersion: COMMITTEE_RULES, epochLength: 2, lookahead: 2, committeeSize: 32, authority }
-    this.network = createNetwork(1, { ...defaults, ...parameters })
-    this.#numbers.set(cachedHex(authority), 0)
+    this.network = createNetwork(founders, { ...defaults, ...parameters })
+    this.network.signers.forEach(({ publicKey }, number) => this.#numbers.set(cachedHex(publicKey), number))
     this.tip = this.network.tree.final
   }
 
@@ -57,10 +59,10 @@ export class Hall {
       const registrations = this.#arriving.map(signer => compose.register(networkId, signer, 'Student'))
       const heartbeats = signers.flatMap((signer, number) => (this.silent.has(number) ? [] : this.#heartbeatOf(signer)))
       const ranking = this.network.rules.familyOf(this.state).ranking(this.state)
-      const rank = ranking.findIndex(({ publicKey }) => !this.silent.has(this.numberOf(cachedHex(publicKey))))
-      const proposers = ranking.map(({ publicKey }) => signers[this.numberOf(cachedHex(publicKey))]!)
+      const proposers = ranking.map(({ publicKey }) => this.numberOf(cachedHex(publicKey)))
+      const rank = proposers.findIndex(number => !this.silent.has(number) && number === (this.soleProposer ?? number))
       const transactions = [...(i === 0 ? extra : []), ...registrations, ...heartbeats]
-      this.tip = makeBlock({ ...this.network, signers: [proposers[rank]!] }, this.tip, { rank, transactions })
+      this.tip = makeBlock({ ...this.network, signers: [signers[proposers[rank]!]!] }, this.tip, { rank, transactions })
       this.#arriving = []
     }
     return this

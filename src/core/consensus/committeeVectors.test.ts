@@ -1,0 +1,47 @@
+/** @module-tag slow */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { cachedHex, toHex } from '../encoding/bytes'
+import { seatingOf } from '../state/seating'
+import { Hall } from '../testing/hall'
+import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN } from './validatorSet'
+
+/**
+ * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
+ * src/core/consensus/committeeVectors.test.ts`.
+ */
+const FILE = new URL('../../../vectors/committee.json', import.meta.url)
+const [MEMBERS, SEATS, EPOCHS] = [18, 5, 32]
+/** Every third member is silent between these heights. */
+const SILENCE = { from: 8, until: 48 }
+
+/** Records the election at the end of each epoch. Members are given by their number. */
+function electionsOf(hall: Hall) {
+  const numbers = (members: readonly { publicKey: Uint8Array }[]): string =>
+    members.map(({ publicKey }) => hall.numberOf(cachedHex(publicKey))).join(' ')
+  const elections = Array.from({ length: EPOCHS }, () => {
+    if (hall.tip.height === SILENCE.from) for (let number = 1; number < MEMBERS; number += 3) hall.silent.add(number)
+    if (hall.tip.height === SILENCE.until) hall.silent.clear()
+    const { state } = hall.mine(2)
+    const { members, lap, standby } = seatingOf(state)!
+    return {
+      height: state.height,
+      members,
+      lapStart: lap.start,
+      elected: numbers(state.decidedSets().sets.at(-1)!),
+      standby: numbers(standby),
+      stateRoot: toHex(state.root)
+    }
+  })
+  return { networkId: toHex(hall.network.networkId), elections }
+}
+
+it('R20: reproduces the golden vectors of two crowded rooms byte for byte', () => {
+  const vectors = {
+    open: electionsOf(new Hall({ committeeSize: SEATS, membership: MEMBERSHIP_OPEN }).admit(MEMBERS - 1)),
+    invited: electionsOf(new Hall({ committeeSize: SEATS, membership: MEMBERSHIP_INVITED }, MEMBERS))
+  }
+  const fresh = `${JSON.stringify(vectors, null, 1)}\n`
+  if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
+  expect(fresh).toBe(readFileSync(FILE, 'utf8'))
+})
