@@ -9,6 +9,7 @@ import type { ValueOf } from '../encoding/ssz'
 import { MAX_STANDBY } from '../limits'
 import { memo } from '../memo'
 import { cachedRecordReader, readCustomRecord, writeCustomRecord } from './customRecords'
+import { WorldState } from './worldState'
 import type { StateEdit, StateReader } from './worldState'
 
 /** The number of the state record (see customRecords.ts). Custom transactions cannot write to it. */
@@ -46,9 +47,14 @@ const read = cachedRecordReader(RECORD_NUMBER, bytes => ({
   seating: bytes.length === 0 ? null : decodeTrusted(Seating, bytes)
 }))
 
+/** A node asks about its newest states on almost every input, and each look-up in the tree allocates. */
+const readCommitted = memo((state: WorldState) => read(state) ?? { seating: null })
+
 /** Returns null unless the room is crowded. */
-export const seatingOf = (state: StateReader): Seating | null =>
-  state.knowsCommittee ? (read(state)?.seating ?? null) : null
+export function seatingOf(state: StateReader): Seating | null {
+  if (!state.knowsCommittee) return null
+  return (state instanceof WorldState ? readCommitted(state) : read(state))?.seating ?? null
+}
 
 /** Returns the public keys (hex) of the members on standby. */
 export const standbyKeys = memo(

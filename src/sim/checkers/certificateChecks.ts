@@ -78,9 +78,12 @@ export class CertificateChecks {
   /** Checks that the votes cast at a snapshot's height can form a certificate, which no honest node has seen. */
   checkSnapshotVotes(node: number, height: number): void {
     const { isHonest } = this.options
-    const byzantineCount =
-      isHonest === undefined ? 0 : [...this.#nodes.values()].filter(index => !isHonest(index)).length
-    const validatorCount = this.#validators.setAt(height)?.weights.size ?? this.#rules.genesis.agents.length
+    const { agents, committeeSize } = this.#rules.genesis
+    const weights = this.#validators.setAt(height)?.weights
+    const byzantineCount = [...this.#nodes].filter(
+      ([key, index]) => isHonest?.(index) === false && weights?.has(key) !== false
+    ).length
+    const validatorCount = weights?.size ?? Math.min(agents.length, committeeSize || Infinity)
     if (3 * (this.#signingRecords.maxFinalisers(height) + byzantineCount) <= 2 * validatorCount)
       throw new Violation(
         'S3',

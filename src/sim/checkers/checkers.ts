@@ -15,7 +15,7 @@ import type { MessageOf } from '../../core/encoding/wire'
 import { CheckpointPayload, Transaction } from '../../core/schema'
 import type { Block } from '../../core/schema'
 import { LEAVING_RULES } from '../../core/state/version'
-import type { ValidatorSet } from '../../core/state/worldState'
+import type { ValidatorSet, WorldState } from '../../core/state/worldState'
 import { isAuthority } from '../../core/transactions/rule'
 import type { GossipName } from '../../node/base/messages'
 import type { NodeCore } from '../../node/full/nodeCore'
@@ -23,6 +23,7 @@ import type { CommitBatch, Stored } from '../../node/ports'
 import { BlockChecks } from './blockChecks'
 import { CertificateChecks } from './certificateChecks'
 import type { CheckerOptions } from './checkerOptions'
+import { CommitteeChecks } from './committeeChecks'
 import { checkLimits } from './limitChecks'
 import { ReferenceChain } from './referenceChain'
 import { ReferenceValidators } from './referenceValidators'
@@ -34,6 +35,7 @@ import type { StoreView } from './storageChecks'
 import { Violation } from './violation'
 
 export class Checkers {
+  readonly committee: CommitteeChecks
   readonly #rules: ChainRules
   readonly #chain: ReferenceChain
   readonly #validators: ReferenceValidators
@@ -73,6 +75,7 @@ export class Checkers {
     this.#validators = new ReferenceValidators(this.#chain, rules.genesis.epochLength)
     this.#reported = new ReportedFinals(this.#chain)
     this.#blocks = new BlockChecks(rules, this.#chain, options)
+    this.committee = new CommitteeChecks(rules)
     this.#signing = new SigningChecks(rules, this.#signingRecords)
     this.#certificates = new CertificateChecks(rules, this.#validators, this.#signingRecords, keys, options)
     this.#storage = new StorageChecks(rules, this.#chain)
@@ -81,6 +84,10 @@ export class Checkers {
   /** The highest height that any honest node has finalised. */
   get height(): number {
     return this.#chain.height
+  }
+
+  get newestState(): WorldState {
+    return this.#chain.newestState
   }
 
   hashAt(height: number): string | null {
@@ -179,7 +186,9 @@ export class Checkers {
     const parent = this.#chain.at(height - 1)
     if (parent?.state == null)
       throw new Violation('S2', `node ${node} finalised height ${height} before height ${height - 1}`)
-    this.#chain.append(hash, this.#blocks.execute(parent.state, parent.hash, block, hash))
+    const state = this.#blocks.execute(parent.state, parent.hash, block, hash)
+    this.committee.check(parent.state, block, state)
+    this.#chain.append(hash, state)
     this.#signingRecords.forgetBelow(height)
     this.#validators.recordCarriedCheckpoints(block)
     this.onFinal(height, block.transactions)
@@ -335,6 +344,7 @@ export class Checkers {
     if (height >= this.height) return
     this.#chain.removeAbove(height)
     this.#blocks.rewind()
+    this.committee.rewind()
     this.#validators.forgetCheckpointsAbove(height)
   }
 

@@ -16,7 +16,7 @@ import { Violation } from './violation'
  * Grace period after the last fault, in which nodes restart, catch up and agree on a round. Slots
  * (the protocol's timeouts) grow during a stall, and return to normal in this period too.
  */
-const SETTLE_MS = 60_000
+export const SETTLE_MS = 60_000
 /**
  * The number of blocks within which a valid transaction from an honest sender must become final
  * (L2). Only blocks proposed after both the submission and the last fault count. The limit leaves

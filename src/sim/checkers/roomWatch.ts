@@ -35,12 +35,12 @@ export interface RoomLimits {
   pauseLimitMs: number
   /**
    * Enables check L8, which requires that an honest validator remains in the validator set while it
-   * stays online.
+   * stays online, or in a crowded room until its term ends (see also turnWatch.ts).
    */
   keepsSeats: boolean
 }
 
-interface NodeKey {
+export interface NodeKey {
   index: number
   /** The public key in hex. */
   key: string
@@ -114,13 +114,19 @@ export class RoomWatch {
   /**
    * @param honest the honest nodes that have been online since the start
    * @param voters the validator weights after `height`, or undefined if they are unknown
-   * @throws Violation (L8) if one of these nodes has been removed from the validator set
+   * @param retired the keys of those whose term on the committee has ended (R20)
+   * @throws Violation (L8) if another of these nodes has been removed from the validator set
    */
-  checkMembership(height: number, honest: readonly NodeKey[], voters: ReadonlyMap<string, number> | undefined): void {
+  checkMembership(
+    height: number,
+    honest: readonly NodeKey[],
+    voters: ReadonlyMap<string, number> | undefined,
+    retired?: ReadonlySet<string>
+  ): void {
     if (!this.limits.keepsSeats || voters === undefined) return
     for (const { index, key } of honest) {
       if (voters.has(key)) this.#validators.add(index)
-      else if (this.#validators.delete(index))
+      else if (this.#validators.delete(index) && retired?.has(key) !== true)
         throw new Violation(
           'L8',
           `node ${index} is online but was removed from the validator set after height ${height} (set size ${voters.size})`

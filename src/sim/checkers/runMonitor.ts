@@ -4,22 +4,26 @@
  */
 import type { ChainRules } from '../../core/chain/execute'
 import type { VoteRow } from '../../core/consensus/voteGuard'
+import { recoveryModeOf } from '../../core/consensus/recoveryMode'
 import { epochOf } from '../../core/consensus/validatorSet'
-import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
+import { cachedHex, equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
 import { CheckpointPayload, Transaction } from '../../core/schema'
 import { validatorSet } from '../../core/state/worldState'
+import type { ValidatorSet } from '../../core/state/worldState'
 import type { CoreEvent, Effect, Input } from '../../node/base/messages'
 import type { CommitBatch } from '../../node/ports'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS } from '../engine/simGenesis'
+import type { SimNetwork } from '../engine/simNetwork'
 import { awake } from '../engine/simNode'
 import type { SimNode } from '../engine/simNode'
 import type { FaultPlan } from '../faults/faultPlan'
 import { Checkers } from './checkers'
 import { CheckpointWatch } from './checkpointWatch'
-import { checkLiveness, checkNoTimerWait, InclusionWatch, StallWatch } from './liveness'
+import { checkLiveness, checkNoTimerWait, InclusionWatch, SETTLE_MS, StallWatch } from './liveness'
 import { OutcomeChecks } from './outcomeChecks'
 import { RoomWatch } from './roomWatch'
+import { TurnWatch } from './turnWatch'
 import { Violation } from './violation'
 
 /**
@@ -28,12 +32,22 @@ import { Violation } from './violation'
  */
 export const ROOM_CHECK_INTERVAL_MS = 1000
 
+/** A hall that lacks validators counts as abandoned once it has stalled for this long after the last fault. */
+const MAX_EXCUSED_STALL_MS = 15_000
+
+const keysOf = (nodes: readonly SimNode[]): Set<string> =>
+  new Set(nodes.map(({ signer }) => cachedHex(signer.publicKey)))
+
+const weightIn = ({ weights }: ValidatorSet, keys: ReadonlySet<string>): number =>
+  [...weights].reduce((sum, [key, weight]) => sum + (keys.has(key) ? weight : 0), 0)
+
 type Published = Extract<Effect, { type: 'publish' }>['message']
 
 /** What the monitor reads from a simulation. */
 interface MonitoredRun {
   readonly now: number
   readonly nodes: readonly SimNode[]
+  readonly network: SimNetwork
   readonly scenario: Scenario
   readonly rules: ChainRules
   readonly platform: { readonly skipsChecks?: boolean }
@@ -48,18 +62,22 @@ export class RunMonitor {
   readonly room: RoomWatch
   /**
    * True if the run ended because Byzantine nodes held a third of a validator set (`stopsAtBound`),
-   * or because the authority would have had to sign heights again.
+   * because the authority would have had to sign heights again, or because too much of a hall's
+   * committee has left for good.
    */
   isOutOfBound = false
   readonly #checkpointWatch = new CheckpointWatch()
   readonly #host: MonitoredRun
   readonly #stalls: StallWatch
+  readonly #turns: TurnWatch
   /**
    * When each final height was first reached by any node. The list starts with the newest entry
    * that is at least one slot old, and older entries are dropped.
    */
   readonly #finalHeightHistory = [{ at: SIM_EPOCH_MS, height: 0 }]
   #finalAtHeal = 0
+  /** The most Byzantine nodes that one validator set has had since the last fault. */
+  #mostByzantineSeats = 0
   /**
    * The sum of all forward steps of clocks, by which timestamps may be ahead (R10). The correction
    * of a slow clock counts too, because a node cannot tell it from time that has passed.
@@ -78,6 +96,7 @@ export class RunMonitor {
     const { mutant } = scenario
     this.#host = host
     this.#stalls = new StallWatch(scenario.healAtMs)
+    this.#turns = new TurnWatch(rules.genesis)
     this.room = new RoomWatch(scenario, this.#host.now)
     const isIdeal =
       plan.length === 0 && !scenario.taste && scenario.clockOffsetMs === 0 && scenario.clockDriftMilli === 0
@@ -223,22 +242,38 @@ export class RunMonitor {
 
   /**
    * Detects when Byzantine nodes hold a third of the weight of an upcoming validator set. This can
-   * happen because sets shrink when honest nodes are absent.
+   * happen because sets shrink when honest nodes are absent, or by the draw of a committee.
    */
   #checkBound(): void {
-    if (!this.#host.scenario.stopsAtBound) return
-    const { epochLength, lookahead } = this.#host.rules.genesis
-    const adversaryKeys = new Set(
-      this.#host.nodes.filter(node => node.adversary !== null).map(({ signer }) => toHex(signer.publicKey))
-    )
-    for (let ahead = 1; ahead <= epochLength * lookahead; ahead++) {
-      const set = this.checkers.setAt(this.checkers.height + ahead)
-      if (
-        set !== undefined &&
-        3 * [...adversaryKeys].reduce((sum, key) => sum + (set.weights.get(key) ?? 0), 0) >= set.total
-      )
-        this.isOutOfBound = true
+    const adversaries = keysOf(this.#host.nodes.filter(node => node.adversary !== null))
+    if (!this.#isHealed) this.#mostByzantineSeats = 0
+    for (const set of this.#upcomingSets()) {
+      const seats = [...adversaries].filter(key => set.weights.has(key)).length
+      this.#mostByzantineSeats = Math.max(this.#mostByzantineSeats, seats)
+      if (this.#host.scenario.stopsAtBound && 3 * weightIn(set, adversaries) >= set.total) this.isOutOfBound = true
     }
+  }
+
+  #upcomingSets(): ValidatorSet[] {
+    const { epochLength, lookahead } = this.#host.rules.genesis
+    const heights = Array.from({ length: epochLength * lookahead }, (_, i) => this.checkers.height + 1 + i)
+    return heights.flatMap(height => this.checkers.setAt(height) ?? [])
+  }
+
+  /**
+   * Whether the honest nodes that can reach the authority are enough to finalise or recover in every
+   * upcoming set. That takes a third of the weight in the crash-safe mode, and otherwise a quorum.
+   */
+  #canProgress(awakeNodes: readonly SimNode[]): boolean {
+    const { network, rules, scenario } = this.#host
+    const isCutOff = (index: number): boolean => network.isPartitioned(0, index) || network.isPartitioned(index, 0)
+    const reachable = keysOf(
+      awakeNodes.filter(({ index, adversary }) => adversary?.isActive !== true && !isCutOff(index))
+    )
+    const isCrashSafe = recoveryModeOf(rules.genesis, rules.genesis.schemaVersion, scenario.recovery) === 'crash-safe'
+    return this.#upcomingSets().every(set =>
+      isCrashSafe ? 3 * weightIn(set, reachable) >= set.total : 3 * weightIn(set, reachable) > 2 * set.total
+    )
   }
 
   /**
@@ -291,17 +326,26 @@ export class RunMonitor {
     this.inclusion.forget()
   }
 
-  /** Checks for long pauses (L7) and for validators that were wrongly dropped (L8). */
+  /** Checks for long pauses (L7), and for members that were wrongly dropped or never seated (L8). */
   checkRoom(): void {
-    const awakeNodes = this.#host.nodes.filter(node => awake(node, this.#host.now))
-    const { height } = this.checkers
+    const { nodes, now, scenario } = this.#host
+    const awakeNodes = nodes.filter(node => awake(node, now))
+    const { committee, height, newestState } = this.checkers
     const isOccupied =
       awakeNodes[0]?.index === 0 && awakeNodes.some(({ index, adversary }) => index > 0 && adversary === null)
-    this.#check(() => this.room.checkPause(this.#host.now, isOccupied, height))
-    const stableNodes = awakeNodes.flatMap(({ index, life, adversary, signer }) =>
-      life === 0 && adversary === null ? [{ index, key: toHex(signer.publicKey) }] : []
-    )
-    this.#check(() => this.room.checkMembership(height, stableNodes, this.checkers.setAt(height + 1)?.weights))
+    const isExcused = scenario.hall && !this.#canProgress(awakeNodes)
+    this.#check(() => this.room.checkPause(now, isOccupied && !isExcused, height))
+    const msSinceHeal = now - SIM_EPOCH_MS - scenario.healAtMs
+    const isStalled = this.checkers.timestampAt(height) < now - MAX_EXCUSED_STALL_MS
+    if (isExcused && isStalled && msSinceHeal > MAX_EXCUSED_STALL_MS) this.isOutOfBound = true
+    // In a hall, faults reach every node, so none counts as always present before they have ended.
+    const isStable = ({ life }: SimNode): boolean => (scenario.hall ? msSinceHeal >= SETTLE_MS : life === 0)
+    const stableNodes = awakeNodes
+      .filter(node => node.adversary === null && isStable(node))
+      .map(({ index, signer }) => ({ index, key: cachedHex(signer.publicKey) }))
+    const voters = this.checkers.setAt(height + 1)?.weights
+    this.#check(() => this.room.checkMembership(height, stableNodes, voters, committee.retired))
+    if (scenario.keepsSeats) this.#check(() => this.#turns.check(newestState, stableNodes))
   }
 
   /**
@@ -311,13 +355,15 @@ export class RunMonitor {
    */
   checkEndOfRun(): void {
     const { scenario, nodes, rules } = this.#host
-    const honest = nodes.filter(node => node.adversary === null)
+    const honest = nodes.filter(({ adversary, online }) => adversary === null && (online || !scenario.hall))
+    const byzantineCount = nodes.filter(({ adversary }) => adversary !== null).length
     const now = this.#host.now - SIM_EPOCH_MS
     const { graceSlots, tasteSlots } = rules.familyOf(honest[0]!.core.tree.final.state!)
     checkLiveness({
       pace: {
         ...scenario,
-        byzantineCount: nodes.length - honest.length,
+        // Only the committee proposes, so a Byzantine node without a seat wastes no round.
+        byzantineCount: scenario.hall ? this.#mostByzantineSeats : byzantineCount,
         leakMs: scenario.leakAfter * scenario.blockIntervalMs,
         turnSlots: graceSlots - tasteSlots
       },

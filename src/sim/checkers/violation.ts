@@ -1,6 +1,6 @@
 /**
- * The ids of the invariants in docs/PROTOCOL.md. S stands for safety and L for liveness. R1 and R10
- * are protocol rules that can be checked from outside a node. F1 to F3 concern heartbeats, proofs
+ * The ids of the invariants in docs/PROTOCOL.md. S stands for safety and L for liveness. R1, R10 and
+ * R20 are protocol rules that can be checked from outside a node. F1 to F3 concern heartbeats, proofs
  * of space and the proposer ranking. T1 and T2 concern the outcomes of users' transactions.
  * `throw` means that a node threw an exception, which must not
  * happen on any input or on a restart from its store.
@@ -10,6 +10,7 @@ export type Invariant =
   | `L${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8}`
   | 'R1'
   | 'R10'
+  | 'R20'
   | `F${1 | 2 | 3}`
   | `T${1 | 2}`
   | 'throw'

@@ -8,6 +8,7 @@ import type { Run } from '../engine/runFile'
 import { BREAKS, LEAKS, STANDARD, createScenario } from '../engine/scenario'
 import { checkCommitteeSize } from '../engine/simGenesis'
 import { planFaults } from '../faults/faultPlan'
+import { hallMixRun } from '../faults/hallMix'
 import { roomMixRun } from '../faults/roomMix'
 import { withLightNodes } from '../workloads/lightArrivals'
 import { withUserRequests } from '../workloads/userRequests'
@@ -69,14 +70,16 @@ export function planCampaign(options: Options): Campaign {
   const needsFixedMix =
     rules < HIGHEST_UPGRADE || plots || breaks || leaks || (mutant !== null && MUTANTS.includes(mutant))
   const mix = options.mix ?? (needsFixedMix ? 'fixed' : 'room')
-  if (mix === 'room' && needsFixedMix)
+  if (mix !== 'fixed' && needsFixedMix)
     reject(
       '--mix fixed is required for older --rules, --plots, --by-space, --breaks, --leaks and all mutants except recovery mutants.'
     )
   if (options.export !== undefined && jobs.length > 1)
     reject('--export writes the log of a single run. Use --seeds 1 and one family.')
 
-  const isRoomMix = mix === 'room' && !reportsRoomStats
+  if (mix === 'hall' && reportsRoomStats) reject('--mix hall cannot be combined with --visitors or --attack.')
+
+  const isRoomMix = mix !== 'fixed' && !reportsRoomStats
   const seedPicksNodes = isRoomMix && options.nodes === undefined
   const seedPicksByzantine = isRoomMix && (options.byzantine ?? options.adversaries) === undefined
 
@@ -84,18 +87,20 @@ export function planCampaign(options: Options): Campaign {
     const common = { ...job, virtualMs: minutes * 60_000 }
     if (attack !== undefined) return attackRun({ ...common, behaviour: attack, nodes, byzantine, rules, leaks })
     if (habits !== undefined) return withAudience(createVisitorRun({ ...common, byzantine, liars, rules, habits }))
-    if (isRoomMix)
-      return withAudience(
-        roomMixRun({
-          ...common,
-          nodes: seedPicksNodes ? null : nodes,
-          byzantine: seedPicksByzantine ? null : byzantine,
-          liars,
-          mutant,
-          rules,
-          blockIntervalMs: (interval ?? 2) * 1000
-        })
-      )
+    if (isRoomMix) {
+      const room = {
+        ...common,
+        nodes: seedPicksNodes ? null : nodes,
+        byzantine: seedPicksByzantine ? null : byzantine,
+        liars,
+        mutant,
+        rules,
+        blockIntervalMs: (interval ?? 2) * 1000
+      }
+      return mix === 'hall'
+        ? withUserRequests(hallMixRun({ ...room, committeeSize: options.committee ?? null }))
+        : withAudience(roomMixRun(room))
+    }
     const scenario = createScenario('standard', {
       ...job,
       nodes,
@@ -121,7 +126,8 @@ export function planCampaign(options: Options): Campaign {
   }
 
   const committeeError = checkCommitteeSize(createRun(jobs[0]!).scenario)
-  if (committeeError !== null) reject(`--committee ${committeeError}.`)
+  if (committeeError !== null)
+    reject(`${options.committee === undefined ? '--mix hall' : '--committee'} ${committeeError}.`)
 
   const formatFlags = (...names: ('mutant' | PrintableFlag)[]): string[] =>
     names.flatMap(name => {
@@ -130,6 +136,7 @@ export function planCampaign(options: Options): Campaign {
       return value === true ? `--${name}` : `--${name} ${String(value)}`
     })
 
+  const drawn = mix === 'hall' ? { nodes: 'by seed', byzantine: 'by seed' } : { nodes: '4-7', byzantine: '0-1' }
   return {
     jobs,
     reportsRoomStats,
@@ -137,8 +144,8 @@ export function planCampaign(options: Options): Campaign {
     label: [
       families.map(({ name }) => name).join(', '),
       ...(options.mode === undefined ? [] : [options.mode]),
-      habits?.join(',') ?? `n=${seedPicksNodes ? '4-7' : nodes}`,
-      `f=${seedPicksByzantine ? '0-1' : byzantine}`,
+      habits?.join(',') ?? `n=${seedPicksNodes ? drawn.nodes : nodes}`,
+      `f=${seedPicksByzantine ? drawn.byzantine : byzantine}`,
       ...(mutant === null ? [] : [`mutant ${mutant.name}`])
     ].join(' '),
     replayCommand: ({ family, seed }) =>

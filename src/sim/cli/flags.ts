@@ -79,7 +79,7 @@ const behaviour = oneOf('Byzantine behaviour', ADVERSARY_KINDS)
 const family = oneOf('family', FAMILIES, ({ name }) => name)
 const mutant = oneOf('mutant', ALL_MUTANTS, ({ name }) => name)
 const flawedRule = oneOf('flawed rule', FLAWED_RULES, ({ id }) => id)
-const mix = oneOf<'room' | 'fixed'>('mix', ['room', 'fixed'])
+const mix = oneOf<'room' | 'fixed' | 'hall'>('mix', ['room', 'fixed', 'hall'])
 const habit = oneOf('visitor habit', HABIT_NAMES)
 
 /**
@@ -89,10 +89,18 @@ const habit = oneOf('visitor habit', HABIT_NAMES)
 export const FLAGS = {
   family: valued('NAME,NAME', listOf(family), 'the families to run, one after another'),
   mode: valued('NAME', anyText, 'the mode of the family'),
-  mix: valued('NAME', mix, 'room (default): a realistic room with an authority; fixed: a fixed validator set'),
-  nodes: valued('N', integer(1), 'the number of nodes (default: 4, or 4 to 7 by seed in the room mix)'),
-  byzantine: valued('N', integer(0), 'how many are Byzantine (default: 1, or 0 to 1 by seed in the room mix)'),
-  committee: valued('N', integer(0), 'how many members vote at once, or 0 for all (default: 32, or every founder)'),
+  mix: valued(
+    'NAME',
+    mix,
+    'room (default): a realistic room; fixed: a fixed validator set; hall: more members than seats'
+  ),
+  nodes: valued('N', integer(1), 'the number of nodes (default: 4; by seed, 4 to 7 in a room and 10 to 23 in a hall)'),
+  byzantine: valued('N', integer(0), 'how many are Byzantine (default: 1; in a room or a hall, none on odd seeds)'),
+  committee: valued(
+    'N',
+    integer(0),
+    'how many members vote at once, or 0 for all (default: 32; by seed, 4 to 7 in a small hall)'
+  ),
   adversaries: valued('KIND,KIND', listOf(behaviour), 'the behaviours that Byzantine nodes choose from'),
   liars: alias('adversaries'),
   seeds: { ...valued('N', integer(1, MAX_SEEDS), 'how many seeds to run'), default: '20' },

@@ -118,6 +118,12 @@ function printResult({ scenario, plan }: Run, { simulation, failures }: Attempt)
   printLine(
     `seed ${scenario.seed}: final ${finalHeight}, ${messages} messages (${deliveries} delivered, ${distinctMessages} distinct, ${signaturesVerified} signatures verified), log ${logHash}`
   )
+  if (scenario.hall) {
+    const { checkers, checkpoints, isOutOfBound, room } = simulation
+    printLine(
+      `  ${scenario.nodes} members, ${scenario.byzantine} Byzantine, ${scenario.committeeSize} seats: ${checkers.committee.seatChanges} seats taken, ${checkpoints} recoveries, longest avoidable pause ${(room.stats.longestMs / 1000).toFixed(1)} s${isOutOfBound ? ', ended early' : ''}`
+    )
+  }
   if (failures.length === 0) return
   for (const fault of plan) printLine(`  ${describeFault(fault)}`)
   for (const line of simulation.describe()) printLine(`  ${line}`)
@@ -350,7 +356,9 @@ if (reportsRoomStats) for (const line of formatRoomSummary(rooms)) printLine(lin
 const seconds = elapsedMs() / 1000
 const virtualHours = virtualMsRun / 3_600_000
 if (outOfBound > 0)
-  printLine(`${outOfBound} runs ended early because Byzantine nodes reached a third of a validator set`)
+  printLine(
+    `${outOfBound} runs ended early because Byzantine nodes reached a third of a validator set${options.mix === 'hall' ? ', or too many validators left for good' : ''}`
+  )
 printLine(`${heights} heights final, ${messages} messages, ${((virtualHours * 3600) / seconds) | 0}x real time`)
 printLine(
   `${campaign.label}: ${ran} seeds, ${virtualHours.toFixed(1)} virtual hours, ${seconds.toFixed(1)} s wall, ${violations} violations, ${stalls} stalls`

@@ -26,6 +26,7 @@ export const streams = {
   lightCount: 65,
   users: 66,
   userRate: 67,
+  hallMix: 68,
   visits: 100
 } as const
 

@@ -85,8 +85,8 @@ export interface Mutant {
   finds: readonly Invariant[]
   rounds?: typeof RankedRounds
   coordinator?: NodeOptions['coordinator']
-  /** Replaces block and transaction rules on every node. */
-  rules?: (rules: ChainRules) => Partial<Pick<ChainRules, 'familyOf' | 'transactions'>>
+  /** Replaces block, transaction and election rules on every node. */
+  rules?: (rules: ChainRules) => Partial<Pick<ChainRules, 'familyOf' | 'transactions' | 'elect'>>
   /**
    * Makes the checkers use the same faulty rules as the nodes, as would happen with a real, unknown
    * bug. Only checks that do not rely on those rules can then detect the bug.
@@ -263,6 +263,11 @@ export interface Scenario {
    */
   servers: number
   /**
+   * Simulates a lecture hall (hallMix.ts), where any part of the committee may be cut off or leave for
+   * good. The room must then make progress only while enough validators can reach the server.
+   */
+  hall: boolean
+  /**
    * Ends the run without final checks once Byzantine nodes hold a third of a validator set, because
    * no guarantee applies then.
    */
@@ -344,6 +349,7 @@ export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
   plots: false,
   visitors: false,
   servers: 1,
+  hall: false,
   stopsAtBound: false,
   handsOn: false,
   liarLeaves: 0,

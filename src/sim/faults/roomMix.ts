@@ -19,19 +19,19 @@ const LINK_TIMEOUT_MS: Range = [15_000, 20_000]
 /** Time from the end of a partition until its closed links are redialled. */
 const REDIAL_MS: Range = [0, 5000]
 /** Time from a node's announcement that it is leaving until its page closes. */
-const GOODBYE_MS = 300
+export const GOODBYE_MS = 300
 const FIRST_FAULT_MS = 10_000
 /** Time after which a silent validator has left the set: its heartbeat's lifetime and the look-ahead. */
 const EVICTION_MS = 50_000
 /** The range of message delays on a congested network. */
 const CONGESTED_MS: Range = [1500, 5000]
 /** The fraction of a run in which faults occur. */
-const FAULTY_SHARE = 0.7
+export const FAULTY_SHARE = 0.7
 /**
  * Minimum time that a run continues after its faults have ended, so that the room can recover and
  * settle.
  */
-const MIN_SETTLE_MS = 90_000
+export const MIN_SETTLE_MS = 90_000
 /**
  * Time allowed for the operator to force a restart after the authority was restored from a backup.
  * Liveness is required only afterwards.
@@ -101,6 +101,18 @@ export function roomMixRun(options: RoomMixOptions): Run {
 }
 
 const range = (first: number, count: number): number[] => Array.from({ length: count }, (_, i) => first + i)
+
+/** Plans the time in which the links across a partition are closed, if it lasts long enough for that. */
+export function closeLinksDuring(
+  random: Random,
+  left: readonly number[],
+  span: { at: number; until: number }
+): Fault[] {
+  const at = span.at + random.between(...LINK_TIMEOUT_MS)
+  if (at >= span.until) return []
+  const until = span.until + random.between(...REDIAL_MS)
+  return [{ kind: 'partition', left, oneWay: false, closesLinks: true, at, until }]
+}
 
 class Planner {
   readonly #faults: Fault[] = []
@@ -245,16 +257,7 @@ class Planner {
     const { random } = this
     const left = [...new Set([0, ...this.#someVisitors(300), ...range(this.members - this.clones, this.clones)])]
     this.#faults.push({ kind: 'partition', left, oneWay: random.chance(200), at, until })
-    const closesAt = at + random.between(...LINK_TIMEOUT_MS)
-    if (closesAt < until)
-      this.#faults.push({
-        kind: 'partition',
-        left,
-        oneWay: false,
-        closesLinks: true,
-        at: closesAt,
-        until: until + random.between(...REDIAL_MS)
-      })
+    this.#faults.push(...closeLinksDuring(random, left, { at, until }))
     if (random.chance(400)) this.#crash(0, this.#span([300, 3000], at + random.below(5000)))
   }
 
