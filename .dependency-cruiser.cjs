@@ -53,7 +53,7 @@ const BRIDGE_TYPES = [
 /** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
 const CAST = '^src/bridge/(practiceNodes|faces)[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */
-const CLASS_SCHEMAS = ['^src/bridge/(parse|classRequests|classQuestions)[.]ts$', ...npm('valibot/')]
+const CLASS_SCHEMAS = ['^src/bridge/(parse|classRequests|classQuestions|classFrames)[.]ts$', ...npm('valibot/')]
 /** The lab's requests, replies and link format, which the page and the simulator share. */
 const LAB = '^src/bridge/(lab(Link)?|longestChain[A-Za-z]*)[.]ts$'
 /**
@@ -336,7 +336,7 @@ module.exports = {
           '^src/bridge/',
           '^src/agent/config/',
           SCRIPT_VIEW,
-          '^src/core/(classroom/(joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
+          '^src/core/(classroom/(hall|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
           '[.]css$'
         ],

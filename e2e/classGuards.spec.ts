@@ -6,7 +6,7 @@ import { Classroom } from './support/classroom'
 import { startServer } from './support/server'
 
 /** The number of places in a class, as docs/TEACHING.md states it. */
-const MAX_STUDENTS = 64
+const MAX_STUDENTS = 320
 
 interface Board {
   networkId: string

@@ -9,7 +9,8 @@ import { parseClassRecord, createClassRecordWriter } from '../../src/node/runtim
 import { FakeNode, fakeSlices } from '../testing/fakeNode'
 
 let host: ClassHost, node: FakeNode, poll: () => void
-let [now, writes, savedText] = [0, 0, '']
+let [now, writes, signatures, savedText] = [0, 0, 0, '']
+const signer = { ...signerAt(1), sign: (message: Uint8Array) => (signatures++, signerAt(1).sign(message)) }
 
 /** Starts the class host. Calling it again simulates a server restart. */
 function start(): void {
@@ -19,7 +20,7 @@ function start(): void {
   )
   host = new ClassHost({
     node: () => node,
-    controls: () => ({ signer: signerAt(1), setSuspended: () => undefined, submit: () => Promise.reject(new Error()) }),
+    controls: () => ({ signer, setSuspended: () => undefined, submit: () => Promise.reject(new Error()) }),
     isTeacher: secret => secret === 'secret',
     address: () => '',
     now: () => now,
@@ -37,10 +38,10 @@ async function post(body: object): Promise<ClassUpdate & { code?: string }> {
 const teach = (command?: TeacherCommand) => post({ teacher: 'secret', do: command })
 const keyOf = (student: number): string => toHex(signerAt(student).publicKey)
 
-function greet(student: number) {
+function greet(student: number, brief?: boolean) {
   const text = JSON.stringify({ at: ++now })
   const signature = toHex(signerAt(student).sign(classMessageHash(node.networkId, text)))
-  return post({ text, publicKey: keyOf(student), signature })
+  return post({ text, publicKey: keyOf(student), signature, brief })
 }
 
 function connectNode(student: number): void {
@@ -58,7 +59,7 @@ beforeEach(async () => {
 })
 
 describe('a class that one device floods with throw-away keys', () => {
-  it('admits a student whose node connects, even while the host’s node is suspended', async () => {
+  it('admits a student whose node connects, even while the host’s node is suspended', { tags: 'slow' }, async () => {
     for (let i = 0; i < MAX_STUDENTS; i++) await greet(10 + i)
     await teach({ kind: 'begin', name: 'pause' })
     expect([host.isSuspended, (await greet(5)).code]).toEqual([true, 'class-full'])
@@ -88,3 +89,29 @@ describe('a class that one device floods with throw-away keys', () => {
     await expect.poll(() => savedText).toContain('Name 4')
   })
 })
+
+it(
+  'serves 300 students who answer at once with small replies, one signature and one write',
+  { tags: 'slow' },
+  async () => {
+    const tokens: string[] = []
+    for (let i = 0; i < 300; i++) {
+      const { board, token } = await greet(10 + i, true)
+      expect(board!.pupils.map(({ publicKey }) => publicKey)).toContain(keyOf(10 + i))
+      tokens.push(token!)
+    }
+    await teach({ kind: 'remove', who: keyOf(10), back: false })
+    const { board } = await teach({ kind: 'ask', about: null, text: 'Which?', options: ['A', 'B'] })
+    ;[now, writes, signatures] = [now + 1000, 0, 0]
+    const answer = { question: board!.question!.id, option: 1 }
+    for (const token of tokens.slice(1)) {
+      const update = await post({ token, brief: true, answer })
+      expect([update.answer, update.board!.serial]).toEqual([answer, board!.serial])
+      expect(JSON.stringify(update).length).toBeLessThan(2500)
+    }
+    expect(signatures).toBe(1)
+    for (let i = 0; i < 6; i++, now += 500) poll()
+    expect([writes, (await teach()).board!.question!.answers]).toEqual([1, 299])
+    expect((await post({ token: tokens[1] })).board!.pupils, 'a page of an earlier release').toHaveLength(299)
+  }
+)

@@ -116,13 +116,15 @@ export class ClassService {
     )
     if (call.ask === 'past' || reply.status !== 200) return reply
     const update = reply.body as ClassUpdate
+    const isFromProjector = call.ask === 'board' && call.wall
+    if (update.board === null && !isFromTeacher && !isFromProjector) return reply
     const seen = this.init.address.seenFrom(pageUrl)
     const { address } = seen
     const joinCode = joinCodeOfAddress(address) ?? pronounceableCodeOf(update.board?.networkId ?? node.networkId)
     const code = { joinCode, letters: joinCode }
     const body: ClassUpdate = { ...update, board: update.board && { ...update.board, address, ...code } }
     if (isFromTeacher) body.advertised = { ...seen, ...code, choices: this.init.address.choices }
-    else if (call.ask === 'board' && call.wall) body.advertised = { ...seen, ...code }
+    else if (isFromProjector) body.advertised = { ...seen, ...code }
     return { ...reply, body }
   }
 }
@@ -142,9 +144,15 @@ function encodedFrame(frame: ClassFrame): Buffer {
  */
 async function readClassCall(request: IncomingMessage, path: string): Promise<ClassCall | null> {
   const query = new URLSearchParams(request.url!.split('?')[1])
-  if (path !== CLASS_PATH) return { ask: 'past', after: Number(query.get('after') ?? 0) }
+  if (path !== CLASS_PATH) return { ask: 'past', after: Number(query.get('after') ?? 0), packed: query.has('packed') }
   if (request.method !== 'POST')
-    return { ask: 'board', since: Number(query.get('since') ?? 0), wall: query.has('wall') }
+    return {
+      ask: 'board',
+      since: Number(query.get('since') ?? 0),
+      wall: query.has('wall'),
+      brief: query.has('brief'),
+      name: query.get('name') ?? ''
+    }
   const text = await readRequestBody(request, MAX_MESSAGE_LENGTH)
   return text === null ? null : { ask: 'words', text }
 }

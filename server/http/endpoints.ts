@@ -301,7 +301,9 @@ If the node stops, the room changes or a block is no longer stored, the stream c
         description: 'The serial number of the board that the client has.',
         schema: { type: 'integer' }
       },
-      { name: 'wall', in: 'query', description: 'If present, starts a class.' }
+      { name: 'wall', in: 'query', description: 'If present, starts a class.' },
+      { name: 'brief', in: 'query', description: 'If present, the board of a large class is an excerpt.' },
+      { name: 'name', in: 'query', description: 'The students that an excerpt lists.', schema: { type: 'string' } }
     ],
     errors: { 403: CLASS_REFUSALS },
     description:
@@ -335,7 +337,8 @@ If the node stops, the room changes or a block is no longer stored, the stream c
         in: 'query',
         description: 'The `at` timestamp of the last board that the client has.',
         schema: { type: 'number' }
-      }
+      },
+      { name: 'packed', in: 'query', description: 'If present, each board after the first omits unchanged students.' }
     ],
     errors: { 403: CLASS_REFUSALS },
     description:

@@ -3,8 +3,10 @@
  * that a release did not write must be optional.
  */
 import * as v from 'valibot'
+import type { Headcount } from '../core/classroom/hall'
 import type { Obstacle } from '../core/classroom/readiness'
 import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
+import { unpackFrames } from './classFrames'
 import { AnsweredQuestionSchema, AskedQuestion } from './classQuestions'
 import { ExperimentNameSchema, StudentMessage, WebSocketBlockSchema } from './classRequests'
 import type * as Class from './classroom'
@@ -26,6 +28,9 @@ const Student = objectOf<Class.ClassStudent>({
   votes: v.boolean(),
   weight: Count,
   votesSoon: Flag,
+  isWaiting: Flag,
+  seatFrom: Count,
+  seatUntil: Count,
   isExcluded: Flag,
   voted: Flag,
   answered: v.boolean(),
@@ -63,6 +68,7 @@ const OBSTACLES: Record<Obstacle, true> = {
   paused: true,
   'too-few-voters': true,
   'voters-joining': true,
+  'seats-absent': true,
   'no-turns': true,
   'no-vote': true,
   'empty-half': true,
@@ -105,6 +111,7 @@ const InconclusiveReason = oneOf<Class.InconclusiveReason>({
   'not-recovered': true,
   'no-progress': true,
   'turn-not-reached': true,
+  'seat-ended': true,
   'no-volunteer': true,
   'not-caught': true,
   unchecked: true
@@ -159,6 +166,14 @@ const Simulation = objectOf<SimulationView>({
   isSociable: Flag
 })
 
+const Committee = objectOf<Class.ClassCommittee>({
+  seats: Finite,
+  members: Finite,
+  rotationBlocks: Finite,
+  holders: v.array(v.nullable(Text)),
+  change: v.optional(v.object({ from: v.nullable(Text), to: Text }))
+})
+
 /** Older hosts and saved classes have only the deprecated names, so these are the ones that are read. */
 const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   networkId: Text,
@@ -168,6 +183,10 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   letters: Text,
   address: Text,
   pupils: v.array(Student),
+  excerpt: v.optional(objectOf<Headcount>({ here: Finite, asked: Finite, awakeVotes: v.tuple([Finite, Finite]) })),
+  isFilling: Flag,
+  committee: v.optional(Committee),
+  everyoneVotes: Flag,
   removed: v.array(Named),
   isClosed: Flag,
   server: objectOf<Class.ClassBoard['server']>({ ...Named.entries, place: Finite, face: Count, voted: Flag }),
@@ -200,7 +219,17 @@ const Board = v.pipe(
   v.transform(board => ({ ...board, joinCode: board.letters, rewoundTo: board.woundTo }))
 )
 
-export const ClassFrames = v.array(objectOf<Class.ClassFrame>({ at: Finite, board: Board }))
+const Runs = v.array(v.object({ from: Integer, to: Integer, count: Integer }))
+
+/** Accepts whole and packed frames, and returns whole ones. */
+export const ClassFrames = v.pipe(
+  v.array(objectOf<Class.ClassFrame>({ at: Finite, board: Board, unchanged: v.optional(Runs) })),
+  v.rawTransform(({ addIssue, dataset, NEVER }) => {
+    const frames = unpackFrames(dataset.value)
+    if (frames === null) addIssue({ message: 'refers to students that the previous frame does not have' })
+    return frames ?? NEVER
+  })
+)
 
 const Kind = oneOf<AddressKind>({ network: true, 'link-local': true, vpn: true, virtual: true, loopback: true })
 

@@ -10,6 +10,8 @@ import { Finite, hexOf, Integer, oneOf } from './parse'
 const Id = v.pipe(hexOf(32), v.toLowerCase())
 /** The `serial` of the board that the page already has. */
 const Since = v.optional(Finite, 0)
+/** Whether an excerpt of the board is enough if the class is large. */
+const Brief = v.optional(v.boolean())
 /** Whether to undo the command. */
 const Back = v.optional(v.boolean(), false)
 
@@ -25,7 +27,7 @@ export const ExperimentNameSchema = oneOf<ExperimentName>({
 export const WebSocketBlockSchema = v.picklist(['refused', 'dropped', 'cut'])
 
 /** A student's first message. `text` is a `Greeting` in JSON, signed with the node's key. */
-export const SignedGreeting = v.object({ text: v.string(), publicKey: Id, signature: hexOf(64) })
+export const SignedGreeting = v.object({ text: v.string(), publicKey: Id, signature: hexOf(64), brief: Brief })
 export type SignedGreeting = v.InferOutput<typeof SignedGreeting>
 
 export const Greeting = v.object({
@@ -50,6 +52,7 @@ export type StudentReport = v.InferOutput<typeof StudentReport>
 export const StudentMessage = v.object({
   token: v.string(),
   since: Since,
+  brief: Brief,
   report: v.optional(StudentReport),
   /** Sent in every message while the student's node cannot connect to the room. */
   blocked: v.optional(WebSocketBlockSchema),
@@ -135,8 +138,9 @@ export type NetworkCommand = v.InferOutput<typeof NetworkCommand>
 
 /** A request from a page to the host of the class. It has the same form on every transport. */
 const ClassCall = v.variant('ask', [
-  v.object({ ask: v.literal('board'), since: Finite, wall: v.boolean() }),
-  v.object({ ask: v.literal('past'), after: Finite }),
+  // An excerpt lists the students who are called `name`.
+  v.object({ ask: v.literal('board'), since: Finite, wall: v.boolean(), brief: Brief, name: v.optional(v.string()) }),
+  v.object({ ask: v.literal('past'), after: Finite, packed: v.optional(v.boolean()) }),
   // `text` is a `SignedGreeting`, a `StudentMessage` or a `TeacherMessage` in JSON.
   v.object({ ask: v.literal('words'), text: v.string() })
 ])

@@ -3,6 +3,7 @@
  * board), and classRequests.ts the pages' messages. None of this is part of consensus.
  * When the teacher orders a network fault, each tab applies the fault in its own network layer.
  */
+import type { Headcount } from '../core/classroom/hall'
 import type { ExperimentName, Obstacle } from '../core/classroom/readiness'
 import type { ClassAddress } from './classAddress'
 import type { Hex } from './hex'
@@ -39,8 +40,14 @@ export interface ClassStudent {
   votes: boolean
   /** The student's voting weight, if it is more than one vote. */
   weight?: number
-  /** Set if the student is not a validator yet, but will be once the room has enough members. */
+  /** Set if the student is not a validator yet, but has been elected, or will be once the room has enough members. */
   votesSoon?: boolean
+  /** Set if the student is a member that waits for a seat on the committee. */
+  isWaiting?: boolean
+  /** The first height at which a waiting student is expected to vote. Set only for the next few. */
+  seatFrom?: number
+  /** The last height at which a student on the committee is expected to vote, if the seat rotates. */
+  seatUntil?: number
   /** Set once a final block has penalised the student's node. `votes` is then false. */
   isExcluded?: boolean
   /** Whether the student has voted for the block of the board's `tally`. Unset for a non-voter. */
@@ -151,6 +158,7 @@ export type InconclusiveReason =
   | 'not-recovered'
   | 'no-progress'
   | 'turn-not-reached'
+  | 'seat-ended'
   | 'no-volunteer'
   | 'not-caught'
   | 'unchecked'
@@ -243,6 +251,19 @@ export interface ClassPause {
   returned?: string[]
 }
 
+/** The committee of a room that has more members than seats. */
+export interface ClassCommittee {
+  seats: number
+  /** The number of members, with or without a seat. */
+  members: number
+  /** The number of blocks between two changes of a seat. */
+  rotationBlocks: number
+  /** Who holds each seat, or null if it is empty. A holder keeps its position in this list. */
+  holders: (Hex | null)[]
+  /** The latest change of a seat. `from` is null if the seat was empty. */
+  change?: { from: Hex | null; to: Hex }
+}
+
 export interface ClassBoard {
   networkId: Hex
   /** The version number of the shared class state. It increases with every change. */
@@ -260,6 +281,17 @@ export interface ClassBoard {
   /** The address of the page, in the form that a user would type. */
   address: string
   pupils: ClassStudent[]
+  /**
+   * Set if a page has asked for a `brief` board of a large class. `pupils` then lists only the
+   * students who concern that page, and the blocks, the votes and the seats' holders are left out.
+   */
+  excerpt?: Headcount
+  /** Set while students are joining a large class in quick succession. */
+  isFilling?: boolean
+  /** Set while only a committee votes. */
+  committee?: ClassCommittee
+  /** Set if the room's rules have no committee, so that every member votes however many join. */
+  everyoneVotes?: boolean
   /** The students that the teacher has removed from the class and not yet readmitted. */
   removed: Pick<ClassStudent, 'publicKey' | 'name'>[]
   /** Whether the teacher has closed the class to new students. */
@@ -317,6 +349,11 @@ export interface ClassBoard {
 export interface ClassFrame {
   at: number
   board: ClassBoard
+  /**
+   * Set in a packed frame, whose `pupils` lack the students who have not changed. Each run of `count`
+   * students is at position `from` in the previous frame, and belongs at `to` in this one.
+   */
+  unchanged?: { from: number; to: number; count: number }[]
 }
 
 /**

@@ -73,6 +73,7 @@ const reasons: Readonly<Record<InconclusiveReason, string>> = {
   paused: 'The room was already paused, so the experiment could not change anything.',
   'too-few-voters': 'Too few students were voting for this experiment to show its point.',
   'voters-joining': 'Too few students had become validators yet. Try again in a few seconds.',
+  'seats-absent': 'Too many on the committee were absent. Try again once their seats are refilled.',
   'no-turns': 'The room’s rules name no first proposer, so no node waits for another’s turn.',
   'no-vote': 'The chosen student had no vote, so the room did not depend on that node.',
   'empty-half': 'One half had no votes, so the validators were not split.',
@@ -86,6 +87,7 @@ const reasons: Readonly<Record<InconclusiveReason, string>> = {
   'not-recovered': 'The room’s rules let it replace the missing validators, but it had not done so yet. Try again.',
   'no-progress': 'One half held a quorum but finalised no block, so some of its nodes were not voting.',
   'turn-not-reached': 'The slow node never had a turn to propose. Try again, and wait for its turn.',
+  'seat-ended': 'The student’s turn on the committee ended first. Try again with one who stays for longer.',
   'no-volunteer': 'No student volunteered, so no node signed two blocks.',
   'not-caught': 'No proof of two signed blocks reached the chain. The volunteer may not have had a turn.',
   unchecked: 'The room has not finalised a block since, so the result could not be verified.'
@@ -137,6 +139,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   paused: 'The room is paused, so an experiment would change nothing.',
   'too-few-voters': 'Too few students vote for this experiment to show its point.',
   'voters-joining': 'Enough students have joined, and they will vote within a few blocks.',
+  'seats-absent': 'Too many on the committee are absent. Their seats will go to students who are waiting.',
   'no-turns': 'The room’s rules name no first proposer, so no node would wait for a slow one.',
   'no-vote': 'The selected student has no vote, so the room would not notice.',
   'empty-half': 'One half has no votes, so the validators would not be split.',

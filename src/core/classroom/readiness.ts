@@ -14,6 +14,7 @@ export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie
  * - `paused`: the room finalises no blocks even without the fault.
  * - `too-few-voters`: the class needs more voting students.
  * - `voters-joining`: enough students are about to become validators.
+ * - `seats-absent`: too many on the committee are absent, and their seats are not refilled yet.
  * - `no-turns`: the room's rules name no first proposer for the others to wait for.
  * - `no-vote`: a chosen student has no vote.
  * - `empty-half`: one half of a partition has no vote.
@@ -24,6 +25,7 @@ export type Obstacle =
   | 'paused'
   | 'too-few-voters'
   | 'voters-joining'
+  | 'seats-absent'
   | 'no-turns'
   | 'no-vote'
   | 'empty-half'
@@ -42,6 +44,8 @@ interface Voter {
   votes: boolean
   weight?: number
   votesSoon?: boolean
+  seatFrom?: number
+  seatUntil?: number
 }
 
 /** The fields of the class's board that readiness depends on. */
@@ -53,6 +57,8 @@ export interface Electorate {
   otherVotes?: number
   hasTurns?: boolean
   paused?: object | null
+  /** Set if only a committee votes. More students then add no votes. */
+  committee?: object
 }
 
 /**
@@ -60,7 +66,7 @@ export interface Electorate {
  * smaller room the server validates alone.
  */
 export const MIN_VOTING_STUDENTS = 3
-/** The most additional voters that are considered, which is the size of a full class. */
+/** The most additional voters that are considered, which is twice a default committee. */
 const MAX_MISSING_VOTERS = 64
 
 /** Classes saved by older versions have no weights, and one vote per validator. */
@@ -84,6 +90,7 @@ export function readinessOf(name: ExperimentName, room: Electorate, chosen: read
   const isEnoughWith = (extra: number): boolean =>
     hasEnoughVoters(name, [...weights, ...new Array<number>(extra).fill(1)], room.otherVotes ?? 0, room.voters + extra)
   if (!isEnoughWith(0)) {
+    if (room.committee !== undefined) return blocked('seats-absent')
     const joining = present.filter(({ votesSoon }) => votesSoon === true).length
     for (let missingVoters = 0; missingVoters <= MAX_MISSING_VOTERS; missingVoters++)
       if (isEnoughWith(joining + missingVoters))
@@ -91,7 +98,8 @@ export function readinessOf(name: ExperimentName, room: Electorate, chosen: read
     return blocked('too-few-voters')
   }
   if (name === 'slow' && room.hasTurns === false) return blocked('no-turns')
-  const targets = present.filter(({ publicKey }) => chosen.includes(publicKey))
+  const chosenKeys = new Set(chosen)
+  const targets = present.filter(({ publicKey }) => chosenKeys.has(publicKey))
   const isRandom = targets.length === 0 || name === 'lie' || (name === 'split' && targets.length === present.length)
   return isRandom ? null : blocked(obstacleOfChoice(name, targets.map(weightOf), sum(weights), room))
 }

@@ -3,6 +3,8 @@ import { comparisonKey } from '../text/displayName'
 /** Hands out names that look different from each other, so two Annas become "Anna" and "Anna 2". */
 export class UniqueNames {
   readonly #taken: Set<string>
+  /** The first number that may be free for each name, so that many equal names need no long search. */
+  readonly #nextNumber = new Map<string, number>()
 
   constructor(taken: readonly string[] = []) {
     this.#taken = new Set(taken.map(name => comparisonKey(name)))
@@ -12,8 +14,19 @@ export class UniqueNames {
   claim(name: string): string {
     const key = comparisonKey(name)
     let suffix = ''
-    for (let number = 2; this.#taken.has(key + suffix); number++) suffix = ` ${number}`
+    let number = this.#nextNumber.get(key) ?? 2
+    while (this.#taken.has(key + suffix)) suffix = ` ${number++}`
+    this.#nextNumber.set(key, number)
     this.#taken.add(key + suffix)
     return name + suffix
   }
+}
+
+/** A typed name finds the listed names that have its key. Case does not matter. */
+export const namesakeKey = (name: string): string => comparisonKey(name).toLowerCase()
+
+/** Returns the key of a listed name, followed by its key without the number if it has one. */
+export function namesakeKeysOf(listed: string): string[] {
+  const key = namesakeKey(listed)
+  return [key, ...(/^(.+) \d+$/.exec(key)?.slice(1) ?? [])]
 }

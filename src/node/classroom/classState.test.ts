@@ -454,8 +454,8 @@ describe('ClassState', () => {
 
   it('limits the class size and lets new students take the places of students who have left', () => {
     for (let n = 7; n <= MAX_STUDENTS; n++) expect(classState.checkIn(key(n), now)).toBe(true)
-    expect(classState.checkIn(key(100), now)).toBe(false)
-    expect(classState.checkIn(key(100), now + 600_000)).toBe(true)
+    expect(classState.checkIn(key(1000), now)).toBe(false)
+    expect(classState.checkIn(key(1000), now + 600_000)).toBe(true)
   })
 
   it('increments the version number of the class overview only when its contents change', () => {

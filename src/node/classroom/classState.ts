@@ -17,8 +17,10 @@ import type {
   StudentReport,
   TeacherCommand
 } from '../../bridge/classroom'
+import { isSameStudent } from '../../bridge/classFrames'
 import { facesOf } from '../../bridge/faces'
 import type { Hex } from '../../bridge/hex'
+import { isHall, keepsSeat, MAX_LISTED_STUDENTS, VOLUNTEER_BLOCKS } from '../../core/classroom/hall'
 import { joinCodeOfAddress } from '../../core/classroom/joinCode'
 import { readinessOf } from '../../core/classroom/readiness'
 import { fail, ok } from '../../core/result'
@@ -26,7 +28,7 @@ import type { Result } from '../../core/result'
 import { quorumWeight } from '../../core/state/worldState'
 import { classBlockOf, FinalBlockLog } from './finalBlockLog'
 import { pronounceableCodeOf } from './pronounceableCode'
-import { ExperimentRun } from './experimentRun'
+import { DURATIONS_MS, ExperimentRun } from './experimentRun'
 import type { Attendance } from './experimentRun'
 import { chooseTargets } from './experimentTargets'
 import { QuestionHistory } from './questionHistory'
@@ -35,6 +37,7 @@ import type { RoomSnapshot } from './roomSnapshot'
 import { ASLEEP_AFTER_MS, MAX_STUDENTS, Roster } from './roster'
 import type { Newcomer } from './roster'
 import type { SavedClass } from './savedClass'
+import { SeatingChart } from './seatingChart'
 import { countVotes } from './voteTally'
 import type { CountedVotes } from './voteTally'
 
@@ -56,6 +59,8 @@ const MAX_OPTION_LENGTH = 60
 const MAX_OPTIONS = 6
 /** The maximum number of memes that a teacher can hide in one lesson. */
 const MAX_HIDDEN_MEMES = 256
+/** A large class is filling for this long after so many students have joined within that time. */
+const FILLING = { ms: 15_000, arrivals: 5 }
 
 type AskedQuestion = NonNullable<SavedClass['question']>
 
@@ -64,7 +69,10 @@ const isText = (value: string, maxLength: number): boolean => value.trim().lengt
 export class ClassState {
   readonly roster: Roster
   readonly #finals = new FinalBlockLog()
+  readonly #seats = new SeatingChart()
   #experiment: ExperimentRun | null = null
+  /** The students that the experiment can act on, or null if it can act on all, including late ones. */
+  #participants: ReadonlySet<Hex> | null = null
   #question: AskedQuestion | null = null
   readonly #history: QuestionHistory
   readonly #hidden = new Set<Hex>()
@@ -82,6 +90,7 @@ export class ClassState {
   #lastQuestionId: number
   #reconnectedAt = 0
   #updatedAt = 0
+  #fillingUntil = 0
 
   /**
    * @param randomInt returns a random integer below its argument, for choosing students
@@ -98,6 +107,7 @@ export class ClassState {
     this.roster = new Roster(now, saved)
     this.#history = new QuestionHistory(saved?.history)
     this.#finals.record(snapshot.finals)
+    this.#seats.update(snapshot)
     if (saved === null) return
     for (const meme of saved.hidden) this.#hidden.add(meme)
     // A question whose answer the class has seen must not open again.
@@ -125,6 +135,16 @@ export class ClassState {
     return this.#finals.height
   }
 
+  /** Changes whenever the faults in `networkCommand` do. */
+  get commandSerial(): number {
+    return this.#commandSerial
+  }
+
+  /** Whether the class is so large that the host must not do work per student for each request. */
+  get isLarge(): boolean {
+    return this.roster.members.size > MAX_LISTED_STUDENTS
+  }
+
   // ----------------------------------------------------------------- Input from nodes and students
 
   /**
@@ -133,6 +153,7 @@ export class ClassState {
   update(snapshot: RoomSnapshot, now: number): void {
     this.snapshot = snapshot
     this.#updatedAt = now
+    this.#seats.update(snapshot)
     const finals = this.#finals.record(snapshot.finals)
     const affected = this.#experiment?.affected
     this.#experiment?.update(snapshot, finals, now)
@@ -146,8 +167,12 @@ export class ClassState {
    * @returns false if the roster refuses the student
    */
   checkIn(publicKey: Hex, now: number, newcomer?: Newcomer): boolean {
+    const isNew = !this.roster.members.has(publicKey)
     if (!this.roster.checkIn(publicKey, now, newcomer)) return false
-    if (!this.roster.isRemoved(publicKey) && this.#running?.partition?.admit(publicKey) === true) this.#commandSerial++
+    if (isNew && this.isLarge && this.roster.joinedSince(now - FILLING.ms) >= FILLING.arrivals)
+      this.#fillingUntil = now + FILLING.ms
+    const takesPart = !this.roster.isRemoved(publicKey) && this.#participants?.has(publicKey) !== false
+    if (takesPart && this.#running?.partition?.admit(publicKey) === true) this.#commandSerial++
     return true
   }
 
@@ -174,13 +199,17 @@ export class ClassState {
 
   /**
    * Lets a student opt out of an experiment or volunteer for it. Only a volunteer's node ever
-   * equivocates, and a student without a vote can volunteer only if no student votes.
+   * equivocates, and a student without a vote can volunteer only if no student votes. On a
+   * committee, a volunteer needs a seat that is not about to end.
    */
   setParticipation(publicKey: Hex, follows: boolean): void {
     this.roster.members.get(publicKey)!.follows = follows
-    const { convicted, weights } = this.snapshot
+    const { committee, convicted, weights } = this.snapshot
     const hasVote = weights.has(publicKey) && !convicted.includes(publicKey)
-    const mayVolunteer = hasVote || totalWeight(weights, this.roster.members.keys()) === 0
+    const mayVolunteer =
+      committee === undefined
+        ? hasVote || totalWeight(weights, this.roster.members.keys()) === 0
+        : keepsSeat({ votes: hasVote, ...this.#seats.seatOf(publicKey, hasVote) }, committee.height + VOLUNTEER_BLOCKS)
     if (follows && mayVolunteer && this.#running?.name === 'lie') this.#running.volunteer(publicKey)
     this.#commandSerial++
   }
@@ -270,12 +299,29 @@ export class ClassState {
   #begin({ name, who }: Extract<TeacherCommand, { kind: 'begin' }>, now: number): Result<null> {
     if (this.#running !== null) return fail('busy', 'another experiment is still running, so end it first')
     const board = this.board(now)
-    const targets = chooseTargets(name, board, who, this.randomInt, (present, total) =>
-      canRecover(this.snapshot, present, total)
+    // In a hall, the others only follow the server, so a split leaves them where the server is.
+    const isValidatorsOnly = name === 'split' && isHall(board)
+    const pupils = board.pupils.filter(({ votes, votesSoon }) => !isValidatorsOnly || votes || votesSoon)
+    const targets = chooseTargets(
+      name,
+      { ...board, pupils },
+      {
+        who,
+        lastHeight: this.finalHeight + Math.ceil(DURATIONS_MS[name] / board.blockIntervalMs),
+        randomInt: this.randomInt,
+        canRecover: (present, total) => canRecover(this.snapshot, present, total)
+      }
     )
     if (!targets.ok) return targets
     const obstacle = readinessOf(name, board, targets.value)?.obstacle ?? null
-    const plan = { name, targets: targets.value, present: this.roster.presentKeys(now), obstacle }
+    const keys = pupils.map(({ publicKey }) => publicKey)
+    const plan = {
+      name,
+      targets: targets.value,
+      present: keys.filter(key => this.roster.isPresent(key, now)),
+      obstacle
+    }
+    this.#participants = isValidatorsOnly ? new Set(keys) : null
     this.#experiment = new ExperimentRun(plan, this.snapshot, this.#finals, this.#attendance, now)
     for (const member of this.roster.members.values()) member.follows = true
     this.#commandSerial++
@@ -320,7 +366,7 @@ export class ClassState {
   }
 
   readonly #attendance: Attendance = {
-    isAwake: key => this.roster.presentKeys(this.#updatedAt).includes(key),
+    isAwake: key => this.roster.isPresent(key, this.#updatedAt),
     hasOptedOut: key => this.roster.members.get(key)?.follows === false
   }
 
@@ -381,14 +427,15 @@ export class ClassState {
 
   /** Lists all students, including removed ones. */
   #students(weights: RoomSnapshot['weights'], counted: CountedVotes | null, now: number): ClassStudent[] {
-    const { agents, alive, convicted, hasEqualVotes } = this.snapshot
+    const { agents, committee, hasEqualVotes } = this.snapshot
+    const [alive, convicted] = [new Set(this.snapshot.alive), new Set(this.snapshot.convicted)]
     const experiment = this.#running
     return this.roster.list(agents, now).map(entry => {
       const { publicKey } = entry
       const { follows, option } = this.roster.members.get(publicKey)!
       const isAffected = experiment?.affected.has(publicKey) === true && follows
       // A penalised agent stays in the sets that were decided before its conviction (R9).
-      const isExcluded = convicted.includes(publicKey)
+      const isExcluded = convicted.has(publicKey)
       const weight = isExcluded ? 0 : (weights.get(publicKey) ?? 0)
       return {
         ...entry,
@@ -396,7 +443,9 @@ export class ClassState {
         ...(weight > 1 && { weight }),
         ...(isExcluded
           ? { isExcluded }
-          : weight === 0 && hasEqualVotes && alive.includes(publicKey) && { votesSoon: true }),
+          : committee !== undefined
+            ? this.#seats.seatOf(publicKey, weight > 0)
+            : weight === 0 && hasEqualVotes && alive.has(publicKey) && { votesSoon: true }),
         voted: counted?.hasVoted(publicKey),
         answered: option !== null,
         part: isAffected ? EXPERIMENT_ROLES[experiment.name] : (experiment?.partition?.sideOf(publicKey) ?? null)
@@ -455,6 +504,9 @@ export class ClassState {
       pupils: allStudents.filter(student => !isRemoved(student)),
       removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
       isClosed: this.roster.isClosed,
+      ...(now < this.#fillingUntil && { isFilling: true }),
+      ...(this.#seats.view !== undefined && { committee: this.#seats.view }),
+      ...(this.snapshot.everyoneVotes && { everyoneVotes: true }),
       server: this.#server(counted),
       voters: totalWeight(weights),
       needed: quorumWeight(totalWeight(weights)),
@@ -496,10 +548,16 @@ export class ClassState {
 
   /**
    * Returns the class overview (the board) that the screens display. If nothing has changed, the
-   * result is the previous board `before`. Otherwise it is a new board with a higher serial number.
+   * result is the previous board `before`. Otherwise it is a new board with a higher serial number,
+   * which shares the objects of its unchanged students with `before`.
    */
   refreshBoard(now: number, before: ClassBoard | null, simulated?: ClassBoard['simulated']): ClassBoard {
     const board = { ...this.board(now), simulated }
+    const earlier = new Map(before?.pupils.map(student => [student.publicKey, student]))
+    board.pupils = board.pupils.map(student => {
+      const known = earlier.get(student.publicKey)
+      return known !== undefined && isSameStudent(known, student) ? known : student
+    })
     for (const { isSimulated, name, place, face, publicKey } of board.pupils)
       if (isSimulated) this.#simulated.set(publicKey, { publicKey, name, place, face })
     for (const key of [...this.#simulated.keys()].slice(0, -MAX_STUDENTS)) this.#simulated.delete(key)
@@ -518,4 +576,6 @@ const publicQuestionFields = ({
 }: AskedQuestion): Pick<ClassQuestion, 'id' | 'about' | 'text' | 'options'> => ({ id, about, text, options })
 
 const sameBoard = (a: ClassBoard, b: ClassBoard): boolean =>
-  JSON.stringify({ ...a, serial: 0, at: 0 }) === JSON.stringify({ ...b, serial: 0, at: 0 })
+  a.pupils.length === b.pupils.length &&
+  a.pupils.every((student, i) => student === b.pupils[i]) &&
+  JSON.stringify({ ...a, pupils: [], serial: 0, at: 0 }) === JSON.stringify({ ...b, pupils: [], serial: 0, at: 0 })

@@ -16,7 +16,7 @@ import { inconclusive, verdictOf } from './verdict'
 import type { Evidence } from './verdict'
 
 /** The maximum duration of each experiment. In a class of thirty, a turn comes once a minute. */
-const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
+export const DURATIONS_MS: Readonly<Record<ExperimentName, number>> = {
   split: 45_000,
   out: 30_000,
   third: 45_000,
@@ -42,6 +42,7 @@ export interface ExperimentPlan {
   name: ExperimentName
   /** The affected students, or the left half of a partition. */
   targets: readonly Hex[]
+  /** The students who are present, and whom a partition divides. */
   present: readonly Hex[]
   /** Why the experiment cannot show its point, or null if it can. */
   obstacle: Obstacle | null
@@ -129,14 +130,15 @@ export class ExperimentRun {
   }
 
   /**
-   * Frees the role of a volunteer who is asleep. If an earlier volunteer is convicted after all, the
-   * role returns to that student.
+   * Frees the role of a volunteer who is asleep or has lost the seat. If an earlier volunteer is
+   * convicted after all, the role returns to that student.
    */
   #reviewVolunteer(): void {
     const convicted = this.#room.convicted.find(key => this.#volunteers.has(key))
     if (convicted !== undefined) {
       if (!this.affected.has(convicted)) this.affected = new Set([convicted])
-    } else if ([...this.affected].some(key => !this.attendance.isAwake(key))) this.affected = new Set()
+    } else if (this.#hasLostSeats || [...this.affected].some(key => !this.attendance.isAwake(key)))
+      this.affected = new Set()
   }
 
   recordReport(publicKey: Hex, report: StudentReport): void {
@@ -182,18 +184,33 @@ export class ExperimentRun {
     this.#pausedBy = missing === undefined ? null : isOnlyTargets === true ? 'targets' : 'others'
     const { weights } = this.#room
     this.#canRecover = canRecover(this.#room, this.#unaffectedWeight(weights), totalWeight(weights))
+    if (this.#hasLostSeats && isIntact) this.#recordLostSeats(now)
     if (this.name === 'lie') this.#reviewVolunteer()
     for (const block of finals) {
       this.#finals++
       this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
       this.#lastFinalAt = now
       if (block.timestamp <= this.#settledAt) continue
+      // A block shows nothing about nodes whose turn on the committee was over.
+      if (this.#room.committee !== undefined && ![...this.affected].some(key => block.weights.has(key))) continue
       if (this.name === 'slow') this.#recordSlowBlock(block, lapse === null, now)
       else if (block.voters.some(key => this.affected.has(key))) {
         this.#blocksWithoutTargets = 0
         if (this.name !== 'lie') this.#lapse ??= 'not-applied'
       } else this.#blocksWithoutTargets++
     }
+  }
+
+  /** Whether the committee has gone on without any of the affected nodes. */
+  get #hasLostSeats(): boolean {
+    const { committee, weights } = this.#room
+    return committee !== undefined && this.affected.size > 0 && totalWeight(weights, this.affected) === 0
+  }
+
+  #recordLostSeats(now: number): void {
+    this.#lapse ??= 'seat-ended'
+    // Without a seat, a slow node has no turn to wait for.
+    if (this.name === 'slow' && this.#obstacle === null) this.until = Math.min(this.until, now)
   }
 
   /** Follows validators who join or leave, until the room drops one that the fault affects. */

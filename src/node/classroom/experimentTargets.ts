@@ -1,6 +1,7 @@
 /** Chooses the students whom an experiment affects, unless the teacher has chosen them. */
 import type { ExperimentName } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
+import { keepsSeat } from '../../core/classroom/hall'
 import { MIN_VOTING_STUDENTS, readinessOf, weightOf } from '../../core/classroom/readiness'
 import type { Electorate } from '../../core/classroom/readiness'
 import { fail, ok } from '../../core/result'
@@ -13,34 +14,57 @@ type RecoveryTest = (present: number, total: number) => boolean
 
 const keysOf = (students: readonly Student[]): Hex[] => students.map(({ publicKey }) => publicKey)
 
+export interface Choice {
+  /** The teacher's choice, not yet validated. */
+  who: readonly Hex[] | undefined
+  /** The height that the room should reach by the end of the experiment. */
+  lastHeight: number
+  randomInt: (below: number) => number
+  canRecover: RecoveryTest
+}
+
 /**
- * @param who the teacher's choice, not yet validated
+ * @param room lists only the students that the experiment can act on
  * @returns the affected students, or the left half of a partition
  */
 export function chooseTargets(
   name: ExperimentName,
   room: Electorate,
-  who: unknown,
-  randomInt: (below: number) => number,
-  canRecover: RecoveryTest
+  { who, lastHeight, randomInt, canRecover }: Choice
 ): Result<Hex[]> {
   if (name === 'pause' || name === 'lie') return ok([])
   const present = room.pupils.filter(({ state }) => state === 'here')
-  const chosen = keysOf(present).filter(key => Array.isArray(who) && who.includes(key))
+  const wanted = new Set(who)
+  const chosen = keysOf(present).filter(key => wanted.has(key))
   const remaining = [...present]
   const shuffled = present.map(() => remaining.splice(randomInt(remaining.length), 1)[0]!)
   if (name === 'split') {
     if (present.length < 2) return fail('too-few', 'this experiment needs at least two students to be present')
-    if (chosen.length > 0 && chosen.length < present.length) return ok(chosen)
     // Dealing in order of weight gives the halves about equal votes, and then equal sizes.
-    return ok(keysOf(shuffled.sort((a, b) => weightOf(b) - weightOf(a)).filter((_, i) => i % 2 === 1)))
+    const dealt = keysOf(shuffled.sort((a, b) => weightOf(b) - weightOf(a)).filter((_, i) => i % 2 === 1))
+    const left = chosen.length > 0 && chosen.length < present.length ? chosen : dealt
+    return ok(room.committee === undefined ? left : withSuccessors(left, present))
   }
   if (chosen.length > 0) return ok(chosen)
-  const voters = shuffled.filter(student => weightOf(student) > 0)
+  // Those who keep their seats to the end come first in random order, and the others by the time left.
+  const lastSeated = (student: Student): number => (keepsSeat(student, lastHeight) ? lastHeight : student.seatUntil!)
+  const voters = shuffled.filter(student => weightOf(student) > 0).sort((a, b) => lastSeated(b) - lastSeated(a))
   if (voters.length === 0) return fail('too-few', 'this experiment needs at least one student who is present and votes')
   if (name === 'third') return ok(keysOf(chooseThird(voters, room, canRecover)))
   const tolerated = voters.find(({ publicKey }) => readinessOf(name, room, [publicKey]) === null)
   return ok([(tolerated ?? voters[0]!).publicKey])
+}
+
+/**
+ * Puts each elected student in the half of the one whose seat it takes, so that a change of seat that
+ * is already decided does not move a vote across.
+ */
+function withSuccessors(left: readonly Hex[], students: readonly Student[]): Hex[] {
+  const voters = students.filter(({ votes }) => votes)
+  const elected = students.filter(({ votes }) => !votes).sort((a, b) => (a.seatFrom ?? 0) - (b.seatFrom ?? 0))
+  const retiring = voters.filter(({ seatUntil }) => seatUntil !== undefined).sort((a, b) => a.seatUntil! - b.seatUntil!)
+  const isLeft = (student: Student): boolean => left.includes(student.publicKey)
+  return keysOf([...voters.filter(isLeft), ...elected.filter((student, i) => isLeft(retiring[i] ?? student))])
 }
 
 /**

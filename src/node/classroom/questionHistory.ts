@@ -5,6 +5,15 @@ import type { Hex } from '../../bridge/hex'
 /** The number of questions that a class remembers for its results. Older ones are dropped. */
 export const MAX_QUESTIONS = 50
 
+const positionsByQuestion = new WeakMap<AnsweredQuestion, Map<Hex, number>>()
+
+/** Returns the position of each key's answer. Every student's page asks for its score with each report. */
+function positionsOf(question: AnsweredQuestion): Map<Hex, number> {
+  const positions = positionsByQuestion.get(question) ?? new Map(question.answers.map(([key], i) => [key, i]))
+  positionsByQuestion.set(question, positions)
+  return positions
+}
+
 export class QuestionHistory {
   readonly #byId: Map<number, AnsweredQuestion>
 
@@ -31,8 +40,9 @@ export class QuestionHistory {
 
   /** Returns the score of the student who has used these keys. */
   scoreOf(keys: readonly Hex[]): ClassScore {
-    const marks = this.all.flatMap(({ answers, correct }) => {
-      const option = answers.findLast(([key]) => keys.includes(key))?.[1]
+    const marks = this.all.flatMap(question => {
+      const { answers, correct } = question
+      const option = answers[Math.max(...keys.map(key => positionsOf(question).get(key) ?? -1))]?.[1]
       return correct === null || option === undefined ? [] : [option === correct]
     })
     return { right: marks.filter(Boolean).length, all: marks.length }

@@ -15,6 +15,8 @@ export interface RoomSnapshot extends FinalityView {
   roomAheadMs: number
   /** Whether every live agent becomes a validator, without a deposit or a plot. */
   hasEqualVotes: boolean
+  /** Whether the rules have no committee. */
+  everyoneVotes: boolean
   recovery: RecoveryMode
   /** Whether an inactivity leak eventually removes absent validators (R12). */
   hasLeak: boolean
@@ -48,7 +50,12 @@ const NO_VOTES: FinalityView = {
 }
 
 /** @param above final blocks up to this height are omitted */
-export function roomSnapshotOf(node: HostNode, address: string, above: number): RoomSnapshot {
+export function roomSnapshotOf(
+  node: HostNode,
+  agents: RoomSnapshot['agents'],
+  address: string,
+  above: number
+): RoomSnapshot {
   const { family, networkId, paused, publicKey, room, roomAheadMs } = node.status()
   return {
     ...(node.finality?.(above) ?? NO_VOTES),
@@ -58,9 +65,10 @@ export function roomSnapshotOf(node: HostNode, address: string, above: number): 
     blockIntervalMs: room.blockIntervalMs,
     roomAheadMs,
     hasEqualVotes: room.membership === 'open' || room.membership === 'invited',
+    everyoneVotes: room.terms.committeeSize === null,
     recovery: room.recovery,
     hasLeak: room.leakAfter !== null,
-    agents: node.slices().agents,
+    agents,
     self: publicKey,
     missing: paused?.missing ?? null
   }

@@ -18,11 +18,11 @@ describe('Roster', () => {
   it('does not count a student as present while the page reports a blocked WebSocket', () => {
     const roster = rosterOf([ANNA])
     roster.recordBlock(ANNA, 'dropped')
-    expect(roster.presentKeys(0)).toEqual([])
+    expect(roster.isPresent(ANNA, 0)).toBe(false)
     expect(roster.list([], 0)[0]).toMatchObject({ state: 'asleep', blocked: 'dropped' })
     expect(roster.list([], MUCH_LATER)[0], 'the page has closed').not.toHaveProperty('blocked')
     roster.recordBlock(ANNA, undefined)
-    expect(roster.presentKeys(0)).toEqual([ANNA])
+    expect(roster.isPresent(ANNA, 0)).toBe(true)
   })
 
   it.each([

@@ -18,10 +18,10 @@ import { checkDisplayName, onChainName } from '../../core/text/displayName'
 import type { SavedClass } from './savedClass'
 
 /**
- * The maximum number of people in a class, enough for two school classes and their teachers. The
- * limit comes from how many the projector view can list, not from the server.
+ * The maximum number of people in a class: a lecture hall of 300, and room for those who rejoin as a
+ * new node while their old entry is still listed.
  */
-export const MAX_STUDENTS = 64
+export const MAX_STUDENTS = 320
 /**
  * The number of removed students that a class remembers. They take no place in the class. Beyond
  * this limit, one is forgotten and can join again, starting with those who have no node.
@@ -31,7 +31,7 @@ export const MAX_REMOVED = 128
 export const MAX_KEYS_PER_PLACE = 16
 /**
  * How long a student's page can go without reporting before the student is shown as asleep. Visible
- * pages report every second, and hidden pages less often.
+ * pages report every second or two, and hidden pages less often.
  */
 export const ASLEEP_AFTER_MS = 6000
 /** How long a student's page can go without reporting before the student is shown as gone. */
@@ -48,6 +48,8 @@ export interface Member {
   isNameLocked?: boolean
   /** The full name with which the student joined. The chain may hold only its start. */
   called: string | null
+  /** The part of `called` that the chain can hold. Deriving it is too slow to repeat for every board. */
+  onChain?: string | null
   joinedAt: number
   seenAt: number
   /** Whether the key has ever been seen as a registered agent or as a peer of the host's node. */
@@ -133,8 +135,14 @@ export class Roster {
       : this.#keysWhere(({ keys }) => keys?.includes(publicKey) === true)[0]
   }
 
-  presentKeys(now: number): Hex[] {
-    return this.#keysWhere(member => !member.isRemoved && stateOf(member, now) === 'here')
+  isPresent(publicKey: Hex, now: number): boolean {
+    const member = this.#members.get(publicKey)
+    return member !== undefined && !member.isRemoved && stateOf(member, now) === 'here'
+  }
+
+  /** Returns the number of students who have joined since this time. */
+  joinedSince(time: number): number {
+    return this.#keysWhere(({ joinedAt }) => joinedAt >= time).length
   }
 
   isRemoved(publicKey: Hex): boolean {
@@ -298,10 +306,7 @@ export class Roster {
       })
       .sort((a, b) => a.place - b.place)
     const unregistered = students.filter(({ place }) => place >= places.size)
-    const faces = facesOf([
-      ...agents,
-      ...unregistered.map(({ member }) => ({ name: onChainName(member.called ?? '') ?? '' }))
-    ])
+    const faces = facesOf([...agents, ...unregistered.map(({ member }) => ({ name: onChainNameOf(member) ?? '' }))])
     return students.map(({ publicKey, member, place, registered }) => ({
       publicKey,
       name: names.claim(member.chosen ?? joinedNameOf(member, registered) ?? 'Student'),
@@ -352,7 +357,9 @@ export class Roster {
   }
 
   #keysWhere(matches: (member: Member) => boolean): Hex[] {
-    return [...this.#members].flatMap(([key, member]) => (matches(member) ? [key] : []))
+    const keys: Hex[] = []
+    for (const [key, member] of this.#members) if (matches(member)) keys.push(key)
+    return keys
   }
 
   get #isFull(): boolean {
@@ -402,10 +409,16 @@ function stateOf(member: Member, now: number): ClassStudent['state'] {
 
 const lacksNode = ({ hasNode, joinedAt }: Member, now: number): boolean => !hasNode && now - joinedAt >= NODE_START_MS
 
+function onChainNameOf(member: Member): string | null {
+  if (member.onChain === undefined) member.onChain = onChainName(member.called ?? '')
+  return member.onChain
+}
+
 /** The full name counts only while it agrees with the name that the student has registered. */
-function joinedNameOf({ called }: Member, registered: string | undefined): string | null {
+function joinedNameOf(member: Member, registered: string | undefined): string | null {
+  const { called } = member
   if (registered === undefined || registered === called) return called
-  return called !== null && onChainName(called) === registered ? called : validNameOf(registered)
+  return onChainNameOf(member) === registered ? called : validNameOf(registered)
 }
 
 function validNameOf(called: string | undefined): string | null {

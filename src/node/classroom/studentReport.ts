@@ -13,7 +13,7 @@ export const MAX_REPORTED_BLOCKS = 48
  * then the host has received it several times, and both would not fit in one message.
  */
 const MAX_BLOCKS_WITH_PROOF = 16
-/** The maximum length of a proof in hex digits. A quorum of a full class takes about 9,000. */
+/** The maximum length of a proof in hex digits. The quorum of 64 validators takes about 9,000. */
 const MAX_PROOF_LENGTH = 12_000
 
 interface ReportingNode {
@@ -24,8 +24,8 @@ interface ReportingNode {
 }
 
 /**
- * @param isPartitioned whether the teacher has split the room. At any other time the host's own
- *   node sees all blocks, so the report lists none.
+ * @param isPartitioned whether the node is in one half of a split room. Otherwise it sees no block
+ *   that the host's own node does not, so the report lists none.
  */
 export function studentReportOf(node: ReportingNode, isPartitioned: boolean): StudentReport {
   const { finalHeight } = node.status()

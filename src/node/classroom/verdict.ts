@@ -22,13 +22,13 @@ const MIN_BLOCKS = 2
 export interface Evidence {
   name: ExperimentName
   /** The last reason why the fault was not in force, or null if it always was. */
-  lapse: 'opted-out' | 'asleep' | 'not-applied' | null
+  lapse: 'opted-out' | 'asleep' | 'not-applied' | 'seat-ended' | null
   /**
    * The host's progress since the experiment ended. It is `done` once the host has finalised a
    * newer block, and has therefore verified all blocks of the experiment.
    */
   check: 'running' | 'done' | 'timed-out'
-  /** The final blocks in a row, up to the end, that did not use a vote of the affected nodes. */
+  /** The final blocks in a row, up to the end, at which an affected node had a vote that was not used. */
   blocksWithoutTargets: number
   /** Whether a recovery checkpoint replaced the validator set while the fault was in force. */
   wasRecovered: boolean

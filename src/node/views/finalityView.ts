@@ -4,9 +4,13 @@
  */
 import type { Hex } from '../../bridge/hex'
 import type { BlockEntry } from '../../core/chain/blockTree'
+import { rotationPeriod } from '../../core/consensus/committee'
+import { committeeTurns } from '../../core/consensus/committeeTurns'
+import type { CommitteeTurn } from '../../core/consensus/committeeTurns'
 import { cachedHex } from '../../core/encoding/bytes'
 import { AGENT_PENALISED, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
 import type { Certificate, Header } from '../../core/schema'
+import { seatingOf } from '../../core/state/seating'
 import { isAlive } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
 import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
@@ -53,8 +57,16 @@ export interface FinalityView {
   checkpoint: AcceptedCheckpoint | null
   /** The agents that a final block has penalised. */
   convicted: Hex[]
-  /** The agents whose heartbeat is current. */
+  /** The agents whose heartbeat is recent enough to vote. It says nothing about those who wait for a seat. */
   alive: Hex[]
+  /** Set while the room is crowded (R20). The turns are predicted from the final block, which is at `height`. */
+  committee?: {
+    seats: number
+    members: number
+    rotationBlocks: number
+    height: number
+    turns: ReadonlyMap<Hex, CommitteeTurn>
+  }
   /** Whether the rules name a first proposer, whose block the validators wait for. */
   hasTurns: boolean
 }
@@ -80,6 +92,7 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
   const [leading] = tree.at(rounds.round).toSorted((a, b) => rounds.weights(b).notarised - rounds.weights(a).notarised)
   const state = tree.final.state!
   const agents = state.agents()
+  const turns = committeeTurns(state, core.genesis)
   return {
     finals: branch(tree.final, above),
     pending: branch(head, tree.final.height),
@@ -91,6 +104,15 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
     alive: agents
       .filter(agent => isAlive(agent, tree.final.height, heartbeatTtl))
       .map(({ publicKey }) => cachedHex(publicKey)),
+    ...(turns !== null && {
+      committee: {
+        seats: core.genesis.committeeSize,
+        members: seatingOf(state)!.members,
+        rotationBlocks: rotationPeriod(core.genesis),
+        height: state.height,
+        turns
+      }
+    }),
     hasTurns: leaderAfter(core, state) !== null
   }
 }

@@ -8,7 +8,6 @@ import { SignedGreeting, StudentMessage, TeacherMessage } from '../../../bridge/
 import type {
   ClassBoard,
   ClassCall,
-  ClassFrame,
   ClassUpdate,
   ClassReply,
   ClassStudent,
@@ -21,7 +20,9 @@ import { toHex } from '../../../core/encoding/bytes'
 import { classMessageHash } from '../../../core/classroom/classSigning'
 import type { Signer } from '../../../core/crypto/ed25519'
 import { AwakeClock } from '../../awakeClock'
+import { BoardExcerpts } from '../../classroom/boardExcerpts'
 import { ClassState } from '../../classroom/classState'
+import { FrameLog } from '../../classroom/frameLog'
 import type { SavedClass } from '../../classroom/savedClass'
 import { roomSnapshotOf } from '../../classroom/roomSnapshot'
 import type { HostNode } from '../../classroom/roomSnapshot'
@@ -51,12 +52,8 @@ const MAX_POLL_GAP_MS = 65_000
  * remaining duration, which keeps changing.
  */
 const SIGN_EVERY_MS = 1000
-/**
- * How far back the teacher can rewind the view of a class. `FRAME_MS` is the minimum time between
- * two recorded frames of that view.
- */
-const HISTORY_MS = 600_000
-const FRAME_MS = 1000
+/** How often the students' changes to a large class are saved. Its answers can take a megabyte. */
+const LARGE_SAVE_INTERVAL_MS = 3000
 /** The time of the teacher's last request is saved at this resolution, to avoid constant writes. */
 const SAVED_TIME_RESOLUTION_MS = 60_000
 
@@ -111,8 +108,10 @@ export interface ClassInit {
 export class ClassHost {
   #state: ClassState | null = null
   #board: ClassBoard | null = null
-  #cachedCommand: { message: SignedPayload; at: number } | null = null
-  #history: ClassFrame[] = []
+  #excerpts = new BoardExcerpts()
+  #cachedCommand: { message: SignedPayload | null; serial: number; at: number } | null = null
+  #history = new FrameLog()
+  #savedAt = -Infinity
   readonly #sessions: StudentSessions
   readonly #simulated = new SimulatedClass(() => this.init.simulated?.() ?? null)
   /** The time of the last request from a teacher or a projector view. */
@@ -144,7 +143,8 @@ export class ClassHost {
     this.#state = this.#board = this.#cachedCommand = null
     this.#sessions.clear()
     this.#simulated.dismissAll()
-    this.#history = []
+    this.#excerpts = new BoardExcerpts()
+    this.#history = new FrameLog()
   }
 
   end(): void {
@@ -162,10 +162,10 @@ export class ClassHost {
   async answer(call: ClassCall, node: HostNode): Promise<ClassReply> {
     this.#skipInterruption()
     this.#resume(node)
-    if (call.ask === 'past') return reply(this.#history.filter(({ at }) => at > call.after))
+    if (call.ask === 'past') return reply(this.#history.after(call.after, call.packed === true))
     if (call.ask === 'board') {
       if (call.wall) this.#keepOpen(node)
-      return reply(this.#updateSince(call.since))
+      return reply(this.#update(call.brief ? this.#excerpts.forVisitor(call.name ?? '') : this.#board, call.since))
     }
     if (call.text.length > MAX_MESSAGE_LENGTH) return BODY_TOO_LARGE
     const body = parseJsonObject(call.text)
@@ -193,8 +193,11 @@ export class ClassHost {
 
   #open(node: HostNode, saved: SavedClass | null): ClassState {
     this.#stopPolling ??= this.init.every(POLL_INTERVAL_MS, () => this.#pollSafely())
-    this.#state = new ClassState(roomSnapshotOf(node, this.init.address(), 0), this.init.draw, this.init.now(), saved)
-    recordNodes(this.#state, node)
+    const slices = node.slices()
+    const snapshot = roomSnapshotOf(node, slices.agents, this.init.address(), 0)
+    this.#state = new ClassState(snapshot, this.init.draw, this.init.now(), saved)
+    this.#cachedCommand = null
+    recordNodes(this.#state, slices)
     this.#refresh()
     this.#save()
     return this.#state
@@ -219,14 +222,14 @@ export class ClassHost {
     const token = this.#sessions.greet(state, greeting, this.init.now())
     if (typeof token !== 'string') return token
     this.#refresh()
-    return reply({ ...this.#updateSince(0), token })
+    return reply({ ...this.#updateFor(greeting.publicKey, { since: 0, brief: greeting.brief }), token })
   }
 
   #handleStudent(state: ClassState, message: StudentMessage): ClassReply {
     const publicKey = this.#sessions.checkIn(state, message.token, this.init.now())
     if (publicKey === null) return UNKNOWN_SESSION
     // A removed student's page keeps polling, so that it notices when the teacher brings it back.
-    if (state.roster.isRemoved(publicKey)) return reply(this.#updateSince(message.since))
+    if (state.roster.isRemoved(publicKey)) return reply(this.#updateFor(publicKey, message))
     state.roster.recordBlock(publicKey, message.blocked)
     if (message.report !== undefined) state.report(publicKey, readStudentReport(message.report))
     if (message.follows !== undefined) state.setParticipation(publicKey, message.follows)
@@ -236,10 +239,11 @@ export class ClassHost {
       const lead = named.code === 'name-locked' ? 'Your name was not changed' : 'Choose another name'
       return errorReply(400, named.code, `${lead}: ${named.detail}.`)
     }
-    // Update the teacher's view of the class immediately after a student's action. A student's
-    // report of blocks is shown only after the next poll.
-    if (message.answer !== undefined || message.name !== undefined || message.follows !== undefined) this.#refresh()
-    return reply({ ...this.#updateSince(message.since), ...state.privateUpdateOf(publicKey) })
+    // A student's action shows at once. A report of blocks waits for the next poll, and so does an
+    // action in a large class, where hundreds answer within seconds.
+    const hasActed = message.answer !== undefined || message.name !== undefined || message.follows !== undefined
+    if (hasActed && !state.isLarge) this.#refresh()
+    return reply({ ...this.#updateFor(publicKey, message), ...state.privateUpdateOf(publicKey) })
   }
 
   async #handleTeacher(node: HostNode, { since, do: command }: TeacherMessage): Promise<ClassReply> {
@@ -251,7 +255,7 @@ export class ClassHost {
       this.#save()
     }
     const results = command?.kind === 'results' && { results: state.results(this.init.now()) }
-    return reply({ ...this.#updateSince(since), ...results, saveFailure: this.init.file.failure })
+    return reply({ ...this.#update(this.#board, since), ...results, saveFailure: this.init.file.failure })
   }
 
   /** @returns the reason for the failure, or null on success */
@@ -294,8 +298,11 @@ export class ClassHost {
     return result.ok ? null : { code: result.code, message: result.message }
   }
 
-  #updateSince(since: number): ClassUpdate {
-    const board = this.#board
+  #updateFor(student: Hex, { brief, since }: Pick<StudentMessage, 'brief' | 'since'>): ClassUpdate {
+    return this.#update(brief ? this.#excerpts.forStudent(student, since) : this.#board, since)
+  }
+
+  #update(board: ClassBoard | null, since: number): ClassUpdate {
     const signedCommand = this.#signedCommand()
     return {
       now: this.init.now(),
@@ -340,16 +347,21 @@ export class ClassHost {
       this.forget()
       return this.end()
     }
-    state.update(this.#isSuspended ? state.snapshot : roomSnapshotOf(node, this.init.address(), state.finalHeight), now)
+    const slices = node.slices()
+    state.update(
+      this.#isSuspended ? state.snapshot : roomSnapshotOf(node, slices.agents, this.init.address(), state.finalHeight),
+      now
+    )
     // The snapshot is frozen while the node is suspended, but the roster needs its current peers.
-    recordNodes(state, node)
+    recordNodes(state, slices)
     this.#refresh()
-    this.#save()
+    if (!state.isLarge || Math.abs(now - this.#savedAt) >= LARGE_SAVE_INTERVAL_MS) this.#save()
   }
 
   /** A student's request never calls this, so students cannot cause more than one write per poll. */
   #save(): void {
     if (this.#state === null) return
+    this.#savedAt = this.init.now()
     this.init.file.write({
       taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS),
       class: this.#state.saved
@@ -364,15 +376,8 @@ export class ClassHost {
     this.#simulated.forgetDeparted(state)
     this.#board = state.refreshBoard(now, this.#board, this.#simulated.view(state))
     this.#simulated.follow(state, this.#board)
-    const last = this.#history.at(-1)
-    if (
-      last?.board === this.#board ||
-      (last !== undefined && now - last.at < FRAME_MS) ||
-      this.#board.rewoundTo !== null
-    )
-      return
-    this.#history.push({ at: now, board: this.#board })
-    while (now - this.#history[0]!.at > HISTORY_MS) this.#history.shift()
+    this.#excerpts.update(this.#board)
+    this.#history.record(this.#board, now)
   }
 
   #setSuspended(on: boolean): void {
@@ -381,28 +386,21 @@ export class ClassHost {
     this.init.controls()?.setSuspended(on)
   }
 
+  /** All students get the same command, so it is built and signed once however many ask. */
   #signedCommand(): SignedPayload | null {
-    const now = this.init.now()
-    const command = this.#state?.networkCommand(now) ?? null
-    const controls = this.init.controls()
-    if (command === null || controls === null) return (this.#cachedCommand = null)
-    if (
-      this.#cachedCommand === null ||
-      now - this.#cachedCommand.at >= SIGN_EVERY_MS ||
-      !this.#cachedCommand.message.text.includes(`"serial":${command.serial},`)
-    ) {
-      const text = JSON.stringify(command)
-      const { publicKey } = controls.signer
-      this.#cachedCommand = {
-        at: now,
-        message: {
-          text,
-          publicKey: toHex(publicKey),
-          signature: toHex(controls.signer.sign(classMessageHash(command.networkId, text)))
-        }
-      }
+    const [state, controls, now] = [this.#state, this.init.controls(), this.init.now()]
+    if (state === null || controls === null) return null
+    const cached = this.#cachedCommand
+    if (cached?.serial === state.commandSerial && Math.abs(now - cached.at) < SIGN_EVERY_MS) return cached.message
+    const command = state.networkCommand(now)
+    const text = JSON.stringify(command)
+    const message = command && {
+      text,
+      publicKey: toHex(controls.signer.publicKey),
+      signature: toHex(controls.signer.sign(classMessageHash(command.networkId, text)))
     }
-    return this.#cachedCommand.message
+    this.#cachedCommand = { message, serial: state.commandSerial, at: now }
+    return message
   }
 }
 
@@ -413,11 +411,12 @@ export const BODY_TOO_LARGE = errorReply(
   `The request is too large. A class message can have at most ${MAX_MESSAGE_LENGTH} characters.`
 )
 
-function recordNodes({ roster }: ClassState, node: HostNode): void {
-  const { agents, peers } = node.slices()
+function recordNodes({ roster, snapshot }: ClassState, { agents, peers }: ReturnType<HostNode['slices']>): void {
   const keysOf = (nodes: readonly { publicKey: Hex | null }[]) => nodes.flatMap(({ publicKey }) => publicKey ?? [])
-  // The link to a device that has left the network stays open until it times out.
-  const silent = new Set(keysOf(agents.filter(({ online }) => !online)))
+  // The link to a device that has left the network stays open until it times out. A member that
+  // waits for a seat is silent anyway, so only its link shows whether it is there.
+  const shouldSpeak = (key: Hex): boolean => snapshot.committee === undefined || snapshot.weights.has(key)
+  const silent = new Set(keysOf(agents.filter(({ online, publicKey }) => !online && shouldSpeak(publicKey))))
   roster.recordNodes(
     keysOf([...agents, ...peers]),
     keysOf(peers).filter(key => !silent.has(key))

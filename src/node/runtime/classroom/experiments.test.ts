@@ -56,10 +56,11 @@ class LiveClass {
   readonly #injectors = new Map<number, NetworkFaultInjector>()
 
   async open(rules: Partial<NetworkOptions>, students = STUDENTS): Promise<void> {
-    const founders = [0, ...students].map(i => ({ publicKey: signerOf(i).publicKey, name: `Agent ${i}` }))
+    const members = [0, ...students].map(i => ({ publicKey: signerOf(i).publicKey, name: `Agent ${i}` }))
+    const founders = members.slice(0, rules.committeeSize ?? members.length)
     const options = { name: 'class', time: TEST_TIME, salt: new Uint8Array(32), founders }
     const genesis = encode(Genesis, createGenesis({ ...options, authority: founders[0]!.publicKey, ...rules }))
-    for (const [i, { name }] of founders.entries()) {
+    for (const [i, { name }] of members.entries()) {
       const clock: Clock = { now: () => this.clock.now(), after: (ms, callback) => this.clock.after(ms, callback) }
       const network = this.#network(peerOf(i))
       const runtime = await NodeRuntime.open({
@@ -418,4 +419,62 @@ it('says that a paused class has resumed only once a new block is final', async 
   await room.run(8)
   expect((await room.teach({ kind: 'normal' })).board!.outcome!.verdict).toEqual({ state: 'checking' })
   expect(await room.finish()).toEqual({ state: 'conclusive', finding: 'resumed', answer: null })
+})
+
+describe('in a class with more students than seats', () => {
+  const seated = () => room.board.pupils.filter(({ votes }) => votes)
+  const numberOf = (key: string): number => [...room.tokens.keys()].find(i => keyOf(i) === key)!
+  const soonestToLeave = () => seated().toSorted((a, b) => a.seatUntil! - b.seatUntil!)[0]!
+
+  /** Seven seats rotate among the server and eleven students. */
+  async function openHall(): Promise<void> {
+    room = new LiveClass()
+    await room.open({ committeeSize: 7 }, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])
+    await room.run(60, board => board.committee?.change !== undefined)
+    expect(room.board.committee).toMatchObject({ seats: 7, members: 12 })
+  }
+
+  it('splits only the committee, and neither half finalises a block', async () => {
+    await openHall()
+    await room.teach({ kind: 'begin', name: 'split' })
+    await room.run(12)
+    const { experiment, pupils } = room.board
+    expect(experiment!.halves!.map(({ voters }) => voters)).toEqual([3, 3])
+    const outside = pupils.filter(({ part }) => part === null)
+    expect(outside.length).toBeGreaterThan(2)
+    expect(outside.every(({ isWaiting }) => isWaiting)).toBe(true)
+    expect(await room.finish()).toMatchObject({ finding: 'neither-half' })
+  })
+
+  it.each([
+    ['out', 'continued'],
+    ['third', 'recovered'],
+    ['pause', 'resumed']
+  ] as const)('runs “%s” on the committee, finds “%s”, and fills all seats again', async (name, finding) => {
+    await openHall()
+    await room.teach({ kind: 'begin', name })
+    await room.run(name === 'pause' ? 5 : 45, hasResult)
+    expect(await room.finish()).toMatchObject({ finding })
+    await room.run(40, board => board.voters === 7)
+    expect(room.board.committee!.holders).not.toContain(null)
+  })
+
+  it('ends the slow node’s experiment when its seat ends before its turn', async () => {
+    await openHall()
+    await room.run(20, board => soonestToLeave().seatUntil! - board.blocks.at(-1)!.height <= 1)
+    await room.teach({ kind: 'begin', name: 'slow', who: [soonestToLeave().publicKey] })
+    await room.run(15, board => board.experiment === null)
+    expect(room.board.outcome!.verdict).toEqual(inconclusive('seat-ended'))
+  })
+
+  it('accepts only a volunteer who keeps a seat, and catches that node', async () => {
+    await openHall()
+    await room.teach({ kind: 'begin', name: 'lie' })
+    const waiting = room.board.pupils.find(({ isWaiting }) => isWaiting)!
+    const lasting = seated().toSorted((a, b) => b.seatUntil! - a.seatUntil!)[0]!
+    for (const { publicKey } of [waiting, soonestToLeave(), lasting]) await room.follow(numberOf(publicKey), true)
+    expect(room.board.pupils.filter(({ part }) => part === 'liar')).toMatchObject([{ publicKey: lasting.publicKey }])
+    await room.run(40, hasResult)
+    expect(await room.finish()).toMatchObject({ finding: 'caught' })
+  })
 })

@@ -66,9 +66,9 @@ export class NetworkFaultInjector {
     this.#ownKey = node.runtime.status().publicKey
   }
 
-  /** Whether the current command splits the room. */
+  /** Whether the current command puts this node in one half of a split room. */
   get isPartitioned(): boolean {
-    return (this.#command?.groups.length ?? 0) > 0
+    return this.#command?.groups.some(group => group.includes(this.#ownKey)) === true
   }
 
   /**

@@ -2,6 +2,7 @@
  * The rules for a class's simulated students: how many there may be, when one volunteers to
  * equivocate, and when they leave. The host's `StudentPool` runs their nodes.
  */
+import { keepsSeat, VOLUNTEER_BLOCKS } from '../../../core/classroom/hall'
 import { needsVolunteer } from '../../../core/classroom/readiness'
 import type { ClassBoard, ClassStudent, TeacherCommand } from '../../../bridge/classroom'
 import type { Hex } from '../../../bridge/hex'
@@ -134,4 +135,9 @@ const isConvicted = ({ snapshot }: ClassState, key: Hex): boolean => snapshot.co
 
 /** Returns the students whose nodes could sign two blocks in one turn. */
 const candidatesOf = (state: ClassState, { pupils }: ClassBoard): ClassStudent[] =>
-  pupils.filter(student => student.votes && student.state === 'here' && !isConvicted(state, student.publicKey))
+  pupils.filter(
+    student =>
+      keepsSeat(student, state.finalHeight + VOLUNTEER_BLOCKS) &&
+      student.state === 'here' &&
+      !isConvicted(state, student.publicKey)
+  )

@@ -28,7 +28,11 @@ const BAD_GREETING = errorReply(
 )
 
 const REFUSALS: Record<Refusal, ClassReply> = {
-  'class-full': errorReply(429, 'class-full', `The class is full. It can have at most ${MAX_STUDENTS} members.`),
+  'class-full': errorReply(
+    429,
+    'class-full',
+    `The class is full. It can have at most ${MAX_STUDENTS} members, so ask the teacher to remove one who has left.`
+  ),
   'class-closed': errorReply(403, 'class-closed', 'The class is closed to new students. Ask the teacher to open it.'),
   'place-in-use': errorReply(
     403,
@@ -51,12 +55,14 @@ export class StudentSessions {
    * on keeps its entry for that reason.
    */
   readonly #sessions = new Map<Hex, { token: string; greetedAt: number }>()
+  readonly #keysByToken = new Map<string, Hex>()
 
   /** @param newToken returns an unguessable session token */
   constructor(readonly newToken: () => string) {}
 
   clear(): void {
     this.#sessions.clear()
+    this.#keysByToken.clear()
   }
 
   /**
@@ -77,10 +83,16 @@ export class StudentSessions {
     if (!verifyZip215({ publicKey: fromHex(publicKey)!, message, signature: fromHex(signature)! })) return BAD_GREETING
     state.checkIn(publicKey, now, newcomer)
     for (const former of this.#sessions.keys())
-      if (state.roster.holderOf(former) === undefined) this.#sessions.delete(former)
+      if (former === publicKey || state.roster.holderOf(former) === undefined) this.#end(former)
     const token = this.newToken()
     this.#sessions.set(publicKey, { token, greetedAt })
+    this.#keysByToken.set(token, publicKey)
     return token
+  }
+
+  #end(publicKey: Hex): void {
+    this.#keysByToken.delete(this.#sessions.get(publicKey)!.token)
+    this.#sessions.delete(publicKey)
   }
 
   /**
@@ -88,7 +100,7 @@ export class StudentSessions {
    * @returns the student's public key, or null if the token does not belong to a member
    */
   checkIn(state: ClassState, token: string, now: number): Hex | null {
-    const publicKey = [...this.#sessions].find(([, session]) => session.token === token)?.[0]
+    const publicKey = this.#keysByToken.get(token)
     if (publicKey === undefined || !state.roster.members.has(publicKey)) return null
     state.checkIn(publicKey, now)
     return publicKey

@@ -1,0 +1,27 @@
+/** Records the recent boards of a class, so that the teacher can rewind it. */
+import { packFrame } from '../../bridge/classFrames'
+import type { ClassBoard, ClassFrame } from '../../bridge/classroom'
+
+/** How far back the teacher can rewind the view of a class. */
+const HISTORY_MS = 600_000
+/** The minimum time between two frames, which bounds their number. */
+const FRAME_MS = 1000
+
+export class FrameLog {
+  readonly #frames: { whole: ClassFrame; packed: ClassFrame }[] = []
+
+  record(board: ClassBoard, now: number): void {
+    const last = this.#frames.at(-1)?.whole
+    if (last?.board === board || (last !== undefined && now - last.at < FRAME_MS) || board.rewoundTo !== null) return
+    const whole = { at: now, board }
+    this.#frames.push({ whole, packed: packFrame(whole, last) })
+    while (now - this.#frames[0]!.whole.at > HISTORY_MS) this.#frames.shift()
+  }
+
+  /** Returns the frames after this time. The first is always whole. */
+  after(time: number, isPacked: boolean): ClassFrame[] {
+    return this.#frames
+      .filter(({ whole }) => whole.at > time)
+      .map(({ packed, whole }, i) => (isPacked && i > 0 ? packed : whole))
+  }
+}
