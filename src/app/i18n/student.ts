@@ -16,6 +16,7 @@ export const studentText = {
   vote: {
     votes: 'This device votes.',
     soon: 'This device will vote soon.',
+    waits: 'This device is joining the queue for the committee.',
     watches: 'This device only watches.',
     not: 'This device does not vote.'
   },

@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { ClassBoard, ClassQuestion, Outcome } from '../../../bridge/classroom'
+  import { MAX_LISTED_STUDENTS } from '../../../core/classroom/hall'
   import { classText as c } from '../../i18n/classroom'
+  import { hallText } from '../../i18n/hall'
   import { correctAnswer } from './boardText'
   import { resultFacts, voteLanes } from './resultDetails'
 
@@ -10,10 +12,14 @@
   const MAX_OPTIONS_IN_COLUMN = 3
   const counts = $derived(question?.counts ?? null)
   const maxCount = $derived(Math.max(1, ...(counts ?? [])))
+  const answers = $derived(question?.answers ?? 0)
+  const showsShares = $derived(answers > MAX_LISTED_STUDENTS)
+  /** The width of the longest bar in per cent, which leaves room for its numbers. */
+  const longestBar = $derived(showsShares ? 66 : 78)
   const correctIndex = $derived(outcome !== null && question?.about === outcome.name ? correctAnswer(outcome) : null)
   const isUndecided = $derived(question?.about === outcome?.name && outcome?.verdict?.state === 'inconclusive')
   const lanes = $derived(outcome === null ? [] : voteLanes(outcome))
-  const facts = $derived(outcome === null ? [] : resultFacts(outcome, board.voters))
+  const facts = $derived(outcome === null ? [] : resultFacts(outcome, board.voters, board.committee !== undefined))
   const fullWidthVotes = $derived(Math.max(1, outcome?.voters ?? 0, outcome?.afterVotes ?? 0))
   const shareOf = (votes: number) => `${(100 * votes) / fullWidthVotes}%`
 </script>
@@ -33,7 +39,11 @@
                 >&nbsp;✓&nbsp;{c.right}</span
               >{/if}
           </p>
-          {#if counts}<div class="bar"><span style:width="{(78 * counts[i]!) / maxCount}%"></span>{counts[i]}</div>{/if}
+          {#if counts}<div class="bar">
+              <span style:width="{(longestBar * counts[i]!) / maxCount}%"></span>{counts[i]}{#if showsShares}<small
+                  >{hallText.share(counts[i]!, answers)}</small
+                >{/if}
+            </div>{/if}
         </div>
       {/each}
       {#if counts && isUndecided}<p class="small">{c.results.noAnswer}</p>{/if}
@@ -106,6 +116,11 @@
     margin-top: 0.3em;
     font-size: 1.6em;
     font-weight: 700;
+  }
+  small {
+    color: var(--muted);
+    font-size: 0.85em;
+    font-weight: 400;
   }
   .bar span,
   .lane span {

@@ -9,11 +9,12 @@
   import { useApp } from '../../shell/appContext'
   import { t } from '../../i18n'
   import { studentText as s } from '../../i18n/student'
-  import { presentStudents } from './presentStudents'
+  import { hallText } from '../../i18n/hall'
+  import { headcountOf } from '../../../core/classroom/hall'
   import { findClass } from './findClass'
   import NameForm from './NameForm.svelte'
   import ReturnChoice from './ReturnChoice.svelte'
-  import { claimedPlace } from './returningStudent'
+  import { claimedPlace, isUndecided } from './returningStudent'
   import type { PlaceChoice } from './returningStudent'
   import { rememberNamedRoom } from './namedRoom'
   import { openClass } from './openClass.svelte'
@@ -35,12 +36,16 @@
   const checked = $derived(checkDisplayName(name))
   const note = $derived(onChainNote(name))
   let choice = $state<PlaceChoice>(null)
-  const claimed = $derived(claimedPlace(name, board?.pupils ?? [], choice))
+  const mustChoose = $derived(board?.excerpt !== undefined && isUndecided(name, board.pupils, choice))
+  const claimed = $derived(mustChoose ? null : claimedPlace(name, board?.pupils ?? [], choice))
   let onlyWatches = $state(session.settings.role === 'light')
 
   async function refresh(): Promise<void> {
-    const update = await findClass()
-    if (update === null || session.tab.phase === 'starting' || session.live) return
+    const asked = name
+    const update = await findClass(asked)
+    // An excerpt for an earlier name may lack the students of this one.
+    const isOutdated = board !== null && update?.board?.excerpt !== undefined && asked !== name
+    if (update === null || isOutdated || session.tab.phase === 'starting' || session.live) return
     rememberDiscoveredClass(update)
     openClass.board = update.board
     if (update.board) session.tab.prepare()
@@ -55,6 +60,7 @@
   async function join(wanted: string): Promise<string> {
     // Another student may have taken the name while it was being typed.
     await refresh()
+    if (mustChoose) return hallText.mustChoose
     if (onlyWatches !== (session.settings.role === 'light'))
       session.settings.change({ role: onlyWatches ? 'light' : null })
     if (board) rememberNamedRoom(board.networkId)
@@ -74,14 +80,14 @@
 
 {#if board}
   <div class="card">
-    <p class="small muted">{s.in(board.joinCode, presentStudents(board).length)}</p>
+    <p class="small muted">{s.in(board.joinCode, headcountOf(board).here)}</p>
     <NameForm
       bind:name
       action={s.join(claimed?.name ?? (checked.ok ? checked.value : ''))}
       note={note && s.fullName(note)}
       onsubmit={join}
     >
-      <ReturnChoice {name} students={board.pupils} bind:choice />
+      <ReturnChoice {name} students={board.pupils} bind:choice lookUp={board.excerpt && refresh} />
       <label class="watch">
         <input type="checkbox" bind:checked={onlyWatches} />
         <span>{s.watchChoice} <span class="small muted below">{s.watchChoiceMore}</span></span>

@@ -1,5 +1,7 @@
 <script lang="ts">
   import type { ClassBoard } from '../../../bridge/classroom'
+  import { headcountOf } from '../../../core/classroom/hall'
+  import { hallText } from '../../i18n/hall'
   import { studentText as s } from '../../i18n/student'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { avatarAt } from '../../ui/avatars/avatars'
@@ -8,12 +10,13 @@
   /** The first screen while a class is running: the join form and the nodes that are already in. */
   let { board }: { board: ClassBoard } = $props()
   const nodes = $derived([board.server, ...board.pupils.filter(({ state }) => state === 'here')])
+  const unlisted = $derived(headcountOf(board).here - (nodes.length - 1))
 </script>
 
 <div class="join-class">
   <div class="stack wide">
     <h1 tabindex="-1">{s.joinHeading}</h1>
-    <p class="muted">{s.joinLead}</p>
+    <p class="muted">{board.committee ? hallText.joinLead : s.joinLead}</p>
     <JoinPanel />
   </div>
   <section class="stack wide" aria-labelledby="already-here">
@@ -28,6 +31,7 @@
         </li>
       {/each}
     </ul>
+    {#if unlisted > 0}<p class="muted">{hallText.more(unlisted)}</p>{/if}
   </section>
 </div>
 

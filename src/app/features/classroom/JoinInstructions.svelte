@@ -17,7 +17,7 @@
     board: ClassBoard
     advertised: ClassAddress | null
     isLost: boolean
-    size?: 'small' | 'roomy' | 'big'
+    size?: 'small' | 'roomy' | 'big' | 'hall'
   }
   let { board, advertised, isLost, size = 'small' }: Props = $props()
 
@@ -96,6 +96,18 @@
   }
   .big .join-code {
     font-size: 4.6em;
+  }
+  .hall {
+    flex-direction: column-reverse;
+    justify-content: center;
+    gap: 0.5em;
+    text-align: center;
+  }
+  .hall .qr {
+    width: min(27em, 88vw);
+  }
+  .hall .address:not(.long) {
+    font-size: 2em;
   }
   @media (max-width: 719px) {
     section {

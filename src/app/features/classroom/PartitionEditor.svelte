@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { tick } from 'svelte'
+  import { tick, untrack } from 'svelte'
   import type { ClassBoard } from '../../../bridge/classroom'
   import type { Hex } from '../../../bridge/hex'
+  import { isHall } from '../../../core/classroom/hall'
   import { weightOf } from '../../../core/classroom/readiness'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { classText as c } from '../../i18n/classroom'
@@ -10,13 +11,27 @@
 
   /**
    * Lets the teacher assign students to the two halves before a partition. Dragging or pressing a
-   * name moves that student to the other half. `left` holds the public keys of the left half.
+   * name moves that student to the other half. `left` holds the public keys of the left half. A
+   * hall splits only its validators.
    */
   let { board, left = $bindable() }: { board: ClassBoard; left: Hex[] } = $props()
   /** Shorter movements count as a press, because a finger is never perfectly still. */
   const DRAG_THRESHOLD_PX = 8
 
-  const present = $derived(board.pupils.filter(({ state }) => state === 'here'))
+  const holders = $derived(board.committee?.holders ?? [])
+  const present = $derived(
+    board.pupils
+      .filter(({ state, votes }) => state === 'here' && (votes || !isHall(board)))
+      .sort((a, b) => holders.indexOf(a.publicKey) - holders.indexOf(b.publicKey))
+  )
+  /** The latest holder of each seat. Its successor inherits its half, so that the halves keep their sizes. */
+  let lastHolders: (Hex | null)[] = []
+  $effect.pre(() => {
+    const successorOf = (key: Hex) => holders[lastHolders.indexOf(key)] ?? key
+    const before = untrack(() => left)
+    if (before.some(key => successorOf(key) !== key)) left = before.map(successorOf)
+    lastHolders = holders.map((key, seat) => key ?? lastHolders[seat] ?? null)
+  })
   const sides = $derived([
     present.filter(({ publicKey }) => left.includes(publicKey)),
     present.filter(({ publicKey }) => !left.includes(publicKey))
@@ -82,7 +97,7 @@
   const votesOf = (students: ClassBoard['pupils']) => students.reduce((sum, student) => sum + weightOf(student), 0)
 </script>
 
-<div class="sides" bind:this={area}>
+<div class={['sides', { rotating: board.committee !== undefined }]} bind:this={area}>
   {#each sides as students, i (i)}
     <section class={{ over: drag?.over === i }} aria-label={c.halves[i]}>
       <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(votesOf(students), board.voters)}</span></h3>
@@ -140,6 +155,15 @@
     align-content: start;
     min-height: var(--target);
     margin-top: var(--gap-2);
+  }
+  /* Equal cells keep the other names in place when a seat changes hands. */
+  .rotating ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 8.5rem), 1fr));
+  }
+  .rotating .button {
+    justify-content: start;
+    width: 100%;
   }
   li,
   .button {

@@ -2,6 +2,7 @@
   import type { ClassBoard, ClassStudent } from '../../../bridge/classroom'
   import { rosterText } from '../../i18n/roster'
   import type { SendCommand } from './classClient.svelte'
+  import { byName } from './studentRows'
 
   interface Props {
     board: ClassBoard
@@ -11,7 +12,9 @@
   /** Lets the teacher undo a return, or merge two entries that belong to one student. */
   let { board, student, sendCommand }: Props = $props()
   const who = $derived(student.publicKey)
-  const earlier = $derived(board.pupils.filter(({ isSimulated, place }) => !isSimulated && place < student.place))
+  const earlier = $derived(
+    board.pupils.filter(({ isSimulated, place }) => !isSimulated && place < student.place).sort(byName)
+  )
   let into = $state('')
 
   function merge(event: SubmitEvent) {

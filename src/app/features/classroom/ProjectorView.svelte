@@ -1,8 +1,11 @@
 <script lang="ts">
   import type { ClassAddress } from '../../../bridge/classAddress'
   import type { ClassBoard } from '../../../bridge/classroom'
+  import { isHall } from '../../../core/classroom/hall'
   import { classText as c } from '../../i18n/classroom'
   import { pauseText } from '../../i18n/pausedRoom'
+  import HallCrowd from './HallCrowd.svelte'
+  import HallView from './HallView.svelte'
   import LiveChain from './LiveChain.svelte'
   import PartitionView from './PartitionView.svelte'
   import StudentGrid from './StudentGrid.svelte'
@@ -36,6 +39,8 @@
   const present = $derived(board.pupils.filter(({ state }) => state !== 'gone'))
   const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
   const isEmpty = $derived(isIdle && present.length === 0)
+  /** While a hall fills, the QR code must be large enough to scan from its back rows. */
+  const isFilling = $derived(isIdle && board.isFilling === true && advertised !== null && !hasNoAddress)
   /**
    * The maximum number of students at which the screen still has room for a larger QR code. A
    * larger code scans from further away.
@@ -64,7 +69,7 @@
             >{/if}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
         </p>{/if}
     </div>
-    {#if !isEmpty}<JoinInstructions
+    {#if !isEmpty && !isFilling}<JoinInstructions
         {board}
         {advertised}
         {isLost}
@@ -90,11 +95,20 @@
           <JoinInstructions {board} {advertised} {isLost} size="big" />
           {#if !hasNoAddress}<p class={{ notice: warning !== null }}>{warning ?? c.sameLetters}</p>{/if}
         </div>
+      {:else if isFilling}
+        <div class="filling">
+          <JoinInstructions {board} {advertised} {isLost} size="hall" />
+          <HallCrowd {board} />
+        </div>
+      {:else if isHall(board)}
+        <HallView {board} />
       {:else}
         <StudentGrid {board} students={board.pupils} showsServer={experiment !== null && board.tally !== undefined} />
       {/if}
     </div>
-    {#if !experiment?.halves && !showsResult && !isEmpty && board.blocks.length > 0}<LiveChain {board} />{/if}
+    {#if !experiment?.halves && !showsResult && !isEmpty && !isFilling && board.blocks.length > 0}<LiveChain
+        {board}
+      />{/if}
   </main>
 </div>
 
@@ -183,7 +197,15 @@
     justify-items: center;
     gap: 2em;
   }
+  .filling {
+    display: grid;
+    grid-template: minmax(0, 1fr) / auto minmax(0, 1fr);
+    gap: 3em;
+  }
   @media (max-width: 719px) {
+    .filling {
+      grid-template: none / minmax(0, 1fr);
+    }
     .projector {
       height: auto;
       padding: 1em;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte'
   import type { ClassBoard } from '../../../bridge/classroom'
   import { studentText as s } from '../../i18n/student'
   import { findClass } from './findClass'
@@ -23,9 +24,9 @@
   let choice = $state<PlaceChoice>(null)
 
   async function refresh(): Promise<void> {
-    board = (await findClass())?.board ?? board
+    board = (await findClass(name))?.board ?? board
   }
-  void refresh()
+  onMount(() => void refresh())
 
   async function claim(typed: string): Promise<string> {
     await refresh()
@@ -43,7 +44,13 @@
   <div class="card stack wide">
     <p>{s.back.refused}</p>
     <NameForm bind:name action={s.back.action} onsubmit={claim}>
-      <ReturnChoice {name} students={board?.pupils ?? []} bind:choice admitsNew={false} />
+      <ReturnChoice
+        {name}
+        students={board?.pupils ?? []}
+        bind:choice
+        admitsNew={false}
+        lookUp={board?.excerpt && refresh}
+      />
     </NameForm>
   </div>
 {/if}

@@ -3,7 +3,7 @@
   import { studentText } from '../../i18n/student'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { avatarAt } from '../../ui/avatars/avatars'
-  import { claimedPlace, namesakes } from './returningStudent'
+  import { claimedPlace, isUndecided, namesakes } from './returningStudent'
   import type { PlaceChoice } from './returningStudent'
 
   interface Props {
@@ -12,13 +12,25 @@
     choice: PlaceChoice
     /** Whether the class admits new students. */
     admitsNew?: boolean
+    /** Fetches the students of this name. It is set in a large class, whose board lists only a few. */
+    lookUp?: (() => Promise<void>) | undefined
   }
   /** Asks a student who types a name from the class list whether that entry is theirs. */
-  let { name, students, choice = $bindable(), admitsNew = true }: Props = $props()
+  let { name, students, choice = $bindable(), admitsNew = true, lookUp }: Props = $props()
+  /** The pause in typing after which the name is looked up. */
+  const LOOK_UP_DELAY_MS = 300
   const text = studentText.back
   const matches = $derived(namesakes(name, students))
   const absent = $derived(matches.filter(({ canReturn }) => canReturn))
-  const claimed = $derived(claimedPlace(name, students, choice))
+  const isLarge = $derived(lookUp !== undefined)
+  const isOpen = $derived(isLarge && admitsNew && isUndecided(name, students, choice))
+  const claimed = $derived(isOpen ? undefined : claimedPlace(name, students, choice))
+
+  $effect(() => {
+    if (!isLarge || name.trim() === '') return
+    const timer = setTimeout(() => void lookUp?.(), LOOK_UP_DELAY_MS)
+    return () => clearTimeout(timer)
+  })
 </script>
 
 {#if absent.length > 0}

@@ -4,7 +4,7 @@
   import { classText as c } from '../../i18n/classroom'
   import { rosterText } from '../../i18n/roster'
   import { avatarAt } from '../../ui/avatars/avatars'
-  import { eyesOf, stateText } from './boardText'
+  import { eyesOf, serverAsStudent, stateText } from './boardText'
   import FittedName from './FittedName.svelte'
   import { fitGrid } from './gridLayout'
 
@@ -32,14 +32,7 @@
   let height = $state(0)
   let windowHeight = $state(0)
 
-  const server = $derived<ClassStudent>({
-    ...board.server,
-    name: c.serverName(board.server.name),
-    state: 'here',
-    votes: board.server.voted !== undefined,
-    answered: false,
-    part: null
-  })
+  const server = $derived(serverAsStudent(board))
   /** A number stands for an empty seat. */
   const cells = $derived<(ClassStudent | number)[]>(
     isHalf

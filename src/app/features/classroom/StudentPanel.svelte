@@ -1,8 +1,11 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
+  import type { ClassStudent } from '../../../bridge/classroom'
+  import { headcountOf, isHall, keepsSeat, VOLUNTEER_BLOCKS } from '../../../core/classroom/hall'
   import { needsVolunteer } from '../../../core/classroom/readiness'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
+  import { hallText } from '../../i18n/hall'
   import { studentText as s } from '../../i18n/student'
   import { pauseText } from '../../i18n/pausedRoom'
   import { serverLinkText } from '../../i18n/serverLink'
@@ -12,6 +15,7 @@
   import { avatarAt } from '../../ui/avatars/avatars'
   import { keepScreenOn } from '../../ui/wakeLock'
   import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { findClass } from './findClass'
   import { getNamedRoom, rememberNamedRoom } from './namedRoom'
   import { StudentClient } from './studentClient.svelte'
   import ExperimentResult from './ExperimentResult.svelte'
@@ -19,7 +23,7 @@
   import NewAddressForm from './NewAddressForm.svelte'
   import RefusedStudent from './RefusedStudent.svelte'
   import ReturnChoice from './ReturnChoice.svelte'
-  import { claimedPlace, namesakes } from './returningStudent'
+  import { claimedPlace, isUndecided, namesakes } from './returningStudent'
   import type { PlaceChoice } from './returningStudent'
   import VoteStatus from './VoteStatus.svelte'
   import { openClass } from './openClass.svelte'
@@ -33,7 +37,6 @@
     recoveryText,
     rulesText
   } from './boardText'
-  import { presentStudents } from './presentStudents'
   import { rememberDisplayName } from '../../session/displayName'
 
   /**
@@ -88,12 +91,22 @@
     if (isPenalised) return { state: 'not', why: s.penalisedWhy } as const
     if (serverLink.isIsolated && serverLink.problem !== 'connecting')
       return { state: 'not', why: serverLinkText.notVoting } as const
-    return status && ownVote({ status, me: agent, agents })
+    return status && ownVote({ status, me: agent, agents }, board?.committee !== undefined)
   })
   /** Whether the experiment stops this node from voting, which its heading then explains. */
   const isSilenced = $derived(isCaught || (client.follows && (me?.part === 'out' || running?.name === 'pause')))
   const seeksVolunteer = $derived(board !== null && needsVolunteer(board))
-  const canVolunteer = $derived(me?.votes === true && vote?.state === 'votes')
+  const canVolunteer = $derived(
+    me !== null && keepsSeat(me, (session.node.status?.finalHeight ?? 0) + VOLUNTEER_BLOCKS) && vote?.state === 'votes'
+  )
+  /** In a hall most students only watch an experiment, and have nothing to leave. */
+  const isBystander = $derived(
+    board !== null && isHall(board) && me?.part === null && !me.votes && running?.name !== 'pause' && client.follows
+  )
+  /** A turn's sentence changes by itself, so it goes below the buttons that it would otherwise move. */
+  const isVoteBelow = $derived(
+    board?.committee !== undefined && (running !== null || question !== null || board.outcome !== null)
+  )
   let editing = $state(false)
   let name = $state('')
   let choice = $state<PlaceChoice>(null)
@@ -102,15 +115,22 @@
   let namedRoomId = $state(getNamedRoom())
   const needsName = $derived(me !== null && (editing || namedRoomId !== board?.networkId))
 
+  /** The students of the typed name in a large class, whose board does not list them. */
+  let found = $state.raw<ClassStudent[]>([])
+  async function lookUp() {
+    found = (await findClass(name))?.board?.pupils ?? found
+  }
   /** The others on the list, among whom a page that joined automatically may find its student. */
   const others = $derived(
     board === null || me === null || editing || me.otherKeys || namesakes(name, [me]).length > 0
       ? []
-      : board.pupils.filter(student => student !== me)
+      : (board.excerpt ? found : board.pupils).filter(({ publicKey }) => publicKey !== me.publicKey)
   )
 
   async function saveName(chosenName: string): Promise<string> {
-    const { networkId } = board!
+    const { excerpt, networkId } = board!
+    if (excerpt !== undefined && !editing) await lookUp()
+    if (excerpt !== undefined && isUndecided(chosenName, others, choice)) return hallText.mustChoose
     const place = claimedPlace(chosenName, others, choice)
     if (place !== null) await client.claimPlace(place.publicKey)
     const rejection = me?.otherKeys && place !== null ? null : await client.send({ name: chosenName })
@@ -150,6 +170,14 @@
   })
 </script>
 
+{#snippet voteStatus()}
+  {#if vote && !board?.isOver && !isSilenced && !awaitsRestart && !isStranded}<VoteStatus
+      {vote}
+      {mayLock}
+      isBrief={running !== null || isQuestionOpen}
+    />{/if}
+{/snippet}
+
 {#if board && me}
   <section
     class={[
@@ -160,17 +188,13 @@
     aria-label={c.title}
   >
     <header class="flow apart">
-      <span class="small muted">{s.in(board.joinCode, presentStudents(board).length)}</span>
+      <span class="small muted">{s.in(board.joinCode, headcountOf(board).here)}</span>
       <span class="me"
         ><Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
         <strong translate="no" dir="auto">{me.name}</strong></span
       >
     </header>
-    {#if vote && !board.isOver && !isSilenced && !awaitsRestart && !isStranded}<VoteStatus
-        {vote}
-        {mayLock}
-        isBrief={running !== null || isQuestionOpen}
-      />{/if}
+    {#if !isVoteBelow}{@render voteStatus()}{/if}
     {#if mayHaveMoved}<NewAddressForm name={me.name} />
     {:else if client.lostSince !== null}<p class="caution" role="status">{connectionLostText(board)}</p>
     {:else if awaitsRestart}<p class="caution" role="status">{s.back.awaitsRestart}</p>
@@ -185,7 +209,7 @@
         />{/await}
     {:else if needsName}
       <NameForm bind:name action={s.keep} onsubmit={saveName}>
-        <ReturnChoice {name} students={others} bind:choice />
+        <ReturnChoice {name} students={others} bind:choice lookUp={board.excerpt && lookUp} />
       </NameForm>
     {/if}
     {#if running && isCaught}
@@ -210,6 +234,9 @@
               ? c.quorumAsleep(board.needed)
               : s.canMake(board.needed, running.halves[half]!.voters)}
           </p>
+        {:else if running.halves && isHall(board)}
+          <h2>{headline(board).heading}</h2>
+          <p>{hallText.outsideSplit}</p>
         {:else if me.part === 'out'}<h2>{s.out}</h2>
           <p>{s.outMore}</p>
         {:else if me.part === 'slow'}<h2>{s.slow}</h2>
@@ -223,7 +250,7 @@
           <h2>{s.volunteerPrompt}</h2>
         {:else if seeksVolunteer}
           <h2>{headline(board).heading}</h2>
-          <p>{s.cannotVolunteer}</p>
+          <p>{board.committee ? hallText.cannotVolunteer : s.cannotVolunteer}</p>
         {:else}<h2>{s.others(headline(board).heading)}</h2>
           {#if running.hadCheckpoint}<p>{recoveryText(running)}</p>{/if}
         {/if}
@@ -233,7 +260,7 @@
           <button class="button primary" type="button" onclick={() => client.send({ follows: true })}
             >{s.volunteer}</button
           >
-        {:else if running.name !== 'lie' || me.part === 'liar'}
+        {:else if !isBystander && (running.name !== 'lie' || me.part === 'liar')}
           <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}
             >{client.follows ? s.stepOut : s.stepIn}</button
           >
@@ -275,6 +302,7 @@
         >
       </p>
     {/if}
+    {#if isVoteBelow}{@render voteStatus()}{/if}
   </section>
 {:else if board && client.isHost}
   {#await import('./HostPanel.svelte') then { default: HostPanel }}<HostPanel {board} />{/await}

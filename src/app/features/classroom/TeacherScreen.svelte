@@ -1,8 +1,11 @@
 <script lang="ts">
   import type { ExperimentName, TeacherCommand } from '../../../bridge/classroom'
   import type { Hex } from '../../../bridge/hex'
+  import { isHall } from '../../../core/classroom/hall'
+  import { DEFAULT_COMMITTEE_SIZE } from '../../../core/limits'
   import { needsVolunteer, readinessOf } from '../../../core/classroom/readiness'
   import { classText as c } from '../../i18n/classroom'
+  import { hallText } from '../../i18n/hall'
   import { simulatedText } from '../../i18n/simulatedStudents'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
@@ -54,6 +57,9 @@
     present.filter(({ answered, isSimulated }) => !answered && !isSimulated).map(({ name }) => name)
   )
 
+  const lacksCommittee = $derived(
+    board.everyoneVotes === true && present.filter(({ votes }) => votes).length > DEFAULT_COMMITTEE_SIZE
+  )
   const offersVolunteer = $derived(
     needsVolunteer(board) && board.pupils.some(({ isSimulated, votes }) => isSimulated && votes)
   )
@@ -107,7 +113,7 @@
   }
 </script>
 
-<div class="teacher">
+<div class={['teacher', { hall: isHall(board) }]}>
   <header class="flow apart">
     <div>
       <a class="back" href="#/">‹ {c.mainPage}</a>
@@ -140,6 +146,7 @@
   {/if}
   <main class="stack far">
     {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
+    {#if lacksCommittee}<p class="caution">{hallText.noCommittee}</p>{/if}
     {#if board.paused}<PausedRoom
         pause={board.paused}
         onrestart={() => sendCommand({ kind: 'restart' })}
@@ -286,11 +293,11 @@
   </main>
   <aside class="stack far">
     {#if board.simulated}<SimulatedStudents {board} simulated={board.simulated} {sendCommand} />{/if}
-    <div class="card">
+    <div class="card students">
       <StudentList
         {board}
         bind:chosen
-        selectionPrompt={picked === 'out' || picked === 'third' || picked === 'slow' ? c.choose : null}
+        isSelecting={picked === 'out' || picked === 'third' || picked === 'slow'}
         {sendCommand}
       />
     </div>
@@ -305,6 +312,12 @@
     max-width: var(--page);
     margin-inline: auto;
     padding: 0 var(--gap-4) var(--gap-6);
+  }
+  .hall {
+    grid-template-columns: minmax(0, 1fr) 25rem;
+  }
+  .hall .students {
+    order: -1;
   }
   header {
     grid-column: 1 / -1;
@@ -402,7 +415,8 @@
     font-weight: 600;
   }
   @media (max-width: 899px) {
-    .teacher {
+    .teacher,
+    .hall {
       grid-template-columns: minmax(0, 1fr);
       padding-inline: var(--gap-3);
     }

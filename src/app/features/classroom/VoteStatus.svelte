@@ -1,22 +1,22 @@
 <script lang="ts">
   import { useApp } from '../../shell/appContext'
+  import { hallText } from '../../i18n/hall'
   import { roleText } from '../../i18n/nodeRole'
   import { studentText as s } from '../../i18n/student'
-  import type { VoteState } from './ownVote'
+  import type { OwnVote } from './ownVote'
 
   /**
    * Says whether the student's device votes. Unless `isBrief` is set, it also says why and offers to
    * switch between voting and watching.
    */
-  let { vote, isBrief, mayLock }: { vote: { state: VoteState; why: string }; isBrief: boolean; mayLock: boolean } =
-    $props()
+  let { vote, isBrief, mayLock }: { vote: OwnVote; isBrief: boolean; mayLock: boolean } = $props()
   const { session } = useApp()
   const isWatching = $derived(vote.state === 'watches')
 </script>
 
 <div class="vote" data-vote={vote.state}>
   <p>
-    <strong role="status">{s.vote[vote.state]}</strong>
+    <strong role="status">{vote.heading ?? s.vote[vote.state]}</strong>
     {#if !isBrief}
       <span class="small muted below">
         {vote.why}
@@ -25,7 +25,8 @@
         {/if}
       </span>
     {/if}
-    {#if mayLock && !isWatching}<span class="small below">{s.keepScreenOn}</span>{/if}
+    {#if vote.isTurnNear}<span class="near below" role="status">{hallText.turnIsNear}</span>
+    {:else if mayLock && !isWatching && vote.state !== 'waits'}<span class="small below">{s.keepScreenOn}</span>{/if}
   </p>
   {#if isWatching && !isBrief}
     <button class="button" type="button" onclick={() => session.tab.changeRole(null)}>{roleText.takePartNow}</button>
@@ -43,6 +44,16 @@
   }
   [data-vote='votes'] {
     border-color: var(--good);
+  }
+  [data-vote='waits'] {
+    border-color: var(--accent);
+  }
+  .near {
+    margin-top: var(--gap-2);
+    padding: var(--gap-2) var(--gap-3);
+    border-radius: var(--radius-small);
+    background: var(--warn-soft);
+    font-weight: 600;
   }
   [data-vote='watches'] {
     border-color: var(--edge);

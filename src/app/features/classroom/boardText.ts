@@ -3,9 +3,11 @@
  * to a question always comes from the host's verdict and is never fixed in advance.
  */
 import type { ClassBoard, ClassPause, ClassStudent, Experiment, Outcome } from '../../../bridge/classroom'
-import { weightOf } from '../../../core/classroom/readiness'
+import { headcountOf } from '../../../core/classroom/hall'
 import { classText as c } from '../../i18n/classroom'
+import { hallText } from '../../i18n/hall'
 import { pauseText } from '../../i18n/pausedRoom'
+import { rosterText } from '../../i18n/roster'
 import { blockedStudentsText } from '../../i18n/serverLink'
 import { familyName } from '../../ui/familyText'
 import { presentStudents } from './presentStudents'
@@ -40,6 +42,7 @@ function experimentText(experiment: Experiment, board: ClassBoard): Headline {
   const { convicted, lostTurns, name } = experiment
   const { now, nowMore } = c.experiments[name]
   const { live } = c
+  if (name === 'split' && board.committee !== undefined) return { heading: hallText.split, more: hallText.splitMore }
   const targets = board.pupils.filter(({ part }) => part === 'out' || part === 'slow' || part === 'liar')
   const isCaught = (convicted ?? 0) > 0
   if (targets.length === 0 && isCaught) return { heading: c.results.findings.caught, more: live.caught }
@@ -59,9 +62,8 @@ function experimentText(experiment: Experiment, board: ClassBoard): Headline {
 
 /** Whether a half of the split room (0 is the left) holds a quorum only with its sleeping devices. */
 export function isQuorumAsleep(board: ClassBoard, half: number): boolean {
-  const awake = presentStudents(board).filter(({ part }) => part === (half === 0 ? 'left' : 'right'))
   const votes = board.experiment?.halves?.[half]?.voters ?? 0
-  return votes >= board.needed && awake.reduce((sum, student) => sum + weightOf(student), 0) < board.needed
+  return votes >= board.needed && headcountOf(board).awakeVotes[half]! < board.needed
 }
 
 /** Returns the main heading and its subtitle, shared by all screens of a class. */
@@ -71,13 +73,15 @@ export function headline(board: ClassBoard): Headline {
   if (experiment !== null) return experimentText(experiment, board)
   if (outcome !== null) return resultText(outcome)
   if (question !== null) return { heading: question.text, more: '' }
-  return { heading: c.here(presentStudents(board).length), more: board.address === '' ? c.anotherTab : c.open }
+  return { heading: c.here(headcountOf(board).here), more: board.address === '' ? c.anotherTab : c.open }
 }
 
 /** Says how many of the students who are here vote. */
 export function voterCountText(board: ClassBoard): string {
   const present = presentStudents(board)
-  const voting = c.voting(present.filter(({ votes }) => votes).length, present.length)
+  const voters = present.filter(({ votes }) => votes).length
+  const waiting = present.filter(({ isWaiting }) => isWaiting).length
+  const voting = board.committee === undefined ? c.voting(voters, present.length) : hallText.counts(voters, waiting)
   const simulated = present.filter(({ isSimulated }) => isSimulated).length
   const count = simulated === 0 ? voting : `${voting}. ${c.simulatedCount(simulated)}`
   const isServerAlone = board.voters === 1 && !board.pupils.some(({ votes }) => votes)
@@ -88,10 +92,8 @@ export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>
   c.rulesInForce(familyName(family), blockIntervalMs)
 
 /** Says how many students have answered, of those who are here or answered before they left. */
-export function answeredText({ pupils, question }: ClassBoard): string {
-  const asked = pupils.filter(({ answered, isSimulated, state }) => answered || (state === 'here' && !isSimulated))
-  return c.answered(question?.answers ?? 0, asked.length)
-}
+export const answeredText = (board: ClassBoard): string =>
+  c.answered(board.question?.answers ?? 0, headcountOf(board).asked)
 
 /** Describes which validators are missing from a paused room and what ends the pause. */
 export function pauseDetail({ missing, returned = [] }: ClassPause, namesHidden = false): string {
@@ -115,11 +117,35 @@ export function stateText(student: ClassStudent, { question, experiment, outcome
   if (showsVote && student.voted === true) return `✓ ${states.voted}`
   if (student.blocked !== undefined) return blockedStudentsText.shortState
   if (student.state !== 'here') return states[student.state]
-  if (showsVote) return student.voted === false ? states.missing : states.noVote
+  const noVote = student.isWaiting === true ? hallText.waiting : states.noVote
+  if (showsVote) return student.voted === false ? states.missing : noVote
   if (!student.isSimulated && question !== null && question.counts === null && experiment === null && outcome === null)
     return student.answered ? `✓ ${states.answered}` : states.thinking
-  return student.votes ? states.votes : states.noVote
+  return student.votes ? states.votes : noVote
 }
+
+/** Returns the expected time from the board's newest final block to the block at `height`. */
+export const msUntil = (height: number, { blockIntervalMs, blocks }: ClassBoard): number =>
+  Math.max(0, height - (blocks.at(-1)?.height ?? height)) * blockIntervalMs
+
+/** Returns a student's state for the teacher's list, which also says when a turn begins or ends. */
+export function listedStateText(student: ClassStudent, board: ClassBoard): string {
+  if (student.lacksNode === true) return rosterText.noNode
+  const state = stateText(student, board)
+  const { seatFrom, seatUntil } = student
+  if (state === c.states.votes && seatUntil !== undefined) return hallText.seatLeft(msUntil(seatUntil, board))
+  return state === hallText.waiting && seatFrom !== undefined ? hallText.seatIn(msUntil(seatFrom, board)) : state
+}
+
+/** Describes the server's node as a student, for the views that show it among them. */
+export const serverAsStudent = ({ server }: ClassBoard): ClassStudent => ({
+  ...server,
+  name: c.serverName(server.name),
+  state: 'here',
+  votes: server.voted !== undefined,
+  answered: false,
+  part: null
+})
 
 export const eyesOf = ({ part, state }: ClassStudent): 'open' | 'closed' | 'crossed' =>
   part === 'out' ? 'crossed' : state === 'here' ? 'open' : 'closed'

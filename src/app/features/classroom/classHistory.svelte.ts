@@ -4,15 +4,24 @@
  */
 import { untrack } from 'svelte'
 import * as v from 'valibot'
+import { packFrame } from '../../../bridge/classFrames'
 import { ClassFrames } from '../../../bridge/classReplies'
 import type { ClassBoard, ClassFrame } from '../../../bridge/classroom'
 import { decodeTextFile } from '../../../bridge/fileText'
 import { parseJson } from '../../../bridge/parse'
+import { MAX_LISTED_STUDENTS } from '../../../core/classroom/hall'
 import { askClass } from './classTransport'
 
 /** The format marker that distinguishes a saved class from other files. */
 const FORMAT = 'quorumble-class'
-const SavedFile = v.object({ format: v.literal(FORMAT), frames: ClassFrames })
+/** Version 2 has packed frames, under a name of their own so that an earlier release refuses the file. */
+const SavedFile = v.union([
+  v.object({ format: v.literal(FORMAT), frames: ClassFrames }),
+  v.pipe(
+    v.object({ format: v.literal(FORMAT), packedFrames: ClassFrames }),
+    v.transform(({ format, packedFrames }) => ({ format, frames: packedFrames }))
+  )
+])
 /** The largest file accepted. Ten minutes of a full class take a few megabytes. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024
 const REQUEST_TIMEOUT_MS = 7000
@@ -30,7 +39,7 @@ export class ClassHistory {
   async fetch(): Promise<void> {
     // An effect that calls this must not depend on the frames, or every reply would run it again.
     const lastAt = (): number => untrack(() => this.frames.at(-1)?.at ?? 0)
-    const reply = await askClass({ ask: 'past', after: lastAt() }, REQUEST_TIMEOUT_MS).catch(() => null)
+    const reply = await askClass({ ask: 'past', after: lastAt(), packed: true }, REQUEST_TIMEOUT_MS).catch(() => null)
     if (reply?.status !== 200 || this.#isFromFile) return
     // Overlapping requests return the same frames.
     const all = [...this.frames, ...(reply.body as ClassFrame[]).filter(({ at }) => at > lastAt())]
@@ -64,8 +73,13 @@ export class ClassHistory {
     }
   }
 
+  /** A small class is saved whole, so that earlier releases can open it too. */
   get text(): string {
-    return JSON.stringify({ format: FORMAT, version: 1, frames: this.frames })
+    const { frames } = this
+    if (frames.every(({ board }) => board.pupils.length <= MAX_LISTED_STUDENTS))
+      return JSON.stringify({ format: FORMAT, version: 1, frames })
+    const packedFrames = frames.map((frame, i) => packFrame(frame, frames[i - 1]))
+    return JSON.stringify({ format: FORMAT, version: 2, packedFrames })
   }
 
   /**

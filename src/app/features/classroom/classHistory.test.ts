@@ -64,3 +64,34 @@ it.each([
   expect(await history.open(new File([bytes], 'class.json'))).toBe(outcome)
   expect(history.frames).toEqual(LIVE)
 })
+
+const hallFrames = (count: number) =>
+  Array.from({ length: count }, (_, second) => {
+    const pupils = Array.from({ length: 300 }, (_each, i) => ({
+      ...board.pupils[0],
+      publicKey: `key ${i}`,
+      answered: i < second
+    }))
+    return { at: 1000 * second, board: { ...frame(0, 'hall').board, pupils: pupils.toSpliced(7 * second, 1) } }
+  })
+
+it('saves a class of 300 without repeating its students, and opens it unchanged', async () => {
+  const [history, reopened, frames] = [new ClassHistory(), new ClassHistory(), hallFrames(20)]
+  history.frames = frames
+  expect(history.text.length).toBeLessThan(JSON.stringify(frames).length / 8)
+  expect(await reopened.open(new File([history.text], 'class.json'))).toBe('opened')
+  expect(reopened.frames).toEqual(frames)
+})
+
+it('saves a small class in the released format', async () => {
+  const history = new ClassHistory()
+  await history.fetch()
+  expect(JSON.parse(history.text)).toEqual({ format: 'quorumble-class', version: 1, frames: LIVE })
+})
+
+it('refuses a packed frame that refers to students who do not exist', async () => {
+  const [first, second] = hallFrames(2)
+  const packedFrames = [first, { ...second, unchanged: [{ from: 200, to: 0, count: 200 }] }]
+  const file = new File([JSON.stringify({ format: 'quorumble-class', packedFrames })], 'class.json')
+  expect(await new ClassHistory().open(file)).toBe('not-a-class')
+})

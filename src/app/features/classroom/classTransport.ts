@@ -72,9 +72,12 @@ async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boo
   const url = new URL('api/class', document.baseURI)
   if (call.ask === 'past') {
     url.pathname += '/past'
-    url.search = `after=${call.after}`
+    url.search = `${call.packed ? 'packed&' : ''}after=${call.after}`
   }
-  if (call.ask === 'board') url.search = `${call.wall ? 'wall&' : ''}since=${call.since}`
+  if (call.ask === 'board') {
+    url.search = `${call.wall ? 'wall&' : ''}${call.brief ? 'brief&' : ''}since=${call.since}`
+    if (call.name) url.searchParams.set('name', call.name)
+  }
   const { origin, pathname } = new URL('.', document.baseURI)
   const headers = { [PAGE_URL_HEADER]: `${origin}${pathname}` }
   const init =

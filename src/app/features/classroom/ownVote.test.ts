@@ -32,3 +32,18 @@ it.each(['light', 'alone', 'syncing', 'fork'] as const)(
     expect(JSON.stringify(explainOwnVote(facts).sentence)).not.toMatch(/propose|start voting|vote yet/)
   }
 )
+
+it.each([
+  ['voting', 90, { state: 'votes', heading: expect.stringMatching(/seat on the committee for about 3 minutes/) }],
+  ['queued', 360, { state: 'waits', heading: expect.stringMatching(/in about 12 minutes/), isTurnNear: false }],
+  ['queued', 50, { state: 'waits', why: expect.stringMatching(/checks every block/), isTurnNear: true }],
+  ['next-lap', 360, { state: 'waits', heading: expect.stringMatching(/is drawn/), isTurnNear: false }]
+] as const)('describes the turn of a member that is %s for %i blocks', (seat, blocks, expected) => {
+  const committee = { seats: 32, members: 300, rotationBlocks: 4, turn: { seat, height: status.finalHeight + blocks } }
+  const room = { ...status.room, blockIntervalMs: 2000 }
+  expect(ownVote(factsWith({ validator: seat === 'voting', committee, room }))).toMatchObject(expected)
+})
+
+it('does not promise a vote soon to a node that is still catching up with a hall', () => {
+  expect(ownVote(factsWith({ validator: false, reasonCode: 'syncing' }), true).state).toBe('waits')
+})

@@ -1,6 +1,7 @@
 /** Derives the bars and the facts under "What happened" from an experiment's outcome. */
 import type { Outcome } from '../../../bridge/classroom'
 import { classText as c } from '../../i18n/classroom'
+import { hallText } from '../../i18n/hall'
 
 interface Lane {
   label: string
@@ -66,10 +67,14 @@ function experimentFacts(outcome: Outcome): string[] {
   ]
 }
 
-/** @param votersNow the number of votes in the room at present */
-export function resultFacts(outcome: Outcome, votersNow: number): string[] {
+/**
+ * @param votersNow the number of votes in the room at present
+ * @param hasCommittee whether students are waiting for the seats that a checkpoint has emptied
+ */
+export function resultFacts(outcome: Outcome, votersNow: number, hasCommittee = false): string[] {
   const { name, validatorsLeft, voters } = outcome
   const facts = experimentFacts(outcome)
-  if (validatorsLeft !== undefined) return [...facts, c.validatorsLeft(validatorsLeft)]
+  if (validatorsLeft !== undefined)
+    return [...facts, (hasCommittee ? hallText.refilled : c.validatorsLeft)(validatorsLeft)]
   return name === 'pause' || voters === votersNow ? facts : [...facts, c.votesNow(voters, votersNow)]
 }

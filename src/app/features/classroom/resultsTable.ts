@@ -12,8 +12,9 @@ export function resultsTable({ questions, students }: ClassResults): CsvCell[][]
     text.expected(i + 1),
     text.mark(i + 1)
   ])
+  const answers = questions.map(question => new Map(question.answers))
   const rows = students.map(({ name, publicKey }) => {
-    const chosen = questions.map(({ answers }) => answers.find(([key]) => key === publicKey)?.[1] ?? null)
+    const chosen = answers.map(byStudent => byStudent.get(publicKey) ?? null)
     return [
       name,
       chosen.filter(option => option !== null).length,

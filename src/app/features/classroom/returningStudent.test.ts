@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ClassStudent } from '../../../bridge/classroom'
-import { claimedPlace } from './returningStudent'
+import { claimedPlace, isUndecided } from './returningStudent'
 import type { PlaceChoice } from './returningStudent'
 
 const student = (name: string, canReturn = true) => ({ name, publicKey: `key of ${name}`, canReturn }) as ClassStudent
@@ -18,4 +18,14 @@ it.each<[string, PlaceChoice, string | undefined]>([
   ['', null, undefined]
 ])('takes %j with the choice %j for %s', (typed, choice, expected) => {
   expect(claimedPlace(typed, STUDENTS, choice)?.name).toBe(expected)
+})
+
+it.each<[string, PlaceChoice, boolean]>([
+  ['Anna', null, true],
+  ['Anna Lena', 'key of Anna', true],
+  ['Anna', 'key of Anna 2', false],
+  ['Anna', 'new', false],
+  ['Cleo', null, false]
+])('knows whether %j with the choice %j has yet to say who they are', (typed, choice, expected) => {
+  expect(isUndecided(typed, STUDENTS, choice)).toBe(expected)
 })

@@ -21,6 +21,8 @@ import { displayNameOf } from '../../session/displayName'
 
 /** How often the node's state is reported during a class. The projector lags by a second or two. */
 const REPORT_INTERVAL_MS = 1000
+/** The interval for a student without a vote in a large class, which halves the host's requests. */
+const HALL_REPORT_INTERVAL_MS = 2000
 /**
  * How often to check whether a class has started. The interval is long because most rooms never
  * have one.
@@ -91,7 +93,10 @@ export async function announceName(tab: TabNode, name: string, replaces?: Hex): 
   }
 }
 
-const toClassCall = (body: StudentMessage | SignedPayload): ClassCall => ({ ask: 'words', text: JSON.stringify(body) })
+const toClassCall = (body: StudentMessage | SignedPayload): ClassCall => ({
+  ask: 'words',
+  text: JSON.stringify({ ...body, brief: true })
+})
 
 /** Why the class rejected a student's input. */
 interface Rejection {
@@ -149,10 +154,16 @@ export class StudentClient {
   async #poll(): Promise<void> {
     while (!this.#isStopped) {
       await this.#sync()
-      const pauseMs =
-        this.board !== null ? REPORT_INTERVAL_MS : this.#isStarting ? STARTUP_RETRY_MS : DISCOVERY_INTERVAL_MS
-      await new Promise(resolve => setTimeout(resolve, pauseMs))
+      await new Promise(resolve => setTimeout(resolve, this.#pauseMs))
     }
+  }
+
+  get #pauseMs(): number {
+    const { board } = this
+    if (board === null) return this.#isStarting ? STARTUP_RETRY_MS : DISCOVERY_INTERVAL_MS
+    const own = board.pupils.find(({ publicKey }) => publicKey === this.tab.view.status?.publicKey)
+    const isInCrowd = board.excerpt !== undefined && own?.votes !== true && own?.votesSoon !== true
+    return isInCrowd ? HALL_REPORT_INTERVAL_MS : REPORT_INTERVAL_MS
   }
 
   /**
@@ -232,7 +243,7 @@ export class StudentClient {
    */
   async #register({ name, networkId }: Status): Promise<string | null> {
     if (discovered === null) {
-      const { body, status } = await request({ ask: 'board', since: 0, wall: false })
+      const { body, status } = await request({ ask: 'board', since: 0, wall: false, brief: true })
       if (status === 200) rememberDiscoveredClass(body as ClassUpdate)
     }
     const target = discovered
