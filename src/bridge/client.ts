@@ -6,7 +6,7 @@ import { proxy, wrap } from 'comlink'
 import type { Failure, NodeApi, ProofApi, Result, SimApi, SimUpdate } from './api'
 import { RTC_PORT_MESSAGE } from './api'
 import type { Update } from './views/update'
-import { decodeChainDeltas } from './changedBlocks'
+import { decodeRowDeltas } from './changedRows'
 import { RetryingWorker } from './retryingWorker'
 import { TrustedWorker as Worker } from './trustedWorker'
 import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
@@ -121,8 +121,7 @@ interface Subscribable<TUpdate> {
 
 function connect<Api extends Subscribable<TUpdate>, TUpdate extends Update>(worker: RetryingWorker): Connection<Api> {
   const base = connection<Api>(worker)
-  const subscribe: Subscribable<TUpdate>['subscribe'] = listener =>
-    base.api.subscribe(proxy(decodeChainDeltas(listener)))
+  const subscribe: Subscribable<TUpdate>['subscribe'] = listener => base.api.subscribe(proxy(decodeRowDeltas(listener)))
   return {
     ...base,
     api: new Proxy(base.api, { get: (target, name) => (name === 'subscribe' ? subscribe : Reflect.get(target, name)) })

@@ -58,7 +58,8 @@ export function faceOf(name: string, taken?: ReadonlySet<number>): number {
 export function facesOf(members: readonly { name: string }[]): number[] {
   const taken = new Set<number>()
   return members.map(({ name }) => {
-    // With more members than faces, a search would be long and find nothing.
+    // With more members than faces, a search would be long and find nothing. The later ones share
+    // the face that their name gives, because a hall tells people apart by name anyway.
     const face = faceOf(name, taken.size < OPEN_SHAPES.length * VARIANTS ? taken : undefined)
     taken.add(face)
     return face

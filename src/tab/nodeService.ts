@@ -22,7 +22,7 @@ import type {
 } from '../bridge/api'
 import type { BlockAudit, BlockCheck } from '../bridge/audit'
 import type { CertificateCheck } from '../bridge/blockVotes'
-import { encodeChainDeltas } from '../bridge/changedBlocks'
+import { encodeRowDeltas } from '../bridge/changedRows'
 import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../bridge/memes'
 import type { ArrivalHistory } from '../bridge/arrivalHistory'
 import type { DiscardedHistory, ResubmissionReport } from '../bridge/resubmission'
@@ -282,7 +282,7 @@ export class NodeService implements NodeApi {
 
   async subscribe(listen: Listener): Promise<number> {
     const id = this.#nextId++
-    const listener = encodeChainDeltas(listen)
+    const listener = encodeRowDeltas(listen)
     this.#listeners.set(id, { listener, runtimeId: this.#node?.runtime.subscribe(listener) ?? null })
     return id
   }

@@ -25,6 +25,11 @@ export interface AgentView {
   deposit: string
   /** Set if the agent has a bot's name and has declared a bot's personality on the chain. */
   isBot?: boolean
+  /**
+   * Set if the agent is a light node, to the height of its last transaction. Only its server knows
+   * whether it is still connected.
+   */
+  lightNodeSeenAt?: number
   /** Whether the agent has opted in to producing blocks. */
   producer: boolean
   registeredAt: number
@@ -35,7 +40,10 @@ export interface AgentView {
    * selected node.
    */
   mine: boolean
-  /** Whether the agent is currently reachable from this node. */
+  /**
+   * Whether the agent is currently reachable from this node. A member that this node cannot hear,
+   * because one of the two only follows the final blocks, counts while its heartbeat lasts.
+   */
   online: boolean
 }
 

@@ -88,6 +88,11 @@ export interface ChainView {
   finalHash: Hex
   finalHeight: number
   blocks: BlockView[]
+  /**
+   * The signers of the newest final block's certificate, which ends at the first quorum. A full node
+   * lists them only if the room has more members than seats.
+   */
+  signers?: Hex[]
 }
 
 /**

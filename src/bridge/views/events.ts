@@ -18,6 +18,7 @@ export interface EventView {
     | 'evidence'
     | 'joined'
     | 'left'
+    | 'seat'
     | 'social'
     | 'no-quorum'
     | 'quorum-back'

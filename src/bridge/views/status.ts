@@ -25,6 +25,7 @@ export type ReasonCode =
   | 'light'
   | 'fork'
   | 'no-turn'
+  | 'no-seat'
   | 'below-watermark'
 
 /** The shape of `quorumble.status()` and of `GET /api/status`. */
@@ -61,6 +62,11 @@ export interface Status {
   seat: ValidatorSlotView
   /** Null unless the room has more members than seats, and always on a light node. */
   committee: CommitteeView | null
+  /**
+   * Set while a full node gets only final blocks from a server. Like a light node, it then hears no
+   * votes and cannot tell who is online.
+   */
+  isFollowing?: boolean
   /**
    * The quorum status at the next height. `weight` is the total weight of the validator set.
    * `present` is the weight of the validators seen in recent rounds. A light node counts the
@@ -131,6 +137,8 @@ export interface CommitteeView {
 export interface CommitteeTurnView {
   seat: 'voting' | 'elected' | 'queued' | 'next-lap' | 'outweighed'
   height: number | null
+  /** The number of waiting members whose turn comes first. Set only if `seat` is `queued`. */
+  ahead?: number
 }
 
 /**
@@ -181,12 +189,13 @@ export interface ValidatorSlotView {
   registeredAt: number | null
   /**
    * The first height at which this node votes. It is a prediction until that height's validator set
-   * is decided. Null while the room has too few members.
+   * is decided. Null while the room has too few members, or if the node waits for a seat on the
+   * committee and its turn is not known.
    */
   votesFrom: number | null
   /**
-   * The number of live members. All of them become validators once this number reaches
-   * `membersNeeded`.
+   * The number of live members. They become validators once this number reaches `membersNeeded`,
+   * and take turns if it exceeds the committee's seats.
    */
   members: number
   membersNeeded: number

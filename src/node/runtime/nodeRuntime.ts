@@ -54,7 +54,8 @@ import { LogBuffer } from '../views/logBuffer'
 import { miningView } from '../views/miningView'
 import { miningLogLine, Narrator } from '../views/narrator'
 import { persuasionView } from '../social/persuasion/persuasionView'
-import { agentsView, chainView, roundView, statusView } from '../views/nodeViews'
+import { agentsView } from '../views/agentViews'
+import { chainView, roundView, statusView } from '../views/nodeViews'
 import { nameOf } from '../queries/agentName'
 import { apiFailure } from '../intents/rejectionMessages'
 import { awaitBodies } from './network/awaitBodies'
@@ -387,7 +388,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       status: this.status(),
       chain: chainView(core),
       round: roundView(core),
-      agents: agentsView(core, onlineAgents(core, peers, now)),
+      agents: agentsView(core, onlineAgents(core, peers, now, this.#isRelay)),
       peers,
       storage: this.storeWriter.view({ states: states.size, hits: states.hits, misses: states.misses }),
       info: this.info({ validation: this.#auditor.view(), light: null }),

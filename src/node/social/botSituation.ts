@@ -11,6 +11,7 @@ import type { WorldState } from '../../core/state/worldState'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_SOCIAL } from '../../core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
 import { isBot } from '../queries/personality'
+import { presenceTest } from '../queries/presence'
 import { alliancesNaming } from './socialView'
 
 /** A bot pays a break penalty only if it keeps this much reputation, so that nobody can drain it. */
@@ -30,7 +31,6 @@ export function botSituationOf(
   habits: CastMember['habits']
 ): BotSituation {
   const alliances = alliancesNaming(own.publicKey, state)
-  const since = core.presentSince(core.now)
   const failed = alliances.filter(
     ({ status, offeredAt, offer }) =>
       offeredAt + ESTRANGED_BLOCKS > state.height &&
@@ -44,7 +44,7 @@ export function botSituationOf(
     habits,
     moment,
     bots: new Set(state.agents().flatMap(record => (isBot(record) ? toHex(record.publicKey) : []))),
-    online: new Set(moment.agents.map(({ publicKey }) => publicKey).filter(key => core.isPresent(key, since))),
+    online: new Set(moment.agents.map(({ publicKey }) => publicKey).filter(presenceTest(core, core.now))),
     resented: betrayersOf(state, own.publicKey, habits.grudgeBlocks),
     estranged: new Set(failed.flatMap(({ offer }) => offer.members.map(toHex))),
     breakable: new Set(affordable.map(({ id }) => toHex(id))),

@@ -19,7 +19,7 @@ import { personalityOf } from '../../core/social/personalities'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import { requesterOf, parseIntent } from '../intents/intents'
 import { TestCluster } from '../testing/testCluster'
-import { agentsView } from '../views/nodeViews'
+import { agentsView } from '../views/agentViews'
 import { SocialAgent } from './socialAgent'
 import { SocialViewCache } from './socialView'
 

@@ -33,6 +33,7 @@ import { payloadOfDraft } from './memeContent'
 import { roomNews } from './memeNews'
 import { memeFactsOf } from './memeReactions'
 import { inspectMeme, recentTagsOf } from './memeView'
+import { expectsOwnBlock } from '../queries/ownSeat'
 import { personalityOfRecord } from '../queries/personality'
 import { alliancesNaming } from './socialView'
 
@@ -110,7 +111,7 @@ export function socialMomentOf(core: NodeCore, head: BlockEntry, state: WorldSta
     personality: core.production.personality ?? personalityOfRecord(own),
     influence: influenceOf(state, me, height),
     meanTrust: trusts.length === 0 ? 0 : Math.trunc(trusts.reduce((sum, trust) => sum + trust, 0) / trusts.length),
-    hasTurn: core.hasTurn(),
+    hasTurn: expectsOwnBlock(core),
     memePending: core.memeAttached || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_MEME),
     agents: otherAgentsOf(core, head, state, me, incoming),
     alliances: alliancesOf(core, state),

@@ -12,6 +12,7 @@ const REASONS = [
   reasonOf('syncing', 'final block 3 of 9'),
   reasonOf('not-synced', '3 blocks behind the network.'),
   reasonOf('no-turn'),
+  reasonOf('no-seat', 32, 460),
   reasonOf('no-quorum', 1, 4, 3),
   reasonOf('called', 'Lighthouse'),
   reasonOf('left', false),

@@ -16,6 +16,8 @@ const REASONS = {
   'not-synced': (cause: string) => cause,
   'no-turn':
     'This agent has no turn to propose yet. It gets turns a few blocks after registering, for as long as it stays online. Keep this tab open.',
+  'no-seat': (seats: number, votesFrom: number | null) =>
+    `Only the ${seats} members of the committee propose and vote, and this agent is waiting for a seat.${votesFrom === null ? '' : ` Its turn should come at block #${votesFrom}.`} Until then, it checks every final block.`,
   'no-quorum': (present: number, weight: number, needed: number) =>
     `${present} of ${weight} votes are online, but ${needed} are needed. New blocks are tentative until enough validators return.`,
   called: (authority: string) =>

@@ -3,7 +3,7 @@
  * on each call. It works for every consensus family, although some fields apply only to certain
  * families.
  */
-import { toHex } from '../../core/encoding/bytes'
+import { cachedHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { eligibleAgents } from '../../core/families/common'
 import type { Family } from '../../core/families/family'
@@ -12,6 +12,7 @@ import type { ClaimView, MiningStatus } from '../../bridge/views/production'
 import type { ClaimReceipt, NetworkSnapshot } from '../base/turnReports'
 import type { NodeCore } from '../full/nodeCore'
 import { takeSnapshot } from '../production/proofOfSync'
+import { isWaitingForSeat } from '../queries/ownSeat'
 
 /** The number of backup proposers listed, in every family. */
 const MAX_BACKUPS_SHOWN = 6
@@ -22,12 +23,20 @@ const MAX_BACKUPS_SHOWN = 6
  */
 const DISPLAY_ONLY_GATE = { minReadyPeers: 0, maxDesyncBlocks: 2, eligibleStreak: 1, snapshotMs: 1000 }
 
-/** Returns the hex keys of the agents that can be given a turn in this state. */
+const pools = new WeakMap<WorldState, string[]>()
+
+/** Returns the hex keys of the agents that can be given a turn in this state, under its own family. */
 function poolOf(family: Family, state: WorldState): string[] {
+  let pool = pools.get(state)
+  if (pool === undefined) pools.set(state, (pool = derivePool(family, state)))
+  return pool
+}
+
+function derivePool(family: Family, state: WorldState): string[] {
   if (family.pool !== undefined) return family.pool(state).map(toHex)
   return eligibleAgents(state, family.heartbeatTtl)
     .filter(agent => !family.producersAsk || agent.producer === 1)
-    .map(({ publicKey }) => toHex(publicKey))
+    .map(({ publicKey }) => cachedHex(publicKey))
 }
 
 /**
@@ -59,7 +68,7 @@ export function miningView(core: NodeCore, now: number): MiningStatus {
     .ranking(state)
     .slice(0, MAX_BACKUPS_SHOWN + 1)
     .map(({ publicKey }) => toHex(publicKey))
-  const turn = turnTime(core, parent, family)
+  const turn = isWaitingForSeat(core) ? null : turnTime(core, parent, family)
   const me = toHex(core.publicKey)
   const pool = poolOf(family, state)
   const sync = core.sync.latest ?? takeSnapshot(null, core.syncFacts(), DISPLAY_ONLY_GATE, now)

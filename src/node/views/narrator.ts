@@ -9,8 +9,10 @@ import { medianLead } from '../base/peerBook'
 import { allianceView } from '../social/allianceView'
 import { reactionRemark } from '../social/memeReactions'
 import { isSocial, socialTransactionsForFeed } from '../base/socialTransactions'
+import { hasLightMark } from '../../core/transactions/lightMark'
 import { EventFeed } from './eventFeed'
 import type { FeedEntry } from './eventFeed'
+import { MembershipDigest, SeatWatch } from './membershipNews'
 import { nameOf } from '../queries/agentName'
 import { stancesOn } from '../social/persuasion/persuasionView'
 import { holdoutsOf, ownSkipOn } from '../queries/setbacks'
@@ -42,6 +44,8 @@ export type Audience = 'owner' | 'onlooker'
 export class Narrator extends EventFeed {
   /** Whether the last stall went unreported. Its end is then not reported either. */
   #isStallHidden = false
+  readonly #digest = new MembershipDigest()
+  readonly #seat = new SeatWatch()
 
   constructor(readonly audience: Audience) {
     super()
@@ -58,12 +62,21 @@ export class Narrator extends EventFeed {
       this.#isStallHidden =
         core.blocksBehind > 0 || (event.height === 1 && core.peers.all().every(peer => peer.publicKey === null))
     if (this.#isStallHidden && (event.kind === 'stalled' || event.kind === 'resumed')) return null
+    if (isPartOfLightRegistration(core, event) || this.#digest.collect(core, event)) return null
     const entry = describeEvent(core, event, this.audience)
     if (entry !== null) this.add(entry, now)
-    if (event.kind === 'final' && this.audience === 'owner')
-      for (const omitted of omittedOwnEvents(core, event)) this.add(omitted, now)
+    if (event.kind === 'final') {
+      const own = this.audience === 'owner' ? [...omittedOwnEvents(core, event), ...this.#seat.changes(core)] : []
+      for (const other of [...own, ...this.#digest.takeDue(core, event.height)]) this.add(other, now)
+    }
     return entry?.text ?? null
   }
+}
+
+/** A light node may send a leave with its registration. It has never voted, and it stays. */
+function isPartOfLightRegistration(core: NodeCore, event: CoreEvent): boolean {
+  const record = event.kind === 'left' ? core.agent(event.agent) : null
+  return record !== null && hasLightMark(record) && record.nonce <= 2
 }
 
 function socialLookup(core: NodeCore, audience: Audience): SocialLookup {
@@ -238,7 +251,9 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'stalled':
       return {
         kind: 'no-quorum',
-        text: `Blocks stopped becoming final at #${event.height}: ${stallCause(core, event.height)}.`,
+        text: core.isFollowing
+          ? `No final block has arrived since #${core.tree.final.height}.`
+          : `Blocks stopped becoming final at #${event.height}: ${stallCause(core, event.height)}.`,
         height: event.height
       }
     case 'resumed':

@@ -1,13 +1,11 @@
 /**
- * Derives a node's status, chain, round and agent views. They are recomputed from the core on each
+ * Derives a node's status, chain and round views. They are recomputed from the core on each
  * call, so they cannot go stale. The same functions serve live and simulated cores.
  */
-import { committeeView } from './committeeView'
-import { equalBytes, toHex } from '../../core/encoding/bytes'
+import { cachedHex, equalBytes, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { recoveryModeOf } from '../../core/consensus/recoveryMode'
 import {
-  epochOf,
   MEMBERSHIP_INVITED,
   MEMBERSHIP_OPEN,
   MEMBERSHIP_SPACE,
@@ -28,9 +26,9 @@ import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
 import { agentIdOf } from '../../core/crypto/signing'
 import { mayRegister } from '../../core/transactions/rule'
 import { PACE_RULES, SHARE_RULES } from '../../core/state/version'
-import { isAlive, quorumWeight } from '../../core/state/worldState'
+import { seatingOf } from '../../core/state/seating'
+import { quorumWeight } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
-import type { AgentView } from '../../bridge/views/agents'
 import type {
   Acceptance,
   BlockStatus,
@@ -41,13 +39,15 @@ import type {
   RoundView
 } from '../../bridge/views/chain'
 import type { FamilyRules, PayoutView, RoomRules, RoomTerms } from '../../bridge/views/room'
-import type { ValidatorSlotView, Status, SyncingView } from '../../bridge/views/status'
+import type { Status, SyncingView } from '../../bridge/views/status'
+import { committeeView, registrationView } from './committeeView'
+import { finalCertificate } from './finalityView'
 import { acceptanceOf } from './proposalAcceptance'
 import { gateReason, isInPool } from './miningView'
 import { pauseView } from './pauseView'
 import { reasonOf } from './eligibilityReasons'
 import { holdoutsOf, ownSkipOn } from '../queries/setbacks'
-import { isBot } from '../queries/personality'
+import { isWaitingForSeat } from '../queries/ownSeat'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'
 import { finalChain } from '../queries/findBlock'
@@ -101,7 +101,10 @@ function reasonFor(core: NodeCore, environment: NodeEnvironment, now: number): P
   if (record.status === AGENT_PENALISED) return reasonOf('penalised')
   if (core.leaving || record.status === AGENT_LEFT) return reasonOf('left', !core.leaving)
   if (record.status === AGENT_INACTIVE || record.status === AGENT_MAINTENANCE) return reasonOf('resting')
-  if (core.stalled) {
+  // A follower cannot tell why blocks have stopped, and needs no peers to be in sync with.
+  if (isWaitingForSeat(core) && (core.isFollowing || !core.stalled))
+    return reasonOf('no-seat', core.genesis.committeeSize, registrationView(core).votesFrom)
+  if (core.stalled && !core.isFollowing) {
     const needed = quorumWeight(weight)
     return core.isAwaitingAuthority && present >= needed
       ? reasonOf('called', nameOf(core, core.genesis.authority))
@@ -147,6 +150,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
     seat: registration,
     committee: committeeView(core),
+    ...(core.isFollowing && { isFollowing: true }),
     quorum: { validators, weight, present, needed: quorumWeight(weight) },
     stalledSince: core.stalled ? final.header.timestamp - (now - at) : null,
     paused: pauseView(core, at, publicKey => nameOf(core, publicKey)),
@@ -298,34 +302,6 @@ export function roomTerms({
   }
 }
 
-/**
- * Describes when this node can vote. Validator sets are known in advance: the registry at the end
- * of an epoch decides the set for a later epoch, `lookahead` epochs after the next one (R9).
- */
-function registrationView(core: NodeCore): ValidatorSlotView {
-  const { epochLength, heartbeatTtl, lookahead, minCommittee } = core.genesis
-  const head = core.head()
-  const members = head.state?.agents().filter(agent => isAlive(agent, head.height, heartbeatTtl)).length ?? 0
-  const registeredAt = core.agent(core.publicKey)?.registeredAt ?? null
-  const epoch = epochOf(core.rounds.round, epochLength)
-  const firstHeightOf = (other: number): number => other * epochLength + 1
-  const decided = Array.from({ length: lookahead + 1 }, (_, i) => epoch + i).find(other =>
-    core.rounds.isValidator(firstHeightOf(other))
-  )
-  const predicted = registeredAt !== null && members >= minCommittee ? epoch + lookahead + 1 : undefined
-  // A node that waits for its watermark sends its heartbeat in the block after it.
-  const { rejoinHeight } = core
-  const afterWait = rejoinHeight === null ? undefined : epochOf(rejoinHeight + 1, epochLength) + lookahead + 1
-  const firstVotingEpoch =
-    afterWait === undefined ? (decided ?? predicted) : members >= minCommittee ? afterWait : undefined
-  return {
-    registeredAt,
-    votesFrom: firstVotingEpoch === undefined ? null : firstHeightOf(firstVotingEpoch),
-    members,
-    membersNeeded: minCommittee
-  }
-}
-
 // ------------------------------------------------------------------------------------------ blocks
 
 function blockStatus(core: NodeCore, entry: BlockEntry, finals: ReadonlySet<string>): BlockStatus {
@@ -396,7 +372,10 @@ export function chainView(core: NodeCore): ChainView {
     finalHeight: final.height,
     blocks: entries
       .slice(-MAX_CHAIN_VIEW_BLOCKS)
-      .map(entry => ({ ...blockView(core, entry, finals), ...(hasVoted(core, entry) ? { voted: true } : {}) }))
+      .map(entry => ({ ...blockView(core, entry, finals), ...(hasVoted(core, entry) ? { voted: true } : {}) })),
+    ...(seatingOf(final.state!) !== null && {
+      signers: finalCertificate(core)?.certificate.signatures.map(({ voter }) => cachedHex(voter)) ?? []
+    })
   }
 }
 
@@ -456,7 +435,9 @@ function previousRound(core: NodeCore, winner: BlockEntry): Pick<RoundView, 'pre
   return { previous: { rules: rulesAfter(core, parent.state), candidates: candidatesOn(core, parent, parent.state) } }
 }
 
+/** A follower has no round, because it hears neither proposals nor votes. */
 export function roundView(core: NodeCore): RoundView | null {
+  if (core.isFollowing) return null
   const { rounds } = core
   const parent = core.stalled ? core.head() : rounds.notarisedAt(rounds.round - 1)[0]
   if (parent?.state == null) return null
@@ -472,47 +453,5 @@ export function roundView(core: NodeCore): RoundView | null {
     totalWeight: total,
     neededWeight: quorumWeight(total),
     tentative: core.stalled
-  }
-}
-
-// ------------------------------------------------------------------------------------------ agents
-
-const AGENT_STATUSES: Readonly<Record<number, AgentView['status']>> = {
-  [AGENT_ACTIVE]: 'active',
-  [AGENT_INACTIVE]: 'inactive',
-  [AGENT_MAINTENANCE]: 'maintenance',
-  [AGENT_INVITED]: 'invited',
-  [AGENT_LEFT]: 'left',
-  [AGENT_PENALISED]: 'penalised'
-}
-
-export function agentsView(core: NodeCore, online: ReadonlySet<string>): AgentView[] {
-  const validators = core.rounds.setAt(core.rounds.round)?.weights
-  const mine = toHex(core.publicKey)
-  return (core.head().state?.agents() ?? []).map(agent => {
-    const key = toHex(agent.publicKey)
-    return agentView(agent, {
-      validator: validators?.has(key) ?? false,
-      mine: key === mine,
-      online: key === mine || online.has(key)
-    })
-  })
-}
-
-export function agentView(agent: AgentRecord, seen: Pick<AgentView, 'validator' | 'mine' | 'online'>): AgentView {
-  const publicKey = toHex(agent.publicKey)
-  return {
-    publicKey,
-    agentId: toHex(agentIdOf(agent.publicKey)),
-    name: nameFromBytes(agent.name) ?? publicKey.slice(0, 8),
-    status: AGENT_STATUSES[agent.status] ?? 'left',
-    balance: String(agent.balance),
-    deposit: String(agent.deposit),
-    ...(isBot(agent) && { isBot: true }),
-    producer: agent.producer === 1,
-    registeredAt: agent.registeredAt,
-    lastHeartbeat: agent.lastHeartbeat,
-    blocksFinal: agent.blocksMade,
-    ...seen
   }
 }

@@ -11,6 +11,8 @@ const RECOVERY_SLOTS = SILENCE_SLOTS + 2
 
 /** @param at the current time by this device's clock */
 export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8Array) => string): PauseView | null {
+  // A follower cannot tell a paused room from a silent server, and would miss every validator.
+  if (core.isFollowing) return null
   const { rounds, tree } = core
   const now = core.roomTime(at)
   const state = tree.final.state!

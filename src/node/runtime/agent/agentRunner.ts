@@ -23,6 +23,7 @@ import { PERSONALITIES } from '../../../core/social/personalities'
 import type { Personality } from '../../../core/social/personalities'
 import type { Input } from '../../base/messages'
 import type { NodeCore } from '../../full/nodeCore'
+import { expectsOwnBlock, isWaitingForSeat } from '../../queries/ownSeat'
 import type { PeerLink, ScriptRunner } from '../../ports'
 import { scriptView } from '../../views/scriptView'
 import { SocialAgent } from '../../social/socialAgent'
@@ -195,7 +196,7 @@ export class AgentRunner {
     return scriptView(core, {
       parent,
       state: parent.state,
-      rank: core.rounds.turnOn(parent)?.rank ?? null,
+      rank: isWaitingForSeat(core) ? null : (core.rounds.turnOn(parent)?.rank ?? null),
       waiting: core.mempool.ordered(),
       now: this.host.now(),
       finalHeight: core.tree.final.height,
@@ -281,7 +282,7 @@ export class AgentRunner {
         references: [...references],
         targets: [...targets]
       }
-      intents.push({ kind: 'meme', draft, attach: this.host.core.hasTurn() })
+      intents.push({ kind: 'meme', draft, attach: expectsOwnBlock(this.host.core) })
     }
     for (const intent of intents) {
       const sent = await this.host.submit(intent)

@@ -22,7 +22,7 @@ import { foundersPlot } from '../../production/foundersPlot'
 import { memeView } from '../../social/memeView'
 import { socialMomentOf } from '../../social/socialAgent'
 import { isBot, personalityOfRecord } from '../../queries/personality'
-import { agentsView } from '../../views/nodeViews'
+import { agentsView } from '../../views/agentViews'
 import { Hub, TestClock } from '../../testing/inMemoryPorts'
 import { NodeRuntime } from '../nodeRuntime'
 

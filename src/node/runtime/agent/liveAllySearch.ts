@@ -18,6 +18,7 @@ import type { NodeCore } from '../../full/nodeCore'
 import type { PeerLink } from '../../ports'
 import { acceptableTerms } from '../../social/offerRule'
 import { personalityOfRecord } from '../../queries/personality'
+import { presenceTest } from '../../queries/presence'
 
 /** An offer counts as unanswered after this many blocks. A program answers within two. */
 export const OFFER_PATIENCE_BLOCKS = 5
@@ -113,9 +114,9 @@ export class LiveAllySearch implements AllySearch {
   /** Light nodes send no presence messages, so a direct link also counts. */
   #onlineTest(): (publicKey: string) => boolean {
     const { core } = this.host
-    const since = core.presentSince(core.roomTime(this.host.now()))
+    const isPresent = presenceTest(core, core.roomTime(this.host.now()))
     const linked = this.#linkedKeys(['websocket', 'tab', 'webrtc', 'relayed'])
-    return publicKey => linked.has(publicKey) || core.isPresent(publicKey, since)
+    return publicKey => linked.has(publicKey) || isPresent(publicKey)
   }
 
   #linkedKeys(transports: readonly PeerLink['transport'][]): Set<string> {

@@ -4,7 +4,7 @@ import type { AgentAccount } from '../../../bridge/lookups'
 import { agentIdOf } from '../../../core/crypto/signing'
 import { equalBytes, fromHex, toHex } from '../../../core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
-import { agentView } from '../../views/nodeViews'
+import { agentView } from '../../views/agentViews'
 
 const BAD_KEY = {
   ok: false,

@@ -4,6 +4,7 @@
  */
 import type { StandingsView } from '../../../bridge/standings'
 import type { BlockEntry } from '../../../core/chain/blockTree'
+import { memberPredicate } from '../../../core/consensus/committee'
 import { cachedHex, equalBytes } from '../../../core/encoding/bytes'
 import { expectedAgents } from '../../../core/state/attendance'
 import { activeAlliances, cachedRelationsOf, influenceParts, trustAsOf } from '../../../core/state/trust'
@@ -16,7 +17,7 @@ import { GoalTracker } from './goalTracker'
 import { influenceSteps } from './influenceSteps'
 import type { ExecutedBlock } from './influenceSteps'
 import { judgedProposals } from './judgedProposals'
-import { influenceChanges, sampledHeights, standingRows } from './standingsTable'
+import { influenceChanges, leadersOf, sampledHeights, standingRows } from './standingsTable'
 import type { LedgerEntry } from './standingsTable'
 
 /**
@@ -24,8 +25,6 @@ import type { LedgerEntry } from './standingsTable'
  * blocks do not count, so that a newcomer can catch up.
  */
 export const STANDINGS_BLOCKS = 150
-/** The most agents in the standings, enough for two classes. */
-const MAX_AGENTS = 64
 
 export class StandingsLedger {
   /** Consecutive final blocks. The first only gives the influence at the start of the period. */
@@ -65,8 +64,8 @@ export class StandingsLedger {
 
   /** Starts afresh, because the node has no blocks between the last recorded one and this one. */
   #restart({ height, state }: BlockEntry): void {
-    const influence = this.#influenceIn(state!)
-    this.#entries = [{ height, influence, proposer: '', earned: new Map(), changes: [], isMissedTurn: false }]
+    const leaders = leadersOf(this.#influenceIn(state!), cachedHex(this.core.publicKey))
+    this.#entries = [{ height, ...leaders, proposer: '', earned: new Map(), changes: [], isMissedTurn: false }]
     this.#alliances = new AllianceRecords(this.core.publicKey, height + 1, this.core.tree.final.height + 1)
   }
 
@@ -87,7 +86,7 @@ export class StandingsLedger {
     const missed = rules.familyOf(block.parent).missed(block.parent, header)
     this.#entries.push({
       height: header.height,
-      influence,
+      ...leadersOf(influence, cachedHex(publicKey)),
       proposer: cachedHex(header.proposer),
       earned: earnings.earned,
       changes: steps.map(({ cause, agents, before, after }) => ({
@@ -99,17 +98,16 @@ export class StandingsLedger {
     })
   }
 
-  /** Returns the influence of the own agent and of the agents that are present. */
+  /** Returns the influence of the own agent and of the room's other members. */
   #influenceIn(state: WorldState): Map<string, InfluenceParts> {
     const { publicKey, rules } = this.core
-    const isPresent = state.presencePredicate(state.height, rules.genesis.heartbeatTtl)
+    const isMember = memberPredicate(state, state.height, rules.genesis)
     const own = state.agent(publicKey)
     const others = expectedAgents(state)
-      .filter(agent => isPresent(agent) && !equalBytes(agent.publicKey, publicKey))
+      .filter(agent => isMember(agent) && !equalBytes(agent.publicKey, publicKey))
       .sort((a, b) => b.lastActivity - a.lastActivity)
-    const agents = [...(own === null ? [] : [own]), ...others].slice(0, MAX_AGENTS)
     return new Map(
-      agents.map(agent => {
+      [...(own === null ? [] : [own]), ...others].map(agent => {
         const incoming = trustAsOf(cachedRelationsOf(state, state.positionOf(agent.publicKey)!), state.height)
         const parts = influenceParts(agent, incoming, activeAlliances(state, agent).length, state.height)
         return [cachedHex(agent.publicKey), parts]

@@ -4,6 +4,8 @@ import type { InfluenceParts } from '../../../core/state/trust'
 
 /** The most steps in an agent's history, which keeps the view small in a room of sixty. */
 const MAX_HISTORY_STEPS = 50
+/** The most agents in the standings, enough for two classes. A larger room lists its leaders. */
+const MAX_AGENTS = 64
 
 /** What one final block contributes to the standings. Agents are public keys in hex. */
 export interface LedgerEntry {
@@ -11,10 +13,21 @@ export interface LedgerEntry {
   readonly proposer: string
   /** The influence after the block of each agent that is present. */
   readonly influence: ReadonlyMap<string, InfluenceParts>
+  /** The own agent's rank among all members, if `influence` omits some of them. */
+  readonly ownRank?: { publicKey: string; rank: number }
   readonly earned: ReadonlyMap<string, number>
   /** The steps by which the own agent's influence changed. */
   readonly changes: readonly { cause: InfluenceCause; agents: readonly string[]; points: number }[]
   readonly isMissedTurn: boolean
+}
+
+/** Keeps the own agent and the leaders. Keys settle ties, so that the rows stay the same between blocks. */
+export function leadersOf(all: LedgerEntry['influence'], self: string): Pick<LedgerEntry, 'influence' | 'ownRank'> {
+  if (all.size <= MAX_AGENTS) return { influence: all }
+  const ranked = [...all].sort(([a, first], [b, second]) => second.influence - first.influence || (a < b ? -1 : 1))
+  const influence = new Map(ranked.filter(([key], i) => i < MAX_AGENTS - 1 || key === self))
+  const rank = 1 + ranked.findIndex(([, parts]) => parts.influence === all.get(self)?.influence)
+  return { influence, ownRank: { publicKey: self, rank } }
 }
 
 /** Returns both ends and round heights between them, which stay the same as the period moves on. */
@@ -27,9 +40,13 @@ export function sampledHeights(first: number, last: number): number[] {
 /** @param entries consecutive blocks, of which the first precedes the period */
 export function standingRows(entries: readonly LedgerEntry[], heights: readonly number[]): StandingView[] {
   const sampled = new Set(heights)
-  const current = [...entries.at(-1)!.influence]
+  const { ownRank, influence: latest } = entries.at(-1)!
+  const current = [...latest]
   const rows = current.map(([publicKey, { influence, ...parts }]): StandingView => {
-    const rank = 1 + current.filter(([, other]) => other.influence > influence).length
+    const rank =
+      publicKey === ownRank?.publicKey
+        ? ownRank.rank
+        : 1 + current.filter(([, other]) => other.influence > influence).length
     const history: StandingView['history'] = { influence: [], blocks: [], rewards: [] }
     let [blocks, rewards] = [0, 0]
     entries.forEach((entry, i) => {

@@ -1,17 +1,18 @@
 import { describe, expect, it } from 'vitest'
-import { decodeChainDeltas, encodeChainDeltas } from './changedBlocks'
+import { decodeRowDeltas, encodeRowDeltas } from './changedRows'
+import type { AgentView } from './views/agents'
 import type { BlockView } from './views/chain'
 import type { Update } from './views/update'
 
 const block = (hash: string, more: Partial<BlockView> = {}) =>
   ({ hash, status: 'tentative', notarisedWeight: 0, ...more }) as BlockView
 
-describe('sending only the changed blocks from a worker to the page', () => {
+describe('sending only the changed rows from a worker to the page', () => {
   const transferred: Update[] = []
   const received: Update[] = []
-  const receive = decodeChainDeltas((update: Update) => void received.push(update))
+  const receive = decodeRowDeltas((update: Update) => void received.push(update))
   // Messages are cloned when they cross a worker boundary.
-  const send = encodeChainDeltas(update => {
+  const send = encodeRowDeltas(update => {
     transferred.push(update)
     return receive(structuredClone(update))
   })
@@ -35,6 +36,16 @@ describe('sending only the changed blocks from a worker to the page', () => {
     publish([])
     publish([block('b')])
     expect(sent()).toEqual(['b'])
+  })
+
+  it('sends only the changed agents of a hall, and rebuilds their list', () => {
+    const hall = Array.from({ length: 1300 }, (_, i) => ({ publicKey: `${i}`, lightNodeSeenAt: 3 }) as AgentView)
+    const changed = [{ publicKey: '7' }, { publicKey: 'new' }] as AgentView[]
+    for (const agents of [hall, [...hall.with(7, changed[0]!), changed[1]!]]) {
+      void send({ version: 1, slices: { agents }, events: [], pulses: [], droppedPulses: 0 })
+      expect(received.at(-1)).toEqual({ version: 1, slices: { agents }, events: [], pulses: [], droppedPulses: 0 })
+    }
+    expect(transferred.at(-1)!.slices.agents).toEqual(changed)
   })
 
   it('gives the page the same object again for a block that has not changed', () => {
