@@ -14,6 +14,7 @@ const SIMILAR_ABOVE = 700
 const who = (name: string | null): string => (name === null ? 'You' : isolate(name))
 
 export const allianceText = {
+  findByName: 'Find someone by name…',
   heading: 'Your allies, and whom to ask',
   lead: (isJudged: boolean) =>
     `An alliance is an agreement on the chain. It adds to your influence, and to your ally’s trust in you. ${

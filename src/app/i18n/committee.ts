@@ -11,6 +11,10 @@ const brief = (minutes: number): string =>
 
 export const committeeText = {
   size: (seats: number, members: number) => `A committee of ${seats} votes for the room’s ${members} members.`,
+  takeTurns: 'This room has more members than seats, so they take turns on the committee that votes.',
+  unplaced: 'You get a place in the queue a few blocks after you register.',
+  follows: 'Without a seat, your node follows the chain and checks every final block.',
+  onlySeatsPropose: 'Only the committee proposes blocks.',
   label: {
     voting: 'You vote',
     soon: 'Your turn is soon',
@@ -26,5 +30,12 @@ export const committeeText = {
       `You are waiting for a seat. The order of the next turns is drawn in ${about(minutes)}.`,
     outweighed: (isBySpace: boolean) =>
       `Seats go to the members with the ${isBySpace ? 'most disk space' : 'largest deposits'}, so you need more to get one.`
+  },
+  crowd: {
+    label: 'Members without a seat',
+    waiting: (count: number) => `${count} waiting`,
+    list: (count: number) => `${count} waiting for a seat. List the nodes`,
+    ahead: (count: number) => (count === 0 ? 'You are next.' : `${count} ${count === 1 ? 'is' : 'are'} ahead of you.`),
+    lightNodes: (count: number) => `${plural(count, 'light node')} joined`
   }
 }

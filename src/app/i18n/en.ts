@@ -109,13 +109,13 @@ export const en = {
     takeFreeSlot: 'Take the free seat and join as a node',
     nodes: 'Nodes',
     nodesMore: (n: number) => `${n} more in the list of nodes`,
-    nodesCapped: (shown: number, all: number) => `Showing the first ${shown} of ${all} nodes.`,
     loading: 'The simulation is loading.',
     loadingSlow: 'The simulation is still loading, but you can join now.',
     simFailed: (why: string) => `The simulation could not be started (${why}). You can still join as a node.`,
     forBlock: (h: number) => `for block #${h}`,
     votes: (have: number, all: number) => `${have} of ${plural(all, 'vote')}`,
     madeFinal: (h: number) => `made #${h} final`,
+    signatures: (count: number) => plural(count, 'signature'),
     needed: (quorum: number) => `${quorum} needed`,
     kind: { server: 'the server', practice: 'bot' },
     column: {
@@ -128,6 +128,7 @@ export const en = {
       place: 'Rank'
     },
     state: { online: 'online', offline: 'offline', observer: 'not voting yet', cut: 'out of reach' },
+    standing: { validator: 'validator', waiting: 'waiting for a seat', light: 'light node' },
     nodeState: (online: boolean, height: number | null) =>
       online ? (height === null ? 'online' : `online, at block #${height}`) : 'offline',
     strip: 'Newest blocks',

@@ -2,7 +2,7 @@
 import type { CatalogueGroup } from '../../bridge/catalogue'
 import type { RoundView } from '../../bridge/views/chain'
 import type { Status } from '../../bridge/views/status'
-import { interval, percent } from '../ui/format'
+import { duration, interval, percent } from '../ui/format'
 import { formatAmount } from '../ui/formatAmount'
 import { plural } from './en'
 import type { TermId } from './glossary'
@@ -67,10 +67,15 @@ export const CHAPTERS: readonly Chapter[] = [
     text: [
       'A proposer builds a candidate for the next block. The room’s rules rank the proposers again for every block: by lottery, by a draw among the nodes that are in sync, by disk space, or in rotation. This is called leader election. If the first-ranked block does not arrive before a timeout, the next in rank gets its turn.',
       'A validator executes each block to check it, and then votes for it. The same agents are usually both proposers and validators. A block needs more than two thirds of all validators’ votes, counting those that are offline. That many votes are called a quorum.',
-      'Validators are chosen in advance for a fixed number of blocks, called an epoch. This stops an attacker from joining just to change a vote that has already started.'
+      'Validators are chosen in advance for a fixed number of blocks, called an epoch. This stops an attacker from joining just to change a vote that has already started.',
+      'Every vote must reach every validator, so a large room lets only a committee vote. Its members take turns in a random order, and the others follow the chain and check each final block.'
     ],
-    stats: ({ quorum, room }) => [
+    stats: ({ committee, quorum, room }) => [
       ['Validators of the next block', String(quorum.validators)],
+      [
+        'Seats on the committee',
+        room.terms.committeeSize === null ? 'one for every member' : String(room.terms.committeeSize)
+      ],
       [
         'Validators are chosen for',
         `${plural(room.terms.epochLength, 'block')}, ${plural(room.terms.lookahead, 'epoch')} in advance`
@@ -78,7 +83,9 @@ export const CHAPTERS: readonly Chapter[] = [
       // A newcomer waits for the rest of the current epoch, and then for `lookahead` more (R9).
       [
         'An eligible newcomer votes',
-        `at most ${plural((room.terms.lookahead + 1) * room.terms.epochLength, 'block')} after registering`
+        committee
+          ? `in its turn, which comes about every ${duration((committee.members - 1) * committee.rotationBlocks * room.blockIntervalMs)}`
+          : `at most ${plural((room.terms.lookahead + 1) * room.terms.epochLength, 'block')} after registering`
       ],
       [
         'Shared voting starts with',

@@ -113,6 +113,7 @@ export const memeText = {
     forGood: 'The whole room will see this meme, and it cannot be deleted.',
     attach: 'Attach to my next block',
     attachHint: 'An attached meme stays on this device until your turn to propose, and is published in that block.',
+    attachWaits: 'An attached meme waits for your own block.',
     seeIt: 'See it',
     published: 'An identical meme is already on the chain.',
     checking: 'Computing…'

@@ -36,6 +36,10 @@ export const roomText = {
         'Votes are weighted by the disk space that each agent has proved in roughly the last hundred blocks. An attacker would need more than a quarter of the room’s space. (Up to version 5 of the rules, agents can claim space without proving it.)'
       ]
     } satisfies Record<RoomRules['membership'], [string, string]>,
+    committee: 'Committee',
+    seats: (seats: number, members: number) => `${seats} seats for ${members} members`,
+    rotation: (ms: number) =>
+      `Only the committee proposes and votes, and one seat changes hands every ${interval(ms)}. The limits on attackers apply to each committee.`,
     authority: 'Authority',
     noAuthority: 'none',
     may: 'The authority can change the block interval (5 seconds is easier to follow in class) and how proposers are chosen. It can also replace missing validators when there is no quorum.',

@@ -27,6 +27,7 @@ export const standingsText = {
   >,
   column: { rank: 'Rank', agent: 'Agent', blocks: 'Blocks', calculation: 'Calculation' },
   showAll: (agents: number) => `Show all ${agents}`,
+  showLeaders: 'Show more leaders',
   showFewer: 'Show fewer',
   chart: {
     summary: (measure: string, first: number, last: number) =>

@@ -107,6 +107,7 @@ export const whyText = {
     needNote:
       'This quorum is more than two thirds of all votes, so at most one of two disconnected parts of a network can have it.',
     here: (have: number, all: number) => `Online validators hold ${votes(have, all)}.`,
+    signed: (have: number, all: number) => `The newest final block’s certificate holds ${votes(have, all)}.`,
     tooFewVote: 'Enough validators are online, but too few of them are voting.',
     called: (name: string) =>
       `${isolate(name)} started a recovery to replace missing validators, but went offline before finishing it.`,
@@ -127,7 +128,7 @@ export const whyText = {
     standstillSentence: 'This device is not receiving new final blocks.',
     unseen: 'This device cannot see what the room is waiting for.',
     unseenNote:
-      'A light node only verifies final blocks. It receives no individual votes, so it cannot know which ones are missing.',
+      'It only verifies final blocks. It receives no individual votes, so it cannot know which ones are missing.',
     waitingFor: (names: string[], more: number) => `Waiting for ${listed(names, more)}.`,
     you: 'You opened this room, so you can force a restart without the missing validators. Any blocks that they finalised without you would be lost.',
     authorityCanRestart: (name: string) =>
@@ -149,6 +150,7 @@ export const whyText = {
     waits: 'Why can I not vote yet?',
     votesSentence: (need: number, all: number) =>
       `You are one of this room’s validators, the members that vote. A block needs ${votes(need, all)}.`,
+    keepOpen: 'Keep this page open. A member that is away when its turn comes is passed over.',
     invited: (name: string) =>
       `This room is by invitation only, and ${isolate(name)} needs your public key to invite you.`,
     light:

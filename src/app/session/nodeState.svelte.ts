@@ -77,16 +77,28 @@ export class NodeState {
   /** The keys of the peers that this node has reached over a WebSocket, which only servers accept. */
   servers = $state.raw<ReadonlySet<Hex>>(new Set())
 
-  readonly names = $derived(new Map<Hex, string>(this.agents.map(a => [a.publicKey, a.name])))
-  readonly #agentIndexes = $derived(new Map<Hex, number>(this.agents.map((agent, index) => [agent.publicKey, index])))
+  #lastRoster: readonly AgentView[] = []
+  /** Changes only when somebody registers, so that other blocks leave the names and faces alone. */
+  readonly #roster = $derived.by(() => {
+    const [last, { agents }] = [this.#lastRoster, this]
+    const isSame =
+      last.length === agents.length &&
+      agents.every(({ publicKey, name }, i) => publicKey === last[i]!.publicKey && name === last[i]!.name)
+    return isSame ? last : (this.#lastRoster = agents)
+  })
+  readonly names = $derived(new Map<Hex, string>(this.#roster.map(a => [a.publicKey, a.name])))
+  readonly #agentIndexes = $derived(new Map<Hex, number>(this.#roster.map((agent, index) => [agent.publicKey, index])))
   readonly #ownName = $derived(this.status?.name ?? '')
   /** The face of each agent, and then the face that this node gets if it is the next to register. */
-  readonly #faces = $derived(facesOf([...this.agents, { name: this.#ownName }]))
+  readonly #faces = $derived(facesOf([...this.#roster, { name: this.#ownName }]))
   readonly me = $derived(this.agents.find(a => a.mine) ?? null)
-  /**
-   * The other agents that can receive a transaction, including online light nodes that do not vote.
-   */
-  readonly others = $derived(this.agents.filter(({ mine, status, online }) => !mine && (status === 'active' || online)))
+  /** The other agents that can receive a transaction, including light nodes, which do not vote. */
+  readonly others = $derived(
+    this.agents.filter(
+      ({ mine, status, online, lightNodeSeenAt }) =>
+        !mine && (status === 'active' || online || lightNodeSeenAt !== undefined)
+    )
+  )
   /** The rules currently in force, as the default for views that do not carry their own rules. */
   readonly rules = $derived<FamilyRules>({ family: this.status?.family ?? '', mode: this.status?.mode ?? '' })
   readonly blocks = $derived(new Map<Hex, BlockView>(this.chain?.blocks.map(b => [b.hash, b]) ?? []))

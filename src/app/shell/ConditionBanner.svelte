@@ -7,6 +7,7 @@
   import { useApp } from './appContext'
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { sectionOf, showsSimulation } from './sections'
+  import { hearsNoVotes } from '../features/room/committeeTurn'
   import { absentAuthority, presentAndMissing } from '../features/room/governance'
   import { conditionOf, type Condition } from './nodeCondition'
   import { missingInPause } from '../features/room/pauseDetection'
@@ -122,7 +123,7 @@
       case 'cut':
         return text.cut(c.peers)
       case 'alone':
-        return session.node.status?.role === 'light' ? text.aloneLight : text.alone
+        return hearsNoVotes(session.node.status!) ? text.aloneLight : text.alone
       case 'clock':
         return text.clock(c.roomAheadMs, matchMedia('(pointer: coarse)').matches)
       case 'storage-denied':

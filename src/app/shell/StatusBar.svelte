@@ -3,7 +3,8 @@
   import { useApp } from './appContext'
   import { showsSimulation } from './sections'
   import { familyName } from '../ui/familyText'
-  import { isVoting } from '../features/why/isVoting'
+  import { describeTurn } from '../features/room/committeeTurn'
+  import { INACTIVE_REASONS, isVoting } from '../features/why/isVoting'
   import WhyButton from '../features/why/WhyButton.svelte'
 
   /**
@@ -30,6 +31,7 @@
   {:else if status}
     {@const idle = status.reasonCode === 'penalised' ? 'excluded' : 'votesNot'}
     {@const part = status.role === 'light' ? 'checks' : isVoting(status) ? 'votes' : idle}
+    {@const turn = part === 'votesNot' && !INACTIVE_REASONS.has(status.reasonCode) ? describeTurn(status) : null}
     {@const { name, scheduled } = status.room}
     <ul>
       <li class={['place', peers > 0 && 'up']}>
@@ -47,7 +49,9 @@
         </li>{/if}
     </ul>
     <p>
-      <span class={part === 'votes' ? 'good' : part === 'excluded' ? 'warn' : undefined}>{text[part]}</span>
+      <span class={part === 'votes' ? 'good' : part === 'excluded' ? 'warn' : undefined}
+        >{turn?.label ?? text[part]}</span
+      >
       <WhyButton about={{ about: 'me' }} />
     </p>
   {:else}

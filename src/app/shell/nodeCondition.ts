@@ -36,7 +36,7 @@ export type Condition =
    * authority has since gone offline.
    */
   | { kind: 'called'; reason: string }
-  /** A light node is waiting for the next final block and cannot see why it is late. */
+  /** A light node or a follower is waiting for the next final block and cannot see why it is late. */
   | { kind: 'standstill' }
   /** The user has cut this tab off from all peers as an experiment. */
   | { kind: 'cut'; peers: number }
@@ -98,7 +98,8 @@ export function conditionOf(input: ConditionInput): Condition {
     return { kind: 'storage-full', usedBytes: storage.usedBytes!, quotaBytes: storage.quotaBytes! }
   if (isCutOff(peers)) return { kind: 'cut', peers: new Set(peers.map(({ peerId }) => peerId)).size }
   const { present, weight, needed } = status.quorum
-  if (weight > 0 && present < needed) return { kind: 'no-quorum', present, weight, needed }
+  if (status.isFollowing && status.stalledSince !== null) return { kind: 'standstill' }
+  if (weight > 0 && present < needed && !status.isFollowing) return { kind: 'no-quorum', present, weight, needed }
   if (status.reasonCode === 'called') return { kind: 'called', reason: status.reason }
   if (status.role === 'light' && status.stalledSince !== null) return { kind: 'standstill' }
   if (peers.length === 0) return { kind: 'alone' }

@@ -5,6 +5,7 @@
 import type { AgentView } from '../../bridge/views/agents'
 import type { Status } from '../../bridge/views/status'
 import type { Condition } from './nodeCondition'
+import { hearsNoVotes } from '../features/room/committeeTurn'
 import { absentAuthority } from '../features/room/governance'
 
 export type Remedy =
@@ -51,7 +52,7 @@ export function remediesFor({ kind }: Condition, { status, agents, ownNetwork }:
     case 'standstill':
       return ownNetwork && absentAuthority(status.room, agents, ownNetwork) !== null ? ['open-tab'] : []
     case 'alone':
-      return status.role === 'light' ? [] : [ownNetwork ? 'open-tab' : 'invite']
+      return hearsNoVotes(status) ? [] : [ownNetwork ? 'open-tab' : 'invite']
     case 'storage-denied':
       return ['save-key']
     case 'storage-full':

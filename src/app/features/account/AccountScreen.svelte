@@ -1,6 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { accountText as text } from '../../i18n/account'
+  import { committeeText } from '../../i18n/committee'
   import { proofLinkText } from '../../i18n/proofLink'
   import { transactionText } from '../../i18n/transactions'
   import { displayNameOf } from '../../session/displayName'
@@ -9,6 +10,7 @@
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import { formatBalance } from '../../ui/formatAmount'
   import ProofLink from '../proofs/ProofLink.svelte'
+  import { describeTurn } from '../room/committeeTurn'
   import NodeNeeded from '../room/NodeNeeded.svelte'
   import SendForm from '../transactions/SendForm.svelte'
   import TransactionList from '../transactions/TransactionList.svelte'
@@ -19,6 +21,7 @@
   /** The Account screen: the user's name and balance, a form to send units, and their transactions. */
   const { session } = useApp()
   const { status, me } = $derived(session.node)
+  const turn = $derived(status && describeTurn(status))
   let isRenaming = $state(false)
 </script>
 
@@ -45,6 +48,7 @@
           </div>
         </div>
         <p class="muted small">{!me ? text.noBalance : session.full ? text.rewards : text.noRewards}</p>
+        {#if turn}<p class="muted small">{committeeText.onlySeatsPropose} {turn.sentence}</p>{/if}
         <p class="muted small">{text.keyNote} <a href="#/node">{text.saveKey}</a></p>
       </section>
       <section class="card" aria-label={text.send.heading}>

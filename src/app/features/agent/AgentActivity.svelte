@@ -3,6 +3,7 @@
   import { useApp } from '../../shell/appContext'
   import { percent } from '../../ui/format'
   import MemeImage from '../memes/MemeImage.svelte'
+  import { waitForOwnBlock } from '../room/committeeTurn'
   import AgentMemes from './AgentMemes.svelte'
   import AgentOffers from './AgentOffers.svelte'
   import ScriptUsage from './ScriptUsage.svelte'
@@ -25,6 +26,7 @@
       {acceptanceMilli === null
         ? text.noProposal
         : text.won(accepted, accepted + lost + failed, percent(acceptanceMilli))}
+      {waitForOwnBlock(session.node.status)}
     </p>
     {#if hasOwnProgram}<AgentMemes hasScript={run.script !== null} /><AgentOffers />{/if}
     {#each run.social?.restraints ?? [] as restraint (restraint.kind)}

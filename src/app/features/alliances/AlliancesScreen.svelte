@@ -14,13 +14,14 @@
   import { revealWhenLinked } from './links'
   import { suggestedOffer } from './offers'
   import OtherAlliances from './OtherAlliances.svelte'
+  import ProposeAllianceDialog from './ProposeAllianceDialog.svelte'
   import StandingsCard from './StandingsCard.svelte'
   import TrustCard from './TrustCard.svelte'
   import '../../ui/cards.css'
 
   /** The Allies screen, which leads with the user's alliances and the agents to ask, beside the standings. */
   const { session, router, announcer } = useApp()
-  /** The most agents that a light node offers as allies. It is enough for a school class. */
+  /** The most agents that a light node offers as allies. A room that is larger than a class has a search. */
   const MAX_LIGHT_CANDIDATES = 32
 
   const { social, me, status } = $derived(session.node)
@@ -28,6 +29,7 @@
   const online = $derived(session.node.others.filter(agent => agent.online))
   /** A light node cannot calculate suggestions, so it lists the online agents instead. */
   const candidates = $derived(session.full ? (social?.suggestions ?? []) : online.slice(0, MAX_LIGHT_CANDIDATES))
+  let isSearching = $state(false)
   let shownRows: AllyRow[] = []
   const rows = $derived.by(() =>
     social === null ? [] : (shownRows = nextAllyRows(shownRows, social.alliances, candidates, status?.publicKey))
@@ -68,6 +70,13 @@
       <ul>
         {#each rows as { key, alliance, candidate } (key)}<AllianceCard {alliance} {candidate} />{/each}
       </ul>
+      {#if session.node.others.length > MAX_LIGHT_CANDIDATES}
+        <p>
+          <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isSearching = true)}
+            >{text.findByName}</button
+          >
+        </p>
+      {/if}
       {#each heldBack as publicKey (publicKey)}<HoldBackVote {publicKey} isExplained={false} />{/each}
       {#if session.full && me === null}<p class="muted">{text.unregistered}</p>
       {:else if isAnyoneLeft}<p class="small muted">{text.aboutOffers(offerMs)}</p>
@@ -86,6 +95,7 @@
       {/if}
     </DisclosureList>
   </div>
+  {#if isSearching}<ProposeAllianceDialog publicKey={null} onclose={() => (isSearching = false)} />{/if}
 {/if}
 
 <style>

@@ -5,6 +5,8 @@
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import SendOrClose from '../transactions/SendOrClose.svelte'
+  import AgentLabel from '../../ui/AgentLabel.svelte'
+  import AgentSearch from '../../ui/AgentSearch.svelte'
   import Dialog from '../../ui/Dialog.svelte'
   import NumberInput from '../../ui/NumberInput.svelte'
   import { wholeNumber, type NumberRule } from '../../ui/parseNumber'
@@ -14,8 +16,8 @@
   import { hasOpinions } from '../live/turnSummary'
   import { hasMiningPools, suggestedOffer } from './offers'
 
-  /** A dialog for proposing an alliance with custom terms or with several other members. */
-  let { publicKey, onclose }: { publicKey: Hex; onclose: () => void } = $props()
+  /** A dialog for proposing an alliance with custom terms or with several other members, starting with `publicKey`. */
+  let { publicKey, onclose }: { publicKey: Hex | null; onclose: () => void } = $props()
   const { session } = useApp()
   const id = $props.id()
   const text = allianceText.propose
@@ -33,14 +35,14 @@
   const MAX_DURATION_BLOCKS = 10_000
   /**
    * The maximum number of agents that the dialog lists as possible members. The limit keeps the
-   * dialog short.
+   * dialog short, and a search finds the others.
    */
   const MAX_AGENTS_LISTED = 24
 
   // The dialog is recreated for each suggestion, so the prop is read only once.
-  const initial = untrack(() => suggestedOffer(session.node, publicKey))
+  const initial = untrack(() => suggestedOffer(session.node, publicKey ?? ''))
   const intervalMs = session.node.status?.room.blockIntervalMs ?? 1000
-  let members = $state<string[]>(initial.members)
+  let members = $state<string[]>(initial.members.filter(key => key !== ''))
   let label = $state('')
   let labelRejection = $state('')
   /** The chain's other purposes have no effect. It accepts a name only with the custom one. */
@@ -56,9 +58,6 @@
     breakPenalty
   })
   const submission = new Submission(session)
-  const agents = $derived(
-    session.node.others.filter((agent, i) => i < MAX_AGENTS_LISTED || agent.publicKey === publicKey)
-  )
   /**
    * Returns an input rule with one decimal place. Its values are in tenths of an hour or of a per
    * cent.
@@ -102,17 +101,21 @@
   <form class="stack" onsubmit={send}>
     <fieldset>
       <legend>{text.with}</legend>
-      {#each agents as agent (agent.publicKey)}
-        <label class="check"
-          ><input
-            type="checkbox"
-            value={agent.publicKey}
-            bind:group={members}
-            disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)}
-          />
-          <bdi>{agent.name}</bdi></label
-        >
-      {/each}
+      <AgentSearch agents={session.node.others} limit={MAX_AGENTS_LISTED} chosen={members}
+        >{#snippet children(found)}<div class="members">
+            {#each found as agent (agent.publicKey)}
+              <label class="check"
+                ><input
+                  type="checkbox"
+                  value={agent.publicKey}
+                  bind:group={members}
+                  disabled={members.length >= MAX_OTHER_MEMBERS && !members.includes(agent.publicKey)}
+                />
+                <AgentLabel publicKey={agent.publicKey} name={agent.name} /></label
+              >
+            {/each}
+          </div>{/snippet}</AgentSearch
+      >
     </fieldset>
     <label for="{id}-hours">{text.hours}</label>
     <NumberInput
@@ -160,9 +163,12 @@
 </Dialog>
 
 <style>
-  fieldset {
+  .members {
     display: flex;
     flex-wrap: wrap;
     gap: 0 var(--gap-4);
+    /* A large room scrolls. The height cuts a row in half, which shows that there is more. */
+    max-height: calc(4.5 * var(--target));
+    overflow-y: auto;
   }
 </style>

@@ -22,6 +22,7 @@
     <p class="muted">{text.light} <a href="#/node">{text.toNode}</a></p>
   {:else}
     {@const { rows, heights, startsAt } = standings}
+    {@const isPartial = (session.node.status?.committee?.members ?? 0) > rows.length}
     {@const own = rows.find(({ publicKey }) => publicKey === me)}
     <table>
       <caption class="small muted">{text.period(startsAt, heights[0]! + 1, heights.at(-1)! - heights[0]!)}</caption>
@@ -53,7 +54,7 @@
     {#if rows.length > TOP_ROWS}
       <p class="small">
         <button class="link" type="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}
-          >{showsAll ? text.showFewer : text.showAll(rows.length)}</button
+          >{showsAll ? text.showFewer : isPartial ? text.showLeaders : text.showAll(rows.length)}</button
         >
       </p>
     {/if}

@@ -52,10 +52,13 @@ export function statusSentence(
   }
   if (alliance.mine && !alliance.signedByMe) return `${duties(alliance.terms, status).join('; ')}.`
   const missing = alliance.members.filter(({ signed }) => !signed)
-  // A light node sees only its own peers, so it cannot tell who is offline.
+  // A light node sees only its own peers, so it cannot tell who is offline, and only a server sees light nodes.
   const isOffline =
     status?.role !== 'light' &&
-    agents.some(({ publicKey, online }) => !online && missing.some(member => member.publicKey === publicKey))
+    agents.some(
+      ({ publicKey, online, lightNodeSeenAt }) =>
+        !online && lightNodeSeenAt === undefined && missing.some(member => member.publicKey === publicKey)
+    )
   const delay = isOffline ? 'offline' : height >= alliance.offeredAt + OVERDUE_BLOCKS ? 'overdue' : null
   return row.waiting(
     missing.map(({ name }) => name),

@@ -87,6 +87,14 @@
       {@render rule(roomText.card.family, rulesName(status, room.families), familyText(status).rule)}
       <Field name={roomText.card.pace} value={roomText.card.paceValue(room.blockIntervalMs)} />
       {@render rule(roomText.card.membership, membership, weighting)}
+      {#if status.committee}
+        {@const { seats, members, rotationBlocks } = status.committee}
+        {@render rule(
+          roomText.card.committee,
+          roomText.card.seats(seats, members),
+          roomText.card.rotation(rotationBlocks * room.blockIntervalMs)
+        )}
+      {/if}
       {@render rule(roomText.card.recovery, mode, behaviour)}
       {@render rule(roomText.card.tolerance, tolerance, room.leakAfter === null ? roomText.card.byzantine : '')}
       {#if authority}

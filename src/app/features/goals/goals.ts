@@ -4,6 +4,7 @@ import type { JudgedBlockView } from '../../../bridge/persuasion'
 import type { GoalsView } from '../../../bridge/standings'
 import type { AgentView } from '../../../bridge/views/agents'
 import type { Status } from '../../../bridge/views/status'
+import { committeeText } from '../../i18n/committee'
 import { companyText } from '../../i18n/company'
 import { stepsText } from '../../i18n/firstSteps'
 import { goalText as text } from '../../i18n/goals'
@@ -11,8 +12,10 @@ import { familyText } from '../../ui/familyText'
 import { FIND_ALLY_HREF } from '../alliances/links'
 import type { CompanyStep, PracticeHost } from '../live/companyStep'
 import { voteOutlook } from '../live/newcomerProgress'
+import { isHall } from '../live/ringLayout'
 import { adviceFor, hasOpinions } from '../live/turnSummary'
 import { voteText } from '../node/voteText'
+import { waitForOwnBlock } from '../room/committeeTurn'
 import { GOALS, type Goal, type Step, type StepAction } from './step'
 
 export interface GoalFacts {
@@ -53,6 +56,7 @@ const needsChaos = (goal: Goal, status: Status): boolean =>
 /** A light node proposes no blocks, runs no agent program and does not know the standings. */
 const needsFullNode = (goal: Goal, { role }: Status): boolean =>
   role === 'light' && !['ally', 'meme', 'loved'].includes(goal)
+const needsOwnBlock = (goal: Goal): boolean => goal === 'block' || goal === 'critic' || goal === 'memeBlock'
 const nameIn = ({ agents }: GoalFacts, key: Hex): string => agents.find(each => each.publicKey === key)?.name ?? '?'
 
 function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, { status, me }: GoalFacts): Step {
@@ -88,7 +92,10 @@ function voteStep(facts: GoalFacts): Step {
   const { title } = text.goals.vote
   const { registration, room } = status
   if (company !== null) return companyStepOf(company, facts)
-  if (status.role === 'light') return { title, how: text.lightVote, action: { kind: 'becomeFull' } }
+  if (status.role === 'light') {
+    const how = isHall(status, agents) ? `${text.lightVote} ${committeeText.takeTurns}` : text.lightVote
+    return { title, how, action: { kind: 'becomeFull' } }
+  }
   if (registration.registeredAt === null && room.membership === 'invited')
     return { title, how: stepsText.uninvited(room.authority?.name ?? ''), action: { kind: 'copyKey' } }
   const outlook = voteOutlook(status, me)
@@ -109,6 +116,8 @@ export function goalStep(goal: Goal, facts: GoalFacts): Step {
   if (goal === 'vote') return voteStep(facts)
   if (needsChaos(goal, status)) return { title, how: text.needsChaos, action: { kind: 'openChaos' } }
   if (needsFullNode(goal, status)) return { title, how: text.needsFullNode, action: { kind: 'becomeFull' } }
+  const wait = needsOwnBlock(goal) ? waitForOwnBlock(status) : null
+  if (wait !== null) return { title, how: wait }
   if (goal === 'block') return { title, how: familyText(status).willPropose }
   if (goal === 'critic' && progress?.critic) {
     const { publicKey, wants } = progress.critic
@@ -128,6 +137,8 @@ export function goalStep(goal: Goal, facts: GoalFacts): Step {
 function isSuggested(goal: Goal, { status, isInClass, onlyWatches }: GoalFacts): boolean {
   // The class panel reports the vote, and a student must not be sent out of the room.
   if (isInClass && (goal === 'vote' || needsChaos(goal, status))) return false
+  // There is time for the other goals before a turn on the committee comes.
+  if ((goal === 'vote' || needsOwnBlock(goal)) && waitForOwnBlock(status) !== null) return false
   if (goal === 'vote') return !onlyWatches
   if (needsFullNode(goal, status)) return false
   return goal !== 'join' && (goal !== 'block' || status.quorum.validators <= MAX_VALIDATORS_TO_AWAIT_TURN)
@@ -138,7 +149,7 @@ export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
   const { company, status, ownTurn, hasTie } = facts
   const isUninvited = status.registration.registeredAt === null && status.room.membership === 'invited'
   if (company !== null || isUninvited) return voteStep(facts)
-  const advice = ownTurn && adviceFor(ownTurn, key => nameIn(facts, key), hasTie)
+  const advice = ownTurn && waitForOwnBlock(status) === null && adviceFor(ownTurn, key => nameIn(facts, key), hasTie)
   const open = GOALS.filter(goal => !reached.includes(goal))
   const goal = open.find(each => isSuggested(each, facts))
   if (advice && (ownTurn.outcome === 'heldBack' || goal === undefined)) return { title: text.winNextTurn, ...advice }

@@ -1,11 +1,9 @@
 <script lang="ts">
   import type { Hex } from '../../../bridge/hex'
-  import { t } from '../../i18n'
   import { activityText as text } from '../../i18n/live'
   import { pollText } from '../../i18n/poll'
   import { useApp } from '../../shell/appContext'
   import { blockHref } from '../../shell/routes'
-  import Dialog from '../../ui/Dialog.svelte'
   import { formatAmount } from '../../ui/formatAmount'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
   import TransactionFate from '../transactions/TransactionFate.svelte'
@@ -13,16 +11,14 @@
   import { activityRows, type ActivityFilter } from './activityRows'
   import { blockMemes } from './blockMemes.svelte'
   import EventLine from './EventLine.svelte'
-  import NodeTable from './NodeTable.svelte'
   import { unansweredOffers } from './ownAlliances'
   import OwnTurn from './OwnTurn.svelte'
   import Poll from './Poll.svelte'
   import PollDialog from './PollDialog.svelte'
-  import type { RingNode } from './ringLayout'
   import { watchMemes } from './watchMemes.svelte'
 
-  /** Lists what has happened in the room. `onpick` opens a node's dialog. */
-  let { nodes, onpick }: { nodes: readonly RingNode[]; onpick: (publicKey: Hex) => void } = $props()
+  /** Lists what has happened in the room. `onpick` opens a node's dialog, and `onlist` the list of nodes. */
+  let { onpick, onlist }: { onpick: (publicKey: Hex) => void; onlist: () => void } = $props()
   const { session } = useApp()
   const id = $props.id()
 
@@ -33,7 +29,7 @@
   watchMemes(session)
 
   let filter = $state<ActivityFilter>('all')
-  let dialog = $state<'poll' | 'nodes' | null>(null)
+  let isAsking = $state(false)
   const poll = $derived(view.social?.poll ?? null)
   const rows = $derived(
     activityRows(
@@ -89,17 +85,14 @@
     </ol>
   </div>
   <footer class="flow apart small">
-    <button class="link" type="button" aria-haspopup="dialog" onclick={() => (dialog = 'nodes')}>{text.nodes}</button>
-    {#if mayAsk}<button class="link" type="button" aria-haspopup="dialog" onclick={() => (dialog = 'poll')}
+    <button class="link" type="button" aria-haspopup="dialog" onclick={onlist}>{text.nodes}</button>
+    {#if mayAsk}<button class="link" type="button" aria-haspopup="dialog" onclick={() => (isAsking = true)}
         >{pollText.heading}</button
       >{/if}
   </footer>
 </section>
 
-{#if dialog === 'poll'}<PollDialog onclose={() => (dialog = null)} />
-{:else if dialog === 'nodes'}
-  <Dialog title={t.now.nodes} onclose={() => (dialog = null)}><NodeTable {nodes} {onpick} /></Dialog>
-{/if}
+{#if isAsking}<PollDialog onclose={() => (isAsking = false)} />{/if}
 
 <style>
   section {

@@ -6,8 +6,11 @@
   import ActivityList from './ActivityList.svelte'
   import AllianceLines from './AllianceLines.svelte'
   import NextStep from '../goals/NextStep.svelte'
+  import NodeTable from './NodeTable.svelte'
+  import SignerLines from './SignerLines.svelte'
   import StanceMark from './StanceMark.svelte'
+  import WaitingCrowd from './WaitingCrowd.svelte'
 
   // eslint-disable-next-line no-import-assign -- The rule takes an export in a component for an assignment.
-  export { ActivityList, AllianceLines, NextStep, StanceMark }
+  export { ActivityList, AllianceLines, NextStep, NodeTable, SignerLines, StanceMark, WaitingCrowd }
 </script>

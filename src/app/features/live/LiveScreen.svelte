@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
-  import { liveNodes, simulatedNodes } from './ringLayout'
+  import { agentsOnRing, isHall, keepSeats, liveNodes, simulatedNodes, type RingNode } from './ringLayout'
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import { repairHash } from '../../shell/repairHash'
   import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte'
@@ -20,13 +20,25 @@
 
   const view = $derived(session.view)
   const inTab = $derived(session.tab.extras?.list.flatMap(extra => extra.view.status?.publicKey ?? []) ?? [])
-  const nodes = $derived(
-    session.live
-      ? liveNodes(view.agents, view.peers, view.status, { servers: view.servers, inTab })
-      : simulatedNodes(session.sim.nodes, view.agents)
-  )
+  const nodesOf = (agents: Readonly<typeof view.agents>) =>
+    liveNodes(agents, view.peers, view.status, { servers: view.servers, inTab })
+  const nodes = $derived(session.live ? nodesOf(view.agents) : simulatedNodes(session.sim.nodes, view.agents))
+  const hasCommittee = $derived(session.live && isHall(view.status, view.agents))
+  const ringAgents = $derived(agentsOnRing(view.agents, hasCommittee))
+  let seats: RingNode[] = []
+  const onRing = $derived.by(() => {
+    if (!session.live) return nodes
+    const shown = nodesOf(ringAgents)
+    return hasCommittee
+      ? (seats = keepSeats(
+          seats,
+          shown.filter(({ validator }) => validator)
+        ))
+      : shown
+  })
+  let showsList = $state(false)
   let picked = $state<string | null>(null)
-  const pickedNode = $derived(nodes.find(node => node.publicKey === picked))
+  const pickedNode = $derived(picked === null ? undefined : nodes.find(node => node.publicKey === picked))
   /** An agent that has left the ring has no dialog, but its offers are still on the Allies screen. */
   function onpick(publicKey: string) {
     if (nodes.some(node => node.publicKey === publicKey)) picked = publicKey
@@ -68,15 +80,21 @@
     <div class="frame">
       <Ring
         {view}
-        {nodes}
+        nodes={onRing}
+        isCommittee={hasCommittee}
         onpick={node => (picked = node.publicKey)}
         onjoin={session.tab.phase === 'simulation' ? () => void joinUnderChosenName(session) : null}
       >
-        {#snippet lines(geometry)}{#if Live}<Live.AllianceLines {geometry} />{/if}{/snippet}
+        {#snippet lines(geometry)}{#if Live}{#if hasCommittee}<Live.SignerLines {geometry} />{/if}<Live.AllianceLines
+              {geometry}
+            />{/if}{/snippet}
         {#snippet mark({ publicKey }, isCrowd)}{#if Live}<Live.StanceMark {publicKey} {isCrowd} />{/if}{/snippet}
       </Ring>
     </div>
   </div>
+  {#if Live && hasCommittee}<div class="crowd">
+      <Live.WaitingCrowd {onpick} onlist={() => (showsList = true)} />
+    </div>{/if}
   <div class="step">
     {#if Live}<Live.NextStep {onpick} onlist={() => (showsGoals = true)} />
     {:else if session.tab.phase === 'simulation'}
@@ -87,10 +105,11 @@
     {:else}<JoinPanel />{/if}
   </div>
   <div class="side">
-    {#if Live}<Live.ActivityList {nodes} {onpick} />{:else if !session.live}<OtherWays />{/if}
+    {#if Live}<Live.ActivityList {onpick} onlist={() => (showsList = true)} />{:else if !session.live}<OtherWays />{/if}
   </div>
 </div>
 
+{#if Live && showsList}<Live.NodeTable {nodes} {onpick} onclose={() => (showsList = false)} />{/if}
 {#if pickedNode}
   {#await LAZY_COMPONENTS.nodeDialog() then { default: NodeDialog }}<NodeDialog
       node={pickedNode}
@@ -171,6 +190,14 @@
     position: absolute;
     inset: -0.75rem 0 0.5rem;
   }
+  /* A phone has room for the waiting members only in the corners below the ring. */
+  .crowd {
+    grid-area: clock;
+    z-index: 1;
+    align-self: end;
+    min-width: 0;
+    pointer-events: none;
+  }
   .step {
     grid-area: step;
   }
@@ -233,7 +260,7 @@
     .live-screen {
       grid-template:
         'head head' auto
-        '. clock' 1fr
+        'crowd clock' 1fr
         'chain clock' auto
         'beside clock' minmax(7rem, 1fr)
         'step step' auto
@@ -251,6 +278,11 @@
       align-content: start;
       margin-top: var(--gap-4);
       font-size: var(--step-0);
+    }
+    .crowd {
+      grid-area: crowd;
+      align-self: center;
+      padding-block: var(--gap-2);
     }
     .clock {
       min-height: 23rem;
@@ -275,7 +307,7 @@
       flex: 1;
       grid-template:
         'head head side' auto
-        '. clock side' 1fr
+        'crowd clock side' 1fr
         'chain clock side' auto
         'beside clock side' 1fr
         'step step side' auto / minmax(0, 1fr) 28rem 23rem;

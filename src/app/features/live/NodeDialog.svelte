@@ -4,7 +4,7 @@
   import { useApp } from '../../shell/appContext'
   import { isCutOff } from '../../shell/nodeCondition'
   import { shortHash } from '../../ui/format'
-  import type { RingNode } from './ringLayout'
+  import { stateText, type RingNode } from './ringLayout'
   import CopyButton from '../../ui/CopyButton.svelte'
   import BotProfile from './BotProfile.svelte'
   import PeerActions from './PeerActions.svelte'
@@ -50,7 +50,7 @@
     </div>
     <div>
       <dt>{t.now.column.state}</dt>
-      <dd>{node.cut ? t.now.state.cut : node.online ? t.now.state.online : t.now.state.offline}</dd>
+      <dd>{stateText(node)}</dd>
     </div>
     {#if node.headHeight !== null}<div>
         <dt>{t.now.column.head}</dt>

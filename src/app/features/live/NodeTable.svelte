@@ -1,54 +1,59 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { MAX_RING_TABLE_ROWS, type RingNode } from './ringLayout'
+  import { stateText, type RingNode } from './ringLayout'
   import AgentLabel from '../../ui/AgentLabel.svelte'
+  import AgentSearch from '../../ui/AgentSearch.svelte'
+  import Dialog from '../../ui/Dialog.svelte'
 
-  /** Lists the ring's nodes in a table, with the details that do not fit on the ring. */
-  let { nodes, onpick }: { nodes: readonly RingNode[]; onpick: (publicKey: string) => void } = $props()
+  /** A dialog that lists the room's nodes, with the details that do not fit on the ring. */
+  let {
+    nodes,
+    onpick,
+    onclose
+  }: { nodes: readonly RingNode[]; onpick: (publicKey: string) => void; onclose: () => void } = $props()
 
+  /** The most rows. A search finds the other nodes. */
+  const MAX_ROWS = 48
   const stateOf = (node: RingNode) =>
-    node.cut
-      ? t.now.state.cut
-      : !node.online
-        ? t.now.state.offline
-        : node.validator
-          ? t.now.state.online
-          : t.now.state.observer
+    node.online && !node.cut && !node.validator && !node.standing ? t.now.state.observer : stateText(node)
   const linkOf = (node: RingNode) => (node.transport ? t.transport[node.transport][0] : '')
   const height = (value: number | null) => (value === null ? '' : `#${value}`)
 </script>
 
-<!-- A scrollable region must be reachable by keyboard. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="scroll-x" role="group" aria-label={t.now.nodes} tabindex="0">
-  <table>
-    <thead>
-      <tr>
-        <th scope="col">{t.now.column.node}</th><th scope="col">{t.now.column.state}</th><th scope="col"
-          >{t.now.column.head}</th
-        ><th scope="col">{t.now.column.final}</th>
-        <th scope="col">{t.now.column.link}</th>
-      </tr>
-    </thead>
-    <tbody>
-      {#each nodes.slice(0, MAX_RING_TABLE_ROWS) as node (node.publicKey)}
-        <tr>
-          <td
-            ><button
-              class="button plain"
-              type="button"
-              onclick={() => onpick(node.publicKey)}
-              aria-label={t.now.openNode(node.name)}
-              ><AgentLabel publicKey={node.publicKey} name={node.name} mine={node.mine} /></button
-            >{#if node.kind}<span class="muted small">{t.now.kind[node.kind]}</span>{/if}</td
-          >
-          <td>{stateOf(node)}</td><td>{height(node.headHeight)}</td><td>{height(node.finalHeight)}</td>
-          <td>{linkOf(node)}</td>
-        </tr>
-      {/each}
-    </tbody>
-  </table>
-</div>
-{#if nodes.length > MAX_RING_TABLE_ROWS}<p class="muted small">
-    {t.now.nodesCapped(MAX_RING_TABLE_ROWS, nodes.length)}
-  </p>{/if}
+<Dialog title={t.now.nodes} {onclose}
+  ><AgentSearch agents={nodes} limit={MAX_ROWS}
+    >{#snippet children(found)}
+      <!-- A scrollable region must be reachable by keyboard. -->
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <div class="scroll-x" role="group" aria-label={t.now.nodes} tabindex="0">
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{t.now.column.node}</th><th scope="col">{t.now.column.state}</th><th scope="col"
+                >{t.now.column.head}</th
+              ><th scope="col">{t.now.column.final}</th>
+              <th scope="col">{t.now.column.link}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {#each found as node (node.publicKey)}
+              <tr>
+                <td
+                  ><button
+                    class="button plain"
+                    type="button"
+                    onclick={() => onpick(node.publicKey)}
+                    aria-label={t.now.openNode(node.name)}
+                    ><AgentLabel publicKey={node.publicKey} name={node.name} mine={node.mine} /></button
+                  >{#if node.kind}<span class="muted small">{t.now.kind[node.kind]}</span>{/if}</td
+                >
+                <td>{stateOf(node)}</td><td>{height(node.headHeight)}</td><td>{height(node.finalHeight)}</td>
+                <td>{linkOf(node)}</td>
+              </tr>
+            {/each}
+          </tbody>
+        </table>
+      </div>
+    {/snippet}</AgentSearch
+  ></Dialog
+>

@@ -2,6 +2,7 @@
   import type { Hex } from '../../../bridge/hex'
   import { persuasionText as text } from '../../i18n/persuasion'
   import { useApp } from '../../shell/appContext'
+  import { waitForOwnBlock } from '../room/committeeTurn'
   import StanceIcon from './StanceIcon.svelte'
   import { hasOpinions, stanceLines } from './turnSummary'
 
@@ -27,7 +28,7 @@
           </li>
         {/each}
       </ul>
-    {:else}<p class="muted">{session.full ? text.noOwn : text.light}</p>{/if}
+    {:else}<p class="muted">{session.full ? (waitForOwnBlock(view.status) ?? text.noOwn) : text.light}</p>{/if}
   </section>
 {/if}
 

@@ -7,7 +7,9 @@
   import {
     RING_CROWD_THRESHOLD,
     MAX_RING_NODES,
+    OCCUPIED_RADIANS,
     ringPositions,
+    stateText,
     type RingGeometry,
     type RingPosition,
     type RingNode
@@ -26,6 +28,7 @@
   /**
    * Draws the nodes in a ring around the clock, with the proposals for the next block in the
    * centre.
+   * - `isCommittee`: the nodes are a committee, which is shown whole however small that makes them.
    * - `onjoin`: if set, the ring has a free slot, and pressing it calls this function.
    * - `lines` is drawn between the nodes, and `mark` on each of them.
    */
@@ -33,6 +36,7 @@
     view,
     nodes,
     onpick,
+    isCommittee = false,
     onjoin = null,
     lines,
     mark
@@ -40,6 +44,7 @@
     view: NodeState
     nodes: readonly RingNode[]
     onpick: (node: RingNode) => void
+    isCommittee?: boolean
     onjoin?: (() => void) | null
     lines?: Snippet<[RingGeometry]> | undefined
     mark?: Snippet<[node: RingNode, isCrowd: boolean]> | undefined
@@ -48,6 +53,8 @@
 
   /** The space per node on the ring. A mouse needs less than a 44 px touch target and a gap. */
   const TILE_PX = matchMedia('(pointer: fine)').matches ? 40 : 48
+  /** The least space per member of a committee at which a mouse can still pick one. */
+  const MIN_SEAT_PX = TILE_PX < 44 ? 30 : TILE_PX
   /** With more nodes than this, avatars are smaller. */
   const MAX_LARGE_AVATARS = 8
   /** The most proposals that fit in the centre of the ring. */
@@ -91,9 +98,11 @@
   let slow = $state(false)
 
   const isCrowd = $derived(nodes.length > RING_CROWD_THRESHOLD)
-  const radius = $derived(Math.max(0, size / 2 - (isCrowd ? 30 : 46)))
+  const radius = $derived(Math.max(0, size / 2 - (isCrowd ? (isCommittee ? 20 : 30) : 46)))
   const capacity = $derived(
-    Math.max(5, Math.min(MAX_RING_NODES, Math.floor((2 * Math.PI * radius) / TILE_PX) - (onjoin ? 1 : 0)))
+    isCommittee
+      ? MAX_RING_NODES
+      : Math.max(5, Math.min(MAX_RING_NODES, Math.floor((2 * Math.PI * radius) / TILE_PX) - (onjoin ? 1 : 0)))
   )
   const onRing = $derived(nodes.slice(0, capacity))
   /**
@@ -108,7 +117,16 @@
     }))
   )
   const positionByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, positions[i]!])))
-  const avatarSize = $derived(isCrowd ? '30px' : nodes.length > MAX_LARGE_AVATARS ? '38px' : 'clamp(40px, 9cqi, 56px)')
+  const seatPx = $derived(isCommittee && isCrowd ? (OCCUPIED_RADIANS * radius) / (onRing.length - 1) : Infinity)
+  /** The seats are too small to press, and the list of nodes takes their place. */
+  const isTight = $derived(seatPx < MIN_SEAT_PX)
+  const avatarSize = $derived(
+    isCrowd
+      ? `${Math.min(30, Math.floor(seatPx) - 1)}px`
+      : nodes.length > MAX_LARGE_AVATARS
+        ? '38px'
+        : 'clamp(40px, 9cqi, 56px)'
+  )
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
   const round = $derived(view.round)
   const intervalMs = $derived(view.status?.room.blockIntervalMs ?? 0)
@@ -211,7 +229,8 @@
       )
   }
   $effect(() => void (isSettled = nodes.length > 0))
-  const stateOf = (node: RingNode) => (node.cut ? t.now.state.cut : t.now.nodeState(node.online, node.headHeight))
+  const stateOf = (node: RingNode) =>
+    node.cut || node.standing ? stateText(node) : t.now.nodeState(node.online, node.headHeight)
 </script>
 
 <section aria-label={t.now.nodes} bind:clientWidth={availableWidth}>
@@ -242,10 +261,13 @@
               <p class="label votes">{t.now.votes(leadingVotes, round.totalWeight)}</p>
               <p class="label votes">{t.now.needed(round.neededWeight)}</p>
             {/if}
+          {:else if isCommittee && view.chain?.signers?.length}
+            <p class="label signed">{t.now.signatures(view.chain.signers.length)}</p>
+            <p class="label votes">{t.now.madeFinal(view.chain.finalHeight)}</p>
           {/if}
         {/if}
       </div>
-      <ul class={{ dense: isCrowd }} style:--face={avatarSize}>
+      <ul class={{ dense: isCrowd, committee: isCommittee, tight: isTight }} style:--face={avatarSize} inert={isTight}>
         {#each onRing as node, i (node.publicKey)}
           {@const bubble = bubbles?.get(node.publicKey)}
           {@const role = roleOf(node)}
@@ -354,6 +376,10 @@
   .votes {
     font-variant-numeric: tabular-nums;
   }
+  .signed {
+    color: var(--good);
+    font-weight: 650;
+  }
   .time {
     font: 700 clamp(1.75rem, 11cqi, 3.5rem) / 1.1 var(--sans);
     font-variant-numeric: tabular-nums;
@@ -457,6 +483,21 @@
       min-height: 32px;
       margin-top: 6px;
     }
+  }
+  ul.tight li {
+    translate: -50% calc(var(--face) / -2 - 2px);
+  }
+  ul.tight li button {
+    min-width: 0;
+    min-height: 0;
+    margin: 0;
+  }
+  /* The user's seat can be anywhere on the ring, where a name or a halo would cover a neighbour. */
+  ul.dense.committee button.mine {
+    box-shadow: 0 0 0 2px var(--accent);
+  }
+  ul.dense.committee .own .name {
+    display: none;
   }
   /* In a crowd only the user is named, above the avatar and away from its neighbour. */
   ul.dense .own .name {

@@ -55,9 +55,11 @@ function eventRows({ events, me, toldHeights }: Activity): ActivityRow[] {
   const upsets = [latestUpset(true), latestUpset(undefined)]
   // A sync event without a height is a step of the node's start, which is over.
   const latestSync = events.findLast(({ kind, height }) => kind === 'sync' && height !== null)
+  const latestSeat = events.findLast(({ kind }) => kind === 'seat')
   function hasRow(event: EventView): boolean {
     if (isAboutBlock(event)) return upsets.includes(event) && !toldHeights.includes(event.height!)
     if (event.kind === 'sync') return event === latestSync
+    if (event.kind === 'seat') return event === latestSeat
     if (event.topic !== 'offer') return event.aside !== true && event.topic !== 'meme'
     const isToUser = event.mine === true && event.agents[0] !== me
     return !isToUser && (answeredAt.get(membersOf(event)) ?? 0) <= event.seq

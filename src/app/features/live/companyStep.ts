@@ -49,6 +49,12 @@ export function companyStep(
   requestedAt: number | null
 ): CompanyStep | null {
   const { height, quorum, registration, validator } = status
+  // A light node may not know the members yet.
+  if (
+    status.committee ||
+    (status.role === 'light' && quorum.validators >= registration.membersNeeded && agents.length < quorum.validators)
+  )
+    return null
   const members = countMembers(agents)
   const isRequested = requestedAt !== null && height < requestedAt + REQUEST_BLOCKS
   if (members < registration.membersNeeded) {

@@ -1,7 +1,7 @@
 /** Decides how an event is shown: its icon, its link, its speech bubble and whether it is announced. */
 import type { EventView } from '../../../bridge/views/events'
 
-const ANNOUNCED_KINDS = new Set<EventView['kind']>(['evidence', 'no-quorum', 'quorum-back', 'warning', 'error'])
+const ANNOUNCED_KINDS = new Set<EventView['kind']>(['evidence', 'no-quorum', 'quorum-back', 'seat', 'warning', 'error'])
 
 const EVENT_ICON: Record<EventView['kind'], string> = {
   final: '✓',
@@ -16,6 +16,7 @@ const EVENT_ICON: Record<EventView['kind'], string> = {
   error: '✕',
   joined: '→',
   left: '←',
+  seat: '↻',
   social: '♥',
   sync: '⇣',
   peer: '⇄'

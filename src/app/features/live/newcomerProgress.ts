@@ -10,6 +10,8 @@ export type VoteOutlook =
    * yet.
    */
   | { kind: 'needs-deposit' | 'needs-space' }
+  /** The room has more members than seats, and the agent waits for one. */
+  | { kind: 'in-turn' }
   | { kind: 'from'; height: number }
   | { kind: 'too-few'; members: number; needed: number }
   /**
@@ -18,13 +20,15 @@ export type VoteOutlook =
   | { kind: 'later' }
 
 export function voteOutlook(
-  status: Pick<Status, 'validator' | 'registration' | 'room'>,
+  status: Pick<Status, 'validator' | 'registration' | 'room' | 'committee'>,
   me: AgentView | null
 ): VoteOutlook {
-  const { validator, registration, room } = status
+  const { validator, registration, room, committee } = status
   if (validator) return { kind: 'voting' }
+  if (committee?.turn) return { kind: 'in-turn' }
   if (room.membership === 'space') return { kind: 'needs-space' }
   if (room.membership === 'stake' && (me?.deposit ?? '0') === '0') return { kind: 'needs-deposit' }
+  if (committee) return { kind: 'in-turn' }
   if (registration.votesFrom !== null) return { kind: 'from', height: registration.votesFrom }
   return registration.members < registration.membersNeeded
     ? { kind: 'too-few', members: registration.members, needed: registration.membersNeeded }

@@ -4,7 +4,9 @@ import type { AgentView } from '../../../bridge/views/agents'
 import type { PeerView, Transport } from '../../../bridge/views/network'
 import type { Status } from '../../../bridge/views/status'
 import type { SimNodeView } from '../../../bridge/api'
+import { t } from '../../i18n'
 import { isCutOff } from '../../shell/nodeCondition'
+import { hearsNoVotes } from '../room/committeeTurn'
 
 export interface RingNode {
   publicKey: Hex
@@ -12,6 +14,8 @@ export interface RingNode {
   /** What the node is, if no person runs it. */
   kind: 'server' | 'practice' | null
   online: boolean
+  /** Set if this tab cannot hear the node, and knows only what the chain says about it. */
+  standing?: keyof typeof t.now.standing
   validator: boolean
   /** Whether this is the tab's own agent or, in the simulation, the node whose view is shown. */
   mine: boolean
@@ -51,8 +55,47 @@ export const RING_CROWD_THRESHOLD = 12
  * as long as a heartbeat stays valid.
  */
 const HIDE_OFFLINE_AFTER_HEIGHTS = 32
-/** Maximum number of rows in the node table beside the ring. */
-export const MAX_RING_TABLE_ROWS = 200
+/**
+ * Only its server knows whether a light node is still there. Others show it for this many heights
+ * after its last transaction, which is ten minutes at the default pace.
+ */
+const SHOW_LIGHT_NODE_HEIGHTS = 300
+
+/** Whether the room has more members than seats. A light node has to tell from its copy of the registry. */
+export function isHall(status: Status | null, agents: readonly AgentView[]): boolean {
+  if (status?.role !== 'light') return status?.committee != null
+  const seats = status.room.terms.committeeSize
+  return (
+    seats !== null && (status.quorum.validators >= seats || waitingMembers(agents) + status.quorum.validators > seats)
+  )
+}
+
+export const waitingMembers = (agents: readonly AgentView[]): number =>
+  agents.filter(({ online, status, validator }) => online && !validator && status === 'active').length
+
+/** With more members than seats, the ring is the committee. It never fills up with light nodes. */
+export function agentsOnRing(agents: readonly AgentView[], hasCommittee: boolean): readonly AgentView[] {
+  if (hasCommittee) return agents.filter(({ validator }) => validator)
+  const known = agents.filter(({ lightNodeSeenAt, mine, online }) => lightNodeSeenAt === undefined || mine || online)
+  return agents.length - known.length > MAX_RING_NODES ? known : agents
+}
+
+/** Says in a word or two whether a node is there. */
+export function stateText({ cut, online, standing }: RingNode): string {
+  if (cut) return t.now.state.cut
+  return standing ? t.now.standing[standing] : t.now.state[online ? 'online' : 'offline']
+}
+
+/**
+ * Returns the committee in ring order. A newcomer takes the place of the member that left, so that
+ * a change of one seat moves nobody else.
+ */
+export function keepSeats(previous: readonly RingNode[], committee: readonly RingNode[]): RingNode[] {
+  const byKey = new Map(committee.map(node => [node.publicKey, node]))
+  const known = new Set(previous.map(({ publicKey }) => publicKey))
+  const newcomers = committee.filter(({ publicKey }) => !known.has(publicKey))
+  return [...previous.flatMap(({ publicKey }) => byKey.get(publicKey) ?? newcomers.shift() ?? []), ...newcomers]
+}
 
 /** Returns the simulated nodes in index order. */
 export function simulatedNodes(nodes: readonly SimNodeView[], agents: readonly AgentView[]): RingNode[] {
@@ -77,7 +120,7 @@ export function simulatedNodes(nodes: readonly SimNodeView[], agents: readonly A
 /**
  * Returns the agents that a live node knows, including light nodes that do not vote. The node
  * itself comes first and the others follow by name, so positions stay stable as agents come and go.
- * If they do not all fit on the ring, online agents come before offline ones.
+ * If they do not all fit on the ring, those that are heard come first and light nodes last.
  * @param unattended the keys of the servers, and of the extra nodes in this tab
  */
 export function liveNodes(
@@ -92,28 +135,45 @@ export function liveNodes(
   }
   const peerByKey = new Map(peers.filter(p => p.publicKey !== null).map(p => [p.publicKey!, p]))
   const isCrowded = agents.length > RING_CROWD_THRESHOLD
-  const order = (node: RingNode) => (node.mine ? 0 : node.online || !isCrowded ? 1 : 2)
+  function order({ mine, online, standing }: RingNode): number {
+    if (mine || !isCrowded) return Number(!mine)
+    return standing === 'light' ? 3 : online && standing !== 'waiting' ? 1 : 2
+  }
   // An agent that has just joined appears on the chain only a block or two later.
   const all =
     !status || agents.some(({ mine }) => mine)
       ? agents
       : [...agents, { publicKey: status.publicKey, name: status.name, mine: true } as AgentView]
+  const [isDeaf, hasQueue] = [status !== null && hearsNoVotes(status), isHall(status, agents)]
+  function standingOf(agent: AgentView): RingNode['standing'] {
+    if (agent.mine || status === null) return undefined
+    if (agent.lightNodeSeenAt !== undefined) {
+      const isRecent = unattended.servers.size > 0 && status.height - agent.lightNodeSeenAt <= SHOW_LIGHT_NODE_HEIGHTS
+      return isRecent && !agent.online ? 'light' : undefined
+    }
+    if (!agent.online) return undefined
+    if (!agent.validator) return hasQueue ? 'waiting' : undefined
+    return isDeaf && !peerByKey.has(agent.publicKey) ? 'validator' : undefined
+  }
   return all
     .filter(
       agent =>
         agent.mine ||
         agent.online ||
+        standingOf(agent) === 'light' ||
         (agent.status !== 'left' &&
           (agent.validator || (status?.height ?? 0) - agent.lastHeartbeat <= HIDE_OFFLINE_AFTER_HEIGHTS))
     )
     .map((agent): RingNode => {
       const peer = peerByKey.get(agent.publicKey)
       const ownStatus = agent.mine ? status : null
+      const standing = standingOf(agent)
       return {
         publicKey: agent.publicKey,
         name: agent.name,
         kind: kindOf(agent),
-        online: agent.mine || agent.online,
+        online: agent.mine || agent.online || standing === 'light',
+        ...(standing && { standing }),
         validator: agent.validator,
         mine: agent.mine,
         headHeight: ownStatus?.height ?? null,
@@ -133,13 +193,15 @@ export function liveNodes(
  * is a sixth of the circle.
  */
 const GAP_RADIANS = Math.PI / 3
+/** The angle that a full ring's nodes span. */
+export const OCCUPIED_RADIANS = 2 * Math.PI - GAP_RADIANS
 
 /**
  * Returns `count` evenly spaced positions, clockwise from the gap.
  * @param gap where the chain enters: from the left or, on a phone, from the top
  */
 export function ringPositions(count: number, gap: 'left' | 'top' = 'top'): RingPosition[] {
-  const step = Math.min((2 * Math.PI) / count, (2 * Math.PI - GAP_RADIANS) / Math.max(1, count - 1))
+  const step = Math.min((2 * Math.PI) / count, OCCUPIED_RADIANS / Math.max(1, count - 1))
   const first = (gap === 'left' ? -Math.PI / 2 : 0) + Math.PI - ((count - 1) / 2) * step
   return Array.from({ length: count }, (_, i) => ({ x: Math.sin(first + i * step), y: -Math.cos(first + i * step) }))
 }

@@ -16,6 +16,10 @@
   const text = miningText.history
   const { chain, agents, status } = $derived(session.node)
   const wins = $derived(chain === null ? [] : winnersOf(chain))
+  /** Where members take turns on a committee, most have won nothing and are left out. */
+  const shares = $derived(
+    winShares(wins, agents).filter(({ blocks, mine }) => blocks > 0 || mine || !status?.committee)
+  )
   const odds = $derived(oddsOf(mining, wins, status?.room.blockIntervalMs ?? 0))
   const winsSinceStart = $derived(mining.winning_slots.reduce((sum, count) => sum + count, 0))
 </script>
@@ -23,7 +27,7 @@
 {#if wins.length > 0}
   <h3>{text.heading(wins.length)}</h3>
   <Table label={text.heading(wins.length)} columns={Object.values(text.columns)}>
-    {#each winShares(wins, agents) as { publicKey, name, mine, ...share } (publicKey)}
+    {#each shares as { publicKey, name, mine, ...share } (publicKey)}
       <tr>
         <td><AgentLabel {publicKey} {name} {mine} /></td>
         <td>{share.blocks} <span class="muted small">({percent(share.percent * 10)})</span></td>

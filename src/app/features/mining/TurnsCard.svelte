@@ -5,6 +5,7 @@
   import Disclosure from '../../ui/Disclosure.svelte'
   import { familyText } from '../../ui/familyText'
   import { shortHash } from '../../ui/format'
+  import { waitForOwnBlock } from '../room/committeeTurn'
   import RecentProposers from './RecentProposers.svelte'
 
   /** Shows who proposes the next block, when this node's turn comes, and who proposed the recent ones. */
@@ -14,6 +15,7 @@
   let open = $state(false)
   let now = $state(Date.now())
   const { mining, names, round, rules } = $derived(session.node)
+  const wait = $derived(waitForOwnBlock(session.node.status))
   const isCertain = $derived(
     mining?.my_slot === 0 || (mining?.in_pool === true && round?.tentative === false && !familyText(rules).waitsForTurn)
   )
@@ -47,7 +49,8 @@
       </ol>
     {/if}
     <p class="countdown">
-      {#if mining.failing_checks.length > 0}{text.mayNot} <a href="#/node">{text.toNode}</a>
+      {#if wait !== null}{wait}
+      {:else if mining.failing_checks.length > 0}{text.mayNot} <a href="#/node">{text.toNode}</a>
       {:else if mining.my_turn_at === null}{text.noTurn}
       {:else}{text.turn(mining.my_turn_at - now, isCertain)}{/if}
     </p>

@@ -5,12 +5,14 @@ import type { PeerView } from '../../../bridge/views/network'
 import type { MiningStatus } from '../../../bridge/views/production'
 import type { Status } from '../../../bridge/views/status'
 import { checkpointText } from '../../i18n/checkpoint'
+import { committeeText } from '../../i18n/committee'
 import { healthText } from '../../i18n/nodeHealth'
 import { isStorageNearlyFull } from '../../shell/nodeCondition'
 import { familyText } from '../../ui/familyText'
 import type { ServerLink } from '../connection/serverLink.svelte'
 import { voteOutlook } from '../live/newcomerProgress'
 import { diagnoseDelivery } from '../mining/miningStats'
+import { describeTurn } from '../room/committeeTurn'
 import { voteText } from './voteText'
 
 /** `waiting` is a state that is normal or ends by itself, and `problem` is one that may not. */
@@ -74,11 +76,12 @@ function checkVoting({ status, me, agents }: HealthInput): Finding {
   if (me?.status === 'left') return ['problem', text.left]
   if (status.reasonCode === 'store-doubtful' || status.reasonCode === 'called') return ['problem', text.abstains]
   if (me?.status === 'inactive' || me?.status === 'maintenance') return ['problem', text.away]
-  if (status.validator) return ['good', text.votes]
+  if (status.validator) return ['good', describeTurn(status)?.sentence ?? text.votes]
   if (me === null)
     return status.room.membership === 'invited' ? ['problem', text.uninvited] : ['waiting', text.unregistered]
   if (voteOutlook(status, me).kind === 'needs-deposit') return ['waiting', text.needsDeposit]
-  return ['waiting', voteText(status, me, agents)]
+  // Waiting for a seat is what most members of a large room do.
+  return [status.committee?.turn ? 'good' : 'waiting', voteText(status, me, agents)]
 }
 
 /** Gives the first unmet condition for proposing, in the order in which a node can meet them. */
@@ -87,6 +90,7 @@ function checkProposing({ status, me, mining, peers, info }: HealthInput): Findi
   // A light node never proposes, and the check of voting says why an absent member does not.
   if (status.role === 'light' || mining === null || (me !== null && me.status !== 'active')) return null
   if (status.room.producersAsk && me?.producer === false) return ['waiting', text.optedOut]
+  if (status.reasonCode === 'no-seat') return ['good', `${committeeText.onlySeatsPropose} ${committeeText.follows}`]
   if (!mining.in_pool) return ['waiting', text.notInPool]
   const unmet = (['peers', 'lag', 'streak'] as const).find(name => mining.failing_checks.includes(name))
   if (unmet !== undefined) return ['waiting', text.unmet[unmet](mining)]

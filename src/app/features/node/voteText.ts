@@ -1,8 +1,10 @@
 /** Describes in one sentence whether an agent votes and, if not, what it still needs. */
 import type { AgentView } from '../../../bridge/views/agents'
 import type { Status } from '../../../bridge/views/status'
+import { committeeText } from '../../i18n/committee'
 import { stepsText } from '../../i18n/firstSteps'
 import { voteOutlook } from '../live/newcomerProgress'
+import { describeTurn } from '../room/committeeTurn'
 
 /**
  * @param agents all known agents. While the room has too few members, the first validator among
@@ -13,7 +15,9 @@ export function voteText(status: Status, me: AgentView | null, agents: readonly 
   const outlook = voteOutlook(status, me)
   switch (outlook.kind) {
     case 'voting':
-      return stepsText.voting
+      return describeTurn(status)?.sentence ?? stepsText.voting
+    case 'in-turn':
+      return `${committeeText.takeTurns} ${describeTurn(status)?.sentence ?? committeeText.unplaced}`
     case 'needs-deposit':
       return stepsText.needsDeposit
     case 'needs-space':

@@ -17,7 +17,7 @@ type TurnFacts = Pick<Status, 'committee' | 'finalHeight'> & {
 const MINUTE_MS = 60_000
 
 /** Returns the whole minutes until a height is reached, or 0 if that takes less than one. */
-export function minutesUntil(height: number, { finalHeight, room }: TurnFacts): number {
+function minutesUntil(height: number, { finalHeight, room }: TurnFacts): number {
   const ms = (height - finalHeight) * room.blockIntervalMs
   return ms < MINUTE_MS ? 0 : Math.round(ms / MINUTE_MS)
 }
@@ -42,3 +42,13 @@ export function describeTurn(status: TurnFacts): TurnDescription | null {
       return waiting(text.label.outweighed, text.turn.outweighed(status.room.membership === 'space'))
   }
 }
+
+/** Says when this node's own blocks can come, or returns null unless it waits for a seat. */
+export function waitForOwnBlock(status: TurnFacts | null): string | null {
+  const turn = status && describeTurn(status)
+  return turn === null || turn.isSeated ? null : `${text.onlySeatsPropose} ${turn.sentence}`
+}
+
+/** Whether the node gets only final blocks, and so cannot tell who is online or whose vote is missing. */
+export const hearsNoVotes = ({ role, isFollowing }: Pick<Status, 'role' | 'isFollowing'>): boolean =>
+  role === 'light' || isFollowing === true

@@ -5,6 +5,7 @@
   import { accountText } from '../../i18n/account'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
+  import AgentSearch from '../../ui/AgentSearch.svelte'
   import { formatBalance } from '../../ui/formatAmount'
   import AmountForm from './AmountForm.svelte'
   import { recipientOf } from './outcomeNotices'
@@ -15,15 +16,14 @@
   const id = $props.id()
   const text = accountText.send
 
-  /** The most agents listed. Any other can be reached by its public key. */
-  const MAX_AGENTS_LISTED = 100
+  /** The most agents listed, which is enough for a class. A search finds the others. */
+  const MAX_AGENTS_LISTED = 36
   const OTHER = 'other'
 
   let chosen = $state('')
   let typed = $state('')
   let isForTrust = $state(false)
-  const { me, others } = $derived(session.node)
-  const agents = $derived(others.slice(0, MAX_AGENTS_LISTED).sort((a, b) => a.name.localeCompare(b.name)))
+  const { me, others: agents } = $derived(session.node)
   const needsKey = $derived(recipient === undefined && (chosen === OTHER || agents.length === 0))
 
   function intent(amount: string): TransactionIntent | string {
@@ -45,14 +45,17 @@
     {#if recipient === undefined && agents.length > 0}
       <fieldset>
         <legend>{text.to}</legend>
-        <div class="recipients actions">
-          {#each [...agents, { publicKey: OTHER, name: text.other }] as { publicKey, name } (publicKey)}
-            <label class="button">
-              <input type="radio" name={id} value={publicKey} bind:group={chosen} />
-              {#if publicKey === OTHER}{name}{:else}<AgentLabel {publicKey} {name} />{/if}
-            </label>
-          {/each}
-        </div>
+        <AgentSearch {agents} limit={MAX_AGENTS_LISTED} chosen={[chosen]}
+          >{#snippet children(found)}
+            <div class="recipients actions">
+              {#each [...found.toSorted( (a, b) => a.name.localeCompare(b.name) ), { publicKey: OTHER, name: text.other }] as { publicKey, name } (publicKey)}
+                <label class="button">
+                  <input type="radio" name={id} value={publicKey} bind:group={chosen} />
+                  {#if publicKey === OTHER}{name}{:else}<AgentLabel {publicKey} {name} />{/if}
+                </label>
+              {/each}
+            </div>{/snippet}</AgentSearch
+        >
       </fieldset>
     {/if}
     {#if needsKey}

@@ -1,8 +1,10 @@
 /** Explains why this tab's agent votes, or what it still needs before it can. */
 import type { AgentView } from '../../../bridge/views/agents'
 import type { Status } from '../../../bridge/views/status'
+import { committeeText } from '../../i18n/committee'
 import { whyText } from '../../i18n/why'
 import { voteText } from '../node/voteText'
+import { describeTurn } from '../room/committeeTurn'
 import type { Answer } from './answer'
 import { INACTIVE_REASONS, isVoting } from './isVoting'
 
@@ -21,11 +23,16 @@ export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
     steps: [],
     help
   })
-  const { registration, reasonCode, reason, room, quorum } = status
+  const { committee, registration, reasonCode, reason, room, quorum } = status
   if (status.role === 'light') return answer(reasonCode === 'fork' ? reason : text.light, text.lightHelp)
+  const size = committee && committeeText.size(committee.seats, committee.members)
+  if (isVoting(status) && size !== null)
+    return answer(`${voteText(status, me, agents)} ${size} ${whyText.room.need(quorum.needed, quorum.weight)}`)
   if (isVoting(status)) return answer(text.votesSentence(quorum.needed, quorum.weight))
   if (INACTIVE_REASONS.has(reasonCode)) return answer(reason)
   if (registration.registeredAt === null && room.membership === 'invited')
     return answer(text.invited(room.authority?.name ?? ''))
+  if (size !== null && committee?.turn)
+    return answer(`${size} ${describeTurn(status)!.sentence} ${committeeText.follows}`, text.keepOpen)
   return answer(voteText(status, me, agents))
 }

@@ -22,10 +22,11 @@ export function explainRoom(facts: RoomFacts): Answer {
   const { status, agents, isCut, ownNetwork } = facts
   const { present, needed, weight } = status.quorum
   if (status.reasonCode === 'called') return explainUnfinishedRecovery(facts)
+  if (status.isFollowing && !isCut)
+    return status.stalledSince === null ? explainFollowedRoom(status) : explainUnseenStall(facts)
   const isStuck = present < needed
   if (!isStuck && !isCut && status.paused !== null) return explainPausedWithQuorum(status)
-  if (!isStuck && !isCut && status.role === 'light' && status.stalledSince !== null)
-    return explainStallOnLightNode(facts)
+  if (!isStuck && !isCut && status.role === 'light' && status.stalledSince !== null) return explainUnseenStall(facts)
   const { faces, help } = missingVoters({ agents, isCut, ownNetwork, room: status.room })
   const canForceRestart = !isCut && !ownNetwork && status.room.authority?.mine === true && isQuorumLost(status)
   const note = isStuck && !isCut ? recoveryNote(facts) : null
@@ -42,6 +43,19 @@ export function explainRoom(facts: RoomFacts): Answer {
       ...(isStuck ? [{ state: 'later' as const, title: text.then, ...(note === null ? {} : { text: note }) }] : [])
     ],
     help: isStuck ? (canForceRestart ? text.waitOrRestart : help) : null
+  }
+}
+
+/** A follower knows who signed the newest block, and nothing about the other validators. */
+function explainFollowedRoom({ quorum }: Status): Answer {
+  return {
+    question: text.fine,
+    sentence: text.fineSentence,
+    steps: [
+      { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
+      { state: 'done', title: text.signed(quorum.present, quorum.weight) }
+    ],
+    help: null
   }
 }
 
@@ -77,10 +91,10 @@ function explainUnfinishedRecovery({ status: { reason, room, quorum }, ownNetwor
 }
 
 /**
- * Explains a stall on a light node. A light node can see which validators are online, but not why
- * they have stalled. If the room's authority is offline, the answer names that as the likely cause.
+ * Explains a stall on a light node or a follower, which hears no votes and so cannot see the cause.
+ * If the room's authority is offline, the answer names that as the likely cause.
  */
-function explainStallOnLightNode({ status, agents, ownNetwork }: RoomFacts): Answer {
+function explainUnseenStall({ status, agents, ownNetwork }: RoomFacts): Answer {
   const { quorum, room } = status
   const awaited = absentAuthority(room, agents, ownNetwork)
   return {

@@ -15,6 +15,7 @@
   import { loadFontFor, textOf } from '../font'
   import { paintMeme } from '../memePainter'
   import { StudioState } from './studioState.svelte'
+  import { waitForOwnBlock } from '../../room/committeeTurn'
   import TransactionFate from '../../transactions/TransactionFate.svelte'
   import MemeAnswers from '../MemeAnswers.svelte'
   import ForecastPanel from './ForecastPanel.svelte'
@@ -131,6 +132,7 @@
     if (key === 'y' || event.shiftKey) studio.redo()
     else studio.undo()
   }
+  const wait = $derived(session.full ? waitForOwnBlock(session.node.status) : null)
   const hasFailed = $derived(session.tab.transactionStatus(sent?.transactionId ?? null)?.status === 'dropped')
 </script>
 
@@ -206,6 +208,7 @@
         <button class="button to-forecast" type="button" onclick={showForecast}>{audienceText.toForecast}</button>
       {/if}
     {/if}
+    {#if wait !== null}<p class="muted small">{memeText.publish.attachWaits} {wait}</p>{/if}
     {#if studio.backdrop}<p class="muted small">{memeText.picture.inUse}</p>{/if}
     {#if failure !== ''}<p role="alert" class="error">{failure}</p>{/if}
     {#if !studio.isSaved}<p class="caution small" role="status">{text.notSaved}</p>{/if}

@@ -3,6 +3,7 @@
   import type { Result } from '../../../../bridge/api'
   import { memeText } from '../../../i18n/memes'
   import { useApp } from '../../../shell/appContext'
+  import AgentSearch from '../../../ui/AgentSearch.svelte'
   import CopyButton from '../../../ui/CopyButton.svelte'
   import NodeNeeded from '../../room/NodeNeeded.svelte'
   import { shortHash } from '../../../ui/format'
@@ -29,7 +30,7 @@
   const MAX_TARGETS = 8
   let tag = $state('')
 
-  const others = $derived(session.node.others.slice(0, MAX_TARGETS_LISTED))
+  const others = $derived(session.node.others)
   const inspected = $derived(inspection?.ok ? inspection.value : null)
 
   /** The tags may come from a meme that the teacher has hidden. */
@@ -152,14 +153,16 @@
       <legend
         >{text.targets} <span class="muted">{studio.draft.targets.length === 0 ? text.everybody : ''}</span></legend
       >
-      <div class="chips actions">
-        {#each others as agent (agent.publicKey)}<button
-            class="button"
-            type="button"
-            aria-pressed={studio.draft.targets.includes(agent.publicKey)}
-            onclick={() => toggle(agent.publicKey)}><bdi>{agent.name}</bdi></button
-          >{/each}
-      </div>
+      <AgentSearch agents={others} limit={MAX_TARGETS_LISTED} chosen={studio.draft.targets}
+        >{#snippet children(found)}<div class="chips actions">
+            {#each found as agent (agent.publicKey)}<button
+                class="button"
+                type="button"
+                aria-pressed={studio.draft.targets.includes(agent.publicKey)}
+                onclick={() => toggle(agent.publicKey)}><bdi>{agent.name}</bdi></button
+              >{/each}
+          </div>{/snippet}</AgentSearch
+      >
     </fieldset>
   {/if}
 </section>
