@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import type { Stream } from '@libp2p/interface'
 import { expect, it, vi } from 'vitest'
 import { connectStream } from '../contract/harness/connectedStream'
-import { MAX_COALESCED_BYTES } from './coalescedWrites'
+import { flushWrites, MAX_COALESCED_BYTES } from './coalescedWrites'
 
 async function readAll(stream: Stream): Promise<number[]> {
   const bytes: number[] = []
@@ -23,6 +23,14 @@ it('sends the frames of one task in order, in one packet', async () => {
   await once(socket, 'idle')
   expect(writes).toHaveBeenCalledOnce()
   expect(await received).toEqual(sent)
+})
+
+it('does not delay a batch that is complete', async () => {
+  const { socket, stream } = await connectStream()
+  const writes = vi.spyOn(socket, 'send')
+  stream.send(Uint8Array.of(7))
+  flushWrites()
+  expect(writes).toHaveBeenCalledOnce()
 })
 
 it('holds back only a bounded amount', async () => {

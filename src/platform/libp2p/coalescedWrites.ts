@@ -1,13 +1,22 @@
 import type { MessageStream } from '@libp2p/interface'
 import { concat } from '../../core/encoding/bytes'
 
-/** The most bytes that wait on one connection. A larger write gains nothing from more company. */
+/** The most bytes that wait on one connection. Above this, the cost of a write lies in its bytes. */
 export const MAX_COALESCED_BYTES = 16 * 1024
 /** The type, in a yamux header's second byte, of the last frame before the connection closes. */
 const GO_AWAY = 3
 
 /** Runs a function after the current task. Node first also reads the other sockets that have data. */
 const afterThisTask = (globalThis as { setImmediate?: (run: () => void) => unknown }).setImmediate ?? setTimeout
+
+/** The flush function of each connection that has frames waiting. */
+const waiting = new Set<() => void>()
+
+/** Sends all waiting frames at once, for a writer that has finished a batch of its own. */
+export function flushWrites(): void {
+  // A relayed connection writes to another connection, which this loop then reaches too.
+  for (const flush of waiting) flush()
+}
 
 /**
  * Joins the yamux frames of one task into one write. Opening, using and closing a stream takes a
@@ -18,7 +27,7 @@ export function coalesceWrites(connection: MessageStream): void {
   let frames: Uint8Array[] = []
   let size = 0
   const flush = (): boolean => {
-    if (size === 0) return true
+    waiting.delete(flush)
     const bytes = frames.length === 1 ? frames[0]! : concat(...frames)
     frames = []
     size = 0
@@ -29,7 +38,8 @@ export function coalesceWrites(connection: MessageStream): void {
     frames.push(frame)
     size += frame.length
     if (size >= MAX_COALESCED_BYTES || frame[1] === GO_AWAY) return flush()
-    if (frames.length === 1) afterThisTask(flush)
+    if (waiting.size === 0) afterThisTask(flushWrites)
+    waiting.add(flush)
     return !connection.writableNeedsDrain
   }
 }

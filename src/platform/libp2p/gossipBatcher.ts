@@ -1,6 +1,7 @@
 import type { Stream } from '@libp2p/interface'
 import { BatchEncoder } from './batchEncoder'
 import type { Outlet } from './batchEncoder'
+import { flushWrites } from './coalescedWrites'
 import { GOSSIP_BATCH_MS, GOSSIP_BATCH_MS_PER_PEER, MAX_GOSSIP_BATCH_MS } from './limits'
 
 interface StreamOutlet extends Outlet {
@@ -37,6 +38,7 @@ export class GossipBatcher {
       const scaledMs = GOSSIP_BATCH_MS_PER_PEER * this.#pending.size
       this.#windowMs = Math.min(MAX_GOSSIP_BATCH_MS, Math.max(GOSSIP_BATCH_MS, scaledMs))
       this.#flush([...this.#pending])
+      flushWrites()
     }, ms)
   }
 
