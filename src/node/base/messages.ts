@@ -129,8 +129,15 @@ export type Input =
   /**
    * The connected peers, without a server's followers. `local` lists those that are known to run on
    * this machine, and `feeding` the servers that send this node a feed instead of gossip.
+   * `hasRemoteFollowers` is set if a full node on another machine follows this one.
    */
-  | { type: 'links'; peers: readonly PeerId[]; local?: readonly PeerId[]; feeding?: readonly PeerId[] }
+  | {
+      type: 'links'
+      peers: readonly PeerId[]
+      local?: readonly PeerId[]
+      feeding?: readonly PeerId[]
+      hasRemoteFollowers?: true
+    }
   /**
    * The result of storing a vote or proposal (a `store` effect). A null outcome means that the
    * store failed, so the node must not publish that vote or proposal.

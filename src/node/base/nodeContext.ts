@@ -31,8 +31,8 @@ import { AgentIndex, AgentTimes } from './agentIndex'
  */
 export const ABSENT_AFTER_SLOTS = 5
 /**
- * A running node has an input at least every second slot, when its presence message is due. A gap
- * of more slots than this is an interruption.
+ * A running node has an input at least every second slot, when its presence message is due, and a
+ * follower every third. A gap of more slots than this is an interruption.
  */
 const MAX_INPUT_GAP_SLOTS = 5
 /** A sign of congestion counts for this many slots, which is longer than the time between two failed polls. */
@@ -77,6 +77,8 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   isRelay = false
   /** Whether this node gets final blocks from a server's feed, and no gossip. */
   isFollowing = false
+  /** Whether a full node on another machine follows this server. */
+  hasRemoteFollowers = false
   readonly publicKey: Uint8Array
   /** When this node last published a new vote, in room time. */
   votedAt = -Infinity

@@ -112,6 +112,10 @@ export class PeerBook {
     return this.#unidentifiedCount > 0
   }
 
+  has(peer: PeerId): boolean {
+    return this.#peers.has(peer)
+  }
+
   all(): PeerState[] {
     return [...this.#peers.values()]
   }
@@ -139,6 +143,16 @@ export class PeerBook {
   notePresence(presence: Presence, ownFinal: number): void {
     for (let note = this.#byKey.get(cachedHex(presence.sender)) ?? null; note !== null; note = note.nextWithSameKey)
       this.#noteHeights(note, presence, ownFinal)
+  }
+
+  /**
+   * Records the height of a block in a server's feed, whose messages may be older than its hello. It
+   * counts only after that hello, without which the node would not consider state sync.
+   */
+  noteFinalHeight(peer: PeerId, finalHeight: number, ownFinal: number): void {
+    const note = this.#peers.get(peer)
+    if (note?.publicKey != null && finalHeight > note.finalHeight)
+      this.#noteHeights(note, { height: finalHeight, finalHeight }, ownFinal)
   }
 
   #noteHeights(
@@ -176,6 +190,12 @@ export class PeerBook {
   noteSuccess(peer: PeerId): void {
     const note = this.#peers.get(peer)
     if (note !== undefined) Object.assign(note, { failures: 0, skip: 0 })
+  }
+
+  /** Makes a peer's heights count again. A follower has no other peer to turn to than its server. */
+  forgive(peer: PeerId): void {
+    this.noteSuccess(peer)
+    this.noteClaim(peer, true)
   }
 
   /** Lets the peers with this public key (hex) take their next turn, despite earlier failures. */

@@ -43,6 +43,9 @@ const MAX_GAP_SLOTS = 4
  */
 export const MAX_SAMPLE_LAG_BLOCKS = 4
 
+/** An estimate from block timestamps includes the time to finality, so it may be this many slots too low. */
+const APPROXIMATION_SLOTS = 3
+
 /**
  * The layout of one agent's sample in the flat array:
  * - CLOCK: the clock in its last message, or NaN if there is no sample.
@@ -130,6 +133,18 @@ export class RoomClock {
    */
   noteElapsed(ms: number, slotMs: number): void {
     if (ms > MAX_GAP_MS + MAX_GAP_SLOTS * slotMs) this.#chainAhead -= ms
+  }
+
+  /**
+   * Corrects a large error with a rough estimate, for a node that hears no presence messages. They
+   * refine it once the node takes part in gossip.
+   * @param ahead room time minus the local clock
+   */
+  approximate(ahead: number, slotMs: number): void {
+    const toleranceMs = APPROXIMATION_SLOTS * slotMs
+    if (Math.abs(ahead - this.#ahead) <= toleranceMs) return
+    this.#ahead = Math.abs(ahead) > toleranceMs ? ahead : 0
+    this.#agreedWeights = null
   }
 
   /**

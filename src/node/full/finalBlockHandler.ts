@@ -12,6 +12,7 @@ import type { LightService } from '../lightServer/lightService'
 import type { MempoolKeeper } from '../transactions/mempoolKeeper'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 import type { SnapshotManager } from '../storage/snapshotManager'
+import type { FeedWriter } from '../sync/feedWriter'
 import type { StateSync } from '../sync/stateSync'
 import type { TurnTracker } from '../production/turnTracker'
 import type { GossipHandler } from './gossipHandler'
@@ -22,6 +23,7 @@ interface Parts {
   snapshots: Pick<SnapshotManager, 'noteFinalised' | 'adopt'>
   stateSync: Pick<StateSync, 'takeOutcome'>
   light: Pick<LightService, 'note' | 'headers'>
+  feedWriter: Pick<FeedWriter, 'sendBlocks'> | null
   turns: Pick<TurnTracker, 'settle'>
   gossip: Pick<GossipHandler, 'takeTransaction'>
   keeper: Pick<MempoolKeeper, 'prune'>
@@ -53,6 +55,7 @@ export class FinalBlockHandler {
     evaluator.forget(height)
     finality.commit(finals, stale, certificate, headers)
     intake.forgetUpTo(height)
+    this.#parts.feedWriter?.sendBlocks(finals, certificate)
   }
 
   /**

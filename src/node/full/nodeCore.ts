@@ -34,6 +34,10 @@ import { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
 import { BlockIntake } from '../chain/blockIntake'
 import { CatchUp } from '../sync/catchUp'
+import { FeedReader } from '../sync/feedReader'
+import { FeedWriter } from '../sync/feedWriter'
+import { FollowPolicy } from '../sync/followPolicy'
+import { WaitingNewcomers } from '../sync/waitingNewcomers'
 import type { ClaimLedger } from '../production/claimLedger'
 import { PeerContact } from '../network/peerContact'
 import { PresenceFilter } from '../network/presenceFilter'
@@ -89,6 +93,9 @@ export class NodeCore {
   readonly #checkpoints: RecoveryCheckpoints
   readonly #intake: BlockIntake
   readonly #catchUp: CatchUp
+  readonly #policy: FollowPolicy
+  readonly #feedReader: FeedReader
+  readonly #newcomers: WaitingNewcomers
   readonly #contact: PeerContact
   /** Null unless this node is the room's authority. */
   readonly #presenceFilter: PresenceFilter | null
@@ -172,6 +179,8 @@ export class NodeCore {
     this.#intake = new BlockIntake(context, this.#checkpoints, options.limits?.orphans)
     this.#stateSync = new StateSync(context, options.role === 'archive')
     this.#catchUp = new CatchUp(context, this.#contact, this.#intake, this.#checkpoints, this.#stateSync)
+    this.#policy = new FollowPolicy(context, this.#contact)
+    this.#newcomers = new WaitingNewcomers(context)
     const finality = new Finality(context, this.#checkpoints, stored)
     this.rounds.proposesAlways = options.announcesAll === true
     const announcer = new ProposalAnnouncer(context)
@@ -215,9 +224,11 @@ export class NodeCore {
       contact: this.#contact,
       evaluator: this.#evaluator,
       fallbackSigner: this.#fallbackSigner,
+      feedWriter: context.isRelay && genesis.committeeSize > 0 ? new FeedWriter(context) : null,
       intake: this.#intake,
       light: this.light,
       ownTransactions: this.#ownTransactions,
+      policy: this.#policy,
       presenceFilter: this.#presenceFilter,
       production: this.production,
       recovery: this.#recovery,
@@ -230,8 +241,15 @@ export class NodeCore {
     this.#replies = new ReplyHandler(parts)
     this.#finalBlocks = new FinalBlockHandler({ ...parts, gossip: this.#gossip })
     this.#consensus = new ConsensusLoop({ ...parts, finalBlocks: this.#finalBlocks })
-    this.#upkeep = new Upkeep({ ...parts, name: options.name, renewsRules: options.renewsRules === true })
+    this.#feedReader = new FeedReader(parts)
+    this.#upkeep = new Upkeep({
+      ...parts,
+      feedReader: this.#feedReader,
+      name: options.name,
+      renewsRules: options.renewsRules === true
+    })
     this.#restore(stored, now)
+    this.#policy.start()
   }
 
   /** Restores the checkpoint, certificates and own votes that were not final when the node stopped. */
@@ -309,7 +327,7 @@ export class NodeCore {
 
   /** Whether this agent may propose on top of the head, either now or later in the round. */
   hasTurn(): boolean {
-    return this.head().state !== null && this.rounds.turnOn(this.head()) !== null
+    return !this.isFollowing && this.head().state !== null && this.rounds.turnOn(this.head()) !== null
   }
 
   get stalled(): boolean {
@@ -319,6 +337,23 @@ export class NodeCore {
   /** Whether this node gets final blocks from a server's feed, and hears no votes or presence messages. */
   get isFollowing(): boolean {
     return this.#context.isFollowing
+  }
+
+  /** Whether this node asks its network for the `blocks` feed. A driver reads it before the first input. */
+  get wantsFeed(): boolean {
+    return this.#policy.wantsFeed
+  }
+
+  /**
+   * Counts the unregistered nodes that are connected to this one, including a server's followers.
+   * @param now room time
+   */
+  newcomers(now: number): number {
+    const state = this.tree.final.state!
+    return (
+      this.peers.all().filter(({ key }) => key !== null && state.agent(key) === null).length +
+      this.#newcomers.count(now)
+    )
   }
 
   get syncTarget(): number {
@@ -372,10 +407,11 @@ export class NodeCore {
 
   /**
    * Returns the total weight of the current validator set, and the weight of the validators that
-   * were recently seen online. This node counts towards the online weight.
+   * were recently seen online. This node counts towards the online weight. A follower counts the
+   * signers of the newest certificate instead, unless the room has stalled.
    */
   presence(now: number): { weight: number; present: number; validators: number } {
-    return this.#contact.present(now)
+    return (this.isFollowing && !this.stalled ? this.#feedReader.signers() : null) ?? this.#contact.present(now)
   }
 
   get orphanCount(): number {
@@ -453,18 +489,15 @@ export class NodeCore {
       case 'gossip':
         return this.#gossip.take(input.message, input.from, now)
       case 'feed':
-        return
+        return this.#feedReader.take(input.message, input.from, now)
       case 'request':
+        if (input.message.kind === 'helloRequest') this.#newcomers.noteHello(input.from, input.message.value)
         return this.#requests.answer(input.id, input.message, now)
       case 'reply':
         context.upkeepAt = 0
         return this.#replies.take(input.id, input.from, input.result, now)
       case 'links':
-        context.upkeepAt = 0
-        context.peers.local = input.local ?? []
-        if (input.peers.length > context.peers.size) this.#presenceFilter?.reset()
-        this.#contact.takeLinks(input.peers, now)
-        return this.#ownTransactions.resubmitSoon()
+        return this.#takeLinks(input, now)
       case 'stored':
         this.rounds.markDirty()
         if (input.row.kind === 'fallback') return this.#fallbackSigner.takeStored(input.row, input.outcome)
@@ -504,6 +537,21 @@ export class NodeCore {
     }
   }
 
+  #takeLinks(
+    { peers, local = [], feeding = [], hasRemoteFollowers }: Extract<Input, { type: 'links' }>,
+    now: number
+  ): void {
+    const context = this.#context
+    context.upkeepAt = 0
+    context.peers.local = local
+    context.hasRemoteFollowers = hasRemoteFollowers === true
+    if (peers.length > context.peers.size) this.#presenceFilter?.reset()
+    this.#contact.takeLinks(peers, now)
+    this.#policy.takeLinks(feeding)
+    this.#newcomers.noteLinks(peers)
+    this.#ownTransactions.resubmitSoon()
+  }
+
   #submit(intent: Exclude<Intent, { kind: 'reanchor' }>, now: number, byAgent?: boolean): Result<{ id: string }> {
     if (intent.kind === 'leave' && this.#context.hasRecoveryRules) this.#abstention.leave()
     if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#abstention.isLeaving = false
@@ -519,10 +567,10 @@ export class NodeCore {
    * Returns the earliest time at which this node may propose. If the consensus family requires the
    * node to be in sync, that check overrides the user's timing settings. While the store refuses to
    * let the node sign in this round, it proposes nothing, even at later heights, so that the other
-   * nodes see it as absent.
+   * nodes see it as absent. Nor does a follower, which cannot see whether another block exists.
    */
   #proposeFrom(parent: BlockEntry, { rank }: Turn, tentative: boolean, now: number): number {
-    if (!this.#context.canSign) return Infinity
+    if (!this.#context.canSign || this.isFollowing) return Infinity
     if (tentative && this.#contact.isMerelySlow(now)) return now + parent.state!.config.slotMs
     const gated =
       !tentative && this.rules.familyOf(parent.state!).gate !== undefined && this.sync.latest?.eligible !== true
@@ -538,6 +586,7 @@ export class NodeCore {
   #settle(now: number): void {
     if (!this.rounds.isSuspended) this.#finalBlocks.adoptState(now)
     this.#catchUp.takeBuffered(now)
+    this.#feedReader.takeEarly(now)
     this.#writeSnapshot(now)
     this.#contact.delayVotingUntilSynced(now)
     if (this.rounds.isDue(now)) this.#checkpoints.retry(now)

@@ -1,6 +1,9 @@
 /** Runs a full node's periodic tasks, and tells the driver when to wake the core for the next one. */
 import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { CatchUp } from '../sync/catchUp'
+import type { FeedReader } from '../sync/feedReader'
+import type { FeedWriter } from '../sync/feedWriter'
+import type { FollowPolicy } from '../sync/followPolicy'
 import type { PeerContact } from '../network/peerContact'
 import type { ProposalAnnouncer } from '../network/proposalAnnouncer'
 import type { NodeContext } from '../base/nodeContext'
@@ -23,6 +26,9 @@ interface Parts {
   ownTransactions: OwnTransactions
   shares: Pick<ShareSubmitter, 'follow'>
   catchUp: Pick<CatchUp, 'fetchBodies' | 'synchronise' | 'resetTimers'>
+  policy: Pick<FollowPolicy, 'decide'>
+  feedReader: Pick<FeedReader, 'poll' | 'hasEarly' | 'resetTimers'>
+  feedWriter: Pick<FeedWriter, 'sendCheckpoint'> | null
   stateSync: Pick<StateSync, 'tick' | 'active'>
   announcer: Pick<ProposalAnnouncer, 'announceDue'>
   contact: Pick<PeerContact, 'retryHellos' | 'pollRounds' | 'publishPresence' | 'resetTimers'>
@@ -51,6 +57,7 @@ export class Upkeep {
     const { context, ownTransactions, catchUp, contact } = this.#parts
     contact.resetTimers(context.now)
     catchUp.resetTimers()
+    this.#parts.feedReader.resetTimers()
     ownTransactions.resubmitSoon()
   }
 
@@ -75,21 +82,23 @@ export class Upkeep {
    */
   run(now: number, rulesAt: number): void {
     const { context, name, renewsRules, ownTransactions, shares, catchUp, stateSync } = this.#parts
-    const { announcer, contact, checkpoints, snapshots, turns } = this.#parts
+    const { announcer, contact, checkpoints, snapshots, turns, policy, feedReader, feedWriter } = this.#parts
     if (name !== null) maintainMembership(context, ownTransactions, name, now)
     shares.follow(now)
     if (renewsRules) upgradeRules(context, ownTransactions, now)
     const fetchAt = catchUp.fetchBodies(now)
     const syncAt = stateSync.tick(now)
-    const hasNext = !stateSync.active && catchUp.synchronise()
+    const hasNext = feedReader.hasEarly || (!stateSync.active && catchUp.synchronise())
     context.upkeepAt = Math.min(
       fetchAt,
       syncAt,
+      policy.decide(now),
       announcer.announceDue(now),
       contact.retryHellos(now),
-      contact.pollRounds(now),
-      ownTransactions.resubmit(now, checkpoints.published),
-      contact.publishPresence(now)
+      context.isFollowing ? feedReader.poll(now) : contact.pollRounds(now),
+      ownTransactions.resubmit(now, context.isFollowing ? null : checkpoints.published),
+      context.isFollowing ? Infinity : contact.publishPresence(now),
+      feedWriter?.sendCheckpoint(checkpoints.published, now) ?? Infinity
     )
     const writeAt = snapshots.busy || hasNext ? now : Infinity
     this.#wake(Math.min(rulesAt, context.upkeepAt, turns.sync.wakeAt, writeAt, this.#recoveryAt))

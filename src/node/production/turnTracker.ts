@@ -76,7 +76,7 @@ export class TurnTracker {
     const state = parent?.state
     if (parent === undefined || state == null) return
     this.#announcedRound = round
-    if (!this.#shouldLogTurns(parent)) return
+    if (this.context.isFollowing || !this.#shouldLogTurns(parent)) return
     const turn = rounds.turnOn(parent)
     if (turn === null) return
     const waitMs = Math.max(0, rules.familyOf(state).proposalTime(state, turn, publicKey, rounds.clockOn(parent)) - now)

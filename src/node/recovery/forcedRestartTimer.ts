@@ -31,9 +31,9 @@ export class ForcedRestartTimer {
     const at = awake.read(now)
     if (peers.size > this.#peers.count) this.#peers.joinedAt = at
     this.#peers.count = peers.size
-    const isConnected = peers
-      .all()
-      .some(({ peer, publicKey, light }) => publicKey !== null && !light && !peers.local.includes(peer))
+    const isConnected =
+      this.context.hasRemoteFollowers ||
+      peers.all().some(({ peer, publicKey, light }) => publicKey !== null && !light && !peers.local.includes(peer))
     const isCounting = isStuck && isConnected && peers.maxLead(tree.final.height) <= 1
     this.#since = isCounting ? Math.max(this.#since ?? at, at - awake.uninterruptedMs(now)) : null
     return this.#since !== null && at >= this.#since + this.timeoutMs && at >= this.#peers.joinedAt + listenMs

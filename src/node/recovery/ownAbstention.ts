@@ -76,7 +76,8 @@ export class OwnAbstention {
 
   /**
    * Starts to abstain because the user is leaving, provided that the authority is reachable.
-   * Otherwise the abstention would not help recovery, and it could not be cancelled later.
+   * Otherwise the abstention would not help recovery, and it could not be cancelled later. A follower
+   * has no vote to give up.
    */
   leave(): void {
     const { genesis, lastSeen, now, tree } = this.context
@@ -84,7 +85,7 @@ export class OwnAbstention {
     this.#requests = []
     const isReachable =
       lastSeen.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
-    if (this.#isAuthority || !isReachable) return
+    if (this.#isAuthority || !isReachable || this.context.isFollowing) return
     if (this.context.rounds.stalledSince(now) !== null) this.#publishRoundProof()
     // If the node already abstains at the authority's request, keep that abstention's end height.
     // Only an abstention caused by leaving may be cancelled early.

@@ -39,7 +39,7 @@ import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../network/historyC
 import { isRejection } from '../network/ingress'
 import { KnownTransactions } from '../network/knownTransactions'
 import { submitPendingQuestion } from '../queries/peerQuestion'
-import { serveRange } from './network/serveRange'
+import { RangeCache } from './network/rangeCache'
 import { DivergenceMonitor } from './network/divergenceMonitor'
 import type { PeerId, ScriptRunner, Topic, Verdict } from '../ports'
 import { SocialQueries } from './social/socialQueries'
@@ -118,6 +118,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #miner: MinerLauncher
   readonly #blocks: BlockQueries
   readonly #proofs: ProofQueries
+  readonly #ranges: RangeCache
   #social: SocialQueries | null = null
   /** Whether a subscriber is watching the `SocialView`. */
   #socialWatched = false
@@ -152,6 +153,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         transactions: new KnownTransactions(core)
       },
       feed: 'blocks',
+      startsFollowing: core.wantsFeed,
       events: narrator,
       log,
       keepsAll: options.role === 'archive',
@@ -187,6 +189,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       count: name => this.incrementCounter(name)
     })
     this.#blocks = new BlockQueries(core, options.store, question => this.requests.askPeers(core.peers, question))
+    this.#ranges = new RangeCache(options.store)
     this.#proofs = new ProofQueries(core, options.store, {
       peers: () => core.peers.all().map(({ peer }) => peer),
       ask: (peer, bytes) => this.requests.ask(peer, 'proofRequest', bytes)
@@ -289,10 +292,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   protected perform(effect: OwnEffect, now: number): void {
-    const { store } = this.options
     switch (effect.type) {
       case 'serveRange':
-        return this.answers.answerWith(effect.id, serveRange(store, effect.from, effect.count))
+        return this.answers.answerWith(effect.id, this.#ranges.reply(effect.from, effect.count))
       case 'serveWitness':
         return this.answers.answerWith(
           effect.id,

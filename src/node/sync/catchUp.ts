@@ -159,20 +159,22 @@ export class CatchUp {
   synchronise(): boolean {
     const { context } = this
     const { final } = context.tree
-    const best = context.peers.nextAhead(final.height)
+    // In gossip, a single missing block arrives by itself.
+    const toleratedLag = context.isFollowing ? 0 : 1
+    const best = context.peers.nextAhead(final.height + toleratedLag - 1)
     const behind = best === null ? 0 : best.finalHeight - final.height
-    if (behind <= 1 && this.#target > 0) {
+    if (behind <= toleratedLag && this.#target > 0) {
       context.event({ kind: 'synced', height: final.height })
       this.#target = 0
       this.contact.resetPollBackoff()
     }
-    if (best === null || behind <= 1) {
+    if (best === null || behind <= toleratedLag) {
       if (this.#buffered.size > 0) this.#buffered.clear()
       return false
     }
     if (behind > 2 && this.#target === 0)
       context.event({ kind: 'syncing', height: final.height, target: best.finalHeight })
-    this.#target = best.finalHeight
+    if (behind > 1) this.#target = best.finalHeight
     const { epochLength, lookahead } = context.genesis
     const asked = new Set(
       [...context.pendingRequests()].flatMap(({ name, from }) => (name === 'rangeRequest' ? [from] : []))
@@ -269,6 +271,8 @@ export class CatchUp {
       return this.checkpoints.active === null ? reject(failure.code) : context.peers.noteClaim(from, false)
     }
     context.peers.noteClaim(from, true)
+    // A follower may have asked for a block just before its server had stored it.
+    if (context.isFollowing) this.stateSync.noteBlocksServed(from)
     this.intake.takeBlocks(reply.blocks, from, now, alwaysWanted)
   }
 }

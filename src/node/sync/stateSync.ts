@@ -86,6 +86,10 @@ export class StateSync {
     this.#prunedPeers.add(peer)
   }
 
+  noteBlocksServed(peer: PeerId): void {
+    this.#prunedPeers.delete(peer)
+  }
+
   /**
    * Returns the lag in final blocks if state sync is worthwhile, or 0 if fetching blocks is enough.
    * It is worthwhile if the lag is large, or if every peer that claims to be ahead has failed to

@@ -8,6 +8,7 @@
 import { equalBytes, cachedHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { encode } from '../../core/encoding/codec'
+import { repeatDelay } from '../../core/consensus/roundBackoff'
 import { epochOf } from '../../core/consensus/validatorSet'
 import { MAX_MEMPOOL_PER_SENDER, MAX_REQUESTS, MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
 import { fail, ok } from '../../core/result'
@@ -387,7 +388,11 @@ export class OwnTransactions {
     const usualMs = RESUBMIT_INTERVALS * context.rounds.intervalMs
     // A transaction that waits because nothing becomes final has probably not been lost.
     const stalledMs = checkpoint === null ? now - context.tree.final.header.timestamp : 0
-    const dueAt = this.#resubmitAt + context.rounds.repeatDelay(usualMs, stalledMs) - usualMs
+    // Hundreds may follow one server, however small the committee is.
+    const delayMs = context.isFollowing
+      ? repeatDelay(usualMs, stalledMs)
+      : context.rounds.repeatDelay(usualMs, stalledMs)
+    const dueAt = this.#resubmitAt + delayMs - usualMs
     if (dueAt > now) return dueAt
     this.#resubmitAt = now + usualMs
     const peer = this.#recipient()

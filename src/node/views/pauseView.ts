@@ -30,6 +30,6 @@ export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8A
     missing: validators
       .filter(key => !core.isPresent(key, silentSince))
       .map(publicKey => ({ publicKey, name: nameOf(fromHex(publicKey)!) })),
-    newcomers: core.peers.all().filter(({ key }) => key !== null && state.agent(key) === null).length
+    newcomers: core.newcomers(now)
   }
 }

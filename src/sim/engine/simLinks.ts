@@ -4,11 +4,10 @@
  */
 import type { Input } from '../../node/base/messages'
 import type { Scenario } from './scenario'
+import { serverCount } from './simNode'
 import type { SimNode } from './simNode'
 
-/** Only a room of visitors has servers. In any other, there are no feeds and every node stays in gossip. */
-export const serverCount = ({ visitors, servers }: Pick<Scenario, 'visitors' | 'servers'>): number =>
-  visitors ? servers : 0
+export const isRunningFollower = ({ feed, online, asleep }: SimNode): boolean => feed !== null && online && !asleep
 
 export class SimLinks {
   /**
@@ -46,12 +45,21 @@ export class SimLinks {
   /** Returns the input that tells a node its links. */
   inputFor(node: SimNode): Extract<Input, { type: 'links' }> {
     const peers = this.peersOf(node).map(({ index }) => String(index))
-    return { type: 'links', peers, ...(node.feed !== null && peers.length > 0 && { feeding: peers }) }
+    const hasRemoteFollowers = node.index < this.#servers && this.nodes.some(isRunningFollower)
+    return {
+      type: 'links',
+      peers,
+      ...(node.feed !== null && peers.length > 0 && { feeding: peers }),
+      ...(hasRemoteFollowers && { hasRemoteFollowers })
+    }
   }
 
   /** Returns the running nodes that notice when this one comes or goes, including itself. */
   concernedBy(node: SimNode): SimNode[] {
-    if (node.feed !== null) return node.online ? [node] : []
+    if (node.feed !== null) {
+      const isOnlyFollower = !this.nodes.some(other => other !== node && isRunningFollower(other))
+      return [...(isOnlyFollower ? this.nodes.slice(0, this.#servers) : []), node].filter(({ online }) => online)
+    }
     return this.nodes.filter(({ online, feed }) => online && (feed === null || node.index < this.#servers))
   }
 }

@@ -24,7 +24,6 @@ import type { Random } from './random'
 import type { AdversaryKind, Scenario } from './scenario'
 import { createUnsharedSeenIds } from './seenTable'
 import type { TrackedMessage, SeenTable } from './seenTable'
-import { serverCount } from './simLinks'
 import { SimStore } from './simStore'
 
 export interface SimNode {
@@ -100,7 +99,7 @@ export function createNode(
     clock,
     // Visitors start offline.
     online: !environment.scenario.visitors || index === 0,
-    feed: null,
+    feed: firstFeed(environment, core),
     asleep: false,
     life: 0,
     frozenUntil: 0,
@@ -110,13 +109,20 @@ export function createNode(
   }
 }
 
+/** Only a room of visitors has servers. In any other, there are no feeds and every node stays in gossip. */
+export const serverCount = ({ visitors, servers }: Pick<Scenario, 'visitors' | 'servers'>): number =>
+  visitors ? servers : 0
+
+const firstFeed = ({ scenario }: SimEnvironment, core: NodeCore): Feed | null =>
+  core.wantsFeed && serverCount(scenario) > 0 ? 'blocks' : null
+
 export const personalityAt = (index: number): Personality => PERSONALITIES[index % PERSONALITIES.length]!
 
 /** Restarts a node from its store. */
 export function reopen(environment: SimEnvironment, node: SimNode, now: number): void {
   node.online = true
-  node.feed = null
   node.core = openCore(environment, node.index, node.signer, node.store, node.clock.at(now))
+  node.feed = firstFeed(environment, node.core)
   node.ingress = ingressFor(environment, node.index, node.core)
   node.wakeAt = Infinity
   if (node.adversary !== null) node.adversary.core = node.core

@@ -20,6 +20,7 @@ import { InProcessMessage } from './inProcessMessage'
 import type { VerifiedParts } from './inProcessMessage'
 import type { OutgoingMessage } from '../adversaries/adversary'
 import { withoutProofs } from '../checkers/mutants'
+import { isRunningFollower } from './simLinks'
 import type { SimLinks } from './simLinks'
 import { LOST } from './simNetwork'
 import type { SimNetwork } from './simNetwork'
@@ -134,6 +135,8 @@ export class SimTransport {
   readonly pool: MessagePool
   /** The peer id of each node, by node index. */
   readonly #peerIds: readonly PeerId[]
+  /** When the latest feed message reaches each node. A feed is one stream, so no message overtakes another. */
+  readonly #feedArrivals: number[] = []
   readonly #proven: VerifiedParts = new WeakSet()
   /** Successful signature checks, keyed by the object identity of the signature. */
   readonly #verifiedSignatures = new GenerationMap<Uint8Array, SignatureCheck>(MAX_CACHED_SIGNATURES)
@@ -173,14 +176,16 @@ export class SimTransport {
 
   /** Sends a server's message to those that follow the feed. */
   broadcast({ index: from }: SimNode, { feed, message }: Extract<Effect, { type: 'broadcast' }>): void {
-    const followers = this.host.nodes.filter(node => node.feed === feed && node.online && !node.asleep)
+    const followers = this.host.nodes.filter(node => node.feed === feed && isRunningFollower(node))
     if (followers.length === 0) return
     const reading = this.#readable<FeedName>(message)
     const event = { kind: 'feed', from, feed, bytes: reading.bytes, reading } as const
     for (const { index: to } of followers) {
       this.messages++
       const arriveAt = this.#arrival(from, to)
-      if (arriveAt !== LOST) this.host.plan(arriveAt, event, to)
+      if (arriveAt === LOST) continue
+      this.#feedArrivals[to] = Math.max(arriveAt, this.#feedArrivals[to] ?? 0)
+      this.host.plan(this.#feedArrivals[to], event, to)
     }
   }
 

@@ -22,7 +22,7 @@ import { createNodeFastVerifier } from '../../../platform/crypto/nodeFast'
 import { fail, ok } from '../../../core/result'
 import { MemoryStore } from '../../../platform/memoryStore'
 import { BlockQueries } from './blockQueries'
-import { serveRange } from '../network/serveRange'
+import { RangeCache } from '../network/rangeCache'
 import type { StoredBlock } from '../../ports'
 import { TestCluster } from '../../testing/testCluster'
 import { EraCache } from './eraCache'
@@ -211,7 +211,7 @@ describe('proofs of old blocks', () => {
         const answer =
           kind === 'proofRequest'
             ? await new ProofQueries(core(), store, NO_PEERS).answer(value.subject)
-            : await serveRange({ range: store.range.bind(store), certificate }, from, 64)
+            : await new RangeCache({ range: store.range.bind(store), certificate }).reply(from, 64)
         const read = decodeMessage(answer, ['proofReply', 'rangeReply'])
         return read.ok ? question!.use(read.value) : null
       })

@@ -105,8 +105,8 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   readonly #deliveries = new DeliveryCounter()
   readonly #journalWriter: JournalWriter
   readonly #ticker: Ticker
-  /** The links in the core's latest `links` input. */
-  #coreLinks: readonly PeerLink[] | null = null
+  /** What the core's latest `links` input was made of. */
+  #coreLinks: { links: readonly PeerLink[]; hasRemoteFollowers: boolean } | null = null
   #halting: Promise<void> | null = null
 
   protected constructor(
@@ -295,18 +295,21 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
 
   /** A server's core never hears of its followers, so that it does no work for each of them. */
   protected onLinks(all: PeerLink[]): void {
-    this.links.update(all)
-    const links = this.options.isRelay === true ? all.filter(({ feed }) => feed === undefined) : all
+    const peers = this.links.update(all)
+    const links = all.filter(({ isFollower }) => isFollower !== true)
+    const hasRemoteFollowers = all.some(({ isFollower, feed, isLocal }) => isFollower && feed === 'blocks' && !isLocal)
     const before = this.#coreLinks
-    this.#coreLinks = links
-    if (links.length < all.length && before !== null && haveSamePeers(before, links)) return
+    this.#coreLinks = { links, hasRemoteFollowers }
+    const isSame = before?.hasRemoteFollowers === hasRemoteFollowers && haveSamePeers(before.links, links)
+    if (isSame && links.length < all.length) return this.publisher.changed()
     const local = peersOf(links.filter(link => link.isLocal))
     const feeding = peersOf(links.filter(link => link.feed !== undefined))
     this.input({
       type: 'links',
-      peers: peersOf(links),
+      peers,
       ...(local.length > 0 && { local }),
-      ...(feeding.length > 0 && { feeding })
+      ...(feeding.length > 0 && { feeding }),
+      ...(hasRemoteFollowers && { hasRemoteFollowers })
     })
   }
 

@@ -24,6 +24,8 @@ import { finalBlockAt } from './serveRange'
 
 /** The interval between comparisons with the authority's chain while it stays connected. */
 const AUTHORITY_CHECK_MS = 15_000
+/** A follower compares chains only after this long without a final block, because a server has hundreds. */
+const FOLLOWER_CHECK_MS = 60_000
 /** The interval between comparisons with other peers, which are checked in turn. */
 const SURVEY_MS = 3000
 /** The minimum time before the same peer is compared again. */
@@ -39,6 +41,8 @@ export class DivergenceMonitor {
   /** The result of the last comparison with each connected peer. */
   #surveyed = new Map<PeerId, { at: number; conflicts: boolean }>()
   #surveyAt = 0
+  /** A follower's final height, and when it reached that height or last compared chains. */
+  #progress = { height: 0, at: 0 }
   /**
    * Whether a peer with a conflicting history has already been reported. It is reset once no such
    * peer is connected.
@@ -74,6 +78,7 @@ export class DivergenceMonitor {
     const { authority } = core.genesis
     const peer = isAuthority(core.genesis, core.publicKey) ? null : core.peers.linkTo(toHex(authority))
     if (peer !== null && core.peers.conflictsWith(peer)) return this.#report('chain')
+    if (core.isFollowing && !this.#isFollowerDue(now)) return
     if (historiesCanConflict(core.genesis)) this.#survey(now, peer)
     if (peer === null || (peer === this.#authorityPeer && now < this.#nextAuthorityCheckAt)) {
       if (peer === null) this.#authorityPeer = null
@@ -82,6 +87,15 @@ export class DivergenceMonitor {
     this.#authorityPeer = peer
     this.#nextAuthorityCheckAt = now + AUTHORITY_CHECK_MS
     void this.#checkAuthority(peer)
+  }
+
+  /** A block from a server that extends this node's chain shows that their histories agree. */
+  #isFollowerDue(now: number): boolean {
+    const { height } = this.core.tree.final
+    const hasGrown = height !== this.#progress.height
+    if (!hasGrown && Math.abs(now - this.#progress.at) < FOLLOWER_CHECK_MS) return false
+    this.#progress = { height, at: now }
+    return !hasGrown
   }
 
   /**

@@ -8,7 +8,8 @@ import { decodeMessage } from '../../../core/encoding/wire'
 import { MemoryStore } from '../../../platform/memoryStore'
 import { storedBlock } from '../../storage/storedBlock'
 import { EMPTY_BATCH } from '../../ports'
-import { finalBlockAt, serveRange } from './serveRange'
+import { RangeCache } from './rangeCache'
+import { finalBlockAt } from './serveRange'
 
 const network = createNetwork(4)
 const LENGTH = 6
@@ -40,7 +41,7 @@ async function storeWithSiblings() {
 describe('serving final blocks from a store', () => {
   it('R7: serves every final block in the range and omits competing blocks that were not finalised', async () => {
     const { store, chain } = await storeWithSiblings()
-    const reply = decodeMessage(await serveRange(store, 1, 64), ['rangeReply'])
+    const reply = decodeMessage(await new RangeCache(store).reply(1, 64), ['rangeReply'])
     if (!reply.ok) throw new Error(reply.code)
     expect(reply.value.value.blocks.map(({ header }) => toHex(header.stateRoot))).toEqual(
       chain.map(({ header }) => toHex(header.stateRoot))
@@ -69,7 +70,7 @@ describe('serving final blocks from a store', () => {
       final: { height: 90, hash: proved[2]!.hash }
     })
     const served = async (from: number, count: number) => {
-      const reply = decodeMessage(await serveRange(store, from, count), ['rangeReply'])
+      const reply = decodeMessage(await new RangeCache(store).reply(from, count), ['rangeReply'])
       if (!reply.ok) throw new Error(reply.code)
       return reply.value.value.blocks.map(({ header }) => header.height)
     }

@@ -6,7 +6,6 @@ import { toHex } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
 import { MAX_BLOCK_BYTES, MAX_RANGE_BLOCKS } from '../../../core/limits'
 import { Block, Certificate } from '../../../core/schema'
-import { messageBytes } from '../../../core/encoding/wire'
 import type { MessageOf } from '../../../core/encoding/wire'
 import type { NodeStore, StoredBlock, StoredCertificate } from '../../ports'
 
@@ -84,13 +83,13 @@ export function rangeReply(source: RangeSource, from: number, count: number): Me
   }
 }
 
-/** Builds and encodes a range reply from an asynchronous store. */
+/** Builds a range reply from an asynchronous store. */
 export async function serveRange(
   store: Pick<NodeStore, 'range' | 'certificate'>,
   from: number,
   count: number
-): Promise<Uint8Array> {
-  return messageBytes(rangeReply(await readRange(store, from, count), from, count))
+): Promise<MessageOf<'rangeReply'>> {
+  return rangeReply(await readRange(store, from, count), from, count)
 }
 
 /**
