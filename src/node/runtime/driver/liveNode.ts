@@ -295,7 +295,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
 
   /** A server's core never hears of its followers, so that it does no work for each of them. */
   protected onLinks(all: PeerLink[]): void {
-    const peers = this.links.update(all)
+    this.links.update(all)
     const links = all.filter(({ isFollower }) => isFollower !== true)
     const hasRemoteFollowers = all.some(({ isFollower, feed, isLocal }) => isFollower && feed === 'blocks' && !isLocal)
     const before = this.#coreLinks
@@ -306,7 +306,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     const feeding = peersOf(links.filter(link => link.feed !== undefined))
     this.input({
       type: 'links',
-      peers,
+      peers: peersOf(links),
       ...(local.length > 0 && { local }),
       ...(feeding.length > 0 && { feeding }),
       ...(hasRemoteFollowers && { hasRemoteFollowers })
