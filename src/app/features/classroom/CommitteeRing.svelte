@@ -14,6 +14,7 @@
    * A hall without a committee shows its validators.
    */
   let { board }: { board: ClassBoard } = $props()
+  const MAX_SEATS_FOR_LARGE_NAMES = 12
   const { committee } = $derived(board)
   const server = $derived(serverAsStudent(board))
   const byKey = $derived(
@@ -34,7 +35,11 @@
   const faceOf = (student?: ClassStudent) => (student ? avatarAt(student.face ?? student.place) : UNKNOWN_AVATAR)
 </script>
 
-<div class={['frame', { named: hasNames }]} style:--height={layout.heightEm} style:--radius={RING_RADIUS}>
+<div
+  class={['frame', { named: hasNames, roomy: count <= MAX_SEATS_FOR_LARGE_NAMES }]}
+  style:--height={layout.heightEm}
+  style:--radius={RING_RADIUS}
+>
   <section aria-label={committee ? hallText.committee : hallText.validators} style:--face="{layout.faceEm}em">
     <div class="centre">
       <h2>{committee ? hallText.committee : hallText.validators}</h2>
@@ -219,6 +224,9 @@
     line-height: 1.4;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .roomy .label span {
+    font-size: 1.6em;
   }
   .new .label {
     color: var(--accent);
