@@ -1,0 +1,62 @@
+/** Tests a class of 300 on the projector, on the teacher's screen and on a phone. */
+import { expect, it, onTestFinished } from 'vitest'
+import { auditView } from './support/axe'
+import { Classroom, PHONE, press } from './support/classroom'
+import { startCrowd } from './support/crowd'
+import { scanQrCode } from './support/qrScanner'
+import { startServer } from './support/server'
+import { downloadResults, waitForResult } from './support/teacher'
+
+/** Two cores cannot run a committee of 32 beside a browser and the other specs. */
+const SEATS = 8
+/** The time for the crowd's process to start, fill the committee and arrive. */
+const ARRIVAL_MS = 150_000
+
+it('lets 300 students join, wait for a turn, answer, and be found and removed', { timeout: 600_000 }, async () => {
+  const server = await startServer({ intervalMs: 2000, args: ['--committee', String(SEATS)] })
+  onTestFinished(() => server.stop())
+  const room = await Classroom.open(server)
+  onTestFinished(() => room.close())
+  const { projector, teacher } = room
+  const joinUrl = await scanQrCode(projector)
+  onTestFinished(startCrowd(server, ['--students', '299', '--within', '30']))
+  await room.waitForProjector('the crowd', '299 students are here.', ARRIVAL_MS)
+
+  const phone = await room.visit(joinUrl, PHONE)
+  await phone.getByText('and 288 more').waitFor()
+  await phone.getByLabel('Your name, shown to the class').fill('Anna')
+  await phone.getByText('is already here').waitFor()
+  await phone.getByLabel('Your name, shown to the class').fill('Ángela Núñez')
+  await press(phone, /^Join as/)
+  const panel = phone.getByRole('region', { name: 'Class', exact: true })
+  await panel.getByText(/Your turn on the committee comes in about \d+ minutes/).waitFor({ timeout: ARRIVAL_MS })
+  await room.waitForProjector('a change of seat', /300 students are here[^]*takes the seat of[^]*Next on the committee/)
+  expect(await projector.getByRole('region', { name: 'Committee', exact: true }).locator('li').count()).toBe(SEATS)
+  expect(await auditView(projector, 'projector, hall')).toEqual([])
+
+  await press(teacher, /^Split the room/)
+  await press(teacher, 'Ask the class')
+  await press(phone, /Neither half/)
+  await room.waitForProjector('all answers', '300 of 300 have answered')
+  await press(teacher, 'Run it now')
+  await panel.getByText('Your device is in neither half.').waitFor()
+  await waitForResult(teacher)
+  await press(teacher, 'Back to normal')
+  await room.waitForProjector('the verdict', 'Neither half finalised a block.', ARRIVAL_MS)
+  await press(teacher, 'Compare')
+  await room.waitForProjector('the shares', /\d+\s%/)
+  await panel.getByText('Your prediction was right').waitFor()
+  expect((await downloadResults(teacher)).trim().split('\n')).toHaveLength(301)
+  await press(teacher, 'Done')
+
+  const students = teacher.getByRole('region', { name: 'Students', exact: true })
+  await students.getByLabel('Find a student').fill('NUNEZ ang')
+  await students.getByText('1 of 300 students').waitFor()
+  await teacher.keyboard.press('Enter')
+  expect(await auditView(teacher, 'teacher, hall')).toEqual([])
+  await press(teacher, /^Remove$/)
+  await phone.getByText('The teacher has removed your node from the class.').waitFor()
+  await room.waitForProjector('one fewer', '299 students are here.')
+  await teacher.keyboard.press('Enter')
+  await panel.getByText('300 students here').waitFor()
+})
