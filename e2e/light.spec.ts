@@ -26,10 +26,10 @@ const SOON_MS = 40_000
 /** For how many final blocks the light node's lag is sampled. */
 const FOLLOWED_BLOCKS = 20
 /**
- * The most final blocks by which a light node typically trails the server: one until its next poll,
- * one by which the polled peer may trail, and two for the reply and its verification.
+ * The most final blocks by which a light node typically trails the server, which pushes each header to
+ * it: two for the delivery and the verification on a busy machine.
  */
-const MAX_MEDIAN_LAG = 4
+const MAX_MEDIAN_LAG = 2
 const PHONE = {
   viewport: { width: 390, height: 844 },
   hasTouch: true,
@@ -111,6 +111,10 @@ describe('a tab that runs a light node', () => {
         JOIN_MS
       )
       expect(own.reason).toContain('This light node does not vote')
+      // Its only link is to the server, and it still sees the quorum.
+      const { peerId } = await serverStatus(server.url)
+      expect(own).toMatchObject({ peers: [{ peerId }], quorum: { validators: FULL_TABS + 1 } })
+      expect(own.quorum.present).toBeGreaterThanOrEqual(own.quorum.needed)
       await waitFor(
         'a proof of its registration',
         () => provedBalance(light, `agent/${own.publicKey}`),
@@ -230,7 +234,7 @@ describe('a tab that runs a light node', () => {
       await guest.getByRole('button', { name: 'Stop being a node' }).click()
       await guest.goto(link.replace(hash!, `${hash!.slice(0, -2)}${hash!.endsWith('00') ? '11' : '00'}`))
       await guest.getByRole('button', { name: /^Join as / }).tap()
-      await guest.getByText(`but this tab has ${hash!.slice(0, 16)}`).waitFor()
+      await guest.getByText(`but this node has ${hash!.slice(0, 16)}`).waitFor()
       await guest.goto(link.slice(0, -1))
       await guest.getByText('The checkpoint in this link is damaged').waitFor()
       expect(await guest.getByRole('link', { name: 'Join without the checkpoint' }).getAttribute('href')).not.toContain(
@@ -257,8 +261,6 @@ describe('a tab that runs a light node', () => {
       )
       const after = await provedBalance(pages[0]!, `agent/${to}`)
       expect(Number(after.balance) - Number(before.balance)).toBeGreaterThanOrEqual(1500)
-      // A light node registers and then immediately asks to leave the validator set. If these two
-      // transactions land in different blocks, the node is a validator for one epoch.
       for (const each of [pages[0]!, pages[1]!])
         await waitForStatus(
           each,

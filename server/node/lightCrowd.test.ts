@@ -73,7 +73,7 @@ it(
       await watch()
       expect(crowd.filter(node => node.status().registration.registeredAt !== null)).toHaveLength(CROWD)
     }, eventually())
-    // A leave sets `lastHeartbeat`, so this shows that each was in the block of its registration.
+    // A separate leave would have set `lastHeartbeat`.
     const { items } = await (await fetch(`${url}/api/agents`)).json()
     const phones = items.filter(({ name }) => name.startsWith('Phone'))
     expect(phones).toHaveLength(CROWD)
@@ -83,6 +83,16 @@ it(
     await vi.waitFor(async () => expect(await watch()).toBeGreaterThanOrEqual(decided), eventually())
     expect([...setSizes]).toEqual([1])
     await vi.waitFor(() => expect(crowd.filter(node => node.status().finalHeight < decided)).toEqual([]), eventually())
+
+    // Each is linked only to the server, and reads no reply while it follows further blocks.
+    const { peerId } = await status()
+    for (const node of crowd) expect(node.status().peers).toMatchObject([{ peerId }])
+    const bytesRead = () => crowd.map(node => node.slices().info.light.bytesRead)
+    await vi.waitFor(async () => {
+      const before = bytesRead()
+      await Promise.all(crowd.map(node => node.finalAbove(node.status().finalHeight + 2)))
+      expect(bytesRead()).toEqual(before)
+    }, eventually())
   }
 )
 

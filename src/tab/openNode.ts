@@ -173,7 +173,7 @@ export async function openNode(
   const arrivals: OpenedNode['arrivals'] = { log: null }
   const runtime =
     options.role === 'light'
-      ? await LightRuntime.open({ ...shared, checkpoint }, chain)
+      ? await LightRuntime.open({ ...shared, checkpoint, hasScreen: true }, chain)
       : await NodeRuntime.open(
           {
             ...shared,

@@ -11,6 +11,7 @@ import type { ChainRules } from '../../../src/core/chain/execute'
 import { Fallback } from '../../../src/core/consensus/fallback'
 import { signFallbackStatus } from '../../../src/core/consensus/fallbackMessages'
 import { decode } from '../../../src/core/encoding/codec'
+import { proveAgents } from '../../../src/core/proofs/agentRecords'
 import { branchOf } from '../../../src/core/proofs/merkleBranch'
 import { blockHashSubject } from '../../../src/core/proofs/blockWitness'
 import { AGENTS_PATH, prove } from '../../../src/core/proofs/prove'
@@ -43,6 +44,7 @@ import { conflictAt } from '../../../src/core/state/conflicts'
 import { ledgerOf } from '../../../src/core/state/provedSpace'
 import { packWitness } from '../../../src/core/state/packedWitness'
 import { makeWitness } from '../../../src/core/state/witness'
+import { HeaderFeed } from '../../../src/node/lightServer/headerFeed'
 import { certificateFor, compose, TEST_TIME, voteFor } from '../../../src/core/testing/network'
 import { Room, TERMS } from '../../../src/core/testing/room'
 import { PROTOCOL_MAJOR } from '../../../src/core/encoding/wire'
@@ -180,6 +182,7 @@ function messageExamples(): {
     chunksRequest: { roots: [fromHex(chunk.root)!] },
     witnessRequest: { hash: [first.hashBytes], height: 0 },
     packedWitnessRequest: { hash: [first.hashBytes], height: 0 },
+    agentsRequest: { keys: [room.key(1)] },
     helloReply: { ...hello, publicKey: room.key(1) },
     bodiesReply: { blocks: [block] },
     rangeReply: { blocks: [block, toBlock(second)], certificate: [final] },
@@ -191,7 +194,9 @@ function messageExamples(): {
     manifestReply: { headers: [stateHeader], blocks: [toBlock(second)], manifest: manifest.bytes },
     chunksReply: { chunks: [chunkOf(second.state!, chunk)] },
     witnessReply: { found: [witness], code: EMPTY },
-    packedWitnessReply: { found: [packed], code: EMPTY }
+    packedWitnessReply: { found: [packed], code: EMPTY },
+    agentsReply: { headers: [stateHeader], records: proveAgents(second.state!, [room.key(1)]) },
+    headerUpdate: new HeaderFeed().next([first, second], { entry: second, header: stateHeader })!
   }
   const { signature: _, ...unsignedTransfer } = transfer
   return {

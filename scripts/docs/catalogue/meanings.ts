@@ -149,6 +149,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A light node that wants to execute a block itself, if its peer does not support packedWitnessRequest.',
     rules: []
   },
+  agentsRequest: {
+    what: 'Requests the records of up to 48 agents, with their proofs.',
+    who: 'A light node that shows their names, in a room whose registry is too large to fetch whole.',
+    rules: []
+  },
   packedWitnessRequest: {
     what: 'Requests a final block and its witness (the part of the state that the block reads) in a much smaller encoding.',
     who: 'A light node that wants to execute a block itself. If the peer rejects this request as unknown, the node sends witnessRequest instead.',
@@ -177,7 +182,7 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
   },
   submitReply: { what: 'The number of transactions that the peer accepted.', who: REPLY_SENDER, rules: ['L2'] },
   stateHeaderReply: {
-    what: 'One state header, or none if the peer has none above the lower height.',
+    what: 'One state header, or none if the peer has none above the lower height. From rules 8, a request for the newest also gets the headers that lead to it.',
     who: REPLY_SENDER,
     rules: []
   },
@@ -193,6 +198,16 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     rules: []
   },
   witnessReply: { what: 'The block and its witness, or an error code.', who: REPLY_SENDER, rules: [] },
+  agentsReply: {
+    what: 'A state header, and the records of those agents that are registered.',
+    who: REPLY_SENDER,
+    rules: []
+  },
+  headerUpdate: {
+    what: 'The newest state header without the validator sets that the previous one implied, and hints of what has changed.',
+    who: 'A server, to the light nodes that follow it, once per final block.',
+    rules: []
+  },
   packedWitnessReply: { what: 'The block and its packed witness, or an error code.', who: REPLY_SENDER, rules: [] }
 }
 

@@ -95,10 +95,12 @@ export class Mempool {
    * @param members Returns the public keys (hex) of the senders for which mempool space is
    *   reserved. The mempool calls it only when it may have to evict transactions. It must return
    *   the same set object until the members change, and a new one afterwards.
+   * @param pairsRegistrations Whether a light node's registration needs a leave, as it does before rules 8.
    */
   constructor(
     readonly limits: MempoolLimits = { transactions: MAX_MEMPOOL_TRANSACTIONS, perSender: MAX_MEMPOOL_PER_SENDER },
-    members: () => ReadonlySet<string> = () => NO_MEMBERS
+    members: () => ReadonlySet<string> = () => NO_MEMBERS,
+    readonly pairsRegistrations = true
   ) {
     this.#capacity = limits.transactions
     this.#members = members
@@ -185,7 +187,7 @@ export class Mempool {
 
   /** A registration goes with its leave, or it could make a light node a validator. */
   #evict({ id, sender, transaction }: MempoolEntry): void {
-    const registration = isImmediateLeave(transaction) ? this.#entryAt(sender, 0) : undefined
+    const registration = this.pairsRegistrations && isImmediateLeave(transaction) ? this.#entryAt(sender, 0) : undefined
     if (registration !== undefined) this.remove(registration.id)
     this.remove(id)
   }
@@ -239,12 +241,12 @@ export class Mempool {
 
   /**
    * Removes every transaction for which `isDead` returns true, meaning that no block can ever
-   * include it. It also removes each light node's registration whose leave is missing. A sender that
+   * include it. Before rules 8, it also removes each light node's registration whose leave is missing. A sender that
    * is still online sends both again.
    */
   prune(isDead: (transaction: Transaction) => boolean): void {
     for (const entry of [...this.#byId.values()])
-      if (isDead(entry.transaction) || this.#lacksLeave(entry)) this.remove(entry.id)
+      if (isDead(entry.transaction) || (this.pairsRegistrations && this.#lacksLeave(entry))) this.remove(entry.id)
   }
 
   #lacksLeave({ sender, transaction }: MempoolEntry): boolean {

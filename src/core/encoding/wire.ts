@@ -1,13 +1,14 @@
 /**
  * Encodes and decodes peer messages. A message is one kind byte followed by the canonical encoding
- * of that kind's schema. Gossip kinds start at 1, requests at 32 and replies at 64, so a message on
+ * of that kind's schema. Gossip kinds start at 1, requests at 32, replies at 64 and a feed's own at 96, so a message on
  * the wrong channel is rejected by its first byte.
  */
 import { decode, encodeWithPrefix } from './codec'
 import type { Schema } from './codec'
+import { HeaderUpdate } from '../light/headerUpdate'
 import { StateHeaderReply, StateHeaderRequest } from '../light/schema'
 import { MAX_BLOCK_BYTES, MAX_WITNESS_REPLY } from '../limits'
-import { ProofReply, ProofRequest } from '../proofs/proofSchema'
+import { AgentsReply, AgentsRequest, ProofReply, ProofRequest } from '../proofs/proofSchema'
 import { PackedWitnessReply, WitnessReply, WitnessRequest } from '../proofs/blockWitnessSchema'
 import { fail, ok } from '../result'
 import type { Result } from '../result'
@@ -67,18 +68,21 @@ export const MESSAGES = {
   witnessRequest: { id: 44, schema: WitnessRequest, maxBytes: 64 },
   packedWitnessRequest: { id: 45, schema: WitnessRequest, maxBytes: 64 },
   roundGapsRequest: { id: 46, schema: RoundDigest, maxBytes: 8 * 1024 },
+  agentsRequest: { id: 47, schema: AgentsRequest, maxBytes: 2048 },
   helloReply: { id: 64, schema: Hello, maxBytes: 192 },
   bodiesReply: { id: 65, schema: BodiesReply, maxBytes: 4 * MAX_BLOCK_BYTES },
   rangeReply: { id: 66, schema: RangeReply, maxBytes: 8 * MAX_BLOCK_BYTES },
   roundsReply: { id: 67, schema: RoundsReply, maxBytes: 8 * MAX_BLOCK_BYTES },
   genesisReply: { id: 68, schema: GenesisReply, maxBytes: 32 * 1024 },
   submitReply: { id: 69, schema: SubmitReply, maxBytes: 8 },
-  stateHeaderReply: { id: 72, schema: StateHeaderReply, maxBytes: 128 * 1024 },
+  stateHeaderReply: { id: 72, schema: StateHeaderReply, maxBytes: 1024 * 1024 },
   proofReply: { id: 73, schema: ProofReply, maxBytes: 256 * 1024 },
   manifestReply: { id: 74, schema: ManifestReply, maxBytes: MAX_MANIFEST_REPLY },
   chunksReply: { id: 75, schema: ChunksReply, maxBytes: 8 * MAX_BLOCK_BYTES },
   witnessReply: { id: 76, schema: WitnessReply, maxBytes: MAX_WITNESS_REPLY },
-  packedWitnessReply: { id: 77, schema: PackedWitnessReply, maxBytes: MAX_WITNESS_REPLY }
+  packedWitnessReply: { id: 77, schema: PackedWitnessReply, maxBytes: MAX_WITNESS_REPLY },
+  agentsReply: { id: 79, schema: AgentsReply, maxBytes: 256 * 1024 },
+  headerUpdate: { id: 96, schema: HeaderUpdate, maxBytes: 256 * 1024 }
 } as const
 
 export type MessageName = keyof typeof MESSAGES

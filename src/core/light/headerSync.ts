@@ -11,6 +11,7 @@ import { fail, ok } from '../result'
 import type { Result } from '../result'
 import { inspectStateHeader, linkStateHeader } from './stateHeader'
 import type { InspectedHeader, LightNetwork, TrustedState } from './stateHeader'
+import { FULL_PATH_HEADERS, MAX_HEIGHT } from './schema'
 import type { StateHeader } from './schema'
 
 /**
@@ -23,8 +24,11 @@ const MAX_PIVOTS = 40
  * session needs one reply for each complete replacement of the validator set.
  */
 const MAX_ANSWERS = 1024
-/** The greatest possible height. A query for it returns the peer's newest header. */
-const MAX_HEIGHT = 0xffff_ffff
+/**
+ * From the genesis of a room with a committee, the sync walks back this many headers before it bisects.
+ * The founder keeps its seat, so most headers link to the genesis, but not to each other.
+ */
+const MAX_STEPS_BACK = 16
 
 /**
  * A query for the peer's highest stored state header whose height is in the range (above, height].
@@ -62,10 +66,10 @@ export class HeaderSync {
     if (this.#done) return null
     const above = this.#trusted.height
     const nearest = this.#pivots.at(-1)
-    return {
-      above,
-      height: nearest === undefined ? MAX_HEIGHT : above + Math.floor((nearest.state.height - above) / 2)
-    }
+    if (nearest === undefined) return { above, height: MAX_HEIGHT }
+    const walksBack = this.#network.knowsCommittee && above === 0 && this.#pivots.length <= MAX_STEPS_BACK
+    const { height } = nearest.state
+    return { above, height: walksBack ? height - 1 : above + Math.floor((height - above) / 2) }
   }
 
   /**
@@ -84,16 +88,29 @@ export class HeaderSync {
    *   `inspectStateHeader` or `linkStateHeader`.
    */
   handleAnswer(answer: StateHeader | null): Result<'more' | 'done'> {
-    const result = this.#handleAnswer(answer)
+    return this.handlePath(answer === null ? [] : [answer])
+  }
+
+  /** Like `handleAnswer`, for a reply that may hold several headers in ascending order. */
+  handlePath(path: readonly StateHeader[]): Result<'more' | 'done'> {
+    const result = ++this.#answers > MAX_ANSWERS ? fail('useless-answer', 'too many answers') : this.#handlePath(path)
     if (!result.ok || result.value === 'done') this.#done = true
     return result
+  }
+
+  #handlePath(path: readonly StateHeader[]): Result<'more' | 'done'> {
+    if (path.length === 0) return this.#handleAnswer(null)
+    for (const header of path) {
+      const result = this.#handleAnswer(header)
+      if (!result.ok || result.value === 'more') return result
+    }
+    return ok(path.length < FULL_PATH_HEADERS ? 'done' : 'more')
   }
 
   #handleAnswer(answer: StateHeader | null): Result<'more' | 'done'> {
     const nearest = this.#pivots.at(-1)
     if (answer === null)
       return nearest === undefined ? ok('done') : fail('unlinked', 'the peer has no intermediate header')
-    if (++this.#answers > MAX_ANSWERS) return fail('useless-answer', 'too many answers')
     const inspected = inspectStateHeader(this.#network, answer)
     if (!inspected.ok) return inspected
     const { state } = inspected.value
@@ -102,7 +119,7 @@ export class HeaderSync {
     if (state.height <= this.#trusted.height) return fail('useless-answer', `height ${state.height} was not requested`)
     if (nearest !== undefined && state.height >= nearest.state.height)
       return fail('unlinked', 'the peer has no intermediate header')
-    if (this.#pivots.push(inspected.value) > MAX_PIVOTS)
+    if (this.#pivots.push(inspected.value) > MAX_PIVOTS + (this.#network.knowsCommittee ? MAX_STEPS_BACK : 0))
       return fail('useless-answer', 'too many headers that do not link')
     return this.#advance()
   }

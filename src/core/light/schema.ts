@@ -4,7 +4,9 @@
  * verify both this certificate and later headers.
  */
 import { MAX_LOOKAHEAD_EPOCHS } from '../limits'
-import type { ValidatorSets } from '../schema'
+import { cachedHex } from '../encoding/bytes'
+import { memo } from '../memo'
+import type { ValidatorEntry, ValidatorSets } from '../schema'
 import { Certificate, Header, Transaction, ValidatorList } from '../schema'
 import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
 import type { ValueOf } from '../encoding/ssz'
@@ -64,17 +66,29 @@ export type StateHeader = ValueOf<typeof StateHeader>
  */
 export const StateHeaderRequest = new ContainerType({ above: new UintNumberType(4), height: new UintNumberType(4) })
 export type StateHeaderRequest = ValueOf<typeof StateHeaderRequest>
+/** The greatest possible height. A query for it asks for the peer's newest header. */
+export const MAX_HEIGHT = 0xffff_ffff
+/** The most headers in a reply. They cover two hours of a rotating committee. */
+export const MAX_PATH_HEADERS = 64
+/** A reply with fewer headers than this has not been cut short. So many always fit, even of the largest size. */
+export const FULL_PATH_HEADERS = 8
 /**
  * A peer's reply to `StateHeaderRequest`. `headers` is empty if the peer has no header above the
- * requested height `above`.
+ * requested height `above`. From rules version 8, a query for `MAX_HEIGHT` is answered with the headers
+ * that lead from `above` to the newest one, in ascending order. Any other reply holds one header.
  */
-export const StateHeaderReply = new ContainerType({ headers: new ListCompositeType(StateHeader, 1) })
+export const StateHeaderReply = new ContainerType({ headers: new ListCompositeType(StateHeader, MAX_PATH_HEADERS) })
+
+/** Returns a text that is equal for equal lists of validators. */
+export const listKey = memo((list: readonly ValidatorEntry[]) =>
+  list.map(({ publicKey, weight }) => `${cachedHex(publicKey)}:${weight}`).join(';')
+)
 
 export function packSets({ epoch, sets }: ValidatorSets): PackedSets {
   const lists: PackedSets['lists'] = []
   const indices = new Map<string, number>()
   const order = sets.map(set => {
-    const key = set.map(({ publicKey, weight }) => `${publicKey.join()}:${weight}`).join(';')
+    const key = listKey(set)
     const index = indices.get(key) ?? lists.push(set) - 1
     indices.set(key, index)
     return { list: index }

@@ -20,11 +20,12 @@ import { branchOf, resolvePath, rootOfBranch } from '../proofs/merkleBranch'
 import type { Path } from '../proofs/merkleBranch'
 import { assert, fail, ok } from '../result'
 import type { Failure, Result } from '../result'
-import { CheckpointPayload, State, ValidatorSets, VOTE_FINALISE } from '../schema'
-import type { Certificate, Genesis, Header, Transaction } from '../schema'
+import { CheckpointPayload, State, ValidatorList, ValidatorSets, VOTE_FINALISE } from '../schema'
+import type { Certificate, Genesis, Header, Transaction, ValidatorEntry } from '../schema'
 import { blockHash, networkIdOf } from '../crypto/signing'
 import { inspectTransaction, TX_CHECKPOINT } from '../transactions/dispatcher'
-import { getNode } from '../encoding/ssz'
+import { ByteVectorType, ContainerType, getNode, ListCompositeType } from '../encoding/ssz'
+import { COMMITTEE_RULES } from '../state/version'
 import { StateIndex, validatorSet } from '../state/worldState'
 import type { ValidatorSet, WorldState } from '../state/worldState'
 import { packSets, unpackSets } from './schema'
@@ -39,11 +40,18 @@ export interface LightNetwork {
   epochLength: number
   /** The key whose recovery checkpoints may replace validator sets, or null if there is none. */
   authority: Uint8Array | null
+  /** Whether the room has rules 8 or later, under which its set may change every few blocks for ever. */
+  knowsCommittee: boolean
 }
 
 export function lightNetwork(genesis: Genesis): LightNetwork {
   const { epochLength, authority } = genesis
-  return { networkId: networkIdOf(genesis), epochLength, authority: isZeroKey(authority) ? null : authority }
+  return {
+    networkId: networkIdOf(genesis),
+    epochLength,
+    authority: isZeroKey(authority) ? null : authority,
+    knowsCommittee: genesis.schemaVersion >= COMMITTEE_RULES
+  }
 }
 
 /** A block that the light client trusts to be final, and the validator sets in its state. */
@@ -117,14 +125,27 @@ const setsProofOf = memo(({ view: { node } }: WorldState) => ({
   branch: branchOf(node, SETS_GINDEX)
 }))
 
+/** Has the Merkle tree of `ValidatorSets`, given the root of each set. */
+const SetRoots = new ContainerType({
+  epoch: ValidatorSets.fields.epoch,
+  sets: new ListCompositeType(new ByteVectorType(32), ValidatorSets.fields.sets.limit)
+})
+
+/** Successive headers from a feed share their lists, so each list is hashed and indexed once. */
+const digestOf = memo((entries: ValidatorEntry[]) => ({
+  root: ValidatorList.hashTreeRoot(entries),
+  set: validatorSet(0, entries)
+}))
+
 const unpackedSetsOf = memo((packed: StateHeader['validators']) => {
-  const sets = unpackSets(packed)
-  return (
-    sets && {
-      root: ValidatorSets.hashTreeRoot(sets),
-      sets: sets.sets.map((entries, i) => validatorSet(sets.epoch + i, entries))
-    }
-  )
+  const unpacked = unpackSets(packed)
+  if (unpacked === null) return null
+  const { epoch } = unpacked
+  const digests = unpacked.sets.map(digestOf)
+  return {
+    root: SetRoots.hashTreeRoot({ epoch, sets: digests.map(({ root }) => root) }),
+    sets: digests.map(({ set }, i): ValidatorSet => ({ ...set, epoch: epoch + i }))
+  }
 })
 
 /**
@@ -230,7 +251,7 @@ const comparedWith = memo((a: ValidatorSet) =>
 )
 
 /** Returns whether two sets have the same members and weights. */
-export const equalSets = (a: ValidatorSet, b: ValidatorSet): boolean => comparedWith(a)(b)
+export const equalSets = (a: ValidatorSet, b: ValidatorSet): boolean => a.weights === b.weights || comparedWith(a)(b)
 
 /** Returns the total weight of the signers that are members of `set`. */
 export function weightIn(set: ValidatorSet, signers: readonly string[]): number {
@@ -246,6 +267,9 @@ export function weightIn(set: ValidatorSet, signers: readonly string[]): number 
 function holdsThird(weight: number, total: number): boolean {
   return 3 * weight >= total
 }
+
+export const holdsThirdOf = (set: ValidatorSet, signers: readonly string[]): boolean =>
+  holdsThird(weightIn(set, signers), set.total)
 
 /**
  * The reason why a header is trusted. There are three: its validator set was already trusted, a
@@ -270,11 +294,7 @@ export function linkStateHeader(trusted: TrustedState, next: InspectedHeader): R
   if (known !== null && equalSets(known, next.signedBy))
     return ok({ kind: 'known-set', set: known, weight: weightIn(known, next.signers) })
   const { recovery } = next
-  if (
-    recovery !== null &&
-    recovery.height >= trusted.height &&
-    holdsThird(weightIn(recovery.set, next.signers), recovery.set.total)
-  )
+  if (recovery !== null && recovery.height >= trusted.height && holdsThirdOf(recovery.set, next.signers))
     return ok({ kind: 'anchor', set: recovery.set, weight: weightIn(recovery.set, next.signers) })
   // Reject a header that contradicts a trusted validator set, even if a third of that set signed
   // it.

@@ -55,3 +55,15 @@ export const ProofReply = new ContainerType({
   code: new ByteListType(MAX_CODE_CHARS)
 })
 export type ProofReply = ValueOf<typeof ProofReply>
+
+/** The most agents in one request: a default committee and a screen of others, in about 60 kB. */
+export const MAX_REQUESTED_AGENTS = 48
+
+export const AgentsRequest = new ContainerType({
+  keys: new ListCompositeType(new ByteVectorType(32), MAX_REQUESTED_AGENTS)
+})
+/** `headers` is empty if the peer has no certified state. `records` omits the keys that are not registered. */
+export const AgentsReply = new ContainerType({
+  headers: new ListCompositeType(StateHeader, 1),
+  records: new ListCompositeType(Claim, MAX_REQUESTED_AGENTS)
+})

@@ -76,7 +76,7 @@ export const AGENTS_PATH: Path = ['agents', 'records']
  * @returns the claim, or `bad-path`, `not-there` for an index beyond the end of a list, or
  *   `too-large` for a value that must be proved in parts
  */
-function proveValue(schema: CompositeSchema, root: MerkleNode, path: Path): Result<Claim> {
+export function proveValue(schema: CompositeSchema, root: MerkleNode, path: Path): Result<Claim> {
   const target = resolvePath(schema, path)
   if (!target.ok) return target
   const { gindex, type } = target.value

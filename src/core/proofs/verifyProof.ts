@@ -24,7 +24,11 @@ export interface OpenedProof {
   value: unknown
 }
 
-function openClaim(schema: CompositeSchema, claim: Claim, root: Uint8Array): Result<{ path: Path; value: unknown }> {
+export function openClaim(
+  schema: CompositeSchema,
+  claim: Claim,
+  root: Uint8Array
+): Result<{ path: Path; value: unknown }> {
   const path = parsePath(fromUtf8(claim.path) ?? '')
   if (path === null) return fail('bad-path')
   const target = resolvePath(schema, path)

@@ -73,6 +73,13 @@ describe('a registration without a leave', () => {
     mempool.prune(() => false)
     expect(mempool.inArrivalOrder()).toEqual([full, ...pair])
   })
+
+  it('stays in the mempool from rules 8, where it needs none', () => {
+    const mempool = new Mempool(undefined, undefined, false)
+    mempool.add(light)
+    mempool.prune(() => false)
+    expect(mempool.inArrivalOrder()).toEqual([light])
+  })
 })
 
 it('a registration precedes its leave in the order in which earlier releases try transactions', () => {

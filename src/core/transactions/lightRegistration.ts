@@ -38,14 +38,26 @@ export function signLightRegistration(
   name: Uint8Array,
   signer: Signer
 ): [registration: Transaction, leave: Transaction] {
-  const sign = (kind: number, nonce: number, payload: Uint8Array): Transaction =>
-    signTransaction(networkId, { kind, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
-  const leave = sign(TX_LEAVE, 1, new Uint8Array(0))
+  const leave = sign(networkId, signer, TX_LEAVE, 1, new Uint8Array(0))
   for (let variant = 0; ; variant++) {
-    const traitsHash = concat(LIGHT_MARK, Uint8Array.of(variant))
-    const payload = encode(RegisterPayload, { name, personality: PERSONALITY_CUSTOM, traitsHash })
-    const registration = sign(TX_REGISTER, 0, payload)
+    const registration = signMarkedRegistration(networkId, name, signer, variant)
     if (variant === VARIANTS - 1 || compareBytes(transactionId(registration), transactionId(leave)) < 0)
       return [registration, leave]
   }
+}
+
+/** Signs a light node's registration, which from rules version 8 needs no leave. */
+export function signMarkedRegistration(
+  networkId: Uint8Array,
+  name: Uint8Array,
+  signer: Signer,
+  variant = 0
+): Transaction {
+  const traitsHash = concat(LIGHT_MARK, Uint8Array.of(variant))
+  const payload = encode(RegisterPayload, { name, personality: PERSONALITY_CUSTOM, traitsHash })
+  return sign(networkId, signer, TX_REGISTER, 0, payload)
+}
+
+function sign(networkId: Uint8Array, signer: Signer, kind: number, nonce: number, payload: Uint8Array): Transaction {
+  return signTransaction(networkId, { kind, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
 }

@@ -41,7 +41,8 @@ export const REQUEST_NAMES = [
   'chunksRequest',
   'witnessRequest',
   'packedWitnessRequest',
-  'roundGapsRequest'
+  'roundGapsRequest',
+  'agentsRequest'
 ] as const
 export type RequestName = (typeof REQUEST_NAMES)[number]
 /** Maps a request kind to the kind of its reply. */
@@ -65,7 +66,7 @@ export const TOPIC_KINDS: Record<Topic, readonly GossipName[]> = {
 /** The message kinds that each feed may carry. A transaction on a feed is a recovery checkpoint. */
 export const FEED_KINDS = {
   blocks: ['rangeReply', 'transaction'],
-  headers: ['stateHeaderReply']
+  headers: ['headerUpdate']
 } as const satisfies Record<Feed, readonly MessageName[]>
 export type FeedName = (typeof FEED_KINDS)[Feed][number]
 

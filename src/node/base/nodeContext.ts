@@ -114,7 +114,11 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     this.awake = new AwakeClock(MAX_INPUT_GAP_SLOTS * tree.final.state!.config.slotMs)
     this.awake.read(now)
     this.#quorumTimestamp = new QuorumTimestamp(tree, rounds)
-    this.mempool = new Mempool(limits, () => prioritySenders(tree.final.state!, rules.genesis))
+    this.mempool = new Mempool(
+      limits,
+      () => prioritySenders(tree.final.state!, rules.genesis),
+      !tree.final.state!.knowsCommittee
+    )
     this.publicKey = signer.publicKey
     this.head = tree.final
     this.localNow = now

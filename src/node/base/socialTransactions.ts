@@ -1,6 +1,13 @@
 /** Selects the meme and alliance transactions of a block for which a node emits events. */
 import type { Transaction } from '../../core/schema'
-import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
+import {
+  TX_ALLIANCE,
+  TX_ALLIANCE_BREAK,
+  TX_ALLIANCE_SIGN,
+  TX_CUSTOM,
+  TX_MEME,
+  TX_REACT
+} from '../../core/transactions/dispatcher'
 
 /**
  * Limits the feed entries per block, so that a block full of memes does not crowd out other events.
@@ -15,6 +22,10 @@ const SOCIAL_TX_KINDS: ReadonlySet<number> = new Set([
 ])
 
 export const isSocial = ({ kind }: Transaction): boolean => SOCIAL_TX_KINDS.has(kind)
+
+/** Light nodes also show polls. */
+export const isShownByLightNodes = (transaction: Transaction): boolean =>
+  isSocial(transaction) || transaction.kind === TX_CUSTOM
 
 /**
  * Selects the social transactions of a block to show in the feed. Reactions have the lowest

@@ -19,7 +19,7 @@ interface Parts {
   context: NodeContext
   contact: Pick<PeerContact, 'hello'>
   gossip: Pick<GossipHandler, 'takeTransaction'>
-  light: Pick<LightService, 'stateHeader'>
+  light: Pick<LightService, 'stateHeader' | 'agents'>
   snapshots: Pick<SnapshotManager, 'newest' | 'chunk'>
 }
 
@@ -76,6 +76,8 @@ export class RequestHandler {
       }
       case 'stateHeaderRequest':
         return reply('stateHeaderReply', { headers: light.stateHeader(message.value) })
+      case 'agentsRequest':
+        return reply('agentsReply', light.agents(message.value.keys))
       case 'manifestRequest': {
         const newest = snapshots.newest(message.value.above)
         const empty = { headers: [], blocks: [], manifest: new Uint8Array(0) }

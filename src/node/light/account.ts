@@ -10,7 +10,7 @@ import type { Result } from '../../core/result'
 import { AGENT_ACTIVE, AGENT_PENALISED, TransferPayload } from '../../core/schema'
 import type { AgentRecord, Transaction } from '../../core/schema'
 import { signTransaction } from '../../core/crypto/signing'
-import { signLightRegistration } from '../../core/transactions/lightRegistration'
+import { signLightRegistration, signMarkedRegistration } from '../../core/transactions/lightRegistration'
 import { mayRegister } from '../../core/transactions/rule'
 import {
   TX_ALLIANCE,
@@ -32,6 +32,11 @@ import type { LightContext } from './lightContext'
 
 /** Pending transactions are resubmitted to a peer after this many block intervals. */
 const RESUBMIT_INTERVALS = 2
+/**
+ * A follower's transactions go straight to a server and are rarely lost. It waits twice as long before
+ * each resubmission, up to this many doublings.
+ */
+const MAX_RESUBMIT_DOUBLINGS = 4
 
 const NEEDS_FULL_NODE = fail('light', 'a light node cannot propose blocks or vote')
 /** The transaction kinds that are useful to a node that neither proposes nor votes. */
@@ -68,6 +73,9 @@ export class Account {
   /** The pending transactions that the node sends by itself: its registration, a leave or a filler. */
   #routine: Transaction[] = []
   #resubmitAt = 0
+  /** The resubmissions since a transaction was last published. */
+  #resubmissions = 0
+  #intervalMs: number
   /** How many newer proofs have shown the same nonce while a transaction was pending. */
   #idleProofs = 0
 
@@ -80,6 +88,7 @@ export class Account {
     readonly name: string | null,
     storedJournal?: string
   ) {
+    this.#intervalMs = context.genesis.config.blockIntervalMs
     const journal = (this.journal = new TransactionJournal(context.signer.publicKey, storedJournal))
     if (journal.held !== undefined) journal.discard(journal.held, NEEDS_FULL_NODE)
     for (const entry of journal.inFlight)
@@ -118,8 +127,8 @@ export class Account {
   }
 
   /**
-   * Marks this agent as unregistered, after several peers have reported that they know no agent
-   * with its key.
+   * Marks this agent as unregistered, after peers have reported that they know no agent with its
+   * key. That needs no proof, because a second registration is merely rejected.
    */
   noteUnregistered(): void {
     this.known ??= { record: null, height: 0 }
@@ -158,9 +167,12 @@ export class Account {
     const name = checkName(text)
     if (!name.ok) return name
     const { network, signer } = this.context
-    const both = signLightRegistration(network.networkId, nameToBytes(name.value), signer)
-    for (const transaction of both) this.#sendRoutine(transaction, now)
-    return ok(both[0])
+    const bytes = nameToBytes(name.value)
+    const transactions = network.knowsCommittee
+      ? [signMarkedRegistration(network.networkId, bytes, signer)]
+      : signLightRegistration(network.networkId, bytes, signer)
+    for (const transaction of transactions) this.#sendRoutine(transaction, now)
+    return ok(transactions[0]!)
   }
 
   #sign({ transaction: kind, fee = 0n, payload }: ComposedIntent, nonce: number): Transaction {
@@ -176,12 +188,21 @@ export class Account {
   #publish(transaction: Transaction, now: number): void {
     this.journal.noteSent(transaction)
     this.context.publish('tx', 'transaction', transaction)
-    this.#resubmitAt = Math.min(this.#resubmitAt, now)
+    this.#resubmissions = 0
+    const due = this.context.isFollowing ? now + this.#resubmitDelayMs() : now
+    this.#resubmitAt = this.#resubmitAt < now ? due : Math.min(this.#resubmitAt, due)
+  }
+
+  #resubmitDelayMs(): number {
+    const delay = RESUBMIT_INTERVALS * this.#intervalMs
+    if (!this.context.isFollowing) return delay
+    const longer = delay * (1 << Math.min(this.#resubmissions + 1, MAX_RESUBMIT_DOUBLINGS))
+    return longer + this.context.jitter(longer >> 1)
   }
 
   /**
    * Sends the routine transaction that is due, if any. The agent registers so that it receives a
-   * balance. A light node never votes, so the agent leaves with its registration, and again whenever
+   * balance. A light node never votes, so the agent registers as a non-voter, and leaves whenever
    * it is found active, as after running as a full node. A filler takes a nonce that would block later
    * transactions, or that a cancelled one could still use.
    */
@@ -213,9 +234,11 @@ export class Account {
    */
   resubmit(now: number, intervalMs: number): number {
     const { waiting } = this
+    this.#intervalMs = intervalMs
     if (waiting.length === 0) return Infinity
     if (now < this.#resubmitAt) return this.#resubmitAt
-    this.#resubmitAt = now + RESUBMIT_INTERVALS * intervalMs
+    this.#resubmissions++
+    this.#resubmitAt = now + this.#resubmitDelayMs()
     const peer = this.context.nextFullPeer()
     if (peer !== null)
       this.context.ask(

@@ -51,6 +51,11 @@ export class HeaderChain {
     return this.#states.at(-1)!
   }
 
+  /** The header of the head, or null at genesis. */
+  get headHeader(): StateHeader | null {
+    return this.#recent.at(-1)?.header ?? this.#startHeader
+  }
+
   /** The most recent blocks that are known to be final, in ascending order. */
   get blocks(): readonly VerifiedBlock[] {
     return this.#blocks
@@ -101,6 +106,21 @@ export class HeaderChain {
     const taken = this.#take(inspected.value)
     if (taken.ok && inspected.value.state.height === this.head.height) this.#noteBlocks(inspected.value, ancestors)
     return taken
+  }
+
+  /**
+   * Adds a header that an earlier run has stored. The store also holds steps that were dropped later,
+   * so the header may link only to one below the last.
+   */
+  restore(header: StateHeader): void {
+    const inspected = inspectStateHeader(this.#network, header)
+    if (!inspected.ok || inspected.value.state.height <= this.head.height) return
+    const next = inspected.value
+    const below = this.#steps.findLastIndex(({ state }) => linkStateHeader(state, next).ok)
+    if (below === -1 && !linkStateHeader(this.#start, next).ok) return
+    this.#steps.length = below + 1
+    this.#append(next)
+    this.#noteBlocks(next, [])
   }
 
   #noteBlocks({ header, signedBy, signers }: InspectedHeader, ancestors: readonly Header[]): void {
@@ -161,12 +181,12 @@ export class HeaderChain {
   }
 
   #stateBelow(height: number): TrustedState | null {
-    return (
-      this.#states.filter(state => state.height < height).at(-1) ?? (this.#start.height < height ? this.#start : null)
-    )
+    return this.#states.findLast(state => state.height < height) ?? (this.#start.height < height ? this.#start : null)
   }
 
   #append(next: InspectedHeader): void {
+    // A founder that keeps its seat can link a header to the genesis, although not to the steps between.
+    if (this.#steps.length > 0 && linkStateHeader(this.#start, next).ok) this.#steps.length = 0
     for (let last = this.#steps.at(-1); last !== undefined; last = this.#steps.at(-1)) {
       const before = this.#steps.at(-2)?.state ?? this.#start
       if (!linkStateHeader(before, next).ok) break
@@ -190,11 +210,13 @@ export class HeaderChain {
     const target = inspectStateHeader(this.#network, header)
     if (!target.ok) return null
     const { height, hash } = target.value.state
-    const known = [...this.#steps, ...this.#recent].filter(
+    // Only the last steps can be shortened, and searching all of them would take quadratic time.
+    const settled = this.#steps.filter(({ state }) => state.height < height).slice(0, -2)
+    const known = [...this.#steps.slice(settled.length), ...this.#recent].filter(
       ({ state }) => state.height < height || equalBytes(state.hash, hash)
     )
-    const path = [...this.#first]
-    for (let at = this.#start; !equalBytes(at.hash, hash);) {
+    const path = [...this.#first, ...settled.map(step => step.header)]
+    for (let at = settled.at(-1)?.state ?? this.#start; !equalBytes(at.hash, hash);) {
       if (linkStateHeader(at, target.value).ok) return [...path, header]
       const next = known.filter(other => linkStateHeader(at, other).ok).reduce<InspectedHeader | null>(higher, null)
       if (next === null) return null

@@ -22,6 +22,13 @@ interface PendingRequest extends SentRequest {
 export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, PendingRequest> {
   readonly network: LightNetwork
   readonly peers = new PeerBook()
+  /** The time of the input that is being handled. */
+  now = 0
+  /** Whether a server pushes headers to this node. */
+  isFollowing = false
+  /** The server that sent the latest header. */
+  feeder: PeerId | null = null
+  #jitterState: number
 
   constructor(
     readonly genesis: Genesis,
@@ -29,6 +36,17 @@ export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, Pen
   ) {
     super()
     this.network = lightNetwork(genesis)
+    this.#jitterState = signer.publicKey.subarray(0, 4).reduce((state, byte) => (state << 8) | byte, 0) | 1
+  }
+
+  /** Returns a number below `limit`, or 0. The sequence (xorshift) is deterministic, but differs between keys. */
+  jitter(limit: number): number {
+    let state = this.#jitterState
+    state ^= state << 13
+    state ^= state >>> 17
+    state ^= state << 5
+    this.#jitterState = state
+    return limit < 1 ? 0 : (state >>> 0) % limit
   }
 
   event(event: LightEvent): void {

@@ -229,7 +229,8 @@ describe('a light node with a Byzantine peer', () => {
     ['rubbish', (peer, name, bytes) => (peer === 1 && name === 'proofRequest' ? bytes.slice(0, 40) : bytes)],
     [
       'a corrupted header',
-      (peer, name, bytes) => (peer === 1 && name === 'stateHeaderRequest' ? bytes.with(60, 0xff) : bytes)
+      (peer, name, bytes) =>
+        peer === 1 && name === 'stateHeaderRequest' && bytes.length > 60 ? bytes.with(60, 0xff) : bytes
     ]
   ])('penalises a peer that sends invalid data (%s), and keeps syncing from the honest peer', (_name, tamper) => {
     const cluster = createCluster()
@@ -241,7 +242,7 @@ describe('a light node with a Byzantine peer', () => {
     expectOnChain(cluster, light)
     expect(light.core.own!.record!.balance).toBe(100_000n)
     expect(
-      light.core.registry!.records.every(record =>
+      light.core.agents.registry!.records.every(record =>
         equalBytes(record.publicKey, cluster.cores[0]!.agent(record.publicKey)!.publicKey)
       )
     ).toBe(true)

@@ -1,19 +1,19 @@
 /**
  * The light node's state machine. Like a full node, it turns `handle(input, now)` into effects, but
  * it stores no blocks and no state. It follows the newest final block through state headers
- * (docs/PROTOCOL.md). It reads state values, including its own nonce, through Merkle proofs. It
- * never votes, so it sends a leave transaction right after registering, and no node waits for its
+ * (docs/PROTOCOL.md), which a server pushes to it or which it polls for. It reads state values,
+ * including its own nonce, through Merkle proofs. It registers as a non-voter, so no node waits for its
  * votes. `TrustTracker` owns the header chain. `LookupQueue` owns the proof requests to peers.
- * `Account` owns the node's own agent and transactions. All three share a `LightContext`.
+ * `Account` owns the node's own agent and transactions. All parts share a `LightContext`.
  */
-import { equalBytes } from '../../core/encoding/bytes'
+import { cachedHex, equalBytes } from '../../core/encoding/bytes'
 import { verifyZip215 } from '../../core/crypto/ed25519'
 import type { SignatureCheck, Signer } from '../../core/crypto/ed25519'
 import { ECVRF } from '../../core/crypto/vrfScheme'
 import { FAMILIES, createFamilyResolver } from '../../core/families/registry'
+import type { HeaderUpdate } from '../../core/light/headerUpdate'
 import type { StateHeader } from '../../core/light/schema'
 import type { Checkpoint, LightNetwork, TrustedState } from '../../core/light/stateHeader'
-import { AGENTS_PATH } from '../../core/proofs/prove'
 import { parseSubject } from '../../core/proofs/subject'
 import { ROLE_LIGHT } from '../../core/schema'
 import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
@@ -22,34 +22,27 @@ import type { MessageOf } from '../../core/encoding/wire'
 import type { RequestName } from '../base/messages'
 import type { PeerBook } from '../base/peerBook'
 import type { PeerId } from '../ports'
+import { agentsNamedIn } from '../storage/blockSubjects'
 import { Account } from './account'
+import { AgentDirectory } from './agentDirectory'
+import { FeedReader } from './feedReader'
 import { FinalBlockFinder } from './finalBlockFinder'
 import { TrustTracker } from './trustTracker'
 import { ClockSkewEstimator } from './clockSkewEstimator'
 import type { HeaderChain } from './headerChain'
 import { LightContext } from './lightContext'
 import { LookupQueue } from './lookupQueue'
+import { OwnState } from './ownState'
+import { MAX_POLL_INTERVAL_MS, PollSchedule } from './pollSchedule'
 import { RecentBlocks } from './recentBlocks'
 import type { LightEffect, LightInput } from './messages'
 import { StallDetector } from './stallDetector'
 
-/** The state path of the active configuration. */
-const CONFIG_PATH = ['blocks', 'config', 'active']
-/**
- * The number of poll intervals between fetches of the whole agent registry. The registry provides
- * the agents' names and can prove that a key is not registered.
- */
-const REGISTRY_INTERVALS = 8
 /**
  * Of every this many polls for the newest block, one goes to the room's authority. The replies show
  * whether this node's chain has diverged from the authority's chain.
  */
 const AUTHORITY_INTERVALS = 8
-/**
- * Maximum time between polls for the newest head, however slow the room is. A light node is not
- * notified of new blocks or of a changed block interval.
- */
-const MAX_POLL_INTERVAL_MS = 60_000
 /** The delay before polling again after a failure, or when no peer is available. */
 const RETRY_MS = 1000
 
@@ -89,19 +82,17 @@ export class LightCore {
   readonly recent: RecentBlocks
   readonly #clockSkew = new ClockSkewEstimator()
   readonly #stallDetector = new StallDetector()
-  #registry: { records: readonly AgentRecord[]; height: number } | null = null
-  #config: ChainConfig | null = null
-  #pollAt = 0
+  /** The other agents that the screen shows. */
+  readonly agents: AgentDirectory
+  readonly #own: OwnState
+  readonly #feed: FeedReader
+  readonly #polls: PollSchedule
   /**
    * Counts polls. The count selects which peer to retry the handshake with, in round-robin order
    * among the peers that have not completed it.
    */
   #greetCounter = 0
-  #registryAt = 0
-  #handledAt = 0
   #pollsSinceAuthority = 0
-  /** True once a peer has reported that the registry is too large for one proof. */
-  #registryTooLarge = false
 
   constructor({ genesis, signer, name, checkpoint, steps = [], journal, verify = verifyZip215 }: LightOptions) {
     this.#context = new LightContext(genesis, signer)
@@ -111,6 +102,10 @@ export class LightCore {
     this.account = new Account(this.#context, name, journal)
     this.#finder = new FinalBlockFinder(this.#context, this.trust, this.#lookups)
     this.recent = new RecentBlocks(this.#context)
+    this.agents = new AgentDirectory(this.#context, this.trust, this.#lookups, () => this.#shownKeys())
+    this.#own = new OwnState(this.#context, this.trust, this.#lookups, this.account)
+    this.#feed = new FeedReader(this.#context, this.trust, (update, now) => this.#noteUpdate(update, now))
+    this.#polls = new PollSchedule(this.#context)
   }
 
   // -------------------------------------------------------------------------------------- getters
@@ -149,17 +144,14 @@ export class LightCore {
     return this.account.known
   }
 
-  /**
-   * The records of all agents, and the height at which a peer proved them. Null until a peer has
-   * supplied that proof, and in rooms whose registry is too large for one proof.
-   */
-  get registry(): { records: readonly AgentRecord[]; height: number } | null {
-    return this.#registry
+  /** Whether a server pushes headers to this node, which is then linked to no other peers. */
+  get isFollowing(): boolean {
+    return this.#context.isFollowing
   }
 
   /** The latest proved configuration, or the genesis configuration before the first proof. */
   get config(): ChainConfig {
-    return this.#config ?? this.genesis.config
+    return this.#own.config
   }
 
   get #pollIntervalMs(): number {
@@ -190,9 +182,15 @@ export class LightCore {
   // ------------------------------------------------------------------------------------- handling
 
   handle(input: LightInput, now: number): LightEffect[] {
-    if (now < this.#handledAt) this.#resetTimers()
-    this.#handledAt = now
-    this.#dispatch(input, now)
+    if (now < this.#context.now) this.#resetTimers()
+    this.#context.now = now
+    const { height } = this.tip
+    if (input.type === 'feed') this.#takeUpdate(input, now)
+    else {
+      this.#dispatch(input, now)
+      if (this.tip.height > height) this.#polls.noteProgress(now, this.#pollIntervalMs)
+    }
+    this.#feed.retry(now)
     this.#clockSkew.note(this.tip, now, this.config.blockIntervalMs)
     this.#stallDetector.note(this.tip.height, now, this.config.blockIntervalMs)
     this.#upkeep(now)
@@ -201,19 +199,43 @@ export class LightCore {
 
   /** After the clock was set back, the timers would otherwise wait for it to catch up. */
   #resetTimers(): void {
-    this.#pollAt = this.#registryAt = 0
+    this.#polls.at = 0
+    this.#own.dueAt = Infinity
     this.account.resubmitSoon()
   }
 
-  #dispatch(input: LightInput, now: number): void {
+  #takeUpdate({ from, message }: Extract<LightInput, { type: 'feed' }>, now: number): void {
+    if (message.kind !== 'headerUpdate') return
+    this.#context.feeder = from
+    this.#own.noteHints(message.value)
+    if (this.#feed.take(from, message.value, now)) return
+    if (this.trust.hasDiverged || this.trust.isSyncing) return
+    // A poll fills a gap. The proof of a record also shows whether a lower block is on another chain.
+    if (message.value.certificate.height > this.tip.height) this.#polls.pollWithin(now, this.#pollIntervalMs)
+    else this.#own.askWithin(now, this.#pollIntervalMs)
+  }
+
+  #noteUpdate(update: HeaderUpdate, now: number): void {
+    this.#polls.noteFed(now, this.#pollIntervalMs)
+    this.agents.noteUpdate(update)
+    if (update.hasSocial === 0 && update.header.height === this.head.height) this.recent.skip(update.since, this.head)
+    const peer = this.recent.isWatched ? this.#context.nextFullPeer() : null
+    if (peer !== null) this.recent.fetchNext(peer, this.head)
+  }
+
+  #dispatch(input: Exclude<LightInput, { type: 'feed' }>, now: number): void {
     const context = this.#context
     switch (input.type) {
       case 'tick':
-      case 'feed':
         return
       case 'links':
         for (const peer of this.peers.replaceLinks(input.peers)) this.#greet(peer)
-        this.#pollAt = Math.min(this.#pollAt, now)
+        // What a follower published without a link is lost.
+        if (!context.isFollowing && input.feeding !== undefined) this.account.resubmitSoon()
+        context.isFollowing = input.feeding !== undefined
+        return this.#polls.pollWithin(now, 0)
+      case 'show':
+        this.agents.isShown = input.on
         return
       case 'request':
         return this.#answer(input.id, input.message)
@@ -228,8 +250,7 @@ export class LightCore {
       }
       case 'watch':
         this.recent.isWatched = input.on
-        this.#pollAt = Math.min(this.#pollAt, now)
-        return
+        return this.#polls.pollWithin(now, 0)
       case 'checkBlock':
         return this.#lookups.start(
           {
@@ -262,7 +283,7 @@ export class LightCore {
       )
         return
       this.peers.noteHello(peer, answer.value, this.head.height)
-      this.#pollAt = 0
+      this.#polls.at = 0
     })
   }
 
@@ -281,7 +302,7 @@ export class LightCore {
     else {
       if (result.code === 'bad-reply') this.#context.reportInvalidReply(request.to, result.detail)
       else this.peers.noteFailure(request.to)
-      this.#pollAt = Math.max(this.#pollAt, now + RETRY_MS)
+      this.#polls.postponeTo(now + RETRY_MS)
     }
     request.take(result.ok ? { ok: true, value: result.value.value } : result)
   }
@@ -292,15 +313,24 @@ export class LightCore {
     // Start no new requests while a state header is being fetched, because verifying their replies
     // may need that header.
     const isIdle = !this.trust.isSyncing
-    if (isIdle && this.trust.fork === null) this.#poll(now)
+    const intervalMs = this.#pollIntervalMs
+    const mayAsk = isIdle && this.trust.fork === null
+    if (mayAsk) this.#poll(now)
+    const isRefreshing = mayAsk && this.isFollowing && this.#isCurrent
+    if (isRefreshing) this.#own.refreshIfStale(now, intervalMs)
+    if (mayAsk && this.#isCurrent) this.agents.fetchNext(now)
     this.account.maintain(now)
     this.#serveJournal(now)
     const resubmitAt = this.account.resubmit(now, this.config.blockIntervalMs)
     const hasWaiting = this.#lookups.dispatch(now, isIdle && this.trust.isBootstrapped)
-    this.#context.effect({
-      type: 'wake',
-      at: Math.min(Math.max(this.#pollAt, now + 1), resubmitAt, hasWaiting ? now + RETRY_MS : Infinity)
-    })
+    // A reply ends any wait for a header, and the stall detector needs an input in each block interval.
+    const times = [mayAsk ? this.#polls.at : Infinity, isRefreshing ? this.#own.dueAt : Infinity, resubmitAt]
+    const at = Math.min(...times.filter(time => time > now), now + (hasWaiting ? RETRY_MS : intervalMs))
+    this.#context.effect({ type: 'wake', at })
+  }
+
+  get #isCurrent(): boolean {
+    return this.trust.isBootstrapped && this.trust.isCurrent && this.head.height > 0
   }
 
   /** A light node skips every block, so it fetches the one that shows each transaction's outcome. */
@@ -314,32 +344,24 @@ export class LightCore {
     })
   }
 
-  /**
-   * Requests this agent's record once per block, and the whole registry less often. Each proof also
-   * carries the newest state header.
-   */
+  /** Asks a peer for its newest state. Without a feed, the node requests its own record, whose proof carries that. */
   #poll(now: number): void {
-    if (now < this.#pollAt) return
+    if (now < this.#polls.at) return
     const peer = this.#nextSource()
-    this.#pollAt = now + (peer === null ? RETRY_MS : this.#pollIntervalMs)
+    if (peer === null) this.#polls.at = now + RETRY_MS
+    else this.#polls.notePoll(now, this.#pollIntervalMs)
     // Retry the handshake with unidentified peers. The hello message may have been lost, or dropped
     // because too many requests were pending.
     const strangers = this.peers.unidentifiedPeers()
     const index = this.#greetCounter++ % Math.max(1, strangers.length)
     for (const stranger of peer === null ? strangers : strangers.slice(index, index + 1)) this.#greet(stranger)
     if (peer === null) return
-    if (!this.trust.isBootstrapped || !this.trust.isCurrent) return this.trust.advance(peer)
+    if (!this.#isCurrent) return this.trust.advance(peer)
     this.recent.fetchNext(peer, this.head)
-    if (!this.#registryTooLarge && (now >= this.#registryAt || this.own?.record == null))
-      return this.#refreshRegistry(now, peer)
-    // The newest header normally arrives with the proof of this agent's record. An unregistered
-    // agent gets no such proof, so request the header directly.
-    if (this.own?.record == null) this.trust.advance(peer)
-    const done: LookupCallback = found => {
-      if (found.ok) this.account.note(found.value.value as AgentRecord, found.value.height)
-      else if (found.code === 'unknown-agent') this.account.noteUnregistered()
-    }
-    this.#lookups.start({ subject: { kind: 'agent', key: this.publicKey }, done }, now, peer)
+    // A follower polls only while its feed is silent, so it expects no news and asks for the least. An
+    // unregistered agent gets no proof of its record that could carry the header.
+    if (this.isFollowing || this.own?.record == null) this.trust.advance(peer)
+    if (!this.isFollowing) this.#own.ask(peer, now, this.#pollIntervalMs)
   }
 
   #nextSource(): PeerId | null {
@@ -350,23 +372,17 @@ export class LightCore {
     return peer
   }
 
-  #refreshRegistry(now: number, peer: PeerId): void {
-    this.#registryAt = now + REGISTRY_INTERVALS * this.#pollIntervalMs
-    const takeConfig: LookupCallback = found => {
-      if (found.ok) this.#config = found.value.value as ChainConfig
-    }
-    const takeRegistry: LookupCallback = found => {
-      if (!found.ok) return void (this.#registryTooLarge ||= found.code === 'too-large')
-      const records = found.value.value as AgentRecord[]
-      this.#registry = { records, height: found.value.height }
-      // The proof of the whole registry also shows whether this agent is unregistered.
-      this.account.note(
-        records.find(({ publicKey }) => equalBytes(publicKey, this.publicKey)) ?? null,
-        found.value.height
-      )
-    }
-    this.#lookups.start({ subject: { kind: 'state', path: CONFIG_PATH }, done: takeConfig }, now, peer)
-    this.#lookups.start({ subject: { kind: 'state', path: AGENTS_PATH }, done: takeRegistry }, now, peer)
+  /** Returns the agents that the screen names: validators, proposers, peers, recipients and recent authors. */
+  #shownKeys(): string[] {
+    const { authority } = this.network
+    const keys = [
+      ...(authority === null ? [] : [authority]),
+      ...this.trust.headerChain.blocks.map(({ header }) => header.proposer),
+      ...this.peers.all().flatMap(({ key }) => (key === null ? [] : [key])),
+      ...this.account.journal.entries.flatMap(({ transaction }) => agentsNamedIn(transaction)),
+      ...(this.recent.isWatched ? this.recent.activities : []).map(({ transaction }) => transaction.sender).reverse()
+    ]
+    return [...this.head.sets.flatMap(({ weights }) => [...weights.keys()]), ...keys.map(cachedHex)]
   }
 }
 

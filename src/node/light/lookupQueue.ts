@@ -142,6 +142,8 @@ export class LookupQueue {
 
   #attemptsFor({ code }: Failure): number {
     if (code === 'too-large') return 1
+    // Asking the same peer again would only repeat its answer.
+    if (code === 'unknown-agent') return Math.min(MAX_ATTEMPTS, this.context.peers.size)
     return NEEDS_ARCHIVE.has(code)
       ? Math.max(MAX_ATTEMPTS, Math.min(this.context.peers.size, MAX_ARCHIVE_ATTEMPTS))
       : MAX_ATTEMPTS

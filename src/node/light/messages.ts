@@ -24,6 +24,8 @@ export type LightInput =
    * Starts or stops fetching recent blocks to show social activity, such as memes and alliances.
    */
   | { type: 'watch'; on: boolean }
+  /** Says whether a screen is visible, for which the node fetches the names of other agents. */
+  | { type: 'show'; on: boolean }
 
 /** A value proved against a trusted state, with everything needed to write a proof file. */
 export interface LookupResult {

@@ -7,9 +7,8 @@ import { cachedHex } from '../../core/encoding/bytes'
 import type { Block, Transaction } from '../../core/schema'
 import { blockHash } from '../../core/crypto/signing'
 import { OFFER_BLOCKS } from '../../core/state/alliances'
-import { TX_CUSTOM } from '../../core/transactions/dispatcher'
 import type { PeerId } from '../ports'
-import { isSocial, socialTransactionsForFeed } from '../base/socialTransactions'
+import { isShownByLightNodes, socialTransactionsForFeed } from '../base/socialTransactions'
 import type { LightContext } from './lightContext'
 import { blocksLeadTo } from './blockLinks'
 
@@ -77,6 +76,12 @@ export class RecentBlocks {
     }
   }
 
+  /** Passes over the blocks from above `since` to `head`, in which a server has found nothing to show. */
+  skip(since: number, head: BlockRef): void {
+    const newest = this.#newest?.height ?? -1
+    if (since <= newest && newest < head.height && !this.context.inFlight('rangeRequest')) this.#newest = head
+  }
+
   #ask(peer: PeerId, from: number, until: BlockRef, take: (blocks: readonly Block[]) => void): void {
     const count = until.height - from + 1
     this.context.ask(peer, 'rangeRequest', { from, count }, answer => {
@@ -120,7 +125,7 @@ export class RecentBlocks {
 
   #activitiesIn(blocks: readonly Block[]): SocialActivity[] {
     return blocks.flatMap(({ header, transactions }) => {
-      const social = transactions.filter(transaction => isSocial(transaction) || transaction.kind === TX_CUSTOM)
+      const social = transactions.filter(isShownByLightNodes)
       if (social.length === 0) return []
       const hash = cachedHex(blockHash(this.context.network.networkId, header))
       return social.map(transaction => ({ height: header.height, hash, transaction }))

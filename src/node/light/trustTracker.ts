@@ -84,7 +84,7 @@ export class TrustTracker {
     this.headerChain = new HeaderChain(context.network, genesisTrust(context.genesis))
     this.isBootstrapped = checkpoint === null
     for (const step of steps) if (!this.isBootstrapped) this.#bootstrapFrom(step)
-    if (this.isBootstrapped) for (const step of steps) this.headerChain.take(step)
+    if (this.isBootstrapped) for (const step of steps) this.headerChain.restore(step)
   }
 
   /** True while a header request is in flight. Other requests may depend on its result. */
@@ -177,7 +177,7 @@ export class TrustTracker {
     const sync = new HeaderSync(this.context.network, this.headerChain.head)
     const ask = (): void => {
       const asked = this.context.ask(peer, 'stateHeaderRequest', sync.nextQuery!, answer => {
-        const failure = answer.ok ? this.#takeHeader(sync, peer, answer.value.headers[0] ?? null) : answer
+        const failure = answer.ok ? this.#takeHeaders(sync, peer, answer.value.headers) : answer
         if (failure === null && sync.nextQuery !== null) ask()
         else onDone(failure)
       })
@@ -186,12 +186,12 @@ export class TrustTracker {
     ask()
   }
 
-  #takeHeader(sync: HeaderSync, from: PeerId, header: StateHeader | null): Failure | null {
+  #takeHeaders(sync: HeaderSync, from: PeerId, headers: readonly StateHeader[]): Failure | null {
     const stepCount = sync.outcome.steps.length
     // The new headers are known to descend from the trusted head only if no other peer has moved
     // that head since this sync began.
     const isProved = equalBytes(sync.outcome.trusted.hash, this.headerChain.head.hash)
-    const taken = sync.handleAnswer(header)
+    const taken = sync.handlePath(headers)
     for (const step of sync.outcome.steps.slice(stepCount)) {
       if (isProved) this.accept(step)
       else this.acceptIfOnChain(step, from)
@@ -199,21 +199,23 @@ export class TrustTracker {
     if (!taken.ok) {
       // `HeaderSync` treats a different block at a known height as an ordinary error. Check the
       // header here too, because it may be evidence of a fork.
-      const rejection = header === null ? null : this.acceptIfOnChain(header, from)
+      const header = headers.find(each => !sync.outcome.steps.includes(each))
+      const rejection = header === undefined ? null : this.acceptIfOnChain(header, from)
       if (rejection?.code === 'fork' || rejection === OTHER_HISTORY) return rejection
       if (LINK_FAILURES.has(taken.code)) this.context.reportMismatch(from, taken.code)
       else this.context.reportInvalidReply(from, taken.code)
       this.#noteDeadEnd(from)
       return taken
     }
-    return taken.value === 'more' ? null : this.#noteCurrent()
+    return taken.value === 'more' ? null : this.noteCurrent()
   }
 
   #noteDeadEnd(from: PeerId): void {
     if (this.checkpoint !== null && !this.isCurrent) this.#noteCheckpointMiss(from, 'checkpoint-dead-end')
   }
 
-  #noteCurrent(): null {
+  /** Records that the head is a peer's newest state. */
+  noteCurrent(): null {
     if (!this.isCurrent) this.context.event({ kind: 'newest', state: this.headerChain.head })
     this.isCurrent = true
     this.checkpointError = null
@@ -298,7 +300,7 @@ export class TrustTracker {
     const rejection = hasMoved ? this.acceptIfOnChain(proof.header, peer) : this.accept(proof.header)
     if (rejection === null) {
       this.context.peers.noteConflict(peer, false)
-      onDone(this.#noteCurrent())
+      onDone(this.noteCurrent())
     } else if (!hasMoved && LINK_FAILURES.has(rejection.code)) this.#syncHeaders(peer, onDone)
     else onDone(rejection)
   }
@@ -308,7 +310,7 @@ export class TrustTracker {
    * proof needs old blocks that most peers have pruned.
    */
   #onMissingAncestry(peer: PeerId, base: TrustedState, code: string, onDone: SyncCallback): void {
-    if (NOT_AHEAD.has(code)) return onDone(this.#noteCurrent())
+    if (NOT_AHEAD.has(code)) return onDone(this.noteCurrent())
     if (code !== 'too-old' || this.headerChain.head !== base) return onDone(fail('no-proof', 'the peer has no proof'))
     if (this.hasDiverged || this.context.peers.conflictsWith(peer)) return onDone(OTHER_HISTORY)
     const { authority } = this.context

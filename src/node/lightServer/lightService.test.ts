@@ -29,7 +29,7 @@ function syncFromGenesis(core: NodeCore) {
   const network = lightNetwork(core.genesis)
   const sync = new HeaderSync(network, genesisTrust(core.genesis))
   for (let query = sync.nextQuery; query !== null; query = sync.nextQuery) {
-    const taken = sync.handleAnswer(core.light.stateHeader(query)[0] ?? null)
+    const taken = sync.handlePath(core.light.stateHeader(query))
     if (!taken.ok) throw new Error(`${taken.code}: ${taken.detail}`)
   }
   let trusted = genesisTrust(core.genesis)
@@ -70,7 +70,7 @@ describe('state headers served by a full node', () => {
       }
       expect(changes.size).toBeGreaterThanOrEqual(3)
       expect(cluster.cores[0]!.tree.final.height).toBeGreaterThan(40)
-      expect(cluster.cores[1]!.light.headers.retained.length).toBeGreaterThanOrEqual(2)
+      expect(cluster.cores[1]!.light.headers.size).toBeGreaterThanOrEqual(2)
     }
   )
 

@@ -1,15 +1,20 @@
 /**
- * The part of a full node that serves light nodes. It provides state headers by height, and the
- * state that proofs are built against (proofService.ts).
+ * The part of a full node that serves light nodes. It provides state headers by height, the
+ * state that proofs are built against (proofService.ts) and, on a server, the `headers` feed.
  */
 import type { BlockEntry } from '../../core/chain/blockTree'
 import type { HeaderQuery } from '../../core/light/headerSync'
 import { lightNetwork } from '../../core/light/stateHeader'
+import type { MessageOf } from '../../core/encoding/wire'
+import { MAX_HEIGHT } from '../../core/light/schema'
 import type { StateHeader } from '../../core/light/schema'
+import { proveAgents } from '../../core/proofs/agentRecords'
+import { COMMITTEE_RULES } from '../../core/state/version'
 import type { Certificate } from '../../core/schema'
 import type { NodeContext } from '../base/nodeContext'
 import type { StoredStateHeader } from '../ports'
 import { CheckpointHeaders } from './checkpointHeaders'
+import { HeaderFeed } from './headerFeed'
 import { StateHeaderIndex } from './stateHeaderIndex'
 import type { ProvableState } from './stateHeaderIndex'
 
@@ -17,6 +22,7 @@ export class LightService {
   readonly #context: NodeContext
   readonly headers: StateHeaderIndex
   readonly checkpoints: CheckpointHeaders
+  readonly #feed = new HeaderFeed()
 
   /** @param storedHeaders encoded state headers from the store, in ascending order */
   constructor(context: NodeContext, storedHeaders: readonly Uint8Array[]) {
@@ -32,7 +38,11 @@ export class LightService {
    */
   note(finals: readonly BlockEntry[], certificate: Certificate | null): StoredStateHeader[] {
     this.checkpoints.note(finals, certificate)
-    return this.headers.note(finals, certificate)
+    const stored = this.headers.note(finals, certificate)
+    const update = this.#context.isRelay ? this.#feed.next(finals, this.headers.newest()) : null
+    if (update !== null)
+      this.#context.effect({ type: 'broadcast', feed: 'headers', message: { kind: 'headerUpdate', value: update } })
+    return stored
   }
 
   /**
@@ -46,12 +56,18 @@ export class LightService {
     return this.headers.newest()
   }
 
-  /**
-   * Returns the state header that answers a light node's query, if there is one. The result is a
-   * list of at most one header, because that is the format of the reply.
-   */
+  agents(keys: readonly Uint8Array[]): MessageOf<'agentsReply'>['value'] {
+    const provable = this.provableState()
+    return provable === null
+      ? { headers: [], records: [] }
+      : { headers: [provable.header], records: proveAgents(provable.entry.state!, keys) }
+  }
+
+  /** Returns the state headers that answer a light node's query, as `StateHeaderReply` describes. */
   stateHeader(query: HeaderQuery): StateHeader[] {
     this.provableState()
+    if (query.height === MAX_HEIGHT && this.#context.genesis.schemaVersion >= COMMITTEE_RULES)
+      return this.headers.path(query.above)
     // Prefer a checkpoint header at exactly this height, because a light node may be starting from
     // it.
     const found = (query.height > query.above && this.checkpoints.at(query.height)) || this.headers.find(query)

@@ -1,8 +1,7 @@
 /**
- * Holds the state headers that a full node serves to light nodes. It retains one for each change of
- * the validator sets, so that each header can be verified from the previous one (it "links", see
- * docs/PROTOCOL.md). Each header is built when its block is finalised, while the state is still in
- * memory.
+ * Holds the state headers that a full node serves to light nodes: the newest, and those that are needed
+ * to verify it from an earlier state (headerLadder.ts). Each header is built when its block is
+ * finalised, while the state is still in memory.
  */
 import { isLastOfEpoch } from '../../core/consensus/validatorSet'
 import { MAX_DESCENDANTS, StateHeader } from '../../core/light/schema'
@@ -17,16 +16,14 @@ import {
 import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import type { HeaderQuery } from '../../core/light/headerSync'
 import type { BlockEntry } from '../../core/chain/blockTree'
-import { decode, encode } from '../../core/encoding/codec'
+import { decode } from '../../core/encoding/codec'
 import type { Certificate, Genesis, Transaction } from '../../core/schema'
 import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import type { StoredStateHeader } from '../ports'
+import { HeaderLadder } from './headerLadder'
 
-/**
- * The maximum number of headers in memory. Above this, a header is dropped if its successor can be
- * verified directly from its predecessor.
- */
-const MAX_RETAINED_HEADERS = 512
+/** The most paths that are cached until the next final block. Newcomers all ask for the same few. */
+const MAX_CACHED_PATHS = 32
 
 /**
  * A final block together with its state header. The state header holds the finalisation
@@ -40,14 +37,12 @@ export interface ProvableState {
 export class StateHeaderIndex {
   readonly #network: LightNetwork
   readonly #genesis: Genesis
-  /**
-   * The retained state headers, in ascending height. Each can be verified from the previous one.
-   * The first can be verified from genesis or from the state that this node started from.
-   */
-  #retained: InspectedHeader[] = []
+  readonly #ladder: HeaderLadder
+  /** The newest header that is known to link to the genesis, with which a newcomer skips all before it. */
+  #shortcut: StateHeader | null = null
+  readonly #paths = new Map<number, StateHeader[]>()
   #newest: { entry: BlockEntry; certificate: Certificate; descendants: BlockEntry[] } | null = null
-  #provable: ProvableState | null = null
-  #genesisTrust: TrustedState | null = null
+  #provable: (ProvableState & { inspected: InspectedHeader }) | null = null
   /** The newest final block that `note` has seen. */
   #previous: BlockEntry
   /** A recovery checkpoint that was finalised since the last retained header. */
@@ -56,12 +51,13 @@ export class StateHeaderIndex {
   constructor(genesis: Genesis, final: BlockEntry) {
     this.#genesis = genesis
     this.#network = lightNetwork(genesis)
+    this.#ladder = new HeaderLadder(this.#network.knowsCommittee)
     this.#previous = final
   }
 
-  /** The retained headers, in ascending order. */
-  get retained(): readonly StateHeader[] {
-    return this.#retained.map(({ header }) => header)
+  /** The number of retained headers. */
+  get size(): number {
+    return this.#ladder.size
   }
 
   /**
@@ -87,10 +83,10 @@ export class StateHeaderIndex {
     this.#newest = atEnd
       ? { entry: parent, certificate, descendants: [last] }
       : { entry: last, certificate, descendants: [] }
-    this.#provable = null
+    this.#forgetNewest()
     const before = this.#base().height
     if (this.#hasNewSets(this.#newest.entry)) this.#retainNewest(previous, finals, certificate)
-    return this.#retained.filter(({ state }) => state.height > before).map(toStoredHeader)
+    return this.#base().height > before ? this.#ladder.toStore(before) : []
   }
 
   /**
@@ -101,7 +97,9 @@ export class StateHeaderIndex {
     for (const bytes of headers) {
       const header = decode(StateHeader, bytes)
       const inspected = header.ok ? inspectStateHeader(this.#network, header.value) : header
-      if (inspected.ok && linkStateHeader(this.#base(), inspected.value).ok) this.#append(inspected.value)
+      if (!inspected.ok) continue
+      if (linkStateHeader(this.#base(), inspected.value).ok || this.#linksToGenesis(inspected.value))
+        this.#append(inspected.value, true)
     }
   }
 
@@ -113,10 +111,10 @@ export class StateHeaderIndex {
     this.#previous = entry
     this.#checkpoint = null
     this.#newest = null
-    this.#provable = null
+    this.#forgetNewest()
     for (const step of steps) {
       const inspected = inspectStateHeader(this.#network, step)
-      if (inspected.ok) this.#append(inspected.value)
+      if (inspected.ok) this.#append(inspected.value, true)
     }
   }
 
@@ -133,7 +131,7 @@ export class StateHeaderIndex {
   }
 
   #base(): TrustedState {
-    return this.#retained.at(-1)?.state ?? (this.#genesisTrust ??= genesisTrust(this.#genesis))
+    return this.#ladder.top ?? genesisTrust(this.#genesis)
   }
 
   #retainNewest(previous: BlockEntry, finals: readonly BlockEntry[], certificate: Certificate): void {
@@ -156,22 +154,23 @@ export class StateHeaderIndex {
     if (between !== null && between.state.height > this.#base().height) this.#append(between)
   }
 
-  #append(inspected: InspectedHeader): void {
-    if (inspected.state.height <= this.#base().height) return
-    this.#retained.push(inspected)
-    if (this.#retained.length > MAX_RETAINED_HEADERS) this.#thin()
+  #append(inspected: InspectedHeader, isPermanent = false): void {
+    this.#ladder.add(inspected, isPermanent)
+    this.#noteShortcut(inspected)
   }
 
-  /** Drops every header whose successor can be verified directly from its predecessor. */
-  #thin(): void {
-    const thinned: InspectedHeader[] = []
-    this.#retained.forEach((header, i) => {
-      const before = thinned.at(-1)
-      const after = this.#retained[i + 1]
-      if (before !== undefined && after !== undefined && linkStateHeader(before.state, after).ok) return
-      thinned.push(header)
-    })
-    this.#retained = thinned.slice(-MAX_RETAINED_HEADERS)
+  #linksToGenesis(inspected: InspectedHeader): boolean {
+    return this.#network.knowsCommittee && linkStateHeader(genesisTrust(this.#genesis), inspected).ok
+  }
+
+  #noteShortcut(inspected: InspectedHeader): void {
+    if (inspected.state.height >= (this.#shortcut?.header.height ?? 0) && this.#linksToGenesis(inspected))
+      this.#shortcut = inspected.header
+  }
+
+  #forgetNewest(): void {
+    this.#provable = null
+    this.#paths.clear()
   }
 
   #make(entry: BlockEntry, certificate: Certificate, descendants: readonly BlockEntry[]): InspectedHeader | null {
@@ -192,7 +191,11 @@ export class StateHeaderIndex {
     if (this.#provable !== null || this.#newest === null) return this.#provable
     const { entry, certificate, descendants } = this.#newest
     const made = this.#make(entry, certificate, descendants)
-    return made === null ? null : (this.#provable = { entry, header: made.header })
+    if (made === null) return null
+    this.#noteShortcut(made)
+    this.#paths.clear()
+    this.#provable = { entry, header: made.header, inspected: made }
+    return this.#provable
   }
 
   /**
@@ -212,17 +215,28 @@ export class StateHeaderIndex {
     const newest = this.newest()
     if (newest !== null && newest.header.header.height <= height)
       return newest.header.header.height > above ? newest.header : null
-    const later = this.#retained.filter(({ state }) => state.height > above)
-    const match = later.filter(({ state }) => state.height <= height).at(-1) ?? later[0]
-    return match?.header ?? (newest !== null && newest.header.header.height > above ? newest.header : null)
+    return (
+      this.#ladder.find(above, height) ??
+      (newest !== null && newest.header.header.height > above ? newest.header : null)
+    )
   }
-}
 
-/**
- * Converts a header to its stored form, with the block height in the `epoch` field. The store keeps
- * only one header per `epoch` value. The real epoch would not do, because a recovery checkpoint can
- * put two needed headers in one epoch.
- */
-function toStoredHeader({ header, state }: InspectedHeader): StoredStateHeader {
-  return { height: state.height, epoch: state.height, bytes: encode(StateHeader, header) }
+  /**
+   * Returns the headers that lead from the state at `above` to the newest one, or the first part of them.
+   * Until the next final block, equal paths are the same array.
+   */
+  path(above: number): StateHeader[] {
+    this.newest()
+    const newest = this.#provable?.inspected ?? null
+    const shortcut = above === 0 ? this.#shortcut : null
+    if (newest !== null && newest.state.height <= above) return []
+    const key = shortcut === null ? this.#ladder.startOfPath(above) : -1
+    let path = this.#paths.get(key)
+    if (path !== undefined) return path
+    if (shortcut === null) path = this.#ladder.path(above, newest)
+    else if (shortcut.header.height === newest?.state.height) path = [shortcut]
+    else path = [shortcut, ...this.#ladder.path(shortcut.header.height, newest)]
+    if (this.#paths.size < MAX_CACHED_PATHS) this.#paths.set(key, path)
+    return path
+  }
 }

@@ -94,6 +94,7 @@ const CHUNKS_COST_BYTES = 256 * 1024
 const WITNESS_COST_BYTES = 512 * 1024
 const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.proofRequest.id]: PROOF_COST_BYTES,
+  [MESSAGES.agentsRequest.id]: 4 * PROOF_COST_BYTES,
   [MESSAGES.stateHeaderRequest.id]: STATE_HEADER_COST_BYTES,
   [MESSAGES.manifestRequest.id]: MANIFEST_COST_BYTES,
   [MESSAGES.chunksRequest.id]: CHUNKS_COST_BYTES,
@@ -472,7 +473,10 @@ export function signatureChecksOf(
   const certificate = unlessProven(
     (value: Certificate) => inspectCertificate(value) ?? ok(certificateChecks(networkId, value))
   )
-  const stateHeader = ({ certificate: proof, anchor: checkpoints }: StateHeader): Result<SignatureCheck[]> =>
+  const stateHeader = ({
+    certificate: proof,
+    anchor: checkpoints
+  }: Pick<StateHeader, 'certificate' | 'anchor'>): Result<SignatureCheck[]> =>
     all([certificate(proof), transactions(checkpoints)])
   const vote = unlessProven((value: Vote) =>
     value.kind === VOTE_NOTARISE || value.kind === VOTE_FINALISE
@@ -524,7 +528,10 @@ export function signatureChecksOf(
         ...message.value.votes.map(vote),
         ...message.value.certificates.map(certificate)
       ])
+    case 'headerUpdate':
+      return stateHeader(message.value)
     case 'stateHeaderReply':
+    case 'agentsReply':
       return all(message.value.headers.map(stateHeader))
     case 'manifestReply':
       return all([...message.value.headers.map(stateHeader), ...message.value.blocks.map(block)])

@@ -1,6 +1,7 @@
 /**
  * Protects a proposer's block from light nodes of earlier releases. Their registration has no mark
- * (see lightRegistration.ts), so only their hello shows that a leave will follow it.
+ * (see lightRegistration.ts), so only their hello shows that a leave will follow it. They cannot
+ * join a room with rules 8 or later.
  */
 import { cachedHex } from '../../core/encoding/bytes'
 import type { Transaction } from '../../core/schema'

@@ -1,12 +1,14 @@
 /** Builds proofs, for users and light nodes, against a full node's newest certified state. */
 import { fromUtf8, toHex, utf8 } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
-import { prove } from '../../core/proofs/prove'
+import { MAX_VALUE_BYTES } from '../../core/proofs/proofSchema'
+import { AGENTS_PATH, prove } from '../../core/proofs/prove'
 import type { BlockBody } from '../../core/proofs/prove'
 import type { ProofReply, StateProof } from '../../core/proofs/proofSchema'
-import { parseSubject } from '../../core/proofs/subject'
+import { formatSubject, parseSubject } from '../../core/proofs/subject'
 import { fail } from '../../core/result'
 import type { Result } from '../../core/result'
+import { AgentRecord } from '../../core/schema'
 import type { BlockRecord } from '../../core/schema'
 import { encodeMessage } from '../../core/encoding/wire'
 import type { NodeCore } from '../full/nodeCore'
@@ -24,6 +26,8 @@ export interface StoredProofData {
   records: readonly BlockRecord[] | null
 }
 
+const REGISTRY = formatSubject({ kind: 'state', path: AGENTS_PATH })
+
 const NOTHING_STORED: StoredProofData = { body: null, era: null, records: null }
 
 /**
@@ -36,6 +40,9 @@ export function proofOf(core: Prover, text: string, stored: StoredProofData = NO
   if (!subject.ok) return subject
   const provable = core.light.provableState()
   if (provable === null) return fail('nothing-final', 'this node has no certified state yet')
+  // Encoding a large registry only to find that it does not fit would cost 10 ms for every tab.
+  if (text === REGISTRY && provable.entry.state!.agentCount * AgentRecord.minSize > MAX_VALUE_BYTES)
+    return fail('too-large', 'the registry is too large to prove; request one agent')
   const body = (hash: Uint8Array): BlockBody | null => bodyOf(core.tree, hash, provable.entry) ?? stored.body
   return prove(core.networkId, provable.header, provable.entry.state!, subject.value, body, era =>
     era === stored.era ? stored.records : null

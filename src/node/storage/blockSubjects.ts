@@ -51,6 +51,12 @@ export function subjectsOf({ header, transactions }: Block): string[] {
   return [...[...agents.values()].map(key => toHex(agentIdOf(key))), ...memes].sort()
 }
 
+/** Returns the public keys of a transaction's sender and of the agents that it refers to. */
+export const agentsNamedIn = (transaction: Transaction): Uint8Array[] => [
+  transaction.sender,
+  ...transactionSubjects(transaction).agents
+]
+
 function transactionSubjects(transaction: Transaction): Subjects {
   const { kind, payload } = transaction
   switch (kind) {

@@ -14,15 +14,20 @@ const MAX_READ_HEADERS = 4096
 /**
  * Converts a light node's header chain for storage. The store retains only the first header for
  * each `epoch` value, and the newest header overall, so `epoch` is used here to control retention.
- * Each intermediate header gets its own value and is retained. Successive heads share a value, so
- * that they do not accumulate.
+ * Each intermediate header gets its own value and is retained. The head shares the value of the header
+ * below it, so that heads do not accumulate.
  * @param steps headers that can each be verified from the previous one
+ * @param isStored whether the intermediate header of a height can be left out
  */
-export function toStoredHeaders(steps: readonly StateHeader[]): StoredStateHeader[] {
-  return steps.map((step, i) => {
+export function toStoredHeaders(
+  steps: readonly StateHeader[],
+  isStored: (height: number) => boolean = () => false
+): StoredStateHeader[] {
+  return steps.flatMap((step, i) => {
     const { height } = step.header
     const isHead = i === steps.length - 1
-    return { height, epoch: isHead ? (steps[i - 1]?.header.height ?? 0) + 1 : height, bytes: encode(StateHeader, step) }
+    if (!isHead && isStored(height)) return []
+    return { height, epoch: isHead ? (steps[i - 1]?.header.height ?? 1) : height, bytes: encode(StateHeader, step) }
   })
 }
 

@@ -65,6 +65,8 @@ export interface ClusterSetup {
   /** The names of additional nodes that are not founders and register automatically. */
   guests?: readonly string[]
   parameters: Partial<Genesis>
+  /** The index of the node that sends feeds, if any. */
+  server?: number
   /** Returns the personality of the node with this index. By default, nodes have none. */
   personality?: (node: number) => Personality | undefined
 }
@@ -79,6 +81,8 @@ export class TestCluster {
   readonly submitted: Extract<Effect, { type: 'submitted' }>[] = []
   /** Every gossiped message, in the order of publication. */
   readonly published: { node: number; at: number; bytes: Uint8Array }[] = []
+  /** Called for each message on the server's `headers` feed. */
+  onHeaders: (bytes: Uint8Array) => void = () => undefined
   readonly network
   /** Killed nodes, which receive no inputs and so produce no effects. */
   readonly #killed = new Set<number>()
@@ -106,6 +110,7 @@ export class TestCluster {
         signer: withSigningCache(signerAt(node)),
         name,
         personality,
+        isRelay: node === this.setup.server,
         rules: { vrf: CACHED_VRF }
       },
       stored,
@@ -146,6 +151,7 @@ export class TestCluster {
     if (effect.type === 'wake') this.wakes[node] = effect.at
     else if (effect.type === 'event') this.events[node]!.push(effect.event)
     else if (effect.type === 'submitted') this.submitted.push(effect)
+    else if (effect.type === 'broadcast' && effect.feed === 'headers') this.onHeaders(messageBytes(effect.message))
     else if (effect.type === 'commit') this.stores[node]!.commit(effect)
     else if (effect.type === 'keepJournal') this.stores[node]!.journal = effect.text
     else if (effect.type === 'keepChunks') {

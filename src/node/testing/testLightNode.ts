@@ -46,6 +46,7 @@ export class TestLightNode {
   ) {
     const { genesis } = cluster.network
     this.core = new LightCore({ genesis, signer: signerAt(number), name: `Light ${number}`, ...options })
+    this.core.agents.isShown = true
     this.#ingress = new Ingress({
       networkId: this.core.network.networkId,
       finalHeight: () => this.core.head.height,
@@ -53,6 +54,24 @@ export class TestLightNode {
       isAgent: () => false
     })
     this.give({ type: 'links', peers: peers.map(String) })
+  }
+
+  /** Makes the node follow the feed of the cluster's server, which becomes its only peer. */
+  follow(): this {
+    const from = String(this.cluster.setup.server)
+    this.cluster.onHeaders = bytes =>
+      this.#queue.push(() => {
+        const opened = this.#ingress.openFeed(from, 'headers', bytes, this.cluster.now)
+        assert(!isRejection(opened), 'an honest update must pass ingress')
+        const message = this.#ingress.admit(
+          opened,
+          opened.checks.map(check => this.cluster.setup.verify(check))
+        )
+        assert(!isRejection(message), 'an honest update must have valid signatures')
+        this.give({ type: 'feed', from, message })
+      })
+    this.give({ type: 'links', peers: [from], feeding: [from] })
+    return this
   }
 
   give(input: LightInput): LightEffect[] {

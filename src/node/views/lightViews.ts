@@ -2,12 +2,12 @@
  * Builds the UI views of a light node. They have the same shape as a full node's views, filled in
  * as far as possible without blocks or state.
  */
-import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
+import { cachedHex, equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
 import { FAMILIES } from '../../core/families/registry'
 import { memo } from '../../core/memo'
 import { nameFromBytes } from '../../core/names'
 import { agentIdOf } from '../../core/crypto/signing'
-import { quorumWeight } from '../../core/state/worldState'
+import { isAlive, quorumWeight } from '../../core/state/worldState'
 import { weightIn } from '../../core/light/stateHeader'
 import type { AgentRecord } from '../../core/schema'
 import type { AgentAccount } from '../../bridge/lookups'
@@ -29,9 +29,15 @@ import type { LookupResult } from '../light/messages'
  */
 const TARGET_LINKS = 8
 
+/** The number of recent certificates whose signers count as present. Each holds only the first quorum to arrive. */
+const PRESENT_CERTIFICATES = 4
+
+/** Whether the node is linked to every peer in the room, so that it can tell who is missing. */
+const seesEveryone = (core: LightCore, links: number): boolean => !core.isFollowing && links < TARGET_LINKS
+
 function recordOf(core: LightCore, publicKey: Uint8Array): AgentRecord | null {
   if (equalBytes(publicKey, core.publicKey)) return core.own?.record ?? null
-  return core.registry?.records.find(record => equalBytes(record.publicKey, publicKey)) ?? null
+  return core.agents.get(cachedHex(publicKey))
 }
 
 export function lightNameOf(core: LightCore, publicKey: Uint8Array): string {
@@ -129,29 +135,42 @@ function lightPause(core: LightCore, links: number): PauseView | null {
   const peers = core.peers.all()
   const hasSource = peers.some(({ light, key, conflicts }) => !light && key !== null && !conflicts)
   if (since === null || !hasSource || core.trust.hasDiverged) return null
-  const missing =
-    links < TARGET_LINKS
-      ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null)
-      : []
+  const missing = seesEveryone(core, links)
+    ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null)
+    : []
   return {
     since,
     missing: missing.map(publicKey => ({ publicKey, name: lightNameOf(core, fromHex(publicKey)!) })),
     newcomers:
-      core.registry === null ? 0 : peers.filter(({ key }) => key !== null && recordOf(core, key) === null).length
+      core.agents.registry === null ? 0 : peers.filter(({ key }) => key !== null && recordOf(core, key) === null).length
   }
 }
 
 /**
  * Estimates the voting weight that is online. A light node normally counts the signers of the
- * newest final block, because it sees no other votes. During a stall, a node that is connected to
+ * newest final blocks, because it sees no other votes. During a stall, a node that is connected to
  * every peer counts the connected validators instead.
  */
 function presentWeight(core: LightCore, links: number): number {
   const set = core.head.sets[0]!
   const linked = () => [...set.weights.keys()].filter(voter => core.peers.linkTo(voter) !== null)
-  const signers = () =>
-    core.trust.headerChain.headers.at(-1)?.certificate.signatures.map(({ voter }) => toHex(voter)) ?? []
-  return weightIn(set, core.stalledSince !== null && links < TARGET_LINKS ? linked() : signers())
+  return weightIn(set, core.stalledSince !== null && seesEveryone(core, links) ? linked() : [...recentSigners(core)])
+}
+
+function recentSigners({ trust }: LightCore): Set<string> {
+  const recent = trust.headerChain.headers.slice(-PRESENT_CERTIFICATES)
+  return new Set(recent.flatMap(({ certificate }) => certificate.signatures.map(({ voter }) => cachedHex(voter))))
+}
+
+/** A follower has no links to other members, so it relies on their signatures and heartbeats. */
+function presencePredicate(core: LightCore): (record: AgentRecord) => boolean {
+  if (!core.isFollowing) return () => false
+  const signers = recentSigners(core)
+  const { height, sets } = core.head
+  return record => {
+    const key = cachedHex(record.publicKey)
+    return signers.has(key) || sets.at(-1)!.weights.has(key) || isAlive(record, height, core.genesis.heartbeatTtl)
+  }
 }
 
 export const finalHeadOf = memo(({ header, hash, signedWeight, totalWeight }: VerifiedBlock): FinalHead => ({
@@ -196,22 +215,23 @@ export function lightChain(core: LightCore): ChainView {
 }
 
 /**
- * Lists the agents in the most recently proved copy of the registry. This node's own record comes
+ * Lists the agents whose records have been proved. This node's own record comes
  * from the newest proof of that record.
  */
 export function lightAgents(core: LightCore, online: ReadonlySet<string>): AgentView[] {
   const own = core.own?.record ?? null
   // Replace this node's record in place, because the order of registration settles who gets a face.
-  const records = (core.registry?.records ?? []).map(record =>
+  const records = core.agents.records.map(record =>
     own !== null && equalBytes(record.publicKey, core.publicKey) ? own : record
   )
   const validators = core.head.sets[0]!.weights
+  const isPresent = presencePredicate(core)
   return [...records, ...(own === null || records.includes(own) ? [] : [own])].map(record => {
     const key = toHex(record.publicKey)
     return agentView(record, {
       validator: validators.has(key),
       mine: record === own,
-      online: record === own || online.has(key)
+      online: record === own || online.has(key) || isPresent(record)
     })
   })
 }

@@ -171,6 +171,7 @@ export class LightArrivals {
   #open(signer: Signer, visitor: Pick<LightVisitor, 'peer' | 'home' | 'closesAt' | 'journal'>): LightVisitor {
     const { genesis, nodes } = this.simulation
     const core = new LightCore({ genesis, signer, name: visitor.peer, journal: visitor.journal })
+    core.agents.isShown = true
     const ingress = new Ingress({
       networkId: core.network.networkId,
       finalHeight: () => core.head.height,

@@ -119,6 +119,7 @@ export class LightCrowd {
   #join(): void {
     const { genesis } = this.simulation
     const core = new LightCore({ genesis, signer: createInsecureSigner(this.#random.bytes(32)), name: null })
+    core.agents.isShown = true
     const ingress = new Ingress({
       networkId: core.network.networkId,
       finalHeight: () => core.head.height,
@@ -197,9 +198,9 @@ export class LightCrowd {
   // ----------------------------------------------------------------------------------- light nodes
 
   #handleInput(light: SimLightNode, input: LightInput): void {
-    const before = light.core.registry
+    const before = light.core.agents.registry
     for (const effect of light.core.handle(input, this.simulation.now)) this.#perform(light, effect)
-    const { registry } = light.core
+    const { registry } = light.core.agents
     if (registry !== null && registry !== before) this.#checkRecords(registry.height, registry.records)
   }
 
@@ -310,6 +311,8 @@ export function honestAnswer(node: SimNode, message: MessageOf<RequestName>): Ui
     }
     case 'stateHeaderRequest':
       return encodeMessage('stateHeaderReply', { headers: core.light.stateHeader(message.value) })
+    case 'agentsRequest':
+      return encodeMessage('agentsReply', core.light.agents(message.value.keys))
     case 'proofRequest':
       return answerProof(core, message.value.subject)
     case 'submitRequest':

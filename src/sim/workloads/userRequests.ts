@@ -36,7 +36,7 @@ export function userRequest(random: Random, core: NodeCore): Intent | null {
 }
 
 /** A light node cannot check a recipient, so some of its payments go to a key that is not registered. */
-export function lightUserRequest(random: Random, { account, registry }: LightCore): Intent | null {
+export function lightUserRequest(random: Random, { account, agents: { registry } }: LightCore): Intent | null {
   if (registry === null || account.journal.inFlight.length > 1) return null
   const to = random.chance(200) ? random.bytes(32) : random.pick(registry.records).publicKey
   return transferOf(to, BigInt(random.between(1, 1000)))

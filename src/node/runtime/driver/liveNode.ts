@@ -22,6 +22,7 @@ import type { NodeSlices, Update } from '../../../bridge/views/update'
 import type { Clock } from '../../clock'
 import { StoreWriter } from '../../storage/storeWriter'
 import type { Input, Intent, SharedEffect, RequestName } from '../../base/messages'
+import { replyBytes } from '../../lightServer/replyBytes'
 import { DeliveryCounter } from './deliveryCounter'
 import { isRejection } from '../../network/ingress'
 import type { IngressContext } from '../../network/ingress'
@@ -237,7 +238,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
       case 'request':
         return void this.#request(shared)
       case 'reply':
-        return this.answers.answer(shared.id, messageBytes(shared.message))
+        return this.answers.answer(shared.id, replyBytes(shared.message))
       case 'wake':
         return this.#ticker.wakeAt(shared.at)
       case 'penalise':

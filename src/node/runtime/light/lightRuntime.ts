@@ -45,21 +45,16 @@ import type { SocialLookup } from '../../views/socialEvents'
 import { apiFailure } from '../../intents/rejectionMessages'
 import { parseIntent } from '../../intents/intents'
 import { formatForkFile } from '../../light/forkFile'
-import { toStoredHeaders } from '../../storage/storedHeaders'
 import { LightCore } from '../../light/lightCore'
 import { LightSocial } from '../../views/lightSocial'
 import { finalHeadOf, lightAccount, lightAgents, lightChain, lightNameOf, lightStatus } from '../../views/lightViews'
 import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
 import { toSharedCheckpoint } from '../../views/sharedCheckpoint'
+import { HeaderWriter } from './headerWriter'
 import { ProvedRulesVersion } from './rulesVersion'
 
 /** How often the views are refreshed, so that elapsed times on screen stay current. */
 const BEAT_INTERVAL_MS = 1000
-/**
- * Minimum time between writes of the header chain. Restarting from an older chain costs only one
- * extra header.
- */
-const PERSIST_INTERVAL_MS = 10_000
 
 const NO_BLOCKS = {
   ok: false,
@@ -89,16 +84,18 @@ const NEEDS_PUBLIC_KEY = {
 } as const
 
 type LightRuntimeOptions = LiveOptions & {
-  /** The trusted checkpoint to start from instead of genesis. */ checkpoint?: Checkpoint | undefined
+  /** The trusted checkpoint to start from instead of genesis. */
+  checkpoint?: Checkpoint | undefined
+  /** Set for a tab. While it is visible, the node fetches the names of the agents that it shows. */
+  hasScreen?: boolean
 }
-type OwnInput = Extract<LightInput, { type: 'lookUp' | 'checkBlock' | 'watch' }>
+type OwnInput = Extract<LightInput, { type: 'lookUp' | 'checkBlock' | 'watch' | 'show' }>
 type OwnEffect = Exclude<LightEffect, SharedEffect>
 
 export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #core: LightCore
-  /** The header chain that has not been written to the store yet. */
-  #unsavedHeaders: readonly StateHeader[] = []
-  #persistAt = 0
+  readonly #headerWriter: HeaderWriter
+  readonly #hasScreen: boolean
   readonly #startedAt: number
   #firstHeadMs: number | null
   #newestHeadMs: number | null = null
@@ -145,12 +142,18 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         isAgent: () => false
       },
       feed: 'headers',
+      startsFollowing: true,
       events: new EventFeed(),
       log,
       keepsAll: false,
       beatIntervalMs: BEAT_INTERVAL_MS
     })
     this.#core = core
+    this.#hasScreen = core.agents.isShown = options.hasScreen === true
+    this.#headerWriter = new HeaderWriter(
+      stateHeaders => this.storeWriter.commit({ ...EMPTY_BATCH, stateHeaders }),
+      this.timers
+    )
     this.#startedAt = options.clock.now()
     this.#firstHeadMs = core.head.height > 0 ? 0 : null
     this.#rulesVersion = new ProvedRulesVersion(core.genesis.schemaVersion, subject => this.#lookUp(subject))
@@ -164,6 +167,16 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   #lookUp(subject: string): Promise<Result<LookupResult>> {
     return this.userCalls.ask(id => this.input({ type: 'lookUp', id, subject }))
+  }
+
+  override setVisible(visible: boolean): void {
+    super.setVisible(visible)
+    this.input({ type: 'show', on: visible && this.#hasScreen })
+  }
+
+  /** A tick that only sets the next one changes no view, apart from elapsed times. */
+  protected override isRoutine({ type }: { type: string }, effects: readonly unknown[]): boolean {
+    return type === 'tick' && effects.length === 1
   }
 
   protected override beat(): void {
@@ -184,21 +197,12 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'blockChecked':
         return this.userCalls.answer(effect.id, effect.result)
       case 'keep':
-        this.#unsavedHeaders = effect.steps
-        if (now >= this.#persistAt) this.#persistHeaders()
-        return
+        return this.#headerWriter.keep(effect.steps)
       case 'finalised':
         return this.#wakeFinalWaiters()
       case 'event':
         return this.#onEvent(effect.event, now)
     }
-  }
-
-  #persistHeaders(): void {
-    if (this.#unsavedHeaders.length === 0) return
-    this.storeWriter.commit({ ...EMPTY_BATCH, stateHeaders: toStoredHeaders(this.#unsavedHeaders) })
-    this.#unsavedHeaders = []
-    this.#persistAt = this.timers.now() + PERSIST_INTERVAL_MS
   }
 
   #onEvent(event: LightEvent, now: number): void {
@@ -210,7 +214,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         this.#newestHeadMs = now - this.#startedAt
         this.#wakeFinalWaiters()
         // Persist immediately, because the tab may close at any moment.
-        return this.#persistHeaders()
+        return this.#headerWriter.flush()
       case 'checkpoint':
         return this.notify('sync', `Starting from the link’s trusted checkpoint, block #${event.state.height}.`)
       case 'fork':
@@ -251,7 +255,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** Persists the header chain before the node stops. */
   protected onHalt(): void {
-    this.#persistHeaders()
+    this.#headerWriter.flush()
     this.#hasStopped = true
     this.#wakeFinalWaiters()
   }
@@ -268,10 +272,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   slices(): Omit<NodeSlices, 'agent'> {
     const core = this.#core
-    const peers = this.links.view(this.timers.now(), core.peers, publicKey => {
-      const agent = core.registry?.records.find(record => toHex(record.publicKey) === publicKey)
-      return agent === undefined ? null : lightNameOf(core, agent.publicKey)
-    })
+    const peers = this.links.view(this.timers.now(), core.peers, publicKey =>
+      core.agents.get(publicKey) === null ? null : lightNameOf(core, fromHex(publicKey)!)
+    )
     const [firstHeadMs, newestHeadMs] = [this.#firstHeadMs, this.#newestHeadMs]
     return {
       status: this.status(),

@@ -72,7 +72,7 @@ export async function startingCheckpoint(
     return {
       ok: false,
       code: 'checkpoint-contradicts',
-      message: `The link names block ${toHex(hash).slice(0, 16)}… at #${height}, but this tab has ${comparison.hash.slice(0, 16)}… at that height, so they are on different chains. This tab’s chain was not changed. Ask for a new link, or try again to continue with this tab’s chain.`
+      message: `The link names block ${toHex(hash).slice(0, 16)}… at #${height}, but this node has ${comparison.hash.slice(0, 16)}… at that height, so they are on different chains. Its chain was not changed. Ask for a new link, or join without the checkpoint to continue with that chain.`
     }
   if (comparison.what === 'begun' || comparison.what === 'nothing') return { ok: true, value: { height, hash } }
   notify('This tab already has a chain and continues from it, so the link’s checkpoint is not needed.')
