@@ -93,7 +93,9 @@
     const showsAlliances = ['now', 'alliances', 'agent'].includes(route.screen)
     for (const event of events)
       if (shouldAnnounce(event, Date.now()))
-        app.announcer.announce(event.text, { isOnScreen: showsAlliances && event.kind === 'social' })
+        app.announcer.announce(event.text, {
+          isOnScreen: event.kind === 'seat' ? route.screen === 'now' : showsAlliances && event.kind === 'social'
+        })
   }
 
   onMount(() => {

@@ -12,6 +12,8 @@ const brief = (minutes: number): string =>
 export const committeeText = {
   size: (seats: number, members: number) => `A committee of ${seats} votes for the room’s ${members} members.`,
   takeTurns: 'This room has more members than seats, so they take turns on the committee that votes.',
+  isFull: 'The committee is full, so you would wait for a turn.',
+  light: 'The committee on the ring votes. Your light node checks its signatures.',
   unplaced: 'You get a place in the queue a few blocks after you register.',
   follows: 'Without a seat, your node follows the chain and checks every final block.',
   onlySeatsPropose: 'Only the committee proposes blocks.',

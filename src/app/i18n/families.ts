@@ -101,7 +101,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     clock: ['Next round in', 'Round running'],
     emptyIn: time => `No blocks yet; the first round starts in ${time}.`,
     willPropose:
-      'Your node draws a lottery ticket in every round once it has been a member for a few blocks, and the best ticket’s block wins.',
+      'Your node enters the lottery in every round once it has been a member for a few blocks, and the winner’s block is chosen.',
     waitsForTurn: false,
     first: byTicket,
     why: `Each node’s lottery ticket is the hash of its key and a shared random value (the beacon). The smallest ticket ranks first. Neither depends on what a block contains, so a node cannot get a better ticket by changing its block. ${AT_ONCE} ${BEST_TWO}`,

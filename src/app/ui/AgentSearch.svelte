@@ -1,6 +1,7 @@
 <script lang="ts" generics="T extends Named">
   import type { Snippet } from 'svelte'
   import { searchText as text } from '../i18n/agentSearch'
+  import { useApp } from '../shell/appContext'
   import { findAgents, type Named } from './findAgents'
 
   /**
@@ -13,6 +14,7 @@
     chosen = [],
     children
   }: { agents: readonly T[]; limit: number; chosen?: readonly string[]; children: Snippet<[T[]]> } = $props()
+  const { session } = useApp()
 
   /** Longer than any name. */
   const MAX_QUERY_LENGTH = 64
@@ -38,7 +40,7 @@
     />
     <!-- Without a query, every arrival would be announced. -->
     <p class="muted small" aria-live={query === '' ? 'off' : 'polite'}>
-      {total === 0 ? text.none : text.shown(limit, total)}
+      {total === 0 ? (session.full ? text.none : text.noneKnown) : text.shown(limit, total)}
     </p>
   </div>
 {/if}

@@ -6,6 +6,9 @@ import { seatingOf } from '../../core/state/seating'
 import type { WorldState } from '../../core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 
+/** Two validators have received each other's votes once they have shared this many blocks. */
+const SETTLING_IN_BLOCKS = 2
+
 const membersByState = new WeakMap<WorldState, ReadonlySet<string>>()
 
 /** Returns the public keys (hex) of the agents whose heartbeats make them members in the final state. */
@@ -28,6 +31,15 @@ export function presenceTest(core: NodeCore, now: number): (publicKey: string) =
   const since = core.presentSince(now)
   if (!core.isFollowing && seatingOf(core.tree.final.state!) === null) return key => core.isPresent(key, since)
   const members = membersOf(core)
-  const audible = core.isFollowing ? undefined : core.rounds.setAt(core.rounds.round)?.weights
-  return key => core.isPresent(key, since) || (members.has(key) && audible?.has(key) !== true)
+  return key => core.isPresent(key, since) || (members.has(key) && !isAudible(core, key))
+}
+
+/**
+ * Whether this node must have heard from an agent that is running. Just after either has taken its
+ * seat, that may not have happened yet, unless the round has been waiting for long.
+ */
+function isAudible({ isFollowing, publicKey, rounds, stalled }: NodeCore, key: string): boolean {
+  if (isFollowing || rounds.setAt(rounds.round)?.weights.has(key) !== true) return false
+  const earlier = rounds.setAt(Math.max(1, rounds.round - SETTLING_IN_BLOCKS))?.weights
+  return stalled || (earlier?.has(key) === true && earlier.has(cachedHex(publicKey)))
 }

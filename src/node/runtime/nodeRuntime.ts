@@ -3,7 +3,7 @@
  * subfolders (storage, look-ups, mining, the user's agent), and offers the user's API over them.
  */
 import type { MessageOf } from '../../core/encoding/wire'
-import { fromHex, toHex } from '../../core/encoding/bytes'
+import { toHex } from '../../core/encoding/bytes'
 import type { Failure, Result } from '../../core/result'
 import type { BlockAudit, BlockCheck } from '../../bridge/audit'
 import type { CertificateCheck } from '../../bridge/blockVotes'
@@ -56,7 +56,7 @@ import { miningLogLine, Narrator } from '../views/narrator'
 import { persuasionView } from '../social/persuasion/persuasionView'
 import { agentsView } from '../views/agentViews'
 import { chainView, roundView, statusView } from '../views/nodeViews'
-import { nameOf } from '../queries/agentName'
+import { registeredName } from '../queries/agentName'
 import { apiFailure } from '../intents/rejectionMessages'
 import { awaitBodies } from './network/awaitBodies'
 import { readOwnHistory, resubmit } from './resubmission'
@@ -382,10 +382,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const core = this.#core
     const now = this.#roomNow
     const { states } = core.tree
-    const peers = this.links.view(this.timers.now(), core.peers, publicKey => {
-      const key = fromHex(publicKey)!
-      return core.agent(key) === null ? null : nameOf(core, key)
-    })
+    const peers = this.links.view(this.timers.now(), core.peers, publicKey => registeredName(core, publicKey))
     return {
       status: this.status(),
       chain: chainView(core),

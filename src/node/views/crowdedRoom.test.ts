@@ -70,11 +70,28 @@ describe('the views of a room with more members than seats (R20)', () => {
     expect(chainView(core).signers!.length).toBeGreaterThanOrEqual(3)
   })
 
+  it('misses nobody just after it has stopped following, before it can have heard them', () => {
+    const core = queued()
+    vi.spyOn(core, 'isPresent').mockReturnValue(false)
+    expect(onlineAgents(core, [], cluster.now, false).size).toBe(MEMBERS)
+  })
+
   it('still misses a silent validator on a node that hears the votes, and a silent member on a server', () => {
     const core = cluster.cores[0]!
     vi.spyOn(core, 'isPresent').mockReturnValue(false)
+    vi.spyOn(core, 'stalled', 'get').mockReturnValue(true)
     expect(onlineAgents(core, [], cluster.now, false).size).toBe(MEMBERS - SEATS)
     expect(onlineAgents(core, [], cluster.now, true).size).toBe(0)
+    const follower = {
+      peerId: 'a',
+      transport: 'websocket',
+      publicKey: 'ab',
+      name: null,
+      finalHeight: null,
+      sinceS: 600,
+      cut: false
+    } as const
+    expect([...onlineAgents(core, [follower], cluster.now, true)]).toEqual(['ab'])
   })
 
   it('derives no new list of agents while nothing changes', () => {

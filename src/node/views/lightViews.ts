@@ -210,7 +210,8 @@ export function lightChain(core: LightCore): ChainView {
     headHeight: height,
     finalHash: hash,
     finalHeight: height,
-    blocks
+    blocks,
+    signers: core.trust.headerChain.headers.at(-1)?.certificate.signatures.map(({ voter }) => toHex(voter)) ?? []
   }
 }
 

@@ -1,9 +1,6 @@
 /** Decides which agents a full node shows as online. */
 import type { NodeSlices } from '../../bridge/views/update'
 import { cachedHex } from '../../core/encoding/bytes'
-import { isOnCommittee } from '../../core/consensus/committee'
-import { AGENT_LEFT } from '../../core/schema'
-import { hasLightMark } from '../../core/transactions/lightMark'
 import type { NodeCore } from '../full/nodeCore'
 import { presenceTest } from '../queries/presence'
 
@@ -14,25 +11,17 @@ import { presenceTest } from '../queries/presence'
  */
 export function onlineAgents(core: NodeCore, peers: NodeSlices['peers'], now: number, isRelay: boolean): Set<string> {
   const since = core.presentSince(now)
-  const state = core.head().state ?? core.tree.final.state!
-  const connected = peers.filter(({ cut }) => !cut)
-  const linked = new Set(connected.map(({ publicKey }) => publicKey))
-  // A newly connected peer counts as online before its first message arrives.
-  const online = new Set(
-    connected.filter(peer => now - 1000 * peer.sinceS >= since).flatMap(peer => peer.publicKey ?? [])
-  )
-  // Light nodes and followers send no votes or presence messages, so they count as online while they
-  // are connected.
-  for (const { light, publicKey } of core.peers.all()) if (light && publicKey !== null) online.add(publicKey)
+  const online = new Set<string>()
+  for (const { cut, finalHeight, publicKey, sinceS } of peers) {
+    // A light node or a follower reports no height and sends no presence messages, and a new peer has
+    // not sent one yet. For them the link counts, as does a follower's link to its server.
+    const countsByLink = finalHeight === null || core.isFollowing || now - 1000 * sinceS >= since
+    if (countsByLink && !cut && publicKey !== null) online.add(publicKey)
+  }
   const isPresent = isRelay ? (key: string) => core.isPresent(key, since) : presenceTest(core, now)
-  for (const agent of state.agents()) {
-    const key = cachedHex(agent.publicKey)
-    const isQuietPeer =
-      linked.has(key) &&
-      (core.isFollowing ||
-        (agent.status === AGENT_LEFT && hasLightMark(agent)) ||
-        !isOnCommittee(state, agent.publicKey))
-    if (isQuietPeer || isPresent(key)) online.add(key)
+  for (const { publicKey } of core.head().state?.agents() ?? []) {
+    const key = cachedHex(publicKey)
+    if (isPresent(key)) online.add(key)
   }
   return online
 }

@@ -93,7 +93,7 @@ function voteStep(facts: GoalFacts): Step {
   const { registration, room } = status
   if (company !== null) return companyStepOf(company, facts)
   if (status.role === 'light') {
-    const how = isHall(status, agents) ? `${text.lightVote} ${committeeText.takeTurns}` : text.lightVote
+    const how = isHall(status) ? `${text.lightVote} ${committeeText.isFull}` : text.lightVote
     return { title, how, action: { kind: 'becomeFull' } }
   }
   if (registration.registeredAt === null && room.membership === 'invited')

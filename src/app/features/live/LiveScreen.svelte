@@ -23,7 +23,7 @@
   const nodesOf = (agents: Readonly<typeof view.agents>) =>
     liveNodes(agents, view.peers, view.status, { servers: view.servers, inTab })
   const nodes = $derived(session.live ? nodesOf(view.agents) : simulatedNodes(session.sim.nodes, view.agents))
-  const hasCommittee = $derived(session.live && isHall(view.status, view.agents))
+  const hasCommittee = $derived(session.live && isHall(view.status))
   const ringAgents = $derived(agentsOnRing(view.agents, hasCommittee))
   let seats: RingNode[] = []
   const onRing = $derived.by(() => {

@@ -4,7 +4,6 @@
   import { useApp } from '../../shell/appContext'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { describeTurn } from '../room/committeeTurn'
-  import { waitingMembers } from './ringLayout'
 
   /**
    * Shows the members without a seat as a queue of dots, with the user's place in it. `onpick` opens
@@ -13,25 +12,28 @@
   let { onpick, onlist }: { onpick: (publicKey: string) => void; onlist: () => void } = $props()
   const { session } = useApp()
 
-  /** The queue fills columns of this many dots, from the right, where the ring is. */
-  const ROWS = 5
-  /** The most columns. In a larger room, a dot stands for several members. */
+  /** The most rows and columns of dots. In a larger room, a dot stands for several members. */
+  const MAX_ROWS = 5
   const MAX_COLUMNS = 60
   /** The distance between dots in the drawing's units, which are pixels unless it has to shrink. */
   const PITCH = 8
 
   const { agents, status } = $derived(session.node)
-  const waiting = $derived(
-    status?.committee ? Math.max(0, status.committee.members - status.quorum.validators) : waitingMembers(agents)
+  /** A light node knows only the agents that it has had to name, so it cannot count the others. */
+  const committee = $derived(status?.committee ?? null)
+  const waiting = $derived(committee ? Math.max(0, committee.members - status!.quorum.validators) : 0)
+  const lightNodes = $derived(
+    committee ? agents.filter(({ lightNodeSeenAt }) => lightNodeSeenAt !== undefined).length : 0
   )
-  const lightNodes = $derived(agents.filter(({ lightNodeSeenAt }) => lightNodeSeenAt !== undefined).length)
   const turn = $derived(status && describeTurn(status))
-  const ahead = $derived(status?.committee?.turn?.seat === 'elected' ? 0 : status?.committee?.turn?.ahead)
+  const ahead = $derived(committee?.turn?.seat === 'elected' ? 0 : committee?.turn?.ahead)
 
-  const dots = $derived(Math.min(waiting, ROWS * MAX_COLUMNS))
-  const width = $derived(Math.ceil(dots / ROWS) * PITCH)
+  const dots = $derived(Math.min(waiting, MAX_ROWS * MAX_COLUMNS))
+  const rows = $derived(Math.ceil(dots / MAX_COLUMNS))
+  const width = $derived(Math.ceil(dots / rows) * PITCH)
+  /** The queue starts on the right, where the ring is. */
   const dotAt = (place: number) =>
-    `M${width - PITCH * (Math.floor(place / ROWS) + 0.5)} ${PITCH * ((place % ROWS) + 0.5)}h0`
+    `M${width - PITCH * (Math.floor(place / rows) + 0.5)} ${PITCH * ((place % rows) + 0.5)}h0`
   const queue = $derived(Array.from({ length: dots }, (_, place) => dotAt(place)).join(''))
   /** A member whose next turn is not drawn yet comes after all those whose turn is. */
   const ownPlace = $derived(Math.min(dots - 1, Math.floor(((ahead ?? waiting) * dots) / waiting)))
@@ -42,26 +44,26 @@
     <button
       class={['own', status.validator && 'seated']}
       type="button"
-      aria-label={t.now.openNode(status.name)}
+      aria-label={t.now.openNode(t.you)}
       onclick={() => onpick(status.publicKey)}
       ><Avatar publicKey={status.publicKey} size="28px" eyes="open" />{t.you}</button
     >
     <p class="about">
-      {turn?.sentence ?? text.takeTurns}
+      {turn?.sentence ?? (committee ? text.takeTurns : text.light)}
       {#if ahead !== undefined}<span class="muted">{text.crowd.ahead(ahead)}</span>{/if}
     </p>
     {#if dots > 0}
-      <svg viewBox="0 0 {width} {ROWS * PITCH}" {width} aria-hidden="true">
+      <svg viewBox="0 0 {width} {rows * PITCH}" {width} aria-hidden="true">
         <path d={queue} />
         {#if turn?.isSeated === false}<path class="mine" d={dotAt(ownPlace)} />{/if}
       </svg>
     {/if}
-    <p class="counts small">
-      <button class="link" type="button" aria-haspopup="dialog" aria-label={text.crowd.list(waiting)} onclick={onlist}
-        >{text.crowd.waiting(waiting)}</button
-      >
-      {#if lightNodes > 0}<span class="muted">{text.crowd.lightNodes(lightNodes)}</span>{/if}
-    </p>
+    {#if committee}<p class="counts small">
+        <button class="link" type="button" aria-haspopup="dialog" aria-label={text.crowd.list(waiting)} onclick={onlist}
+          >{text.crowd.waiting(waiting)}</button
+        >
+        {#if lightNodes > 0}<span class="muted">{text.crowd.lightNodes(lightNodes)}</span>{/if}
+      </p>{/if}
   </section>
 {/if}
 

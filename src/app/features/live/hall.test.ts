@@ -29,9 +29,9 @@ const nodesOf = (shown: readonly AgentView[], status = follower) =>
 
 describe('a room of 300 members and 1,000 light nodes', () => {
   it('has its committee on the ring, also for a light node', () => {
-    expect(agentsOnRing(agents, isHall(follower, agents))).toHaveLength(32)
-    expect(isHall({ ...follower, role: 'light', committee: null }, agents)).toBe(true)
-    expect(isHall(new FakeNetwork(4).status(), agents)).toBe(false)
+    expect(agentsOnRing(agents, isHall(follower))).toHaveLength(32)
+    expect(isHall({ ...follower, role: 'light', committee: null })).toBe(true)
+    expect(isHall(new FakeNetwork(4).status())).toBe(false)
   })
 
   it('moves nobody else when a seat changes hands', () => {

@@ -61,17 +61,11 @@ const HIDE_OFFLINE_AFTER_HEIGHTS = 32
  */
 const SHOW_LIGHT_NODE_HEIGHTS = 300
 
-/** Whether the room has more members than seats. A light node has to tell from its copy of the registry. */
-export function isHall(status: Status | null, agents: readonly AgentView[]): boolean {
+/** Whether the room has more members than seats. A light node knows only whether every seat is taken. */
+export function isHall(status: Status | null): boolean {
   if (status?.role !== 'light') return status?.committee != null
-  const seats = status.room.terms.committeeSize
-  return (
-    seats !== null && (status.quorum.validators >= seats || waitingMembers(agents) + status.quorum.validators > seats)
-  )
+  return status.quorum.validators >= (status.room.terms.committeeSize ?? Infinity)
 }
-
-export const waitingMembers = (agents: readonly AgentView[]): number =>
-  agents.filter(({ online, status, validator }) => online && !validator && status === 'active').length
 
 /** With more members than seats, the ring is the committee. It never fills up with light nodes. */
 export function agentsOnRing(agents: readonly AgentView[], hasCommittee: boolean): readonly AgentView[] {
@@ -144,14 +138,16 @@ export function liveNodes(
     !status || agents.some(({ mine }) => mine)
       ? agents
       : [...agents, { publicKey: status.publicKey, name: status.name, mine: true } as AgentView]
-  const [isDeaf, hasQueue] = [status !== null && hearsNoVotes(status), isHall(status, agents)]
+  const [isDeaf, hasQueue] = [status !== null && hearsNoVotes(status), isHall(status)]
   function standingOf(agent: AgentView): RingNode['standing'] {
     if (agent.mine || status === null) return undefined
     if (agent.lightNodeSeenAt !== undefined) {
       const isRecent = unattended.servers.size > 0 && status.height - agent.lightNodeSeenAt <= SHOW_LIGHT_NODE_HEIGHTS
       return isRecent && !agent.online ? 'light' : undefined
     }
-    if (!agent.online) return undefined
+    // A light node's copy of a waiting member's record is old, so an expired heartbeat means nothing.
+    const isUnknown = hasQueue && status.role === 'light' && agent.status === 'active'
+    if (!agent.online && !isUnknown) return undefined
     if (!agent.validator) return hasQueue ? 'waiting' : undefined
     return isDeaf && !peerByKey.has(agent.publicKey) ? 'validator' : undefined
   }
@@ -160,7 +156,7 @@ export function liveNodes(
       agent =>
         agent.mine ||
         agent.online ||
-        standingOf(agent) === 'light' ||
+        standingOf(agent) !== undefined ||
         (agent.status !== 'left' &&
           (agent.validator || (status?.height ?? 0) - agent.lastHeartbeat <= HIDE_OFFLINE_AFTER_HEIGHTS))
     )
@@ -172,7 +168,7 @@ export function liveNodes(
         publicKey: agent.publicKey,
         name: agent.name,
         kind: kindOf(agent),
-        online: agent.mine || agent.online || standing === 'light',
+        online: agent.mine || agent.online || standing !== undefined,
         ...(standing && { standing }),
         validator: agent.validator,
         mine: agent.mine,
