@@ -113,8 +113,13 @@ describe('a tab that runs a light node', () => {
       expect(own.reason).toContain('This light node does not vote')
       // Its only link is to the server, and it still sees the quorum.
       const { peerId } = await serverStatus(server.url)
-      expect(own).toMatchObject({ peers: [{ peerId }], quorum: { validators: FULL_TABS + 1 } })
-      expect(own.quorum.present).toBeGreaterThanOrEqual(own.quorum.needed)
+      expect(own).toMatchObject({ peers: [{ peerId }] })
+      await waitForStatus(
+        light,
+        'a quorum of the four validators',
+        ({ quorum }) => quorum.validators === FULL_TABS + 1 && quorum.present >= quorum.needed,
+        SOON_MS
+      )
       await waitFor(
         'a proof of its registration',
         () => provedBalance(light, `agent/${own.publicKey}`),
