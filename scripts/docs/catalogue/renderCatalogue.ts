@@ -6,7 +6,10 @@ import type { Catalogue, CatalogueEntry, CatalogueField, CatalogueGroup } from '
 
 const GROUPS: Record<CatalogueGroup, [heading: string, text: string]> = {
   gossip: ['Gossip', 'Peers forward these messages to each other on the topic `/quorumble/<network id>/<topic>`.'],
-  requests: ['Requests', 'A node sends a request to one peer, which responds with the reply of the same name.'],
+  requests: [
+    'Requests',
+    'A node sends a request to one peer, which responds with the reply of the same name unless stated otherwise.'
+  ],
   replies: ['Replies', 'Each reply answers the request of the same name. A server sends `headerUpdate` unasked.'],
   transactions: [
     'Transactions',

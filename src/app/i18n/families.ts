@@ -118,7 +118,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
         mode: 'first to quorum',
         summary: 'A race for votes',
         rule: 'Every node may propose a block, and the first block to collect enough votes wins.',
-        why: `Each validator votes immediately for the first block that it receives. If more blocks arrive, the validator votes for those too, but waits before each vote. Rank matters only once finality falls behind, so nodes with fast connections win more often, and blocks take longer to become final. ${AT_ONCE} In a large room with a committee, only two nodes start the race.`,
+        why: `Each validator votes immediately for the first block that it receives. If more blocks arrive, the validator votes for those too, but waits before each vote. Rank matters only once finality falls behind, so nodes with fast connections win more often, and blocks take longer to become final. ${AT_ONCE} In such a room, only two nodes start the race, unless the room has older rules.`,
         first: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         fallback: (name, mine) => `${possessive(name, mine)} block was the first to collect enough votes.`,
         places: false

@@ -4,8 +4,10 @@ import type { BlockEntry } from '../../core/chain/blockTree'
 import { RankedRounds } from '../../core/consensus/rankedRounds'
 import { MAX_ROUND_ANNOUNCES, MAX_ROUND_VOTES } from '../../core/limits'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
+import type { RoundDigest } from '../../core/schema'
 import { addBlock, createNetwork, makeBlock, signerAt, TEST_TIME, voteFor } from '../../core/testing/network'
 import { buildRoundsReply } from './replies'
+import { digestOf, PeerGaps } from './roundDigest'
 
 const VALIDATORS = 30
 /** A number of votes that is one short of a quorum. */
@@ -75,6 +77,36 @@ describe('R7: the reply about unfinalised rounds', () => {
     crowd.mockRestore()
     expect(announces.some(({ header }) => header.rank === 3)).toBe(true)
     expect(announces.filter(({ header }) => header.height < 12)).toHaveLength(11)
+  })
+
+  describe('to a digest', () => {
+    const replyTo = (digest: RoundDigest) => buildRoundsReply(tree, rounds, 0, 13, new PeerGaps(rounds, digest))
+
+    it('holds certificates in place of their votes, and each only once', () => {
+      const { votes, certificates, announces } = replyTo({ from: 0, blocks: [], ballots: [] })
+      expect(certificates).toHaveLength(11)
+      expect(votes.filter(({ kind, height }) => kind === VOTE_NOTARISE && height < 12)).toEqual([])
+      expect(announces).toHaveLength(12)
+      expect(announces.flatMap(({ parentCertificate }) => parentCertificate)).toEqual([])
+    })
+
+    it('is empty for a peer that has everything', () => {
+      expect(replyTo(digestOf(tree, rounds))).toEqual({ announces: [], votes: [], certificates: [] })
+    })
+
+    it('holds exactly the block, certificate and votes that the peer lacks', () => {
+      const peer = new RankedRounds(tree, { self: signerAt(98).publicKey }, TEST_TIME)
+      const all = replyTo({ from: 0, blocks: [], ballots: [] })
+      const votes = [all.votes[0]!, all.votes[37]!]
+      for (const vote of all.votes) if (!votes.includes(vote)) peer.addVote(vote)
+      for (const certificate of all.certificates.slice(1)) peer.addCertificate(certificate)
+      const digest = digestOf(tree, peer)
+      expect(replyTo({ ...digest, blocks: digest.blocks.slice(0, -1) })).toEqual({
+        announces: all.announces.slice(-1),
+        votes,
+        certificates: all.certificates.slice(0, 1)
+      })
+    })
   })
 
   it('is ordered by ascending height, so that parents precede their children', () => {
