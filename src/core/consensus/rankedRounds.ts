@@ -114,8 +114,9 @@ export interface RankedRoundsOptions {
    */
   finalElsewhere?: (height: number) => boolean
   /**
-   * Returns the factor by which this node lengthens its wait for better-ranked proposers. While
-   * messages are slow, their blocks are probably on the way, and another would delay them further.
+   * Returns the factor by which this node lengthens its wait for better-ranked blocks, both to
+   * propose and to vote, and for the fallback's leaders. While messages are slow, those are probably
+   * on the way, and a rival would only add traffic and split the votes.
    */
   patience?: () => number
 }
@@ -468,7 +469,9 @@ export class RankedRounds extends KnownRounds {
     const ranked = this.#votesByArrival(family)
       ? clock.start + this.#arrivalRank(entry) * clock.slotMs
       : family.voteTime(parent.state!, entry.header, clock)
-    const time = Math.min(ranked, this.#soloDeadline(parent, clock))
+    const patience = this.#patience()
+    const patient = patience > 1 && ranked > clock.start ? clock.start + (ranked - clock.start) * patience : ranked
+    const time = Math.min(patient, this.#soloDeadline(parent, clock))
     // The extra vote delay for a disliked block (taste) counts from when the block was first seen.
     // A block that has already waited through a stall is therefore not delayed again.
     const delayed = Math.min(time, entry.seenAt) + this.tasteOf(entry) * clock.slotMs
@@ -721,7 +724,7 @@ export class RankedRounds extends KnownRounds {
       {
         set,
         self: cachedHex(this.#self),
-        slotMs: this.slotMs,
+        slotMs: this.slotMs * this.#patience(),
         preferred: preferred.hash,
         isValid: hash => ranked.some(entry => entry.hash === hash && isValid(entry)),
         isTimeReached
