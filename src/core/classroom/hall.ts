@@ -4,7 +4,7 @@
  */
 import { weightOf } from './readiness'
 
-/** The most students that a screen lists by name, and that each student's page downloads. */
+/** The most students that each student's page downloads, and that the teacher can find without a search. */
 export const MAX_LISTED_STUDENTS = 40
 /** The blocks for which a volunteer must keep the seat, so that its node gets to propose. */
 export const VOLUNTEER_BLOCKS = 6

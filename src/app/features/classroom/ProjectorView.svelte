@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { ClassAddress } from '../../../bridge/classAddress'
   import type { ClassBoard } from '../../../bridge/classroom'
-  import { isHall } from '../../../core/classroom/hall'
   import { classText as c } from '../../i18n/classroom'
   import { pauseText } from '../../i18n/pausedRoom'
   import HallCrowd from './HallCrowd.svelte'
@@ -46,6 +45,8 @@
    * larger code scans from further away.
    */
   const MAX_STUDENTS_FOR_LARGE_QR = 15
+  /** More names than this cannot be read from the back of a room. */
+  const MAX_STUDENTS_IN_GRID = 64
   /** A longer heading, such as the teacher's own question, is set in smaller type. */
   const MAX_LARGE_HEADING_LENGTH = 75
   /** Classes saved by older versions still have their last question and outcome after the end. */
@@ -100,7 +101,7 @@
           <JoinInstructions {board} {advertised} {isLost} size="hall" />
           <HallCrowd {board} />
         </div>
-      {:else if isHall(board)}
+      {:else if board.committee || board.pupils.length > MAX_STUDENTS_IN_GRID}
         <HallView {board} />
       {:else}
         <StudentGrid {board} students={board.pupils} showsServer={experiment !== null && board.tally !== undefined} />
