@@ -5,7 +5,7 @@
  * newcomer cannot tell from the genesis whether it arrives alone or with 300 others. It therefore
  * follows until the current chain shows that there is room for it.
  */
-import { memberPredicate } from '../../core/consensus/committee'
+import { isOnCommittee, memberPredicate } from '../../core/consensus/committee'
 import { forbidsVoteAt } from '../../core/consensus/abstention'
 import { TENTATIVE_AFTER_SLOTS } from '../../core/consensus/rankedRounds'
 import { cachedHex, equalBytes } from '../../core/encoding/bytes'
@@ -56,7 +56,7 @@ export class FollowPolicy {
 
   /** Call this once the node's checkpoint and abstention have been restored. */
   start(): void {
-    this.wantsFeed = this.#mayFollow && !this.#hasDuty(0)
+    this.wantsFeed = this.#mayFollow && !this.#hasDuty()
     this.#updateMode()
   }
 
@@ -95,16 +95,15 @@ export class FollowPolicy {
 
   #shouldJoin(now: number): boolean {
     const { context } = this
-    if (this.#hasDuty(0)) return context.blocksBehind <= MAX_LAG_BLOCKS
+    if (this.#hasDuty()) return context.blocksBehind <= MAX_LAG_BLOCKS
     if (!this.#hasRoom() || !this.#isCurrent()) return false
     const isApplying = !this.#isMember(context.tree.final.state!) && context.mempool.of(context.publicKey).length > 0
     return !isApplying || this.#hasWaitedForAdmission(now)
   }
 
-  /** The member that is next for a seat stays, because it would be back within a few blocks. */
   #shouldLeave(): boolean {
     const { height } = this.context.tree.final
-    if (this.#hasDuty(1)) this.#dutyAt = height
+    if (this.#hasDuty() || this.#isNextForSeat()) this.#dutyAt = height
     return height > this.#dutyAt + LINGER_BLOCKS && !this.#hasRoom()
   }
 
@@ -117,19 +116,23 @@ export class FollowPolicy {
   /**
    * Whether this node is due to vote or propose, or needs the authority to end its abstention. The
    * rounds know the set of a recovery checkpoint before any state does.
-   * @param ahead how many further members on standby count
    */
-  #hasDuty(ahead: number): boolean {
+  #hasDuty(): boolean {
     const { genesis, publicKey, rounds } = this.context
     if (rounds.isValidator(rounds.round) || forbidsVoteAt(rounds.abstention, rounds.round, genesis)) return true
-    return this.#states.some(state => {
-      const seating = seatingOf(state)
-      const proposers = seating?.standby.slice(0, seating.vacancies + ahead) ?? []
-      return (
-        state.sets.some(({ weights }) => weights.has(cachedHex(publicKey))) ||
-        proposers.some(member => equalBytes(member.publicKey, publicKey))
-      )
-    })
+    return this.#states.some(state =>
+      seatingOf(state) === null
+        ? state.sets.some(({ weights }) => weights.has(cachedHex(publicKey)))
+        : isOnCommittee(state, publicKey)
+    )
+  }
+
+  /** Such a member stays in gossip, because it would be back within a few blocks. */
+  #isNextForSeat(): boolean {
+    const { publicKey, tree } = this.context
+    const seating = seatingOf(tree.final.state!)
+    const next = seating?.standby.slice(0, seating.vacancies + 1) ?? []
+    return next.some(member => equalBytes(member.publicKey, publicKey))
   }
 
   #isMember(state: WorldState): boolean {

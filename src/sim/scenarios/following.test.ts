@@ -4,9 +4,11 @@
  */
 import { describe, expect, it } from 'vitest'
 import { committeeTurns } from '../../core/consensus/committeeTurns'
+import { MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import { toHex } from '../../core/encoding/bytes'
 import { FAMILIES } from '../../core/families/registry'
 import { TransferPayload } from '../../core/schema'
+import type { RangeReply } from '../../core/schema'
 import { TX_TRANSFER } from '../../core/transactions/dispatcher'
 import { composeIntent } from '../../node/transactions/payloads'
 import { pauseOf } from '../engine/simNode'
@@ -56,6 +58,31 @@ describe('a follower', () => {
     room.sim.submit(node, intent)
     room.pass(4)
     expect(room.core(node).journal.entries.at(-1)?.outcome).toMatchObject({ status: 'final' })
+  })
+
+  it('refuses a block whose certificate lacks a quorum', () => {
+    const room = crowdedRoom()
+    room.pass(1)
+    const node = lastInLine(room)
+    const steps = room.watch(room.followers().find(other => other !== node && turnOf(room, other).seat === 'queued')!)
+    room.sim.partition([node])
+    room.pass(2)
+    const genuine = steps.map(({ input }) => input).find(input => input.type === 'feed')!
+    const { blocks, certificate } = genuine.message.value as RangeReply
+    const weak = { ...certificate[0]!, signatures: certificate[0]!.signatures.slice(0, 2) }
+    const message = { ...genuine.message, value: { blocks, certificate: [weak] } } as typeof genuine.message
+    const effects = room.core(node).handle({ ...genuine, message }, room.sim.now)
+    expect([effects.some(({ type }) => type === 'penalise'), lagOf(room, [node])]).toEqual([true, 1])
+    room.core(node).handle(genuine, room.sim.now)
+    expect(lagOf(room, [node])).toBe(0)
+  })
+
+  it('does not take the blocks that waited for its frozen tab as a sign of the time', () => {
+    const room = crowdedRoom()
+    const node = lastInLine(room)
+    room.sim.nodes[node]!.frozenUntil = room.sim.now + 20_000
+    room.pass(20.1)
+    expect([lagOf(room, [node]), room.core(node).roomTime(0)]).toEqual([0, 0])
   })
 
   it('fills the gaps that lost messages leave', () => {
@@ -144,6 +171,14 @@ describe('the committee', () => {
       expect(switches(steps)).toContain('follow')
       expect(switches(steps).filter(mode => mode === 'gossip').length).toBeLessThanOrEqual(terms + 1)
     }
+  })
+
+  it('lets members without a deposit propose in a stake room', () => {
+    const room = crowdedRoom(10, { membership: MEMBERSHIP_STAKE, genesis: () => ({ membership: MEMBERSHIP_STAKE }) })
+    expect(room.growth(0, 60)).toBe(30)
+    const agents = room.core(0).tree.final.state!.agents()
+    expect(agents.filter(({ blocksMade }) => blocksMade > 0).length).toBeGreaterThan(4)
+    expect(room.followers().length).toBeGreaterThan(0)
   })
 
   it.each([-300_000, 300_000])('takes in a member whose clock is %i ms off', offsetMs => {
@@ -251,6 +286,22 @@ describe('a stuck committee', () => {
     expect(room.core(0).rounds.setAt(room.core(0).rounds.round)!.weights.size).toBe(4)
     expect(room.growth(0, 10)).toBe(5)
     expect(lagOf(room, followers)).toBeLessThanOrEqual(1)
+  })
+
+  it('gets the vote of a follower that missed the checkpoint that names it', () => {
+    const room = watchedRoom(6, { committeeSize: 8 })
+    room.join(range(1, 4))
+    room.pass(30.5)
+    room.join([5])
+    room.sim.partition(range(0, 4), true)
+    room.pass(2)
+    room.sim.submit(0, { kind: 'reanchor' })
+    room.sim.crash(4, null, 'kept')
+    room.pass(0.5)
+    expect([room.core(0).lastCheckpoint?.validatorCount, room.followers()]).toEqual([6, [5]])
+    room.sim.heal('all')
+    expect(room.growth(0, 12)).toBeGreaterThan(2)
+    expect([room.checkpoints.length, room.followers()]).toEqual([1, []])
   })
 
   it('is replaced by --anchor-after although only followers are connected', () => {

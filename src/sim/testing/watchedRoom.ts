@@ -1,7 +1,6 @@
 /** A simulated room with a small committee, which records what each node receives and sends. */
 import type { Effect, Input } from '../../node/base/messages'
 import type { Scenario } from '../engine/scenario'
-import type { FaultPlan } from '../faults/faultPlan'
 import { defaultRoom, range } from './defaultRoom'
 
 export interface Step {
@@ -28,8 +27,8 @@ export const switches = (steps: readonly Step[]): ('follow' | 'gossip')[] =>
     effects.flatMap(effect => (effect.type === 'follow' ? ([effect.feed === null ? 'gossip' : 'follow'] as const) : []))
   )
 
-export function watchedRoom(nodes: number, changes: Partial<Scenario> = {}, plan: FaultPlan = []) {
-  const room = defaultRoom(nodes, { committeeSize: 4, ...changes }, plan)
+export function watchedRoom(nodes: number, changes: Partial<Scenario> = {}) {
+  const room = defaultRoom(nodes, { committeeSize: 4, ...changes })
   const { core, sim } = room
   const visitors = range(1, nodes - 1)
   return {

@@ -4,10 +4,12 @@ import { Mempool } from '../../../core/chain/mempool'
 import type { SignatureCheck } from '../../../core/crypto/ed25519'
 import { equalBytes } from '../../../core/encoding/bytes'
 import { encodeMessage } from '../../../core/encoding/wire'
+import { VOTE_FINALISE } from '../../../core/schema'
 import type { Transaction } from '../../../core/schema'
-import { compose, createNetwork, makeBlock, voteFor } from '../../../core/testing/network'
+import { certificateFor, compose, createNetwork, makeBlock, voteFor } from '../../../core/testing/network'
 import { ANY_MEMBER, isRejection } from '../../network/ingress'
 import { KnownTransactions } from '../../network/knownTransactions'
+import { wholeBlock } from '../../storage/storedBlock'
 import { TestClock } from '../../testing/inMemoryPorts'
 import { InboundVerifier } from './inboundVerifier'
 import { MAX_QUEUED_TRANSACTIONS, TRANSACTION_BATCH_SIZE, UNQUEUED_TRANSACTIONS_PER_SECOND } from './transactionQueue'
@@ -31,7 +33,13 @@ function open(final = network.tree.final) {
     return checks.map(({ signature }) => !equalBytes(signature, FORGED))
   }
   const transactions = new KnownTransactions({ mempool, tree: { final } })
-  const context = { networkId, finalHeight: () => 0, setAt: () => ANY_MEMBER, isAgent: () => true, transactions }
+  const context = {
+    networkId,
+    finalHeight: () => final.height,
+    setAt: () => ANY_MEMBER,
+    isAgent: () => true,
+    transactions
+  }
   const inbound = new InboundVerifier(context, { verifyAll }, clock)
   const codeOf = (outcome: object) => (isRejection(outcome) ? outcome.code : 'ok')
   return {
@@ -79,6 +87,26 @@ describe('a flood of transactions', () => {
       expect(code).toBe('rate-limited')
     }
     expect(await sendVote()).toBe('ok')
+  })
+})
+
+describe('a message from a feed', () => {
+  const certificate = certificateFor(network, network.signers, block, VOTE_FINALISE)
+  const range = (signatures = certificate.signatures): Uint8Array =>
+    encodeMessage('rangeReply', { blocks: [wholeBlock(block)], certificate: [{ ...certificate, signatures }] })
+
+  it('is admitted only with valid signatures and on its own feed', async () => {
+    const { inbound } = open()
+    const forged = certificate.signatures.map(vote => ({ ...vote, signature: FORGED }))
+    expect(await inbound.feed('server', 'blocks', range())).toMatchObject({ kind: 'rangeReply' })
+    expect(await inbound.feed('server', 'blocks', range(forged))).toMatchObject({ code: 'bad-signature' })
+    expect(await inbound.feed('server', 'headers', range())).toMatchObject({ code: 'unexpected-kind' })
+  })
+
+  it('costs no signature check if its block is final already', async () => {
+    const { inbound, batches } = open(block)
+    expect(await inbound.feed('server', 'blocks', range())).toMatchObject({ verdict: 'ignore' })
+    expect(batches).toEqual([])
   })
 })
 

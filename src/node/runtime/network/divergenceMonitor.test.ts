@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { VerificationCache } from '../../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../../core/crypto/verifier'
 import { encode } from '../../../core/encoding/codec'
@@ -89,6 +89,27 @@ describe('DivergenceMonitor on the authority', () => {
       expect(found).toEqual(diverges ? ['peer'] : [])
     }
   )
+})
+
+describe('DivergenceMonitor on a follower', () => {
+  it('compares chains only after a minute without a final block', () => {
+    const cluster = room(SHORT_MS)
+    const core = cluster.cores[0]!
+    vi.spyOn(core, 'isFollowing', 'get').mockReturnValue(true)
+    const ask = vi.fn<DivergenceMonitor['ask']>(async () => ({ ok: false }))
+    const monitor = new DivergenceMonitor(
+      core,
+      { range: async () => [], certificate: async () => null },
+      ask,
+      () => undefined
+    )
+    for (const now of [0, 59_000]) monitor.follow(now)
+    cluster.run(3000)
+    for (const now of [60_000, 119_000]) monitor.follow(now)
+    expect(ask).not.toHaveBeenCalled()
+    monitor.follow(120_000)
+    expect(ask).toHaveBeenCalledOnce()
+  })
 })
 
 describe('DivergenceMonitor on an ordinary node', () => {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { toHex } from '../../../core/encoding/bytes'
 import type { BlockEntry } from '../../../core/chain/blockTree'
 import { encode } from '../../../core/encoding/codec'
@@ -39,6 +39,19 @@ async function storeWithSiblings() {
 }
 
 describe('serving final blocks from a store', () => {
+  it('reads a complete range once for all who ask, and one that may still grow each time', async () => {
+    const { store, siblings } = await storeWithSiblings()
+    await store.commit({ ...EMPTY_BATCH, removeBlocks: siblings.map(({ hash }) => hash) })
+    const reads = vi.spyOn(store, 'range')
+    const cache = new RangeCache(store)
+    await Promise.all([cache.reply(1, LENGTH), cache.reply(1, LENGTH)])
+    await cache.reply(1, LENGTH)
+    expect(reads).toHaveBeenCalledTimes(1)
+    await cache.reply(2, LENGTH)
+    await cache.reply(2, LENGTH)
+    expect(reads).toHaveBeenCalledTimes(3)
+  })
+
   it('R7: serves every final block in the range and omits competing blocks that were not finalised', async () => {
     const { store, chain } = await storeWithSiblings()
     const reply = decodeMessage(await new RangeCache(store).reply(1, 64), ['rangeReply'])
