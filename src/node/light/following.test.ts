@@ -142,6 +142,20 @@ describe('a light node that follows a feed', () => {
     expect(server.hall.tip.height - follower.core.tip.height).toBeLessThanOrEqual(2)
   })
 
+  it('stops at a fork if the feed certifies another block at a trusted height', () => {
+    const [server, other] = [openHall(), openHall()]
+    const follower = new HallFollower(server, LIGHT)
+    server.mine(3)
+    other.hall.admit(1)
+    other.mine(2)
+    other.followers.push(follower)
+    other.mine(1)
+    expect(follower.core.trust.fork).toMatchObject({ other: { header: other.hall.tip.header } })
+    const { hash } = server.hall.tip
+    server.mine(4)
+    expect(statusOf(follower)).toMatchObject({ reasonCode: 'fork', finalHash: hash })
+  })
+
   it('asks less and less in a paused room, out of step with other nodes, and blames no validator', () => {
     const server = openHall()
     const followers = Array.from({ length: 8 }, (_, i) => new HallFollower(server, LIGHT + i))

@@ -6,8 +6,7 @@ import type { NodeStore, StoredStateHeader } from '../ports'
 /** The number of headers per store read. */
 const HEADERS_PER_READ = 64
 /**
- * Maximum number of headers read at start-up, about a month of validator set changes in a busy
- * room.
+ * Maximum number of headers read at start-up, as many as a full node retains.
  */
 const MAX_READ_HEADERS = 4096
 
