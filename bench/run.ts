@@ -9,6 +9,7 @@ import { block } from './block'
 import { classroom } from './classroom'
 import { finality } from './finality'
 import { growth } from './growth'
+import { hall } from './hall/hall'
 import { idleServer } from './idle'
 import { leaving } from './leaving'
 import { light } from './light'
@@ -54,6 +55,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   'tab-cost': tabCost,
   class: classroom,
   traffic,
+  hall,
   finality,
   leaving,
   workbench: () => workbench(values),
