@@ -25,11 +25,11 @@ const inDist = files => files.map(file => join('dist', file))
 
 /**
  * The size budget for everything that a visitor downloads before reaching the first peer. It
- * includes the whole node worker (full and light node, transaction journal, agent, meme captions,
+ * includes the whole node worker (full and light node, feeds, transaction journal, agent, meme captions,
  * classroom and libp2p).
  * The worker is one file, so that a running node never needs the server again.
  */
-const FIRST_PEER_BUDGET = '600 kB'
+const FIRST_PEER_BUDGET = '630 kB'
 
 export default [
   { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },

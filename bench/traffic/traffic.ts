@@ -8,10 +8,9 @@
  * `QUORUMBLE_RELEASE` names the folder of a built release. Each relayed room without a split then also
  * runs with that release's server and voters. The voters of one process share their signature checks.
  */
-import { spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { programFile } from '../../scripts/build/testPrograms.mjs'
+import { hasNamespaces, runInNamespace } from '../namespace'
 import { formatDuration, formatNumber, formatRatio } from '../report'
 import type { Report, Row } from '../report'
 import type { RoomPlan, RoomResult } from './measureRoom'
@@ -22,33 +21,12 @@ import { simulateTraffic } from './simulatedRoom'
 const DEFAULT_ROOMS =
   '4:relayed:40,10:relayed:40,30:relayed:60,4:direct:40,10:direct:40,30:direct:60:4000,100:simulated'
 const DEFAULT_BLOCK_INTERVAL_MS = 2000
-/** Sets up a network namespace. WebRTC ignores loopback, so it also gets an ordinary interface. */
-const NETWORK_SETUP = [
-  'ip link set lo up',
-  'ip link add room0 type veth peer name room1',
-  'ip address add 10.99.0.1/24 dev room0',
-  'ip link set room0 up',
-  'ip link set room1 up'
-].join(' && ')
-const inNamespace = (...command: string[]): string[] => [
-  '-rn',
-  'sh',
-  '-c',
-  `${NETWORK_SETUP} && exec "$@"`,
-  'sh',
-  ...command
-]
 
 const kB = (bytes: number): string => `${formatNumber(bytes / 1000)} kB`
 
 async function measureRoom(plan: RoomPlan): Promise<RoomResult> {
   const program = fileURLToPath(new URL('measureRoom.ts', import.meta.url))
-  const child = spawn('unshare', inNamespace(process.execPath, '--import', 'tsx', program, JSON.stringify(plan)), {
-    stdio: ['ignore', 'inherit', 'inherit', 'ipc']
-  })
-  const results: RoomResult[] = []
-  child.on('message', result => results.push(result as RoomResult))
-  await once(child, 'close')
+  const results = await runInNamespace<RoomResult>(program, plan)
   if (results[0] === undefined) throw new Error(`The room of ${plan.voters} voters with ${plan.links} links failed.`)
   return results[0]
 }
@@ -130,10 +108,10 @@ async function rowsOf(room: string, release: Release | null): Promise<Row[]> {
 
 export async function traffic(): Promise<Report> {
   const rooms = (process.env['QUORUMBLE_ROOMS'] ?? DEFAULT_ROOMS).split(',')
-  const hasNamespaces = spawnSync('unshare', inNamespace('true')).status === 0
-  if (!hasNamespaces) console.error('Real rooms are skipped: they need Linux with network namespaces and iproute2.')
+  const runsRealRooms = hasNamespaces()
+  if (!runsRealRooms) console.error('Real rooms are skipped: they need Linux with network namespaces and iproute2.')
   const release = findRelease()
   const rows: Row[] = []
-  for (const room of rooms) if (hasNamespaces || room.includes('simulated')) rows.push(...(await rowsOf(room, release)))
+  for (const room of rooms) if (runsRealRooms || room.includes('simulated')) rows.push(...(await rowsOf(room, release)))
   return { title: 'Cost of an empty final block', ratioOf: 'of the minimum', rows }
 }

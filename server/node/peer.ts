@@ -50,8 +50,6 @@ export interface PeerOptions {
   onScriptMessage?: ScriptListener
   /** The text of the key file to use. Defaults to the identity in the data folder. */
   key?: string
-  /** Whether a second thread verifies large batches of signatures. Defaults to true. */
-  hasComputeThread?: boolean
   /** The folder for plots. Defaults to the data folder. */
   plots?: string
   /** A WebRTC transport for direct links to other nodes. By default, all links are relayed. */
@@ -80,7 +78,6 @@ export async function openPeer({
   program,
   scriptFile = 'Agent script',
   onScriptMessage = printScriptMessages(scriptFile),
-  hasComputeThread = true,
   key,
   webrtc = null,
   clock = systemClock,
@@ -90,7 +87,7 @@ export async function openPeer({
   if (program?.script != null) await checkScriptLoads(program.script, scriptFile)
   const room = await findSharedRoom([address].flat())
   const store = await openPeerStore({ dataDirectory, networkId: room.networkId, key, otherKey: 'replace' })
-  const computeThread = hasComputeThread ? createServerComputeThread() : null
+  const computeThread = createServerComputeThread()
   let node: NodeRuntime | null = null
   try {
     const identity = await store.identity(() => fresh)
@@ -119,10 +116,10 @@ export async function openPeer({
     )
     const running = program === null ? null : await node.agent.run(program, onScriptMessage)
     if (running?.ok === false) throw new StartError(running.message)
-    return { node, stop: () => leave(node!).finally(() => computeThread?.end()) }
+    return { node, stop: () => leave(node!).finally(() => computeThread.end()) }
   } catch (error) {
     await (node ?? { stop: () => store.close() }).stop()
-    computeThread?.end()
+    computeThread.end()
     throw error
   }
 }
