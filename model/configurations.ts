@@ -143,6 +143,21 @@ export const CONFIGURATIONS: readonly Configuration[] = [
   },
   {
     ...BASE,
+    name: 'rotation',
+    mode: 'proven',
+    weights: [1, 1, 1, 1, 1],
+    byzantine: true,
+    // R20: the seat of node 1 goes to node 3 between the stuck round and the next.
+    initialSets: [
+      [0, 1, 2, 4],
+      [0, 2, 3, 4]
+    ],
+    blocks: [{ parent: 0 }, { parent: 0 }, { parent: 1 }, { parent: 2, carries: 1 }],
+    newSets: [[0], [0, 1, 3, 4]],
+    bugs: ['BUG_CURRENT_SET_ONLY']
+  },
+  {
+    ...BASE,
     name: 'after-checkpoint',
     weights: [1, 1, 1],
     lookahead: 2,

@@ -33,9 +33,11 @@ it('runs every scenario in every mode of every family', () => {
   }
 })
 
-it('covers every Byzantine behaviour and rooms of 4 to 16 nodes, with fewer than a third Byzantine', () => {
+it('covers every Byzantine behaviour, rooms of 4 to 16 nodes and halls of up to 300, with fewer than a third Byzantine', () => {
   expect(new Set([...valuesOf('adversaries'), ...valuesOf('attack')])).toEqual(new Set(ADVERSARY_KINDS))
-  expect(valuesOf('nodes')).toEqual(new Set(Array.from({ length: 13 }, (_, index) => 4 + index)))
+  expect(valuesOf('nodes')).toEqual(
+    new Set([...Array.from({ length: 13 }, (_, index) => 4 + index), 33, 34, 40, 64, 300])
+  )
   expect(batches.filter(({ flags }) => 3 * Number(flags.byzantine) >= Number(flags.nodes))).toEqual([])
 })
 

@@ -19,7 +19,7 @@ export interface Selection {
   /** Leaves out the fixed mix. */
   rooms?: boolean | undefined
   family?: string | undefined
-  /** Replaces the size of the room, and leaves out visitors, whose number varies. */
+  /** Replaces the size of the room, and leaves out visitors and halls, which have their own sizes. */
   nodes?: number | undefined
 }
 
@@ -34,7 +34,7 @@ const LARGE = [8, 16] as const
 
 interface Scenario {
   name: string
-  /** The range of room sizes, or null if visitors come and go. */
+  /** The range of room sizes, or null if the scenario or its seed decides. */
   sizes: readonly [number, number] | null
   /** Seeds per batch. Costly scenarios have fewer, so that none takes most of the time. */
   seeds: number
@@ -58,6 +58,18 @@ const visitors: Scenario['flags'] = random => ({
   byzantine: random.pick([0, 0, 1]),
   minutes: 10
 })
+/** Each seed picks a small hall, whose seats change most often. */
+const smallHall = (): Flags => ({ mix: 'hall', minutes: 6 })
+/** One in five of these halls has 300 members, which takes minutes. */
+const largeHall: Scenario['flags'] = random => ({ mix: 'hall', nodes: random.pick([33, 34, 40, 64, 300]), minutes: 4 })
+/** Founders take turns, so that invited rooms are crowded too. */
+const invitedHall: Scenario['flags'] = random => ({
+  mix: 'room',
+  nodes: random.between(...LARGE),
+  committee: random.between(...SMALL),
+  byzantine: 1,
+  minutes: 4
+})
 
 const SCENARIOS: readonly Scenario[] = [
   { name: 'open room', sizes: SMALL, seeds: 6, flags: openRoom },
@@ -68,7 +80,10 @@ const SCENARIOS: readonly Scenario[] = [
   { name: 'large invited room', sizes: LARGE, seeds: 1, flags: invitedRoom },
   { name: 'large fixed mix', sizes: LARGE, seeds: 1, isFixedMix: true, flags: fixedMix(4) },
   { name: 'large attack', sizes: LARGE, seeds: 1, flags: attack },
-  { name: 'visitors', sizes: null, seeds: 1, flags: visitors }
+  { name: 'visitors', sizes: null, seeds: 1, flags: visitors },
+  { name: 'small hall', sizes: null, seeds: 4, flags: smallHall },
+  { name: 'invited hall', sizes: null, seeds: 2, flags: invitedHall },
+  { name: 'large hall', sizes: null, seeds: 1, flags: largeHall }
 ]
 
 /** Yields batches without end. Each scenario in turn moves on to the next family and mode. */

@@ -91,12 +91,28 @@ const eachFamily = seeds => FAMILIES.map(family => fixedMixRun(family, `--family
 const DETERMINISM = { name: 'one seed twice', script: 'sim:long', options: '--seeds 1 --seed-start 1' }
 
 /**
+ * Ten members share four seats, and one of them is Byzantine.
+ * @type {Simulation}
+ */
+const SMALL_HALL = {
+  name: 'small hall',
+  script: 'sim',
+  options: '--mix hall --nodes 10 --committee 4 --minutes 2 --seeds 1 --seed-start 2'
+}
+
+/**
  * A few fixed seeds of each configuration. The nightly `npm run sim:long` runs them in bulk.
  * @type {Simulation[]}
  */
 const ALL_SIMULATIONS = [
   { name: 'room mix', script: 'sim', options: '--mix room --minutes 4 --seeds 3 --seed-start 2' },
   { name: 'room mix, nine nodes', script: 'sim', options: '--mix room --nodes 9 --minutes 2 --seeds 2 --seed-start 1' },
+  SMALL_HALL,
+  {
+    name: 'halls',
+    script: 'sim',
+    options: `--mix hall --family ${FAMILIES.join(',')} --minutes 3 --seeds 2 --seed-start 4`
+  },
   DETERMINISM,
   ...eachFamily(2),
   ...FAMILIES.map(family => fixedMixRun(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 2)),
@@ -123,7 +139,7 @@ export const QUICK_PLAN = {
   checks: true,
   unit: ['--tags-filter=!slow'],
   e2e: ['--tags-filter=quick'],
-  simulations: eachFamily(1),
+  simulations: [...eachFamily(1), SMALL_HALL],
   overlaps: false,
   model: false
 }

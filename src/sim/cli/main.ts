@@ -121,7 +121,7 @@ function printResult({ scenario, plan }: Run, { simulation, failures }: Attempt)
   if (scenario.hall) {
     const { checkers, checkpoints, isOutOfBound, room } = simulation
     printLine(
-      `  ${scenario.nodes} members, ${scenario.byzantine} Byzantine, ${scenario.committeeSize} seats: ${checkers.committee.seatChanges} seats taken, ${checkpoints} recoveries, longest avoidable pause ${(room.stats.longestMs / 1000).toFixed(1)} s${isOutOfBound ? ', ended early' : ''}`
+      `  ${scenario.nodes} members, ${scenario.byzantine} Byzantine, ${scenario.committeeSize} seats: ${checkers.committee.seatChanges} seats taken, ${checkpoints} recoveries, longest avoidable pause ${(room.stats.longestMs / 1000).toFixed(1)} s${isOutOfBound ? `, ended early at ${Math.round((simulation.now - SIM_EPOCH_MS) / 1000)} s` : ''}`
     )
   }
   if (failures.length === 0) return

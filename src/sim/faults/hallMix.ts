@@ -89,7 +89,8 @@ class HallPlanner {
   readonly #settledAt: number
 
   /**
-   * @param honest the nodes from this index on are Byzantine. They stay, and never lock their phones.
+   * @param honest the nodes from this index on are Byzantine. They go away only with a group,
+   *   after which they would otherwise be a third of those that remain.
    * @param endMs all faults end by this time
    */
   constructor(
@@ -167,7 +168,7 @@ class HallPlanner {
     const { at, until } = this.#span([15_000, 90_000])
     const [permille, locks] = [random.pick([250, 500, 800]), random.chance(500)]
     const spread = (time: number): number => Math.min(endMs, time + random.below(GROUP_SPREAD_MS))
-    for (let node = 1; node < this.honest; node++) {
+    for (let node = 1; node < this.nodes; node++) {
       const span = { at: spread(at), until: spread(until) }
       if (!random.chance(permille) || span.until <= span.at) continue
       if (locks) this.#lock(node, span)

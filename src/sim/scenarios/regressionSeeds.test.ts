@@ -1,9 +1,10 @@
 /** @module-tag slow */
 /**
  * Regression seeds from long runs (`npm run sim:long`) of the standard scenario with all faults.
- * Each seed once exposed a bug in the nodes or in the checkers.
+ * Each seed once exposed a bug in the nodes or in the checkers. Newer rules would give it another history.
  */
 import { expect, it } from 'vitest'
+import { HIGHEST_UPGRADE } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { violatedInvariant } from '../testing/runs'
@@ -57,7 +58,7 @@ it.each(REGRESSIONS)(
       violatedInvariant(platform, {
         family,
         seed,
-        ...(rules && { rules }),
+        rules: rules ?? HIGHEST_UPGRADE,
         blockIntervalMs,
         virtualMs: 600_000,
         healAtMs: 420_000
