@@ -5,7 +5,7 @@ export const RING_RADIUS = 12
 /** The most seats whose names fit around the ring. */
 export const MAX_NAMED_SEATS = 36
 /** The largest face on the ring, and the share of the distance between two seats that a face fills. */
-const FACE = { maxEm: 4, share: 0.84 }
+const FACE = { maxEm: 3.2, share: 0.84 }
 /** The distance between two names, which keeps them apart where the ring runs almost level. */
 const LINE_EM = 1.35
 
