@@ -46,7 +46,7 @@ it(
       await front.close()
     })
 
-    const disk = Promise.withResolvers<void>()
+    const disk = Promise.withResolvers<undefined>()
     let waitingForDisk = 0
     const onLinks = vi.fn()
     await relay.network.start({
@@ -93,7 +93,7 @@ it(
     const answers = Promise.all(followers.map(ask))
     await vi.waitFor(() => expect(waitingForDisk).toBeGreaterThanOrEqual(MAX_FOLLOWER_REQUESTS), eventually())
     expect([await ask(member), waitingForDisk]).toEqual([Uint8Array.of(7), MAX_FOLLOWER_REQUESTS])
-    disk.resolve()
+    disk.resolve(undefined)
     expect(await answers).toEqual(followers.map(() => Uint8Array.of(7)))
 
     await relay.network.stop()

@@ -116,10 +116,10 @@ export async function openPeer({
     )
     const running = program === null ? null : await node.agent.run(program, onScriptMessage)
     if (running?.ok === false) throw new StartError(running.message)
-    return { node, stop: () => leave(node!).finally(() => computeThread.end()) }
+    return { node, stop: () => leave(node!).finally(() => computeThread?.end()) }
   } catch (error) {
     await (node ?? { stop: () => store.close() }).stop()
-    computeThread.end()
+    computeThread?.end()
     throw error
   }
 }

@@ -17,7 +17,7 @@ import { committeeTurns } from './committeeTurns'
 import { isOnCommittee } from './committee'
 import { MEMBERSHIP_INVITED, MEMBERSHIP_STAKE } from './validatorSet'
 
-const range = (from, to) => Array.from({ length: to - from }, (_, i) => from + i)
+const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => from + i)
 const keyOf = number => cachedHex(signerAt(number).publicKey)
 const sign = (hall, number, kind, schema, payload) => {
   const signer = signerAt(number)
@@ -38,7 +38,7 @@ function newcomers(hall, blocks, onBlock = () => {}) {
 const [BRONZE, SILVER] = [1_000_000n, 10_000_000n]
 
 /** A room whose authority has a bronze deposit, and whose other members have these deposits. */
-function stakeHall(committeeSize, amounts) {
+function stakeHall(committeeSize, amounts: bigint[]) {
   const founder = { publicKey: signerAt(0).publicKey, name: nameToBytes('Server'), balance: 0n, deposit: BRONZE }
   const hall = new Hall({ committeeSize, membership: MEMBERSHIP_STAKE, registrationGrant: SILVER, agents: [founder] })
   hall.admit(amounts.length).mine(2)
@@ -67,7 +67,7 @@ describe('R20: a bounded committee', () => {
     const first = new Set(hall.validators)
     let heartbeats = 0
     const seated = newcomers(hall, 1056, ({ tip, validators }) => {
-      heartbeats += tip.transactions.length
+      heartbeats += Number(tip.transactions.length)
       expect(validators).toHaveLength(32)
       expect(validators).toContain(0)
     })

@@ -26,7 +26,7 @@ const SERVER = 'server'
 /** Light nodes are stepped at this interval of virtual time. */
 const STEP_MS = 250
 
-function throughWire<M extends Message>(message: M): { message: never; size: number } {
+function throughWire(message: Message): { message: never; size: number } {
   const bytes = messageBytes(message)
   const decoded = decodeMessage(bytes, [message.kind])
   assert(decoded.ok, 'a message must be within its limits')

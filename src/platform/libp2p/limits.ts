@@ -89,7 +89,7 @@ export const SEND_CHUNK_BYTES = 64 * 1024
  * Maximum size of a message of a feed. A larger one is not sent, because a request could not fetch
  * it in one piece either.
  */
-export const MAX_FEED_MESSAGE_BYTES = MAX_RESPONSE_BYTES
+export const MAX_FEED_MESSAGE_BYTES = 4 * 1024 * 1024
 /**
  * Maximum amount of a feed that waits for a slow follower. Above this, the follower is disconnected
  * and catches up by request. It is several minutes of ordinary blocks.

@@ -69,7 +69,7 @@ describe('a lecture hall', () => {
     room.join(range(1, 5))
     room.pass(290)
     const finals = []
-    room.observer.event = (node, { kind, height }) => void (node === 6 && kind === 'final' && finals.push(height))
+    room.observer.event = (node, { kind, height }) => node === 6 && kind === 'final' && finals.push(height)
     room.join([6])
     room.pass(60)
     expect(finals[0], 'the first block that it executed').toBeGreaterThan(128)
