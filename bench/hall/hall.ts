@@ -14,7 +14,7 @@ import { formatDuration, formatNumber, formatRatio } from '../report'
 import type { Report, Row } from '../report'
 import type { HallPlan, Stage, StageResult } from './measureHall'
 
-const DEFAULT_HALLS = '32:30:64,8:8:100:200:300,16:16:16+300,16:16+1000'
+const DEFAULT_HALLS = '32:30:64,8:8:150:300,32:32+300,16:16+1000'
 /** The length of each stage's measurement. */
 const SECONDS = 40
 

@@ -7,7 +7,7 @@ import { fork, spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { setPriority, tmpdir } from 'node:os'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { HallOrder, HallReport } from '../../scripts/test/fixtures/hallNodes'
@@ -57,8 +57,6 @@ const SETTLING_MS = 10_000
 const POLL_INTERVAL_MS = 4000
 /** The time allowed for a stage besides its measurement. */
 const STAGE_TIMEOUT_MS = 240_000
-/** The niceness of the light nodes' process, which stands for devices that take no CPU from the voters. */
-const LIGHT_PRIORITY = 10
 
 const plan = JSON.parse(process.argv[2]!) as HallPlan
 const data = mkdtempSync(join(tmpdir(), 'quorumble-hall-'))
@@ -101,8 +99,7 @@ const options = ['--port', String(PORT), '--data', data, '--committee', String(p
 adopt(spawn(process.execPath, [plan.serverProgram, ...options], { stdio: ['ignore', 'ignore', 'inherit'] }))
 while (((await status().catch(() => null))?.finalHeight ?? 0) === 0) await pause(500)
 const fullHosts = await Promise.all([startHost(), startHost()])
-const lightHosts = plan.stages.some(({ light }) => light > 0) ? [await startHost()] : []
-for (const { pid } of lightHosts) setPriority(pid!, LIGHT_PRIORITY)
+const lightHosts = plan.stages.some(({ light }) => light > 0) ? await Promise.all([startHost(), startHost()]) : []
 
 async function sample() {
   const reports = await Promise.all(
