@@ -187,7 +187,8 @@ export class FollowPolicy {
   }
 
   #greet(): PeerId | null {
-    const peer = this.servers[0] ?? this.context.peers.next()
+    const { peers } = this.context
+    const peer = this.servers.find(server => peers.isAvailable(server)) ?? this.servers[0] ?? peers.next()
     if (peer !== null) this.context.requestOnce(peer, 'helloRequest', this.contact.hello())
     return peer
   }

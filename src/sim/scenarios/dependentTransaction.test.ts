@@ -58,9 +58,12 @@ const CASES = {
   }
 }
 
-/** Splits four validators in half. The result depends on where that falls between two heartbeats. */
+/**
+ * Splits four validators in half. The result depends on where that falls between two heartbeats. Each
+ * half has a server, because a newcomer can join only through one.
+ */
 function splitRoom(seed) {
-  const room = userRoom(5, { seed })
+  const room = userRoom(5, { seed, servers: 2 })
   room.join([1, 2, 3])
   room.pass(24 + 2 * (seed % 8))
   room.sim.partition([1, 2, 4])
