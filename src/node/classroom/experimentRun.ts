@@ -197,8 +197,13 @@ export class ExperimentRun {
       else if (block.voters.some(key => this.affected.has(key))) {
         this.#blocksWithoutTargets = 0
         if (this.name !== 'lie') this.#lapse ??= 'not-applied'
-      } else this.#blocksWithoutTargets++
+      } else if (!this.#hearsTargets) this.#blocksWithoutTargets++
     }
+  }
+
+  /** A connected node whose votes always come after the quorum is in no certificate either. */
+  get #hearsTargets(): boolean {
+    return this.#room.heard?.some(key => this.affected.has(key)) === true
   }
 
   /** Whether the committee has gone on without any of the affected nodes. */

@@ -16,6 +16,7 @@ import type { WorldState } from '../../core/state/worldState'
 import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
 import type { NodeCore } from '../full/nodeCore'
+import { PRESENCE_SLOTS } from '../network/peerContact'
 
 /** Voting weights by public key. */
 export type Weights = ReadonlyMap<Hex, number>
@@ -59,6 +60,8 @@ export interface FinalityView {
   convicted: Hex[]
   /** The agents whose heartbeat is recent enough to vote. It says nothing about those who wait for a seat. */
   alive: Hex[]
+  /** The validators from which the node has just received a vote or a presence message. */
+  heard?: Hex[]
   /** Set while the room is crowded (R20). The turns are predicted from the final block, which is at `height`. */
   committee?: {
     seats: number
@@ -72,6 +75,8 @@ export interface FinalityView {
 }
 
 const NO_WEIGHTS: Weights = new Map()
+/** A connected validator is heard at least once in this many slots. */
+const HEARD_SLOTS = PRESENCE_SLOTS + 1
 
 /** @param above final blocks up to this height are omitted */
 export function finalityView(core: NodeCore, above: number): FinalityView {
@@ -104,6 +109,9 @@ export function finalityView(core: NodeCore, above: number): FinalityView {
     alive: agents
       .filter(agent => isAlive(agent, tree.final.height, heartbeatTtl))
       .map(({ publicKey }) => cachedHex(publicKey)),
+    heard: [...state.currentSet.weights.keys()].filter(key =>
+      core.isPresent(key, core.now - HEARD_SLOTS * state.config.slotMs)
+    ),
     ...(turns !== null && {
       committee: {
         seats: core.genesis.committeeSize,
