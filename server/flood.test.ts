@@ -31,9 +31,10 @@ it(
   async () => {
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-flood-'))
     onTestFinished(() => rm(folder, { recursive: true, force: true }))
-    // The senders have no deposit, so they do not become validators.
+    // The senders have no deposit, so they do not become validators. Their funds are rewards, which
+    // all of them share only while the room has a seat for each.
     const options = readOptions(
-      ['--data', join(folder, 'data'), '--block-interval', '300', '--membership', 'stake'],
+      ['--data', join(folder, 'data'), '--block-interval', '300', '--membership', 'stake', '--committee', '128'],
       {}
     )!
     const server = await startServer({ ...options, port: 0 }, openNode, join(folder, 'no page'))
