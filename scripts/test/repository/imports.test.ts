@@ -256,6 +256,7 @@ const ALLOWED_IN_PAGE = [
     'encoding/bytes',
     'encoding/pastedText',
     'limits',
+    'classroom/hall',
     'classroom/joinCode',
     'classroom/readiness',
     'classroom/uniqueName',
