@@ -3,11 +3,10 @@ import { spawn } from 'node:child_process'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join as joinPath } from 'node:path'
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { which } from '../scripts/test/systemPackages.mjs'
 import { launchBrowser } from './support/chromium'
-import { PHONE } from './support/classroom'
 import { join, joinTab, logOf, waitForStatus } from './support/node'
 import { consoleOf, openPage } from './support/page'
 import { withReport } from './support/report'
@@ -47,13 +46,15 @@ describe('STUN and TURN servers', () => {
   })
   afterAll(() => browser.close())
 
-  async function newDevice(options: BrowserContextOptions = {}): Promise<BrowserContext> {
-    const context = await browser.newContext(options)
+  async function newDevice(): Promise<BrowserContext> {
+    const context = await browser.newContext()
     onTestFinished(() => context.close())
     return context
   }
 
-  it('link a static page and a light node through coturn, with credentials from a shared secret', async ({ skip }) => {
+  it('link a static page and a server’s page through coturn, with credentials from a shared secret', async ({
+    skip
+  }) => {
     if (which(['turnserver']) === undefined) skip('turnserver is not on the PATH. It comes with coturn.')
     const { port, secret } = await startCoturn()
     const url = `turn:127.0.0.1:${port}?transport=tcp`
@@ -69,20 +70,20 @@ describe('STUN and TURN servers', () => {
       async () => {
         const answer = await (await fetch(`${server.url}/api/bootstrap`)).text()
         const { networkId, relays } = JSON.parse(answer) as { networkId: string; relays: string[] }
-        const [laptop, phone] = [await newDevice(), await newDevice(PHONE)]
-        for (const device of [laptop, phone]) await device.addInitScript({ content: RELAY_ONLY_SCRIPT })
+        const [laptop, other] = [await newDevice(), await newDevice()]
+        for (const device of [laptop, other]) await device.addInitScript({ content: RELAY_ONLY_SCRIPT })
 
         const visitor = await openPage(laptop, `${site.url}#/room/${networkId}?relay=${encodeURIComponent(relays[0]!)}`)
         pages.push(visitor)
         await visitor.locator('.room .button.primary').click()
         await join(visitor)
-        const light = await joinTab(phone, server.url)
-        pages.push(light)
+        const member = await joinTab(other, server.url)
+        pages.push(member)
 
         await waitForDirectLink(visitor)
-        expect((await waitForDirectLink(light)).role).toBe('light')
+        await waitForDirectLink(member)
         expect(server.output()).toContain(`Direct links use ${url}`)
-        for (const text of [answer, server.output(), await logOf(light), ...consoleOf(light)])
+        for (const text of [answer, server.output(), await logOf(member), ...consoleOf(member)])
           expect(text).not.toContain(secret)
       }
     )

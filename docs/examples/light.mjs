@@ -9,10 +9,9 @@ if (!sent.ok) throw new Error(sent.message)
 
 for await (const { height, hash } of node.finalHeads()) {
   console.log(`Verified block ${height}: ${hash}`)
-  const { status } = (await node.transaction(sent.value.id)).value
-  if (status === 'pending') continue
-  const { balance } = (await node.account()).value
-  console.log(`The transfer is ${status}. The proved balance is ${balance} thousandths.`)
+  const [transfer, account] = [await node.transaction(sent.value.id), await node.account()]
+  if (!transfer.ok || !account.ok || transfer.value.status === 'pending') continue
+  console.log(`The transfer is ${transfer.value.status}. The proved balance is ${account.value.balance} thousandths.`)
   break
 }
 await node.stop()

@@ -13,6 +13,7 @@ import type { Certificate, RoundDigest, Vote } from '../../core/schema'
 
 type BallotDigest = RoundDigest['ballots'][number]
 
+/** The size of a bitmap with one bit for each validator of the largest set. */
 const VOTER_BYTES = MAX_VALIDATORS / 8
 const ALL_VOTERS = new Uint8Array(VOTER_BYTES).fill(0xff)
 

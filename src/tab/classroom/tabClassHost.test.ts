@@ -39,7 +39,7 @@ function fakeTab(signer) {
     family: 'midnight',
     finalHeight: 7,
     quorum: { needed: 2 },
-    room: { blockIntervalMs: 2000, authority: { publicKey: toHex(founder.publicKey) } }
+    room: { blockIntervalMs: 2000, terms: { committeeSize: 32 }, authority: { publicKey: toHex(founder.publicKey) } }
   }
   const runtime = {
     networkId: NETWORK,

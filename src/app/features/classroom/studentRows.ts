@@ -16,6 +16,7 @@ export type StudentGroup = 'all' | 'voters' | 'absent'
 const collator = new Intl.Collator(undefined, { numeric: true })
 export const byName = (a: { name: string }, b: { name: string }): number => collator.compare(a.name, b.name)
 
+/** Students who are asleep come first, because the teacher may need to wake them. */
 const STATE_ORDER = { asleep: 0, here: 1, gone: 2 } as const
 
 /** Puts those who may need help first, and entries without a node last. */

@@ -14,6 +14,7 @@ type TurnFacts = Pick<Status, 'committee' | 'finalHeight'> & {
   room: Pick<Status['room'], 'blockIntervalMs' | 'membership'>
 }
 
+/** The unit in which a wait for a turn is shown. */
 const MINUTE_MS = 60_000
 
 /** Returns the whole minutes until a height is reached, or 0 if that takes less than one. */
