@@ -130,9 +130,10 @@ describe('an agent’s draft', () => {
     await showScript(page)
     await shows(page, '// mine')
     const asked = page.waitForEvent('dialog')
-    await page.close({ runBeforeUnload: true })
+    await page.evaluate(() => void setTimeout(() => location.reload()))
     expect((await asked).type()).toBe('beforeunload')
     await (await asked).dismiss()
+    await shows(page, '// mine')
   })
 })
 
