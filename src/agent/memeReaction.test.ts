@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PERSONALITIES, PERSONALITY_TYPES, personalityOf } from '../core/social/personalities'
-import { memeAppeal, reactionTo, reasonFor, TASTES } from './memeReaction'
+import { memeAppeal, reactionTo, reasonFor, MEME_PREFERENCES } from './memeReaction'
 import type { MemeFacts } from './memeReaction'
 
 const permille = fc.integer({ min: 0, max: 1000 })
@@ -43,8 +43,8 @@ describe('meme reactions', () => {
 
   it.each(PERSONALITY_TYPES)('a %s agent is won by its favourite tag and lost by its peeve', type => {
     const tagged = (tag: string) => reactionTo(personalityOf(type), { ...UNTAGGED, tags: [tag], trust: 0 })
-    expect(['like', 'love']).toContain(tagged(TASTES[type].tag))
-    expect(tagged(TASTES[type].peeveTag)).toBe('dislike')
+    expect(['like', 'love']).toContain(tagged(MEME_PREFERENCES[type].tag))
+    expect(tagged(MEME_PREFERENCES[type].peeveTag)).toBe('dislike')
   })
 
   it('has a reason for every reaction that the rule gives, and none for any other', () => {

@@ -28,7 +28,7 @@ export type ReactionReason =
   | 'grudge'
   | 'unmoved'
 
-export const TASTES: Readonly<Record<PersonalityType, MemeTaste>> = {
+export const MEME_PREFERENCES: Readonly<Record<PersonalityType, MemeTaste>> = {
   lawful: { tag: 'rules', peeveTag: 'chaos', format: 'template', peeveFormat: 'drawing' },
   neutral: { tag: 'calm', peeveTag: 'drama', format: 'text', peeveFormat: 'remix' },
   chaotic: { tag: 'chaos', peeveTag: 'rules', format: 'drawing', peeveFormat: 'text' },
@@ -85,7 +85,7 @@ function factorsOf(personality: Personality, meme: MemeFacts): Factor[] {
   const factors = [qualityFactor(personality, meme)]
   if (meme.addressees > 0) factors.push(['addressed', Math.floor(ADDRESSED_POINTS / meme.addressees)])
   if (personality.type !== 'custom') {
-    const taste = TASTES[personality.type]
+    const taste = MEME_PREFERENCES[personality.type]
     for (const part of ['tag', 'peeveTag'] as const)
       if (meme.tags.includes(taste[part])) factors.push([part, TASTE_POINTS[part]])
     for (const part of ['format', 'peeveFormat'] as const)

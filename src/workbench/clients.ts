@@ -7,7 +7,7 @@ import { Random } from '../sim/engine/random'
 import type { Action } from './guest'
 import { History } from './linearizability'
 import type { LoadError } from './module'
-import { mix } from './network'
+import { hashPair } from './network'
 import { countOf } from './words'
 
 /** How long a client waits for a reply before it tries the next node. A usual operation takes under 200 ms. */
@@ -52,7 +52,7 @@ export class Clients {
     counts: number[]
   ) {
     this.#clients = counts.map((count, index) => {
-      const random = new Random(mix(seed, nodes + index))
+      const random = new Random(hashPair(seed, nodes + index))
       this.waiting.add(nodes + index)
       const server = random.below(nodes)
       return {

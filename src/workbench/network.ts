@@ -11,7 +11,7 @@ export const LATENCY_MS = { min: 5, max: 45 }
 const JITTER_EVERY = 4
 
 /** Hashes two 32-bit numbers into one. */
-export function mix(a: number, b: number): number {
+export function hashPair(a: number, b: number): number {
   let x = Math.imul(a ^ (a >>> 15), 0x2c1b3c6d) + Math.imul(b + 1, 0x9e3779b1)
   x = Math.imul(x ^ (x >>> 13), 0x297a2d39)
   return (x ^ (x >>> 16)) >>> 0
@@ -94,11 +94,11 @@ export class Network {
     let hash = this.#typeHashes.get(type)
     if (hash === undefined) {
       hash = seed
-      for (let i = 0; i < type.length; i++) hash = mix(hash, type.charCodeAt(i))
+      for (let i = 0; i < type.length; i++) hash = hashPair(hash, type.charCodeAt(i))
       this.#typeHashes.set(type, hash)
     }
-    hash = mix(mix(hash, from), to)
-    if (seed % JITTER_EVERY === 0) hash = mix(mix(hash, sentAt), this.messages.length)
+    hash = hashPair(hashPair(hash, from), to)
+    if (seed % JITTER_EVERY === 0) hash = hashPair(hashPair(hash, sentAt), this.messages.length)
     return LATENCY_MS.min + (hash % (LATENCY_MS.max - LATENCY_MS.min + 1))
   }
 }

@@ -1,7 +1,7 @@
 /** Chooses the runs of a search: one without faults, one without each node, then new attacks and continuations of earlier ones. */
 import { WORKBENCH_LIMITS, type Attack } from '../bridge/workbench'
 import { Random } from '../sim/engine/random'
-import { mix } from './network'
+import { hashPair } from './network'
 import type { Protocol } from './protocol'
 import { runScenario, type RunResult } from './run'
 import { failureOf } from './shrink'
@@ -57,7 +57,7 @@ export class Search {
     readonly attacks: readonly Attack[],
     readonly seed: number
   ) {
-    this.#random = new Random(mix(seed, 0))
+    this.#random = new Random(hashPair(seed, 0))
     this.#novelty = new Novelty(this.#random, attacks)
     this.#attacker = new Attacker(protocol, attacks, this.#observations, this.#random)
   }

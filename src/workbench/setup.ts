@@ -2,7 +2,7 @@
 import { clientsOf, faultsAllowed, type Scenario } from '../bridge/workbench'
 import { Random } from '../sim/engine/random'
 import type { RunSetup } from './guest'
-import { mix } from './network'
+import { hashPair } from './network'
 import type { Protocol } from './protocol'
 
 /** The first letter of the values that each twin proposes. Node 0 uses "a", node 1 "b", and so on. */
@@ -43,7 +43,7 @@ export function setupOf({ settings, conditions }: Protocol, scenario: Scenario, 
         count: firstCount(),
         skipped: 0,
         // By comparing these numbers with those of the others, a twin could work out that it is one.
-        random: (secret === undefined || twins.length === 0 ? mix(seed, index) : random.uint32()) | 0,
+        random: (secret === undefined || twins.length === 0 ? hashPair(seed, index) : random.uint32()) | 0,
         keys: [{ random: random.uint32() | 0 }, { random: random.uint32() | 0 }],
         mutation: fault === undefined ? null : { condition, at: fault.at, until: fault.until }
       }
@@ -61,7 +61,7 @@ export function setupOf({ settings, conditions }: Protocol, scenario: Scenario, 
     goal,
     receivers: nodes + clientCounts.length,
     isRecorded,
-    random: mix(seed, -1) | 0,
+    random: hashPair(seed, -1) | 0,
     instances
   }
   return { guest, clientCounts, ownValue }

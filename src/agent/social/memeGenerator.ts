@@ -8,7 +8,7 @@ import type { MemeDraft } from '../../bridge/memes'
 import { MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
 import type { PersonalityType } from '../../core/social/personalities'
 import type { MemeStrategy, ProducerConfig } from '../config/config'
-import { TASTES } from '../memeReaction'
+import { MEME_PREFERENCES } from '../memeReaction'
 import { chooseJoke } from './memeGeneratorChoice'
 import { pictureOf } from './memeGeneratorScenes'
 import { fillIn, TOPICS } from './memeGeneratorTopics'
@@ -25,7 +25,7 @@ const NO_BREAK_SPACE = '\u00a0'
 /** Tags that suit every meme. They fill the places that its subject leaves. */
 const GENERAL_TAGS = ['blocks', 'quorum', 'nodelife', 'onchain']
 /** The tags that some personality likes or dislikes. */
-const LOADED_TAGS = Object.values(TASTES).flatMap(({ tag, peeveTag }) => [tag, peeveTag])
+const LOADED_TAGS = Object.values(MEME_PREFERENCES).flatMap(({ tag, peeveTag }) => [tag, peeveTag])
 
 export interface Preference {
   readonly publicKey: string
@@ -106,7 +106,7 @@ const ANGLES: Record<PlainStrategy, (view: DraftContext, news: RoomNews) => Angl
     const kind = audienceKind(preferences, random)
     if (kind === null) return {}
     const targets = preferences.filter(({ personality }) => personality === kind).map(({ publicKey }) => publicKey)
-    const { tag, format } = TASTES[kind]
+    const { tag, format } = MEME_PREFERENCES[kind]
     return { tags: [tag], targets: targets.slice(0, MAX_MEME_TARGETS), doodles: format === 'drawing' }
   },
   /** Uses the most frequent tags. It jokes only about a tag that agents use, never a person's. */
@@ -147,7 +147,7 @@ function draftOf(strategy: PlainStrategy, view: DraftContext, news: RoomNews, at
   const { happening, joke, voice } = chosen
   const [scene, sticker, ...lines] = joke
   const topic = TOPICS[happening.topic]
-  const wanted = [...tags, ...(voice === null ? [] : [TASTES[voice].tag]), topic.tag]
+  const wanted = [...tags, ...(voice === null ? [] : [MEME_PREFERENCES[voice].tag]), topic.tag]
   const texts = lines.map(line => fillIn(line, happening, NO_BREAK_SPACE))
   return {
     content: { format: 'picture', picture: pictureOf(scene, sticker, texts, doodles, random) },

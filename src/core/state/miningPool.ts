@@ -19,10 +19,10 @@ const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 
 
 /**
  * Whether the alliance is a mining pool, which divides rewards by proved disk space.
- * @param knowsShares whether the current rules let agents prove disk space with shares
+ * @param acceptsShares whether the current rules let agents prove disk space with shares
  */
-export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, knowsShares: boolean): boolean =>
-  knowsShares && purpose === BLOCK_PRODUCTION_PURPOSE
+export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, acceptsShares: boolean): boolean =>
+  acceptsShares && purpose === BLOCK_PRODUCTION_PURPOSE
 
 export interface RewardWeight {
   readonly member: Uint8Array
@@ -39,7 +39,7 @@ export function rewardWeightsOf(
   offer: Pick<AllianceOffer, 'purpose' | 'members'>,
   proposer: Uint8Array
 ): RewardWeight[] {
-  if (isPool(offer, state.knowsShares)) {
+  if (isPool(offer, state.acceptsShares)) {
     const space = new Map(ledgerOf(state).provers.map(prover => [prover.agent, prover.space]))
     const weights = offer.members.map(member => ({
       member,

@@ -238,7 +238,7 @@ export abstract class StateReader {
    * Whether this network's rules let plot owners submit small proofs of their disk space (shares).
    * If so, only proved disk space counts towards voting weight.
    */
-  get knowsShares(): boolean {
+  get acceptsShares(): boolean {
     return this.rulesVersion >= SHARE_RULES
   }
 

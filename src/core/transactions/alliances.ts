@@ -75,7 +75,7 @@ export const alliance: Rule<AlliancePayload> = {
     return sorted ? checkTerms(payload) : reject('bad-alliance', 'members must be distinct and in ascending order')
   },
   check({ state }, transaction, { members, purpose, terms }, sender) {
-    if (terms.rewardShare > MAX_REWARD_SHARE && !isPool({ purpose }, state.knowsShares))
+    if (terms.rewardShare > MAX_REWARD_SHARE && !isPool({ purpose }, state.acceptsShares))
       return reject('bad-alliance', 'only a mining pool can share more than half of the reward')
     if (!members.some(member => equalBytes(member, transaction.sender)))
       return reject('not-a-member', 'the agent that offers an alliance must be one of its members')

@@ -60,7 +60,7 @@ export const plot: Rule<PayloadOf<typeof PlotPayload>> = {
   check(context, { sender }, { seed, leaves, leafFunction }) {
     const { state } = context
     const { requiresPagedPlots } = state
-    if (leaves > MAX_PLOT_LEAVES && !state.knowsShares)
+    if (leaves > MAX_PLOT_LEAVES && !state.acceptsShares)
       return reject('bad-plot', `a plot in this network can have at most ${MAX_PLOT_LEAVES} leaves`)
     if (leafFunction !== leafFunctionFor(requiresPagedPlots))
       return reject(

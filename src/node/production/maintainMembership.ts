@@ -59,7 +59,7 @@ export function maintainMembership(context: NodeContext, own: OwnTransactions, n
           spaceCounts: usesProofOfSpace(context),
           record,
           own: () => (context.head.state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, context.publicKey)),
-          counts: ({ leafFunction }) => context.head.state?.knowsShares !== true || leafFunction === PAGE_FUNCTION,
+          counts: ({ leafFunction }) => context.head.state?.acceptsShares !== true || leafFunction === PAGE_FUNCTION,
           pending: () => isPending(TX_PLOT),
           leaving: own.leaving
         })

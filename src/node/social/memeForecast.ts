@@ -2,7 +2,7 @@
  * Predicts how the room will take a draft meme, with the functions that the other nodes will run
  * and the facts that the chain has now.
  */
-import { memeAppeal, reactionTo, TASTES, WARMTH } from '../../agent/memeReaction'
+import { memeAppeal, reactionTo, MEME_PREFERENCES, WARMTH } from '../../agent/memeReaction'
 import { trendingTags } from '../../agent/social/memeGenerator'
 import type { AudienceForecast, MemeChange, MemeForecast, MemeTip, VoteForecast } from '../../bridge/memes'
 import { cachedHex, equalBytes, fromHex, fromUtf8, utf8 } from '../../core/encoding/bytes'
@@ -120,7 +120,7 @@ class Forecaster {
     return {
       publicKey: cachedHex(record.publicKey),
       name: nameOf(core, record.publicKey),
-      taste: judge.isBot && personality.type !== 'custom' ? TASTES[personality.type] : null,
+      taste: judge.isBot && personality.type !== 'custom' ? MEME_PREFERENCES[personality.type] : null,
       reaction,
       remark: reaction === null ? null : remarkOf(record, meme, reaction),
       vote: facts && {

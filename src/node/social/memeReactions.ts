@@ -2,7 +2,7 @@
  * Puts the reason for a reaction to a meme into words. A reaction transaction carries no reason, so
  * one is given only for a bot, and only if it follows from the rule that bots react by.
  */
-import { reasonFor, TASTES } from '../../agent/memeReaction'
+import { reasonFor, MEME_PREFERENCES } from '../../agent/memeReaction'
 import type { MemeFacts, ReactionReason } from '../../agent/memeReaction'
 import type { MemeTaste, ReactionName } from '../../bridge/memes'
 import { equalBytes, fromUtf8 } from '../../core/encoding/bytes'
@@ -149,7 +149,7 @@ function wordingsOf(type: PersonalityType, reason: ReactionReason): readonly str
     case 'peeveTag':
     case 'format':
     case 'peeveFormat':
-      return [TASTE_REMARKS[type][reason].replace('#', `#${TASTES[type][reason]}`)]
+      return [TASTE_REMARKS[type][reason].replace('#', `#${MEME_PREFERENCES[type][reason]}`)]
     case 'offTopic':
       return [OFF_TOPIC_REMARKS[type]]
     case 'topical':

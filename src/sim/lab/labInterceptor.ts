@@ -58,7 +58,7 @@ export function describeMessage({
 export const keyOf = ({ kind, height, from, to, nth }: LabMessageId): string => [kind, height, from, to, nth].join('.')
 
 /** Mixes whole numbers into one 32-bit value. */
-export function mix(...numbers: readonly number[]): number {
+export function hashNumbers(...numbers: readonly number[]): number {
   let mixed = 0x811c_9dc5
   for (const number of numbers) {
     mixed = Math.imul(mixed ^ number, PRIME)
@@ -69,11 +69,11 @@ export function mix(...numbers: readonly number[]): number {
 
 /** The randomness of one named message. */
 export const randomForMessage = (seed: number, { kind, height, from, to, nth }: LabMessageId): Random =>
-  new Random(mix(seed, LAB_MESSAGE_KINDS.indexOf(kind), height, from, to, nth), streams.named)
+  new Random(hashNumbers(seed, LAB_MESSAGE_KINDS.indexOf(kind), height, from, to, nth), streams.named)
 
 /** The randomness of a message without a name, such as a request or a reply. */
 export const randomForLink = (seed: number, from: number, to: number, now: number): Random =>
-  new Random(mix(seed, now, from, to), streams.named)
+  new Random(hashNumbers(seed, now, from, to), streams.named)
 
 export class LabInterceptor implements MessageInterceptor {
   /** Whether all of a node's blocks and votes are dropped at the given time. */

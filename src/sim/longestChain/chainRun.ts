@@ -9,7 +9,7 @@ import { GENESIS, commonAncestor, faultTimes } from '../../bridge/longestChain'
 import type { ChainBlock, ChainMessage, ChainScript, ChainTrace, TipChange } from '../../bridge/longestChain'
 import { EventQueue } from '../engine/eventQueue'
 import { digestOf } from '../lab/digest'
-import { mix } from '../lab/labInterceptor'
+import { hashNumbers } from '../lab/labInterceptor'
 import { TIMING } from '../lab/labRun'
 import { ChainNetwork } from './chainNetwork'
 import { HONEST } from './minerStrategy'
@@ -91,8 +91,8 @@ export class ChainRun {
     const { script, blocks } = this
     const { tips, messages } = this.#recorded ?? { tips: [], messages: [] }
     const hashes = [
-      blocks.reduce((hash, { parent, miner, minedAt }) => mix(hash, parent, miner, minedAt), 0),
-      tips.reduce((hash, { at, node, tip }) => mix(hash, at, node, tip), 0)
+      blocks.reduce((hash, { parent, miner, minedAt }) => hashNumbers(hash, parent, miner, minedAt), 0),
+      tips.reduce((hash, { at, node, tip }) => hashNumbers(hash, at, node, tip), 0)
     ]
     return {
       script,

@@ -190,8 +190,8 @@ function measuredLeaves(parent: WorldState, registered: ReadonlyMap<string, numb
  */
 export const maxCountedLeaves = (
   { leavesPerOwner }: SpaceParameters,
-  { knowsShares }: Pick<WorldState, 'knowsShares'>
-): number => leavesPerOwner * (knowsShares ? PAGE_LEAVES : 1)
+  { acceptsShares }: Pick<WorldState, 'acceptsShares'>
+): number => leavesPerOwner * (acceptsShares ? PAGE_LEAVES : 1)
 
 /**
  * Collects the plots (registered disk space) that count for the next block. A plot must be old

@@ -181,7 +181,7 @@ export class Miner {
     }
     const after = {
       challenge: challengeOf(chain.seed, height + 2, 0),
-      difficulty: state.knowsShares ? ledgerOf(state).difficulty : 0,
+      difficulty: state.acceptsShares ? ledgerOf(state).difficulty : 0,
       sampling,
       countedRoots
     }
@@ -340,7 +340,7 @@ export class Miner {
 
   /** The largest allowed plot size, which also depends on the room's rules. */
   get #maxBytes(): number {
-    return this.#state?.knowsShares === true ? this.maxPlotBytes : Math.min(this.maxPlotBytes, PLOT_BYTES.max)
+    return this.#state?.acceptsShares === true ? this.maxPlotBytes : Math.min(this.maxPlotBytes, PLOT_BYTES.max)
   }
 
   /**

@@ -3,7 +3,7 @@ import type { Failure, Result } from '../../../bridge/api'
 import { ATTACK_INTERVAL_MS, ATTACK_LIMITS, isInRange } from '../../../bridge/longestChainAttacks'
 import type { Attack, AttackBatch, AttackRun, Range, Tally } from '../../../bridge/longestChainAttacks'
 import type { ChainScript } from '../../../bridge/longestChain'
-import { mix } from '../../lab/labInterceptor'
+import { hashNumbers } from '../../lab/labInterceptor'
 import { TIMING } from '../../lab/labRun'
 import { ChainRun } from '../chainRun'
 import { HONEST, type Miner, type MinerStrategy } from '../minerStrategy'
@@ -70,7 +70,7 @@ function planOf(attack: Attack, height: number, report: (event: EventKind) => vo
 
 function scriptOf(attack: Attack, seed: number, number: number, power: number[]): ChainScript {
   // Each setting gets its own luck, so that the points of a chart are independent.
-  const runSeed = mix(seed, number, ...settingsOf(attack).map(([, value]) => value)) >>> 0
+  const runSeed = hashNumbers(seed, number, ...settingsOf(attack).map(([, value]) => value)) >>> 0
   return { seed: runSeed, nodes: power.length, pace: ATTACK_INTERVAL_MS, acts: [], power }
 }
 
