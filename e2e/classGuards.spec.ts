@@ -42,7 +42,7 @@ it('admits a student to a class full of throw-away keys, and lets the teacher cl
   const greet = async (number: number) =>
     (await fetch(`${room.server.url}/api/class`, { method: 'POST', body: greeting(networkId, number) })).status
   for (let i = 0; i < MAX_STUDENTS; i++) expect(await greet(i)).toBe(200)
-  await room.enter('Anna')
+  await room.enter('Anna', { isListed: false })
 
   const remove = room.teacher.getByRole('button', { name: `Remove these ${MAX_STUDENTS - 1} entries` })
   await remove.waitFor()

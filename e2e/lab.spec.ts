@@ -112,7 +112,7 @@ describe('the lab', () => {
     report('the two editors', async () => {
       const page = await visit('#/lab/proposer-rule')
       await page.getByRole('link', { name: 'Write a whole protocol instead' }).click()
-      await page.getByRole('link', { name: 'Change only who proposes' }).click()
+      await page.getByRole('link', { name: 'Try a proposer rule' }).click()
       await page.getByRole('heading', { name: 'Your proposer rule' }).waitFor()
     }))
 

@@ -61,8 +61,9 @@ export class Classroom {
    * @param copy the URL of another copy of the page, where the student types the six-letter class
    *   code instead
    * @param watches whether the student chooses a light node, which does not vote
+   * @param isListed whether the class is small enough for the projector view to list names
    */
-  async enter(name: string, { phone = false, copy = '', watches = false } = {}): Promise<Page> {
+  async enter(name: string, { phone = false, copy = '', watches = false, isListed = true } = {}): Promise<Page> {
     const joinUrl = phone ? await scanQrCode(this.projector) : copy === '' ? `${this.server.url}/` : copy
     const student = await openIn(this.#contexts, joinUrl, phone ? PHONE : {}, 'unseen')
     this.students.push(student)
@@ -75,7 +76,7 @@ export class Classroom {
       // tab is hidden again.
       await student.getByRole('region', { name: 'Class', exact: true }).waitFor()
     })
-    await this.waitForProjector(`${name} on the projector view`, name)
+    if (isListed) await this.waitForProjector(`${name} on the projector view`, name)
     return student
   }
 
