@@ -103,7 +103,8 @@ describe('a newcomer', () => {
       const step = await phone.getByRole('region', { name: 'Next step' }).boundingBox()
       const bar = await phone.getByRole('navigation', { name: 'Screens' }).boundingBox()
       expect(step!.y + step!.height).toBeLessThanOrEqual(bar!.y)
-      await nodeButton(page, name).waitFor()
+      // The phone is a light node, which the ring says once its registration is final.
+      await page.getByRole('button', { name: new RegExp(`^${name}, light node`) }).waitFor()
       await hideTab(phone)
     }))
 
