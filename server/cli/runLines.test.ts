@@ -52,6 +52,8 @@ describe('the report of a failed run', { tags: 'slow' }, () => {
     ['[{term: 1}, {term: 1}, {term: 1}]', '[{term: 1}, {term: 2}, {term: 1}]', 'log replaces {term: 1} with {term: 2}'],
     ['Map {"a" => Set {"first", "second"}}', 'Map {"a" => Set {"first", "second", "third"}}', 'log["a"] gains "third"']
   ])('words the change from %s to %s', (from, to, text) => {
-    expect(describeChange({ field: 'disk.log', from, to })).toBe(text)
+    expect(describeChange({ field: 'state.log', from, to })).toBe(text)
+    // A reader must be able to tell what survives a restart.
+    expect(describeChange({ field: 'disk.log', from, to })).toBe(`disk.${text}`)
   })
 })
