@@ -89,12 +89,16 @@ describe('the vision family in the simulator', () => {
   it('lets the first backup propose after 1.2 s when the leader is offline, and stops choosing the offline node as leader after eight blocks', () => {
     const { simulation, events, until } = start({ seed: 8 })
     until(40)
-    const dead = toHex(simulation.nodes[3]!.signer.publicKey)
-    simulation.crash(3, null)
-    const from = simulation.nodes[0]!.core.tree.final.height + 1
+    // Crash the next leader, because any other node may not be drawn within eight blocks.
+    const first = simulation.nodes[0]!.core
+    const { state, height: from } = first.tree.final
+    const dead = toHex(first.rules.familyOf(state!).ranking(state!)[0]!.publicKey)
+    const crashed = simulation.nodes.findIndex(({ signer }) => toHex(signer.publicKey) === dead)
+    const observer = (crashed + 1) % simulation.nodes.length
+    simulation.crash(crashed, null)
     until(120)
-    const { tree, rules } = simulation.nodes[0]!.core
-    const after = finals(events, 0).filter(({ height }) => height > from)
+    const { tree, rules } = simulation.nodes[observer]!.core
+    const after = finals(events, observer).filter(({ height }) => height > from)
     let deadNodeTurns = 0
     for (const { height, hash, rank } of after) {
       const entry = tree.get(hash)
