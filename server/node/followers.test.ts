@@ -37,15 +37,20 @@ it(
       eventually()
     )
 
-    const [payer] = await vi.waitUntil(() => followers().length >= 2 && followers(), eventually())
-    const { peers: links, quorum } = payer!.status()
-    expect(links.map(({ transport }) => transport)).toEqual(['websocket'])
-    expect(quorum.present).toBeGreaterThanOrEqual(quorum.needed)
+    // While a block is overdue, a follower counts nobody as present.
+    const payer = await vi.waitFor(() => {
+      expect(followers().length).toBeGreaterThanOrEqual(2)
+      const follower = followers()[0]!
+      const { peers: links, quorum } = follower.status()
+      expect(links.map(({ transport }) => transport)).toEqual(['websocket'])
+      expect(quorum.present).toBeGreaterThanOrEqual(quorum.needed)
+      return follower
+    }, eventually())
     const to = nodes.find(node => node !== payer)!.status().publicKey
-    const sent = await payer!.submit({ kind: 'transfer', to, amount: '1' })
+    const sent = await payer.submit({ kind: 'transfer', to, amount: '1' })
     if (!sent.ok) throw new Error(sent.message)
     await vi.waitFor(
-      async () => expect(await payer!.transaction(sent.value.id)).toMatchObject({ value: { status: 'final' } }),
+      async () => expect(await payer.transaction(sent.value.id)).toMatchObject({ value: { status: 'final' } }),
       eventually()
     )
     // No validator missed so many votes that the authority had to recover the room.
