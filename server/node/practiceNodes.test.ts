@@ -2,12 +2,13 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { fakeStatus } from '../testing/fakeNode'
 import { PRACTICE_LINGER_MS, PracticeNodes } from './practiceNodes'
 
-let running, visitors, programs, departed, status, obstacle, isClassRunning, practice, started
+let running, visitors, unidentified, programs, departed, status, obstacle, isClassRunning, practice, started
 
 beforeEach(() => {
   vi.useFakeTimers()
   running = new Set()
   visitors = ['visitor']
+  unidentified = []
   programs = []
   departed = []
   started = 0
@@ -20,7 +21,7 @@ beforeEach(() => {
       status: () => status,
       slices: () => ({
         status,
-        peers: [...visitors, ...programs, ...running].map(publicKey => ({ publicKey })),
+        peers: [...visitors, ...unidentified, ...programs, ...running].map(publicKey => ({ publicKey })),
         agents: [
           ...['server', ...visitors, ...programs, ...running].map(validator(true)),
           ...departed.map(validator(false))
@@ -36,7 +37,7 @@ beforeEach(() => {
       removePracticeNode: key => (running.delete(key), departed.push(key))
     },
     isClassRunning: () => isClassRunning,
-    hasBrowser: () => visitors.length > 0
+    hasBrowser: () => visitors.length > 0 || unidentified.length > 0
   })
 })
 afterEach(() => {
@@ -50,6 +51,12 @@ it('starts two nodes however often it is asked, and replaces one that has stoppe
   running.delete('GiggleBot')
   practice.request()
   expect([running.size, started]).toEqual([2, 3])
+})
+
+it('starts the nodes for a page that is connected but has not yet told the server its key', () => {
+  visitors = []
+  unidentified = [null]
+  expect(practice.request()).toEqual({ ok: true, value: { running: 2 } })
 })
 
 it.each([[[]], [['a', 'b', 'c']]])('starts no node when the visitors are %j', present => {

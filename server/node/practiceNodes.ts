@@ -71,7 +71,7 @@ export class PracticeNodes {
     if (isClassRunning()) return CLASS_RUNNING
     if (node.status().paused !== null) return ROOM_PAUSED
     this.#forgetStopped()
-    if (this.#hasOtherPeer() && !this.#hasEnoughValidators()) {
+    if (this.#hasVisitor() && !this.#hasEnoughValidators()) {
       this.#visitedAt = this.#awake.read(Date.now())
       for (let number = 1; number <= MAX_PRACTICE_NODES; number++) this.#start(practiceNodeName(number))
     }
@@ -117,7 +117,9 @@ export class PracticeNodes {
     return [...this.#keys.values()].some(key => key === publicKey)
   }
 
-  #hasOtherPeer(): boolean {
+  /** A page offers bots once it knows the server's key, which may be before the server knows the page's. */
+  #hasVisitor(): boolean {
+    if (this.init.hasBrowser()) return true
     return this.init.node.slices().peers.some(({ publicKey }) => publicKey !== null && !this.#isOwn(publicKey))
   }
 
