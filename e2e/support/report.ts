@@ -29,6 +29,15 @@ async function describePage(page: Page): Promise<string> {
   ].join('\n')
 }
 
+/** Quotes the errors that a page shows. They often name the cause, and CI may keep only the log. */
+async function alertLines(page: Page, index: number): Promise<string> {
+  const texts = await withinMs(DUMP_TIMEOUT_MS, page.getByRole('alert').allInnerTexts()).catch(() => [])
+  return texts
+    .filter(text => text.trim() !== '')
+    .map(text => `\nPage ${index + 1} shows: ${JSON.stringify(text)}`)
+    .join('')
+}
+
 /**
  * Runs the body of a spec. If it fails, writes each page's state and screenshot and the server's
  * output to `test-results/<name>/`, and rethrows the error with that path appended.
@@ -50,8 +59,9 @@ export async function withReport<T>(
     for (const file of files()) await cp(file, join(folder, basename(file)), { recursive: true })
     const open = pages().filter(page => !page.isClosed())
     await Promise.all(open.map((page, index) => reportPage(page, join(folder, `page-${index + 1}`))))
+    const alerts = (await Promise.all(open.map(alertLines))).join('')
     if (error instanceof Error)
-      error.message += `\nState of ${open.length} pages: ${folder}\nReplay: ${replayCommand()}`
+      error.message += `${alerts}\nState of ${open.length} pages: ${folder}\nReplay: ${replayCommand()}`
     throw error
   }
 }
