@@ -33,14 +33,6 @@ export const studentText = {
   join: (name: string) => (name === '' ? 'Join' : `Join as ${isolate(abbreviate(name, 32))}`),
   keep: 'That’s me',
   changeName: 'Change my name',
-  answersOpen:
-    'You can change your answer until the experiment starts. Your classmates do not see which answer you chose.',
-  yours: 'your answer',
-  prediction: {
-    right: (answer: string) => `Your prediction was right: “${answer}”.`,
-    wrong: (chosen: string, answer: string) => `You predicted “${chosen}”. The right answer is “${answer}”.`,
-    none: (answer: string) => `The right answer is “${answer}”.`
-  },
   halves: (half: string, n: number, all: number) =>
     `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,
   canMake: (needed: number, have: number) =>
@@ -52,29 +44,10 @@ export const studentText = {
   slow: 'Your node is slow.',
   slowMore: 'All messages from your node arrive two and a half seconds late.',
   others: (name: string) => `${name} Your node keeps running.`,
-  byzantine: 'Your node will break the rules on its next turn to propose.',
-  byzantineMore:
-    'Your node will sign two different blocks. Its signatures will prove that it cheated, so it will be permanently excluded. You can then rejoin as a new node.',
-  caught: 'Your node was caught.',
-  caughtMore:
-    'Its two signatures proved that it broke the rules, so it is permanently excluded. Its last votes count for a few more blocks, because validators are chosen in advance.',
-  volunteerPrompt:
-    'Will you let your node break the rules? It will be caught and lose its deposit (play money) and its right to vote, but you can rejoin as a new node.',
-  cannotVolunteer: 'Only a device that votes can volunteer, because the node must propose a block.',
-  volunteer: 'I volunteer',
   stepOut: 'Leave this experiment',
   stepIn: 'Take part again',
   stepped: 'Your node is not taking part in this experiment.',
   teacherCan: 'The teacher can interrupt your connections temporarily, but cannot use your key, votes or balance.',
-  yourBlock: (n: number) =>
-    `${n === 1 ? 'One of your blocks was' : `${n} of your blocks were`} discarded, because the room finalised a different branch of the chain.`,
-  newNode: 'Rejoin as a new node',
-  certificate: 'What I did in class',
-  made: (n: number) => `I proposed ${plural(n, 'block')} that became final.`,
-  guessed: (right: number, all: number) => `I correctly predicted ${right} of ${plural(all, 'experiment')}.`,
-  memes: (n: number) => `I published ${plural(n, 'meme')}.`,
-  since: (height: number) => `I joined at block #${height}.`,
-  print: 'Print',
   removed: 'The teacher has removed your node from the class. The teacher can also let your node back in.',
   keepsTrying: 'This page joins by itself as soon as it can.',
   back: {
@@ -100,6 +73,5 @@ export const studentText = {
     notFound: (host: string) =>
       `This class does not answer at ${host}. Check the code, and that this device is on the same network as the teacher.`,
     openAnyway: (host: string) => `Open ${host} anyway`
-  },
-  watching: 'Replay the class'
+  }
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import { classText as c } from '../../i18n/classroom'
-  import { studentText } from '../../i18n/student'
+  import { answerText } from '../../i18n/answers'
   import { keepScreenOn } from '../../ui/wakeLock'
   import ProjectorView from './ProjectorView.svelte'
   import { ClassClient } from './classClient.svelte'
@@ -69,7 +69,7 @@
   />
 {:else}
   <main class="message stack far">
-    <h1 tabindex="-1">{view === 'past' ? studentText.watching : c.title}</h1>
+    <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>
     <p role="status">
       {#if view === 'past'}{c.noPast}
       {:else if client?.error === 'teacher'}{c.notTeacher}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classText as c } from '../../i18n/classroom'
+  import { questionText as q } from '../../i18n/questions'
   import { saveFile } from '../../ui/saveFile'
   import type { ClassClient } from './classClient.svelte'
   import { toCsv } from '../../../bridge/csv'
@@ -11,7 +11,7 @@
 
   async function download() {
     const results = await client.fetchResults()
-    problem = results === null ? c.download.failed : results.questions.length === 0 ? c.download.empty : ''
+    problem = results === null ? q.download.failed : results.questions.length === 0 ? q.download.empty : ''
     if (results !== null && problem === '')
       saveFile(
         `quorumble-results-${client.board!.joinCode}.csv`,
@@ -22,10 +22,10 @@
 </script>
 
 <section class="card stack wide">
-  <h2>{c.download.title}</h2>
-  <p class="small muted">{c.download.more}</p>
+  <h2>{q.download.title}</h2>
+  <p class="small muted">{q.download.more}</p>
   <p class="flow">
-    <button class="button" type="button" onclick={download}>{c.download.button}</button>
+    <button class="button" type="button" onclick={download}>{q.download.button}</button>
     <span role="status">{problem}</span>
   </p>
 </section>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
   import type { ClassStudent } from '../../../bridge/classroom'
-  import { headcountOf, isHall, keepsSeat, VOLUNTEER_BLOCKS } from '../../../core/classroom/hall'
+  import { headcountOf, isHall } from '../../../core/classroom/hall'
   import { needsVolunteer } from '../../../core/classroom/readiness'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
@@ -11,33 +11,25 @@
   import { serverLinkText } from '../../i18n/serverLink'
   import { serverLink } from '../connection/serverLink.svelte'
   import { classModeration } from '../memes/classModeration.svelte'
-  import { eraseAgent } from '../../session/node/replaceNode'
   import { avatarAt } from '../../ui/avatars/avatars'
   import { keepScreenOn } from '../../ui/wakeLock'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { findClass } from './findClass'
   import { getNamedRoom, rememberNamedRoom } from './namedRoom'
   import { StudentClient } from './studentClient.svelte'
-  import ExperimentResult from './ExperimentResult.svelte'
+  import ByzantineVolunteer from './ByzantineVolunteer.svelte'
   import NameForm from './NameForm.svelte'
   import NewAddressForm from './NewAddressForm.svelte'
   import RefusedStudent from './RefusedStudent.svelte'
+  import RejoinButton from './RejoinButton.svelte'
   import ReturnChoice from './ReturnChoice.svelte'
   import { claimedPlace, isUndecided, namesakes } from './returningStudent'
   import type { PlaceChoice } from './returningStudent'
+  import StudentQuestion from './StudentQuestion.svelte'
   import VoteStatus from './VoteStatus.svelte'
   import { openClass } from './openClass.svelte'
   import { ownVote } from './ownVote'
-  import {
-    answeredText,
-    headline,
-    connectionLostText,
-    isQuorumAsleep,
-    pauseDetail,
-    recoveryText,
-    rulesText
-  } from './boardText'
-  import { rememberDisplayName } from '../../session/displayName'
+  import { headline, connectionLostText, isQuorumAsleep, pauseDetail, recoveryText, rulesText } from './boardText'
 
   /**
    * The class panel on a student's page, which shows the current question, experiment or result. It
@@ -95,10 +87,6 @@
   })
   /** Whether the experiment stops this node from voting, which its heading then explains. */
   const isSilenced = $derived(isCaught || (client.follows && (me?.part === 'out' || running?.name === 'pause')))
-  const seeksVolunteer = $derived(board !== null && needsVolunteer(board))
-  const canVolunteer = $derived(
-    me !== null && keepsSeat(me, (session.node.status?.finalHeight ?? 0) + VOLUNTEER_BLOCKS) && vote?.state === 'votes'
-  )
   /** In a hall most students only watch an experiment, and have nothing to leave. */
   const isBystander = $derived(
     board !== null && isHall(board) && me?.part === null && !me.votes && running?.name !== 'pause' && client.follows
@@ -145,29 +133,6 @@
     name = ''
     return ''
   }
-  /** Replaces a penalised agent with a new one that has the same name. */
-  async function rejoinAsNewNode() {
-    const displayName = me!.name
-    rememberDisplayName(displayName)
-    await eraseAgent(session, () => session.tab.join(null, displayName))
-  }
-  let tapped = $state.raw<typeof client.answer>()
-  function answer(option: number) {
-    tapped = { question: question!.id, option }
-    void client.send({ answer: tapped })
-  }
-  /** A tap shows at once. After the question closes, only the answer that the class scores counts. */
-  const chosen = $derived(
-    [isQuestionOpen ? tapped : undefined, client.answer].find(each => each && each.question === question?.id)?.option ??
-      null
-  )
-  const dropped = $derived.by(() => {
-    const own =
-      board?.outcome?.halves?.flatMap(({ blocks }) =>
-        blocks.filter(({ maker: proposer }) => proposer === me?.publicKey)
-      ) ?? []
-    return own.filter(({ hash }) => session.node.blocks.get(hash)?.status === 'stale').length
-  })
 </script>
 
 {#snippet voteStatus()}
@@ -212,17 +177,9 @@
         <ReturnChoice {name} students={others} bind:choice lookUp={board.excerpt && lookUp} />
       </NameForm>
     {/if}
-    {#if running && isCaught}
-      <div role="status">
-        <h2>{s.caught}</h2>
-        <p>{s.caughtMore}</p>
-      </div>
-    {/if}
-    {#if isPenalised}
-      <p><button class="button primary" type="button" onclick={rejoinAsNewNode}>{s.newNode}</button></p>
-    {/if}
-    {#if running && isCaught}
-      <p class="small muted">{c.left(remainingMs)}</p>
+    {#if isPenalised && !(running && isCaught)}<RejoinButton {client} {me} />{/if}
+    {#if running && (me.part === 'liar' || needsVolunteer(board))}
+      <ByzantineVolunteer {client} {board} {me} {isCaught} {remainingMs} isVoting={vote?.state === 'votes'} />
     {:else if running}
       <div role="status">
         {#if !client.follows}
@@ -241,58 +198,23 @@
           <p>{s.outMore}</p>
         {:else if me.part === 'slow'}<h2>{s.slow}</h2>
           <p>{s.slowMore}</p>
-        {:else if me.part === 'liar'}<h2>{s.byzantine}</h2>
-          <p>{s.byzantineMore}</p>
         {:else if running.name === 'pause'}
           <h2>{c.experiments.pause.now}</h2>
           <p>{c.experiments.pause.nowMore}</p>
-        {:else if seeksVolunteer && canVolunteer}
-          <h2>{s.volunteerPrompt}</h2>
-        {:else if seeksVolunteer}
-          <h2>{headline(board).heading}</h2>
-          <p>{board.committee ? hallText.cannotVolunteer : s.cannotVolunteer}</p>
         {:else}<h2>{s.others(headline(board).heading)}</h2>
           {#if running.hadCheckpoint}<p>{recoveryText(running)}</p>{/if}
         {/if}
       </div>
       <p class="flow">
-        {#if seeksVolunteer && canVolunteer}
-          <button class="button primary" type="button" onclick={() => client.send({ follows: true })}
-            >{s.volunteer}</button
-          >
-        {:else if !isBystander && (running.name !== 'lie' || me.part === 'liar')}
+        {#if !isBystander && running.name !== 'lie'}
           <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}
             >{client.follows ? s.stepOut : s.stepIn}</button
           >
         {/if}
         <span class="small muted">{c.left(remainingMs)}</span>
       </p>
-    {:else if isQuestionOpen && question}
-      <h2><bdi>{question.text}</bdi></h2>
-      <ul class="options">
-        {#each question.options as option, i (i)}
-          <li>
-            <button
-              class={['button', chosen === i && 'primary']}
-              type="button"
-              aria-pressed={chosen === i}
-              onclick={() => answer(i)}
-              ><span aria-hidden="true">{String.fromCharCode(65 + i)}</span>
-              {option}{#if chosen === i}<em>✓ {s.yours}</em>{/if}</button
-            >
-          </li>
-        {/each}
-      </ul>
-      <p class="small muted">{answeredText(board)}. {s.answersOpen}</p>
-    {:else if board.outcome || question?.counts}
-      <h2>{headline(board).heading}</h2>
-      {#if board.outcome}
-        {#await import('./ResultExplanation.svelte') then { default: ResultExplanation }}
-          <ResultExplanation outcome={board.outcome} {question} {chosen} />
-        {/await}
-      {/if}
-      <div class="result"><ExperimentResult {board} outcome={board.outcome} {question} /></div>
-      {#if dropped > 0}<p>{s.yourBlock(dropped)}</p>{/if}
+    {:else if question || board.outcome}
+      <StudentQuestion {client} {board} {me} isOpen={isQuestionOpen} />
     {:else if !needsName && !board.isOver}
       <p class="small muted">
         {rulesText(board)}
@@ -344,25 +266,5 @@
   }
   h2 {
     font-size: var(--step-2);
-  }
-  .options {
-    display: grid;
-    gap: var(--gap-2);
-  }
-  .options .button {
-    justify-content: start;
-    width: 100%;
-    min-height: 60px;
-    border-radius: var(--radius);
-    font-size: var(--step-1);
-    text-align: start;
-  }
-  .options em {
-    margin-inline-start: auto;
-    font-size: var(--step-small);
-    font-style: normal;
-  }
-  .result {
-    font-size: 10px;
   }
 </style>

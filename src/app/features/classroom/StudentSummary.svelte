@@ -3,7 +3,7 @@
   import type { MemeView } from '../../../bridge/memes'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
-  import { studentText as s } from '../../i18n/student'
+  import { answerText as s } from '../../i18n/answers'
   import MemeImage from '../memes/MemeImage.svelte'
 
   /** A printable summary of what the student did in class. */

@@ -6,6 +6,7 @@
   import { needsVolunteer, readinessOf } from '../../../core/classroom/readiness'
   import { classText as c } from '../../i18n/classroom'
   import { hallText } from '../../i18n/hall'
+  import { questionText as q } from '../../i18n/questions'
   import { simulatedText } from '../../i18n/simulatedStudents'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
@@ -250,13 +251,13 @@
     <ResultsDownload {client} />
 
     <details class="card">
-      <summary><strong>{c.own}</strong></summary>
+      <summary><strong>{q.own}</strong></summary>
       <form class="stack" onsubmit={askCustomQuestion}>
         <label
-          >{c.question} <input dir="auto" maxlength="200" required autocomplete="off" bind:value={question} /></label
+          >{q.question} <input dir="auto" maxlength="200" required autocomplete="off" bind:value={question} /></label
         >
-        <label>{c.answers} <textarea dir="auto" rows="3" required bind:value={answers}></textarea></label>
-        <p><button class="button primary" type="submit">{c.sendOwn}</button></p>
+        <label>{q.answers} <textarea dir="auto" rows="3" required bind:value={answers}></textarea></label>
+        <p><button class="button primary" type="submit">{q.sendOwn}</button></p>
       </form>
     </details>
     <details class="card">

@@ -1,7 +1,7 @@
 /** Tells a student how their prediction compares with an experiment's verified result. */
 import type { ClassQuestion, Finding, Outcome } from '../../../bridge/classroom'
 import type { TermId } from '../../i18n/glossary'
-import { studentText } from '../../i18n/student'
+import { answerText } from '../../i18n/answers'
 import { correctAnswer } from './boardText'
 
 /** The glossary's terms that each finding's explanation uses. */
@@ -29,7 +29,7 @@ export function predictionFeedback(
   const correct = correctAnswer(outcome)
   const answer = correct !== null && question?.about === outcome.name ? question.options[correct] : undefined
   if (answer === undefined) return null
-  const { none, right, wrong } = studentText.prediction
+  const { none, right, wrong } = answerText.prediction
   if (chosen === correct) return { isRight: true, text: right(answer) }
   return { isRight: false, text: chosen === null ? none(answer) : wrong(question!.options[chosen]!, answer) }
 }

@@ -1,9 +1,9 @@
 /** Lays out the results of a class as a table with one row per student. */
 import type { AnsweredQuestion, ClassResults } from '../../../bridge/classroom'
-import { classText } from '../../i18n/classroom'
+import { questionText } from '../../i18n/questions'
 import type { CsvCell } from '../../../bridge/csv'
 
-const text = classText.download
+const text = questionText.download
 
 export function resultsTable({ questions, students }: ClassResults): CsvCell[][] {
   const scored = questions.filter(({ correct }) => correct !== null).length

@@ -1,0 +1,85 @@
+<script lang="ts">
+  import type { ClassBoard, ClassStudent } from '../../../bridge/classroom'
+  import { useApp } from '../../shell/appContext'
+  import { answerText as a } from '../../i18n/answers'
+  import { answeredText, headline } from './boardText'
+  import type { StudentClient } from './studentClient.svelte'
+  import ExperimentResult from './ExperimentResult.svelte'
+
+  /** The open question on a student's page, and then the result of the question or experiment. */
+  let { client, board, me, isOpen }: { client: StudentClient; board: ClassBoard; me: ClassStudent; isOpen: boolean } =
+    $props()
+  const { session } = useApp()
+  const question = $derived(board.question)
+
+  let tapped = $state.raw<typeof client.answer>()
+  function answer(option: number) {
+    tapped = { question: question!.id, option }
+    void client.send({ answer: tapped })
+  }
+  /** A tap shows at once. After the question closes, only the answer that the class scores counts. */
+  const chosen = $derived(
+    [isOpen ? tapped : undefined, client.answer].find(each => each && each.question === question?.id)?.option ?? null
+  )
+  const dropped = $derived.by(() => {
+    const own =
+      board.outcome?.halves?.flatMap(({ blocks }) =>
+        blocks.filter(({ maker: proposer }) => proposer === me.publicKey)
+      ) ?? []
+    return own.filter(({ hash }) => session.node.blocks.get(hash)?.status === 'stale').length
+  })
+</script>
+
+{#if isOpen && question}
+  <h2><bdi>{question.text}</bdi></h2>
+  <ul class="options">
+    {#each question.options as option, i (i)}
+      <li>
+        <button
+          class={['button', chosen === i && 'primary']}
+          type="button"
+          aria-pressed={chosen === i}
+          onclick={() => answer(i)}
+          ><span aria-hidden="true">{String.fromCharCode(65 + i)}</span>
+          {option}{#if chosen === i}<em>✓ {a.yours}</em>{/if}</button
+        >
+      </li>
+    {/each}
+  </ul>
+  <p class="small muted">{answeredText(board)}. {a.answersOpen}</p>
+{:else}
+  <h2>{headline(board).heading}</h2>
+  {#if board.outcome}
+    {#await import('./ResultExplanation.svelte') then { default: ResultExplanation }}
+      <ResultExplanation outcome={board.outcome} {question} {chosen} />
+    {/await}
+  {/if}
+  <div class="result"><ExperimentResult {board} outcome={board.outcome} {question} /></div>
+  {#if dropped > 0}<p>{a.yourBlock(dropped)}</p>{/if}
+{/if}
+
+<style>
+  h2 {
+    font-size: var(--step-2);
+  }
+  .options {
+    display: grid;
+    gap: var(--gap-2);
+  }
+  .options .button {
+    justify-content: start;
+    width: 100%;
+    min-height: 60px;
+    border-radius: var(--radius);
+    font-size: var(--step-1);
+    text-align: start;
+  }
+  .options em {
+    margin-inline-start: auto;
+    font-size: var(--step-small);
+    font-style: normal;
+  }
+  .result {
+    font-size: 10px;
+  }
+</style>
