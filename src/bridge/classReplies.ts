@@ -185,6 +185,7 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   pupils: v.array(Student),
   excerpt: v.optional(objectOf<Headcount>({ here: Finite, asked: Finite, awakeVotes: v.tuple([Finite, Finite]) })),
   isFilling: Flag,
+  showsJoinCode: Flag,
   committee: v.optional(Committee),
   everyoneVotes: Flag,
   removed: v.array(Named),

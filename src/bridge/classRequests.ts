@@ -90,6 +90,8 @@ const TeacherCommand = v.variant('kind', [
   command('prune', {}),
   command('hide', { meme: Id, back: Back }),
   command('order', { studioLocked: v.optional(v.boolean()), namesHidden: v.optional(v.boolean()) }),
+  // Enlarges the QR code on the projector.
+  command('invite', { back: Back }),
   command('wind', { to: v.optional(v.nullable(Finite), null) }),
   command('end', { back: Back }),
   command('rules', { family: v.optional(v.string()), blockIntervalMs: v.optional(Finite) }),

@@ -288,6 +288,8 @@ export interface ClassBoard {
   excerpt?: Headcount
   /** Set while students are joining a large class in quick succession. */
   isFilling?: boolean
+  /** Set while the teacher has enlarged the QR code for latecomers. A question or an experiment ends this. */
+  showsJoinCode?: boolean
   /** Set while only a committee votes. */
   committee?: ClassCommittee
   /** Set if the room's rules have no committee, so that every member votes however many join. */

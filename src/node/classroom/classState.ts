@@ -80,6 +80,7 @@ export class ClassState {
   readonly #simulated = new Map<Hex, Pick<ClassStudent, 'publicKey' | 'name' | 'place' | 'face'>>()
   #order = { studioLocked: false, namesHidden: false }
   #isOver = false
+  #showsJoinCode = false
   #rewoundTo: number | null = null
   /**
    * The serial number of the class overview (the board). This counter and the next two start at the
@@ -262,6 +263,9 @@ export class ClassState {
           namesHidden: command.namesHidden ?? this.#order.namesHidden
         }
         return ok(null)
+      case 'invite':
+        this.#showsJoinCode = !command.back
+        return ok(null)
       case 'wind':
         this.#rewoundTo = command.to
         return ok(null)
@@ -292,6 +296,7 @@ export class ClassState {
       isRevealed: false
     }
     this.#experiment = null
+    this.#showsJoinCode = false
     for (const member of this.roster.members.values()) member.option = null
     return ok(null)
   }
@@ -321,6 +326,7 @@ export class ClassState {
       present: keys.filter(key => this.roster.isPresent(key, now)),
       obstacle
     }
+    this.#showsJoinCode = false
     this.#participants = isValidatorsOnly ? new Set(keys) : null
     this.#experiment = new ExperimentRun(plan, this.snapshot, this.#finals, this.#attendance, now)
     for (const member of this.roster.members.values()) member.follows = true
@@ -339,6 +345,7 @@ export class ClassState {
     if (this.#running !== null) this.#end(now)
     this.#recordQuestion()
     this.#question = this.#experiment = null
+    this.#showsJoinCode = false
   }
 
   /** Copies the open question into the history, with the answers and the verdict so far. */
@@ -506,6 +513,7 @@ export class ClassState {
       isClosed: this.roster.isClosed,
       ...(now < this.#fillingUntil && { isFilling: true }),
       ...(this.#seats.view !== undefined && { committee: this.#seats.view }),
+      ...(this.#showsJoinCode && { showsJoinCode: true }),
       ...(this.snapshot.everyoneVotes && { everyoneVotes: true }),
       server: this.#server(counted),
       voters: totalWeight(weights),

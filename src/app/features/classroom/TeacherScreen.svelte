@@ -8,6 +8,7 @@
   import { hallText } from '../../i18n/hall'
   import { questionText as q } from '../../i18n/questions'
   import { simulatedText } from '../../i18n/simulatedStudents'
+  import { teacherText } from '../../i18n/teacherScreen'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
   import { answeredText, connectionLostText, headline, resultText, rulesText, voterCountText } from './boardText'
@@ -131,6 +132,12 @@
     </div>
     <div class="actions">
       <a class="button" href="#/class" target="_blank">{c.projector}</a>
+      {#if client.advertised}<button
+          class="button"
+          type="button"
+          onclick={() => sendCommand({ kind: 'invite', back: board.showsJoinCode === true })}
+          >{board.showsJoinCode ? teacherText.shrink : teacherText.enlarge}</button
+        >{/if}
       <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}
         >{isOpening ? c.opening : c.next}</button
       >
