@@ -219,3 +219,69 @@ describe('browser data from release 83bdf80b', () => {
       await page.getByText('Is block 5 final?').first().waitFor()
     }))
 })
+
+describe('browser data from release a177de3b', () => {
+  useProfile('a177de3b', 1_798_669_500_000)
+  const APPLIED_TWICE = 'applied client 1’s append of “b1” twice'
+  const link = async (name: string) => (await readFile(sample(`a177de3b/workbench/${name}`), 'utf8')).trim()
+
+  async function expectDraft(ending: string): Promise<void> {
+    const editor = page.locator('.cm-content')
+    await editor.press('ControlOrMeta+End')
+    await expect.poll(() => editor.innerText(), { timeout: scaleTimeout(5000) }).toContain(ending)
+  }
+
+  it('restores the testnet, and the browser’s own room with its journal', () =>
+    report('released-vision-testnet', async () => {
+      const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 4, START_MS)
+      expect(status).toMatchObject({ name: 'Zoë Ångström', family: 'vision', room: { rules: 8 } })
+      expect(await hashAt(page, 4)).toBe('233f4eb3dbc2ba01ce3a34fae28b413feed6be616b3c7d0166701a4ec04efdfa')
+      await waitForStatus(page, 'new final blocks', each => each.finalHeight > status.finalHeight + 2, START_MS)
+
+      await showScreen(page, '#/testnet')
+      await page.getByRole('button', { name: 'Back to your room' }).click()
+      await waitForStatus(
+        page,
+        'the own room',
+        each => each.networkId !== status.networkId && each.finalHeight > 6,
+        START_MS
+      )
+      expect(await hashAt(page, 6)).toBe('906d5ef5c3968e462f982173ab22712273ab0fbf650603092dc9bc50dfd4fbbf')
+      expect(JSON.stringify(await page.evaluate('window.quorumble.transactions()'))).toContain(
+        '9d8ffce792f78bed5796334c0b8b5761050b595ab26852bb256c5aa0dd85e151'
+      )
+    }))
+
+  it('restores the workbench’s draft, its earlier version and the draft for an assignment', () =>
+    report('released-drafts', async () => {
+      await showScreen(page, '#/lab/workbench')
+      await expectDraft('// A draft by Zoë.')
+      await page.locator('summary', { hasText: 'Earlier versions' }).click()
+      await page.getByRole('button', { name: 'Restore' }).click()
+      await expectDraft('// An earlier draft by Zoë.')
+      await showScreen(page, await link('assignment-link.txt'))
+      await page.getByRole('heading', { name: 'Two-phase commit' }).waitFor()
+      await expectDraft('// Homework by Zoë.')
+    }))
+
+  it('replays the store’s counterexample from its link and its file', () =>
+    report('released-store', async () => {
+      await showScreen(page, await link('link.txt'))
+      await page.getByText(/^Step 23 of 23/).waitFor()
+      await page.getByText(APPLIED_TWICE).first().waitFor()
+
+      await showScreen(page, '#/lab/lessons')
+      await showScreen(page, '#/lab/workbench/raft')
+      await page.getByLabel('Open file').setInputFiles(sample('a177de3b/workbench/counterexample.js'))
+      await page.getByText(/^Step \d+ of 23/).waitFor()
+    }))
+
+  it('opens the saved class, whose frames are packed', () =>
+    report('released-packed-class', async () => {
+      await showScreen(page, '#/class/past')
+      await page.getByLabel('Open a saved class').setInputFiles(sample('a177de3b/class/quorumble-class.json'))
+      await page.getByText('Replay: the class as it was').waitFor()
+      await page.getByRole('slider').press('End')
+      await page.getByText('Who has a seat?').first().waitFor()
+    }))
+})

@@ -15,7 +15,18 @@ const SHOWN_MS = 30_000
 const LESSONS = `double-spending own-block validity partition quorum-size quorum-overlap two-phases accountability
   leader-failure leader-or-lottery fault-threshold slow-or-dead veto same-leader grinding fairness sybil proof-of-space
   forks longest-chain-partition confirmations selfish-mining light-clients forced-recovery real-protocols`.split(/\s+/)
-const EXERCISES = ['leader', 'backup', 'majority', 'restart', 'equivocation', 'second-phase', 'lock', 'log']
+const EXERCISES = [
+  'leader',
+  'backup',
+  'majority',
+  'restart',
+  'equivocation',
+  'second-phase',
+  'lock',
+  'log',
+  'once',
+  'replicate'
+]
 const upTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1)
 const sample = (name: string) => readFileSync(new URL(`../vectors/released/${name}`, import.meta.url), 'utf8')
 const hashesIn = (text: string) => text.match(/#\/\S+/g)!
@@ -48,6 +59,7 @@ const SCREENS: Row[] = [
   ['#/learn/messages', 'Reference', /^Message formats/],
   ['#/learn/messages/vote', 'Reference', /^Message formats/],
   ['#/learn/syllabus', 'Teach', /^How to run a class/],
+  ['#/learn/teach', 'Teach', /^How to run a class/],
   ['#/lab/lessons', 'Course', /^A course in consensus/],
   ['#/lab/levels', 'Course', /^A course in consensus/],
   ...[...LESSONS, ...upTo(12)].map((name): Row => [`#/lab/lesson/${name}`, 'Course', /^(?!A course in)./]),
@@ -66,11 +78,18 @@ const SCREENS: Row[] = [
   ...hashesIn(sample('9675733/links/lab-links.tsv')).map((link): Row => [link, 'Simulator', /./]),
   ['#/lab/workbench', 'Write a protocol', /^Write a protocol/],
   [hashesIn(sample('83bdf80b/workbench/link.txt'))[0]!, 'Write a protocol', /^Write a protocol/],
+  [hashesIn(sample('a177de3b/workbench/link.txt'))[0]!, 'Write a protocol', /^Write a protocol/],
+  [hashesIn(sample('a177de3b/workbench/assignment-link.txt'))[0]!, 'Write a protocol', /Two-phase commit/],
+  ['#/lab/assignment', 'Write a protocol', /assignment/],
+  ['#/lab/workbench/store', 'Write a protocol', /^Write a protocol/],
+  ['#/lab/workbench/store/applied-twice', 'Write a protocol', /^Write a protocol/],
   ['#/lab/workbench/raft', 'Write a protocol', /^Write a protocol/],
   ['#/lab/workbench/raft/figure-8', 'Write a protocol', /^Write a protocol/]
 ]
 
 const SECTIONS: Row[] = [
+  ['#/?open=goals', 'Live', /Goals/],
+  ['#/chain?open=turns', 'Blocks', /Turns/],
   ['#/agent?open=editor', 'Agent', /Settings and script/],
   ['#/agent?open=attempts', 'Agent', /Attempts/],
   ['#/agent?open=social', 'Agent', /Scores/],
@@ -113,6 +132,7 @@ const SHORTCUTS: Row[] = [
   ['8', 'Agent', /^Agent/],
   ['9', 'Course', /^A course in consensus/],
   ['t', 'Testnet', /^Testnet/],
+  ['y', 'Account', /^Account/],
   ['0', 'Simulator', /block/],
   ['e', 'Simulator', /block/]
 ]

@@ -4,7 +4,7 @@
  */
 import '../src/platform/server/polyfills'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '../scripts/test/timeouts.mjs'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
@@ -16,16 +16,26 @@ import { mine } from './cli/miner'
 import { openNode } from './node/openNode'
 import { readOptions } from './cli/options'
 import { startServer } from './server'
+import { startNode } from './library/library'
 import { signTransaction } from './library/signTransaction'
-import { fieldsOf, RELEASE_83BDF80B, RELEASE_9675733, RELEASE_DE6050D3, scratchFolder } from './testing/released'
+import {
+  fieldsOf,
+  RELEASE_83BDF80B,
+  RELEASE_9675733,
+  RELEASE_A177DE3B,
+  RELEASE_DE6050D3,
+  scratchFolder
+} from './testing/released'
 import { exportOrImport } from './cli/exportImport'
 
 const PASSPHRASE = 'correct horse battery staple'
 const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
+const LONG = { timeout: scaledTimeout(120_000) }
 
 /**
  * What each release wrote. `rooms` has the last final block of each data folder.
- * `roomOfResponse` names the room that gave a saved response, if that is not the vision room.
+ * `archives` names the file of a room, if that has another name. `keys` starts with a member of the
+ * vision room. `roomOfResponse` names the room that gave a saved response, if that is not the vision room.
  */
 const RELEASES = [
   {
@@ -127,6 +137,34 @@ const RELEASES = [
     // Only a server that has heard from peers has these. The test of the API's description covers them.
     needsPeers: /^\.(peers\[|opinions\[|notarisation[.:]|backups\[|network_height:|candidates\[\]\.setback)/,
     keys: [['ada.key', 'Ada', 0]]
+  },
+  {
+    release: 'a177de3b',
+    samples: RELEASE_A177DE3B,
+    tags: ['slow'],
+    rooms: {
+      'midnight-class': { height: 23, hash: '8d259228def36833885924e0e2f5c4a3a033df806e2b7c8eb5bc5a83cf172119' },
+      'midnight-committee': { height: 57, hash: 'b5415bc068a6933330f5b95c99b3fcca1c6c0add4027eeda0f6d60d32fe9798c' },
+      'midnight-crowded': { height: 33, hash: 'b9f53c76abe88a03a95eda1c8e022bb48026f9bfd4c883551028b6fa8cb0a940' },
+      vision: { height: 7, hash: '1291bcaddf01589de8108101d581b0fbb87fc8ac2ffce8a382676444dca4a0be' }
+    },
+    archives: { vision: 'vision-lease' },
+    secret: 'EDahYYElhzgzg9xb7SkYqA',
+    students: ['Zoë', ...Array.from({ length: 41 }, (_, i) => `Student ${i + 2}`)].sort(),
+    question: { text: 'Who has a seat?', answers: 3 },
+    responses: 8,
+    roomOfResponse: {
+      'api-agents.json': 'midnight-crowded',
+      'api-blocks-final.json': 'midnight-crowded',
+      'api-bootstrap.json': 'midnight-crowded',
+      'api-class.json': 'midnight-class',
+      'api-mining-status.json': 'midnight-crowded',
+      'api-status.json': 'midnight-crowded'
+    },
+    routes: { 'api-class.json': '/api/class?wall' },
+    // Only a class that students are joining has this.
+    needsPeers: /^\.board\.isFilling/,
+    keys: [['lin.key', 'Lin', 0]]
   }
 ]
 
@@ -135,8 +173,15 @@ beforeAll(() => {
 })
 afterAll(() => vi.restoreAllMocks())
 
-/** Starts a server on a data folder, and waits until it has found `final` and finalised a new block. */
-async function resume(data, final, environment = {}) {
+/** Starts a full or light node on a member's data folder. */
+async function rejoin(url, data, role) {
+  const node = await startNode({ join: url, data, role })
+  onTestFinished(() => node.stop())
+  return node
+}
+
+/** Starts a server on a data folder. */
+async function serve(data, environment = {}) {
   const server = await startServer(
     { ...readOptions(['--data', data, '--host', '127.0.0.1'], environment), port: 0 },
     openNode,
@@ -145,10 +190,23 @@ async function resume(data, final, environment = {}) {
   onTestFinished(() => server.stop())
   const url = `http://127.0.0.1:${server.port}`
   const get = async path => (await fetch(new URL(path, url))).json()
+  return { ...server, url, get }
+}
+
+/**
+ * Starts a server on a data folder and the nodes in the `members` folder beside it, if there is one.
+ * Waits until the server has found `final` and finalised a new block.
+ */
+async function resume(data, final, environment = {}) {
+  const server = await serve(data, environment)
+  const { url, get } = server
   expect(await get(`/api/blocks/${final.height}`)).toMatchObject({ ...final, status: 'final' })
   const { finalHeight } = await get('/api/status')
+  const folder = join(data, '..', 'members')
+  const names = basename(data) === 'data' && existsSync(folder) ? readdirSync(folder) : []
+  const members = await Promise.all(names.map(name => rejoin(url, join(folder, name))))
   await expect.poll(async () => (await get('/api/status')).finalHeight, POLL).toBeGreaterThan(finalHeight)
-  return { ...server, url, get }
+  return { ...server, data, members }
 }
 
 /** Returns the route that a saved response came from. */
@@ -171,8 +229,8 @@ async function expectFields(read, fields, message) {
 for (const expected of RELEASES)
   describe(`given the data of release ${expected.release}, the server`, { tags: expected.tags }, () => {
     const { samples, rooms } = expected
-    const resumeSample = (name, environment) =>
-      resume(join(samples.unpack(`server/${name}.tar.gz`), 'data'), rooms[name], environment)
+    const unpack = name => join(samples.unpack(`server/${expected.archives?.[name] ?? name}.tar.gz`), 'data')
+    const resumeSample = (name, environment) => resume(unpack(name), rooms[name], environment)
     const has = name => existsSync(samples.path(name))
     beforeAll(() => samples.setClock())
 
@@ -212,46 +270,114 @@ for (const expected of RELEASES)
         await expectItems('alliances', ({ id, members, terms }) => ({ id, members, terms }))
       })
 
-    it('resumes a proof-of-space room from the stored plot files, and any separate miner catches up with the chain', async () => {
-      const { port, get } = await resumeSample('spacetime-plot')
-      await expect
-        .poll(async () => (await get('/api/space')).plots, POLL)
-        .toMatchObject([
-          {
-            state: 'whole',
-            bytes: 1081344,
-            repairedParts: 0,
-            mended: 0,
-            problem: null,
-            trouble: null,
-            ...expected.serverPlot
-          }
-        ])
-      if (expected.miner === undefined) return
+    if ('midnight-crowded' in rooms) {
+      it.each(['midnight-crowded', 'midnight-committee'])(
+        'executes every block of %s from the genesis, with the same results',
+        async name => {
+          const [file, data] = [join(scratchFolder(), 'room.node'), scratchFolder()]
+          await exportOrImport(readOptions(['--data', unpack(name), '--export', file], {}))
+          await exportOrImport(readOptions(['--data', data, '--import', file], {}))
+          const { get } = await serve(data)
+          expect(await get(`/api/blocks/${rooms[name].height}`)).toMatchObject({ ...rooms[name], status: 'final' })
+        }
+      )
 
-      const file = join(samples.unpack('miner/miner.tar.gz'), 'miner', 'miner.json')
-      writeFileSync(file, readFileSync(file, 'utf8').replace(expected.miner.port, String(port)))
-      const miner = await mine({ file, plotBytes: null, scan: 'whole' })
-      onTestFinished(() => miner.stop())
-      expect(miner.node.status().name).toBe(expected.miner.name)
-      const plot = { ...expected.miner.plot, state: 'whole', repairedParts: 0, mended: 0, problem: null, trouble: null }
-      await expect.poll(async () => (await miner.node.space(null)).value.plots, POLL).toMatchObject([plot])
-      await expect.poll(() => miner.node.status().finalHeight, POLL).toBeGreaterThan(rooms['spacetime-plot'].height)
-    })
+      it('resumes a room whose committee has left, under its own rules', async () => {
+        const { get } = await resumeSample('midnight-committee')
+        expect((await get('/api/status')).room).toMatchObject({ rules: 8, terms: { committeeSize: 4 } })
+      })
+
+      it('resumes a crowded room with its members, and keeps rotating its seats', LONG, async () => {
+        const { get, members } = await resumeSample('midnight-crowded')
+        const withoutTurn = new Set(members.map(member => member.status().name))
+        const statusFields = new Set()
+        await expect
+          .poll(
+            () => {
+              for (const status of members.map(member => member.status())) {
+                const isLater = status.finalHeight > rooms['midnight-crowded'].height
+                if (isLater && status.committee?.turn?.stage === 'voting') withoutTurn.delete(status.name)
+                for (const field of fieldsOf(status)) statusFields.add(field)
+              }
+              return [...withoutTurn]
+            },
+            { ...POLL, timeout: scaledTimeout(90_000) }
+          )
+          .toEqual([])
+        expect(await get('/api/status')).toMatchObject({ room: { rules: 8 }, committee: { seats: 4 } })
+        const released = fieldsOf(JSON.parse(samples.text('http/library-status-follower.json')))
+        expect(released.filter(field => !statusFields.has(field))).toEqual([])
+      })
+    }
+
+    if (has('server/vision-lease-transactions.json'))
+      it('opens the journals of a full and a light node, and completes the pending transfer', async () => {
+        const { url, get, data } = await resumeSample('vision')
+        expect((await get('/api/custom/lease')).memory).toEqual(
+          JSON.parse(samples.text('http/api-custom-lease.json')).memory
+        )
+        const ada = await rejoin(url, join(data, '..', 'ada'))
+        const lin = await rejoin(url, join(data, '..', 'lin'), 'light')
+        const released = JSON.parse(samples.text('server/vision-lease-transactions.json'))
+        for (const { id, transaction, submittedAt } of released)
+          await expect
+            .poll(() => ada.transactions().find(each => each.id === id), POLL)
+            .toMatchObject({ status: 'final', submittedAt, transaction: { fields: transaction.fields } })
+        expect(lin.transactions()).toMatchObject([
+          { id: 'd94aaea146dc451590a51b649abf041cffcd68ab32d704bb78bc8080e2172c34', status: 'final' }
+        ])
+        await expect.poll(() => lin.account(), POLL).toMatchObject({ value: { balance: '101000' } })
+      })
+
+    if ('spacetime-plot' in rooms)
+      it('resumes a proof-of-space room from the stored plot files, and any separate miner catches up with the chain', async () => {
+        const { port, get } = await resumeSample('spacetime-plot')
+        await expect
+          .poll(async () => (await get('/api/space')).plots, POLL)
+          .toMatchObject([
+            {
+              state: 'whole',
+              bytes: 1081344,
+              repairedParts: 0,
+              mended: 0,
+              problem: null,
+              trouble: null,
+              ...expected.serverPlot
+            }
+          ])
+        if (expected.miner === undefined) return
+
+        const file = join(samples.unpack('miner/miner.tar.gz'), 'miner', 'miner.json')
+        writeFileSync(file, readFileSync(file, 'utf8').replace(expected.miner.port, String(port)))
+        const miner = await mine({ file, plotBytes: null, scan: 'whole' })
+        onTestFinished(() => miner.stop())
+        expect(miner.node.status().name).toBe(expected.miner.name)
+        const plot = {
+          ...expected.miner.plot,
+          state: 'whole',
+          repairedParts: 0,
+          mended: 0,
+          problem: null,
+          trouble: null
+        }
+        await expect.poll(async () => (await miner.node.space(null)).value.plots, POLL).toMatchObject([plot])
+        await expect.poll(() => miner.node.status().finalHeight, POLL).toBeGreaterThan(rooms['spacetime-plot'].height)
+      })
 
     it('resumes a room of the vision consensus family, and accepts a transaction signed with a key file from that release', async () => {
       const { url, get, networkId } = await resumeSample('vision')
       const agent = async name => (await get('/api/agents')).items.find(each => each.name === name)
-      const [lighthouse, ada] = [await agent('Lighthouse'), await agent('Ada')]
+      const [[file, name]] = expected.keys
+      const [lighthouse, sender] = [await agent('Lighthouse'), await agent(name)]
       const signed = signTransaction({
-        key: samples.text('keys/ada.key'),
+        key: samples.text(`keys/${file}`),
         networkId,
-        nonce: ada.nonce,
+        nonce: sender.nonce,
         intent: { kind: 'transfer', to: lighthouse.publicKey, amount: '1' }
       })
       expect(signed).toMatchObject({ ok: true })
       expect((await fetch(`${url}/api/transactions`, { method: 'POST', body: signed.value })).status).toBe(202)
-      await expect.poll(() => agent('Ada'), POLL).toMatchObject({ name: 'Ada', nonce: Number(ada.nonce) + 1 })
+      await expect.poll(() => agent(name), POLL).toMatchObject({ name, nonce: Number(sender.nonce) + 1 })
     })
 
     it('still serves every HTTP response field that the release served', async () => {

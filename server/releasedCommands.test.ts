@@ -1,5 +1,5 @@
 /**
- * Checks that `check` and `try` accept the files of release 83bdf80b, and print what it printed.
+ * Checks that `check` and `try` accept the files of earlier releases, and print what those printed.
  * @module-tag slow
  */
 import { readFileSync } from 'node:fs'
@@ -8,7 +8,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { runCheckCommand } from './cli/checkCommand'
 import { readTryOptions, runTry } from './cli/tryCommand'
 import { checkProtocol } from './library/library'
-import { fieldsOf, RELEASE_83BDF80B as samples, scratchFolder } from './testing/released'
+import { fieldsOf, RELEASE_83BDF80B as samples, RELEASE_A177DE3B, scratchFolder } from './testing/released'
 
 async function capture(run) {
   let out = ''
@@ -65,6 +65,45 @@ describe('quorumble check', () => {
       }
       export function receive() {}`
     expect((await checkProtocol(source, { runs: 1 })).error.message).toContain('nnnnnnooosffffftruetrue')
+  })
+})
+
+describe('quorumble check, given the files of a177de3b,', () => {
+  const path = name => RELEASE_A177DE3B.path(`workbench/${name}`)
+  const text = name => RELEASE_A177DE3B.text(`workbench/${name}`)
+  const check = (name, ...flags) => capture(() => runCheckCommand([path(name), ...flags]))
+
+  it('finds the store’s violation, and prints every field', async () => {
+    const { result, out } = await check('protocol.js', '--attacks', 'duplicate', '--json')
+    expect(result).toBe(1)
+    const [now, then] = [JSON.parse(out), JSON.parse(text('check-violation.json'))]
+    expect(fieldsOf(now)).toEqual(expect.arrayContaining(fieldsOf(then)))
+    expect(now).toMatchObject({ settings: then.settings, violation: then.violation })
+  })
+
+  it('replays a protocol file of version 2', async () => {
+    const { out } = await check('counterexample.js', '--attacks', 'duplicate', '--json')
+    expect(JSON.parse(out)).toMatchObject({ violation: 'linearizability', replayed: 'failed' })
+  })
+
+  it.each([
+    ['its file', path('assignment.toml')],
+    ['its link', text('assignment-link.txt').trim()],
+    ['a file with its link', path('assignment-link.txt')]
+  ])('reads an assignment from %s', async (_, assignment) => {
+    const { out } = await check('assignment-counterexample.js', '--assignment', assignment, '--json')
+    expect(JSON.parse(out)).toMatchObject({
+      replayed: 'failed',
+      summary: expect.stringContaining('Node 0 has not decided, although the coordinator is up.')
+    })
+  })
+
+  it('gives a zip archive of submissions the same grades', async () => {
+    const file = join(scratchFolder(), 'grades.csv')
+    const flags = ['--assignment', path('assignment.toml'), '--file', 'protocol.js', '--runs', '100', '--out', file]
+    expect((await check('submissions.zip', ...flags)).result).toBe(2)
+    const withoutFolders = table => table.replaceAll(/"[^"]*submissions\.zip/g, '"')
+    expect(withoutFolders(readFileSync(file, 'utf8'))).toBe(withoutFolders(text('grades.csv')))
   })
 })
 

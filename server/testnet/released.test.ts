@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { startTestnet } from '../library/library'
-import { fieldsOf, RELEASE_83BDF80B, RELEASE_DE6050D3 } from '../testing/released'
+import { fieldsOf, RELEASE_83BDF80B, RELEASE_A177DE3B, RELEASE_DE6050D3 } from '../testing/released'
 import { advance, balances, TESTNET_TEST } from '../testing/testnet'
 import { summarise } from './commandOutput'
 
@@ -64,3 +64,33 @@ it('resumes a killed testnet with recovery, and prints the same keys and fields'
     }))
   })
 })
+
+it(
+  'resumes a partitioned testnet of a177de3b with its lease, and completes its pending transfer',
+  TESTNET_TEST,
+  async () => {
+    const net = await resume(RELEASE_A177DE3B, 'chaos', {
+      height: 10,
+      hash: '2e5bde40d404cdd94267b538039b7152278589ec5f74971a948cd25ff7096b1c'
+    })
+    const [node] = net.nodes
+    expect(node.status().room).toMatchObject({ rules: 8, terms: { conflicts: 'personality' } })
+    expect((await balances(net)).slice(0, 2)).toEqual(['999998750', '1000001250'])
+    for (const { id, height, blockHash, fields } of JSON.parse(RELEASE_A177DE3B.text('testnet/chaos-receipts.json')))
+      expect(await node.transaction(id)).toMatchObject({
+        value: { status: 'final', height, blockHash, transaction: { fields } }
+      })
+    expect(await node.custom('lease')).toMatchObject({ value: { memory: { leases: [{ name: 'chair' }] } } })
+
+    const finalIds = () => node.transactions().flatMap(({ id, status }) => (status === 'final' ? id : []))
+    await expect
+      .poll(finalIds, { timeout: scaledTimeout(30_000) })
+      .toEqual(
+        expect.arrayContaining([
+          '183a4bd13bce028b56a946fa4c8a0b8d34588b88f4dc3b81d920a104d2c45fef',
+          '63acb8733374ab45f6496db7f2894c0785617ce89968261200f6b8a70a33eeef'
+        ])
+      )
+    await net.checkAgreement()
+  }
+)
