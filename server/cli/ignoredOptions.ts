@@ -13,11 +13,12 @@ type RequestedOptions = Pick<
   | 'committeeSize'
   | 'conflicts'
   | 'carriesOn'
+  | 'rules'
   | 'blockIntervalMs'
   | 'family'
   | 'join'
 >
-type CurrentRules = Pick<RoomRules, 'membership' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs'> & {
+type CurrentRules = Pick<RoomRules, 'rules' | 'membership' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs'> & {
   authority: { publicKey: string } | null
   terms: Pick<RoomRules['terms'], 'committeeSize' | 'conflicts'>
 }
@@ -36,12 +37,14 @@ export function ignoredOptionsWarning(
     committeeSize,
     conflicts,
     carriesOn,
+    rules,
     blockIntervalMs,
     family,
     join
   }: RequestedOptions
 ): string | null {
   const options: [name: string, asked: string | number | null, ruling: string | number | null][] = [
+    ['rules', rules, room.rules],
     ['membership', membership, room.membership],
     ['authority', authority, room.authority?.publicKey ?? 'none'],
     ['leak', leakAfter, room.leakAfter ?? 'none'],

@@ -31,6 +31,7 @@ import {
 } from './optionValues'
 import type { FamilyOption, Guest, Membership, Role, Transfer } from './optionValues'
 import { readPassphrase } from './passphraseOption'
+import { readRules, rejectOptionsThatRulesLack } from './rulesOption'
 import { DEFAULT_DATA_DIRECTORY, SERVER_FLAGS } from './serverFlags'
 import { StartError } from './startError'
 import { requireUserFolder } from './userFolder'
@@ -97,6 +98,8 @@ export interface ServerOptions {
    * leave. An existing room with the older rules is upgraded.
    */
   carriesOn: boolean
+  /** The rules version of a new room, or null for the newest. If it is set, no room is upgraded. */
+  rules: number | null
   /**
    * How long the room may lack a quorum before the server forces a restart of the chain. If null or
    * undefined, it never does.
@@ -180,6 +183,7 @@ export function readOptions(
     conflicts: readConflicts(flags.conflicts),
     leakAfter: readLeak(flags.leak, flags.authority),
     carriesOn: flags['carry-on'] ?? true,
+    rules: readRules(flags.rules),
     anchorAfterMs: readForcedRestartDelay(flags['anchor-after']),
     recovery: readRecovery(flags.recovery),
     plotBytes: readPlot(flags.plot),
@@ -193,6 +197,7 @@ export function readOptions(
     openKey: flags['open-key'] ?? false
   }
   rejectConflictingOptions(options)
+  rejectOptionsThatRulesLack(options)
   return options
 }
 

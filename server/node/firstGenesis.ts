@@ -22,6 +22,7 @@ import {
 import type { Founder, NetworkOptions } from '../../src/core/chain/genesis'
 import type { ChainConfig, Genesis } from '../../src/core/schema'
 import { TIERS } from '../../src/core/state/stake'
+import { COMMITTEE_RULES, LEAVING_RULES, RULES_VERSION, STATE_VERSION } from '../../src/core/state/version'
 import { CONFLICT_STRATEGIES } from '../../src/node/base/conflictStrategies'
 import { foundersPlot } from '../../src/node/production/foundersPlot'
 import { StartError } from '../cli/startError'
@@ -42,7 +43,15 @@ const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
 /** The server options that determine the genesis. */
 type GenesisOptions = Pick<
   ServerOptions,
-  'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'committeeSize' | 'conflicts' | 'carriesOn'
+  | 'family'
+  | 'blockIntervalMs'
+  | 'membership'
+  | 'authority'
+  | 'leakAfter'
+  | 'committeeSize'
+  | 'conflicts'
+  | 'carriesOn'
+  | 'rules'
 >
 type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
 
@@ -80,8 +89,12 @@ export function firstGenesis(
   options: GenesisOptions,
   unique: Pick<NetworkOptions, 'time' | 'salt'>
 ): Genesis {
-  const { authority, carriesOn, committeeSize, conflicts = 'majority', leakAfter, membership } = options
-  const ruleParameters = carriesOn ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS
+  const { authority, carriesOn, rules, committeeSize, conflicts = 'majority', leakAfter, membership } = options
+  const schemaVersion = rules ?? (carriesOn ? RULES_VERSION : STATE_VERSION)
+  const ruleParameters = {
+    ...(schemaVersion >= LEAVING_RULES ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS),
+    schemaVersion
+  }
   const recoveryRules =
     leakAfter === null
       ? { authority: authority === null ? founder.publicKey : fromHex(authority)! }
@@ -95,11 +108,11 @@ export function firstGenesis(
       // tomorrow.
       time: options.family?.parameters.daily === 1 ? unique.time - (unique.time % DAY_MS) : unique.time,
       config: firstConfig(options),
-      ...ADMISSIONS[membership ?? 'open'](founder, ruleParameters.schemaVersion),
+      ...ADMISSIONS[membership ?? 'open'](founder, schemaVersion),
       conflictStrategy: CONFLICT_STRATEGIES[conflicts],
       ...recoveryRules,
       ...ruleParameters,
-      ...(carriesOn && committeeSize !== null && { committeeSize })
+      ...(schemaVersion >= COMMITTEE_RULES && committeeSize !== null && { committeeSize })
     })
   )
   if (!checked.ok) throw new StartError(`The network cannot be created with these options: ${checked.detail}.`)

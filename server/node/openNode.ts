@@ -36,9 +36,10 @@ import type { ServerOptions } from '../cli/options'
 import type { OpenedNode } from '../server'
 import { ignoredOptionsWarning } from '../cli/ignoredOptions'
 import { printLog } from '../cli/nodeLog'
+import { rulesNotice } from '../cli/rulesOption'
 import { version } from '../version'
 import { recordToFile } from './recordingFile'
-import { printError } from '../../src/platform/server/output'
+import { printError, printLine } from '../../src/platform/server/output'
 
 /** Length of the random salt that makes each genesis unique. */
 const SALT_BYTES = 32
@@ -60,6 +61,10 @@ export async function openNode(
   const room = options.join === null ? null : await findRoom(options.join)
   const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))
   const genesis = decodeGenesis(genesisBytes)
+  if (!genesis.ok && genesis.code === 'newer-rules')
+    throw new StartError(
+      `${options.dataDirectory} cannot be opened: ${genesis.detail}. Upgrade to a newer version, or choose another folder with --data.`
+    )
   if (!genesis.ok)
     throw new StartError(
       `The room stored in ${options.dataDirectory} cannot be read. Start with --new-network to set it aside and create a new one.`
@@ -90,7 +95,7 @@ export async function openNode(
     ...UNATTENDED_SERVER,
     anchorAfterMs: options.anchorAfterMs,
     recovery: options.recovery,
-    renewsRules: options.carriesOn,
+    renewsRules: options.carriesOn && options.rules === null,
     clock: systemClock,
     ...createNodeVerifier({ verify: async check => fast.verify(check) }, createServerComputeThread()),
     fastSign: nodeFastSign,
@@ -105,6 +110,7 @@ export async function openNode(
   const ignoredWarning =
     chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
   if (ignoredWarning !== null) printError(ignoredWarning)
+  if (options.rules === node.status().room.rules) printLine(rulesNotice(options.rules))
   for (const warning of recoveryWarnings(node.status().room, options)) printError(warning)
   scheduleGovernance(node, options)
   if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes)

@@ -2,11 +2,14 @@
  * Fetches the genesis and relays of a server's room from its address, as a page does from the
  * server that delivered it.
  */
-import { isTemporaryStatus, relaysSeenFrom, serverFolder } from '../../src/bridge/serverUrl'
+import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from '../../src/bridge/serverUrl'
 import { fromHex, toHex } from '../../src/core/encoding/bytes'
 import { decodeGenesis } from '../../src/core/chain/genesis'
+import { newerRulesOf } from '../../src/core/chain/newerRules'
 import { networkIdOf } from '../../src/core/crypto/signing'
+import { RULES_VERSION } from '../../src/core/state/version'
 import { StartError } from '../cli/startError'
+import { version } from '../version'
 
 /** Timeout of one request. Even a server that is still starting responds immediately, with 503. */
 const REQUEST_TIMEOUT_MS = 10_000
@@ -27,14 +30,16 @@ export interface Room {
 /**
  * @param address a server address, such as `http://192.168.0.7:8080`, or an invitation link to its
  *   room
- * @throws StartError if the server is unreachable, is not a Quorumble server, or no longer hosts
- *   the room in the link
+ * @throws StartError if the server is unreachable, is not a Quorumble server, hosts a room with
+ *   newer rules, or no longer hosts the room in the link
  */
 export async function findRoom(address: string): Promise<Room> {
   const url = parseServerAddress(address)
   const folder = serverFolder(url)
   const response = await fetchBootstrap(folder)
-  const room = readRoom(await response.text().catch(() => ''))
+  const answer = parseAnswer(await response.text().catch(() => ''))
+  refuseNewerRoom(answer, folder)
+  const room = readRoom(answer)
   if (room === null)
     throw new StartError(
       `${nameOf(folder)} responded, but it is not a Quorumble server. Give the address at which the Quorumble page opens.`
@@ -100,15 +105,34 @@ async function fetchBootstrap(folder: URL): Promise<Response> {
   }
 }
 
-function readRoom(text: string): Room | null {
+type Answer = { genesis?: unknown; relays?: unknown } | null
+
+function parseAnswer(text: string): Answer {
   if (text.length > MAX_RESPONSE_LENGTH) return null
-  let answer: { genesis?: unknown; relays?: unknown } | null
   try {
-    answer = JSON.parse(text) as typeof answer
+    return JSON.parse(text) as Answer
   } catch {
     return null
   }
-  const bytes = typeof answer?.genesis === 'string' ? fromHex(answer.genesis) : null
+}
+
+const genesisOf = (answer: Answer): Uint8Array | null =>
+  typeof answer?.genesis === 'string' ? fromHex(answer.genesis) : null
+
+/** The room's rules can be newer than those of its genesis, and the rest of the answer may have any form. */
+function refuseNewerRoom(answer: Answer, folder: URL): void {
+  const server = serverVersionOf(answer)
+  const rules = Math.max(server?.rules ?? 0, newerRulesOf(genesisOf(answer) ?? new Uint8Array(0)) ?? 0)
+  if (rules <= RULES_VERSION) return
+  throw new StartError(
+    `The room at ${nameOf(folder)} uses rules ${rules}${server === null ? '' : ` (Quorumble ${server.version})`}, ` +
+      `but this node (Quorumble ${version}) supports rules up to ${RULES_VERSION}. ` +
+      `Upgrade it to a newer version, or ask the server's operator for a new room with --rules ${RULES_VERSION}.`
+  )
+}
+
+function readRoom(answer: Answer): Room | null {
+  const bytes = genesisOf(answer)
   const genesis = bytes === null ? null : decodeGenesis(bytes)
   const relays = Array.isArray(answer?.relays) ? answer.relays.filter(relay => typeof relay === 'string') : []
   return genesis?.ok === true && relays.length > 0

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { decodeGenesis } from '../../src/core/chain/genesis'
 import { openLevelStore } from '../../src/platform/server/levelStore'
 import { lockChain, planChain, writeManifest } from './chainPlan'
 
@@ -36,4 +37,15 @@ it('refuses a folder in which only the last validator of another testnet is runn
   await expect(planChain({}, data)).rejects.toMatchObject(IN_USE)
   await store.close()
   expect(await planChain({}, data)).toMatchObject({ resumed: true })
+})
+
+it('creates a chain with older rules, and resumes it only with those', async () => {
+  const data = await dataFolder()
+  const plan = await planChain({ rules: 7 }, data)
+  expect(decodeGenesis(plan.genesis)).toMatchObject({ value: { schemaVersion: 7, committeeSize: 0 } })
+  const unlock = await lockChain(data)
+  await writeManifest(data, plan).finally(unlock)
+  for (const given of [{}, { rules: 7 }])
+    expect(await planChain(given, data)).toMatchObject({ resumed: true, settings: { rules: 7 } })
+  await expect(planChain({ rules: 8 }, data)).rejects.toThrow('was created with rules 7, not 8')
 })

@@ -63,7 +63,7 @@ function newChain(settings: ChainSettings): ChainPlan {
   })
   const genesis = testnetGenesis(
     validators,
-    { ...settings, grant: BigInt(settings.balance) },
+    { ...settings, grant: BigInt(settings.balance), version: settings.rules },
     {
       time: Date.now() - Math.max(0, settings.blockIntervalMs - FIRST_BLOCK_MS),
       salt: getRandomValues(new Uint8Array(SALT_BYTES))
@@ -83,9 +83,16 @@ async function readManifest(data: string): Promise<ChainPlan | null> {
   try {
     const manifest = JSON.parse(await readFile(file, 'utf8')) as { settings: unknown; genesis: string }
     const genesis = decodeGenesis(fromHex(manifest.genesis) ?? new Uint8Array(0))
+    if (!genesis.ok && genesis.code === 'newer-rules')
+      throw new TestnetError(
+        'bad-data',
+        `${data} cannot be opened: ${genesis.detail}. Upgrade to a newer version, or choose another data folder.`
+      )
     if (!genesis.ok) throw new Error('its genesis is invalid')
-    return planOf({ ...DEFAULT_SETTINGS, ...readOptions(manifest.settings) }, genesis.value, true)
+    const settings = { ...DEFAULT_SETTINGS, ...readOptions(manifest.settings), rules: genesis.value.schemaVersion }
+    return planOf(settings, genesis.value, true)
   } catch (error) {
+    if (error instanceof TestnetError && error.code === 'bad-data') throw error
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null
     throw new TestnetError(
       'bad-data',
@@ -110,7 +117,9 @@ export async function writeManifest(data: string, { settings, genesis }: ChainPl
   const file = join(data, MANIFEST)
   try {
     if (existsSync(file)) throw inUse(data)
-    await writeFile(`${file}.new`, JSON.stringify({ settings, genesis: toHex(genesis) }, null, 2), { flush: true })
+    // The genesis holds the rules, and earlier releases warn of a setting that they do not know.
+    const manifest = { settings: { ...settings, rules: undefined }, genesis: toHex(genesis) }
+    await writeFile(`${file}.new`, JSON.stringify(manifest, null, 2), { flush: true })
     await rename(`${file}.new`, file)
   } catch (error) {
     if (error instanceof TestnetError) throw error

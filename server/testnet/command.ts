@@ -1,4 +1,5 @@
 /** `quorumble testnet`: runs `startTestnet` until the process is asked to stop. */
+import { RULES_VERSION } from '../../src/core/state/version'
 import { printError } from '../../src/platform/server/output'
 import { formatFlags, HELP_FLAG, readFlags } from '../cli/flags'
 import type { FlagTable } from '../cli/flags'
@@ -28,6 +29,10 @@ export const TESTNET_FLAGS = {
     value: '<rule>',
     help: 'how disputes are decided: by majority (default), or with opinions weighted by personality or influence'
   },
+  rules: {
+    value: '<version>',
+    help: `the rules version (default: ${RULES_VERSION}); use 8 for nodes of 0.5.0, and 7 for earlier ones`
+  },
   data: { value: '<folder>', help: 'store the chain in this folder and resume from it (default: in memory)' },
   port: { value: '<number>', help: `TCP port; 0 picks a free one (default: ${DEFAULT_PORT})` },
   host: { value: '<address>', help: 'address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network' },
@@ -56,7 +61,7 @@ export function readTestnetArguments(args: readonly string[]): { options: Testne
   if (flags.help) return null
   for (const [name, value] of Object.entries(flags))
     if (value === '') throw new StartError(`--${name} is empty. Give a value, or leave out the option.`)
-  const digits = (name: 'nodes' | 'accounts' | 'balance' | 'block-interval' | 'port'): string | undefined => {
+  const digits = (name: 'nodes' | 'accounts' | 'balance' | 'block-interval' | 'rules' | 'port'): string | undefined => {
     const text = flags[name]
     if (text === undefined || /^\d+$/.test(text)) return text
     throw new StartError(`--${name} is "${text}". Give a whole number.`)
@@ -74,6 +79,7 @@ export function readTestnetArguments(args: readonly string[]): { options: Testne
     parameters: family?.parameters,
     recovery: flags.recovery,
     conflicts: flags.conflicts,
+    rules: numberOf(digits('rules')),
     log: flags.log,
     data: flags.data,
     host: readHost(flags.host),

@@ -2,6 +2,7 @@
 import { inspect } from 'node:util'
 import { CONFLICT_RULES } from '../../src/bridge/views/room'
 import type { ConflictRule } from '../../src/bridge/views/room'
+import { RULES_VERSION } from '../../src/core/state/version'
 import { expandHome } from '../../src/platform/server/homePath'
 import { LOG_LEVELS } from '../cli/nodeLog'
 import { warnOfUnknownOptions } from '../library/unknownOptions'
@@ -22,6 +23,8 @@ const MAX_BALANCE = 10n ** 15n
 const MAX_AMOUNT = 2n ** 64n - 1n
 /** The longest delay that a timer supports. */
 const MAX_TIMEOUT_MS = 0x7fff_ffff
+/** The rules of the first release that had testnets. */
+const OLDEST_RULES = 7
 /** The highest TCP port number. */
 const MAX_PORT = 65_535
 
@@ -37,6 +40,7 @@ export interface ChainSettings {
   parameters: Record<string, number>
   recovery: boolean
   conflicts: ConflictRule
+  rules: number
 }
 
 export const DEFAULT_SETTINGS: ChainSettings = {
@@ -49,7 +53,8 @@ export const DEFAULT_SETTINGS: ChainSettings = {
   mode: null,
   parameters: {},
   recovery: false,
-  conflicts: 'majority'
+  conflicts: 'majority',
+  rules: RULES_VERSION
 }
 
 type CheckedOptions = Partial<ChainSettings> & Pick<TestnetOptions, 'data' | 'host' | 'port' | 'log' | 'timeoutMs'>
@@ -66,6 +71,7 @@ const READERS: { [K in keyof TestnetOptions]-?: (value: unknown, name: string) =
   parameters: (value, name) => ({ ...(readObject(value, name) as Record<string, number>) }),
   recovery: readBoolean,
   conflicts: (value, name) => readChoice(value, name, CONFLICT_RULES),
+  rules: (value, name) => readInteger(value, name, OLDEST_RULES, RULES_VERSION),
   data: (value, name) => expandHome(readText(value, name)),
   host: readText,
   port: (value, name) => readInteger(value, name, 0, MAX_PORT),

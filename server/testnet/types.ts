@@ -32,6 +32,8 @@ export interface TestnetOptions {
   recovery?: boolean
   /** How the opinions on a dispute are weighted. The default is `majority`. */
   conflicts?: ConflictRule
+  /** The rules version. The default is the newest. Use 8 for nodes of 0.5.0, and 7 for earlier ones. */
+  rules?: number
   /**
    * The folder in which the chain is stored and from which it resumes. Omitted options
    * then take their stored values, and different ones are refused. The default is memory.

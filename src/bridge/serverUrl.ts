@@ -37,6 +37,16 @@ export function relaysSeenFrom(folder: URL, [own, ...others]: readonly string[])
 export const isTemporaryStatus = (status: number): boolean =>
   [408, 429, 502, 503, 504].includes(status) || (status >= 520 && status <= 530)
 
+/**
+ * Reads the two fields that the bootstrap response of every later release must keep.
+ * @returns null if the response lacks them
+ */
+export function serverVersionOf(response: unknown): { version: string; rules: number } | null {
+  const { version, rules } = (response ?? {}) as Record<string, unknown>
+  const isVersion = typeof version === 'string' && /^\d+\.\d+\.\d[\w.+-]{0,40}$/.test(version)
+  return isVersion && Number.isSafeInteger(rules) ? { version, rules: rules as number } : null
+}
+
 /** The `<meta>` element in which a copy of the page declares its server. */
 export const SERVER_META_NAME = 'quorumble-server'
 /** The declaration of a page that a server has delivered itself. */

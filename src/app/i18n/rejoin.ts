@@ -18,7 +18,7 @@ export const returningText = {
   },
   rules: {
     heading: 'This page is out of date',
-    text: 'The room uses newer rules than this page supports. Reload to update the page. You will keep your key, chain and drafts.',
+    text: 'The room uses newer rules than this page supports. Reload to update the page. You will keep your key, chain and drafts. If this message returns, ask the owner of this site to update it.',
     do: 'Reload the page'
   },
   earlier: {

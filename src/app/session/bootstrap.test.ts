@@ -91,6 +91,14 @@ describe('createBootstrap', () => {
     expect(keepWaiting).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ cause }))
   })
 
+  it('passes on the rules of a later release that describes its room differently', async () => {
+    serve(() => Response.json({ version: '99.0.0', rules: 99, room: {} }))
+    const keepWaiting = vi.fn(() => false)
+    const bootstrap = createBootstrap({ kind: 'own', folder: new URL('http://host/') }, false)
+    expect(await bootstrap(keepWaiting)).toEqual({ ...NO_SERVER, rules: 99 })
+    expect(keepWaiting).not.toHaveBeenCalled()
+  })
+
   it('returns the last answer while the server is away, so that a restarted node stays in its room', async () => {
     serve(answer, refused)
     const bootstrap = bootstrapAt('unknown')

@@ -3,7 +3,7 @@
  * static host has no bootstrap endpoint, which is not an error.
  */
 import type { StartOptions } from '../../bridge/api'
-import { isTemporaryStatus, relaysSeenFrom } from '../../bridge/serverUrl'
+import { isTemporaryStatus, relaysSeenFrom, serverVersionOf } from '../../bridge/serverUrl'
 import { parseIceServers } from '../../bridge/iceServers'
 import type { DeclaredServer } from './declaredServer'
 
@@ -85,8 +85,11 @@ async function requestBootstrap(folder: URL): Promise<Bootstrap | { status: numb
     })
     status = response.status
     const text = response.ok ? await response.text() : ''
-    const answer = text === '' || text.length > MAX_RESPONSE_CHARS ? NO_SERVER : parseBootstrap(JSON.parse(text))
-    if (answer.networkId === null) return { status, isTemporary: isTemporaryStatus(status) }
+    const raw: unknown = text === '' || text.length > MAX_RESPONSE_CHARS ? null : JSON.parse(text)
+    const answer = parseBootstrap(raw)
+    // A later release may describe its room differently. The node then names the rules that it lacks.
+    if (answer.networkId === null && serverVersionOf(raw) === null)
+      return { status, isTemporary: isTemporaryStatus(status) }
     // A proxy may have redirected the request, for example to https.
     const reached = response.redirected ? new URL('..', response.url) : folder
     return { ...answer, relays: relaysSeenFrom(reached, answer.relays) }

@@ -97,7 +97,7 @@ describe('genesis validation', () => {
 
   it('returns a genesis or a typed failure for random or bit-flipped bytes, and never throws', () => {
     const bytes = encode(Genesis, genesis)
-    const codes = /^(too-large|malformed|not-canonical|bad-genesis)$/
+    const codes = /^(too-large|malformed|not-canonical|bad-genesis|newer-rules)$/
     fc.assert(
       fc.property(fc.nat({ max: bytes.length * 8 - 1 }), fc.uint8Array({ maxLength: 400 }), (bit, noise) => {
         const flipped = bytes.slice()

@@ -33,7 +33,10 @@ const TAG_ABSTENTION = utf8('quorumble/rest/1')
 const TAG_FALLBACK_PREPARE = utf8('quorumble/fallback-prepare/1')
 const TAG_FALLBACK_STATUS = utf8('quorumble/fallback-status/1')
 
-export const networkIdOf = memo((genesis: Genesis) => taggedHash('genesis', encode(Genesis, genesis)))
+export const networkIdOf = memo((genesis: Genesis) => networkIdOfBytes(encode(Genesis, genesis)))
+
+/** Like `networkIdOf`, for an encoded genesis, which may be too new to decode. */
+export const networkIdOfBytes = (genesis: Uint8Array): Uint8Array => taggedHash('genesis', genesis)
 
 /** Returns the 20-byte agent id, the short public identifier of a key. */
 export function agentIdOf(publicKey: Uint8Array): Uint8Array {

@@ -13,6 +13,7 @@ import { epochOf } from '../consensus/validatorSet'
 import type { SignatureCheck } from '../crypto/ed25519'
 import type { SyncVerifier } from '../crypto/verifier'
 import { decodeGenesis } from '../chain/genesis'
+import { newerRulesFailure, newerRulesOf } from '../chain/newerRules'
 import { packSets } from '../light/schema'
 import type { StateHeader } from '../light/schema'
 import { genesisTrust, inspectStateHeader, lightNetwork, linkStateHeader, SETS_PATH } from '../light/stateHeader'
@@ -673,7 +674,9 @@ class ProofChecker {
         first.hash
       )
     }
-    const id = this.#genesis === null ? fail('bad-genesis', 'the genesis is invalid') : ok(networkIdOf(this.#genesis))
+    const newerRules = newerRulesOf(bytesOf(this.#file.genesis))
+    const problem = newerRules === null ? 'the genesis is invalid' : newerRulesFailure(newerRules).detail
+    const id = this.#genesis === null ? fail('bad-genesis', problem) : ok(networkIdOf(this.#genesis))
     this.#addStep(
       'trust',
       'genesis',

@@ -52,6 +52,8 @@ export interface TestnetRules {
   conflicts: ConflictRule
   /** The amount that an agent receives when it registers. */
   grant: bigint
+  /** The rules version. The default is the newest. */
+  version?: number
 }
 
 /**
@@ -65,13 +67,15 @@ export function testnetGenesis(
 ): Result<Genesis> {
   const config = testnetConfig(rules, validators.length)
   if (!config.ok) return config
+  const schemaVersion = rules.version ?? RULES_VERSION
   const genesis = createGenesis({
     name: 'Testnet',
+    schemaVersion,
     ...unique,
     config: config.value,
     founders: validators.map(validator => ({ ...validator, deposit: rules.recovery ? 0n : VALIDATOR_DEPOSIT })),
     plots:
-      rules.family === 'spacetime' ? validators.map(({ publicKey }) => foundersPlot(publicKey, RULES_VERSION)) : [],
+      rules.family === 'spacetime' ? validators.map(({ publicKey }) => foundersPlot(publicKey, schemaVersion)) : [],
     registrationGrant: rules.grant,
     conflictStrategy: CONFLICT_STRATEGIES[rules.conflicts],
     ...(rules.recovery

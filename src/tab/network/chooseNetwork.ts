@@ -6,18 +6,23 @@ import type { StartOptions } from '../../bridge/api'
 import type { Limitation } from '../../bridge/views/diagnostics'
 import { fromHex, toHex } from '../../core/encoding/bytes'
 import { decodeGenesis } from '../../core/chain/genesis'
+import { newerRulesOf } from '../../core/chain/newerRules'
 import { networkIdOf } from '../../core/crypto/signing'
 import { knownNetworks } from '../../platform/browser/originDb'
+import { refuseNewerRules } from './newerRoom'
 import type { ChosenNetwork } from './originNetwork'
 import { openOriginNetwork } from './originNetwork'
 import type { StorageWait } from '../storage/storageWait'
 
+/** @throws StartFailure if this page is too old for the network */
 export async function chooseNetwork(
   options: StartOptions,
   limitations: Limitation[],
   wait: StorageWait
 ): Promise<ChosenNetwork> {
+  refuseNewerRules(options.rules)
   const givenGenesis = options.genesis === null ? null : fromHex(options.genesis)
+  if (givenGenesis !== null) refuseNewerRules(newerRulesOf(givenGenesis))
   const decoded = givenGenesis === null ? null : decodeGenesis(givenGenesis)
   if (givenGenesis !== null && decoded?.ok) {
     const networkId = toHex(networkIdOf(decoded.value))
@@ -27,6 +32,7 @@ export async function chooseNetwork(
   if (options.networkId !== null) {
     const networks = options.temporary ? [] : await wait.for(knownNetworks()).catch(() => [])
     const known = networks.find(network => network.networkId === options.networkId)
+    if (known !== undefined) refuseNewerRules(newerRulesOf(known.genesis))
     return { networkId: options.networkId, genesis: known?.genesis ?? null, founder: null }
   }
   return wait.for(openOriginNetwork(options, limitations))

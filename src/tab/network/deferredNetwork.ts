@@ -4,22 +4,25 @@
  * handlers, messages are ignored and requests are rejected. Meanwhile the tab follows the smallest
  * feed, so that a class that arrives at once does not crowd into gossip.
  */
-import { decodeMessage, encodeMessage } from '../../core/encoding/wire'
-import { checkGenesis } from '../../core/chain/genesis'
+import { decodeGenesis } from '../../core/chain/genesis'
+import { newerRulesOf } from '../../core/chain/newerRules'
+import { networkIdOfBytes } from '../../core/crypto/signing'
 import { equalBytes } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { Genesis } from '../../core/schema'
-import { networkIdOf } from '../../core/crypto/signing'
-import { RULES_VERSION } from '../../core/state/version'
+import { encodeMessage } from '../../core/encoding/wire'
 import { RequestError } from '../../node/ports'
 import type { Feed, Network, NetworkHandlers, PeerId, PeerLink } from '../../node/ports'
-import { outdatedFailure } from '../startFailure'
+import { refuseNewerRules } from './newerRoom'
 
 /**
  * Timeout for a genesis request. A peer that has the genesis replies immediately, so a slow peer
  * can be skipped.
  */
 const GENESIS_TIMEOUT_MS = 4000
+/**
+ * The message kind and two offsets, which precede the genesis in a reply. The genesis is cut out
+ * instead of decoded, so that its hash and version can be read whatever its layout.
+ */
+const GENESIS_REPLY_PREFIX_BYTES = 9
 
 const idleHandlers: NetworkHandlers = {
   onGossip: async () => 'ignore',
@@ -96,12 +99,10 @@ export class DeferredNetwork implements Network {
     const bytes = await this.inner
       .request(peer, encodeMessage('genesisRequest', { networkId }), GENESIS_TIMEOUT_MS)
       .catch(() => null)
-    const reply = bytes === null ? null : decodeMessage(bytes, ['genesisReply'])
-    const genesis = reply?.ok ? reply.value.value.genesis[0] : undefined
-    if (genesis === undefined || !equalBytes(networkIdOf(genesis), networkId)) return null
-    if (genesis.schemaVersion > RULES_VERSION) throw outdatedFailure()
-    if (!checkGenesis(genesis).ok) return null
-    return encode(Genesis, genesis)
+    const genesis = bytes?.slice(GENESIS_REPLY_PREFIX_BYTES)
+    if (genesis === undefined || !equalBytes(networkIdOfBytes(genesis), networkId)) return null
+    refuseNewerRules(newerRulesOf(genesis))
+    return decodeGenesis(genesis).ok ? genesis : null
   }
 
   follow(feed: Feed | null): void {

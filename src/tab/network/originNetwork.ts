@@ -8,6 +8,7 @@ import { toHex } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
 import { publicKeyOf } from '../../core/crypto/ed25519'
 import { createGenesis, decodeGenesis } from '../../core/chain/genesis'
+import { newerRulesOf } from '../../core/chain/newerRules'
 import { Genesis } from '../../core/schema'
 import { networkIdOf } from '../../core/crypto/signing'
 import { CONFLICT_STRATEGIES } from '../../node/base/conflictStrategies'
@@ -16,6 +17,7 @@ import { isDenied } from '../../platform/browser/idbErrors'
 import { forgetOriginGenesis, originGenesis, pendingFounder } from '../../platform/browser/originDb'
 import { createIdentity } from '../identity'
 import { StartFailure } from '../startFailure'
+import { refuseNewerRules } from './newerRoom'
 
 export interface ChosenNetwork {
   networkId: string
@@ -67,6 +69,8 @@ export async function openOriginNetwork(
     })
   }
   const genesis = stored ?? create()
+  // A newer page has created the network, and can still open it.
+  refuseNewerRules(newerRulesOf(genesis))
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) {
     if (isRetry)

@@ -232,6 +232,8 @@ export async function readNodeFile(
   const file = decode(NodeFile, bytes.slice(MAGIC.length), MAX_NODE_FILE_BYTES)
   if (!file.ok) return fail(file.code, 'The file is truncated or has been modified. Export the node again.')
   const genesis = decodeGenesis(file.value.genesis)
+  if (!genesis.ok && genesis.code === 'newer-rules')
+    return fail('bad-genesis', `This file cannot be imported: ${genesis.detail}. Import it with a newer version.`)
   if (!genesis.ok) return fail('bad-genesis', `The genesis in this file cannot be read: ${genesis.detail}`)
   const keyBytes = openKeyPart(file.value, passphrase)
   if (!keyBytes.ok) return keyBytes
