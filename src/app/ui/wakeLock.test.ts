@@ -56,9 +56,54 @@ it('releases a wake lock that is granted after the caller has already cancelled 
   expect(locks[0].release).toHaveBeenCalled()
 })
 
-it('reports that the screen may lock in a browser without the Wake Lock API', () => {
+/** Loads the modules afresh in a browser without the Wake Lock API, because they keep their video. */
+async function plainHttp({ isWebKit }) {
+  const { page, fire } = browser()
+  const tracks = []
+  const video = {
+    paused: true,
+    style: {},
+    setAttribute() {},
+    play: vi.fn(async () => void (video.paused = false)),
+    pause: () => (video.paused = true)
+  }
+  const canvas = {
+    getContext: () => ({ fillRect() {} }),
+    captureStream: () => ({ addTrack: each => tracks.push(each) })
+  }
+  Object.assign(page, { createElement: tag => ({ video, canvas })[tag], body: { append() {} } })
   vi.stubGlobal('navigator', {})
+  vi.stubGlobal('HTMLVideoElement', { prototype: isWebKit ? { webkitSetPresentationMode() {} } : {} })
+  vi.stubGlobal(
+    'AudioContext',
+    class {
+      createMediaStreamDestination = () => ({ stream: { getAudioTracks: () => ['silence'] } })
+    }
+  )
+  vi.resetModules()
+  return { ...(await import('./wakeLock')), ...(await import('./awakeVideo')), fire, tracks, video }
+}
+
+it('plays a muted video without the Wake Lock API, again after an unlock, and promises nothing', async () => {
+  const { fire, tracks, video, ...modules } = await plainHttp({ isWebKit: false })
   const onResult = vi.fn()
-  keepScreenOn(onResult)()
+  const stop = modules.keepScreenOn(onResult)
+  expect([video.paused, video.muted, tracks]).toEqual([false, true, []])
+  video.pause()
+  await fire('visibilitychange')
+  expect(video.paused).toBe(false)
+  stop()
+  await fire('click')
+  expect(video.paused).toBe(true)
   expect(onResult.mock.calls).toEqual([[false]])
+})
+
+it('gives WebKit a silent sound track, and gets its permission from an earlier tap', async () => {
+  const { fire, tracks, video, ...modules } = await plainHttp({ isWebKit: true })
+  modules.allowAwakeVideoOnTap()
+  await fire('click')
+  expect(video.play).toHaveBeenCalledOnce()
+  expect(video.paused).toBe(true)
+  modules.keepScreenOn()
+  expect([video.paused, video.muted, tracks]).toEqual([false, false, ['silence']])
 })

@@ -1,21 +1,26 @@
+import { playAwakeVideo } from './awakeVideo'
+
+/** The Wake Lock API is missing on plain http. */
+export const hasWakeLock = (): boolean => 'wakeLock' in navigator
+
 /**
  * Keeps the screen on, because a projector or a phone that goes to sleep drops out of its class.
- * Does nothing where the API is missing (plain http) or the browser refuses (power saving).
- * @param onResult called with whether the browser keeps the screen on, after each attempt
+ * Does nothing if the browser refuses (power saving).
+ * @param onResult called after each attempt with whether the browser has confirmed that it keeps the
+ *   screen on. It never confirms the video that replaces a missing API.
  * @returns a function that lets the screen sleep again
  */
 export function keepScreenOn(onResult: (isKeptOn: boolean) => void = () => undefined): () => void {
-  const { wakeLock } = navigator as Partial<Navigator>
-  if (wakeLock === undefined) {
+  if (!hasWakeLock()) {
     onResult(false)
-    return () => undefined
+    return playAwakeVideo()
   }
   /** The lock that is held or requested. It resolves to null if the browser refuses. */
   let current: Promise<WakeLockSentinel | null> | null = null
   const forget = (): null => (current = null)
   const acquire = (): void => {
     if (document.hidden) return
-    current ??= wakeLock.request('screen').then(lock => {
+    current ??= navigator.wakeLock.request('screen').then(lock => {
       lock.addEventListener('release', forget)
       return lock
     }, forget)

@@ -22,6 +22,7 @@
   import { nameToRegister } from './studentName'
   import { checkDisplayName } from '../../../core/text/displayName'
   import { rememberDisplayName } from '../../session/displayName'
+  import { allowAwakeVideoOnTap } from '../../ui/awakeVideo'
   import { onChainNote } from '../../ui/nameFeedback'
 
   /**
@@ -51,6 +52,7 @@
     if (update.board) session.tab.prepare()
   }
   void refresh()
+  $effect(() => (hasClass ? allowAwakeVideoOnTap() : undefined))
   $effect(() => {
     if (!hasClass) return
     const timer = setInterval(() => document.hidden || void refresh(), REFRESH_INTERVAL_MS)
