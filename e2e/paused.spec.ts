@@ -32,7 +32,7 @@ it('every screen reports that a class has lost its quorum, and the page labels t
       await Promise.all(voters.map(voter => voter.evaluate(ids => window.quorumble!.cut(ids), peerIds)))
       await Promise.all(voters.map(voter => voter.context().close()))
 
-      await room.waitForProjector('the pause', /The room is paused\. (?=.*Anna)(?=.*Ben)(?=.*Mira).* are missing/)
+      await room.waitForProjector('the pause', /The room is paused\. Unlock the phones of Anna, Ben and Mira/)
       await showTab(phone)
       await phone.getByText('The room is paused.').waitFor({ timeout: FINAL_MS })
       const { finalHeight } = await serverStatus(server.url)

@@ -201,7 +201,9 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   blocks: Blocks,
   tentative: v.optional(Blocks),
   tally: v.optional(Tally),
-  paused: v.nullish(objectOf<Class.ClassPause>({ missing: Texts, returned: v.optional(Texts) })),
+  paused: v.nullish(
+    objectOf<Class.ClassPause>({ missing: Texts, returned: v.optional(Texts), votesToResume: v.optional(Finite) })
+  ),
   simulated: v.optional(Simulation),
   experiment: v.nullable(Experiment),
   outcome: v.nullable(Outcome),

@@ -249,6 +249,8 @@ export interface ClassPause {
   missing: string[]
   /** Those of `missing` who are back in the class with a new key, which has no vote yet. */
   returned?: string[]
+  /** The votes that must be present for the room to resume by itself. */
+  votesToResume?: number
 }
 
 /** The committee of a room that has more members than seats. */

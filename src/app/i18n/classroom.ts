@@ -166,7 +166,11 @@ export const classText = {
   qr: 'QR code of the address',
   here: (n: number) =>
     n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`,
-  voting: (n: number, of: number) => `${n} of ${plural(of, 'student')} ${n === 1 || of === 1 ? 'votes' : 'vote'}`,
+  joined: (n: number) => (n === 1 ? 'One student has joined.' : `${n} students have joined.`),
+  voting: (n: number, of: number, withServer: boolean) =>
+    `${n} of ${plural(of, 'student')} ${n === 1 || of === 1 ? 'votes' : 'vote'}${withServer && n > 0 ? ', and so does the server' : ''}`,
+  asleepCount: (n: number) => `${plural(n, 'device')} ${n === 1 ? 'is' : 'are'} asleep`,
+  everyoneAnswers: 'Everyone can answer.',
   simulatedCount: (n: number) => `${n} ${n === 1 ? 'is' : 'are'} simulated`,
   serverAlone: 'The server decides alone',
   serverName: (name: string) => `${isolate(name)} (server)`,
@@ -182,7 +186,6 @@ export const classText = {
     missing: 'no vote seen',
     votes: 'voting',
     asleep: 'asleep',
-    gone: 'offline',
     out: 'cut off',
     slow: 'slow',
     liar: 'signs twice',

@@ -30,8 +30,13 @@ export const committeeText = {
     queued: (minutes: number) => `Your turn on the committee comes in ${about(minutes)}.`,
     undrawn: (minutes: number) =>
       `You are waiting for a seat. The order of the next turns is drawn in ${about(minutes)}.`,
+    stalled: 'You keep your place in the queue for the committee, which moves on with the next final block.',
     outweighed: (isBySpace: boolean) =>
       `Seats go to the members with the ${isBySpace ? 'most disk space' : 'largest deposits'}, so you need more to get one.`
+  },
+  awake: {
+    from: (minutes: number) => `To get your seat, have this page open again in ${about(minutes)}.`,
+    now: 'Keep this page open and the screen on, or you will miss your turn.'
   },
   crowd: {
     label: 'Members without a seat',

@@ -11,9 +11,9 @@ export const hallText = {
   validators: 'Validators',
   seats: (taken: number, seats: number) =>
     taken === seats ? plural(seats, 'seat') : `${taken} of ${seats} seats taken`,
-  counts: (voting: number, waiting: number) =>
-    `${voting} ${voting === 1 ? 'votes' : 'vote'} now, and ${waiting} ${waiting === 1 ? 'waits' : 'wait'} for a turn`,
-  server: 'Server',
+  counts: (seated: number, withServer: boolean, waiting: number) =>
+    `The committee is ${plural(seated, 'student')}${withServer ? ' and the server' : ''}. ${waiting} ${waiting === 1 ? 'waits' : 'wait'} for a seat`,
+  server: 'server',
   takesSeatOf: 'takes the seat of',
   takesSeat: 'takes a seat',
   seatChanged: 'A seat has a new holder',
@@ -24,7 +24,7 @@ export const hallText = {
   crowdMore: 'checks every block',
   crowdKey: 'on the ring',
   crowdAnswers: 'lights up as you answer',
-  crowdSummary: (here: number, absent: number) => `${plural(here, 'student')} here, ${absent} asleep or offline`,
+  crowdSummary: (here: number, absent: number) => `${plural(here, 'student')} here, ${absent} asleep`,
   split: 'The committee is split.',
   splitMore: 'No messages pass between the halves. Everyone else is in neither.',
   refilled: (kept: number) =>
@@ -52,7 +52,11 @@ export const hallText = {
   mustChoose: 'A student with this name is absent. Choose below whether that is you.',
   seated: 'Your device proposes blocks and votes on them.',
   meanwhile: 'Meanwhile your device checks every block.',
-  turnIsNear: 'Keep this page open and the screen on, or you will miss your turn.',
+  turnIsNear: 'Your turn is near. Keep the screen on.',
+  lostTurn: {
+    'gave-up-seat': 'Your seat was passed on while this device was asleep.',
+    'missed-turn': 'Your turn came while this device was asleep, so you wait for the next one.'
+  },
   outsideSplit:
     'Your device is in neither half. It follows the server, so it gets no new block until the halves reconnect.',
   cannotVolunteer:

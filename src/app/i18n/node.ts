@@ -75,6 +75,7 @@ export const nodeText = {
     maintenance: 'in maintenance',
     invited: 'invited, and a member once a block shows that it is online',
     left: 'has left the network',
+    returning: 'rejoining',
     penalised: 'excluded',
     unknown: 'not registered yet'
   },

@@ -1,5 +1,6 @@
 /** Text for a paused room and a forced restart, shared by all screens. */
 import { listed, plural } from './en'
+import { isolate } from '../../core/text/direction'
 
 /**
  * The most names listed in one sentence. Without a limit, a whole class leaving would fill the
@@ -7,8 +8,11 @@ import { listed, plural } from './en'
  */
 const MAX_NAMES = 6
 
-const nameList = (names: readonly string[]): string =>
-  listed(names.slice(0, MAX_NAMES), Math.max(0, names.length - MAX_NAMES))
+/** Students must find their own name in a request to unlock, so it lists a whole default committee. */
+const MAX_NAMES_TO_UNLOCK = 32
+
+const nameList = (names: readonly string[], max = MAX_NAMES): string =>
+  listed(names.slice(0, max), Math.max(0, names.length - max))
 
 export const pauseText = {
   heading: 'The room is paused.',
@@ -17,6 +21,20 @@ export const pauseText = {
   missingCount: (count: number) =>
     count === 0 ? '' : `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} missing.`,
   resumes: 'The room resumes by itself when enough validators return.',
+  resumesWhenVoting: 'The room resumes by itself when enough validators vote.',
+  enoughPresent: 'Enough validators are here, and the room resumes by itself once their nodes are in step again.',
+  unlock: (names: readonly string[]) =>
+    `Unlock the ${names.length === 1 ? 'phone' : 'phones'} of ${nameList(names, MAX_NAMES_TO_UNLOCK)}, with the page open.`,
+  unlockAll: (count: number) =>
+    `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} asleep, so unlock your phones and open the class’s page.`,
+  suffice: (count: number, of: number) =>
+    count < of
+      ? `Any ${count === 1 ? 'one of them is' : `${count} of them are`} enough.`
+      : 'The room then resumes by itself.',
+  stillAnswer: 'The room is paused, but you can answer.',
+  seeProjector: 'The projector says what it is waiting for.',
+  recovering: (authority: string) =>
+    `${isolate(authority)} is replacing missing validators, and the others vote again when that is done.`,
   afterReturn: {
     names: (names: readonly string[]) => `${nameList(names)} ${names.length === 1 ? 'is' : 'are'} back`,
     count: (count: number) => `${plural(count, 'student')} ${count === 1 ? 'is' : 'are'} back`,

@@ -20,6 +20,8 @@ export const studentText = {
     watches: 'This device only watches.',
     not: 'This device does not vote.'
   },
+  returning: 'This device is rejoining the room.',
+  returningWhy: 'It was asleep. This takes a few blocks, and you need not do anything.',
   votesWhy: (validators: number) =>
     validators === 1
       ? 'It is the only validator (voting node).'
@@ -27,7 +29,7 @@ export const studentText = {
   watchesWhy: 'It is set to run as a light node, which checks final blocks but does not vote.',
   penalisedWhy: 'Its node signed conflicting messages and was excluded.',
   watch: 'Only watch',
-  keepScreenOn: 'Keep the screen on: a locked device cannot vote.',
+  keepScreenOn: 'Keep the screen on: a locked phone stops voting until you unlock it.',
   name: 'Your name, shown to the class',
   fullName: (onChainNote: string) => `The class sees your full name. ${onChainNote}`,
   join: (name: string) => (name === '' ? 'Join' : `Join as ${isolate(abbreviate(name, 32))}`),

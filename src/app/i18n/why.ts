@@ -111,6 +111,7 @@ export const whyText = {
     tooFewVote: 'Enough validators are online, but too few of them are voting.',
     called: (name: string) =>
       `${isolate(name)} started a recovery to replace missing validators, but went offline before finishing it.`,
+    replacing: (name: string) => `${isolate(name)} has started a recovery, and has not finished it yet.`,
     calledNote:
       'A recovery replaces missing validators. Until it finishes, the other validators promise not to vote. Otherwise the room could finalise two conflicting chains.',
     then: 'When enough validators are online, the waiting blocks become final automatically.',
@@ -124,8 +125,8 @@ export const whyText = {
     nothingFinal,
     banner: (since: string | null, count: number, need: number, all: number) =>
       `${nothingFinal(since)}: ${missing(count).toLowerCase()}.${all === 1 ? '' : ` A quorum is ${need} of ${all}.`}`,
-    standstill: (since: string) => `This device has received no new final block since ${since}.`,
-    standstillSentence: 'This device is not receiving new final blocks.',
+    standstill: (since: string) => `No new final block has arrived since ${since}.`,
+    standstillSentence: 'No new final blocks are arriving from the room.',
     unseen: 'This device cannot see what the room is waiting for.',
     unseenNote:
       'It only verifies final blocks. It receives no individual votes, so it cannot know which ones are missing.',

@@ -12,6 +12,7 @@
   import { conditionOf, type Condition } from './nodeCondition'
   import { missingInPause } from '../features/room/pauseDetection'
   import { remediesFor, type Remedy } from './remedies'
+  import { unfinishedRecoveryText } from '../features/why/explainRoom'
   import WhyButton from '../features/why/WhyButton.svelte'
 
   /**
@@ -37,7 +38,7 @@
       serverLink,
       noPeersMs: lonelyMs,
       sleptMs: clock.sleptMs,
-      missingInPause: missingInPause(status, agents, clock.seconds)
+      missingInPause: missingInPause(status, agents, clock.seconds, clock.awakeSince)
     })
   })
   $effect(() => {
@@ -91,6 +92,13 @@
     )
   })
 
+  const recoveryText = (): string =>
+    unfinishedRecoveryText({
+      status: session.node.status!,
+      agents: session.node.agents,
+      ownNetwork: session.tab.ownNetwork
+    })
+
   function describeCondition(c: Condition): string {
     switch (c.kind) {
       case 'fine':
@@ -110,14 +118,17 @@
       case 'fetching':
         return text.fetching(c.sync)
       case 'paused': {
-        const { reason, reasonCode } = session.node.status!
-        if (reasonCode === 'called') return `${pauseText.heading} ${reason}`
-        return `${pauseText.heading} ${whyText.room.nothingFinal(since)}. ${pauseText.missing(c.missing)} ${pauseText.resumes}`
+        const { quorum, reasonCode } = session.node.status!
+        if (reasonCode === 'called') return `${pauseText.heading} ${recoveryText()}`
+        // While enough are online, the names change from moment to moment, and none of them is the cause.
+        const namesCause = c.missing.length > 0 && quorum.present < quorum.needed
+        const remedy = namesCause ? `${pauseText.missing(c.missing)} ${pauseText.resumes}` : pauseText.resumesWhenVoting
+        return `${pauseText.heading} ${whyText.room.nothingFinal(since)}. ${remedy}`
       }
       case 'no-quorum':
         return `${whyText.room.banner(since, c.needed - c.present, c.needed, c.weight)} ${waitingText}`
       case 'called':
-        return c.reason
+        return recoveryText()
       case 'standstill':
         return `${whyText.room.standstill(since ?? '')} ${awaitedAuthority === null ? '' : whyText.room.waitingFor([awaitedAuthority], 0)}`
       case 'cut':

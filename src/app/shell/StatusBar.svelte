@@ -3,8 +3,9 @@
   import { useApp } from './appContext'
   import { showsSimulation } from './sections'
   import { familyName } from '../ui/familyText'
+  import { openClass } from '../features/classroom/openClass.svelte'
   import { describeTurn } from '../features/room/committeeTurn'
-  import { INACTIVE_REASONS, isVoting } from '../features/why/isVoting'
+  import { INACTIVE_REASONS, isReturning, isVoting } from '../features/why/isVoting'
   import WhyButton from '../features/why/WhyButton.svelte'
 
   /**
@@ -29,8 +30,14 @@
       {:else}<li><a href="#/">{text.join}</a></li>{/if}
     </ul>
   {:else if status}
-    {@const idle = status.reasonCode === 'penalised' ? 'excluded' : 'votesNot'}
-    {@const part = status.role === 'light' ? 'checks' : isVoting(status) ? 'votes' : idle}
+    {@const idle = status.reasonCode === 'penalised' ? 'excluded' : isReturning(status) ? 'returning' : 'votesNot'}
+    {@const part = openClass.isRemoved
+      ? 'removed'
+      : status.role === 'light'
+        ? 'checks'
+        : isVoting(status)
+          ? 'votes'
+          : idle}
     {@const turn = part === 'votesNot' && !INACTIVE_REASONS.has(status.reasonCode) ? describeTurn(status) : null}
     {@const { name, scheduled } = status.room}
     <ul>
@@ -49,7 +56,7 @@
         </li>{/if}
     </ul>
     <p>
-      <span class={part === 'votes' ? 'good' : part === 'excluded' ? 'warn' : undefined}
+      <span class={part === 'votes' ? 'good' : part === 'excluded' || part === 'removed' ? 'warn' : undefined}
         >{turn?.label ?? text[part]}</span
       >
       <WhyButton about={{ about: 'me' }} />

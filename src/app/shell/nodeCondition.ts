@@ -32,10 +32,10 @@ export type Condition =
   | { kind: 'paused'; missing: readonly string[] }
   | { kind: 'no-quorum'; present: number; weight: number; needed: number }
   /**
-   * The validators have stopped voting because the room's authority began a recovery, and the
-   * authority has since gone offline.
+   * The validators have stopped voting because the room's authority began a recovery, and has
+   * not finished it.
    */
-  | { kind: 'called'; reason: string }
+  | { kind: 'called' }
   /** A light node or a follower is waiting for the next final block and cannot see why it is late. */
   | { kind: 'standstill' }
   /** The user has cut this tab off from all peers as an experiment. */
@@ -100,7 +100,7 @@ export function conditionOf(input: ConditionInput): Condition {
   const { present, weight, needed } = status.quorum
   if (status.isFollowing && status.stalledSince !== null) return { kind: 'standstill' }
   if (weight > 0 && present < needed && !status.isFollowing) return { kind: 'no-quorum', present, weight, needed }
-  if (status.reasonCode === 'called') return { kind: 'called', reason: status.reason }
+  if (status.reasonCode === 'called') return { kind: 'called' }
   if (status.role === 'light' && status.stalledSince !== null) return { kind: 'standstill' }
   if (peers.length === 0) return { kind: 'alone' }
   const { roomAheadMs } = status

@@ -29,6 +29,9 @@ export class PageClock {
   /** Unix time in milliseconds, updated once a second, for ages and countdowns in text. */
   seconds = $state(Date.now())
 
+  /** When the page started or last woke from a suspension, as Unix time in milliseconds. */
+  awakeSince = $state(Date.now())
+
   #lastTickAt = Date.now()
   #gaps: { at: number; ms: number }[] = []
 
@@ -50,7 +53,7 @@ export class PageClock {
   tick(now: number): void {
     const gap = Math.max(0, now - this.#lastTickAt - TICK_MS)
     this.#lastTickAt = now
-    if (gap >= SUSPEND_THRESHOLD_MS) this.sleptMs = gap
+    if (gap >= SUSPEND_THRESHOLD_MS) [this.sleptMs, this.awakeSince] = [gap, now]
     this.#recordGap(now, gap)
     this.seconds = now
     this.worstGapMs = Math.round(this.#gaps[0]?.ms ?? 0)

@@ -78,7 +78,7 @@ describe('conditionOf', () => {
     expect(kind({ statusOverrides: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
   it('reports that the room is waiting for its authority when it stalls despite having enough validators', () => {
     const statusOverrides = { reasonCode: 'called', reason: 'Nothing becomes final until Lighthouse is back.' } as const
-    expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'called', reason: statusOverrides.reason })
+    expect(conditionOf(input({ statusOverrides }))).toEqual({ kind: 'called' })
   })
   it('reports the condition "standstill" when a light node sees a stall, unless the node knows that there is no quorum', () => {
     const statusOverrides = { role: 'light', reasonCode: 'light', stalledSince: 1 } as const

@@ -4,6 +4,7 @@ import type { Status } from '../../bridge/views/status'
 import type { NodeSlices } from '../../bridge/views/update'
 import { blocksQuorum } from '../../core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../core/consensus/recoveryMode'
+import { quorumWeight } from '../../core/state/worldState'
 import type { FinalityView, Weights } from '../views/finalityView'
 
 export interface RoomSnapshot extends FinalityView {
@@ -26,6 +27,8 @@ export interface RoomSnapshot extends FinalityView {
   self: Hex
   /** The missing validators while the room is paused, otherwise null. */
   missing: readonly { publicKey: Hex; name: string }[] | null
+  /** The votes that must be present for a paused room to resume by itself. */
+  votesToResume?: number
 }
 
 /** The host's own node, which observes the room and belongs to no student. */
@@ -57,8 +60,9 @@ export function roomSnapshotOf(
   above: number
 ): RoomSnapshot {
   const { family, networkId, paused, publicKey, room, roomAheadMs } = node.status()
+  const finality = node.finality?.(above) ?? NO_VOTES
   return {
-    ...(node.finality?.(above) ?? NO_VOTES),
+    ...finality,
     networkId,
     address,
     family,
@@ -70,8 +74,21 @@ export function roomSnapshotOf(
     hasLeak: room.leakAfter !== null,
     agents,
     self: publicKey,
-    missing: paused?.missing ?? null
+    missing: paused?.missing ?? null,
+    votesToResume: paused === null ? undefined : votesToResume(room.recovery, totalWeight(finality.weights))
   }
+}
+
+/** Returns the least weight that either is a quorum, or lets the authority replace the others (R14). */
+export function votesToResume(recovery: RecoveryMode, total: number): number {
+  // Weights can be deposits, which are too large to count through.
+  let [tooFew, enough] = [0, quorumWeight(total)]
+  while (enough - tooFew > 1) {
+    const middle = Math.floor((tooFew + enough) / 2)
+    if (blocksQuorum(recovery, middle, total)) enough = middle
+    else tooFew = middle
+  }
+  return enough
 }
 
 /** Whether the room's rules let validators with the weight `present` replace all the others. */

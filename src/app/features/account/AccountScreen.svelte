@@ -48,7 +48,7 @@
           </div>
         </div>
         <p class="muted small">{!me ? text.noBalance : session.full ? text.rewards : text.noRewards}</p>
-        {#if turn}<p class="muted small">{committeeText.onlySeatsPropose} {turn.sentence}</p>{/if}
+        {#if turn}<p class="muted small">{committeeText.onlySeatsPropose} {turn.sentence} {turn.advice}</p>{/if}
         <p class="muted small">{text.keyNote} <a href="#/node">{text.saveKey}</a></p>
       </section>
       <section class="card" aria-label={text.send.heading}>

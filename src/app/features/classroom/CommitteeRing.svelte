@@ -88,7 +88,8 @@
           {/key}
           {#if student && hasNames}
             <span class={['label', { before: x < 0 }]} style:translate="{label.x}em {label.y}em"
-              ><span translate="no" dir="auto">{student === server ? hallText.server : student.name}</span></span
+              ><span translate="no" dir="auto">{student === server ? board.server.name : student.name}</span
+              >{#if student === server}<small>{hallText.server}</small>{/if}</span
             >
           {/if}
           {#if student}<span class="visually-hidden">{stateText(student, board)}</span>{/if}
@@ -207,15 +208,22 @@
   }
   .label {
     position: absolute;
-    display: flex;
-    align-items: center;
+    display: grid;
+    grid-auto-rows: max-content;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: center;
     width: 9em;
     height: 0;
     direction: ltr;
   }
   .before {
     right: 0;
-    justify-content: end;
+    text-align: end;
+  }
+  small {
+    color: var(--muted);
+    font-size: 1em;
+    line-height: 0.7;
   }
   .label span {
     overflow: hidden;

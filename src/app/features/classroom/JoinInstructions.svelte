@@ -17,9 +17,9 @@
     board: ClassBoard
     advertised: ClassAddress | null
     isLost: boolean
-    size?: 'small' | 'roomy' | 'big' | 'hall'
+    size?: 'compact' | 'roomy' | 'big' | 'hall'
   }
-  let { board, advertised, isLost, size = 'small' }: Props = $props()
+  let { board, advertised, isLost, size = 'compact' }: Props = $props()
 
   /** A longer address, such as an IPv6 address or one with a path, is set in smaller type. */
   const MAX_LARGE_ADDRESS_LENGTH = 26
@@ -76,11 +76,18 @@
     letter-spacing: 0.1em;
     margin-inline-end: -0.1em;
   }
+  /* Even the smallest code takes a fifth of the screen's height, for those who come late. */
   .qr {
     flex: none;
     overflow: hidden;
-    width: 7.2em;
+    width: 9.2em;
     border-radius: 0.5em;
+  }
+  .compact .address:not(.long) {
+    font-size: 1.3em;
+  }
+  .compact .join-code {
+    font-size: 2.2em;
   }
   .roomy .qr {
     width: 12em;

@@ -1,15 +1,16 @@
 <script lang="ts">
-  import type { ClassPause } from '../../../bridge/classroom'
+  import type { ClassBoard, ClassPause } from '../../../bridge/classroom'
   import { pauseText } from '../../i18n/pausedRoom'
-  import { pauseDetail } from './boardText'
+  import { pauseDetail } from './pauseDetail'
 
   interface Props {
     pause: ClassPause
+    board: ClassBoard
     onrestart: () => void
     onnewroom: () => void
   }
   /** Tells the teacher that the room is paused, and offers a forced restart or a new room. */
-  let { pause, onrestart, onnewroom }: Props = $props()
+  let { pause, board, onrestart, onnewroom }: Props = $props()
   const text = pauseText.restart
   let isConfirming = $state(false)
   const focus = (element: HTMLElement) => element.focus()
@@ -23,7 +24,7 @@
 <section class="card stack wide" aria-label={pauseText.heading}>
   <div role="status">
     <h2>{pauseText.heading}</h2>
-    <p>{pauseDetail(pause)}</p>
+    <p>{pauseDetail(pause, board)}</p>
   </div>
   {#if pause.returned}
     <ul>

@@ -9,7 +9,8 @@
   import PartitionView from './PartitionView.svelte'
   import StudentGrid from './StudentGrid.svelte'
   import { addressWarning } from './addressWarning'
-  import { headline, pauseDetail, rulesText, voterCountText } from './boardText'
+  import { headline, rulesText, voterCountText } from './boardText'
+  import { pauseDetail } from './pauseDetail'
   import ExperimentResult from './ExperimentResult.svelte'
   import JoinInstructions from './JoinInstructions.svelte'
   import ProjectedQuestion from './ProjectedQuestion.svelte'
@@ -35,16 +36,12 @@
   const warning = $derived(addressWarning(advertised))
   const hasNoAddress = $derived(advertised !== null && (isLost || advertised.offline !== undefined))
   const title = $derived(headline(board))
-  const present = $derived(board.pupils.filter(({ state }) => state !== 'gone'))
   const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
-  const isEmpty = $derived(isIdle && present.length === 0)
-  /** While a hall fills, the QR code must be large enough to scan from its back rows. */
-  const isFilling = $derived(isIdle && board.isFilling === true && advertised !== null && !hasNoAddress)
-  /**
-   * The maximum number of students at which the screen still has room for a larger QR code. A
-   * larger code scans from further away.
-   */
-  const MAX_STUDENTS_FOR_LARGE_QR = 15
+  const isEmpty = $derived(isIdle && board.pupils.length === 0)
+  /** While a hall fills, or the teacher asks for it, the QR code must be large enough for the back rows. */
+  const isInviting = $derived(
+    (board.showsJoinCode === true || (isIdle && board.isFilling === true)) && advertised !== null && !hasNoAddress
+  )
   /** More names than this cannot be read from the back of a room. */
   const MAX_STUDENTS_IN_GRID = 64
   /** A longer heading, such as the teacher's own question, is set in smaller type. */
@@ -56,6 +53,14 @@
   // A pause has nothing to compare, so the students and the resumed chain stay in view.
   const hasComparison = $derived(outcome !== null && outcome.name !== 'pause')
   const showsResult = $derived(experiment === null && (hasComparison || question?.counts != null))
+  /** Under a question, a count of voters would read as the number of students who may answer. */
+  const countsText = $derived.by(() => {
+    if (question === null || experiment !== null || showsResult) return voterCountText(board)
+    // A prediction needs the number of voters, which a committee's ring already shows.
+    return question.about === null || board.committee
+      ? c.everyoneAnswers
+      : `${c.everyoneAnswers} ${voterCountText(board)}`
+  })
 </script>
 
 <div class="projector">
@@ -66,28 +71,38 @@
           {notice}
         </p>{:else if title.more && !(hasNoAddress && title.more === c.open)}<p>{title.more}</p>{/if}
       {#if !isEmpty}<p class="counts">
-          {voterCountText(board)}{#if isIdle}&ensp;<span class="rules">{rulesText(board)}</span
+          {countsText}{#if isIdle}&ensp;<span class="rules">{rulesText(board)}</span
             >{/if}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
         </p>{/if}
     </div>
-    {#if !isEmpty && !isFilling}<JoinInstructions
+    {#if !isEmpty && !isInviting}<JoinInstructions
         {board}
         {advertised}
         {isLost}
-        size={isIdle && present.length <= MAX_STUDENTS_FOR_LARGE_QR ? 'roomy' : 'small'}
+        size={isIdle ? 'roomy' : 'compact'}
       />{/if}
   </header>
   <main>
     {#if board.paused}<p class="warning" role="status">
         <strong>{pauseText.heading}</strong>
-        {pauseDetail(board.paused, board.namesHidden)}
+        {pauseDetail(board.paused, board, board.namesHidden)}
       </p>{:else if experiment?.obstacle}<p class="warning" role="status">
         <strong>{c.readiness.running}</strong>
         {c.readiness.obstacles[experiment.obstacle]}
       </p>{/if}
-    {#if question && !showsResult}<ProjectedQuestion {board} {question} isCompact={experiment !== null} />{/if}
+    {#if question && !showsResult && !isInviting}<ProjectedQuestion
+        {board}
+        {question}
+        isCompact={experiment !== null}
+      />{/if}
     <div class="stage">
-      {#if experiment?.halves}
+      {#if isInviting && !isEmpty}
+        <div class="inviting">
+          <JoinInstructions {board} {advertised} {isLost} size="hall" />
+          {#if question && !showsResult}<ProjectedQuestion {board} {question} isCompact={experiment !== null} />
+          {:else}<HallCrowd {board} />{/if}
+        </div>
+      {:else if experiment?.halves}
         <PartitionView {board} halves={experiment.halves} />
       {:else if showsResult}
         <ExperimentResult {board} {outcome} {question} />
@@ -96,18 +111,13 @@
           <JoinInstructions {board} {advertised} {isLost} size="big" />
           {#if !hasNoAddress}<p class={{ notice: warning !== null }}>{warning ?? c.sameLetters}</p>{/if}
         </div>
-      {:else if isFilling}
-        <div class="filling">
-          <JoinInstructions {board} {advertised} {isLost} size="hall" />
-          <HallCrowd {board} />
-        </div>
       {:else if board.committee || board.pupils.length > MAX_STUDENTS_IN_GRID}
         <HallView {board} />
       {:else}
         <StudentGrid {board} students={board.pupils} showsServer={experiment !== null && board.tally !== undefined} />
       {/if}
     </div>
-    {#if !experiment?.halves && !showsResult && !isEmpty && !isFilling && board.blocks.length > 0}<LiveChain
+    {#if !experiment?.halves && !showsResult && !isEmpty && !isInviting && board.blocks.length > 0}<LiveChain
         {board}
       />{/if}
   </main>
@@ -198,13 +208,16 @@
     justify-items: center;
     gap: 2em;
   }
-  .filling {
+  .inviting {
     display: grid;
     grid-template: minmax(0, 1fr) / auto minmax(0, 1fr);
     gap: 3em;
   }
+  .inviting > :global(:last-child) {
+    align-content: center;
+  }
   @media (max-width: 719px) {
-    .filling {
+    .inviting {
       grid-template: none / minmax(0, 1fr);
     }
     .projector {

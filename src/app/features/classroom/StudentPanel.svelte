@@ -12,7 +12,8 @@
   import { serverLink } from '../connection/serverLink.svelte'
   import { classModeration } from '../memes/classModeration.svelte'
   import { avatarAt } from '../../ui/avatars/avatars'
-  import { keepScreenOn } from '../../ui/wakeLock'
+  import { allowAwakeVideoOnTap } from '../../ui/awakeVideo'
+  import { hasWakeLock, keepScreenOn } from '../../ui/wakeLock'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { findClass } from './findClass'
   import { getNamedRoom, rememberNamedRoom } from './namedRoom'
@@ -29,11 +30,14 @@
   import VoteStatus from './VoteStatus.svelte'
   import { openClass } from './openClass.svelte'
   import { ownVote } from './ownVote'
-  import { headline, connectionLostText, isQuorumAsleep, pauseDetail, recoveryText, rulesText } from './boardText'
+  import type { OwnVote } from './ownVote'
+  import { headline, connectionLostText, isQuorumAsleep, keepsPace, recoveryText, rulesText } from './boardText'
+  import { pauseDetail } from './pauseDetail'
+  import { watchLostTurn } from './watchLostTurn.svelte'
 
   /**
    * The class panel on a student's page, which shows the current question, experiment or result. It
-   * sets `hidesBanner` during an experiment and after the student has been removed from the class.
+   * sets `hidesBanner` during an experiment or a pause, and after the student has been removed from the class.
    */
   let { hidesBanner = $bindable() }: { hidesBanner: boolean } = $props()
   const { announcer, session, clock } = useApp()
@@ -41,7 +45,10 @@
     session.settings.change({ name: null })
     void session.tab.restart()
   })
-  onDestroy(() => client.stop())
+  onDestroy(() => {
+    client.stop()
+    openClass.isRemoved = false
+  })
 
   const board = $derived(client.board)
   const me = $derived(board?.pupils.find(({ publicKey }) => publicKey === session.node.status?.publicKey) ?? null)
@@ -60,8 +67,12 @@
   const isStranded = $derived(mayHaveMoved && session.node.peers.length === 0)
   /** Whether the room is paused and waits for the key that this student had before. */
   const awaitsRestart = $derived(me !== null && board?.paused?.returned?.includes(me.name) === true)
+  const isRemoved = $derived(board !== null && me === null && !client.isHost)
+  /** A board that no longer updates says nothing about the room. */
+  const pause = $derived(me !== null && client.lostSince === null ? (board?.paused ?? null) : null)
   $effect(() => {
-    hidesBanner = running !== null || awaitsRestart || (board !== null && me === null && !client.isHost)
+    hidesBanner = running !== null || awaitsRestart || pause !== null || isRemoved
+    openClass.isRemoved = isRemoved
     classModeration.hidden = board?.hidden ?? []
     classModeration.studioLocked = board?.studioLocked ?? false
   })
@@ -70,21 +81,34 @@
   })
   /** The network id of the class while this student takes part in it, otherwise null. */
   const attendedRoom = $derived(me !== null && board?.isOver === false ? board.networkId : null)
-  let mayLock = $state(false)
   $effect(() => {
     if (attendedRoom === null) return
     untrack(() => void session.tab.enterClass(attendedRoom))
-    return keepScreenOn(isKeptOn => (mayLock = !isKeptOn))
+    return allowAwakeVideoOnTap()
   })
   const isPenalised = $derived(me?.isExcluded === true || session.node.status?.reasonCode === 'penalised')
   const isCaught = $derived(me?.part === 'liar' && isPenalised)
-  const vote = $derived.by(() => {
+  const vote = $derived.by((): OwnVote | null => {
     const { status, me: agent, agents } = session.node
-    if (isPenalised) return { state: 'not', why: s.penalisedWhy } as const
+    if (isPenalised) return { state: 'not', why: s.penalisedWhy }
     if (serverLink.isIsolated && serverLink.problem !== 'connecting')
-      return { state: 'not', why: serverLinkText.notVoting } as const
-    return status && ownVote({ status, me: agent, agents }, board?.committee !== undefined)
+      return { state: 'not', why: serverLinkText.notVoting }
+    return (
+      status &&
+      ownVote(
+        { status, me: agent, agents },
+        { hasCommittee: board?.committee !== undefined, isPaused: board !== null && !keepsPace(board) }
+      )
+    )
   })
+  const lostTurn = watchLostTurn(session)
+  /** The video that replaces a wake lock costs battery and can interrupt music, so it plays only for a vote. */
+  const needsScreen = $derived(
+    attendedRoom !== null &&
+      (hasWakeLock() || vote?.state === 'votes' || vote?.state === 'soon' || vote?.isTurnNear === true)
+  )
+  let mayLock = $state(false)
+  $effect(() => (needsScreen ? keepScreenOn(isKeptOn => (mayLock = !isKeptOn)) : undefined))
   /** Whether the experiment stops this node from voting, which its heading then explains. */
   const isSilenced = $derived(isCaught || (client.follows && (me?.part === 'out' || running?.name === 'pause')))
   /** In a hall most students only watch an experiment, and have nothing to leave. */
@@ -139,8 +163,16 @@
   {#if vote && !board?.isOver && !isSilenced && !awaitsRestart && !isStranded}<VoteStatus
       {vote}
       {mayLock}
+      lost={lostTurn.current}
       isBrief={running !== null || isQuestionOpen}
     />{/if}
+{/snippet}
+
+{#snippet pauseNotice()}
+  {#if board && pause}<p class="caution" role="status">
+      <strong>{pauseText.heading}</strong>
+      {pauseDetail(pause, board)}
+    </p>{/if}
 {/snippet}
 
 {#if board && me}
@@ -152,8 +184,11 @@
     ]}
     aria-label={c.title}
   >
-    <header class="flow apart">
-      <span class="small muted">{s.in(board.joinCode, headcountOf(board).here)}</span>
+    <header class={['flow', 'apart', (isVoteBelow || isQuestionOpen) && 'fixed']}>
+      <!-- A notice below a question is out of sight on a phone. Here it takes no extra space. -->
+      {#if isQuestionOpen && pause}<span class="where small near">{pauseText.stillAnswer}</span>
+      {:else if isVoteBelow && vote?.isTurnNear}<span class="where small near">{hallText.turnIsNear}</span>
+      {:else}<span class="where small muted">{s.in(board.joinCode, headcountOf(board).here)}</span>{/if}
       <span class="me"
         ><Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
         <strong translate="no" dir="auto">{me.name}</strong></span
@@ -163,10 +198,7 @@
     {#if mayHaveMoved}<NewAddressForm name={me.name} />
     {:else if client.lostSince !== null}<p class="caution" role="status">{connectionLostText(board)}</p>
     {:else if awaitsRestart}<p class="caution" role="status">{s.back.awaitsRestart}</p>
-    {:else if running && board.paused}<p class="caution" role="status">
-        {pauseText.heading}
-        {pauseDetail(board.paused)}
-      </p>{/if}
+    {:else if !isQuestionOpen}{@render pauseNotice()}{/if}
     {#if board.isOver}
       {#await import('./StudentSummary.svelte') then { default: StudentSummary }}<StudentSummary
           {board}
@@ -224,6 +256,7 @@
         >
       </p>
     {/if}
+    {#if isQuestionOpen && !awaitsRestart}{@render pauseNotice()}{/if}
     {#if isVoteBelow}{@render voteStatus()}{/if}
   </section>
 {:else if board && client.isHost}
@@ -257,6 +290,21 @@
       grid-column: 1 / -1;
       order: 1;
     }
+  }
+  .fixed {
+    flex-wrap: nowrap;
+  }
+  .fixed .where {
+    flex: 1 0 55%;
+    align-content: center;
+    min-height: 2.75em;
+    line-height: 1.2;
+  }
+  .near {
+    padding-inline: var(--gap-2);
+    border-radius: var(--radius-small);
+    background: var(--warn-soft);
+    font-weight: 600;
   }
   .me {
     overflow-wrap: anywhere;

@@ -156,6 +156,7 @@
     {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
     {#if lacksCommittee}<p class="caution">{hallText.noCommittee}</p>{/if}
     {#if board.paused}<PausedRoom
+        {board}
         pause={board.paused}
         onrestart={() => sendCommand({ kind: 'restart' })}
         onnewroom={() => (isConfirmingNewRoom = true)}

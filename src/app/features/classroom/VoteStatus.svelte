@@ -3,13 +3,15 @@
   import { hallText } from '../../i18n/hall'
   import { roleText } from '../../i18n/nodeRole'
   import { studentText as s } from '../../i18n/student'
+  import type { LostTurn } from './lostTurn'
   import type { OwnVote } from './ownVote'
 
   /**
    * Says whether the student's device votes. Unless `isBrief` is set, it also says why and offers to
    * switch between voting and watching.
    */
-  let { vote, isBrief, mayLock }: { vote: OwnVote; isBrief: boolean; mayLock: boolean } = $props()
+  let { vote, isBrief, mayLock, lost }: { vote: OwnVote; isBrief: boolean; mayLock: boolean; lost: LostTurn | null } =
+    $props()
   const { session } = useApp()
   const isWatching = $derived(vote.state === 'watches')
 </script>
@@ -17,6 +19,10 @@
 <div class="vote" data-vote={vote.state}>
   <p>
     <strong role="status">{vote.heading ?? s.vote[vote.state]}</strong>
+    {#if lost !== null && vote.state === 'waits' && !vote.isTurnNear}<span class="below" role="status"
+        >{hallText.lostTurn[lost]}</span
+      >{/if}
+    {#if vote.advice && !vote.isTurnNear}<span class="below">{vote.advice}</span>{/if}
     {#if !isBrief}
       <span class="small muted below">
         {vote.why}
@@ -25,7 +31,7 @@
         {/if}
       </span>
     {/if}
-    {#if vote.isTurnNear}<span class="near below" role="status">{hallText.turnIsNear}</span>
+    {#if vote.isTurnNear}<span class="near below" role="status">{vote.advice}</span>
     {:else if mayLock && !isWatching && vote.state !== 'waits'}<span class="small below">{s.keepScreenOn}</span>{/if}
   </p>
   {#if isWatching && !isBrief}

@@ -5,7 +5,7 @@ import {
   correctAnswer,
   headline,
   isQuorumAsleep,
-  pauseDetail,
+  listedStateText,
   resultText,
   stateText,
   voterCountText
@@ -26,14 +26,6 @@ const evidence = {
 }
 const split = change => ({
   partition: { finalisingHalves: 0, hasConflict: false, hasQuorumHalf: false, hasHeld: true, ...change }
-})
-
-it('counts the missing validators instead of naming them when names are hidden', () => {
-  expect(pauseDetail({ missing: ['Ada', 'Ben'] })).toMatch(/^Ada and Ben are missing/)
-  expect(pauseDetail({ missing: ['Ada', 'Ben'] }, true)).toMatch(/^2 validators are missing/)
-  const afterReturn = { missing: ['Ada', 'Ben'], returned: ['Ada'] }
-  expect(pauseDetail(afterReturn)).toMatch(/^Ada is back .* Ben is missing\. The teacher can/)
-  expect(pauseDetail(afterReturn, true)).toMatch(/^1 student is back .* 1 validator is missing/)
 })
 
 describe('the result of an experiment', () => {
@@ -80,11 +72,36 @@ describe('the result of an experiment', () => {
 it('counts the voters among the students who are here', () => {
   const pupils = [true, true, false].map(votes => ({ state: 'here', votes }))
   expect(voterCountText({ voters: 4, pupils: [...pupils, { state: 'asleep', votes: true }] })).toBe(
-    '2 of 3 students vote.'
+    '2 of 3 students vote. 1 device is asleep.'
   )
   expect(voterCountText({ voters: 1, pupils: [pupils[2], pupils[2]] })).toBe(
     '0 of 2 students vote. The server decides alone.'
   )
+})
+
+it('counts the server among the voters, so that the count agrees with a block’s votes', () => {
+  const pupils = [true, true, false].map(votes => ({ state: 'here', votes, isWaiting: !votes }))
+  const board = { voters: 3, otherVotes: 1, pupils, server: { publicKey: 'aa' } }
+  expect(voterCountText(board)).toBe('2 of 3 students vote, and so does the server.')
+  expect(voterCountText({ ...board, committee: { holders: ['aa'] } })).toBe(
+    'The committee is 2 students and the server. 1 waits for a seat.'
+  )
+})
+
+it('shows a class whose phones have all locked as asleep, however long ago', () => {
+  const pupils = ['asleep', 'gone'].map(state => ({ state, part: null, votes: false }))
+  const board = { pupils, voters: 1, question: null, experiment: null, outcome: null }
+  expect(headline(board).heading).toBe('2 students have joined.')
+  expect(voterCountText(board)).toBe('The server decides alone. 2 devices are asleep.')
+  expect(pupils.map(student => stateText(student, board))).toEqual(['asleep', 'asleep'])
+})
+
+it('gives the teacher no time for a turn while blocks have stopped', () => {
+  const student = { state: 'here', part: null, votes: false, isWaiting: true, seatFrom: 20 }
+  const board = { question: null, experiment: null, outcome: null, blocks: [{ height: 10 }], blockIntervalMs: 2000 }
+  expect(listedStateText(student, board)).toBe('next, in 20\u00A0s')
+  for (const change of [{ paused: { missing: [] } }, { experiment: { name: 'pause' } }])
+    expect(listedStateText(student, { ...board, ...change })).toBe('waiting')
 })
 
 it('labels a convicted student as excluded', () => {

@@ -2,11 +2,10 @@
  * Derives the text of the class views from the class's shared state (the board). The correct answer
  * to a question always comes from the host's verdict and is never fixed in advance.
  */
-import type { ClassBoard, ClassPause, ClassStudent, Experiment, Outcome } from '../../../bridge/classroom'
+import type { ClassBoard, ClassStudent, Experiment, Outcome } from '../../../bridge/classroom'
 import { headcountOf } from '../../../core/classroom/hall'
 import { classText as c } from '../../i18n/classroom'
 import { hallText } from '../../i18n/hall'
-import { pauseText } from '../../i18n/pausedRoom'
 import { rosterText } from '../../i18n/roster'
 import { blockedStudentsText } from '../../i18n/serverLink'
 import { familyName } from '../../ui/familyText'
@@ -73,19 +72,36 @@ export function headline(board: ClassBoard): Headline {
   if (experiment !== null) return experimentText(experiment, board)
   if (outcome !== null) return resultText(outcome)
   if (question !== null) return { heading: question.text, more: '' }
-  return { heading: c.here(headcountOf(board).here), more: board.address === '' ? c.anotherTab : c.open }
+  const { here } = headcountOf(board)
+  const heading = here < board.pupils.length ? c.joined(board.pupils.length) : c.here(here)
+  return { heading, more: board.address === '' ? c.anotherTab : c.open }
 }
 
-/** Says how many of the students who are here vote. */
+/** Says who votes on blocks, including the server, so that the numbers agree with a block's votes. */
 export function voterCountText(board: ClassBoard): string {
+  const { committee, otherVotes = 0, pupils, server, voters } = board
   const present = presentStudents(board)
-  const voters = present.filter(({ votes }) => votes).length
-  const waiting = present.filter(({ isWaiting }) => isWaiting).length
-  const voting = board.committee === undefined ? c.voting(voters, present.length) : hallText.counts(voters, waiting)
-  const simulated = present.filter(({ isSimulated }) => isSimulated).length
-  const count = simulated === 0 ? voting : `${voting}. ${c.simulatedCount(simulated)}`
-  const isServerAlone = board.voters === 1 && !board.pupils.some(({ votes }) => votes)
-  return isServerAlone ? `${count}. ${c.serverAlone}.` : `${count}.`
+  const count = (students: readonly ClassStudent[], key: 'votes' | 'isWaiting' | 'isSimulated'): number =>
+    students.filter(student => student[key] === true).length
+  const isServerAlone = voters === 1 && count(pupils, 'votes') === 0
+  const voting =
+    committee === undefined
+      ? present.length > 0 && c.voting(count(present, 'votes'), present.length, otherVotes > 0 && !isServerAlone)
+      : hallText.counts(
+          count(pupils, 'votes'),
+          committee.holders.includes(server.publicKey),
+          count(pupils, 'isWaiting')
+        )
+  const simulated = count(present, 'isSimulated')
+  const asleep = pupils.filter(({ blocked, state }) => state !== 'here' && blocked === undefined).length
+  return [
+    voting,
+    simulated > 0 && c.simulatedCount(simulated),
+    isServerAlone && c.serverAlone,
+    asleep > 0 && c.asleepCount(asleep)
+  ]
+    .flatMap(sentence => (sentence === false ? [] : `${sentence}.`))
+    .join(' ')
 }
 
 export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>
@@ -94,16 +110,6 @@ export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>
 /** Says how many students have answered, of those who are here or answered before they left. */
 export const answeredText = (board: ClassBoard): string =>
   c.answered(board.question?.answers ?? 0, headcountOf(board).asked)
-
-/** Describes which validators are missing from a paused room and what ends the pause. */
-export function pauseDetail({ missing, returned = [] }: ClassPause, namesHidden = false): string {
-  const { afterReturn } = pauseText
-  const absent = missing.filter(name => !returned.includes(name))
-  const absence = namesHidden ? pauseText.missingCount(absent.length) : pauseText.missing(absent)
-  if (returned.length === 0) return `${absence} ${pauseText.resumes}`.trim()
-  const back = namesHidden ? afterReturn.count(returned.length) : afterReturn.names(returned)
-  return `${back} ${afterReturn.why} ${absence} ${afterReturn.teacherCan}`.replace('  ', ' ')
-}
 
 /** Explains why the class view has stopped updating and how to recover. */
 export const connectionLostText = ({ address }: ClassBoard): string => (address === '' ? c.lostTab : c.lost)
@@ -116,13 +122,18 @@ export function stateText(student: ClassStudent, { question, experiment, outcome
   const showsVote = experiment !== null && tally !== undefined
   if (showsVote && student.voted === true) return `✓ ${states.voted}`
   if (student.blocked !== undefined) return blockedStudentsText.shortState
-  if (student.state !== 'here') return states[student.state]
+  // The class cannot tell a phone that has been locked for long from a page that was closed.
+  if (student.state !== 'here') return states.asleep
   const noVote = student.isWaiting === true ? hallText.waiting : states.noVote
   if (showsVote) return student.voted === false ? states.missing : noVote
   if (!student.isSimulated && question !== null && question.counts === null && experiment === null && outcome === null)
     return student.answered ? `✓ ${states.answered}` : states.thinking
   return student.votes ? states.votes : noVote
 }
+
+/** Whether blocks become final on schedule, so that a height can be turned into a time. */
+export const keepsPace = ({ experiment, paused }: ClassBoard): boolean =>
+  paused == null && experiment?.name !== 'split' && experiment?.name !== 'pause'
 
 /** Returns the expected time from the board's newest final block to the block at `height`. */
 export const msUntil = (height: number, { blockIntervalMs, blocks }: ClassBoard): number =>
@@ -133,6 +144,7 @@ export function listedStateText(student: ClassStudent, board: ClassBoard): strin
   if (student.lacksNode === true) return rosterText.noNode
   const state = stateText(student, board)
   const { seatFrom, seatUntil } = student
+  if (!keepsPace(board)) return state
   if (state === c.states.votes && seatUntil !== undefined) return hallText.seatLeft(msUntil(seatUntil, board))
   return state === hallText.waiting && seatFrom !== undefined ? hallText.seatIn(msUntil(seatFrom, board)) : state
 }

@@ -2,6 +2,7 @@ import type { ClassBoard } from '../../../bridge/classroom'
 
 /**
  * The class that this page has found, or null if it knows of none. The Live screen shows this class
- * instead of the simulation while the tab has no running node.
+ * instead of the simulation while the tab has no running node. `isRemoved` says whether the teacher
+ * has removed this student.
  */
-export const openClass = $state<{ board: ClassBoard | null }>({ board: null })
+export const openClass = $state<{ board: ClassBoard | null; isRemoved: boolean }>({ board: null, isRemoved: false })

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Status } from '../../../bridge/views/status'
+import { reasonOf } from '../../../node/views/eligibilityReasons'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { explainOwnVote } from '../why/explainOwnVote'
 import { ownVote } from './ownVote'
@@ -44,6 +45,21 @@ it.each([
   expect(ownVote(factsWith({ validator: stage === 'voting', committee, room }))).toMatchObject(expected)
 })
 
+it('asks nothing of a student whose phone is rejoining by itself, unlike one who has left', () => {
+  const afterLeaving = (isRejoining: boolean) =>
+    ownVote(factsWith({ validator: false, ...reasonOf('left', isRejoining) }))
+  expect(afterLeaving(true)).toMatchObject({ state: 'soon', heading: 'This device is rejoining the room.' })
+  expect(afterLeaving(false)).toMatchObject({ state: 'not', why: expect.stringContaining('has left') })
+})
+
+it('promises no time once the class says that the room is paused, which a follower notices later', () => {
+  const turn = { stage: 'queued', height: status.finalHeight + 9 } as const
+  const facts = factsWith({ validator: false, committee: { seats: 5, members: 9, rotationBlocks: 4, turn } })
+  expect(ownVote(facts, { hasCommittee: true, isPaused: true }).heading).toMatch(/^You keep your place/)
+})
+
 it('does not promise a vote soon to a node that is still catching up with a hall', () => {
-  expect(ownVote(factsWith({ validator: false, reasonCode: 'syncing' }), true).state).toBe('waits')
+  expect(
+    ownVote(factsWith({ validator: false, reasonCode: 'syncing' }), { hasCommittee: true, isPaused: false }).state
+  ).toBe('waits')
 })

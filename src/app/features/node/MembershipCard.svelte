@@ -5,6 +5,7 @@
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
+  import { isReturning } from '../why/isVoting'
 
   /**
    * Lets the user choose how this tab takes part: as a full or a light node, and as an active, absent
@@ -19,8 +20,11 @@
   const AVAILABILITIES = ['active', 'inactive', 'maintenance'] as const
   type Availability = (typeof AVAILABILITIES)[number]
   const availability = $derived(AVAILABILITIES.find(each => each === me?.status))
+  const isBack = $derived(status !== null && isReturning(status))
   /** Whether the agent stays out until the user acts. */
-  const isOut = $derived(me?.status === 'left' || availability === 'inactive' || availability === 'maintenance')
+  const isOut = $derived(
+    (me?.status === 'left' && !isBack) || availability === 'inactive' || availability === 'maintenance'
+  )
   const submission = new Submission(session)
   // The controls show a pending choice, and return to the chain's value if it fails.
   const pending = $derived(submission.pendingIntent)
@@ -29,7 +33,7 @@
 <Disclosure
   id="membership"
   title={nodeText.sections.membership}
-  summary={isLight ? roleText.light : `${roleText.full}, ${text[me?.status ?? 'unknown']}`}
+  summary={isLight ? roleText.light : `${roleText.full}, ${text[isBack ? 'returning' : (me?.status ?? 'unknown')]}`}
   needsAttention={isOut}
 >
   <p>{isLight ? roleText.lightText : roleText.fullText}</p>
@@ -71,7 +75,7 @@
       >
     </p>
     <p class="muted small">{nodeText.leaveNote}</p>
-  {:else if availability === undefined && me?.status !== 'penalised' && status && (me || status.room.membership !== 'invited')}
+  {:else if !isBack && availability === undefined && me?.status !== 'penalised' && status && (me || status.room.membership !== 'invited')}
     <p>
       <button
         class="button"

@@ -13,6 +13,7 @@ import type { ServerLink } from '../connection/serverLink.svelte'
 import { voteOutlook } from '../live/newcomerProgress'
 import { diagnoseDelivery } from '../mining/miningStats'
 import { describeTurn } from '../room/committeeTurn'
+import { isReturning } from '../why/isVoting'
 import { voteText } from './voteText'
 
 /** `waiting` is a state that is normal or ends by itself, and `problem` is one that may not. */
@@ -73,6 +74,7 @@ function checkVoting({ status, me, agents }: HealthInput): Finding {
   if (me?.status === 'penalised') return ['problem', text.penalised]
   // A light node leaves as soon as it registers, so that nobody waits for its vote.
   if (status.role === 'light') return ['good', text.light]
+  if (isReturning(status)) return ['waiting', status.reason]
   if (me?.status === 'left') return ['problem', text.left]
   if (status.reasonCode === 'store-doubtful' || status.reasonCode === 'called') return ['problem', text.abstains]
   if (me?.status === 'inactive' || me?.status === 'maintenance') return ['problem', text.away]

@@ -5,13 +5,14 @@ import { committeeText } from '../../i18n/committee'
 import { stepsText } from '../../i18n/firstSteps'
 import { voteOutlook } from '../live/newcomerProgress'
 import { describeTurn } from '../room/committeeTurn'
+import { isReturning } from '../why/isVoting'
 
 /**
  * @param agents all known agents. While the room has too few members, the first validator among
  *   them votes alone.
  */
 export function voteText(status: Status, me: AgentView | null, agents: readonly AgentView[]): string {
-  if (status.reasonCode === 'below-watermark') return status.reason
+  if (status.reasonCode === 'below-watermark' || isReturning(status)) return status.reason
   const outlook = voteOutlook(status, me)
   switch (outlook.kind) {
     case 'voting':

@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest'
 import type { CommitteeTurnView } from '../../../bridge/views/status'
 import { describeTurn } from './committeeTurn'
 
-const describeAt = (turn: CommitteeTurnView | null, blockIntervalMs = 2000) =>
+const describeAt = (turn: CommitteeTurnView | null, blockIntervalMs = 2000, stalledSince: number | null = null) =>
   describeTurn({
     committee: { seats: 32, members: 300, rotationBlocks: 4, turn },
     finalHeight: 100,
+    stalledSince,
     room: { blockIntervalMs, membership: 'stake' }
   })
 
@@ -14,7 +15,8 @@ describe('describeTurn (R20)', () => {
     expect(describeAt({ stage: 'queued', height: 460 })).toEqual({
       isSeated: false,
       label: 'Your turn in 12\u00A0min',
-      sentence: 'Your turn on the committee comes in about 12 minutes.'
+      sentence: 'Your turn on the committee comes in about 12 minutes.',
+      advice: 'To get your seat, have this page open again in about 10 minutes.'
     })
     expect(describeAt({ stage: 'queued', height: 460 }, 60_000)?.label).toBe('Your turn in 6\u00A0h')
     expect(describeAt({ stage: 'elected', height: 105 })?.label).toBe('Your turn is soon')
@@ -33,6 +35,22 @@ describe('describeTurn (R20)', () => {
     expect(describeAt({ stage: 'next-lap', height: 400 })?.label).toBe('You wait for a seat')
     expect(describeAt({ stage: 'outweighed', height: null })?.sentence).toContain('largest deposits')
   })
+
+  it('says from when the device must be awake, as the node reports it', () => {
+    expect(describeAt({ stage: 'queued', height: 460, awakeFrom: 445 })?.advice).toContain('in about 11 minutes')
+    expect(describeAt({ stage: 'queued', height: 140, awakeFrom: 125 })).toMatchObject({
+      advice: expect.stringMatching(/^Keep this page open/),
+      isNear: true
+    })
+  })
+
+  it.each(['voting', 'elected', 'queued', 'next-lap'] as const)(
+    'gives no time at the stage %s while blocks have stopped',
+    stage => {
+      for (const height of [105, 460])
+        expect(JSON.stringify(describeAt({ stage, height }, 2000, 1))).not.toMatch(/min|soon/)
+    }
+  )
 
   it('has nothing to say to a node that is not a member', () => expect(describeAt(null)).toBeNull())
 })

@@ -1,5 +1,6 @@
 /** Says when this node votes in a room that has more members than seats (R20). */
-import type { Status } from '../../../bridge/views/status'
+import type { CommitteeView, Status } from '../../../bridge/views/status'
+import { STANDBY_MEMBERS } from '../../../core/limits'
 import { committeeText as text } from '../../i18n/committee'
 
 export interface TurnDescription {
@@ -8,40 +9,63 @@ export interface TurnDescription {
   label: string
   /** Such as "Your turn on the committee comes in about 12 minutes." */
   sentence: string
+  /** Says from when the device must be awake to get its seat. Unset unless it waits for one. */
+  advice?: string
+  /** Whether that time has come, or is too near to let the screen lock. */
+  isNear?: boolean
 }
 
-type TurnFacts = Pick<Status, 'committee' | 'finalHeight'> & {
+type TurnFacts = Pick<Status, 'committee' | 'finalHeight' | 'stalledSince'> & {
   room: Pick<Status['room'], 'blockIntervalMs' | 'membership'>
 }
 
 /** The unit in which a wait for a turn is shown. */
 const MINUTE_MS = 60_000
 
-/** Returns the whole minutes until a height is reached, or 0 if that takes less than one. */
-function minutesUntil(height: number, { finalHeight, room }: TurnFacts): number {
-  const ms = (height - finalHeight) * room.blockIntervalMs
-  return ms < MINUTE_MS ? 0 : Math.round(ms / MINUTE_MS)
+const msUntil = (height: number, { finalHeight, room }: TurnFacts): number =>
+  (height - finalHeight) * room.blockIntervalMs
+
+/** Returns the height from which a waiting member must be awake to get its seat, or null if none is due. */
+export function awakeHeight({ rotationBlocks, turn }: CommitteeView): number | null {
+  if (turn?.height == null || turn.stage === 'voting') return null
+  // A member is called `STANDBY_MEMBERS` changes of seat before its election, which takes two more to apply.
+  // One whose place in the next lap is not drawn yet may be the first to be called.
+  return (turn as { awakeFrom?: number }).awakeFrom ?? turn.height - (STANDBY_MEMBERS + 2) * rotationBlocks
 }
 
-/** Returns null if every member of the room votes, or if this node is not a member with voting weight. */
-export function describeTurn(status: TurnFacts): TurnDescription | null {
+/** The time is rounded down, so that a user who follows the advice is early. */
+function wakingAdvice(status: TurnFacts, isStalled: boolean): Pick<TurnDescription, 'advice' | 'isNear'> {
+  const height = awakeHeight(status.committee!)
+  if (height === null) return {}
+  const minutes = Math.floor(msUntil(height, status) / MINUTE_MS)
+  if (minutes < 1) return { advice: text.awake.now, isNear: true }
+  return isStalled ? {} : { advice: text.awake.from(minutes) }
+}
+
+/**
+ * Returns null if every member of the room votes, or if this node is not a member with voting weight.
+ * @param isStalled whether blocks have stopped. Turns are counted in blocks, so they then have no time.
+ */
+export function describeTurn(status: TurnFacts, isStalled = status.stalledSince !== null): TurnDescription | null {
   const turn = status.committee?.turn
   if (turn == null) return null
-  const minutes = turn.height === null ? 0 : minutesUntil(turn.height, status)
-  const waiting = (label: string, sentence: string): TurnDescription => ({ isSeated: false, label, sentence })
-  switch (turn.stage) {
-    case 'voting': {
-      const sentence = turn.height === null ? text.turn.staying : text.turn.voting(minutes)
-      return { isSeated: true, label: text.label.voting, sentence }
-    }
-    case 'elected':
-    case 'queued':
-      return waiting(minutes === 0 ? text.label.soon : text.label.queued(minutes), text.turn.queued(minutes))
-    case 'next-lap':
-      return waiting(text.label.waiting, text.turn.undrawn(minutes))
-    case 'outweighed':
-      return waiting(text.label.outweighed, text.turn.outweighed(status.room.membership === 'space'))
+  const ms = turn.height === null ? 0 : msUntil(turn.height, status)
+  const minutes = ms < MINUTE_MS ? 0 : Math.round(ms / MINUTE_MS)
+  const waiting = (label: string, sentence: string): TurnDescription => ({
+    isSeated: false,
+    label,
+    sentence,
+    ...wakingAdvice(status, isStalled)
+  })
+  if (turn.stage === 'voting') {
+    const sentence = turn.height === null || isStalled ? text.turn.staying : text.turn.voting(minutes)
+    return { isSeated: true, label: text.label.voting, sentence }
   }
+  if (turn.stage === 'outweighed')
+    return waiting(text.label.outweighed, text.turn.outweighed(status.room.membership === 'space'))
+  if (isStalled) return waiting(text.label.waiting, text.turn.stalled)
+  if (turn.stage === 'next-lap') return waiting(text.label.waiting, text.turn.undrawn(minutes))
+  return waiting(minutes === 0 ? text.label.soon : text.label.queued(minutes), text.turn.queued(minutes))
 }
 
 /** Says when this node's own blocks can come, or returns null unless it waits for a seat. */

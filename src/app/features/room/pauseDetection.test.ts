@@ -25,6 +25,12 @@ describe('missingInPause', () => {
     expect(missingInPause(light, partlyOnline, 60_000)).toEqual([agents[3].name, agents[4].name])
   })
 
+  it('a follower infers a pause too, names nobody, and does not count the time that it slept', () => {
+    const follower = { ...light, role: 'full', isFollowing: true }
+    expect(missingInPause(follower, partlyOnline, 60_000)).toEqual([])
+    expect(missingInPause(follower, partlyOnline, 60_000, 55_000)).toBeNull()
+  })
+
   it('a light node infers no pause while it has no peers, and names no missing validators while a quorum is online', () => {
     expect(missingInPause({ ...light, peers: [] }, partlyOnline, 60_000)).toBeNull()
     expect(missingInPause({ ...light, quorum: { ...quorum, present: 4 } }, partlyOnline, 60_000)).toEqual([])

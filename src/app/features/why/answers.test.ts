@@ -229,15 +229,28 @@ describe('explanation of a stalled room', () => {
       reason: 'It had just asked.',
       room: { ...status.room, authority: founder(5) }
     }
-    const { question, sentence, steps, help } = explainRoom({ status: called, agents, ownNetwork: false, isCut: false })
+    const { question, sentence, steps, help } = explainRoom({
+      status: called,
+      agents: away,
+      ownNetwork: false,
+      isCut: false
+    })
     expect([question, sentence]).toEqual(['Why are no blocks becoming final?', 'It had just asked.'])
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
     expect(help).toContain('Otter-61')
   })
+  it('does not wait for the return of an authority that is online', () => {
+    const called: Status = { ...status, reasonCode: 'called', room: { ...status.room, authority: founder(5) } }
+    const answer = explainRoom({ status: called, agents, ownNetwork: false, isCut: false })
+    expect(answer).toMatchObject({ sentence: expect.stringMatching(/^Otter-61 is replacing/), help: null })
+    expect(JSON.stringify(answer)).not.toMatch(/offline|is back/)
+  })
   it('advises restarting the room’s offline authority, or opening another tab if the room has no server', () => {
     expect(about(founder(5)).help).toBe('Ask the person who runs Otter-61 to start it again.')
     const called: Status = { ...status, reasonCode: 'called', room: { ...status.room, authority: founder(5) } }
-    expect(explainRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('Open another tab')
+    expect(explainRoom({ status: called, agents: away, ownNetwork: true, isCut: false }).help).toContain(
+      'Open another tab'
+    )
   })
   it('on a light node, attributes a stall to the room’s authority if it is offline, and otherwise says the cause is unknown', () => {
     const light: Status = {

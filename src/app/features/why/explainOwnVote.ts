@@ -32,7 +32,7 @@ export function explainOwnVote({ status, me, agents }: OwnVoteFacts): Answer {
   if (INACTIVE_REASONS.has(reasonCode)) return answer(reason)
   if (registration.registeredAt === null && room.membership === 'invited')
     return answer(text.invited(room.authority?.name ?? ''))
-  if (size !== null && committee?.turn)
-    return answer(`${size} ${describeTurn(status)!.sentence} ${committeeText.follows}`, text.keepOpen)
+  const turn = describeTurn(status)
+  if (turn !== null) return answer(`${size} ${turn.sentence} ${committeeText.follows}`, turn.advice ?? text.keepOpen)
   return answer(voteText(status, me, agents))
 }

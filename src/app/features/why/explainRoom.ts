@@ -63,7 +63,7 @@ function explainFollowedRoom({ quorum }: Status): Answer {
 function explainPausedWithQuorum({ quorum, room }: Status): Answer {
   return {
     question: text.stuck,
-    sentence: `${pauseText.heading} ${pauseText.resumes}`,
+    sentence: `${pauseText.heading} ${pauseText.resumesWhenVoting}`,
     steps: [
       { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
       { state: 'missing', title: text.tooFewVote }
@@ -72,21 +72,33 @@ function explainPausedWithQuorum({ quorum, room }: Status): Answer {
   }
 }
 
+/** The node's own reason asks for the authority to return, which is wrong while it is online. */
+export function unfinishedRecoveryText({
+  status: { reason, room },
+  agents,
+  ownNetwork
+}: Omit<RoomFacts, 'isCut'>): string {
+  return absentAuthority(room, agents, ownNetwork) === null ? pauseText.recovering(room.authority?.name ?? '') : reason
+}
+
 /**
  * Explains a stall in which enough validators are online but abstain from voting. They abstain
- * because the authority started a recovery and then went offline.
+ * because the authority has started a recovery and not finished it.
  */
-function explainUnfinishedRecovery({ status: { reason, room, quorum }, ownNetwork }: RoomFacts): Answer {
+function explainUnfinishedRecovery(facts: RoomFacts): Answer {
+  const { agents, ownNetwork, status } = facts
+  const { quorum, room } = status
   const name = room.authority?.name ?? ''
+  const isAway = absentAuthority(room, agents, ownNetwork) !== null
   return {
     question: text.stuck,
-    sentence: reason,
+    sentence: unfinishedRecoveryText(facts),
     steps: [
       { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
       { state: 'done', title: text.here(quorum.present, quorum.weight) },
-      { state: 'missing', title: text.called(name), text: text.calledNote }
+      { state: 'missing', title: isAway ? text.called(name) : text.replacing(name), text: text.calledNote }
     ],
-    help: ownNetwork ? text.openTab : text.bringBack(name)
+    help: !isAway ? null : ownNetwork ? text.openTab : text.bringBack(name)
   }
 }
 
