@@ -1,7 +1,6 @@
 /** Tests that the projector and a phone stay useful while a class joins and its phones lock. */
 import type { Browser, Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import type { ClassBoard, ClassUpdate } from '../src/bridge/classroom'
 import { audit } from './support/axe'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { Classroom, PHONE, press } from './support/classroom'
@@ -13,6 +12,13 @@ import { waitFor } from './support/wait'
 
 /** The time for a crowd to start and fill the committee, or for a phone's turn to come and go. */
 const CROWD_MS = 150_000
+
+interface ClassBoard {
+  pupils: { name: string; isWaiting?: boolean; votesSoon?: boolean }[]
+}
+interface ClassUpdate {
+  board: ClassBoard
+}
 
 async function openClass(args: string[] = []): Promise<Classroom> {
   const server = await startServer({ intervalMs: 1000, args })
@@ -31,7 +37,7 @@ async function joinByPhone(room: Classroom, name: string): Promise<Page> {
 }
 
 const boardOf = async ({ server }: Classroom): Promise<ClassBoard> =>
-  ((await (await fetch(`${server.url}/api/class?wall`)).json()) as ClassUpdate).board!
+  ((await (await fetch(`${server.url}/api/class?wall`)).json()) as ClassUpdate).board
 
 /** Counts the calls that pages make to Chromium's wake lock service while `action` runs. */
 async function wakeLockCalls(browser: Browser, action: () => Promise<void>): Promise<number> {
@@ -127,9 +133,9 @@ it(
     await room.waitForProjector('the names', /The room is paused\. Unlock the phones of .* Any .*enough\./, CROWD_MS)
     await panel.getByText('The room is paused, but you can answer.').waitFor()
     await header.getByText('You wait for a seat').waitFor()
-    for (const screen of ['#/account', '#/']) {
+    for (const screen of ['#/you', '#/']) {
       await showScreen(phone, screen)
-      await phone.getByText('You keep your place in the queue').first().waitFor()
+      await phone.getByText('You keep your place in the queue').nth(1).waitFor()
       expect(await phone.locator('body').innerText()).not.toMatch(
         /(comes|drawn|again) in|turn in|turn is soon|No new final block/
       )

@@ -115,10 +115,8 @@
   const isBystander = $derived(
     board !== null && isHall(board) && me?.part === null && !me.votes && running?.name !== 'pause' && client.follows
   )
-  /** A turn's sentence changes by itself, so it goes below the buttons that it would otherwise move. */
-  const isVoteBelow = $derived(
-    board?.committee !== undefined && (running !== null || question !== null || board.outcome !== null)
-  )
+  /** The vote's sentence changes by itself, so it goes below the buttons that it would otherwise move. */
+  const isVoteBelow = $derived(running !== null || question !== null || board?.outcome != null)
   let editing = $state(false)
   let name = $state('')
   let choice = $state<PlaceChoice>(null)
@@ -184,7 +182,7 @@
     ]}
     aria-label={c.title}
   >
-    <header class={['flow', 'apart', (isVoteBelow || isQuestionOpen) && 'fixed']}>
+    <header class={['flow', 'apart', isVoteBelow && 'fixed']}>
       <!-- A notice below a question is out of sight on a phone. Here it takes no extra space. -->
       {#if isQuestionOpen && pause}<span class="where small near">{pauseText.stillAnswer}</span>
       {:else if isVoteBelow && vote?.isTurnNear}<span class="where small near">{hallText.turnIsNear}</span>
