@@ -17,16 +17,32 @@ describe('toCsv', () => {
     expect(cellOf(text)).toBe(`"'${text}"`)
   })
 
-  it.each(['007', '2/3', '1e5', '50%', '$5', '12:30', '3 pm', 'March 1', '1-Mar-24', '2024-01-02', 'TRUE'])(
-    'keeps the value %j as text',
+  it.each([
+    '007',
+    '1.10',
+    '123456789012',
+    '-0',
+    '-1+1',
+    '2/3',
+    '1e5',
+    '50%',
+    '$5',
+    '12:30',
+    '3 pm',
+    'March 1',
+    '1-Mar-24',
+    '2024-01-02',
+    'TRUE'
+  ])('keeps the value %j as text', text => {
+    expect(cellOf(text)).toBe(`"'${text}"`)
+  })
+
+  it.each(['Anna 2', 'May', '2 of 3', '10', '0', '-1', 'Yes; both do', 'two\nlines', ''])(
+    'leaves %j unchanged',
     text => {
-      expect(cellOf(text)).toBe(`"'${text}"`)
+      expect(cellOf(text)).toBe(`"${text}"`)
     }
   )
-
-  it.each(['Anna 2', 'May', '2 of 3', 'Yes; both do', 'two\nlines', ''])('leaves %j unchanged', text => {
-    expect(cellOf(text)).toBe(`"${text}"`)
-  })
 
   it('disarms a formula that would start a cell if the semicolon were the separator', () => {
     expect(cellOf('a;=1+1\n@b')).toBe(`"a;'=1+1\n'@b"`)

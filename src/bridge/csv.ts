@@ -6,6 +6,8 @@ export type CsvCell = string | number | null
 /** Without a byte order mark, Excel reads the file in the system's legacy encoding. */
 const BYTE_ORDER_MARK = '\ufeff'
 const MONTH = '(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*'
+/** A whole number that a spreadsheet shows as it is written. Longer ones get an exponent. */
+const PLAIN_INTEGER = /^(?:0|-?[1-9]\d{0,9})$/
 /** Text that a spreadsheet would evaluate or convert, even inside quotes. */
 const NOT_KEPT_AS_TEXT = [
   // A formula or an error value.
@@ -17,7 +19,7 @@ const NOT_KEPT_AS_TEXT = [
 
 /**
  * Text that a spreadsheet would take for a formula, number, date or boolean gets a leading
- * apostrophe. Numbers are written as numbers.
+ * apostrophe, unless it is a plain whole number. Numbers are written as numbers.
  */
 export function toCsv(rows: readonly (readonly CsvCell[])[]): string {
   return BYTE_ORDER_MARK + rows.map(toCsvLine).join('')
@@ -35,6 +37,7 @@ function formatCell(cell: CsvCell): string {
 }
 
 function needsApostrophe(text: string): boolean {
+  if (PLAIN_INTEGER.test(text)) return false
   // Spreadsheets skip leading spaces, and some accept full-width signs and digits.
   const plain = text.normalize('NFKC').trim()
   return NOT_KEPT_AS_TEXT.some(pattern => pattern.test(plain))
