@@ -83,7 +83,8 @@ export const en = {
     votesNot: 'You do not vote yet',
     excluded: 'You are excluded',
     checks: 'You check blocks',
-    change: (name: string, height: number) => `Rules change to ${name} from #${height}`
+    change: (name: string, height: number) => `Rules change to ${name} from #${height}`,
+    adjustment: (height: number) => `The pace or settings change from #${height}`
   },
 
   now: {

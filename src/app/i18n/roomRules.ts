@@ -79,8 +79,9 @@ export const roomText = {
     forcedTolerance:
       'No guarantee: a forced restart discards any blocks that the missing validators finalised on their own.',
     trusted: 'You have to trust the room’s authority, because it can force a restart.',
-    scheduled: (name: string, height: number, blocks: number) =>
-      `The room switches to ${name} at block #${height}, ${blocks > 0 ? `in ${plural(blocks, 'block')}` : 'now'}.`,
+    /** @param name the new family, or null if it stays the same */
+    scheduled: (name: string | null, height: number, blocks: number) =>
+      `${name === null ? 'The pace or settings change' : `The room switches to ${name}`} at block #${height}, ${blocks > 0 ? `in ${plural(blocks, 'block')}` : 'now'}.`,
     change: 'Change the family…',
     admit: 'Invite a member…'
   },
@@ -109,8 +110,8 @@ export const roomText = {
       }
     },
     same: 'The room already uses these rules. Choose different ones.',
-    busy: (name: string, height: number) =>
-      `A change to ${name} is already scheduled for block #${height}. You can request another change after that.`,
+    busy: (height: number) =>
+      `A change is already scheduled for block #${height}. You can request another change after that.`,
     noQuorum: 'Too few validators are online for a quorum, so the change will wait until enough of them return.',
     do: 'Change it',
     from: (height: number, blocks: number) =>

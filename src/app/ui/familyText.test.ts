@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Candidate } from '../../bridge/views/chain'
 import { FAMILIES } from '../../core/families/registry'
 import { t } from '../i18n'
-import { describeRules, familyName, familyText, modeName, rulesName } from './familyText'
+import { describeRules, familyName, familyText, modeName, rulesName, scheduledChangeText } from './familyText'
 import { isKnownInAdvance } from '../features/chain/proposerRanking'
 
 const families = FAMILIES.map(({ name, modes }) => ({ name, modes: [...modes] }))
@@ -85,4 +85,10 @@ describe('isKnownInAdvance', () => {
     expect(isKnownInAdvance([{ ticket: '' }] as Candidate[])).toBe(false)
     expect(isKnownInAdvance([])).toBe(false)
   })
+})
+
+it('names the family of a scheduled change only if it is a new one', () => {
+  const change = { family: 'midnight', mode: '', fromHeight: 167 }
+  expect(scheduledChangeText('midnight', change)).toBe('The pace or settings change from #167')
+  expect(scheduledChangeText('other', change)).toBe('Rules change to Midnight from #167')
 })

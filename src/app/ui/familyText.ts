@@ -59,4 +59,11 @@ export function describeRules(rules: FamilyRules): string {
   return `${summary} (${name})`
 }
 
+/** Announces a change of the rules. It names the family only if that is what changes. */
+export const scheduledChangeText = (
+  current: string,
+  { family, fromHeight }: NonNullable<Status['room']['scheduled']>
+): string =>
+  family === current ? t.statusBar.adjustment(fromHeight) : t.statusBar.change(familyName(family), fromHeight)
+
 export const sameRules = (a: FamilyRules, b: FamilyRules): boolean => a.family === b.family && a.mode === b.mode

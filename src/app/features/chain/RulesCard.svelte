@@ -5,7 +5,7 @@
   import { pauseText } from '../../i18n/pausedRoom'
   import { roomText } from '../../i18n/roomRules'
   import { useApp } from '../../shell/appContext'
-  import { familyName, familyText, rulesName } from '../../ui/familyText'
+  import { familyName, familyText, rulesName, scheduledChangeText } from '../../ui/familyText'
   import { shortHash } from '../../ui/format'
   import { blocksUntil, isQuorumLost } from '../room/governance'
   import CopyButton from '../../ui/CopyButton.svelte'
@@ -26,7 +26,7 @@
     if (status === null) return ''
     const { blockIntervalMs, scheduled } = status.room
     const rules = `${familyText(status).summary}; ${roomText.card.paceValue(blockIntervalMs)}`
-    return scheduled ? `${rules}; ${t.statusBar.change(familyName(scheduled.family), scheduled.fromHeight)}` : rules
+    return scheduled ? `${rules}. ${scheduledChangeText(status.family, scheduled)}` : rules
   })
 </script>
 
@@ -50,7 +50,7 @@
     {#if room.scheduled}
       <p class="scheduled" role="status">
         {roomText.card.scheduled(
-          familyName(room.scheduled.family),
+          room.scheduled.family === status.family ? null : familyName(room.scheduled.family),
           room.scheduled.fromHeight,
           blocksUntil(room.scheduled.fromHeight, status)
         )}

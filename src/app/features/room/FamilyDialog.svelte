@@ -5,7 +5,7 @@
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import TransactionFate from '../transactions/TransactionFate.svelte'
-  import { familyName, familyText, sameRules } from '../../ui/familyText'
+  import { familyText, sameRules } from '../../ui/familyText'
   import { blocksUntil, scheduledHeight, estimateSlowdown, type SentChange } from './governance'
   import { wholeNumber } from '../../ui/parseNumber'
   import Dialog from '../../ui/Dialog.svelte'
@@ -87,7 +87,7 @@
     </p>
     <div class="actions"><button class="button" type="button" onclick={onclose}>{t.close}</button></div>
   {:else if room?.scheduled}
-    <p>{roomText.family.busy(familyName(room.scheduled.family), room.scheduled.fromHeight)}</p>
+    <p>{roomText.family.busy(room.scheduled.fromHeight)}</p>
     <div class="actions"><button class="button" type="button" onclick={onclose}>{t.close}</button></div>
   {:else if room}
     <form class="stack wide" onsubmit={send}>
