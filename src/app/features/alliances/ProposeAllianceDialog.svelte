@@ -14,6 +14,8 @@
   import { nameProblem, onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
   import { hasOpinions } from '../live/turnSummary'
+  import { withClassNames } from '../classroom/classNames'
+  import { openClass } from '../classroom/openClass.svelte'
   import { hasMiningPools, suggestedOffer } from './offers'
 
   /** A dialog for proposing an alliance with custom terms or with several other members, starting with `publicKey`. */
@@ -101,7 +103,10 @@
   <form class="stack" onsubmit={send}>
     <fieldset>
       <legend>{text.with}</legend>
-      <AgentSearch agents={session.node.others} limit={MAX_AGENTS_LISTED} chosen={members}
+      <AgentSearch
+        agents={withClassNames(session.node.others, openClass.board)}
+        limit={MAX_AGENTS_LISTED}
+        chosen={members}
         >{#snippet children(found)}<div class="members">
             {#each found as agent (agent.publicKey)}
               <label class="check"

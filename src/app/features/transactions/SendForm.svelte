@@ -7,6 +7,8 @@
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AgentSearch from '../../ui/AgentSearch.svelte'
   import { formatBalance } from '../../ui/formatAmount'
+  import { withClassNames } from '../classroom/classNames'
+  import { openClass } from '../classroom/openClass.svelte'
   import AmountForm from './AmountForm.svelte'
   import { recipientOf } from './outcomeNotices'
 
@@ -23,7 +25,8 @@
   let chosen = $state('')
   let typed = $state('')
   let isForTrust = $state(false)
-  const { me, others: agents } = $derived(session.node)
+  const { me, others } = $derived(session.node)
+  const agents = $derived(withClassNames(others, openClass.board))
   const needsKey = $derived(recipient === undefined && (chosen === OTHER || agents.length === 0))
 
   function intent(amount: string): TransactionIntent | string {

@@ -9,6 +9,8 @@
   import { shortHash } from '../../../ui/format'
   import { memeHref } from '../../../shell/routes'
   import { classModeration } from '../classModeration.svelte'
+  import { withClassNames } from '../../classroom/classNames'
+  import { openClass } from '../../classroom/openClass.svelte'
   import { TAGS_MAX, type StudioState } from './studioState.svelte'
   import QualityBars from '../QualityBars.svelte'
   import { CAPTION_RULE, TAG_RULE } from '../../../../core/social/memeText'
@@ -30,7 +32,7 @@
   const MAX_TARGETS = 8
   let tag = $state('')
 
-  const others = $derived(session.node.others)
+  const others = $derived(withClassNames(session.node.others, openClass.board))
   const inspected = $derived(inspection?.ok ? inspection.value : null)
 
   /** The tags may come from a meme that the teacher has hidden. */
