@@ -1,8 +1,12 @@
 <script lang="ts">
   import { returningText as r } from '../../i18n/rejoin'
+  import { displayNameOf } from '../../session/displayName'
   import type { LoadFailureCause } from '../../shell/loadFailure'
   import { useApp } from '../../shell/appContext'
   import { saveFile } from '../../ui/saveFile'
+  import { getNamedRoom } from '../classroom/namedRoom'
+  import { joinNextClass } from '../classroom/nextClass'
+  import { openClass } from '../classroom/openClass.svelte'
 
   /**
    * Shown when this tab's chain, room or app version is out of date, or the app failed to load. It
@@ -28,8 +32,18 @@
     announcer.announceNow(result.ok ? r.saved(result.value.length) : result.message)
   }
 
+  /** The name under which this tab's user attended a class in the old room, if they did. */
+  function studentName(): string | undefined {
+    const { status } = session.node
+    if (status === null || getNamedRoom() !== status.networkId) return undefined
+    const listed = openClass.board?.pupils.find(({ publicKey }) => publicKey === status.publicKey)
+    return listed?.name ?? displayNameOf(status.name)
+  }
+
   function proceed() {
+    const name = why === 'room' ? studentName() : undefined
     if (why === 'earlier') settings.change({ earlier: null })
+    else if (name !== undefined) void joinNextClass(session, name)
     else if (why === 'chain' || why === 'room') void tab.rejoin(why)
     else location.reload()
   }
