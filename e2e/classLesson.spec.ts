@@ -117,7 +117,11 @@ describe('a classroom lesson', () => {
       })
       await press(teacher, 'Back to normal')
       await waitForProjector('the result of the equivocation', 'The Byzantine node was caught')
-      await at(volunteer, () => volunteer.getByRole('button', { name: 'Rejoin as a new node' }).waitFor())
+      await at(volunteer, async () => {
+        await press(volunteer, 'Rejoin as a new node')
+        await room.waitForStates('excluded', 0)
+      })
+      expect(await room.projector.locator('.projector').innerText()).not.toContain('Ben 2')
       await press(teacher, 'Done')
 
       const slider = teacher.getByRole('slider', { name: 'Rewind' })
@@ -135,7 +139,10 @@ describe('a classroom lesson', () => {
 
       await press(teacher, 'End the class')
       await at(phone, () => phone.getByRole('heading', { name: 'What I did in class' }).waitFor())
-      expect(await downloadResults(teacher)).toContain('"Ben",1,1,1,"Neither half","Neither half","correct"\r\n')
+      const rows = (await downloadResults(teacher)).split('\r\n')
+      expect(rows.filter(row => row.startsWith('"Ben'))).toEqual([
+        '"Ben",1,1,1,"Neither half","Neither half","correct"'
+      ])
 
       await press(teacher, 'Next class')
       await press(teacher, 'Open a new room')
@@ -144,5 +151,7 @@ describe('a classroom lesson', () => {
       await first.getByRole('button', { name: 'Join the new room' }).waitFor({ timeout: scaleTimeout(VOTES_MS) })
       await press(first, 'Join the new room')
       await waitForProjector('the first student of the next class', 'One student is here.', VOTES_MS)
+      await waitForProjector('the name that she had', 'Anna')
+      await first.getByRole('button', { name: 'Change my name' }).waitFor()
     }))
 })

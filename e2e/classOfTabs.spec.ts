@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { press } from './support/classroom'
 import { joinTab, status, waitForStatus } from './support/node'
 import { showTab, hideTab, openPage } from './support/page'
-import { downloadResults, waitForResult } from './support/teacher'
+import { askPrepared, downloadResults, prepareQuestions, waitForResult } from './support/teacher'
 import { translate } from './support/translator'
 import { waitFor } from './support/wait'
 import { withoutServer } from './support/withoutServer'
@@ -77,6 +77,7 @@ describe('a class without a server', () => {
       ])
       await hideTab(founder)
       pages.push(teacher)
+      await prepareQuestions(teacher, 'Who hosts this class?\nA server\n*A tab')
       await press(teacher, /^Split the room/)
       await press(teacher, 'Ask the class')
       await waitForProjector('the question', 'Which half can still finalise blocks?')
@@ -118,5 +119,8 @@ describe('a class without a server', () => {
       )
       expect(rooms.size).toBe(1)
       await waitForProjector('the next class', `${STUDENTS} students are here`)
+      await askPrepared(teacher, 1)
+      await press(teacher, 'Show the results')
+      await waitForProjector('the prepared question’s answer', /A tab\s✓\scorrect/)
     }))
 })

@@ -24,7 +24,9 @@ const COMMANDS: { [Kind in TeacherCommand['kind']]: Required<Omit<Extract<Teache
   {
     begin: { name: 'pause', who: [KEY] },
     normal: {},
-    ask: { about: 'out', text: 'Which?', options: ['a', 'b'] },
+    ask: { about: 'out', text: 'Which?', options: ['a', 'b'], correct: 0 },
+    prepare: { questions: [{ text: 'Which?', options: ['a', 'b'], correct: 1 }], from: 0 },
+    invite: { back: false },
     reveal: {},
     clear: {},
     results: {},

@@ -42,8 +42,8 @@ const teach = (command?: TeacherCommand) => post({ teacher: 'secret', do: comman
 const keyOf = (student: number): string => toHex(signerAt(student).publicKey)
 const send = (student: number, message = {}) => post({ token: tokens.get(student), ...message })
 
-async function greet(student: number, name: string, replaces?: number) {
-  const text = JSON.stringify({ at: ++now, name, replaces: replaces && keyOf(replaces) })
+async function greet(student: number, name: string, replaces?: number, formerToken?: string) {
+  const text = JSON.stringify({ at: ++now, name, replaces: replaces && keyOf(replaces), formerToken })
   const signature = toHex(signerAt(student).sign(classMessageHash(node.networkId, text)))
   const update = await post({ text, publicKey: keyOf(student), signature })
   tokens.set(student, update.token ?? tokens.get(student))
@@ -79,6 +79,41 @@ beforeEach(async () => {
   await teach()
   await greet(ANNA, 'Anna')
   await greet(BEN, 'Ben')
+})
+
+describe('a student whose page replaces its key', () => {
+  it('keeps one name and one score, while present and in a closed class', async () => {
+    const answerRightly = async (student: number) => {
+      const { board } = await teach({ kind: 'ask', about: null, text: 'Tea?', options: ['a', 'b'], correct: 1 })
+      await send(student, { answer: { question: board!.question!.id, option: 1 } })
+    }
+    await answerRightly(ANNA)
+    await teach({ kind: 'close', back: false })
+    expect((await greet(NEW, 'Anna', ANNA, tokens.get(ANNA))).board!.pupils).toMatchObject([
+      { name: 'Anna', publicKey: keyOf(NEW), isSameDevice: true },
+      { name: 'Ben' }
+    ])
+    await answerRightly(NEW)
+    await teach({ kind: 'end', back: false })
+    expect(await rows()).toEqual({ Anna: '11', Ben: '--' })
+    expect((await send(NEW)).score).toEqual({ right: 2, all: 2 })
+    expect((await send(ANNA)).code).toBe('unknown-pupil')
+  })
+
+  it('needs the token of that place, and cannot undo a removal', async () => {
+    await greet(NEW, 'Anna', ANNA, tokens.get(BEN))
+    expect(await holderOf('Anna')).toBe(keyOf(ANNA))
+    await teach({ kind: 'remove', who: keyOf(BEN), back: false })
+    await teach({ kind: 'close', back: false })
+    expect((await greet(NEWER, 'Ben', BEN, tokens.get(BEN))).code).toBe('class-closed')
+  })
+
+  it('cannot hide from the teacher that the place was claimed by name before', async () => {
+    everyoneFallsSilent()
+    await greet(NEW, 'Anna', ANNA)
+    const [anna] = (await greet(NEWER, 'Anna', NEW, tokens.get(NEW))).board!.pupils
+    expect([anna!.publicKey, anna!.isSameDevice]).toEqual([keyOf(NEWER), undefined])
+  })
 })
 
 describe('a student with a new key', () => {

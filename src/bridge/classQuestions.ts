@@ -4,6 +4,15 @@ import { ExperimentNameSchema } from './classRequests'
 import type { AnsweredQuestion } from './classroom'
 import { Finite, Integer, objectOf } from './parse'
 
+/** The most characters in a question to a class, which the projector shows in three lines. */
+export const MAX_QUESTION_LENGTH = 200
+/** The most characters in one answer to a question, so that all answers fit on the projector. */
+export const MAX_OPTION_LENGTH = 120
+/** The most answers that a question can offer. */
+export const MAX_OPTIONS = 6
+/** The most questions that a teacher can prepare. The results of a class have room for them all. */
+export const MAX_PREPARED_QUESTIONS = 50
+
 const QUESTION_FIELDS = { id: Finite, text: v.string(), options: v.array(v.string()) }
 
 /** Earlier hosts stored any value as `about`, so an unknown one counts as the teacher's own question. */

@@ -8,7 +8,7 @@ import type { Obstacle } from '../core/classroom/readiness'
 import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
 import { unpackFrames } from './classFrames'
 import { AnsweredQuestionSchema, AskedQuestion } from './classQuestions'
-import { ExperimentNameSchema, StudentMessage, WebSocketBlockSchema } from './classRequests'
+import { ExperimentNameSchema, OwnQuestion, StudentMessage, WebSocketBlockSchema } from './classRequests'
 import type * as Class from './classroom'
 import { Finite, Integer, objectOf, oneOf } from './parse'
 import type { SimulationView } from './simulatedStudents'
@@ -41,6 +41,7 @@ const Student = objectOf<Class.ClassStudent>({
   lacksNode: Flag,
   canReturn: Flag,
   otherKeys: v.optional(Texts),
+  isSameDevice: Flag,
   blocked: v.optional(WebSocketBlockSchema)
 })
 
@@ -147,7 +148,8 @@ const Outcome = objectOf<Class.Outcome>({
 const Question = objectOf<Class.ClassQuestion>({
   ...AskedQuestion.entries,
   answers: Finite,
-  counts: v.nullable(v.array(Finite))
+  counts: v.nullable(v.array(Finite)),
+  correct: v.optional(Integer)
 })
 
 const Simulation = objectOf<SimulationView>({
@@ -261,6 +263,12 @@ const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
   token: v.optional(Text),
   results: v.optional(
     objectOf<Class.ClassResults>({ students: v.array(Named), questions: v.array(AnsweredQuestionSchema) })
+  ),
+  prepared: v.optional(
+    objectOf<Class.PreparedList>({
+      serial: Finite,
+      questions: v.array(v.object({ ...OwnQuestion.entries, isAsked: v.boolean() }))
+    })
   ),
   advertised: v.optional(Address),
   score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite })),

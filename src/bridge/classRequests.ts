@@ -35,7 +35,9 @@ export const Greeting = v.object({
   at: Finite,
   name: v.optional(v.string()),
   /** The key of the absent student whose place this page asks for. */
-  replaces: v.optional(Id)
+  replaces: v.optional(Id),
+  /** The session token of `replaces`, with which a student who is present hands the place to a new key. */
+  formerToken: v.optional(v.string())
 })
 
 /** The status that a student's page reports periodically. */
@@ -66,14 +68,22 @@ export type StudentMessage = v.InferOutput<typeof StudentMessage>
 const command = <const Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
   v.object({ kind: v.literal(kind), ...fields })
 
+/** A question that the teacher has written. `correct` is the index of the correct option, if there is one. */
+export const OwnQuestion = v.object({ text: v.string(), options: v.array(v.string()), correct: v.nullable(Integer) })
+export type OwnQuestion = v.InferOutput<typeof OwnQuestion>
+
 const TeacherCommand = v.variant('kind', [
   command('begin', { name: ExperimentNameSchema, who: v.optional(v.array(Id)) }),
   command('normal', {}),
   command('ask', {
     about: v.optional(v.nullable(ExperimentNameSchema), null),
     text: v.string(),
-    options: v.array(v.string())
+    options: v.array(v.string()),
+    // The correct option of the teacher's own question, which stays secret until `reveal`.
+    correct: v.nullish(Integer)
   }),
+  // Replaces the prepared questions from position `from` on. A long list takes several requests.
+  command('prepare', { questions: v.array(OwnQuestion), from: v.optional(Integer) }),
   command('reveal', {}),
   command('clear', {}),
   // Requests every student's answers, which come in the reply's `results`.
@@ -110,7 +120,13 @@ const TeacherCommand = v.variant('kind', [
 export type TeacherCommand = v.InferOutput<typeof TeacherCommand>
 
 /** A message from the teacher's screen. `teacher` is the secret in the teacher's link. */
-export const TeacherMessage = v.object({ teacher: v.string(), since: Since, do: v.optional(TeacherCommand) })
+export const TeacherMessage = v.object({
+  teacher: v.string(),
+  since: Since,
+  /** The `serial` of the prepared questions that the page already has. */
+  preparedSince: v.optional(Finite),
+  do: v.optional(TeacherCommand)
+})
 export type TeacherMessage = v.InferOutput<typeof TeacherMessage>
 
 /**

@@ -6,6 +6,7 @@
 import type { Headcount } from '../core/classroom/hall'
 import type { ExperimentName, Obstacle } from '../core/classroom/readiness'
 import type { ClassAddress } from './classAddress'
+import type { OwnQuestion } from './classRequests'
 import type { Hex } from './hex'
 import type { SimulationView } from './simulatedStudents'
 
@@ -14,6 +15,7 @@ export type {
   ClassCall,
   ClassReply,
   NetworkCommand,
+  OwnQuestion,
   StudentMessage,
   StudentReport,
   TeacherCommand
@@ -70,6 +72,8 @@ export interface ClassStudent {
   canReturn?: boolean
   /** The other keys that have held this place, if the student has returned with a new one. */
   otherKeys?: Hex[]
+  /** Set if the student's own page has replaced these keys, as the Byzantine volunteer's does. */
+  isSameDevice?: boolean
   /** Set while the student's page reports that its node cannot connect. `state` is then `asleep`. */
   blocked?: WebSocketBlock
 }
@@ -228,11 +232,21 @@ export interface ClassQuestion {
    * results.
    */
   counts: number[] | null
+  /** The option that the teacher has marked as correct. Unset until the teacher reveals the results. */
+  correct?: number
+}
+
+/** The questions that the teacher has prepared, which only the teacher can read. */
+export interface PreparedList {
+  /** Changes whenever `questions` do. */
+  serial: number
+  /** `isAsked` says whether this class has been asked the question. */
+  questions: (OwnQuestion & { isAsked: boolean })[]
 }
 
 /** A question with its individual answers, which only the teacher can read. */
 export interface AnsweredQuestion extends Pick<ClassQuestion, 'id' | 'text' | 'options'> {
-  /** The option that an experiment has shown to be correct, or null if none has. */
+  /** The option that the teacher has marked or an experiment has shown to be correct, if any. */
   correct: number | null
   /** Each student who answered, with the chosen option. */
   answers: [Hex, number][]
@@ -389,6 +403,8 @@ export interface ClassUpdate {
   token?: string
   /** Sent only in reply to the teacher's `results` command. */
   results?: ClassResults
+  /** Sent only to the teacher, unless the page already has this list. */
+  prepared?: PreparedList
   /** Sent only by a server, to the projector view and the teacher's screen. */
   advertised?: ClassAddress
   /** The student's own score. It is sent once the class has ended. */
@@ -401,7 +417,7 @@ export interface ClassUpdate {
   follows?: boolean
 }
 
-/** How many of a student's predictions an experiment has decided, and how many were correct. */
+/** How many questions with a correct answer a student has answered, and how many of them correctly. */
 export interface ClassScore {
   right: number
   all: number

@@ -3,8 +3,7 @@ import { isolate } from '../../core/text/direction'
 
 export const rosterText = {
   close: 'Close the class to new students',
-  closed:
-    'Students on this list can still return, also on another device. Anyone who rejoins as a new node counts as new.',
+  closed: 'Students on this list can still return, also on another device.',
   simulated: 'simulated',
   newDevice: 'new device',
   returned: (name: string) =>

@@ -1,5 +1,17 @@
 /** Text for the controls at the top of the teacher's screen. */
 export const teacherText = {
   enlarge: 'Enlarge the join code',
-  shrink: 'Shrink the join code'
+  shrink: 'Shrink the join code',
+  notSent: 'The class did not respond. Try again when it is back.',
+  dismiss: 'Dismiss',
+  phone: {
+    open: 'Use my phone',
+    warning:
+      'A QR code opens this screen on your phone, with your prepared questions. Anyone who scans it controls the class and sees the correct answers, so check that this screen is not on the projector.',
+    show: 'Show the QR code',
+    qr: 'QR code of the teacher’s address',
+    scan: (address: string) =>
+      `Scan it with a phone that can reach ${address}. It is hidden again after half a minute.`,
+    close: 'Close'
+  }
 }

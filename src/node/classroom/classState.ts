@@ -6,6 +6,7 @@
  * balances.
  */
 import type {
+  AnsweredQuestion,
   ClassBoard,
   ClassPause,
   ClassQuestion,
@@ -31,6 +32,7 @@ import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun } from './experimentRun'
 import type { Attendance } from './experimentRun'
 import { chooseTargets } from './experimentTargets'
+import { checkQuestion } from './preparedQuestions'
 import { QuestionHistory } from './questionHistory'
 import { canRecover, totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'
@@ -53,18 +55,12 @@ const SLOW_NODE_DELAY_MS = 2500
 const RECONNECT_MS = 12_000
 /** The number of blocks that the projector view shows. */
 const SHOWN_BLOCKS = 6
-/** Limits on the size of a multiple-choice question that the teacher asks the class. */
-const MAX_QUESTION_LENGTH = 200
-const MAX_OPTION_LENGTH = 60
-const MAX_OPTIONS = 6
 /** The maximum number of memes that a teacher can hide in one lesson. */
 const MAX_HIDDEN_MEMES = 256
 /** A large class is filling for this long after so many students have joined within that time. */
 const FILLING = { ms: 15_000, arrivals: 5 }
 
 type AskedQuestion = NonNullable<SavedClass['question']>
-
-const isText = (value: string, maxLength: number): boolean => value.trim().length > 0 && value.length <= maxLength
 
 export class ClassState {
   readonly roster: Roster
@@ -111,8 +107,10 @@ export class ClassState {
     this.#seats.update(snapshot)
     if (saved === null) return
     for (const meme of saved.hidden) this.#hidden.add(meme)
-    // A question whose answer the class has seen must not open again.
-    if (saved.question !== null && !this.#history.isDecided(saved.question.id)) this.#question = saved.question
+    // A prediction whose experiment the class has seen must not open again.
+    const { question } = saved
+    if (question !== null && (question.about === null || !this.#history.isDecided(question.id)))
+      this.#question = question
     // Versions without a history had other options, which today's verdicts cannot score.
     if (this.#question !== null && saved.history === undefined) this.#question = { ...this.#question, about: null }
     this.#order = saved.order
@@ -219,7 +217,7 @@ export class ClassState {
 
   /**
    * Executes a teacher's command. `ClassHost` handles the commands that concern the server itself
-   * (`rules`, `next` and `restart`) and replies to `results`.
+   * (`rules`, `prepare`, `next` and `restart`) and replies to `results`.
    */
   execute(command: TeacherCommand, now: number): Result<null> {
     this.#recordQuestion()
@@ -280,24 +278,18 @@ export class ClassState {
     }
   }
 
-  #openQuestion({ about, text, options }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
+  #openQuestion({ about, correct = null, options, text }: Extract<TeacherCommand, { kind: 'ask' }>): Result<null> {
     if (this.#running !== null) return fail('busy', 'an experiment is still running, so end it first')
-    const isValid = isText(text, MAX_QUESTION_LENGTH) && options.length > 1 && options.length <= MAX_OPTIONS
-    if (!isValid || !options.every(option => isText(option, MAX_OPTION_LENGTH)))
-      return fail(
-        'bad-question',
-        `a question must have at most ${MAX_QUESTION_LENGTH} characters, and 2 to ${MAX_OPTIONS} answers of at most ${MAX_OPTION_LENGTH} characters each`
-      )
-    this.#question = {
-      id: ++this.#lastQuestionId,
-      about,
-      text: text.trim(),
-      options: options.map(option => option.trim()),
-      isRevealed: false
-    }
+    // Only its experiment decides a prediction.
+    const checked = checkQuestion({ text, options, correct: about === null ? correct : null })
+    if (!checked.ok) return checked
+    const question = { ...checked.value, correct: checked.value.correct ?? undefined }
+    this.#question = { id: ++this.#lastQuestionId, about, ...question, isRevealed: false }
+    this.#isOver = false
     this.#experiment = null
     this.#showsJoinCode = false
     for (const member of this.roster.members.values()) member.option = null
+    this.#recordQuestion()
     return ok(null)
   }
 
@@ -351,9 +343,9 @@ export class ClassState {
   /** Copies the open question into the history, with the answers and the verdict so far. */
   #recordQuestion(): void {
     if (this.#question === null) return
-    const { about, id, options, text } = this.#question
+    const { about, correct = null, id, options, text } = this.#question
     const verdict = this.#experiment?.name === about ? this.#experiment.outcome?.verdict : undefined
-    const answer = verdict?.state === 'conclusive' ? verdict.answer : null
+    const answer = verdict?.state === 'conclusive' ? verdict.answer : correct
     const answers = [...this.roster.members].flatMap(([key, { option, optionKey }]): [Hex, number][] =>
       option === null || option >= options.length ? [] : [[optionKey ?? key, option]]
     )
@@ -384,6 +376,11 @@ export class ClassState {
       isSimulated ? [] : { publicKey, name }
     )
     return { students, questions: this.#history.byStudent(key => this.roster.holderOf(key) ?? key) }
+  }
+
+  /** The questions that this class has been asked, oldest first. */
+  get askedQuestions(): AnsweredQuestion[] {
+    return this.#history.all
   }
 
   /** Returns a student's score once the class has ended. */
@@ -542,6 +539,7 @@ export class ClassState {
           ? null
           : {
               ...publicQuestionFields(open),
+              ...(open.isRevealed && open.correct !== undefined && { correct: open.correct }),
               answers: options.length,
               counts: open.isRevealed ? open.options.map((_, i) => options.filter(option => option === i).length) : null
             },

@@ -3,7 +3,7 @@ import type { AnsweredQuestion, ClassScore } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 
 /** The number of questions that a class remembers for its results. Older ones are dropped. */
-export const MAX_QUESTIONS = 50
+export const MAX_QUESTIONS = 60
 
 const positionsByQuestion = new WeakMap<AnsweredQuestion, Map<Hex, number>>()
 
@@ -48,7 +48,7 @@ export class QuestionHistory {
     return { right: marks.filter(Boolean).length, all: marks.length }
   }
 
-  /** Whether an experiment has shown the correct answer to this question. */
+  /** Whether the correct answer to this question is known. */
   isDecided(id: number): boolean {
     return this.#byId.get(id)?.correct != null
   }

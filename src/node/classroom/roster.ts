@@ -67,6 +67,8 @@ export interface Member {
   optionKey?: Hex
   /** Every key that has held this place, in order of first use. Unset if there was only one. */
   keys?: Hex[]
+  /** Set if each of `keys` has proved that it followed the one before, so that none is a mere claim. */
+  isSameDevice?: boolean
   /** The value of `chosen` when the newest key took the place, which `separate` restores. */
   chosenBefore?: string | null | undefined
 }
@@ -79,6 +81,8 @@ export interface Newcomer {
   isSimulated?: boolean
   /** The key of the absent student that this newcomer claims to be. */
   replaces?: Hex
+  /** Whether the newcomer has proved to be that student, who then need not be absent. */
+  isProven?: boolean
 }
 
 export type Refusal = 'class-closed' | 'class-full' | 'place-in-use' | 'place-removed'
@@ -106,9 +110,9 @@ export class Roster {
     return {
       members: [...this.#members]
         .filter(([, { isSimulated }]) => !isSimulated)
-        .map(([key, { called, chosen, isNameLocked, isRemoved, option, optionKey, keys }]) => [
+        .map(([key, { called, chosen, isNameLocked, isRemoved, option, optionKey, keys, isSameDevice }]) => [
           key,
-          { called, chosen, isNameLocked, isRemoved, option, optionKey, keys }
+          { called, chosen, isNameLocked, isRemoved, option, optionKey, keys, isSameDevice }
         ]),
       isClosed: this.isClosed
     }
@@ -167,8 +171,8 @@ export class Roster {
   }
 
   /** Returns why `checkIn` would refuse this student, or null if it would not. */
-  refusalOf(publicKey: Hex, now: number, { replaces }: Newcomer = {}): Refusal | null {
-    if (this.#members.has(publicKey) || this.#placeToResume(publicKey, replaces, now) !== undefined) return null
+  refusalOf(publicKey: Hex, now: number, newcomer: Newcomer = {}): Refusal | null {
+    if (this.#members.has(publicKey) || this.#placeToResume(publicKey, newcomer, now) !== undefined) return null
     const holder = this.holderOf(publicKey)
     if (holder !== undefined) return this.isRemoved(holder) ? 'place-removed' : 'place-in-use'
     if (this.isClosed) return 'class-closed'
@@ -180,10 +184,12 @@ export class Roster {
    * still present. A simulated student can join a closed class, because the teacher adds it.
    * @returns false if the student is refused
    */
-  checkIn(publicKey: Hex, now: number, { called, isSimulated = false, replaces }: Newcomer = {}): boolean {
-    const resumed = this.#placeToResume(publicKey, replaces, now)
+  checkIn(publicKey: Hex, now: number, newcomer: Newcomer = {}): boolean {
+    const { called, isSimulated = false } = newcomer
+    const resumed = this.#placeToResume(publicKey, newcomer, now)
     if (resumed !== undefined && this.#members.has(publicKey)) this.merge(publicKey, resumed)
-    else if (resumed !== undefined) this.#handOver(resumed, publicKey, [...this.keysOf(resumed), publicKey])
+    else if (resumed !== undefined)
+      this.#handOver(resumed, publicKey, [...this.keysOf(resumed), publicKey], newcomer.isProven)
     const known = this.#members.get(publicKey)
     if (known !== undefined) {
       known.seenAt = now
@@ -317,6 +323,7 @@ export class Roster {
       ...(lacksNode(member, now) && { lacksNode: true }),
       ...(this.#canBeClaimed(publicKey, now) && { canReturn: true }),
       ...(member.keys !== undefined && { otherKeys: member.keys.filter(key => key !== publicKey) }),
+      ...(member.isSameDevice === true && { isSameDevice: true }),
       ...(member.blocked !== undefined && isReporting(member, now) && { blocked: member.blocked })
     }))
   }
@@ -326,12 +333,13 @@ export class Roster {
    * else the one that it claims. A page that joined automatically has an entry already, and can
    * claim a place until that entry has been given a name.
    */
-  #placeToResume(publicKey: Hex, replaces: Hex | undefined, now: number): Hex | undefined {
+  #placeToResume(publicKey: Hex, { isProven = false, replaces }: Newcomer, now: number): Hex | undefined {
     const holder = this.holderOf(publicKey)
     if (holder !== undefined && holder !== publicKey) return this.#isVacant(holder, now) ? holder : undefined
     const own = this.#members.get(publicKey)
     if (own !== undefined && (own.chosen !== null || own.keys !== undefined)) return undefined
-    return replaces !== undefined && this.#canBeClaimed(replaces, now) ? replaces : undefined
+    if (replaces === undefined || replaces === publicKey) return undefined
+    return (isProven ? this.#canPassOn(replaces) : this.#canBeClaimed(replaces, now)) ? replaces : undefined
   }
 
   /** A hidden page reports rarely, so a student counts as absent only if the node is silent too. */
@@ -342,14 +350,22 @@ export class Roster {
   }
 
   #canBeClaimed(holder: Hex, now: number): boolean {
-    return this.#isVacant(holder, now) && this.keysOf(holder).length < MAX_KEYS_PER_PLACE
+    return this.#isVacant(holder, now) && this.#canPassOn(holder)
+  }
+
+  #canPassOn(holder: Hex): boolean {
+    const member = this.#members.get(holder)
+    return member?.isRemoved === false && !member.isSimulated && this.keysOf(holder).length < MAX_KEYS_PER_PLACE
   }
 
   /** @param keys every key of the place from now on, which may contain duplicates */
-  #handOver(from: Hex, to: Hex, keys: readonly Hex[]): void {
+  #handOver(from: Hex, to: Hex, keys: readonly Hex[], isProven = false): void {
     const member = this.#members.get(from)!
     const distinct = [...new Set(keys)]
-    if (distinct.length > this.keysOf(from).length) member.chosenBefore = member.chosen
+    if (distinct.length > this.keysOf(from).length) {
+      member.chosenBefore = member.chosen
+      member.isSameDevice = isProven && (member.keys === undefined || member.isSameDevice === true)
+    }
     member.keys = distinct.length > 1 ? distinct : undefined
     if (member.option !== null) member.optionKey ??= from
     this.#members.delete(from)

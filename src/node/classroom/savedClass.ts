@@ -17,7 +17,8 @@ const SavedMember = v.pipe(
       isRemoved: v.boolean(),
       option: v.nullable(Integer),
       optionKey: v.optional(v.string()),
-      keys: v.optional(v.array(v.string()))
+      keys: v.optional(v.array(v.string())),
+      isSameDevice: v.optional(v.boolean())
     })
   ]),
   v.check(([key, { keys = [key] }]) => keys.includes(key), 'must list its own key in "keys"')
@@ -27,7 +28,7 @@ export const SavedClass = v.object({
   networkId: v.string(),
   members: v.array(SavedMember),
   isClosed: v.optional(v.boolean()),
-  question: v.nullable(v.object({ ...AskedQuestion.entries, isRevealed: v.boolean() })),
+  question: v.nullable(v.object({ ...AskedQuestion.entries, isRevealed: v.boolean(), correct: v.optional(Integer) })),
   history: v.optional(v.array(AnsweredQuestionSchema)),
   hidden: v.array(v.string()),
   order: v.object({ studioLocked: v.boolean(), namesHidden: v.boolean() }),

@@ -1,22 +1,16 @@
 <script lang="ts">
   import type { ClassBoard, ClassQuestion, Outcome } from '../../../bridge/classroom'
-  import { MAX_LISTED_STUDENTS } from '../../../core/classroom/hall'
   import { classText as c } from '../../i18n/classroom'
-  import { hallText } from '../../i18n/hall'
   import { correctAnswer } from './boardText'
+  import AnswerBars from './questions/AnswerBars.svelte'
   import { resultFacts, voteLanes } from './resultDetails'
 
   /** Shows the class's predictions next to the observed outcome of the experiment. */
   let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } =
     $props()
-  const MAX_OPTIONS_IN_COLUMN = 3
-  const counts = $derived(question?.counts ?? null)
-  const maxCount = $derived(Math.max(1, ...(counts ?? [])))
-  const answers = $derived(question?.answers ?? 0)
-  const showsShares = $derived(answers > MAX_LISTED_STUDENTS)
-  /** The width of the longest bar in per cent, which leaves room for its numbers. */
-  const longestBar = $derived(showsShares ? 66 : 78)
-  const correctIndex = $derived(outcome !== null && question?.about === outcome.name ? correctAnswer(outcome) : null)
+  const correctIndex = $derived(
+    outcome !== null && question?.about === outcome.name ? correctAnswer(outcome) : (question?.correct ?? null)
+  )
   const isUndecided = $derived(question?.about === outcome?.name && outcome?.verdict?.state === 'inconclusive')
   const lanes = $derived(outcome === null ? [] : voteLanes(outcome))
   const facts = $derived(outcome === null ? [] : resultFacts(outcome, board.voters, board.committee !== undefined))
@@ -26,27 +20,13 @@
 
 <div class={['result', question !== null && outcome !== null && 'both']}>
   {#if question}
-    <section class={{ many: question.options.length > MAX_OPTIONS_IN_COLUMN }}>
-      <div class="title">
+    <section class="answers">
+      <div>
         <h2>{question.about === null ? c.answersTitle : c.predictions}</h2>
         {#if outcome}<p class="small"><bdi>{question.text}</bdi></p>{/if}
       </div>
-      {#each question.options as option, i (i)}
-        {@const isRight = counts !== null && i === correctIndex}
-        <div class={{ right: isRight }}>
-          <p>
-            {String.fromCharCode(65 + i)} <strong dir="auto">{option}</strong>{#if isRight}<span class="good"
-                >&nbsp;✓&nbsp;{c.right}</span
-              >{/if}
-          </p>
-          {#if counts}<div class="bar">
-              <span style:width="{(longestBar * counts[i]!) / maxCount}%"></span>{counts[i]}{#if showsShares}<small
-                  >{hallText.share(counts[i]!, answers)}</small
-                >{/if}
-            </div>{/if}
-        </div>
-      {/each}
-      {#if counts && isUndecided}<p class="small">{c.results.noAnswer}</p>{/if}
+      <AnswerBars {question} correct={correctIndex} />
+      {#if question.counts && isUndecided}<p class="small">{c.results.noAnswer}</p>{/if}
     </section>
   {/if}
   {#if outcome}
@@ -87,11 +67,9 @@
     align-content: space-between;
     min-width: 0;
   }
-  .many {
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 30em), 1fr));
-  }
-  .title {
-    grid-column: 1 / -1;
+  .answers {
+    align-content: start;
+    row-gap: 1.2em;
   }
   h2 {
     font-size: 2em;
@@ -105,24 +83,6 @@
     color: var(--muted);
     font-size: 1.4em;
   }
-  .good {
-    color: var(--good);
-    font-weight: 700;
-  }
-  .bar {
-    display: flex;
-    align-items: center;
-    gap: 0.5em;
-    margin-top: 0.3em;
-    font-size: 1.6em;
-    font-weight: 700;
-  }
-  small {
-    color: var(--muted);
-    font-size: 0.85em;
-    font-weight: 400;
-  }
-  .bar span,
   .lane span {
     display: block;
     min-width: 0.3em;
@@ -131,7 +91,6 @@
     background: var(--edge);
     transition: width 0.42s;
   }
-  .right .bar span,
   .right .lane span {
     background: var(--good);
   }

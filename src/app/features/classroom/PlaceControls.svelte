@@ -23,7 +23,7 @@
   }
 </script>
 
-{#if student.otherKeys}
+{#if student.otherKeys && !student.isSameDevice}
   <div>
     <p class="small muted">{rosterText.returned(student.name)}</p>
     <button class="button" type="button" onclick={() => sendCommand({ kind: 'separate', who })}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, ClassQuestion } from '../../../bridge/classroom'
   import { answeredText } from './boardText'
+  import { letterOf } from './questions/letterOf'
 
   /**
    * The open question on the projector. While its experiment runs, the heading describes the
@@ -16,7 +17,7 @@
   {#if isCompact}<p><bdi>{question.text}</bdi></p>{/if}
   <ol class="options">
     {#each question.options as option, i (i)}<li>
-        <span>{String.fromCharCode(65 + i)}</span> <bdi>{option}</bdi>
+        <span>{letterOf(i)}</span> <bdi>{option}</bdi>
       </li>{/each}
   </ol>
   {#if !isCompact}<p>{answeredText(board)}</p>{/if}

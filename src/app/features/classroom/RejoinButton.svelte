@@ -6,14 +6,18 @@
   import { eraseAgent } from '../../session/node/replaceNode'
   import type { StudentClient } from './studentClient.svelte'
 
-  /** Replaces a student's penalised agent with a new one that has the same name. */
-  let { me }: { client: StudentClient; me: ClassStudent } = $props()
+  /** Replaces a student's penalised agent with a new one that keeps the student's name, place and answers. */
+  let { client, me }: { client: StudentClient; me: ClassStudent } = $props()
   const { session } = useApp()
 
   async function rejoinAsNewNode() {
-    const displayName = me.name
-    rememberDisplayName(displayName)
-    await eraseAgent(session, () => session.tab.join(null, displayName))
+    // The panel is gone while the node restarts, so its properties are read first.
+    const [classClient, { name, publicKey }] = [client, me]
+    rememberDisplayName(name)
+    await eraseAgent(session, () => {
+      classClient.passPlaceOn(publicKey)
+      return session.tab.join(null, name)
+    })
   }
 </script>
 

@@ -52,7 +52,7 @@
   <span class="name">
     <strong translate="no" dir="auto">{student.name}</strong>
     {#if student.isSimulated}<span class="small muted">{rosterText.simulated}</span>{/if}
-    {#if student.otherKeys}<span class="small muted">{rosterText.newDevice}</span>{/if}
+    {#if student.otherKeys && !student.isSameDevice}<span class="small muted">{rosterText.newDevice}</span>{/if}
   </span>
   {#if student.blocked}<span class="small error">{blockedStudentsText.state}</span>
   {:else}<span class={['small', isSeated ? 'seated' : 'muted']}>{listedStateText(student, board)}</span>{/if}

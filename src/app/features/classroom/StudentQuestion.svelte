@@ -3,6 +3,8 @@
   import { useApp } from '../../shell/appContext'
   import { answerText as a } from '../../i18n/answers'
   import { answeredText, headline } from './boardText'
+  import { answerFeedback } from './predictionFeedback'
+  import { letterOf } from './questions/letterOf'
   import type { StudentClient } from './studentClient.svelte'
   import ExperimentResult from './ExperimentResult.svelte'
 
@@ -20,6 +22,9 @@
   /** A tap shows at once. After the question closes, only the answer that the class scores counts. */
   const chosen = $derived(
     [isOpen ? tapped : undefined, client.answer].find(each => each && each.question === question?.id)?.option ?? null
+  )
+  const feedback = $derived(
+    question?.about === null && question.counts !== null ? answerFeedback(question, chosen) : null
   )
   const dropped = $derived.by(() => {
     const own =
@@ -40,15 +45,16 @@
           type="button"
           aria-pressed={chosen === i}
           onclick={() => answer(i)}
-          ><span aria-hidden="true">{String.fromCharCode(65 + i)}</span>
-          {option}{#if chosen === i}<em>✓ {a.yours}</em>{/if}</button
+          ><span aria-hidden="true">{letterOf(i)}</span>
+          <bdi>{option}</bdi>{#if chosen === i}<em>✓ {a.yours}</em>{/if}</button
         >
       </li>
     {/each}
   </ul>
-  <p class="small muted">{answeredText(board)}. {a.answersOpen}</p>
+  <p class="small muted">{answeredText(board)}. {a.answersOpen(question.about !== null)}</p>
 {:else}
-  <h2>{headline(board).heading}</h2>
+  <h2><bdi>{headline(board).heading}</bdi></h2>
+  {#if feedback}<p class={{ good: feedback.isRight }} role="status"><strong>{feedback.text}</strong></p>{/if}
   {#if board.outcome}
     {#await import('./ResultExplanation.svelte') then { default: ResultExplanation }}
       <ResultExplanation outcome={board.outcome} {question} {chosen} />
@@ -61,6 +67,14 @@
 <style>
   h2 {
     font-size: var(--step-2);
+  }
+  h2,
+  p,
+  bdi {
+    overflow-wrap: anywhere;
+  }
+  .good {
+    color: var(--good);
   }
   .options {
     display: grid;

@@ -1,32 +1,34 @@
 <script lang="ts">
-  import type { ExperimentName, TeacherCommand } from '../../../bridge/classroom'
+  import type { ExperimentName, OwnQuestion, TeacherCommand } from '../../../bridge/classroom'
   import type { Hex } from '../../../bridge/hex'
   import { isHall } from '../../../core/classroom/hall'
   import { DEFAULT_COMMITTEE_SIZE } from '../../../core/limits'
-  import { needsVolunteer, readinessOf } from '../../../core/classroom/readiness'
+  import { readinessOf } from '../../../core/classroom/readiness'
   import { classText as c } from '../../i18n/classroom'
   import { hallText } from '../../i18n/hall'
   import { questionText as q } from '../../i18n/questions'
-  import { simulatedText } from '../../i18n/simulatedStudents'
   import { teacherText } from '../../i18n/teacherScreen'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
-  import { answeredText, connectionLostText, headline, resultText, rulesText, voterCountText } from './boardText'
+  import { connectionLostText, rulesText, voterCountText } from './boardText'
   import { presentStudents } from './presentStudents'
   import AddressPicker from './AddressPicker.svelte'
+  import LessonCard from './LessonCard.svelte'
   import PausedRoom from './PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
+  import OwnQuestionForm from './questions/OwnQuestionForm.svelte'
+  import PreparedQuestions from './questions/PreparedQuestions.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
   import ResultsDownload from './ResultsDownload.svelte'
   import RulesForm from './RulesForm.svelte'
   import SimulatedStudents from './SimulatedStudents.svelte'
   import StudentList from './StudentList.svelte'
   import TeacherMemes from './TeacherMemes.svelte'
+  import TeacherPhoneCode from './TeacherPhoneCode.svelte'
   import RewindSlider from './RewindSlider.svelte'
 
   /**
-   * The teacher's screen. The lesson card has a single button for the next step, which also ends
-   * any running experiment. All experiments are listed below the card.
+   * The teacher's screen. The experiments and the questions are listed below the lesson card.
    */
   let { client, now }: { client: ClassClient; now: number } = $props()
   const board = $derived(client.board!)
@@ -38,8 +40,8 @@
   let rejection = $state('')
   let isConfirmingNewRoom = $state(false)
   let isOpening = $state(false)
-  let question = $state('')
-  let answers = $state('')
+  let offersPhone = $state(false)
+  let lessonCard: LessonCard
 
   $effect(() => {
     void classHistory.fetch()
@@ -55,15 +57,9 @@
    */
   const step = $derived(running !== null ? 2 : board.outcome !== null ? 3 : board.question !== null ? 1 : 0)
   const present = $derived(presentStudents(board))
-  const unanswered = $derived(
-    present.filter(({ answered, isSimulated }) => !answered && !isSimulated).map(({ name }) => name)
-  )
 
   const lacksCommittee = $derived(
     board.everyoneVotes === true && present.filter(({ votes }) => votes).length > DEFAULT_COMMITTEE_SIZE
-  )
-  const offersVolunteer = $derived(
-    needsVolunteer(board) && board.pupils.some(({ isSimulated, votes }) => isSimulated && votes)
   )
   const readinessFor = (name: ExperimentName) => readinessOf(name, board, picked === name ? chosen : [])
   /**
@@ -77,18 +73,10 @@
         ? readinessOf('out', board)
         : null
   )
-  /** The lesson card's button. It has nothing to run while the server checks a result. */
-  const nextStep = $derived.by(() => {
-    if (running !== null) return { label: c.backToNormal, run: () => sendCommand({ kind: 'normal' }) }
-    if (board.outcome?.verdict?.state === 'checking') return { label: c.checking, run: null }
-    if (step === 1 && about !== null) return { label: c.experiments[about].name, run: () => begin(about) }
-    if (board.question?.counts === null) return { label: c.compare, run: () => sendCommand({ kind: 'reveal' }) }
-    return step === 0 ? null : { label: c.doneWith, run: () => sendCommand({ kind: 'clear' }) }
-  })
 
   async function sendCommand(command: TeacherCommand): Promise<boolean> {
     const failure = await client.send(command)
-    rejection = failure ?? ''
+    rejection = failure === '' ? teacherText.notSent : (failure ?? '')
     return failure === null
   }
   async function begin(name: ExperimentName) {
@@ -102,10 +90,10 @@
     picked = name
     void sendCommand({ kind: 'ask', about: name, text, options: [...options] })
   }
-  async function askCustomQuestion(event: SubmitEvent) {
-    event.preventDefault()
-    const options = answers.split('\n').filter(option => option.trim() !== '')
-    if (await sendCommand({ kind: 'ask', about: null, text: question, options })) question = answers = ''
+  async function askOwn({ correct, options, text }: OwnQuestion): Promise<boolean> {
+    const isAsked = await sendCommand({ kind: 'ask', about: null, text, options, correct })
+    if (isAsked) await lessonCard.show()
+    return isAsked
   }
   async function openNextRoom() {
     isConfirmingNewRoom = false
@@ -138,11 +126,22 @@
           onclick={() => sendCommand({ kind: 'invite', back: board.showsJoinCode === true })}
           >{board.showsJoinCode ? teacherText.shrink : teacherText.enlarge}</button
         >{/if}
+      {#if client.advertised}<button
+          class="button"
+          type="button"
+          aria-expanded={offersPhone}
+          onclick={() => (offersPhone = !offersPhone)}>{teacherText.phone.open}</button
+        >{/if}
       <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}
         >{isOpening ? c.opening : c.next}</button
       >
     </div>
   </header>
+  {#if offersPhone && client.advertised}<TeacherPhoneCode
+      advertised={client.advertised}
+      secret={client.secret!}
+      onclose={() => (offersPhone = false)}
+    />{/if}
   {#if isConfirmingNewRoom}
     <section class="card sure stack wide" role="alert" aria-label={c.next}>
       <p>{c.nextSure}</p>
@@ -161,55 +160,19 @@
         onrestart={() => sendCommand({ kind: 'restart' })}
         onnewroom={() => (isConfirmingNewRoom = true)}
       />{/if}
-    <section class="card lesson" aria-label={c.lesson}>
-      <ol class="steps">
-        {#each c.steps as name, i (name)}<li
-            class={{ now: step === i + 1 }}
-            aria-current={step === i + 1 ? 'step' : undefined}
-          >
-            <span class="mark">{i + 1}</span>
-            {name}
-          </li>{/each}
-      </ol>
-      <div class="do flow apart">
-        <div role="status">
-          {#if running}
-            <h2>{headline(board).heading}</h2>
-            <p class="muted">
-              {c.left(Math.max(0, running.until - now))}.
-              {#if running.obstacle}{c.readiness.running}{:else if running.name !== 'pause'}{running.hasResult
-                  ? c.hasResult
-                  : c.noResultYet}{/if}
-            </p>
-          {:else if board.outcome}
-            <h2>{resultText(board.outcome).heading}</h2>
-            <p class="muted">{resultText(board.outcome).more}</p>
-          {:else if board.question}
-            <h2><bdi>{board.question.text}</bdi></h2>
-            <p class="muted">
-              {answeredText(board)}.
-              {#if unanswered.length > 0 && unanswered.length < 5}{c.stillThinking(unanswered)}{/if}
-            </p>
-          {:else}
-            <h2>{c.pick}</h2>
-            <p class="muted">{c.pickMore}</p>
-          {/if}
-        </div>
-        {#if nextStep !== null}
-          <button class="button primary big" type="button" disabled={nextStep.run === null} onclick={nextStep.run}
-            >{nextStep.label}</button
-          >
-        {/if}
-      </div>
-      {#if offersVolunteer}<p>
-          <button class="button" type="button" onclick={() => sendCommand({ kind: 'volunteer' })}
-            >{simulatedText.volunteer}</button
-          >
-        </p>{/if}
+    <LessonCard
+      bind:this={lessonCard}
+      {board}
+      {now}
+      {step}
+      prepared={client.prepared?.questions ?? []}
+      {sendCommand}
+      onbegin={begin}
+      onask={askOwn}
+    >
       {#if unready}<ReadinessNotice {board} {sendCommand} {unready} isGeneral={step === 0} />{/if}
-      {#if rejection}<p class="error" role="alert">{rejection}</p>{/if}
       {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
-    </section>
+    </LessonCard>
 
     <section aria-label={c.experimentsTitle}>
       <h2>{c.experimentsTitle}</h2>
@@ -251,6 +214,12 @@
       </ul>
     </section>
 
+    {#if client.prepared}<PreparedQuestions {client} questions={client.prepared.questions} onask={askOwn} />{/if}
+    <details class="card">
+      <summary><strong>{q.own}</strong></summary>
+      <OwnQuestionForm onask={askOwn} />
+    </details>
+
     <section class="card">
       <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>
       <RewindSlider {classHistory} at={board.rewoundTo} {now} onseek={to => sendCommand({ kind: 'wind', to })} />
@@ -258,16 +227,6 @@
 
     <ResultsDownload {client} />
 
-    <details class="card">
-      <summary><strong>{q.own}</strong></summary>
-      <form class="stack" onsubmit={askCustomQuestion}>
-        <label
-          >{q.question} <input dir="auto" maxlength="200" required autocomplete="off" bind:value={question} /></label
-        >
-        <label>{q.answers} <textarea dir="auto" rows="3" required bind:value={answers}></textarea></label>
-        <p><button class="button primary" type="submit">{q.sendOwn}</button></p>
-      </form>
-    </details>
     <details class="card">
       <summary><strong>{c.rules}</strong></summary>
       <RulesForm {board} {sendCommand} />
@@ -311,6 +270,10 @@
       />
     </div>
   </aside>
+  {#if rejection}<div class="card rejection flow apart">
+      <p class="error" role="alert">{rejection}</p>
+      <button class="button" type="button" onclick={() => (rejection = '')}>{teacherText.dismiss}</button>
+    </div>{/if}
 </div>
 
 <style>
@@ -355,37 +318,6 @@
     display: grid;
     gap: var(--gap-3);
   }
-  .steps {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--gap-2) var(--gap-4);
-    color: var(--muted);
-  }
-  .steps li {
-    display: flex;
-    align-items: center;
-    gap: var(--gap-2);
-  }
-  .now {
-    color: var(--text);
-    font-weight: 650;
-  }
-  .now .mark {
-    border-color: var(--accent);
-    background: var(--accent);
-    color: var(--on-accent);
-  }
-  .do > div {
-    flex: 1 1 18rem;
-  }
-  .do h2 {
-    font-size: var(--step-2);
-  }
-  .big {
-    min-height: 56px;
-    padding-inline: var(--gap-5);
-    font-size: var(--step-1);
-  }
   .tiles {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(15rem, 1fr));
@@ -418,10 +350,13 @@
     border-color: var(--accent);
     background: var(--accent-soft);
   }
-  label:not(.check) {
-    display: grid;
-    gap: var(--gap-1);
-    font-weight: 600;
+  /* The control that was refused may be anywhere on this long page. */
+  .rejection {
+    position: sticky;
+    bottom: var(--gap-3);
+    z-index: 2;
+    grid-column: 1 / -1;
+    border-color: var(--bad);
   }
   @media (max-width: 899px) {
     .teacher,

@@ -3,7 +3,14 @@
  * shared state (the board) and sends the teacher's commands.
  */
 import type { ClassAddress } from '../../../bridge/classAddress'
-import type { ClassBoard, ClassResults, ClassUpdate, TeacherCommand } from '../../../bridge/classroom'
+import type {
+  ClassBoard,
+  ClassResults,
+  ClassUpdate,
+  OwnQuestion,
+  PreparedList,
+  TeacherCommand
+} from '../../../bridge/classroom'
 import { declaredServer } from '../../session/declaredServer'
 import { askClass } from './classTransport'
 
@@ -18,6 +25,8 @@ const POLL_INTERVAL_MS = 250
  */
 const RETRY_MS = 2000
 const REQUEST_TIMEOUT_MS = 10_000
+/** This many of the longest questions, in any script, fit into one request to the class. */
+const QUESTIONS_PER_REQUEST = 5
 
 /** Sends one of the teacher's commands, and resolves to whether the class accepted it. */
 export type SendCommand = (command: TeacherCommand) => Promise<boolean>
@@ -37,6 +46,8 @@ export class ClassClient {
   refusal = $state('')
   /** Why the host cannot save the class, or empty if it can. Only the teacher is told. */
   saveFailure = $state('')
+  /** The prepared questions, or null on the projector and with a host that keeps none. */
+  prepared = $state.raw<PreparedList | null>(null)
   /** How far the class's clock is ahead of this device's clock. */
   aheadMs = $state(0)
   #isStopped = false
@@ -72,6 +83,19 @@ export class ClassClient {
     return this.#request(command)
   }
 
+  /** Replaces the prepared questions, and returns the same as `send`. */
+  async prepare(all: readonly OwnQuestion[]): Promise<string | null> {
+    for (let from = 0; from === 0 || from < all.length; from += QUESTIONS_PER_REQUEST) {
+      const failure = await this.send({
+        kind: 'prepare',
+        from,
+        questions: all.slice(from, from + QUESTIONS_PER_REQUEST)
+      })
+      if (failure !== null) return failure
+    }
+    return null
+  }
+
   /** @returns every student's answers, or null if the request failed */
   async fetchResults(): Promise<ClassResults | null> {
     let results: ClassResults | undefined
@@ -82,7 +106,12 @@ export class ClassClient {
   async #request(command: TeacherCommand | null, onupdate?: (update: ClassUpdate) => void): Promise<string | null> {
     const { secret } = this
     const since = this.board?.serial ?? 0
-    const requestText = JSON.stringify({ teacher: secret, since, ...(command !== null && { do: command }) })
+    const requestText = JSON.stringify({
+      teacher: secret,
+      since,
+      preparedSince: this.prepared?.serial,
+      ...(command !== null && { do: command })
+    })
     try {
       const call =
         secret === null
@@ -94,9 +123,10 @@ export class ClassClient {
       )
       if (status === 403) this.#noteRefusal(body as { code: string; message: string })
       if (status >= 300) return status === 404 ? this.#fail('server') : (body as { message: string }).message
-      const { advertised = null, board, now, saveFailure = '' } = body as ClassUpdate
+      const { advertised = null, board, now, prepared, saveFailure = '' } = body as ClassUpdate
       this.error = null
       this.saveFailure = saveFailure
+      if (prepared !== undefined) this.prepared = prepared
       this.aheadMs = now - Date.now()
       if (JSON.stringify(advertised) !== JSON.stringify(this.advertised)) this.advertised = advertised
       const latest = board ?? this.board

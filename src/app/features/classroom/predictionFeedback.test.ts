@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { classText } from '../../i18n/classroom'
 import { GLOSSARY } from '../../i18n/glossary'
 import { resultText } from './boardText'
-import { FINDING_TERMS, predictionFeedback } from './predictionFeedback'
+import { answerFeedback, FINDING_TERMS, predictionFeedback } from './predictionFeedback'
 
 const question = { about: 'split', options: classText.experiments.split.options }
 const outcome = verdict => ({ name: 'split', verdict, hit: 0, voters: 7, needed: 5 })
@@ -33,3 +33,14 @@ it.each(Object.entries(FINDING_TERMS).filter(([finding]) => finding !== 'resumed
     for (const id of terms) expect(more.toLowerCase()).toContain(GLOSSARY[id].term.toLowerCase())
   }
 )
+
+it('judges an answer to the teacher’s own question only if one is marked as correct', () => {
+  const textOf = (correct, chosen) => answerFeedback({ options: ['Four', 'Five'], correct }, chosen)?.text
+  expect([textOf(0, 0), textOf(0, 1), textOf(0, null), textOf(undefined, 1), textOf(undefined, null)]).toEqual([
+    'Your answer was right: “Four”.',
+    'You answered “Five”. The right answer is “Four”.',
+    'The right answer is “Four”.',
+    'You answered “Five”.',
+    undefined
+  ])
+})

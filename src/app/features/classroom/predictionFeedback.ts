@@ -33,3 +33,15 @@ export function predictionFeedback(
   if (chosen === correct) return { isRight: true, text: right(answer) }
   return { isRight: false, text: chosen === null ? none(answer) : wrong(question!.options[chosen]!, answer) }
 }
+
+/** Returns the same for the teacher's own question once its results are shown, or null if there is nothing to say. */
+export function answerFeedback(
+  { correct, options }: ClassQuestion,
+  chosen: number | null
+): { isRight: boolean; text: string } | null {
+  const { none, right, unscored, wrong } = answerText.feedback
+  const [answer, own] = [options[correct ?? -1], options[chosen ?? -1]]
+  if (answer === undefined) return own === undefined ? null : { isRight: false, text: unscored(own) }
+  if (chosen === correct) return { isRight: true, text: right(answer) }
+  return { isRight: false, text: own === undefined ? none(answer) : wrong(own, answer) }
+}

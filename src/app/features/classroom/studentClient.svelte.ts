@@ -17,6 +17,7 @@ import type { Status } from '../../../bridge/views/status'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 import { reportedBlock } from '../connection/serverLink.svelte'
 import { askClass, onTabClassEvent, setHasServer } from './classTransport'
+import { getPlaceClaim, setPlaceClaim } from './placeClaim'
 import { displayNameOf } from '../../session/displayName'
 
 /** How often the node's state is reported during a class. The projector lags by a second or two. */
@@ -56,16 +57,14 @@ interface DiscoveredClass {
 }
 
 let discovered: DiscoveredClass | null = null
-/** The key of the absent student whose place this page asks for, until the class has replied. */
-let claimedKey: Hex | undefined
 
 const greetingText = (name: string, aheadMs: number): string =>
-  JSON.stringify({ at: Date.now() + aheadMs, name, replaces: claimedKey })
+  JSON.stringify({ at: Date.now() + aheadMs, name, ...getPlaceClaim() })
 
 /** Sends a signed greeting. A claim is made only once, so that the teacher can undo it. */
 async function greet(greeting: SignedPayload): Promise<ClassReply> {
   const reply = await request(toClassCall(greeting))
-  if (reply.status === 200) claimedKey = undefined
+  if (reply.status === 200) setPlaceClaim({})
   return reply
 }
 
@@ -80,7 +79,7 @@ export function rememberDiscoveredClass({ board, now }: ClassUpdate): void {
  * @param replaces the key under which a returning student is on the class list
  */
 export async function announceName(tab: TabNode, name: string, replaces?: Hex): Promise<void> {
-  claimedKey = replaces
+  setPlaceClaim({ replaces })
   while (tab.phase === 'starting' && discovered?.token === null) {
     const joining = discovered
     const signed = await tab.startingApi?.classroom({ say: greetingText(name, joining.aheadMs) })
@@ -179,9 +178,15 @@ export class StudentClient {
 
   /** Asks for the place of the absent student with this key, by greeting the class again. */
   async claimPlace(publicKey: Hex): Promise<void> {
-    claimedKey = publicKey
+    setPlaceClaim({ replaces: publicKey })
     this.#token = null
     await this.#sync()
+  }
+
+  /** Lets the next key of this tab take over the place that `publicKey` holds. */
+  passPlaceOn(publicKey: Hex): void {
+    setPlaceClaim({ replaces: publicKey, formerToken: this.#token ?? undefined })
+    this.#token = null
   }
 
   async #sync(): Promise<Rejection | null> {

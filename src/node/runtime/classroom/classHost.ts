@@ -23,6 +23,7 @@ import { AwakeClock } from '../../awakeClock'
 import { BoardExcerpts } from '../../classroom/boardExcerpts'
 import { ClassState } from '../../classroom/classState'
 import { FrameLog } from '../../classroom/frameLog'
+import { PreparedQuestions } from '../../classroom/preparedQuestions'
 import type { SavedClass } from '../../classroom/savedClass'
 import { roomSnapshotOf } from '../../classroom/roomSnapshot'
 import type { HostNode } from '../../classroom/roomSnapshot'
@@ -111,6 +112,7 @@ export class ClassHost {
   #excerpts = new BoardExcerpts()
   #cachedCommand: { message: SignedPayload | null; serial: number; at: number } | null = null
   #history = new FrameLog()
+  #prepared = new PreparedQuestions(0)
   #savedAt = -Infinity
   readonly #sessions: StudentSessions
   readonly #simulated = new SimulatedClass(() => this.init.simulated?.() ?? null)
@@ -205,12 +207,13 @@ export class ClassHost {
 
   /**
    * On the first request after a restart, restores the saved class if it belongs to this room and
-   * has not timed out.
+   * has not timed out. The prepared questions are restored in any case.
    */
   #resume(node: HostNode): void {
     if (this.#isResumed) return
     this.#isResumed = true
     const record = this.init.file.read()
+    this.#prepared = new PreparedQuestions(this.init.now(), record?.prepared)
     if (record?.class.networkId !== node.networkId || this.init.now() - record.taughtAt > CLASS_IDLE_TIMEOUT_MS) return
     this.#taughtAt = record.taughtAt
     this.#open(node, record.class)
@@ -246,7 +249,7 @@ export class ClassHost {
     return reply({ ...this.#updateFor(publicKey, message), ...state.privateUpdateOf(publicKey) })
   }
 
-  async #handleTeacher(node: HostNode, { since, do: command }: TeacherMessage): Promise<ClassReply> {
+  async #handleTeacher(node: HostNode, { since, preparedSince, do: command }: TeacherMessage): Promise<ClassReply> {
     const state = this.#keepOpen(node)
     if (command !== undefined) {
       const failure = await this.#execute(node, state, command)
@@ -255,7 +258,8 @@ export class ClassHost {
       this.#save()
     }
     const results = command?.kind === 'results' && { results: state.results(this.init.now()) }
-    return reply({ ...this.#update(this.#board, since), ...results, saveFailure: this.init.file.failure })
+    const prepared = this.#prepared.listFor(this.#state?.askedQuestions ?? [], preparedSince)
+    return reply({ ...this.#update(this.#board, since), ...results, prepared, saveFailure: this.init.file.failure })
   }
 
   /** @returns the reason for the failure, or null on success */
@@ -286,7 +290,10 @@ export class ClassHost {
       }
       return this.#submit(intent)
     }
-    const result = this.#simulated.execute(state, this.#board!, command) ?? state.execute(command, this.init.now())
+    const result =
+      command.kind === 'prepare'
+        ? this.#prepared.replace(command.questions, command.from)
+        : (this.#simulated.execute(state, this.#board!, command) ?? state.execute(command, this.init.now()))
     return result.ok
       ? null
       : { code: result.code, message: `${result.detail[0]!.toUpperCase()}${result.detail.slice(1)}.` }
@@ -364,7 +371,8 @@ export class ClassHost {
     this.#savedAt = this.init.now()
     this.init.file.write({
       taughtAt: SAVED_TIME_RESOLUTION_MS * Math.floor(this.#taughtAt / SAVED_TIME_RESOLUTION_MS),
-      class: this.#state.saved
+      class: this.#state.saved,
+      ...(this.#prepared.all.length > 0 && { prepared: this.#prepared.all })
     })
   }
 

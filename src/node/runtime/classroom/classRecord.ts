@@ -3,6 +3,7 @@
  * host can resume a lesson after a restart.
  */
 import * as v from 'valibot'
+import { OwnQuestion } from '../../../bridge/classRequests'
 import { Finite, parseJson } from '../../../bridge/parse'
 import type { Parsed } from '../../../bridge/parse'
 import { SavedClass } from '../../classroom/savedClass'
@@ -11,10 +12,15 @@ import { SavedClass } from '../../classroom/savedClass'
 const VERSION = 1
 
 const ClassRecord = v.pipe(
-  v.object({ version: v.literal(VERSION), taughtAt: Finite, class: SavedClass }),
-  v.transform(({ taughtAt, class: saved }) => ({ taughtAt, class: saved }))
+  v.object({
+    version: v.literal(VERSION),
+    taughtAt: Finite,
+    class: SavedClass,
+    prepared: v.optional(v.array(OwnQuestion))
+  }),
+  v.transform(({ version: _, ...record }) => record)
 )
-/** A saved class, with the time of the last request from a teacher or a projector view. */
+/** A saved class, with the time of the last request from a teacher or a projector view, and the prepared questions. */
 export type ClassRecord = v.InferOutput<typeof ClassRecord>
 
 /** Where a host keeps its class. */

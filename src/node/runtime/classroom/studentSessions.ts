@@ -73,10 +73,14 @@ export class StudentSessions {
   greet(state: ClassState, { publicKey, signature, text }: SignedGreeting, now: number): string | ClassReply {
     const greeting = parseJson(Greeting, text)
     if (!greeting.ok) return malformed(`in "text", ${greeting.problem}`)
-    const { at: greetedAt, name, replaces } = greeting.value
+    const { at: greetedAt, formerToken = '', name, replaces } = greeting.value
     if (Math.abs(greetedAt - now) >= MAX_GREETING_AGE_MS) return BAD_GREETING
     if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING
-    const newcomer = { called: name, replaces }
+    const newcomer = {
+      called: name,
+      replaces,
+      isProven: replaces !== undefined && this.#keysByToken.get(formerToken) === replaces
+    }
     const refusal = state.roster.refusalOf(publicKey, now, newcomer)
     if (refusal !== null) return REFUSALS[refusal]
     const message = classMessageHash(state.snapshot.networkId, text)
@@ -84,6 +88,7 @@ export class StudentSessions {
     state.checkIn(publicKey, now, newcomer)
     for (const former of this.#sessions.keys())
       if (former === publicKey || state.roster.holderOf(former) === undefined) this.#end(former)
+    if (newcomer.isProven) this.#keysByToken.delete(formerToken)
     const token = this.newToken()
     this.#sessions.set(publicKey, { token, greetedAt })
     this.#keysByToken.set(token, publicKey)

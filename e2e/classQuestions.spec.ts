@@ -1,0 +1,140 @@
+/** Tests the teacher's own questions, from a text file to the scores, with a laptop and two phones. */
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { audit } from './support/axe'
+import { INSECURE_HOST } from './support/chromium'
+import { Classroom, PHONE, press } from './support/classroom'
+import { showTab } from './support/page'
+import { scanQrCode } from './support/qrScanner'
+import { reporter } from './support/report'
+import { probePort, startServer } from './support/server'
+import type { RunningServer } from './support/server'
+import { askPrepared, downloadResults, showPreparedQuestions } from './support/teacher'
+
+/** As Notepad saves it in Windows-1252, with a curly apostrophe and Aiken's answer lines. */
+const QUIZ = Buffer.from(
+  [
+    ...['1. What\x92s a quorum of 13 votes?', 'A. 7', 'B. 9', 'C. 10', 'ANSWER: B'],
+    ...['2. Caf\xe9 or tea?', 'a) =Caf\xe9', 'b) <b>Tea</b>'],
+    ...[3, 4, 5, 6, 7].flatMap(n => [`${n}. Spare question ${n}?`, '- Yes *', '- No'])
+  ].join('\r\n'),
+  'latin1'
+)
+
+const isOnScreen = (element: Element): boolean => {
+  const { bottom, top } = element.getBoundingClientRect()
+  return top >= 0 && bottom <= innerHeight
+}
+
+describe('the teacher’s own questions', () => {
+  let server: RunningServer
+  let room: Classroom
+  let teacher: Page, student: Page, remote: Page
+
+  beforeAll(async () => {
+    const port = await probePort(0)
+    server = await startServer({ port, args: ['--public-url', `http://${INSECURE_HOST}:${port}`] })
+    room = await Classroom.open(server)
+    teacher = room.teacher
+    await teacher.goto(`${server.url}/${new URL(room.address).hash}`)
+  })
+  afterAll(async () => {
+    await room?.close()
+    await server?.stop()
+  })
+  const report = reporter(
+    () => room.pages,
+    () => server.output()
+  )
+
+  it('come from a text file, and survive a reload', () =>
+    report('prepare', async () => {
+      await showPreparedQuestions(teacher)
+      const open = (name: string, buffer: Buffer) =>
+        teacher.getByLabel('Open a text file').setInputFiles({ name, buffer, mimeType: 'application/octet-stream' })
+      await open('quiz.docx', Buffer.from('PK\x03\x04'))
+      await teacher.getByText('is a Word or other office document.').waitFor()
+      await open('quiz.txt', Buffer.from('Why?\na) So\nb) No\nAnswer: C'))
+      await teacher.getByText(/Line 4\s*: It is not clear which answer/).waitFor()
+      await open('quiz.txt', QUIZ)
+      await teacher.getByText('7 questions, 6 with a correct answer.').waitFor()
+      expect(await audit(teacher, 'the editor of prepared questions')).toEqual([])
+      await press(teacher, 'Save the questions')
+      await teacher.getByText('0 of 7 asked').waitFor()
+      await teacher.reload()
+      await teacher.getByRole('region', { name: 'Lesson' }).getByText('What’s a quorum of 13 votes?').waitFor()
+    }))
+
+  it('are on the teacher’s phone, whose QR code appears only on request', () =>
+    report('phone', async () => {
+      await press(teacher, 'Use my phone')
+      expect(await teacher.getByRole('img', { name: /QR code/ }).count()).toBe(0)
+      await press(teacher, 'Show the QR code')
+      const address = await scanQrCode(teacher)
+      expect(address).toBe(`http://${INSECURE_HOST}:${server.port}/${new URL(room.address).hash}`)
+      await press(teacher, /^Close$/)
+      remote = await room.visit(address, PHONE)
+      await remote.getByText('0 of 7 asked').waitFor()
+    }))
+
+  it('are asked with one tap, and scored', () =>
+    report('ask', async () => {
+      student = await room.enter('Maya', { phone: true })
+      await showTab(student)
+      await press(remote, 'Ask question 1')
+      await teacher.getByText('1 of 7 asked').waitFor()
+      await student.getByText('You can change your answer until the teacher shows the results.').waitFor()
+      await press(student, /^10$/)
+      await room.waitForProjector('the answer', '1 of 1 have answered')
+      await press(remote, 'Show the results')
+      await student.getByText('You answered “10”. The right answer is “9”.').waitFor()
+      await room.waitForProjector('the correct answer', /9\s✓\scorrect/)
+
+      await askPrepared(teacher, 2)
+      await press(student, '<b>Tea</b>')
+      await room.waitForProjector('the answer', '1 of 1 have answered')
+      await press(teacher, 'Show the results')
+      expect(await audit(teacher, 'the results of a prepared question')).toEqual([])
+    }))
+
+  it('can be typed on the spot, with every refusal and the next step on screen', () =>
+    report('own question', async () => {
+      await teacher.setViewportSize({ width: 1366, height: 768 })
+      await teacher.getByText('Your own question').click()
+      await teacher.getByLabel('Question', { exact: true }).fill('Why 3f + 1?')
+      const answers = teacher.getByLabel('Answers, one per line')
+      await answers.fill(`${'Quorums overlap. '.repeat(10)}\nHabit`)
+      await press(teacher, 'Ask the class')
+      expect(await teacher.getByText('Shorten it to 120.').evaluate(isOnScreen)).toBe(true)
+
+      await answers.fill('*Quorums overlap\nHabit')
+      await press(teacher, 'Ask the class')
+      expect(await teacher.getByRole('button', { name: 'Show the results' }).evaluate(isOnScreen)).toBe(true)
+      await press(student, 'Quorums overlap')
+      await room.waitForProjector('the answer', '1 of 1 have answered')
+
+      await teacher.route('**/api/class', route => route.abort())
+      await press(teacher, 'End the class')
+      expect(await teacher.getByText('The class did not respond.').evaluate(isOnScreen)).toBe(true)
+      await teacher.unrouteAll()
+    }))
+
+  it('count in the summary and the CSV file', () =>
+    report('scores', async () => {
+      await press(teacher, 'End the class')
+      await student.getByText('I answered 1 of 2 scored questions correctly.').waitFor()
+      expect(await downloadResults(teacher)).toContain(
+        '"Maya",3,1,2,"10","9","incorrect","<b>Tea</b>",,"not scored","Quorums overlap","Quorums overlap","correct"\r\n'
+      )
+    }))
+
+  it('stay for the next class, which a student joins under the same name', () =>
+    report('next class', async () => {
+      await press(teacher, 'Next class')
+      await press(teacher, 'Open a new room')
+      await remote.getByText('0 of 7 asked').waitFor()
+      await press(student, 'Join the new room')
+      await room.waitForProjector('the student’s name', 'Maya')
+      await student.getByRole('button', { name: 'Change my name' }).waitFor()
+    }))
+})

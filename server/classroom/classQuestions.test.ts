@@ -1,0 +1,127 @@
+import { beforeEach, describe, expect, it } from 'vitest'
+import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS } from '../../src/bridge/classQuestions'
+import type { ClassUpdate, OwnQuestion, TeacherCommand } from '../../src/bridge/classroom'
+import { classMessageHash } from '../../src/core/classroom/classSigning'
+import { toHex } from '../../src/core/encoding/bytes'
+import { signerAt } from '../../src/core/testing/network'
+import { ClassHost } from '../../src/node/runtime/classroom/classHost'
+import { parseClassRecord } from '../../src/node/runtime/classroom/classRecord'
+import { FakeNode } from '../testing/fakeNode'
+
+const QUORUM: OwnQuestion = { text: 'How many?', options: ['Five', 'Four'], correct: 0 }
+const POLL: OwnQuestion = { text: 'Tea?', options: ['Yes', 'No'], correct: null }
+const DAY_MS = 86_400_000
+const node = new FakeNode()
+let host: ClassHost
+let [now, savedText] = [0, '']
+
+/** Starts the class host. Calling it again simulates a restart. */
+function start(): void {
+  host = new ClassHost({
+    node: () => node,
+    controls: () => null,
+    isTeacher: secret => secret === 'secret',
+    address: () => '',
+    now: () => now,
+    every: () => () => undefined,
+    draw: () => 0,
+    token: () => 'token',
+    file: {
+      read: () => parseClassRecord(savedText).value ?? null,
+      write: record => (savedText = JSON.stringify({ version: 1, ...record }))
+    },
+    next: async () => undefined
+  })
+}
+
+async function post(body: object): Promise<ClassUpdate & { code?: string }> {
+  return (await host.answer({ ask: 'words', text: JSON.stringify(body) }, node)).body as ClassUpdate
+}
+const teach = (command?: TeacherCommand) => post({ teacher: 'secret', do: command })
+const ask = (question: OwnQuestion) => teach({ kind: 'ask', about: null, ...question })
+const askedMarks = async () => (await teach()).prepared!.questions.map(({ isAsked }) => isAsked)
+
+function greet() {
+  const [student, text] = [signerAt(2), JSON.stringify({ at: ++now, name: 'Anna' })]
+  const signature = toHex(student.sign(classMessageHash(node.networkId, text)))
+  return post({ text, publicKey: toHex(student.publicKey), signature })
+}
+
+beforeEach(async () => {
+  ;[now, savedText] = [DAY_MS, '']
+  start()
+  await teach({ kind: 'prepare', questions: [QUORUM, POLL] })
+})
+
+describe('prepared questions', () => {
+  it('are marked as asked over a restart and an edit', async () => {
+    await ask(POLL)
+    start()
+    expect(await askedMarks()).toEqual([false, true])
+    await teach({ kind: 'prepare', questions: [POLL, QUORUM] })
+    expect(await askedMarks()).toEqual([true, false])
+  })
+
+  it('outlast the class, and count as unasked in the next', async () => {
+    await ask(POLL)
+    await teach({ kind: 'next' })
+    expect(await askedMarks()).toEqual([false, false])
+    await ask(POLL)
+    now += DAY_MS
+    start()
+    expect(await askedMarks()).toEqual([false, false])
+  })
+
+  it('are sent again only after a change', async () => {
+    const poll = { teacher: 'secret', preparedSince: (await teach()).prepared!.serial }
+    expect((await post(poll)).prepared).toBeUndefined()
+    await ask(POLL)
+    expect((await post(poll)).prepared).toBeDefined()
+  })
+
+  it('can arrive in parts', async () => {
+    const { prepared } = await teach({ kind: 'prepare', from: 1, questions: [QUORUM, POLL] })
+    expect(prepared!.questions).toMatchObject([QUORUM, QUORUM, POLL])
+  })
+
+  it.each([
+    { questions: [POLL, { ...QUORUM, correct: 2 }] },
+    { questions: [{ ...POLL, options: ['a', 'b'.repeat(MAX_OPTION_LENGTH + 1)] }] },
+    { questions: Array.from({ length: MAX_PREPARED_QUESTIONS + 1 }, () => POLL) },
+    { questions: [POLL], from: 3 }
+  ])('stay as they were after the invalid list %#', async list => {
+    expect((await teach({ kind: 'prepare', ...list })).code).toBe('bad-question')
+    expect((await teach()).prepared!.questions).toMatchObject([QUORUM, POLL])
+  })
+})
+
+describe('the correct answer', () => {
+  it('reaches no student, projector or replay before the reveal, even after the class had ended', async () => {
+    await teach({ kind: 'end', back: false })
+    const question = (await ask(QUORUM)).board!.question!.id
+    const replies = [
+      await greet(),
+      await post({ token: 'token', answer: { question, option: 0 } }),
+      await host.answer({ ask: 'board', since: 0, wall: true }, node),
+      await host.answer({ ask: 'past', after: 0 }, node)
+    ]
+    expect(JSON.stringify(replies)).not.toMatch(/correct|prepared|score|Tea/)
+    await teach({ kind: 'reveal' })
+    expect((await post({ token: 'token' })).board!.question).toMatchObject({ counts: [1, 0], correct: 0 })
+  })
+
+  it('survives a restart with its open question, and scores it without a reveal', async () => {
+    const question = (await ask(QUORUM)).board!.question!.id
+    start()
+    await greet()
+    await post({ token: 'token', answer: { question, option: 0 } })
+    await ask(POLL)
+    await teach({ kind: 'end', back: false })
+    expect((await post({ token: 'token' })).score).toEqual({ right: 1, all: 1 })
+  })
+})
+
+it('enlarges the join code until the lesson goes on', async () => {
+  expect((await teach({ kind: 'invite', back: false })).board!.showsJoinCode).toBe(true)
+  expect((await ask(POLL)).board!.showsJoinCode).toBeUndefined()
+})

@@ -1,0 +1,110 @@
+<script lang="ts">
+  import { tick } from 'svelte'
+  import type { OwnQuestion, PreparedList } from '../../../../bridge/classroom'
+  import { questionText as q } from '../../../i18n/questions'
+  import type { ClassClient } from '../classClient.svelte'
+  import { letterOf } from './letterOf'
+  import QuestionEditor from './QuestionEditor.svelte'
+
+  interface Props {
+    client: ClassClient
+    questions: PreparedList['questions']
+    onask: (question: OwnQuestion) => void
+  }
+  /** The teacher's prepared questions, each with a button that asks it, or the editor of their text. */
+  let { client, questions, onask }: Props = $props()
+  const p = q.prepared
+  let isEditing = $state(false)
+  let editButton = $state<HTMLButtonElement>()
+  const asked = $derived(questions.filter(({ isAsked }) => isAsked).length)
+
+  async function closeEditor() {
+    isEditing = false
+    await tick()
+    editButton?.focus()
+  }
+</script>
+
+<details class="card">
+  <summary>
+    <strong>{p.title}</strong>
+    {#if questions.length > 0}<span class="small muted">{p.progress(asked, questions.length)}</span>{/if}
+  </summary>
+  {#if isEditing || questions.length === 0}
+    <!-- Typing keeps the editor open while the first questions arrive, from it or from another device. -->
+    <div class="stack wide" oninput={() => (isEditing = true)}>
+      {#if questions.length === 0}<p>{p.none}</p>{/if}
+      <QuestionEditor {client} saved={questions} onclose={closeEditor} />
+    </div>
+  {:else}
+    <p>
+      <button class="button" type="button" bind:this={editButton} onclick={() => (isEditing = true)}>{p.edit}</button>
+    </p>
+    <ol>
+      {#each questions as question, i (i)}
+        {@const { correct, isAsked, options, text } = question}
+        <li class={{ isAsked }}>
+          <div>
+            <p>
+              <strong>{i + 1}. <bdi>{text}</bdi></strong>{#if isAsked}&ensp;<span class="small tag">{p.asked}</span
+                >{/if}
+            </p>
+            <p class="small muted options">
+              {#each options as option, k (k)}
+                <span class={{ good: k === correct }}
+                  >{letterOf(k)}) <bdi>{option}</bdi>{#if k === correct}&nbsp;✓&nbsp;{p.correct}{/if}</span
+                >
+              {/each}
+            </p>
+          </div>
+          <button
+            class="button"
+            type="button"
+            aria-label={isAsked ? p.askNumberAgain(i + 1) : p.askNumber(i + 1)}
+            disabled={client.board?.experiment !== null}
+            onclick={() => onask(question)}>{isAsked ? p.askAgain : p.ask}</button
+          >
+        </li>
+      {/each}
+    </ol>
+  {/if}
+</details>
+
+<style>
+  summary span {
+    margin-inline-start: var(--gap-2);
+  }
+  ol {
+    margin-top: var(--gap-3);
+  }
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: var(--gap-3);
+    align-items: center;
+    padding-block: var(--gap-2);
+    border-top: 1px solid var(--line);
+    overflow-wrap: anywhere;
+  }
+  li p {
+    max-width: none;
+  }
+  .isAsked strong {
+    color: var(--muted);
+  }
+  .tag {
+    padding-inline: 0.5em;
+    border: 1px solid var(--edge);
+    border-radius: 99px;
+    white-space: nowrap;
+  }
+  .options {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--gap-4);
+  }
+  .good {
+    color: var(--good);
+    font-weight: 650;
+  }
+</style>

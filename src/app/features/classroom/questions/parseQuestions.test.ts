@@ -1,0 +1,143 @@
+import { describe, expect, it } from 'vitest'
+import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS, MAX_QUESTION_LENGTH } from '../../../../bridge/classQuestions'
+import { formatQuestions, MAX_QUESTIONS_TEXT_LENGTH, parseQuestion, parseQuestions } from './parseQuestions'
+
+const QUIZ = [
+  { text: 'How many?', options: ['Two', 'Three', 'Four'], correct: 1 },
+  { text: 'Tea or coffee?', options: ['Tea', 'Coffee'], correct: null }
+]
+/** A bar stands for a line break. */
+const parse = (text: string) => parseQuestions(text.replaceAll('|', '\n'))
+/** Writes each question on one line, with its correct answer in angle brackets. */
+function read(text: string): string[] {
+  const { problems, questions } = parse(text)
+  expect(problems).toEqual([])
+  return questions.map(({ correct, options, text: question }) =>
+    [question, ...options.map((option, i) => (i === correct ? `<${option}>` : option))].join('|')
+  )
+}
+
+describe('parseQuestions', () => {
+  it.each([
+    ['plain lines', 'How many?|Two|*Three|Four||Tea or coffee?|Tea|Coffee'],
+    ['no blank lines', 'How many?|Two|Three *|Four|Tea or coffee?|Tea|Coffee'],
+    ['many blank lines', '||How many?||Two|Three*|Four||||Tea or coffee?||Tea|Coffee||'],
+    ['double spacing', 'How many?||Two||* Three||Four||Tea or coffee?||Tea||Coffee'],
+    ['numbers and letters', '1. How many?|a) Two|*b) Three|c) Four|2. Tea or coffee?|a) Tea|b) Coffee'],
+    ['no space after a label', '1.How many?|A.Two|B.*Three|C.Four|2)Tea or coffee?|a)Tea|b)Coffee'],
+    ['Aiken', 'How many?|A. Two|B. Three|C. Four|ANSWER: B|Tea or coffee?|A. Tea|B. Coffee'],
+    [
+      'a key after a blank line',
+      'Q1: How many?|A: Two|B: Three|C: Four||Correct answer: b)||Q2 Tea or coffee?|Tea|Coffee'
+    ],
+    ['a key with the text', 'Q: How many?|Two|Three|Four|Answer: three.|Question: Tea or coffee?|Tea|Coffee'],
+    [
+      'a key that repeats the answer',
+      'How many?|A - Two|B - Three|C - Four|Answer - B) Three|Tea or coffee?|Tea|Coffee'
+    ],
+    ['a key with a position', 'How many?|- Two|- Three|- Four|Answer: 2|Tea or coffee?|- Tea|- Coffee'],
+    ['a letter for unlettered answers', 'How many?|Two|Three|Four|Answer B|Tea or coffee?|Tea|Coffee'],
+    ['numbers on lines of their own', 'Question 1|How many?|Two|✓ Three|Four|2.|Tea or coffee?|Tea|Coffee'],
+    ['numbered answers', '1. How many?|1) Two|2) Three (correct)|3) Four|2. Tea or coffee?|1) Tea|2) Coffee'],
+    ['bullets', 'How many?|• Two|• Three ✔️|• Four|Tea or coffee?|-Tea|-Coffee'],
+    ['asterisks as bullets', 'How many?|* Two|* Three [Correct]|* Four||Tea or coffee?|* Tea|* Coffee'],
+    ['check boxes', '## How many?|- [ ] Two|- [X] Three|- [ ] Four|## Tea or coffee?|[] Tea|[] Coffee'],
+    ['bold type', '**1. How many?**|- Two|- **Three**|- Four|---|**Tea or coffee?**|- Tea|- Coffee'],
+    ['a bold key', '1. **How many?**|A) Two|B) Three|C) Four|**Answer:** B||2. Tea or coffee?|A) Tea|B) Coffee'],
+    ['a nested list', '- How many?|  - Two|  - Three <- correct|  - Four|- Tea or coffee?|  - Tea|  - Coffee'],
+    ['Roman numerals', 'How many?|i. Two|ii. *Three*|iii. Four|Tea or coffee?|(i) Tea|(ii) Coffee'],
+    ['answers on one line', 'How many? a) Two *b) Three c) Four|Tea or coffee?|(a) Tea (b) Coffee'],
+    ['Windows line ends', '\ufeffHow many?\r\nTwo \r\n*Three\r\nFour\r\n \r\nTea or coffee?\r\nTea\r\nCoffee\r\n'],
+    ['Word', '1.\tHow\u00a0many?\v(a)\tTwo|(b)\tThree – correct|© Four|2.\tTea or coffee?|\uf0b7\tTea|o\tCof\u00adfee']
+  ])('reads %s', (_, text) => {
+    expect(parse(text)).toEqual({ questions: QUIZ, problems: [], skipped: [] })
+  })
+
+  it.each([
+    'Which number?|-1|2.5|<3:1>|1/3',
+    'Who wrote it?|B. Liskov|<L. Lamport>',
+    'Which holds?|n - f|<2 * f + 1>|f(x)|e.g. none',
+    'The chain is safe.|<True>|False',
+    'Is it “final”?|It’s final — always|<Who knows?>',
+    'Is it right?|Correct|<Incorrect>',
+    '3f + 1 is how many?|4|<7>',
+    '法定人数是多少？|三|<四>'
+  ])('keeps the text of %j', text => {
+    expect(read(text.replace('<', '*').replace('>', ''))).toEqual([text])
+  })
+
+  it('takes an asterisk at the end for text if another mark names the answer', () => {
+    expect(read('Which search?|A*|BFS|Answer: BFS||Which grade?|A*|B ✓')).toEqual([
+      'Which search?|A*|<BFS>',
+      'Which grade?|A*|<B>'
+    ])
+  })
+
+  it('separates questions without a question mark', () => {
+    expect(read('A quorum is|- half|- more *|Forks are|- rare|- common||Blocks are|big|small')).toEqual([
+      'A quorum is|half|<more>',
+      'Forks are|rare|common',
+      'Blocks are|big|small'
+    ])
+  })
+
+  it('joins wrapped lines', () => {
+    expect(
+      read('1. Seven vote.|How many|are needed?|a) More than|Two thirds|b) All of|them *|2. Why?|a) So|b) No')
+    ).toEqual(['Seven vote. How many are needed?|More than Two thirds|<All of them>', 'Why?|So|No'])
+  })
+
+  it('leaves out headings and remarks, and says which', () => {
+    const text = 'Week 3||1. How many?|Two|*Three|Four|Explanation: 2f + 1||Part two|2. Tea or coffee?|Tea|Coffee'
+    expect(parse(text)).toEqual({ questions: QUIZ, problems: [], skipped: [1, 7, 9] })
+  })
+
+  it('finds no questions in blank text', () => {
+    expect(parse(' |\t|')).toEqual({ questions: [], problems: [], skipped: [] })
+  })
+
+  it.each([
+    ['too-few-answers', 1, 'Just some notes'],
+    ['too-few-answers', 1, 'Why?||How?|So|No'],
+    ['too-few-answers', 5, 'Why?|So|No||How?|So'],
+    ['too-few-answers', 4, 'Why?|a) So|b) No|Maybe||How?|So|No'],
+    ['too-few-answers', 5, 'Why?|So|No|Answer: A|Answer: B|1. How?|So|No'],
+    ['too-many-answers', 1, 'Why?|1|2|3|4|5|6|7'],
+    ['question-too-long', 2, `|${'x'.repeat(MAX_QUESTION_LENGTH)}?|So|No`],
+    ['answer-too-long', 3, `Why?|So|${'x'.repeat(MAX_OPTION_LENGTH + 1)}`],
+    ['several-correct', 1, 'Why?|*So|*No|Maybe'],
+    ['several-correct', 1, 'Why?|*So|No|Answer: B'],
+    ['several-correct', 4, 'Why?|a) So|b) No|Answer: A and B'],
+    ['unknown-key', 4, 'Why?|a) So|b) No|Answer: C'],
+    ['unknown-key', 4, 'How many?|3|4|Answer: 2'],
+    ['unknown-key', 4, 'How many?|1. 2|2. 3|Answer: 2'],
+    ['too-many-questions', 3 * MAX_PREPARED_QUESTIONS + 1, 'Why?|So|No|'.repeat(MAX_PREPARED_QUESTIONS + 1)],
+    ['line-too-long', 2, `Why?|${'* '.repeat(5000)}x`],
+    ['text-too-long', 1, '|'.repeat(MAX_QUESTIONS_TEXT_LENGTH + 1)]
+  ])('reports %s in line %i', (code, line, text) => {
+    expect(parse(text).problems).toMatchObject([{ code, line }])
+  })
+})
+
+describe('parseQuestion', () => {
+  it('reads the same marks, and takes every line for an answer', () => {
+    expect(parseQuestion(' 1. Why? ', 'a) Why not?\n\nb) So *\nc) No')).toEqual({
+      text: '1. Why?',
+      options: ['Why not?', 'So', 'No'],
+      correct: 1
+    })
+  })
+
+  it('reports a blank question', () => {
+    expect(parseQuestion(' ', 'So\nNo')).toMatchObject({ code: 'no-question' })
+  })
+})
+
+it('reads back the questions that it has written', () => {
+  const questions = [
+    ...QUIZ,
+    { text: '2. Note: pick one', options: ['A*', 'B. Liskov', '- 1', 'Why?', 'Answer: B', '1. First'], correct: 0 },
+    { text: 'Is it (a) safe or (b) live?', options: ['Only (a) holds', 'Both (a) and (b) hold'], correct: 1 }
+  ]
+  expect(parseQuestions(formatQuestions(questions))).toEqual({ questions, problems: [], skipped: [] })
+})
