@@ -1,13 +1,11 @@
 import type { MessageStream } from '@libp2p/interface'
 import { concat } from '../../core/encoding/bytes'
+import { afterThisTask } from './afterThisTask'
 
 /** The most bytes that wait on one connection. Above this, the cost of a write lies in its bytes. */
 export const MAX_COALESCED_BYTES = 16 * 1024
 /** The type, in a yamux header's second byte, of the last frame before the connection closes. */
 const GO_AWAY = 3
-
-/** Runs a function after the current task. Node first also reads the other sockets that have data. */
-const afterThisTask = (globalThis as { setImmediate?: (run: () => void) => unknown }).setImmediate ?? setTimeout
 
 /** The flush function of each connection that has frames waiting. */
 const waiting = new Set<() => void>()

@@ -2,6 +2,7 @@
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { concat } from '../../core/encoding/bytes'
 import type { Feed, PeerId, PeerLink, Topic } from '../../node/ports'
+import { afterThisTask } from './afterThisTask'
 import { decodeFeedFrame, encodeFeedFrame, trySend } from './feedFrames'
 import { asError, closeStream, readFrames } from './frames'
 import {
@@ -57,7 +58,7 @@ export class FeedServer {
   readonly #newest = new Map<Feed, Broadcast>()
   /** The frames that wait for their follower's turn in the fan-out. */
   readonly #outboxes = new Map<Follower, Uint8Array[]>()
-  #fanOutTimer: ReturnType<typeof setTimeout> | undefined
+  #isFanningOut = false
   #audience = 1
   #status: { key: string; serving: Uint8Array; notServing: Uint8Array } | null = null
   #links: readonly PeerLink[] | null = null
@@ -107,7 +108,6 @@ export class FeedServer {
   }
 
   stop(): void {
-    clearTimeout(this.#fanOutTimer)
     this.#followers.clear()
     this.#outboxes.clear()
     this.#links = null
@@ -228,7 +228,8 @@ export class FeedServer {
     const outbox = this.#outboxes.get(follower)
     if (outbox === undefined) this.#outboxes.set(follower, [frame])
     else outbox.push(frame)
-    this.#fanOutTimer ??= setTimeout(() => this.#fanOut(), 0)
+    if (!this.#isFanningOut) afterThisTask(() => this.#fanOut())
+    this.#isFanningOut = true
   }
 
   /**
@@ -246,7 +247,8 @@ export class FeedServer {
         this.#drop(follower, 'the follower reads too slowly')
       else trySend(follower.stream, bytes)
     }
-    this.#fanOutTimer = this.#outboxes.size === 0 ? undefined : setTimeout(() => this.#fanOut(), 0)
+    this.#isFanningOut = this.#outboxes.size > 0
+    if (this.#isFanningOut) afterThisTask(() => this.#fanOut())
   }
 
   /** Ends the whole connection, so that the follower dials again and fetches what it has missed. */

@@ -1,3 +1,4 @@
+import { afterThisTask } from './afterThisTask'
 import { MAX_FOLLOWER_REQUESTS, MAX_QUEUED_FOLLOWER_REQUESTS } from './limits'
 
 /**
@@ -25,7 +26,7 @@ export class RequestQueue {
       else {
         this.#waiting.delete(next)
         // A new task lets the committee's messages pass a long queue.
-        setTimeout(next, 0)
+        afterThisTask(next)
       }
     }
   }
