@@ -23,7 +23,14 @@ import { forwardToAll } from './gossipForwarding'
 import { GossipRouter } from './gossipRouter'
 import { IceServerCache, serveIceServers } from './iceServerExchange'
 import type { IceServer } from './iceServerExchange'
-import { GOSSIP_DRAIN_TICKS, MAX_FOLLOWERS, MAX_GOSSIP_BYTES, PRESENCE_BATCH_MS, UPKEEP_INTERVAL_MS } from './limits'
+import {
+  GOSSIP_DRAIN_TICKS,
+  MAX_FOLLOWERS,
+  MAX_GOSSIP_BYTES,
+  PRESENCE_BATCH_MS,
+  SLEEP_GAP_MS,
+  UPKEEP_INTERVAL_MS
+} from './limits'
 import { LinkList } from './linkList'
 import { connectionsByPeer, LinkManager, transportOf } from './linkManager'
 import { PeerDirectory } from './peerDirectory'
@@ -94,6 +101,7 @@ export class Libp2pNetwork implements Network {
   #cut: ReadonlySet<PeerId> = new Set()
   #handlers: NetworkHandlers | null = null
   #ticksAsFollower = 0
+  #tickedAt = Infinity
 
   /** @throws if a relay address is invalid */
   constructor(parts: NodeParts, init: Libp2pNetworkInit) {
@@ -404,6 +412,8 @@ export class Libp2pNetwork implements Network {
 
   /** Does the periodic work, including all that grows with the number of followers. */
   #tick(): void {
+    if (Date.now() - this.#tickedAt > SLEEP_GAP_MS) this.#relays.checkAfterSleep()
+    this.#tickedAt = Date.now()
     this.#feeds.tick()
     this.#followers.tick()
     this.#upkeep()

@@ -253,6 +253,10 @@ export const MIN_RELAY_BACKOFF_MS = 500
  * seconds, and dial a dead one only thirty times per minute.
  */
 export const MAX_RELAY_BACKOFF_MS = 2_000
+/** How long a tab waits for its server's `/healthz` before it dials regardless. */
+export const SERVER_PROBE_TIMEOUT_MS = 3_000
+/** A gap of this length between two ticks means that the device has slept, and its links may be dead. */
+export const SLEEP_GAP_MS = 10_000
 /**
  * How long gossip waits before using a new relayed link. A direct link usually replaces it within a
  * second, and waiting avoids having to move the stream.
@@ -287,7 +291,7 @@ export const ACTIVE_PEER_PING_INTERVAL_MS = 30_000
 export const PING_TIMEOUT_MS = 15_000
 /**
  * The shorter ping timeout that applies once a peer has disappeared from a connected relay's peer
- * list.
+ * list, and to a relay after this device has slept.
  */
 export const LIVENESS_TIMEOUT_MS = 4_000
 /**

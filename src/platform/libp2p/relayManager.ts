@@ -8,6 +8,7 @@ import type { ServerStatus } from './feedFrames'
 import { asError } from './frames'
 import {
   FULL_SERVER_RETRY_MS,
+  LIVENESS_TIMEOUT_MS,
   MAX_DIAL_BACKOFF_MS,
   MAX_FOLLOWERS,
   MAX_RELAY_BACKOFF_MS,
@@ -18,8 +19,10 @@ import {
   RELAY_DIAL_TIMEOUT_MS
 } from './limits'
 import { transportOf } from './linkManager'
+import { isAlive } from './livenessMonitor'
 import type { Directory } from './peerDirectory'
 import { emptyDirectory, followDirectory, parseRelayLines } from './peerDirectory'
+import { isKnownToBeAway } from './serverProbe'
 
 /**
  * Makes a circuit relay reservation, so that other peers can reach this node through the relay. The
@@ -59,6 +62,8 @@ interface Relay {
   feedStatus: ServerStatus | null
   /** Whether the relay has refused this node a feed. A node that follows another does without it. */
   hasRefusedFeed: boolean
+  /** Whether the last dial failed, as opposed to a connection that was lost. */
+  hasFailedDial: boolean
   backoff: Backoff
   busy: boolean
 }
@@ -74,6 +79,7 @@ const newRelay = (addresses: Multiaddr[], isDiscovered: boolean): Relay => ({
   directory: emptyDirectory(),
   feedStatus: null,
   hasRefusedFeed: false,
+  hasFailedDial: false,
   backoff: new Backoff(MIN_RELAY_BACKOFF_MS, isDiscovered ? MAX_DIAL_BACKOFF_MS : MAX_RELAY_BACKOFF_MS),
   busy: false
 })
@@ -117,6 +123,25 @@ export class RelayManager {
   /** Lets all relays be dialled without delay. */
   resetBackoff(): void {
     for (const { backoff } of this.#relays) backoff.recordSuccess()
+  }
+
+  /**
+   * Replaces the connections that ended while this device slept. A socket whose end was never
+   * announced looks open, and would otherwise be kept until the server has been silent for 20 s.
+   */
+  checkAfterSleep(): void {
+    for (const { backoff, connection, hasRefusedFeed } of this.#relays) {
+      if (hasRefusedFeed) continue
+      backoff.recordSuccess()
+      if (connection === null) continue
+      void isAlive(connection, LIVENESS_TIMEOUT_MS).then(hasAnswered => {
+        if (hasAnswered) return
+        // The first call records the loss, and the second dials without the usual delay.
+        this.#init.onChange()
+        backoff.recordSuccess()
+        this.#init.onChange()
+      })
+    }
   }
 
   /**
@@ -246,13 +271,16 @@ export class RelayManager {
     const audience = this.#init.feeds.wanted === null ? 0 : Math.min(MAX_FOLLOWERS, relay.feedStatus?.audience ?? 0)
     const spreadMs = audience * REDIAL_SPREAD_MS_PER_FOLLOWER
     try {
+      if (relay.hasFailedDial && (await isKnownToBeAway(relay.addresses[0]!))) throw new Error(relay.error ?? '')
       const connection = await this.#libp2p.dial(relay.addresses[0]!, {
         signal: AbortSignal.timeout(RELAY_DIAL_TIMEOUT_MS + spreadMs)
       })
+      relay.hasFailedDial = false
       const same = this.#relays.find(other => other.connection?.remotePeer.equals(connection.remotePeer) === true)
       if (same !== undefined) return this.#merge(relay, same)
       Object.assign(relay, { connection, peer: connection.remotePeer.toString() })
     } catch (error) {
+      relay.hasFailedDial = true
       this.#markFailed(relay, asError(error).message, Date.now(), Math.random() * spreadMs)
       relay.addresses.push(relay.addresses.shift()!)
     } finally {
