@@ -162,6 +162,7 @@ export async function startServer(
   const front = new FrontServer({
     files,
     gate,
+    hasClass: () => opened !== null && classroom.isRunning(opened.node),
     handler: createHttpApi({
       node,
       metrics,

@@ -14,6 +14,10 @@ export interface WireMeter {
   /** Returns the WebSocket bytes sent by the server since the start or the last `reset`. */
   bytes(): number
   reset(): void
+  /** Returns the bytes of all other responses, with their headers. */
+  httpBytes(): number
+  /** Returns the paths of all GET requests. */
+  requests(): string[]
   stop(): Promise<void>
 }
 
@@ -23,6 +27,8 @@ export interface WireMeter {
  */
 export async function startWireMeter(port: number): Promise<WireMeter> {
   let bytes = 0
+  let httpBytes = 0
+  const requests: string[] = []
   const open = new Set<Socket>()
   const server = createServer(client => {
     const upstream = connect(port, '127.0.0.1')
@@ -30,10 +36,12 @@ export async function startWireMeter(port: number): Promise<WireMeter> {
     client.on('data', (chunk: Buffer) => {
       // A connection can carry several HTTP requests, but it stays a WebSocket once it is upgraded.
       if (!isWebSocket) isWebSocket = /\r\nupgrade: websocket\r\n/i.test(chunk.toString('latin1'))
+      if (!isWebSocket) requests.push(...(/(?<=^GET )\S+/.exec(chunk.toString('latin1')) ?? []))
       upstream.write(chunk)
     })
     upstream.on('data', (chunk: Buffer) => {
       if (isWebSocket) bytes += chunk.length
+      else httpBytes += chunk.length
       client.write(chunk)
     })
     for (const [one, other] of [
@@ -55,6 +63,8 @@ export async function startWireMeter(port: number): Promise<WireMeter> {
   return {
     url: `http://127.0.0.1:${own}`,
     bytes: () => bytes,
+    httpBytes: () => httpBytes,
+    requests: () => requests,
     reset: () => {
       bytes = 0
     },

@@ -14,11 +14,13 @@ import { ClassHost, MAX_MESSAGE_LENGTH, BODY_TOO_LARGE } from '../../src/node/ru
 import type { ClassInit } from '../../src/node/runtime/classroom/classHost'
 import { errorReply, INTERNAL_ERROR, parseJsonObject } from '../../src/node/runtime/classroom/classMessages'
 import type { AdvertisedAddress } from '../address/advertisedAddress'
+import { BodyPart } from '../http/compression'
 import { CLASS_PATH } from '../http/endpoints'
 import type { ServerNode } from '../node/serverNode'
 import { readRequestBody } from '../http/requestBody'
-import { sendJson, sendJsonArray } from '../http/responses'
+import { sendJson, sendJsonArray, sendParts } from '../http/responses'
 import { isTeacher } from './teacherSecret'
+import { updateParts } from './updateParts'
 
 /**
  * Length of the session token that identifies a student's page. It is long enough to be
@@ -97,6 +99,7 @@ export class ClassService {
     const pageUrl = String(request.headers[PAGE_URL_HEADER] ?? '')
     const { body, status } = call === null ? BODY_TOO_LARGE : await this.#answerPage(call, pageUrl, node)
     if (call?.ask === 'past') return sendJsonArray(request, response, (body as ClassFrame[]).map(encodedFrame))
+    if (status === 200) return sendParts(request, response, status, updateParts(body as ClassUpdate))
     // Close the connection after an oversized body, or its unread part would be parsed as the next
     // request.
     sendJson(request, response, status, body, call === null ? { connection: 'close' } : {})
@@ -129,13 +132,13 @@ export class ClassService {
   }
 }
 
-const encodedFrames = new WeakMap<ClassFrame, Buffer>()
+const encodedFrames = new WeakMap<ClassFrame, BodyPart>()
 
 /** Encodes each frame of the history once, so that all responses share its bytes. */
-function encodedFrame(frame: ClassFrame): Buffer {
-  const bytes = encodedFrames.get(frame) ?? Buffer.from(JSON.stringify(frame))
-  encodedFrames.set(frame, bytes)
-  return bytes
+function encodedFrame(frame: ClassFrame): BodyPart {
+  const part = encodedFrames.get(frame) ?? new BodyPart(JSON.stringify(frame))
+  encodedFrames.set(frame, part)
+  return part
 }
 
 /**

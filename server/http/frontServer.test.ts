@@ -6,17 +6,19 @@ import { connect, createServer, Server } from 'node:net'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { gunzipSync } from 'node:zlib'
+import { brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { FrontServer } from './frontServer'
 import { StartError } from '../cli/startError'
 import { RelayGate } from './relayGate'
+import { sendJson } from './responses'
 import { loadStaticFiles } from './staticFiles'
 
 const SCRIPT = 'console.log("quorum");'.repeat(100)
 let root = ''
 let port = 0
+let hasClass = false
 let server: FrontServer
 
 beforeAll(async () => {
@@ -25,18 +27,25 @@ beforeAll(async () => {
   await mkdir(join(dist, 'assets'), { recursive: true })
   await mkdir(join(dist, '.vite'))
   await writeFile(join(root, 'secret.txt'), 'secret')
-  await writeFile(join(dist, 'index.html'), '<!doctype html><title>Quorumble</title>')
+  await writeFile(join(dist, 'index.html'), '<!doctype html><html><title>Quorumble</title>')
   await writeFile(join(dist, 'embed.html'), '<!doctype html><title>Quorumble lab</title>')
   await writeFile(join(dist, 'assets', 'index-B2xYz_9a.js'), SCRIPT)
+  await writeFile(join(dist, 'assets', 'node.worker-B2xYz_9a.js'), SCRIPT)
   await writeFile(join(dist, 'assets', 'core-Qwertz12.wasm'), Buffer.alloc(2000))
   await writeFile(join(dist, '.vite', 'manifest.json'), '{}')
   // Windows allows links to files only with special rights.
   if (process.platform !== 'win32') await symlink(join(root, 'secret.txt'), join(dist, 'link.txt'))
-  const handler: ConstructorParameters<typeof FrontServer>[0]['handler'] = async (_, __, path) => {
+  const handler: ConstructorParameters<typeof FrontServer>[0]['handler'] = async (request, response, path) => {
     if (path === '/throws') throw new Error('a bug')
-    return false
+    if (path === '/json') sendJson(request, response, 200, { SCRIPT })
+    return path === '/json'
   }
-  server = new FrontServer({ files: await loadStaticFiles(dist), handler, gate: new RelayGate(() => null) })
+  server = new FrontServer({
+    files: await loadStaticFiles(dist),
+    handler,
+    gate: new RelayGate(() => null),
+    hasClass: () => hasClass
+  })
   port = await server.listen('127.0.0.1', 0)
 })
 afterAll(async () => {
@@ -119,7 +128,9 @@ describe('FrontServer: static files', () => {
   })
 
   it('compresses with gzip only if the client accepts it', async () => {
-    const gzipped = await rawRequest('/assets/index-B2xYz_9a.js', { headers: { 'accept-encoding': 'br, gzip;q=0.8' } })
+    const gzipped = await rawRequest('/assets/index-B2xYz_9a.js', {
+      headers: { 'accept-encoding': 'br;q=0, gzip;q=0.8' }
+    })
     expect(gzipped.headers['content-encoding']).toBe('gzip')
     expect(gzipped.body.length).toBeLessThan(SCRIPT.length / 5)
     expect(gunzipSync(gzipped.body).toString()).toBe(SCRIPT)
@@ -128,6 +139,43 @@ describe('FrontServer: static files', () => {
     expect(plain.body.toString()).toBe(SCRIPT)
     expect(plain.headers.etag).not.toBe(gzipped.headers.etag)
     expect(plain.headers.vary).toBe('accept-encoding')
+  })
+
+  it('prefers Brotli, which has its own ETag', async () => {
+    const get = (encodings: string, etag = '') =>
+      rawRequest('/assets/index-B2xYz_9a.js', { headers: { 'accept-encoding': encodings, 'if-none-match': etag } })
+    const { headers, body } = await get('gzip, deflate, br, zstd')
+    expect([headers['content-encoding'], brotliDecompressSync(body).toString()]).toEqual(['br', SCRIPT])
+    expect([(await get('br', headers.etag)).status, (await get('gzip', headers.etag)).status]).toEqual([304, 200])
+  })
+
+  it('gives a worker the page’s policy, and a script that the page imports no permissions of its own', async () => {
+    const policyOf = async (path: string) => (await rawRequest(path)).headers['content-security-policy']
+    expect(await policyOf('/assets/node.worker-B2xYz_9a.js')).toContain("script-src 'self' 'wasm-unsafe-eval'")
+    expect(await policyOf('/assets/index-B2xYz_9a.js')).toBe("default-src 'none'")
+  })
+
+  it('marks the page while a class is running, and does not let a cached copy hide that', async () => {
+    const before = await rawRequest('/')
+    hasClass = true
+    onTestFinished(() => void (hasClass = false))
+    const during = await rawRequest('/', { headers: { 'if-none-match': before.headers.etag! } })
+    expect([before, during].map(({ body }) => body.includes('<html data-class'))).toEqual([false, true])
+  })
+
+  it('compresses JSON, and answers HEAD with the same headers', async () => {
+    const headers = { 'accept-encoding': 'gzip' }
+    const [plain, gzipped] = [await rawRequest('/json'), await rawRequest('/json', { headers })]
+    expect(gunzipSync(gzipped.body)).toEqual(plain.body)
+    expect(gzipped.body.length).toBeLessThan(plain.body.length / 5)
+    expect([plain.headers['content-encoding'], plain.headers.vary]).toEqual([undefined, 'accept-encoding'])
+    const head = await rawRequest('/json', { method: 'HEAD', headers })
+    expect(head.body).toHaveLength(0)
+    expect(head.headers).toMatchObject({
+      'content-encoding': 'gzip',
+      'content-length': String(gzipped.body.length),
+      vary: 'accept-encoding'
+    })
   })
 
   it('returns 304 when the ETag matches', async () => {

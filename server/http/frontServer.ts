@@ -60,6 +60,8 @@ export interface FrontServerInit {
   /** Serves the API, the metrics and the health check. */
   handler: Handler
   gate: RelayGate
+  /** Whether a class is running. The page then opens on its join form. */
+  hasClass?: () => boolean
   /** Defaults to `IDLE_TIMEOUT_MS`. */
   idleTimeoutMs?: number
   /** Defaults to `MAX_CONNECTIONS`, or fewer if file descriptors are short. */
@@ -205,6 +207,7 @@ export class FrontServer {
     const embedded = frameRedirect(request, path)
     if (embedded !== null) return send(request, response, 302, { location: embedded, 'cache-control': 'no-store' }, '')
     const file = this.init.files.get(path)
+    if (file?.duringClass && this.init.hasClass?.()) return sendFile(request, response, path, file.duringClass)
     if (file) return sendFile(request, response, path, file)
     const meant = withDecodedHash(url)
     if (meant !== null) return send(request, response, 302, { location: meant }, '')

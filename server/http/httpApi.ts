@@ -8,13 +8,14 @@ import type { ServerNode } from '../node/serverNode'
 import { readOpenApi } from '../openApiFile'
 import type { ApiResponses } from './apiTypes'
 import type { ClassAccess } from './classAccess'
+import { BodyPart } from './compression'
 import { CORS_HEADERS } from './cors'
 import { COMMON_ERRORS, ENDPOINTS, OTHER_CODES } from './endpoints'
 import type { Endpoint } from './endpoints'
 import { askToReconnect, wantsEvents } from './eventStreams'
 import type { Handler } from './frontServer'
 import { createNodeRoutes } from './nodeRoutes'
-import { logServerError, send, sendError, sendJson } from './responses'
+import { logServerError, sendError, sendJson, sendParts } from './responses'
 
 /**
  * `/healthz` returns 503 if the node's periodic timer (tick) has not fired for this long. The timer
@@ -56,8 +57,8 @@ export function createHttpApi(init: HttpApiInit): Handler {
     const { id } = endpoint
     if (id === 'getHealth') return health(init, request, response)
     if (id === 'getMetrics') {
-      const headers = { 'content-type': init.metrics.contentType, 'cache-control': 'no-store' }
-      return send(request, response, 200, headers, await init.metrics.metrics())
+      const headers = { 'content-type': init.metrics.contentType }
+      return sendParts(request, response, 200, [new BodyPart(await init.metrics.metrics())], headers)
     }
     if (id === 'getOpenApi') return sendJson(request, response, 200, await readOpenApi(), CORS_HEADERS)
     const node = init.node()

@@ -8,11 +8,12 @@ import type { PracticeNodes } from '../node/practiceNodes'
 import type { ServerNode } from '../node/serverNode'
 import type { ApiResponses } from './apiTypes'
 import { streamBlocks } from './blockStream'
+import { BodyPart } from './compression'
 import { CORS_HEADERS } from './cors'
 import { EventStreams, MAX_BLOCK_STREAMS, MAX_STATUS_STREAMS, wantsEvents } from './eventStreams'
 import { relayMultiaddr, requestedAddress } from './requestAddress'
 import { readRequestBody } from './requestBody'
-import { send } from './responses'
+import { sendParts } from './responses'
 import { spaceEvent } from './spaceStream'
 import { streamStatus } from './statusStream'
 import { parseTransactionBody } from './transactionBody'
@@ -156,8 +157,8 @@ const proofFile: Route<'getProof'> = async ({ request, response, node, parameter
   // may be phones.
   const found = await node.prove(subject, false)
   if (!found.ok) return found
-  const headers = { ...CORS_HEADERS, 'content-type': 'application/json; charset=utf-8', 'cache-control': 'no-store' }
-  send(request, response, 200, headers, found.value)
+  const headers = { ...CORS_HEADERS, 'content-type': 'application/json; charset=utf-8' }
+  sendParts(request, response, 200, [new BodyPart(found.value)], headers)
   return null
 }
 

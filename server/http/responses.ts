@@ -2,6 +2,8 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import { pipeline } from 'node:stream/promises'
 import type { ApiError } from './apiTypes'
+import { accepts, bodyPart, gzipOf, MIN_COMPRESSED_BYTES } from './compression'
+import type { BodyPart } from './compression'
 import { EMBED_PATH } from './framing'
 import type { StaticFile } from './staticFiles'
 
@@ -45,6 +47,12 @@ const SECURITY_HEADERS: OutgoingHttpHeaders = {
   'referrer-policy': 'no-referrer'
 }
 
+/**
+ * For responses that run no code of their own: data, styles, and scripts that a page imports. It is
+ * stricter than the page's policy, which would be larger than many of these responses.
+ */
+const INERT_HEADERS: OutgoingHttpHeaders = { 'content-security-policy': "default-src 'none'" }
+
 const JSON_HEADERS: OutgoingHttpHeaders = { 'content-type': 'application/json', 'cache-control': 'no-store' }
 
 export function send(
@@ -59,6 +67,32 @@ export function send(
   response.end(request.method === 'HEAD' ? undefined : bytes)
 }
 
+/** Compresses an answer of the API if the client accepts gzip and a part is large enough. */
+function encodeAnswer(request: IncomingMessage, parts: readonly BodyPart[]) {
+  const isCompressed = accepts(request, 'gzip') && parts.some(({ bytes }) => bytes.length >= MIN_COMPRESSED_BYTES)
+  return {
+    chunks: isCompressed ? gzipOf(parts) : parts.map(({ bytes }) => bytes),
+    headers: {
+      ...INERT_HEADERS,
+      ...JSON_HEADERS,
+      vary: 'accept-encoding',
+      ...(isCompressed && { 'content-encoding': 'gzip' })
+    }
+  }
+}
+
+/** Sends an answer of the API, which is JSON unless `headers` gives another type. */
+export function sendParts(
+  request: IncomingMessage,
+  response: ServerResponse,
+  status: number,
+  parts: readonly BodyPart[],
+  headers: OutgoingHttpHeaders = {}
+): void {
+  const answer = encodeAnswer(request, parts)
+  send(request, response, status, { ...answer.headers, ...headers }, Buffer.concat(answer.chunks))
+}
+
 export function sendJson(
   request: IncomingMessage,
   response: ServerResponse,
@@ -66,8 +100,10 @@ export function sendJson(
   value: unknown,
   headers: OutgoingHttpHeaders = {}
 ): void {
-  send(request, response, status, { ...JSON_HEADERS, ...headers }, JSON.stringify(value))
+  sendParts(request, response, status, [bodyPart(JSON.stringify(value))], headers)
 }
+
+const [OPENING, COMMA, CLOSING] = [bodyPart('['), bodyPart(','), bodyPart(']')]
 
 /**
  * Sends a JSON array of items that are already encoded. It writes only as fast as the client reads,
@@ -76,12 +112,13 @@ export function sendJson(
 export async function sendJsonArray(
   request: IncomingMessage,
   response: ServerResponse,
-  items: readonly Buffer[]
+  items: readonly BodyPart[]
 ): Promise<void> {
-  const parts = ['[', ...items.flatMap((item, index) => (index === 0 ? [item] : [',', item])), ']']
-  const length = parts.reduce((sum, part) => sum + part.length, 0)
-  response.writeHead(200, { ...SECURITY_HEADERS, ...JSON_HEADERS, 'content-length': length })
-  await pipeline(request.method === 'HEAD' ? [] : parts, response)
+  const parts = [OPENING, ...items.flatMap((item, index) => (index === 0 ? [item] : [COMMA, item])), CLOSING]
+  const { chunks, headers } = encodeAnswer(request, parts)
+  const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
+  response.writeHead(200, { ...SECURITY_HEADERS, ...headers, 'content-length': length })
+  await pipeline(request.method === 'HEAD' ? [] : chunks, response)
 }
 
 export function sendError(
@@ -95,7 +132,7 @@ export function sendError(
 }
 
 /**
- * Sends a static file with its ETag, compressed if the client accepts gzip. Responds with 304 if
+ * Sends a static file with its ETag, compressed if the client accepts that. Responds with 304 if
  * the client's copy is current.
  */
 export async function sendFile(
@@ -104,9 +141,12 @@ export async function sendFile(
   path: string,
   file: StaticFile
 ): Promise<void> {
-  const gzipped = acceptsGzip(request) ? await file.gzipped() : null
-  const etag = `"${file.etag}${gzipped ? '-gz' : ''}"`
+  // Browsers offer Brotli only to secure origins.
+  const accepted = (['br', 'gzip'] as const).find(each => accepts(request, each))
+  const compressed = accepted === undefined ? null : await file.compressed(accepted)
+  const etag = `"${file.etag}${compressed === null ? '' : accepted === 'br' ? '-br' : '-gz'}"`
   const headers: OutgoingHttpHeaders = {
+    ...(file.isInert && INERT_HEADERS),
     etag,
     vary: 'accept-encoding',
     'cache-control': file.immutable ? `public, max-age=${IMMUTABLE_MAX_AGE_S}, immutable` : 'no-cache',
@@ -126,8 +166,8 @@ export async function sendFile(
     response.end()
     return
   }
-  const encoding = gzipped ? { 'content-encoding': 'gzip' } : {}
-  send(request, response, 200, { ...headers, ...encoding, 'content-type': file.type }, gzipped ?? file.bytes)
+  const encoding = compressed ? { 'content-encoding': accepted } : {}
+  send(request, response, 200, { ...headers, ...encoding, 'content-type': file.type }, compressed ?? file.bytes)
 }
 
 /** Sends the HTML 404 page. Its link is relative, because the server may be below a path. */
@@ -143,11 +183,6 @@ export function sendNotFoundPage(
     : '<p>The server is running, but the page is not built yet. Run <code>npm run build</code>, or start with <code>npm start</code>.</p>'
   const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Not found · Quorumble</title><h1>Not found</h1>${explanation}</html>`
   send(request, response, 404, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }, html)
-}
-
-function acceptsGzip(request: IncomingMessage): boolean {
-  const accepted = (request.headers['accept-encoding'] ?? '').split(',')
-  return accepted.some(part => /^\s*gzip\s*(;|$)/.test(part) && !/;\s*q=0(\.0*)?\s*$/.test(part))
 }
 
 const matchesEtag = (header: string | undefined, etag: string): boolean =>

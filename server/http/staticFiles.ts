@@ -6,8 +6,9 @@ import { createHash } from 'node:crypto'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { extname, join, relative, sep } from 'node:path'
 import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
-import { declareServer, OWN_SERVER } from '../../src/bridge/serverUrl'
+import { brotliCompress, constants, gzip } from 'node:zlib'
+import { declareClass, declareServer, OWN_SERVER } from '../../src/bridge/serverUrl'
+import { MIN_COMPRESSED_BYTES } from './compression'
 
 /**
  * The maximum number of files to load. The page has a few dozen, so a folder with more than this is
@@ -16,8 +17,15 @@ import { declareServer, OWN_SERVER } from '../../src/bridge/serverUrl'
 const MAX_FILES = 2_000
 /** Limits the total size of the files held in memory. The page is a few megabytes. */
 const MAX_BYTES = 64 * 1024 * 1024
-/** Below this size, gzip enlarges a file or saves less than one packet. */
-const MIN_GZIP_BYTES = 512
+/** The first visitor waits for the compression. The next level saves 6 % more, but takes ten times as long. */
+const BROTLI_QUALITY = 9
+
+const COMPRESSORS = {
+  gzip: (bytes: Buffer) => promisify(gzip)(bytes, { level: 9 }),
+  br: (bytes: Buffer) =>
+    promisify(brotliCompress)(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: BROTLI_QUALITY } })
+}
+type Encoding = keyof typeof COMPRESSORS
 
 const CONTENT_TYPES: Record<string, string> = {
   '.html': 'text/html; charset=utf-8',
@@ -39,21 +47,24 @@ const CONTENT_TYPES: Record<string, string> = {
 const COMPRESSED_EXTENSIONS = new Set(['.png', '.jpg', '.webp', '.woff2', '.ico'])
 /** Vite puts a content hash into the name of every file under assets/. */
 const HASHED_ASSET = /^\/assets\/.+-[\w-]{8,}\.\w+$/
+/** A worker runs under the policy of its own response. Other assets run under that of the page. */
+const INERT_ASSET = /^\/assets\/(?!.*\.worker).+\.(js|css|woff2)$/
 
 export interface StaticFile {
   bytes: Buffer
   type: string
-  /** A strong ETag without quotes. The gzip variant adds a suffix. */
+  /** A strong ETag without quotes. A compressed variant adds a suffix. */
   etag: string
   /** True if the name contains a content hash, so the file can be cached indefinitely. */
   immutable: boolean
   /** The hashes of an HTML file's inline scripts, as sources for a content security policy. */
   scriptHashes?: string[]
-  /**
-   * Returns the gzip variant, which is created on first use, or null if compression is not
-   * worthwhile.
-   */
-  gzipped: () => Promise<Buffer | null>
+  /** True if the file needs no permissions from its own content security policy. */
+  isInert: boolean
+  /** The variant of the page that is served while a class is running. */
+  duringClass?: StaticFile
+  /** Returns a variant that is created on first use, or null if compression is not worthwhile. */
+  compressed: (encoding: Encoding) => Promise<Buffer | null>
 }
 
 /**
@@ -100,18 +111,20 @@ function pageFile(url: string, bytes: Buffer): StaticFile {
   // Browsers hash a script after normalising its line endings.
   const scripts = [...html.replaceAll('\r\n', '\n').matchAll(/<script>(.*?)<\/script>/gs)]
   const scriptHashes = scripts.map(([, code]) => `'sha256-${createHash('sha256').update(code!).digest('base64')}'`)
-  return { ...staticFile(url, Buffer.from(html)), scriptHashes }
+  const variant = (text: string) => ({ ...staticFile(url, Buffer.from(text)), scriptHashes })
+  return { ...variant(html), duringClass: variant(declareClass(html)) }
 }
 
 function staticFile(url: string, bytes: Buffer): StaticFile {
   const extension = extname(url)
-  let compression: Promise<Buffer | null> | null = null
-  const isCompressible = bytes.length >= MIN_GZIP_BYTES && !COMPRESSED_EXTENSIONS.has(extension)
+  const variants: Partial<Record<Encoding, Promise<Buffer>>> = {}
+  const isCompressible = bytes.length >= MIN_COMPRESSED_BYTES && !COMPRESSED_EXTENSIONS.has(extension)
   return {
     bytes,
     type: CONTENT_TYPES[extension] ?? 'application/octet-stream',
     etag: createHash('sha256').update(bytes).digest('hex').slice(0, 32),
     immutable: HASHED_ASSET.test(url),
-    gzipped: () => (compression ??= isCompressible ? promisify(gzip)(bytes, { level: 9 }) : Promise.resolve(null))
+    isInert: INERT_ASSET.test(url),
+    compressed: async encoding => (isCompressible ? (variants[encoding] ??= COMPRESSORS[encoding](bytes)) : null)
   }
 }

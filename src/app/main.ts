@@ -13,7 +13,7 @@ import { workerBackend } from '../bridge/client'
 import App from './App.svelte'
 import { isSavingData, registerOfflineWorker } from './offline/registration'
 import { createBootstrap, NO_SERVER } from './session/bootstrap'
-import { declaredServer } from './session/declaredServer'
+import { declaredServer, wasServedToClass } from './session/declaredServer'
 import { showServerWaits } from './shell/serverWaitNotice'
 import { returningName } from './features/classroom/returnUrl'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
@@ -77,40 +77,65 @@ onhashchange = () => isClassRoute() !== isClassPage && location.reload()
 // A static host cannot refuse frames with a header, so the page leaves them itself. The embedded
 // view shows the lab and the lessons, and offers a new tab for everything else.
 const isFramed = window.top !== window.self
-if (isFramed) location.replace(`embed.html${location.search}${location.hash}`)
-else if (isClassPage)
-  void import('./features/classroom/ClassPage.svelte').then(({ default: ClassPage }) =>
-    mount(ClassPage, { target, props: { hash: repairHash(location.hash).path } })
-  )
-else mount(App, { target, props: { session } })
+// If the page was opened through a room link, the node starts only after the user confirms. The link
+// may lead to a different network than last time. A student who follows a class may already have a
+// tab at this address.
+const { screen } = parseRoute(location.hash)
+const resumesNode = settings.wasNode && screen !== 'room' && returningName() === null
+/** A whole class shares one Wi-Fi, so a student's page downloads only what it shows. */
+const isStudentsPage = wasServedToClass() && screen === 'now' && !isClassPage
 
 /**
  * The longest wait for the first paint before the node or simulation starts anyway. A tab may never
  * get an animation frame.
  */
 const FIRST_PAINT_TIMEOUT_MS = 3000
+/** The longest time for which the page stays empty while it asks for the class. */
+const CLASS_TIMEOUT_MS = 3000
+
 let hasStarted = false
-function start(): void {
-  if (hasStarted || isFramed) return
+function start(simulate: () => unknown): void {
+  if (hasStarted) return
   hasStarted = true
-  registerOfflineWorker()
-  if (!isClassPage) {
-    // If the page was opened through a room link, the node starts only after the user confirms. The
-    // link may lead to a different network than last time.
-    const isRoomLink = parseRoute(location.hash).screen === 'room'
-    // A student who follows a class may already have a tab at this address.
-    void (settings.wasNode && !isRoomLink && returningName() === null
-      ? session.tab.joinAgain()
-      : session.simulation.open())
-  }
+  if (!isStudentsPage) registerOfflineWorker()
+  if (!isClassPage) void (resumesNode ? session.tab.joinAgain() : simulate())
   void import('./shell/browserTranslation').then(({ supportBrowserTranslation }) =>
     supportBrowserTranslation(document.body, () =>
       [...session.node.agents, ...session.sim.agents].map(({ name }) => name)
     )
   )
 }
-// Load the workers after the first paint, which is complete two frames from now. Browsers restore
-// most tabs hidden, and a hidden tab gets no frames. A fallback timer resumes the node in such a
-// tab.
-requestAnimationFrame(() => requestAnimationFrame(start))
-setTimeout(start, document.hidden ? 0 : FIRST_PAINT_TIMEOUT_MS)
+
+/**
+ * Loads the workers after the first paint, which is complete two frames from now. Browsers restore
+ * most tabs hidden, and a hidden tab gets no frames. A fallback timer resumes the node in such a tab.
+ */
+function startAfterPaint(simulate: () => unknown = () => session.simulation.open()): void {
+  requestAnimationFrame(() => requestAnimationFrame(() => start(simulate)))
+  setTimeout(() => start(simulate), document.hidden ? 0 : FIRST_PAINT_TIMEOUT_MS)
+}
+
+async function openOnJoinForm(): Promise<void> {
+  const arrival = import('./features/classroom/classArrival.svelte').then(
+    async ({ lookForClass, simulateWhenShown }) => lookForClass().then(() => simulateWhenShown),
+    () => null
+  )
+  await Promise.race([arrival, new Promise(resolve => setTimeout(resolve, CLASS_TIMEOUT_MS))])
+  mount(App, { target, props: { session } })
+  startAfterPaint(async () => {
+    const simulateWhenShown = await arrival
+    // If its code did not load, the front page is shown.
+    return simulateWhenShown === null ? session.simulation.open() : simulateWhenShown(session)
+  })
+}
+
+if (isFramed) location.replace(`embed.html${location.search}${location.hash}`)
+else if (isStudentsPage && !resumesNode) void openOnJoinForm()
+else {
+  if (isClassPage)
+    void import('./features/classroom/ClassPage.svelte').then(({ default: ClassPage }) =>
+      mount(ClassPage, { target, props: { hash: repairHash(location.hash).path } })
+    )
+  else mount(App, { target, props: { session } })
+  startAfterPaint()
+}

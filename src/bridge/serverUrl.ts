@@ -58,3 +58,8 @@ export const declareServer = (html: string, server: string): string =>
     new RegExp(`(<meta name="${SERVER_META_NAME}" content=")[^"]*`),
     (_, start: string) => start + server.replace(/[&"<>]/g, character => `&#${character.codePointAt(0)};`)
   )
+
+/** The attribute of `<html>` with which a server tells its page that a class is running. */
+export const CLASS_ATTRIBUTE = 'data-class'
+
+export const declareClass = (html: string): string => html.replace('<html', `<html ${CLASS_ATTRIBUTE}`)

@@ -2,7 +2,7 @@
  * Reads which server this copy of the page belongs to. A server marks the page that it serves, and
  * `quorumble page --room` names a default room. A plain static copy declares nothing.
  */
-import { OWN_SERVER, SERVER_META_NAME, serverFolder } from '../../bridge/serverUrl'
+import { CLASS_ATTRIBUTE, OWN_SERVER, SERVER_META_NAME, serverFolder } from '../../bridge/serverUrl'
 
 export interface DeclaredServer {
   kind: 'own' | 'default-room' | 'unknown'
@@ -18,3 +18,6 @@ export function declaredServer(): DeclaredServer {
     return { kind: address === OWN_SERVER ? 'own' : 'unknown', folder: new URL('.', document.baseURI) }
   }
 }
+
+/** Whether a class was running when the server delivered this page. The offline copy may be wrong. */
+export const wasServedToClass = (): boolean => document.documentElement.hasAttribute(CLASS_ATTRIBUTE)

@@ -1,0 +1,33 @@
+/** Checks what a student's phone downloads on plain http, where a whole class shares one Wi-Fi. */
+import { expect, it, onTestFinished } from 'vitest'
+import { INSECURE_HOST } from './support/chromium'
+import { Classroom, PHONE } from './support/classroom'
+import { showScreen } from './support/page'
+import { startServer } from './support/server'
+import { startWireMeter } from './support/wireMeter'
+
+/** Everything up to the join form, with the node's worker and all headers. */
+const JOIN_FORM_BUDGET_BYTES = 730_000
+
+async function openJoinForm() {
+  const server = await startServer()
+  onTestFinished(() => server.stop())
+  const room = await Classroom.open(server)
+  onTestFinished(() => room.close())
+  const meter = await startWireMeter(server.port)
+  onTestFinished(() => meter.stop())
+  const phone = await room.visit(meter.url.replace('127.0.0.1', INSECURE_HOST), PHONE)
+  await phone.getByLabel('Your name, shown to the class').fill('Ada')
+  const hasWorker = (name: string) => phone.workers().some(worker => worker.url().includes(`${name}.worker`))
+  await expect.poll(() => hasWorker('node'), { timeout: 30_000 }).toBe(true)
+  return { meter, phone, hasWorker }
+}
+
+it('gives a student the join form without the simulator, until a screen shows one', async () => {
+  const { meter, phone, hasWorker } = await openJoinForm()
+  expect(meter.requests().filter(path => path.includes('sim.worker'))).toEqual([])
+  expect(meter.httpBytes()).toBeLessThan(JOIN_FORM_BUDGET_BYTES)
+
+  await showScreen(phone, '#/chain')
+  await expect.poll(() => hasWorker('sim'), { timeout: 30_000 }).toBe(true)
+})
