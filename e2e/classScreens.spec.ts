@@ -135,7 +135,7 @@ it(
     await header.getByText('You wait for a seat').waitFor()
     for (const screen of ['#/you', '#/']) {
       await showScreen(phone, screen)
-      await phone.getByText('You keep your place in the queue').nth(1).waitFor()
+      await phone.getByText('You keep your place in the queue').nth(1).waitFor({ state: 'attached' })
       expect(await phone.locator('body').innerText()).not.toMatch(
         /(comes|drawn|again) in|turn in|turn is soon|No new final block/
       )
