@@ -4,7 +4,7 @@ import { ExperimentNameSchema } from './classRequests'
 import type { AnsweredQuestion } from './classroom'
 import { Finite, Integer, objectOf } from './parse'
 
-/** The most characters in a question to a class, which the projector shows in three lines. */
+/** The most characters in a question to a class, which the projector shows as its heading. */
 export const MAX_QUESTION_LENGTH = 200
 /** The most characters in one answer to a question, so that all answers fit on the projector. */
 export const MAX_OPTION_LENGTH = 120

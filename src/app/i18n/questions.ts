@@ -33,6 +33,8 @@ const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProbl
     `The answer ${quote(text)} has ${count} characters. Shorten it to ${MAX_OPTION_LENGTH}.`,
   'several-correct': ({ text }) =>
     `${quote(text)} has more than one correct answer. Students choose one, so mark only one.`,
+  'separate-key': () =>
+    'A separate list of correct answers cannot be used. Mark each in its question, with * or “Answer: B”.',
   'unknown-key': ({ text }) => `It is not clear which answer ${quote(text)} means. Write its letter, as in “Answer: B”.`
 }
 
@@ -60,7 +62,7 @@ export const questionText = {
     progress: (asked: number, all: number) => `${asked} of ${all} asked`,
     none: 'Paste or open your questions before the lecture, and ask each with one tap. They are kept for later classes.',
     label: 'Your questions',
-    hint: `Write each question on a line, with 2 to ${MAX_OPTIONS} answers below it. To score it, put * before the correct answer, or add a line such as “Answer: B”.`,
+    hint: `Write a question, 2 to ${MAX_OPTIONS} answers on the lines below it, and a blank line. To score it, put * before the correct answer, or add a line such as “Answer: B”.`,
     example: 'How many of 7 votes are a quorum?\nFour\n* Five\nSix\n\nHave you used a blockchain before?\nYes\nNo',
     open: 'Open a text file',
     save: 'Save the questions',

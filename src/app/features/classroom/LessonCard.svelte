@@ -112,6 +112,7 @@
         >{simulatedText.volunteer}</button
       >
     </p>{/if}
+  {@render children()}
   {#if nextQuestion}
     <div class="do next flow apart">
       <div>
@@ -123,7 +124,6 @@
       >
     </div>
   {/if}
-  {@render children()}
 </section>
 
 <style>

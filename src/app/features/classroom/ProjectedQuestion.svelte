@@ -10,10 +10,14 @@
   let { board, question, isCompact }: { board: ClassBoard; question: ClassQuestion; isCompact: boolean } = $props()
   /** Options with more characters in total are set in smaller type. */
   const MAX_LARGE_OPTIONS_LENGTH = 120
-  const isLong = $derived(question.options.join('').length > MAX_LARGE_OPTIONS_LENGTH)
+  /** Beyond this, they are smaller again, which leaves room for the students below. */
+  const MAX_MEDIUM_OPTIONS_LENGTH = 360
+  const { length } = $derived(question.options.join(''))
 </script>
 
-<div class={{ compact: isCompact, long: isLong }}>
+<div
+  class={{ compact: isCompact, long: length > MAX_LARGE_OPTIONS_LENGTH, longest: length > MAX_MEDIUM_OPTIONS_LENGTH }}
+>
   {#if isCompact}<p><bdi>{question.text}</bdi></p>{/if}
   <ol class="options">
     {#each question.options as option, i (i)}<li>
@@ -65,6 +69,9 @@
   .long:not(.compact) li {
     flex-basis: 40%;
     font-size: 1.3em;
+  }
+  .longest:not(.compact) li {
+    font-size: 1.1em;
   }
   .compact {
     gap: 0.25em;

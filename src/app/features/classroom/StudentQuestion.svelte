@@ -13,6 +13,9 @@
     $props()
   const { session } = useApp()
   const question = $derived(board.question)
+  /** A question with more characters, including its options, is set in smaller type to fit a phone. */
+  const MAX_LARGE_LENGTH = 200
+  const isLong = $derived(question !== null && [question.text, ...question.options].join('').length > MAX_LARGE_LENGTH)
 
   let tapped = $state.raw<typeof client.answer>()
   function answer(option: number) {
@@ -36,8 +39,8 @@
 </script>
 
 {#if isOpen && question}
-  <h2><bdi>{question.text}</bdi></h2>
-  <ul class="options">
+  <h2 class={{ isLong }}><bdi>{question.text}</bdi></h2>
+  <ul class={['options', { isLong }]}>
     {#each question.options as option, i (i)}
       <li>
         <button
@@ -53,7 +56,7 @@
   </ul>
   <p class="small muted">{answeredText(board)}. {a.answersOpen(question.about !== null)}</p>
 {:else}
-  <h2><bdi>{headline(board).heading}</bdi></h2>
+  <h2 class={{ isLong: isLong && !board.outcome }}><bdi>{headline(board).heading}</bdi></h2>
   {#if feedback}<p class={{ good: feedback.isRight }} role="status"><strong>{feedback.text}</strong></p>{/if}
   {#if board.outcome}
     {#await import('./ResultExplanation.svelte') then { default: ResultExplanation }}
@@ -87,6 +90,13 @@
     border-radius: var(--radius);
     font-size: var(--step-1);
     text-align: start;
+  }
+  h2.isLong {
+    font-size: var(--step-1);
+  }
+  .isLong .button {
+    font-size: inherit;
+    line-height: 1.3;
   }
   .options em {
     margin-inline-start: auto;

@@ -127,7 +127,7 @@
           >{board.showsJoinCode ? teacherText.shrink : teacherText.enlarge}</button
         >{/if}
       {#if client.advertised}<button
-          class="button"
+          class="button phone"
           type="button"
           aria-expanded={offersPhone}
           onclick={() => (offersPhone = !offersPhone)}>{teacherText.phone.open}</button
@@ -357,6 +357,12 @@
     z-index: 2;
     grid-column: 1 / -1;
     border-color: var(--bad);
+  }
+  /* This device is a phone already. */
+  @media (pointer: coarse) and (max-width: 599px) {
+    .phone {
+      display: none;
+    }
   }
   @media (max-width: 899px) {
     .teacher,

@@ -16,7 +16,7 @@
   /** The width of the longest bar in per cent, which leaves room for its numbers. */
   const longestBar = $derived(showsShares ? 66 : 78)
   /** Options with more characters in total are set in smaller type. */
-  const MAX_LARGE_OPTIONS_LENGTH = 240
+  const MAX_LARGE_OPTIONS_LENGTH = 160
 </script>
 
 <div class="frame">

@@ -35,6 +35,8 @@ describe('parseQuestions', () => {
       'a key that repeats the answer',
       'How many?|A - Two|B - Three|C - Four|Answer - B) Three|Tea or coffee?|Tea|Coffee'
     ],
+    ['a key in a sentence', 'How many?|Two|Three|Four|The answer is b.|Tea or coffee?|Tea|Coffee'],
+    ['a key with a reason', 'How many?|a) Two|b) Three|c) Four|Answer: B, as shown|Tea or coffee?|Tea|Coffee'],
     ['a key with a position', 'How many?|- Two|- Three|- Four|Answer: 2|Tea or coffee?|- Tea|- Coffee'],
     ['a letter for unlettered answers', 'How many?|Two|Three|Four|Answer B|Tea or coffee?|Tea|Coffee'],
     ['numbers on lines of their own', 'Question 1|How many?|Two|✓ Three|Four|2.|Tea or coffee?|Tea|Coffee'],
@@ -81,6 +83,14 @@ describe('parseQuestions', () => {
     ])
   })
 
+  it('separates plain lines at an instruction or a colon, and leaves out a title', () => {
+    expect(read('Week 3 quiz|Is it safe?|Yes|No|Pick one:|Red|Blue|Why? (choose one)|So|No')).toEqual([
+      'Is it safe?|Yes|No',
+      'Pick one:|Red|Blue',
+      'Why? (choose one)|So|No'
+    ])
+  })
+
   it('joins wrapped lines', () => {
     expect(
       read('1. Seven vote.|How many|are needed?|a) More than|Two thirds|b) All of|them *|2. Why?|a) So|b) No')
@@ -102,6 +112,8 @@ describe('parseQuestions', () => {
     ['too-few-answers', 5, 'Why?|So|No||How?|So'],
     ['too-few-answers', 4, 'Why?|a) So|b) No|Maybe||How?|So|No'],
     ['too-few-answers', 5, 'Why?|So|No|Answer: A|Answer: B|1. How?|So|No'],
+    ['separate-key', 5, 'Why?|So|No||Answer key|1. B|2. A'],
+    ['several-correct', 4, 'Why?|a) So|b) No|Answer: a, b'],
     ['too-many-answers', 1, 'Why?|1|2|3|4|5|6|7'],
     ['question-too-long', 2, `|${'x'.repeat(MAX_QUESTION_LENGTH)}?|So|No`],
     ['answer-too-long', 3, `Why?|So|${'x'.repeat(MAX_OPTION_LENGTH + 1)}`],

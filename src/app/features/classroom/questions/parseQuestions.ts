@@ -28,6 +28,7 @@ export interface QuestionProblem {
     | 'answer-too-long'
     | 'several-correct'
     | 'unknown-key'
+    | 'separate-key'
   line: number
   /** The question, answer or key that has the problem. */
   text: string
@@ -92,6 +93,7 @@ export function parseQuestion(question: string, answerLines: string): OwnQuestio
 
 function checked({ answers, key, line, text }: Draft): OwnQuestion | QuestionProblem {
   if (text === '') return problem('no-question', line)
+  if (KEY_HEADING.test(text)) return problem('separate-key', line)
   if (text.length > MAX_QUESTION_LENGTH) return problem('question-too-long', line, text)
   if (answers.length < 2) return problem('too-few-answers', line, text, answers.length)
   if (answers.length > MAX_OPTIONS) return problem('too-many-answers', line, text, answers.length)
@@ -107,15 +109,18 @@ function checked({ answers, key, line, text }: Draft): OwnQuestion | QuestionPro
   const long = options.findIndex(({ length }) => length > MAX_OPTION_LENGTH)
   if (long >= 0) return problem('answer-too-long', answers[long]!.line, options[long])
   if (key !== undefined) {
+    const isAnswerText = answers.some(answer => answer.text === key.text)
+    if (SEVERAL_LETTERS.test(key.text) && !isAnswerText) return problem('several-correct', key.line, text)
     const named = answerNamed(key.text, answers)
-    if (named < 0)
-      return problem(SEVERAL_LETTERS.test(key.text) ? 'several-correct' : 'unknown-key', key.line, key.text)
+    if (named < 0) return problem('unknown-key', key.line, key.text)
     if (!marked.includes(named)) marked.push(named)
   }
   if (marked.length > 1) return problem('several-correct', line, text)
   return { text, options, correct: marked[0] ?? null }
 }
 
+/** The heading of a list of all correct answers, which would otherwise pass for a question. */
+const KEY_HEADING = /^(?:answer key|answers|solutions)(?::|$)/i
 const SEVERAL_LETTERS = /^[a-f](?:(?:[,;&/+ ]|and)+[a-f])+\.?$/i
 
 /** Returns the position of the answer that a key names by letter, number or text, or -1. */
@@ -127,7 +132,7 @@ function answerNamed(key: string, answers: Draft['answers']): number {
   if (isNumber(name) && byLabel >= 0 && byText >= 0 && byLabel !== byText) return -1
   if (byLabel >= 0 || byText >= 0) return byLabel >= 0 ? byLabel : byText
   // The key repeats the whole answer, or adds a reason after its letter.
-  const repeated = readAnswer(key, true).label ?? /^(\p{L}) \(/u.exec(name)?.[1]
+  const repeated = readAnswer(key, true).label ?? /^(\p{L})(?: \(|, )/u.exec(name)?.[1]
   if (repeated !== undefined) return answers.findIndex(({ label }) => label === repeated)
   // Among answers that are numbers, a number that matches none is a mistake and not a position.
   const isPosition = isNumber(name) && !answers.some(({ text }) => /^\d/.test(text))

@@ -16,9 +16,13 @@ export interface Draft {
 }
 
 /** A remark for the teacher, or a caption above the answers. */
-const REMARK = /^(?:(?:explanation|feedback|rationale|notes?) ?:|(?:answers|options|choices) ?:$|\/\/ )/i
+const REMARK = /^(?:(?:explanation|feedback|rationale|notes?) ?:|(?:answers?|options|choices) ?:$|\/\/ )/i
 
-const asks = (text: string): boolean => /[?？؟]["”’')*]*$/.test(text)
+/** A title that no blank line separates from the first question. */
+const TITLE = /^[^.?]*\b(?:quiz|lecture|lesson|week|chapter|questions)\b[^.?]*$/i
+
+/** An instruction in brackets may follow the question mark. */
+const asks = (text: string): boolean => /[?？؟]["”’')*]*(?: \([^()]*\))?$/.test(text)
 const expectsAnswers = (text: string): boolean => asks(text) || /(?:[:…]|\.\.\.)$/.test(text)
 const hasLetter = (answer?: AnswerLine): boolean => answer?.label != null && !isNumber(answer.label)
 const isListed = (answer?: AnswerLine): boolean => answer?.label != null || answer?.hasBullet === true
@@ -71,6 +75,7 @@ function roleOf(
   if (last === undefined) {
     if (line.startsBlock && !draft.isAnnounced && (asks(line.text) || !expectsAnswers(draft.text))) return 'question'
     if (asks(draft.text) && (asks(line.text) || (line.startsBlock && isListed(next)))) return 'question'
+    if (asks(line.text) && !draft.isAnnounced && TITLE.test(draft.text)) return 'question'
     return asks(line.text) ? 'continuation' : 'answer'
   }
   if (line.startsBlock) return 'question'
@@ -80,7 +85,9 @@ function roleOf(
     return interruptsLetters || (/^\p{Ll}/u.test(line.text) && !startsQuestion) ? 'continuation' : 'question'
   }
   const leavesAnswers = following.length === 2 && following.every(({ startsBlock }) => !startsBlock)
-  return asks(line.text) && asks(draft.text) && leavesAnswers ? 'question' : 'answer'
+  return expectsAnswers(line.text) && leavesAnswers && (asks(line.text) || draft.answers.length > 1)
+    ? 'question'
+    : 'answer'
 }
 
 function draftOf(line: TextLine, answer: AnswerLine, previous: Draft | undefined): Draft {

@@ -116,7 +116,7 @@ export function readQuestion(line: string): { text: string; isAnnounced: boolean
 }
 
 const ANSWER_KEY =
-  /^(?:(?:(?:the )?(?:correct|right) )?(?:answer|ans\.?)(?: is)?|correct|solution) ?(?:[:=：]|[-–—] | (?=\(?[a-f][.)]?$)) ?(.+)/i
+  /^(?:(?:the )?(?:(?:correct|right) )?(?:answer|ans\.?)(?: is)?|correct|solution) ?(?:[:=：]|[-–—] | (?=\(?[a-f][.)]?$)) ?(.+)/i
 
 /** Returns what a line such as "Answer: B" names, or null if this is another line. */
 export const readAnswerKey = (line: string): string | null =>
