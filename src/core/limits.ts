@@ -113,6 +113,13 @@ export const MAX_STANDBY = 40
  */
 export const WAITING_LIFETIMES = 16
 /**
+ * Number of heartbeat lifetimes for which a member that is away keeps its place in the queue: that
+ * is one lap of 300 members.
+ */
+export const AWAY_LIFETIMES = 80
+/** Maximum number of calls that are held for members that are away: they share the standby's state record. */
+export const MAX_HELD_CALLS = 64
+/**
  * The number of blocks from an agent's registration until the beacon may rank it. The wait ensures
  * that the agent chose its key before the beacon value was known.
  */

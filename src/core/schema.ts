@@ -280,7 +280,8 @@ export const ABSTENTION_CALL = 4
 /**
  * A message of the abstention protocol (R13); `what` is one of the `ABSTENTION_*` values. `number`
  * makes repeated messages distinct so that gossip does not drop them, and a reply carries the
- * number of its request. The signature covers the domain tag, the network id and all other fields.
+ * number of its request. `about` is a validator's key in a release, and otherwise a serial number
+ * (see abstention.ts). The signature covers the domain tag, the network id and all other fields.
  */
 export const AbstentionMessage = new ContainerType({
   what: U8,

@@ -139,6 +139,8 @@ export interface CommitteeTurnView {
   height: number | null
   /** The number of waiting members whose turn comes first. Set only if `stage` is `queued`. */
   ahead?: number
+  /** The height from which the member must be awake for its turn. Set if `stage` is `queued` or `next-lap`. */
+  awakeFrom?: number
 }
 
 /**

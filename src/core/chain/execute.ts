@@ -4,7 +4,7 @@
  * validator set if an epoch ends, and update the state's record of the chain.
  */
 import { cachedHex, equalBytes, u32le } from '../encoding/bytes'
-import { elect, memberPredicate } from '../consensus/committee'
+import { awayPredicate, elect, memberPredicate } from '../consensus/committee'
 import { epochOf, isLastOfEpoch } from '../consensus/validatorSet'
 import { taggedHash } from '../crypto/hash'
 import type { VrfScheme } from '../crypto/vrfScheme'
@@ -177,7 +177,8 @@ function settleMembers(edit: StateEdit, rules: ChainRules, parent: WorldState, h
   if (!isLastOfEpoch(height, epochLength)) return settleAttendance(edit, isRecent, false)
   const isMember = memberPredicate(edit, height, genesis)
   const members = expectedAgents(edit).filter(isMember)
-  settleAttendance(edit, agent => isRecent(agent) || isMember(agent), true)
+  const isAway = awayPredicate(edit, height, genesis)
+  settleAttendance(edit, agent => isRecent(agent) || isMember(agent) || isAway(agent), true)
   const { set, seating } = (rules.elect ?? elect)(edit, members, height, genesis)
   writeSeating(edit, seating)
   const { sets } = edit.decidedSets()

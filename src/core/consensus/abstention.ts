@@ -3,6 +3,7 @@
  * wire and in the database. A validator that abstains from height h finalises no block at or above
  * h and notarises none above h, until the abstention expires.
  */
+import { concat, u32le } from '../encoding/bytes'
 import type { Genesis } from '../schema'
 import { decodeAbstention, encodeAbstention } from './abstentionRow'
 import type { AbstentionRange } from './abstentionRow'
@@ -36,6 +37,14 @@ export function abstainsAt(abstention: AbstentionRange | null, height: number, g
 export function forbidsVoteAt(abstention: AbstentionRange | null, height: number, genesis: Genesis): boolean {
   return abstention !== null && height <= lastVoteHeight(abstention.from, genesis)
 }
+
+/**
+ * A goodbye and a request for its release carry the serial number of the sender's record in `about`.
+ * It orders goodbyes that start at the same height. Releases before 0.6.0 send zeros and ignore it.
+ */
+export const serialToBytes = (serial: number): Uint8Array => concat(u32le(serial), new Uint8Array(28))
+export const serialFromBytes = (about: Uint8Array): number =>
+  new DataView(about.buffer, about.byteOffset).getUint32(0, true)
 
 // -------------------------------------------------------------------------------- persistence (R6)
 

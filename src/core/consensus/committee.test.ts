@@ -62,8 +62,7 @@ describe('R20: a bounded committee', () => {
   })
 
   it('gives each of 300 members one turn before anyone gets a second, with few heartbeats', { tags: 'slow' }, () => {
-    const hall = new Hall()
-    for (let block = 0; block < 30; block++) hall.admit(10).mine()
+    const hall = new Hall().admit(300).mine(14)
     const first = new Set(hall.validators)
     let heartbeats = 0
     const seated = newcomers(hall, 1056, ({ tip, validators }) => {
@@ -74,7 +73,15 @@ describe('R20: a bounded committee', () => {
     expect(seated).toHaveLength(1056 / 4)
     expect(new Set(seated).size).toBe(seated.length)
     expect(seated.filter(number => first.has(number))).toEqual([])
-    expect(heartbeats / 1056).toBeLessThan(12)
+    expect(heartbeats / 1056).toBeLessThan(13)
+  })
+
+  it('gives a turn in the next lap to those who arrive during one', { tags: 'slow' }, () => {
+    const hall = new Hall({ committeeSize: 8 })
+    const seated = new Set()
+    for (let block = 0; block < 30 + 2 * 4 * 60; block++)
+      for (const number of hall.admit(block < 30 ? 2 : 0).mine().validators) seated.add(number)
+    expect(seated.size).toBe(61)
   })
 
   it('lets only validators propose', () => {

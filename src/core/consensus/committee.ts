@@ -1,37 +1,19 @@
 /**
- * R20: in a room with more members than seats, only a committee votes.
- *
- * The members without a seat wait in a queue (seatQueue.ts) and send heartbeats rarely, so the
- * chain does not know whether they are still there. The next few are therefore *called*: they go
- * on standby, and get a seat only with a recent heartbeat. A hall in which most phones are locked
- * then still has a committee that votes.
- *
- * Where weights differ, a seat never goes to a lighter member, so the heaviest members end up
- * seated and only equals take turns. Otherwise many small deposits could outvote a large one.
+ * R20: in a room with more members than seats, only a committee votes. This file decides who is a
+ * member and holds the elections. seats.ts fills the seats, from the queue in seatQueue.ts.
  */
 import { cachedHex, equalBytes } from '../encoding/bytes'
-import { MAX_STANDBY, ROTATION_BLOCKS, STANDBY_MEMBERS, WAITING_LIFETIMES } from '../limits'
+import { AGENT_ACTIVE, AGENT_LEFT } from '../schema'
 import type { AgentRecord, Genesis, ValidatorEntry } from '../schema'
 import { expectedAgents, isListed } from '../state/attendance'
 import { spaceOf } from '../state/provedSpace'
-import { guestsOf, seatingOf, standbyKeys } from '../state/seating'
-import type { Lap, Seating } from '../state/seating'
-import { isAlive } from '../state/worldState'
+import { calledKeys, guestsOf, seatingOf } from '../state/seating'
+import type { Seating } from '../state/seating'
 import type { StateReader, WorldState } from '../state/worldState'
-import { newLap, restOfLap } from './seatQueue'
+import { hasLightMark } from '../transactions/lightMark'
+import { keyOf, Seats, SeatsOfRules8 } from './seats'
+import { answerBlocks, awayLifetime, holdsPlaces, readyBlocks, rotationPeriod, waitingLifetime } from './seatTiming'
 import { agentsWithWeight, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, selectCommittee } from './validatorSet'
-
-const keyOf = ({ publicKey }: { publicKey: Uint8Array }): string => cachedHex(publicKey)
-
-/** Returns the number of blocks between two changes of a seat, which is a whole number of epochs. */
-export const rotationPeriod = ({ epochLength }: Pick<Genesis, 'epochLength'>): number =>
-  epochLength * Math.ceil(ROTATION_BLOCKS / epochLength)
-
-/** A member on standby needs a heartbeat of at most this age for a seat, and has this long to send one. */
-const answerBlocks = ({ heartbeatTtl }: Genesis): number => Math.ceil(heartbeatTtl / 2)
-
-/** The heartbeat lifetime of a member that waits in the queue. */
-const waitingLifetime = ({ heartbeatTtl }: Genesis): number => WAITING_LIFETIMES * heartbeatTtl
 
 /**
  * Returns a predicate for whether an agent on the attendance list is a member at `height`. In a
@@ -42,9 +24,25 @@ export function memberPredicate(state: StateReader, height: number, genesis: Gen
   const seating = seatingOf(state)
   if (seating === null) return isPresent
   const overdue = overdueCalls(state, seating, height, genesis)
-  const expected = new Set([...state.decidedSets().sets.at(-1)!, ...overdue].map(keyOf))
+  const expected = new Set([...state.decidedSets().sets.at(-1)!, ...overdue, ...seating.held].map(keyOf))
   const isWaiting = state.presencePredicate(height, waitingLifetime(genesis))
   return agent => (expected.has(keyOf(agent)) ? isPresent(agent) : isWaiting(agent))
+}
+
+/**
+ * Returns a predicate for whether an agent that is no member keeps its place in the queue, and so
+ * stays on the attendance list. One that has missed a call or lost its seat by silence does not,
+ * because its heartbeat would make it a waiting member again.
+ */
+export function awayPredicate(state: StateReader, height: number, genesis: Genesis): (agent: AgentRecord) => boolean {
+  if (!holdsPlaces(genesis) || seatingOf(state) === null) return () => false
+  return agent => {
+    const age = height - agent.lastHeartbeat
+    if (age > awayLifetime(genesis)) return false
+    return agent.status === AGENT_LEFT
+      ? !hasLightMark(agent)
+      : agent.status === AGENT_ACTIVE && age > waitingLifetime(genesis)
+  }
 }
 
 /**
@@ -72,6 +70,12 @@ export function isOnCommittee(state: WorldState, publicKey: Uint8Array): boolean
   )
 }
 
+/** Whether the agent is on standby and due for a seat within two rotations. */
+export function isNextForSeat(state: WorldState, publicKey: Uint8Array): boolean {
+  const seating = seatingOf(state)
+  return seating?.standby.slice(0, seating.vacancies + 2).some(call => equalBytes(call.publicKey, publicKey)) === true
+}
+
 /**
  * Returns the lifetime, in blocks, that the agent's heartbeats must keep to in this state.
  * @param shortest the lifetime for agents that vote or propose
@@ -82,7 +86,10 @@ export function heartbeatLifetime(
   publicKey: Uint8Array,
   shortest: number
 ): number {
-  if (isOnCommittee(state, publicKey) || standbyKeys(seatingOf(state)!).has(cachedHex(publicKey))) return shortest
+  if (isOnCommittee(state, publicKey)) return shortest
+  // With three heartbeats per lifetime, a member that has been called is ready at every election.
+  if (calledKeys(seatingOf(state)!).has(cachedHex(publicKey)))
+    return Math.min(shortest, holdsPlaces(genesis) ? 3 * (readyBlocks(genesis) - 1) : shortest)
   return isListed(state, publicKey) ? waitingLifetime(genesis) : shortest
 }
 
@@ -106,7 +113,11 @@ export function elect(state: StateReader, members: readonly AgentRecord[], heigh
   }
   if (genesis.committeeSize === 0 || members.length <= genesis.committeeSize)
     return { set: select(present), seating: null }
-  const seats = new Seats(state, members, present, height, genesis)
+  const [isAway, memberKeys] = [awayPredicate(state, height, genesis), new Set(members.map(keyOf))]
+  const away = holdsPlaces(genesis)
+    ? expectedAgents(state).filter(each => isAway(each) && !memberKeys.has(keyOf(each)))
+    : []
+  const seats = new (holdsPlaces(genesis) ? Seats : SeatsOfRules8)(state, { members, present, away }, height, genesis)
   const hadVacancy = seats.vacancies > 0
   seats.callStandby()
   if (hadVacancy) seats.fill()
@@ -114,10 +125,10 @@ export function elect(state: StateReader, members: readonly AgentRecord[], heigh
   const set = seats.seated.length >= genesis.minCommittee ? seats.entries() : select(seats.seated)
   seats.dismissStandby(set)
   seats.callStandby()
-  const { lap, standby } = seats
+  const { lap, standby, held } = seats
   const vacancies = genesis.committeeSize - set.length
   const guests = genesis.membership === MEMBERSHIP_STAKE ? vacancies : 0
-  return { set, seating: { members: members.length, vacancies, guests, lap, standby } }
+  return { set, seating: { members: members.length, vacancies, guests, lap, standby, held } }
 }
 
 /**
@@ -136,139 +147,4 @@ export function survivors<T extends { agent: AgentRecord }>(present: T[], state:
 export function weighMembers(state: WorldState, genesis: Genesis): { agent: AgentRecord; weight: number }[] {
   const members = expectedAgents(state).filter(memberPredicate(state, state.height, genesis))
   return agentsWithWeight(members, spaceOf(state), state.height, genesis.membership)
-}
-
-/** The seats and the queue of a crowded room during one election. */
-class Seats {
-  /** Longest seated first. */
-  seated: AgentRecord[]
-  standby: Seating['standby']
-  lap: Lap
-  readonly #members: ReadonlyMap<string, AgentRecord>
-  readonly #weights: ReadonlyMap<string, number>
-  readonly #nextLap: Lap
-
-  constructor(
-    state: StateReader,
-    members: readonly AgentRecord[],
-    present: readonly AgentRecord[],
-    readonly height: number,
-    readonly genesis: Genesis
-  ) {
-    this.#members = new Map(members.map(agent => [keyOf(agent), agent]))
-    const weighed = agentsWithWeight(members, spaceOf(state), height, genesis.membership)
-    this.#weights = new Map(weighed.map(({ agent, weight }) => [keyOf(agent), weight]))
-    this.#nextLap = newLap(height, state.chain.seed)
-    const seating = seatingOf(state)
-    this.lap = seating?.lap ?? this.#nextLap
-    this.standby = seating?.standby.filter(entry => this.#members.has(keyOf(entry))) ?? []
-    const voters = new Map(present.filter(agent => this.#weightOf(agent) > 0).map(agent => [keyOf(agent), agent]))
-    const last = state.decidedSets().sets.at(-1)!
-    this.seated = last.flatMap(entry => voters.get(keyOf(entry)) ?? [])
-    // The authority coordinates recovery, for which it must follow every round anyway.
-    const authority = voters.get(cachedHex(genesis.authority))
-    if (authority === undefined || this.seated.includes(authority)) return
-    if (this.vacancies === 0) this.#retire(this.#nextToRetire()!)
-    this.seated.push(authority)
-  }
-
-  get vacancies(): number {
-    return this.genesis.committeeSize - this.seated.length
-  }
-
-  entries(): ValidatorEntry[] {
-    return this.seated.map(agent => ({ publicKey: agent.publicKey, weight: this.#weightOf(agent) }))
-  }
-
-  /** Calls enough members to fill every vacancy and to leave `STANDBY_MEMBERS` on standby. */
-  callStandby(): void {
-    const wanted = (): number => Math.min(MAX_STANDBY, STANDBY_MEMBERS + this.vacancies) - this.standby.length
-    if (wanted() <= 0) return
-    const lightest = this.#nextToRetire() ?? this.seated[0]
-    const heavier = this.#waiting().filter(agent => lightest && this.#weightOf(agent) > this.#weightOf(lightest))
-    for (const agent of this.#heaviestFirst(heavier).slice(0, wanted())) this.#call(agent)
-    this.#callFromLap(wanted())
-    if (wanted() <= 0 || this.#waiting().length === 0 || this.lap.start === this.height) return
-    this.lap = this.#nextLap
-    this.#callFromLap(wanted())
-  }
-
-  fill(): void {
-    this.seated.push(...this.#ready().slice(0, this.vacancies))
-  }
-
-  /** Gives one seat to a member on standby, unless none is ready. */
-  rotate(): void {
-    const [next] = this.#ready()
-    const retiring = this.#nextToRetire()
-    if (next === undefined || retiring === undefined || this.#weightOf(next) < this.#weightOf(retiring)) return
-    this.#retire(retiring)
-    this.seated.push(next)
-  }
-
-  /**
-   * Ends the standby of those in `set`, and of those that have been too light for a seat for long
-   * enough. In an open room it also ends that of silent members, which R17 may keep from expiring.
-   */
-  dismissStandby(set: readonly ValidatorEntry[]): void {
-    const keys = new Set(set.map(keyOf))
-    const retiring = this.vacancies > 0 ? undefined : this.#nextToRetire()
-    const needed = retiring === undefined ? 1 : this.#weightOf(retiring)
-    const { genesis, height } = this
-    const mayStay = (agent: AgentRecord): boolean =>
-      this.#weightOf(agent) >= needed &&
-      (genesis.membership !== MEMBERSHIP_OPEN || isAlive(agent, height, genesis.heartbeatTtl))
-    this.standby = this.standby.filter(
-      entry =>
-        !keys.has(keyOf(entry)) &&
-        (height < entry.calledAt + answerBlocks(genesis) || mayStay(this.#members.get(keyOf(entry))!))
-    )
-  }
-
-  #weightOf(member: { publicKey: Uint8Array }): number {
-    return this.#weights.get(keyOf(member)) ?? 0
-  }
-
-  /** Equal weights keep their order. */
-  #heaviestFirst(agents: readonly AgentRecord[]): AgentRecord[] {
-    return agents.toSorted((a, b) => this.#weightOf(b) - this.#weightOf(a))
-  }
-
-  /** Returns the members that have neither a seat nor a call, in registry order. */
-  #waiting(): AgentRecord[] {
-    const placed = new Set([...this.seated, ...this.standby].map(keyOf))
-    return [...this.#members.values()].filter(agent => !placed.has(keyOf(agent)))
-  }
-
-  /** Returns the members on standby that can take a seat now, best first. */
-  #ready(): AgentRecord[] {
-    const isReady = (agent: AgentRecord): boolean =>
-      this.#weightOf(agent) > 0 &&
-      !this.seated.includes(agent) &&
-      isAlive(agent, this.height, answerBlocks(this.genesis))
-    return this.#heaviestFirst(this.standby.map(entry => this.#members.get(keyOf(entry))!).filter(isReady))
-  }
-
-  /** Returns the lightest validator, and among equals the longest seated. The authority stays. */
-  #nextToRetire(): AgentRecord | undefined {
-    const others = this.seated.filter(({ publicKey }) => !equalBytes(publicKey, this.genesis.authority))
-    return others.toSorted((a, b) => this.#weightOf(a) - this.#weightOf(b))[0]
-  }
-
-  #retire(agent: AgentRecord): void {
-    this.seated = this.seated.filter(other => other !== agent)
-  }
-
-  #call({ publicKey }: AgentRecord): void {
-    this.standby = [...this.standby, { publicKey, calledAt: this.height }]
-  }
-
-  #callFromLap(count: number): void {
-    if (count <= 0) return
-    const queue = restOfLap(this.#waiting(), this.lap, this.genesis.membership === MEMBERSHIP_OPEN)
-    for (const { agent, place } of queue.slice(0, count)) {
-      this.#call(agent)
-      this.lap = { ...this.lap, cursor: place }
-    }
-  }
 }

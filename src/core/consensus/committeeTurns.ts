@@ -4,12 +4,14 @@
  */
 import { cachedHex } from '../encoding/bytes'
 import type { Genesis } from '../schema'
-import { seatingOf } from '../state/seating'
+import { STANDBY_MEMBERS } from '../limits'
+import { callsOf, seatingOf } from '../state/seating'
 import type { Seating } from '../state/seating'
 import type { WorldState } from '../state/worldState'
-import { rotationPeriod, weighMembers } from './committee'
+import { weighMembers } from './committee'
 import { restOfLap } from './seatQueue'
-import { lastVoteHeight, MEMBERSHIP_OPEN } from './validatorSet'
+import { answerBlocks, holdsPlaces, rotationPeriod } from './seatTiming'
+import { lastVoteHeight } from './validatorSet'
 
 /**
  * - `voting`: it votes at the next height, and `height` is the last at which it will. That is null if
@@ -40,6 +42,15 @@ export function committeeTurns(state: WorldState, genesis: Genesis): Turns | nul
   return turns
 }
 
+/**
+ * Returns the height from which a member must be awake to take a seat at `height`. Rules 8 hold no
+ * calls, so there it must be awake when it is called.
+ */
+export function awakeFrom(height: number, genesis: Genesis): number {
+  const electedAt = height - 1 - genesis.lookahead * genesis.epochLength
+  return electedAt - (holdsPlaces(genesis) ? answerBlocks(genesis) : STANDBY_MEMBERS * rotationPeriod(genesis))
+}
+
 function predict(state: WorldState, seating: Seating, genesis: Genesis): Turns {
   const period = rotationPeriod(genesis)
   const nextRotation = (Math.floor(state.height / period) + 1) * period
@@ -54,9 +65,12 @@ function predict(state: WorldState, seating: Seating, genesis: Genesis): Turns {
   const unseated = weighMembers(state, genesis).filter(({ agent }) => !newest.has(cachedHex(agent.publicKey)))
   const waiting = unseated.filter(({ weight }) => weight >= needed).map(({ agent }) => agent)
   const waitingKeys = new Set(waiting.map(({ publicKey }) => cachedHex(publicKey)))
-  const lap = restOfLap(waiting, seating.lap, genesis.membership === MEMBERSHIP_OPEN).map(({ agent }) => agent)
+  const lap = restOfLap(waiting, seating.lap, genesis).map(({ agent }) => agent)
+  const hasSeatForAll = holdsPlaces(genesis) && waiting.length <= seating.vacancies
   const queue = new Set(
-    [...seating.standby, ...lap].map(({ publicKey }) => cachedHex(publicKey)).filter(key => waitingKeys.has(key))
+    [...callsOf(seating), ...(hasSeatForAll ? waiting : lap)]
+      .map(({ publicKey }) => cachedHex(publicKey))
+      .filter(key => waitingKeys.has(key))
   )
   const turnAt = (position: number): number => rotatesAt(Math.max(0, position - seating.vacancies))
   for (const { agent } of unseated) turns.set(cachedHex(agent.publicKey), { stage: 'outweighed', height: null })

@@ -7,10 +7,11 @@ import { Hall } from '../testing/hall'
 import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN } from './validatorSet'
 
 /**
- * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
+ * After a deliberate protocol change, regenerate these files with `UPDATE_VECTORS=1 npx vitest run
  * src/core/consensus/committeeVectors.test.ts`.
  */
-const FILE = new URL('../../../vectors/committee.json', import.meta.url)
+const fileOf = rules =>
+  new URL(`../../../vectors/committee${rules === 8 ? '' : `-rules-${rules}`}.json`, import.meta.url)
 const [MEMBERS, SEATS, EPOCHS] = [18, 5, 32]
 /** Every third member is silent between these heights. */
 const SILENCE = { from: 8, until: 48 }
@@ -36,12 +37,13 @@ function electionsOf(hall: Hall) {
   return { networkId: toHex(hall.network.networkId), elections }
 }
 
-it('R20: reproduces the golden vectors of two crowded rooms byte for byte', () => {
+it.each([8, 9])('R20: reproduces the golden vectors of two crowded rooms of rules %i byte for byte', schemaVersion => {
+  const room = { schemaVersion, committeeSize: SEATS }
   const vectors = {
-    open: electionsOf(new Hall({ committeeSize: SEATS, membership: MEMBERSHIP_OPEN }).admit(MEMBERS - 1)),
-    invited: electionsOf(new Hall({ committeeSize: SEATS, membership: MEMBERSHIP_INVITED }, MEMBERS))
+    open: electionsOf(new Hall({ ...room, membership: MEMBERSHIP_OPEN }).admit(MEMBERS - 1)),
+    invited: electionsOf(new Hall({ ...room, membership: MEMBERSHIP_INVITED }, MEMBERS))
   }
   const fresh = `${JSON.stringify(vectors, null, 1)}\n`
-  if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
-  expect(fresh).toBe(readFileSync(FILE, 'utf8'))
+  if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(fileOf(schemaVersion), fresh)
+  expect(fresh).toBe(readFileSync(fileOf(schemaVersion), 'utf8'))
 })

@@ -3,13 +3,15 @@
  *
  * The beacon shuffles every lap, so colluding members cannot arrange to be seated together, and
  * nobody is called twice in one lap. A key that is newer than the lap's seed could have been chosen
- * to suit it, so such members come last, in order of registration.
+ * to suit it, so such a member waits for the next lap.
  */
 import { taggedHash } from '../crypto/hash'
 import { compareBytes, concat, u32le } from '../encoding/bytes'
 import { SETTLING_BLOCKS } from '../limits'
-import type { AgentRecord } from '../schema'
+import type { AgentRecord, Genesis } from '../schema'
 import type { Lap } from '../state/seating'
+import { holdsPlaces } from './seatTiming'
+import { MEMBERSHIP_OPEN } from './validatorSet'
 
 const [SHUFFLED, LATE] = [Uint8Array.of(0), Uint8Array.of(1)]
 
@@ -31,11 +33,11 @@ function placeOf(agent: AgentRecord, lap: Lap): Uint8Array {
 }
 
 /**
- * Returns those of `waiting` that the rest of the lap will call, in order.
- * @param admitsLate whether members that registered during the lap take part in it. They choose when
- *   they register and so could be seated together, which matters wherever keys are not free anyway.
+ * Returns those of `waiting` that the rest of the lap will call, in order. An open room of rules 8
+ * appends the keys that registered during the lap, so a steady stream of them never lets it end.
  */
-export function restOfLap(waiting: readonly AgentRecord[], lap: Lap, admitsLate: boolean): Queued[] {
+export function restOfLap(waiting: readonly AgentRecord[], lap: Lap, genesis: Genesis): Queued[] {
+  const admitsLate = genesis.membership === MEMBERSHIP_OPEN && !holdsPlaces(genesis)
   return waiting
     .filter(agent => admitsLate || !isLate(agent, lap))
     .map(agent => ({ agent, place: placeOf(agent, lap) }))

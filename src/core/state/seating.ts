@@ -6,9 +6,10 @@ import { cachedHex } from '../encoding/bytes'
 import { decodeTrusted, encode } from '../encoding/codec'
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
 import type { ValueOf } from '../encoding/ssz'
-import { MAX_STANDBY } from '../limits'
+import { MAX_HELD_CALLS, MAX_STANDBY } from '../limits'
 import { memo } from '../memo'
 import { cachedRecordReader, readCustomRecord, writeCustomRecord } from './customRecords'
+import { QUEUE_RULES } from './version'
 import { WorldState } from './worldState'
 import type { StateEdit, StateReader } from './worldState'
 
@@ -28,24 +29,34 @@ const Bytes32 = new ByteVectorType(32)
 const Lap = new ContainerType({ start: U32, seed: Bytes32, cursor: new ByteListType(MAX_PLACE_BYTES) })
 export type Lap = ValueOf<typeof Lap>
 
+const Call = new ContainerType({ publicKey: Bytes32, calledAt: U32 })
+export type Call = ValueOf<typeof Call>
+
 /**
  * - `members` counts the room's members, seated or not, at the end of the last epoch.
  * - `vacancies` counts the empty seats in the newest decided set.
  * - `guests` is the number of members on standby that may propose (see `guestsOf`).
  * - `standby` lists the members that have been called and are next for a seat, first called first.
+ * - `held` lists the calls of members that are away, in the same order. Rules 8 hold none.
  */
-const Seating = new ContainerType({
+const SeatingOfRules8 = new ContainerType({
   members: U32,
   vacancies: U8,
   guests: U8,
   lap: Lap,
-  standby: new ListCompositeType(new ContainerType({ publicKey: Bytes32, calledAt: U32 }), MAX_STANDBY)
+  standby: new ListCompositeType(Call, MAX_STANDBY)
 })
+const Seating = new ContainerType({ ...SeatingOfRules8.fields, held: new ListCompositeType(Call, MAX_HELD_CALLS) })
 export type Seating = ValueOf<typeof Seating>
 
-const read = cachedRecordReader(RECORD_NUMBER, bytes => ({
+const readCurrent = cachedRecordReader(RECORD_NUMBER, bytes => ({
   seating: bytes.length === 0 ? null : decodeTrusted(Seating, bytes)
 }))
+const readOfRules8 = cachedRecordReader(RECORD_NUMBER, bytes => ({
+  seating: bytes.length === 0 ? null : { ...decodeTrusted(SeatingOfRules8, bytes), held: [] }
+}))
+const read = (state: StateReader): { seating: Seating | null } | null =>
+  state.rulesVersion >= QUEUE_RULES ? readCurrent(state) : readOfRules8(state)
 
 /** A node asks about its newest states on almost every input, and each look-up in the tree allocates. */
 const readCommitted = memo((state: WorldState) => read(state) ?? { seating: null })
@@ -56,9 +67,13 @@ export function seatingOf(state: StateReader): Seating | null {
   return (state instanceof WorldState ? readCommitted(state) : read(state))?.seating ?? null
 }
 
-/** Returns the public keys (hex) of the members on standby. */
-export const standbyKeys = memo(
-  ({ standby }: Seating): ReadonlySet<string> => new Set(standby.map(({ publicKey }) => cachedHex(publicKey)))
+/** Returns the calls on standby and the held ones, in the order of their turns. */
+export const callsOf = ({ standby, held }: Seating): Call[] =>
+  [...held, ...standby].sort((a, b) => a.calledAt - b.calledAt)
+
+/** Returns the public keys (hex) of the members that have been called. */
+export const calledKeys = memo(
+  (seating: Seating): ReadonlySet<string> => new Set(callsOf(seating).map(({ publicKey }) => cachedHex(publicKey)))
 )
 
 /**
@@ -69,6 +84,7 @@ export const guestsOf = ({ standby, guests }: Seating): Seating['standby'] => st
 
 export function writeSeating(edit: StateEdit, seating: Seating | null): void {
   if (!edit.knowsCommittee) return
-  if (seating !== null) writeCustomRecord(edit, RECORD_NUMBER, encode(Seating, seating))
+  const schema = edit.rulesVersion >= QUEUE_RULES ? Seating : SeatingOfRules8
+  if (seating !== null) writeCustomRecord(edit, RECORD_NUMBER, encode(schema, seating))
   else if (readCustomRecord(edit, RECORD_NUMBER)?.length) writeCustomRecord(edit, RECORD_NUMBER, new Uint8Array(0))
 }

@@ -10,8 +10,9 @@ export const STATE_VERSION = 3
  * - 6: voting weight by proved disk space.
  * - 7: the list of agents that may be present (the attendance list).
  * - 8: a bounded committee (R20), a light node's registration in one transaction, and leases.
+ * - 9: a queue for seats that new keys cannot hold up, and in which absent members keep their place.
  */
-export const RULES_VERSION = 8
+export const RULES_VERSION = 9
 /**
  * The newest version to which an older room upgrades. Version 8 needs a committee size in the
  * genesis, and staying below it lets tabs of earlier releases remain in their rooms.
@@ -48,3 +49,8 @@ export const ATTENDANCE_RULES = 7
 export const COMMITTEE_RULES = 8
 /** The first rules version that rejects a custom action if it would overfill a list in the kind's memory. */
 export const CUSTOM_LIMIT_RULES = 8
+/**
+ * The first rules version in which a member that is away keeps its place in the queue for seats, and
+ * neither new keys nor members without weight delay the others (R20).
+ */
+export const QUEUE_RULES = 9

@@ -6,8 +6,9 @@ import type { BlockEntry } from '../chain/blockTree'
 import { heartbeatLifetime } from '../consensus/committee'
 import type { Signer } from '../crypto/ed25519'
 import { cachedHex } from '../encoding/bytes'
+import { AGENT_LEFT } from '../schema'
 import type { Genesis, Transaction } from '../schema'
-import { COMMITTEE_RULES } from '../state/version'
+import { RULES_VERSION } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import { compose, createNetwork, makeBlock, signerAt } from './network'
 import type { TestNetwork } from './network'
@@ -25,7 +26,7 @@ export class Hall {
   /** Member 0 is the first founder and the authority. The other parameters are those of a new room. */
   constructor(parameters: Partial<Genesis> = {}, founders = 1) {
     const authority = signerAt(0).publicKey
-    const defaults = { schemaVersion: COMMITTEE_RULES, epochLength: 2, lookahead: 2, committeeSize: 32, authority }
+    const defaults = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2, committeeSize: 32, authority }
     this.network = createNetwork(founders, { ...defaults, ...parameters })
     this.network.signers.forEach(({ publicKey }, number) => this.#numbers.set(cachedHex(publicKey), number))
     this.tip = this.network.tree.final
@@ -52,6 +53,16 @@ export class Hall {
     return this
   }
 
+  /** Mines a block in which these members leave, as hidden phones do. They stay silent until they are taken off `silent`. */
+  stepAside(numbers: readonly number[]): this {
+    const { networkId, signers } = this.network
+    for (const number of numbers) this.silent.add(number)
+    const leaves = numbers
+      .map(number => signers[number]!)
+      .map(signer => compose.leave(networkId, signer, this.state.agent(signer.publicKey)!.nonce))
+    return this.mine(1, leaves)
+  }
+
   /** @param extra transactions for the first of the blocks, which replace their senders' heartbeats */
   mine(blocks = 1, extra: Transaction[] = []): this {
     const { networkId, signers } = this.network
@@ -73,7 +84,7 @@ export class Hall {
     const record = this.state.agent(signer.publicKey)
     if (record === null || this.tip.height === 0) return []
     const lifetime = heartbeatLifetime(this.state, genesis, signer.publicKey, genesis.heartbeatTtl)
-    return record.lastHeartbeat + Math.floor(lifetime / 3) > this.tip.height + 1
+    return record.status !== AGENT_LEFT && record.lastHeartbeat + Math.floor(lifetime / 3) > this.tip.height + 1
       ? []
       : [compose.heartbeat(networkId, signer, record.nonce, this.tip.height, this.tip.hashBytes)]
   }

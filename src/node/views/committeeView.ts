@@ -1,7 +1,7 @@
 /** Describes when this node votes: its registration and, in a crowded room, its turn on the committee. */
 import type { CommitteeTurnView, CommitteeView, ValidatorSlotView } from '../../bridge/views/status'
-import { rotationPeriod } from '../../core/consensus/committee'
-import { committeeTurns } from '../../core/consensus/committeeTurns'
+import { awakeFrom, committeeTurns } from '../../core/consensus/committeeTurns'
+import { rotationPeriod } from '../../core/consensus/seatTiming'
 import { epochOf } from '../../core/consensus/validatorSet'
 import { cachedHex } from '../../core/encoding/bytes'
 import { expectedAgents } from '../../core/state/attendance'
@@ -12,11 +12,12 @@ import type { NodeCore } from '../full/nodeCore'
 function ownTurn({ genesis, publicKey, tree }: NodeCore): CommitteeTurnView | null {
   const turns = committeeTurns(tree.final.state!, genesis)
   const turn = turns?.get(cachedHex(publicKey)) ?? null
+  if (turn?.stage === 'next-lap') return { ...turn, awakeFrom: awakeFrom(turn.height!, genesis) }
   if (turn?.stage !== 'queued') return turn
   let ahead = 0
   for (const { stage, height } of turns!.values())
     if (stage === 'elected' || (stage === 'queued' && height! < turn.height!)) ahead++
-  return { ...turn, ahead }
+  return { ...turn, ahead, awakeFrom: awakeFrom(turn.height!, genesis) }
 }
 
 export function committeeView(core: NodeCore): CommitteeView | null {

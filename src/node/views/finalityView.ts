@@ -4,7 +4,7 @@
  */
 import type { Hex } from '../../bridge/hex'
 import type { BlockEntry } from '../../core/chain/blockTree'
-import { rotationPeriod } from '../../core/consensus/committee'
+import { rotationPeriod } from '../../core/consensus/seatTiming'
 import { committeeTurns } from '../../core/consensus/committeeTurns'
 import type { CommitteeTurn } from '../../core/consensus/committeeTurns'
 import { cachedHex } from '../../core/encoding/bytes'

@@ -11,6 +11,7 @@ import type { Block, Genesis } from '../../core/schema'
 import { spaceOf } from '../../core/state/provedSpace'
 import { seatingOf } from '../../core/state/seating'
 import type { Seating } from '../../core/state/seating'
+import { QUEUE_RULES } from '../../core/state/version'
 import type { WorldState } from '../../core/state/worldState'
 import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import { Violation } from './violation'
@@ -30,6 +31,8 @@ interface Election {
   state: WorldState
   /** The members that were on standby before it. */
   called: readonly string[]
+  /** The members whose calls were held before it. */
+  held: readonly string[]
   seated: readonly string[]
   joined: readonly string[]
   departed: readonly string[]
@@ -65,6 +68,7 @@ export class CommitteeChecks {
     const election = {
       state,
       called: keysOf(before?.standby ?? []),
+      held: keysOf(before?.held ?? []),
       seated,
       joined: seated.filter(key => !last.includes(key)),
       departed: last.filter(key => !seated.includes(key))
@@ -91,7 +95,8 @@ export class CommitteeChecks {
   }
 
   #isReady(state: WorldState, key: string): boolean {
-    return this.#weightOf(state, key, Math.ceil(this.#genesis.heartbeatTtl / 2)) > 0
+    const limit = state.rulesVersion >= QUEUE_RULES ? blocksPerRotation(this.#genesis) : Infinity
+    return this.#weightOf(state, key, Math.min(limit, Math.ceil(this.#genesis.heartbeatTtl / 2))) > 0
   }
 
   /** While a validator is alive, nobody outside the committee is ranked, except as a last resort. */
@@ -108,10 +113,10 @@ export class CommitteeChecks {
   }
 
   /** Nobody is called twice in a lap. The calls of an election that starts a lap may belong to either lap. */
-  #checkCalls({ state, called, joined }: Election, { lap, standby }: Seating): void {
+  #checkCalls({ state, called, held, joined }: Election, { lap, standby }: Seating): void {
     if (lap.start !== this.#lap.start) this.#lap = { start: lap.start, called: new Set() }
     if (lap.start === state.height || !hasEqualWeights(this.#genesis)) return
-    const seatedAtOnce = joined.filter(key => !called.includes(key) && key !== this.#authority)
+    const seatedAtOnce = joined.filter(key => ![...called, ...held, this.#authority].includes(key))
     for (const key of [...keysOf(standby.filter(({ calledAt }) => calledAt === state.height)), ...seatedAtOnce]) {
       if (this.#lap.called.has(key)) fail(state, `${key.slice(0, 8)} is called twice in the lap from ${lap.start}`)
       this.#lap.called.add(key)

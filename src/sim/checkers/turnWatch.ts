@@ -1,9 +1,12 @@
 /**
- * Checks the part of L8 that concerns a crowded room of equal members: one that is always present gets
- * a turn on the committee, and no seat stays empty while it waits.
+ * Checks the part of L8 that concerns a crowded room: no seat stays empty while a member with weight
+ * is present and waits, and among equals such a member gets a turn on the committee.
  */
+import { agentsWithWeight } from '../../core/consensus/validatorSet'
+import { fromHex } from '../../core/encoding/bytes'
 import { STANDBY_MEMBERS } from '../../core/limits'
 import type { Genesis } from '../../core/schema'
+import { spaceOf } from '../../core/state/provedSpace'
 import { seatingOf } from '../../core/state/seating'
 import type { WorldState } from '../../core/state/worldState'
 import { blocksPerRotation, hasEqualWeights } from './committeeChecks'
@@ -35,16 +38,22 @@ export class TurnWatch {
   check(state: WorldState, present: readonly NodeKey[]): void {
     const { committeeSize, heartbeatTtl } = this.genesis
     const { height } = state
-    const seating = hasEqualWeights(this.genesis) ? seatingOf(state) : null
+    const seating = seatingOf(state)
     const { weights } = state.sets.at(-1)!
-    const waiting = seating === null ? [] : present.filter(({ key }) => !weights.has(key))
+    const hasWeight = (key: string): boolean => {
+      const agent = state.agent(fromHex(key)!)
+      return agent !== null && agentsWithWeight([agent], spaceOf(state), height, this.genesis.membership).length > 0
+    }
+    const isEqual = hasEqualWeights(this.genesis)
+    const waiting =
+      seating === null ? [] : present.filter(({ key }) => !weights.has(key) && (isEqual || hasWeight(key)))
     this.#waitingSince = new Map(waiting.map(({ index }) => [index, this.#waitingSince.get(index) ?? height]))
     this.#mostMembers = Math.max(this.#mostMembers, seating?.members ?? 0)
     if (weights.size === committeeSize) this.#fullAt = height
     const turns = MAX_WAIT_LAPS * this.#mostMembers + STANDBY_MEMBERS
     const maxWait = turns * blocksPerRotation(this.genesis) + Math.min(heartbeatTtl, turns)
     for (const [index, since] of this.#waitingSince) {
-      const isOverdue = height - since > maxWait
+      const isOverdue = isEqual && height - since > maxWait
       if (!isOverdue && height - Math.max(since, this.#fullAt) <= MAX_VACANT_LIFETIMES * heartbeatTtl) continue
       this.#waitingSince.delete(index)
       throw new Violation(
