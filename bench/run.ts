@@ -13,6 +13,7 @@ import { growth } from './growth'
 import { hall } from './hall/hall'
 import { idleServer } from './idle'
 import { leaving } from './leaving'
+import { lecture } from './lecture'
 import { light } from './light'
 import { plots } from './plots'
 import { formatReport } from './report'
@@ -62,6 +63,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   hall,
   finality,
   leaving,
+  lecture,
   workbench: () => workbench(values),
   'workbench-tab': workbenchTab,
   grading: () => grading(values),

@@ -15,6 +15,8 @@ export const BUGS = {
   BUG_OWN_ABSTENTION: 'the authority counts its own abstention that starts above its round',
   BUG_FORGETS_RELEASE: 'the authority forgets a release at a restart',
   BUG_RESUMES_EARLY: 'a released validator votes before it learns the newest checkpoint',
+  BUG_KEEPS_RELEASE: 'a validator uses a release although it has said goodbye again since',
+  BUG_RELEASES_UNSTORED: 'the authority releases a goodbye while it stores a checkpoint that relies on it',
   BUG_RELEASES_AFTER_RESTORE: 'a restored authority releases a goodbye on which a forgotten checkpoint relies',
   BUG_RECOVERS_AFTER_RESTORE: 'a restored authority recovers a round below its watermark',
   BUG_DISCARDS_CHECKPOINT: 'the authority votes right above a checkpoint that it discarded with its chain',
@@ -115,6 +117,8 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     bugs: [
       'BUG_FORGETS_RELEASE',
       'BUG_RESUMES_EARLY',
+      'BUG_KEEPS_RELEASE',
+      'BUG_RELEASES_UNSTORED',
       'BUG_RELEASES_AFTER_RESTORE',
       'BUG_RECOVERS_AFTER_RESTORE',
       'BUG_DISCARDS_CHECKPOINT'

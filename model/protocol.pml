@@ -92,6 +92,8 @@ byte releaseNeeds[NODES];       /* 1 + the final height needed to vote again; 0 
  */
 bool isUnstored;
 byte released[NODES];
+/* The first height of a goodbye that counts because its serial number is above the released one's. */
+byte renewed[NODES];
 byte distrustsUpTo;
 byte storedUpTo;
 /*
@@ -243,11 +245,14 @@ inline abstain(v, p, until) {
   j = NEXT_FROM(v, p);
   abstainsUntil[v] = NEXT_UNTIL(v, p, until);
   abstainsFrom[v] = j;
+#ifndef BUG_KEEPS_RELEASE
   releaseNeeds[v] = 0;
+#endif
   if
   :: until == GOODBYE ->
     printf("node %d says goodbye from height %d\n", v, j);
-    goodbyes[j] = goodbyes[j] | BIT(v)
+    goodbyes[j] = goodbyes[j] | BIT(v);
+    renewed[v] = (j == released[v] -> j : 0)
   :: else ->
     printf("node %d abstains from height %d until a checkpoint at %d\n", v, j, abstainsUntil[v]);
     for (i : 1 .. HEIGHTS - 1) {
@@ -267,13 +272,19 @@ inline endAbstention(v) {
 
 /*
  * A validator accepts a release only for its current goodbye, so the model omits requests to be
- * released from earlier ones.
+ * released from earlier ones. A request carries the validator's newest serial number, so its release
+ * covers a renewed goodbye too.
  */
+#ifdef BUG_RELEASES_UNSTORED
+#define MAY_RELEASE(v) (abstainsUntil[v] == GOODBYE && releaseNeeds[v] == 0)
+#else
 #define MAY_RELEASE(v) (abstainsUntil[v] == GOODBYE && releaseNeeds[v] == 0 && !isUnstored)
+#endif
 
 inline release(v) {
   printf("the authority releases node %d\n", v);
   released[v] = MAX(released[v], abstainsFrom[v]);
+  renewed[v] = 0;
 #ifndef BUG_FORGETS_RELEASE
   storedUpTo = MAX(storedUpTo, LAST_VOTE_HEIGHT(abstainsFrom[v]));
 #endif
@@ -304,7 +315,7 @@ inline collectAbstainers(round) {
     for (j : 1 .. NODES - 1) {
       if
       :: HAS(goodbyes[i], j) && COVERS(i, GOODBYE, round) &&
-          i > released[j] && LAST_VOTE_HEIGHT(i) > distrustsUpTo ->
+          (i > released[j] || i == renewed[j]) && LAST_VOTE_HEIGHT(i) > distrustsUpTo ->
         abstainers = abstainers | BIT(j)
       :: else
       fi
@@ -385,7 +396,7 @@ inline restartAuthority() {
   :: else
   fi;
   isUnstored = false;
-  for (i : 0 .. NODES - 1) { released[i] = 0 }
+  for (i : 0 .. NODES - 1) { released[i] = 0; renewed[i] = 0 }
   distrustsUpTo = storedUpTo
 }
 

@@ -11,11 +11,12 @@
 
 /*
  * Skips abstentions that cannot lead to a fork, to keep the search small: one that changes nothing,
- * and a node's first one if it starts too late for any checkpoint to rely on it.
+ * and a node's first one if it starts too late for any checkpoint to rely on it. A goodbye that
+ * has been released changes something when it is said again.
  */
 #define IS_USEFUL(until) \
   ((abstainsUntil[NODE] != 0 || NEXT_FROM(NODE, BLOCK) <= LAST_RECOVERY_ROUND) && \
-    (NEXT_FROM(NODE, BLOCK) != abstainsFrom[NODE] || \
+    (NEXT_FROM(NODE, BLOCK) != abstainsFrom[NODE] || releaseNeeds[NODE] != 0 || \
       NEXT_UNTIL(NODE, BLOCK, until) != abstainsUntil[NODE]))
 #define ABSTAIN(until) \
   d_step { \
@@ -29,7 +30,7 @@ inline clearLedger() {
   if
   :: published == CHECKPOINTS ->
     for (i : 0 .. HEIGHTS - 1) { answers[i] = 0; goodbyes[i] = 0 }
-    for (i : 0 .. NODES - 1) { released[i] = 0 }
+    for (i : 0 .. NODES - 1) { released[i] = 0; renewed[i] = 0 }
     storedUpTo = 0;
     distrustsUpTo = 0
   :: else

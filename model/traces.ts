@@ -60,6 +60,21 @@ export const TRACE_SCENARIOS: readonly TraceScenario[] = [
     corruptions: [{ name: 'no-release', apply: without('RELEASE'), rejectedAt: 'RESUME' }]
   },
   {
+    name: 'second-goodbye',
+    nodes: 4,
+    play(room) {
+      // The checkpoint needs the second goodbye that node 1 says in the round, after the first was released.
+      for (const node of [2, 3]) room.sim.crash(node, null, 'kept')
+      for (const isAside of [true, false, true]) {
+        room.sim.give(1, { type: 'stepAside', isAside })
+        room.pass(isAside ? 0.2 : 2)
+      }
+      room.pass(14)
+    },
+    expects: ['RELEASE', 'RESUME', 'CHECKPOINT'],
+    corruptions: [{ name: 'no-release', apply: without('RELEASE'), rejectedAt: 'RESUME' }]
+  },
+  {
     name: 'proven-recovery',
     nodes: 6,
     changes: { recovery: 'proven' },

@@ -62,6 +62,17 @@ const visitors: Scenario['flags'] = random => ({
 const smallHall = (): Flags => ({ mix: 'hall', minutes: 6 })
 /** One in five of these halls has 300 members, which takes minutes. */
 const largeHall: Scenario['flags'] = random => ({ mix: 'hall', nodes: random.pick([33, 34, 40, 64, 300]), minutes: 4 })
+const weightedHall: Scenario['flags'] = random => ({
+  mix: 'hall',
+  weights: random.pick(['stake', 'space']),
+  minutes: 8
+})
+/** The seed picks the size of three in four lectures, which are small. */
+const lecture: Scenario['flags'] = random => ({
+  mix: 'lecture',
+  ...(random.chance(250) && { nodes: random.pick([33, 40, 64]) }),
+  minutes: 10
+})
 /** Founders take turns, so that invited rooms are crowded too. */
 const invitedHall: Scenario['flags'] = random => ({
   mix: 'room',
@@ -83,6 +94,8 @@ const SCENARIOS: readonly Scenario[] = [
   { name: 'visitors', sizes: null, seeds: 1, flags: visitors },
   { name: 'small hall', sizes: null, seeds: 4, flags: smallHall },
   { name: 'invited hall', sizes: null, seeds: 2, flags: invitedHall },
+  { name: 'weighted hall', sizes: null, seeds: 2, flags: weightedHall },
+  { name: 'lecture', sizes: null, seeds: 3, flags: lecture },
   { name: 'large hall', sizes: null, seeds: 1, flags: largeHall }
 ]
 

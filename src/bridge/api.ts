@@ -292,6 +292,11 @@ export interface NodeApi {
    * Reports whether the page is visible. Updates pause while it is hidden, but consensus does not.
    */
   setVisible(visible: boolean): Promise<void>
+  /**
+   * Makes a full node give up its vote until it is called with false, so that the device can suspend
+   * it without stopping the room.
+   */
+  stepAside(isAside: boolean): Promise<void>
   /** Makes a node without a user publish memes, react and seek allies, or stops it. */
   setSociable(isSociable: boolean): Promise<void>
   /** Injects a fault by dropping all traffic to and from these peers. An empty list restores it. */

@@ -306,6 +306,10 @@ export class NodeService implements NodeApi {
     return runtime !== undefined && 'agent' in runtime ? runtime : null
   }
 
+  async stepAside(isAside: boolean): Promise<void> {
+    this.#fullRuntime?.stepAside(isAside)
+  }
+
   async watchSocial(on: boolean): Promise<void> {
     this.#socialWatched = on
     await this.#node?.runtime.watchSocial(on)

@@ -165,6 +165,8 @@ export type Input =
   | { type: 'holdBack'; proposers: readonly string[] }
   /** Makes the node propose and announce in every round even in a large room, or ends that. */
   | { type: 'announceAll'; isOn: boolean }
+  /** Whether the device may suspend this node at any moment, as a phone does with a hidden page. */
+  | { type: 'stepAside'; isAside: boolean }
   /** The result of scanning this agent's on-disk plots for a proof-of-space challenge. */
   | { type: 'proved'; challenge: Uint8Array; answer: ExternalAnswer }
 

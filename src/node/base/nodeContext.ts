@@ -77,6 +77,11 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   isRelay = false
   /** Whether this node gets final blocks from a server's feed, and no gossip. */
   isFollowing = false
+  /**
+   * Whether this node has stepped aside because it may be suspended at any moment. It then gives up
+   * its vote and its membership, as if it were leaving, and takes them back by itself.
+   */
+  isAside = false
   /** Whether a full node on another machine follows this server. */
   hasRemoteFollowers = false
   readonly publicKey: Uint8Array

@@ -539,6 +539,8 @@ export class NodeCore {
         this.rounds.proposesAlways = input.isOn
         context.upkeepAt = 0
         return
+      case 'stepAside':
+        return this.#stepAside(input.isAside)
       case 'proved':
         this.#proofs.add(input.challenge, input.answer)
         return this.rounds.noteSpaceProof()
@@ -564,6 +566,15 @@ export class NodeCore {
     if (intent.kind === 'leave' && this.#context.hasRecoveryRules) this.#abstention.leave()
     if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#abstention.isLeaving = false
     return this.#ownTransactions.submit(intent, now, byAgent)
+  }
+
+  /** The authority stays, because no other node could recover the room without it. */
+  #stepAside(isAside: boolean): void {
+    const context = this.#context
+    if (isAside === context.isAside || this.#recovery !== null) return
+    context.isAside = isAside
+    context.upkeepAt = 0
+    if (isAside) this.#abstention.sayGoodbye()
   }
 
   #onAbstentionStored(row: VoteRow, outcome: VoteOutcome | null): void {

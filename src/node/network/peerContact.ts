@@ -250,7 +250,7 @@ export class PeerContact {
     if (sparedUntil > now) return Math.min(sparedUntil, now + PRESENCE_SLOTS * final.state!.config.slotMs)
     this.#presenceSentAt = now
     this.#presenceAt = now + PRESENCE_SLOTS * final.state!.config.slotMs
-    if (context.agent(context.publicKey) === null || !context.canSign) return this.#presenceAt
+    if (context.agent(context.publicKey) === null || !context.canSign || context.isAside) return this.#presenceAt
     const unsigned = {
       sender: context.publicKey,
       time: Math.round(context.localNow),

@@ -7,14 +7,23 @@ import { membershipIntent } from '../../agent/membership'
 import { plotIntent } from '../../agent/plotting'
 import { equalBytes } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
-import { heartbeatLifetime } from '../../core/consensus/committee'
+import { heartbeatLifetime, isNextForSeat, isOnCommittee } from '../../core/consensus/committee'
+import { holdsPlaces } from '../../core/consensus/seatTiming'
 import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
 import { plotRoot } from '../../core/families/spacetime/plot'
-import { AGENT_ACTIVE, ProfilePayload } from '../../core/schema'
-import { TX_HEARTBEAT, TX_PLOT, TX_PRODUCER, TX_PROFILE, TX_REGISTER } from '../../core/transactions/dispatcher'
+import { AGENT_ACTIVE, AGENT_INVITED, AGENT_LEFT, ProfilePayload } from '../../core/schema'
+import {
+  TX_HEARTBEAT,
+  TX_LEAVE,
+  TX_PLOT,
+  TX_PRODUCER,
+  TX_PROFILE,
+  TX_REGISTER
+} from '../../core/transactions/dispatcher'
 import { hasLightMark } from '../../core/transactions/lightMark'
 import type { NodeContext } from '../base/nodeContext'
 import type { OwnTransactions } from '../transactions/ownTransactions'
+import { byNonce } from '../transactions/rehearsal'
 import { leafFunctionFor, PAGE_FUNCTION } from '../../core/plots/leafFunctions'
 
 /** The transaction kind for each membership action. */
@@ -27,12 +36,31 @@ const PLAIN_PROFILE = { status: AGENT_ACTIVE, personality: 0, traitsHash: new Ui
 export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds' | 'genesis'>): boolean =>
   rounds.family.name === 'spacetime' || genesis.membership === MEMBERSHIP_SPACE
 
+/** Sends a leave for an agent that has stepped aside, unless its pending transactions already end in one. */
+function suspendMembership(context: NodeContext, own: OwnTransactions, now: number): void {
+  const { genesis, mempool, publicKey, tip } = context
+  const state = tip.state!
+  const record = state.agent(publicKey)
+  if (record !== null && ![AGENT_ACTIVE, AGENT_LEFT, AGENT_INVITED].includes(record.status)) return
+  // Under rules 8 a leave would cost a waiting member its place in the queue.
+  if (!holdsPlaces(genesis) && !isOnCommittee(state, publicKey) && !isNextForSeat(state, publicKey)) return
+  const last = mempool
+    .of(publicKey)
+    .sort(byNonce)
+    .findLast(
+      ({ kind, nonce }) => nonce >= (record?.nonce ?? 0) && [TX_REGISTER, TX_HEARTBEAT, TX_LEAVE].includes(kind)
+    )
+  if (last === undefined ? record?.status === AGENT_ACTIVE : last.kind !== TX_LEAVE)
+    own.sendRoutine({ kind: 'leave' }, now)
+}
+
 /**
  * Submits the next membership transaction, if one is due. The node calls this often and it rarely
  * has work to do, so expensive values are computed lazily.
  * @param name the name under which to register
  */
 export function maintainMembership(context: NodeContext, own: OwnTransactions, name: string, now: number): void {
+  if (context.isAside) return suspendMembership(context, own, now)
   const record = context.agent(context.publicKey)
   const { genesis, head } = context
   const { family } = context.rounds

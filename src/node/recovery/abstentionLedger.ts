@@ -7,15 +7,24 @@ import type { AbstentionRange } from '../../core/consensus/abstention'
 import { lastVoteHeight } from '../../core/consensus/validatorSet'
 import type { Genesis } from '../../core/schema'
 
+/** Identifies a validator's goodbye. `serial` orders those that start at the same height. */
+interface GoodbyeId {
+  from: number
+  serial: number
+}
+
+const isAfter = (a: GoodbyeId, b: GoodbyeId | undefined): boolean =>
+  b === undefined || (a.from - b.from || a.serial - b.serial) > 0
+
 /** The abstentions that the authority has received, keyed by the validator's public key in hex. */
 export class AbstentionLedger {
-  readonly #abstentions = new Map<string, AbstentionRange>()
+  readonly #abstentions = new Map<string, AbstentionRange & GoodbyeId>()
   /**
    * A validator that leaves the room commits to stop voting. If it returns, the authority releases
-   * it from that abstention. For each validator, this holds the start height of its newest released
+   * it from that abstention. For each validator, this holds its newest released
    * abstention, so that a late copy of it is not counted again.
    */
-  readonly #released = new Map<string, number>()
+  readonly #released = new Map<string, GoodbyeId>()
 
   /**
    * @param releasedUpTo the authority does not remember across a restart which validators it
@@ -32,20 +41,28 @@ export class AbstentionLedger {
    * @returns false if the validator was leaving and the authority may already have cancelled this
    *   abstention. The message could then be a late copy.
    */
-  add(validator: string, abstention: AbstentionRange): boolean {
+  add(validator: string, abstention: AbstentionRange & GoodbyeId): boolean {
     const { from, until } = abstention
     if (
       until === GOODBYE &&
-      (from <= (this.#released.get(validator) ?? 0) || lastVoteHeight(from, this.genesis) <= this.releasedUpTo)
+      (!isAfter(abstention, this.#released.get(validator)) || lastVoteHeight(from, this.genesis) <= this.releasedUpTo)
     )
       return false
     this.#abstentions.set(validator, abstention)
     return true
   }
 
-  release(validator: string, from: number): void {
-    this.#abstentions.delete(validator)
-    this.#released.set(validator, Math.max(from, this.#released.get(validator) ?? 0))
+  /** A late request for the release of an earlier goodbye leaves a newer one in force. */
+  release(validator: string, goodbye: GoodbyeId): void {
+    const known = this.#abstentions.get(validator)
+    if (known?.until !== GOODBYE || !isAfter(known, goodbye)) this.#abstentions.delete(validator)
+    if (isAfter(goodbye, this.#released.get(validator))) this.#released.set(validator, goodbye)
+  }
+
+  /** Whether a goodbye keeps the validator from voting at this height. */
+  hasSaidGoodbye(validator: string, height: number): boolean {
+    const abstention = this.#abstentions.get(validator) ?? null
+    return abstention?.until === GOODBYE && forbidsVoteAt(abstention, height, this.genesis)
   }
 
   get(validator: string, round: number): AbstentionRange | null {

@@ -10,7 +10,7 @@ import { cachedHex, fromHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { blocksQuorum, recoveryModeOf } from '../../core/consensus/recoveryMode'
 import type { RecoveryMode } from '../../core/consensus/recoveryMode'
-import { GOODBYE, abstentionFromRows, highestStartUpTo } from '../../core/consensus/abstention'
+import { GOODBYE, abstentionFromRows, highestStartUpTo, serialFromBytes } from '../../core/consensus/abstention'
 import { isCertainToWithhold } from '../../core/consensus/nonVoters'
 import { lastVoteHeight } from '../../core/consensus/validatorSet'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
@@ -46,6 +46,11 @@ const AWAY_SLOTS = 4
  * would count as missing, plus a presence period and a slot for that one's first message to arrive.
  */
 const HEALING_SLOTS = SILENCE_SLOTS + 3
+/**
+ * The longest that a series of such returns delays recovery. The links of a network heal within this
+ * time, whereas phones that wake one by one may never amount to a quorum.
+ */
+const MAX_HEALING_SLOTS = 2 * SILENCE_SLOTS
 /** Congestion explains a round of at most this many slots, so that a room on slow links can still recover. */
 const MAX_CONGESTED_ROUND_SLOTS = 100
 /** How often an overdue round is examined. */
@@ -137,14 +142,18 @@ export class RecoveryCoordinator {
     return Math.min(closedUpTo, highestStartUpTo(Math.max(closedUpTo, this.ledger.releasedUpTo), genesis))
   }
 
-  receive({ what, signer, height: from, until, number }: RestMessage): void {
+  receive({ what, signer, height: from, until, number, about }: RestMessage): void {
     const { context } = this
     const validator = cachedHex(signer)
+    const serial = serialFromBytes(about)
     this.#due.at = 0
-    if (what === ABSTENTION_BEGIN && this.ledger.add(validator, { from, until }) && until === GOODBYE)
+    if (what === ABSTENTION_BEGIN && this.ledger.add(validator, { from, until, serial }) && until === GOODBYE)
       context.lastSeen.set(validator, -Infinity)
     if (what !== ABSTENTION_RELEASE_REQUEST || until !== GOODBYE || from > context.rounds.round + 1) return
-    this.ledger.release(validator, from)
+    this.ledger.release(validator, { from, serial })
+    this.#returns.ignore(validator)
+    // A checkpoint that is being stored may rely on this goodbye, and the release could not name it yet.
+    if (this.checkpoints.hasUnpublished) return
     // Store a record of the release (the permission to vote again) before sending it. Otherwise the
     // authority could rely on the abstention again after a restart. The release is sent when the
     // validator repeats its request.
@@ -243,7 +252,8 @@ export class RecoveryCoordinator {
     const voters = [...(context.rounds.setAt(round)?.weights.keys() ?? [])].filter(each => !this.#abstains(each))
     const isHeard = (validator: string): boolean => context.isPresent(validator, now - AWAY_SLOTS * this.#slotMs)
     this.#returns.observe(round, voters, isHeard, now)
-    if (this.#call !== null || now >= this.#returns.lastReturnAt + HEALING_SLOTS * this.#slotMs) return false
+    const healsUntil = this.#returns.healsUntil(HEALING_SLOTS * this.#slotMs, MAX_HEALING_SLOTS * this.#slotMs)
+    if (this.#call !== null || now >= healsUntil) return false
     // If all are back and too many still abstain after an interrupted recovery, no vote can help.
     // Waiting then matters only in a long stall, whose checkpoint omits those that have not voted.
     return !voters.every(isHeard) || this.#hasQuorum(now) || this.#isLongStalled(now)
@@ -405,14 +415,16 @@ export class RecoveryCoordinator {
   }
 
   /**
-   * Signs a checkpoint whose validator set is every agent that is present and not in `excluded`.
+   * Signs a checkpoint whose validator set is every agent that is present, has not said goodbye and
+   * is not in `excluded`.
    */
   #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
     const { lastSeen, hasRecoveryRules, publicKey } = this.context
     // In a room created before automatic recovery existed, the authority becomes the only validator
     // so that it can upgrade the rules (upgradeRules.ts).
     const isMember = (agent: string): boolean =>
-      agent === toHex(publicKey) || (hasRecoveryRules && !excluded.includes(agent))
+      agent === toHex(publicKey) ||
+      (hasRecoveryRules && !excluded.includes(agent) && !this.ledger.hasSaidGoodbye(agent, target.height + 1))
     const without = new Set(
       [...lastSeen.agentIndex.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now))
     )

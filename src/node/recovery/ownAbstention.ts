@@ -1,11 +1,17 @@
 /**
  * Manages this node's own abstention, its signed commitment to stop voting (R13). The node abstains
- * when the authority asks it to, or when its user leaves (a "goodbye"). Either kind ends with a
- * recovery checkpoint or by expiry. A goodbye also ends when the user returns and the authority
- * permits the node to vote again.
+ * when the authority asks it to, or when it leaves or steps aside (a "goodbye"). Either kind ends with
+ * a recovery checkpoint or by expiry. A goodbye also ends when the node returns and the authority
+ * permits it to vote again.
  */
 import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { GOODBYE, abstentionFromRows, abstentionToRow, forbidsVoteAt } from '../../core/consensus/abstention'
+import {
+  GOODBYE,
+  abstentionFromRows,
+  abstentionToRow,
+  forbidsVoteAt,
+  serialToBytes
+} from '../../core/consensus/abstention'
 import type { AbstentionRange } from '../../core/consensus/abstention'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import { assert } from '../../core/result'
@@ -35,12 +41,14 @@ const MAX_REQUESTS = 16
 export class OwnAbstention {
   /** The abstention recorded in the database. Only a stored abstention is signed (R6). */
   stored: AbstentionRange | null = null
-  /**
-   * True once the user has left. The node then ignores the authority's requests to abstain, and
-   * does not ask for permission to vote again.
-   */
+  /** True once the user has left. */
   isLeaving = false
+  /** The serial number of the newest record, which may not be stored yet. */
   #serial = 0
+  /** The serial number of `stored`. */
+  #storedSerial = 0
+  /** The round of the latest goodbye, which the store may have refused. */
+  #goodbyeRound = 0
   #repeatAt = 0
   /** When this node began to repeat its current message, or null. */
   #repeatingSince: number | null = null
@@ -56,7 +64,7 @@ export class OwnAbstention {
 
   restore(rows: readonly VoteRow[]): void {
     const { abstention, serial } = abstentionFromRows(rows)
-    this.#serial = serial
+    this.#serial = this.#storedSerial = serial
     this.stored = abstention
     this.context.rounds.setAbstention(abstention)
     // An abstention is a commitment to the authority, so the authority can safely end its own after
@@ -74,22 +82,35 @@ export class OwnAbstention {
     return forbidsVoteAt(rounds.abstention, rounds.round, genesis) ? rounds.abstention : null
   }
 
-  /**
-   * Starts to abstain because the user is leaving, provided that the authority is reachable.
-   * Otherwise the abstention would not help recovery, and it could not be cancelled later. A follower
-   * has no vote to give up.
-   */
+  /** A node that is away ignores the authority's calls, and does not ask for permission to vote again. */
+  get #isAway(): boolean {
+    return this.isLeaving || this.context.isAside
+  }
+
   leave(): void {
-    const { genesis, lastSeen, now, tree } = this.context
     this.isLeaving = true
-    this.#requests = []
+    this.sayGoodbye()
+  }
+
+  /**
+   * Starts to abstain, provided that the authority is reachable. Otherwise the abstention would not
+   * help recovery, and it could not be cancelled later. A follower has no vote to give up.
+   */
+  sayGoodbye(): void {
+    const { genesis, hasRecoveryRules, isFollowing, lastSeen, now, rounds, tree } = this.context
     const isReachable =
       lastSeen.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
-    if (this.#isAuthority || !isReachable || this.context.isFollowing) return
-    if (this.context.rounds.stalledSince(now) !== null) this.#publishRoundProof()
+    if (!hasRecoveryRules || this.#isAuthority || !isReachable || isFollowing) return
+    this.#goodbyeRound = rounds.round
+    if (rounds.stalledSince(now) !== null) this.#publishRoundProof()
     // If the node already abstains at the authority's request, keep that abstention's end height.
     // Only an abstention caused by leaving may be cancelled early.
-    this.begin(this.active?.until ?? GOODBYE)
+    const until = this.active?.until ?? GOODBYE
+    if (this.#requests.length === 0) return this.begin(until)
+    // The authority may have released the goodbye in force. A new record makes it count again, and
+    // that release must then have no effect here.
+    this.#requests = []
+    this.#store(rounds.beginAbstention(until))
   }
 
   /**
@@ -109,7 +130,7 @@ export class OwnAbstention {
 
   receive({ what, signer, about, height, until, number }: RestMessage): void {
     const { genesis, hasRecoveryRules, publicKey, tree } = this.context
-    if (!hasRecoveryRules || this.isLeaving || !isAuthority(genesis, signer)) return
+    if (!hasRecoveryRules || this.#isAway || !isAuthority(genesis, signer)) return
     const goodbye = this.active?.until === GOODBYE ? this.active : null
     if (what === ABSTENTION_CALL && goodbye === null && until > tree.final.height) this.begin(until)
     // In a release (the authority's permission to vote again), `until` is at least the height of
@@ -162,11 +183,14 @@ export class OwnAbstention {
     const { abstention, serial } = abstentionFromRows([row])
     if (outcome === null && serial === this.#serial) this.#failed = { row, retryAt: Infinity }
     if (outcome === null || abstention === null || !isSame(abstention, rounds.abstention)) return
-    if (outcome.ok) return this.#announce((this.stored = abstention))
+    if (outcome.ok) {
+      this.#storedSerial = serial
+      return this.#announce((this.stored = abstention))
+    }
     // The store rejected the write because the key may no longer sign at that height. The new
     // abstention was never sent, so fall back to the stored one.
     rounds.setAbstention(this.stored)
-    if (this.isLeaving && abstention.from <= tree.final.height) this.leave()
+    if (this.#isAway && abstention.from <= tree.final.height) this.sayGoodbye()
   }
 
   #announce(abstention: AbstentionRange): void {
@@ -176,7 +200,8 @@ export class OwnAbstention {
       publishAbstentionMessage(this.context, {
         what: ABSTENTION_BEGIN,
         height: abstention.from,
-        until: abstention.until
+        until: abstention.until,
+        about: serialToBytes(this.#storedSerial)
       })
   }
 
@@ -187,7 +212,16 @@ export class OwnAbstention {
    * @returns when to call again
    */
   tick(now: number): number {
+    if (this.context.isAside) this.#renewGoodbye()
     return Math.min(this.#repeatFailedWrite(now), this.#repeatMessage(now))
+  }
+
+  /** A hidden page may run for minutes before it is suspended, and may keep its seat beyond its goodbye. */
+  #renewGoodbye(): void {
+    const { genesis, rounds } = this.context
+    const next = rounds.round + 1
+    if (this.#goodbyeRound === rounds.round || forbidsVoteAt(rounds.abstention, next, genesis)) return
+    if (rounds.isValidator(rounds.round) || rounds.isValidator(next)) this.sayGoodbye()
   }
 
   /**
@@ -206,7 +240,9 @@ export class OwnAbstention {
 
   #repeatMessage(now: number): number {
     const { stored, context } = this
-    if (stored === null || this.active === null || this.isLeaving || this.#isAuthority) {
+    // A stall suggests that the authority lacks the goodbye of a node that has stepped aside.
+    const isQuiet = this.isLeaving || (context.isAside && context.rounds.stalledSince(now) === null)
+    if (stored === null || this.active === null || isQuiet || this.#isAuthority) {
       this.#repeatingSince = null
       return Infinity
     }
@@ -214,13 +250,15 @@ export class OwnAbstention {
     // Room time may have stepped back since the last message.
     this.#repeatAt = Math.min(this.#repeatAt, now + delayMs)
     if (now < this.#repeatAt) return this.#repeatAt
-    if (stored.until !== GOODBYE) this.#announce(stored)
+    if (stored.until !== GOODBYE || context.isAside) this.#announce(stored)
     else
       this.#requests = [
         publishAbstentionMessage(context, {
           what: ABSTENTION_RELEASE_REQUEST,
           height: stored.from,
-          until: stored.until
+          until: stored.until,
+          // The newest record may yet be stored and sent, so the release must cover it too.
+          about: serialToBytes(this.#serial)
         }),
         ...this.#requests
       ].slice(0, MAX_REQUESTS)

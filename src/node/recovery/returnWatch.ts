@@ -8,11 +8,22 @@ export class ReturnWatch {
   readonly #away = new Set<string>()
   /** Each validator's return counts once per round, so a flapping link cannot prevent recovery. */
   readonly #returned = new Set<string>()
-  #lastReturnAt = -Infinity
+  /** The times of the returns in the observed round, oldest first. */
+  #times: number[] = []
 
-  /** When a validator last returned in the observed round, or -Infinity if none has. */
-  get lastReturnAt(): number {
-    return this.#lastReturnAt
+  /**
+   * Returns until when more validators can be expected: `gapMs` after the latest return, but at most
+   * `limitMs` after the first of a series. A longer gap than `gapMs` starts a new series.
+   */
+  healsUntil(gapMs: number, limitMs: number): number {
+    const times = this.#times
+    const first = times.findLast((time, i) => i === 0 || time - times[i - 1]! > gapMs)
+    return first === undefined ? -Infinity : Math.min(times.at(-1)! + gapMs, first + limitMs)
+  }
+
+  /** A validator that returns from a goodbye was away by itself, which promises no further returns. */
+  ignore(validator: string): void {
+    this.#returned.add(validator)
   }
 
   observe(round: number, validators: Iterable<string>, isHeard: (validator: string) => boolean, now: number): void {
@@ -20,16 +31,16 @@ export class ReturnWatch {
       this.#round = round
       this.#away.clear()
       this.#returned.clear()
-      this.#lastReturnAt = -Infinity
+      this.#times = []
     }
     // Room time may have stepped back since the last return.
-    this.#lastReturnAt = Math.min(this.#lastReturnAt, now)
+    this.#times = this.#times.map(time => Math.min(time, now))
     for (const validator of validators) {
       if (this.#returned.has(validator)) continue
       if (!isHeard(validator)) this.#away.add(validator)
       else if (this.#away.has(validator)) {
         this.#returned.add(validator)
-        this.#lastReturnAt = now
+        this.#times.push(now)
       }
     }
   }

@@ -245,6 +245,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * Ticks and presence messages, the only traffic between blocks, rarely change a view. They
    * trigger an immediate update only if they produce an event.
    */
+  stepAside(isAside: boolean): void {
+    this.input({ type: 'stepAside', isAside })
+  }
+
   protected override isRoutine(input: Input, effects: readonly Effect[]): boolean {
     const isUpkeep = input.type === 'tick' || (input.type === 'gossip' && input.message.kind === 'presence')
     return isUpkeep && !effects.some(({ type }) => type === 'event')

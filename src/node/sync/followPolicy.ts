@@ -3,17 +3,21 @@
  *
  * Gossip costs every participant work for every other, so it is for those that vote or propose. A
  * newcomer cannot tell from the genesis whether it arrives alone or with 300 others. It therefore
- * follows until the current chain shows that there is room for it.
+ * follows until the current chain shows that there is room for it. So does a phone that wakes in a
+ * hall, where hundreds may be waking with it.
  */
-import { isOnCommittee, memberPredicate } from '../../core/consensus/committee'
+import { isNextForSeat, isOnCommittee, memberPredicate } from '../../core/consensus/committee'
 import { forbidsVoteAt } from '../../core/consensus/abstention'
 import { TENTATIVE_AFTER_SLOTS } from '../../core/consensus/rankedRounds'
-import { cachedHex, equalBytes } from '../../core/encoding/bytes'
+import { awayLifetime, readyBlocks } from '../../core/consensus/seatTiming'
+import { cachedHex } from '../../core/encoding/bytes'
 import { memo } from '../../core/memo'
 import { expectedAgents } from '../../core/state/attendance'
 import { seatingOf } from '../../core/state/seating'
+import { isAlive } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
 import { TX_REGISTER } from '../../core/transactions/dispatcher'
+import { hasLightMark } from '../../core/transactions/lightMark'
 import { isLightRegistration } from '../../core/transactions/lightRegistration'
 import { isAuthority } from '../../core/transactions/rule'
 import type { NodeContext } from '../base/nodeContext'
@@ -29,6 +33,8 @@ const MAX_LAG_BLOCKS = 2
  * slots or so, unless the room is slow or paused.
  */
 const ADMISSION_SLOTS = 5
+/** A node that has not run for this many block intervals cannot know whether it still has a seat. */
+const STALE_INTERVALS = 8
 
 export class FollowPolicy {
   /** Whether the node asks for the feed. It still takes part in gossip where no server offers one. */
@@ -40,6 +46,19 @@ export class FollowPolicy {
   #dutyAt = -Infinity
   /** A newcomer's wait for its registration, and the peer that it has asked at the end of it. */
   #admission: { until: number; asked: PeerId | null } | null = null
+  /** When `decide` last ran. */
+  #decidedAt: number
+  /** Set from waking until a server has told this node its height. */
+  #waking: { asked: PeerId | null } | null = null
+  /** Counts the full nodes that have been in the room lately, all of which may return at once. */
+  readonly #regularsOf = memo(
+    (state: WorldState): number =>
+      state
+        .agents()
+        .filter(
+          agent => agent.lastHeartbeat + awayLifetime(this.context.genesis) >= state.height && !hasLightMark(agent)
+        ).length
+  )
   /** The keys (hex) of a state's members. */
   readonly #membersOf = memo((state: WorldState): ReadonlySet<string> => {
     const members = expectedAgents(state).filter(memberPredicate(state, state.height, this.context.genesis))
@@ -52,11 +71,13 @@ export class FollowPolicy {
   ) {
     const { genesis, isRelay, publicKey } = context
     this.#mayFollow = genesis.committeeSize > 0 && !isRelay && !isAuthority(genesis, publicKey)
+    this.#decidedAt = context.tree.final.header.timestamp
   }
 
   /** Call this once the node's checkpoint and abstention have been restored. */
   start(): void {
-    this.wantsFeed = this.#mayFollow && !this.#hasDuty()
+    this.#noteSleep(this.context.now)
+    this.wantsFeed = this.#mayFollow && (this.#waking !== null || !this.#hasDuty())
     this.#updateMode()
   }
 
@@ -83,6 +104,7 @@ export class FollowPolicy {
    */
   decide(now: number): number {
     if (!this.#mayFollow) return Infinity
+    this.#noteSleep(now)
     if (this.wantsFeed ? this.#shouldJoin(now) : this.#shouldLeave()) {
       this.wantsFeed = !this.wantsFeed
       this.#admission = null
@@ -93,8 +115,29 @@ export class FollowPolicy {
     return until > now ? until : Infinity
   }
 
+  #noteSleep(now: number): void {
+    const { rounds, tree } = this.context
+    const hasSlept =
+      now - this.#decidedAt > STALE_INTERVALS * Math.max(rounds.intervalMs, tree.final.state!.config.slotMs)
+    this.#decidedAt = now
+    if (hasSlept && this.#mayFollow && this.#isHall(tree.final.state!)) this.#waking = { asked: null }
+  }
+
+  /** Asks a server for its height if this node has slept since it last heard one. */
+  #knowsHeight(): boolean {
+    const { context } = this
+    const waking = this.#waking
+    if (waking === null) return true
+    if (this.servers.length === 0) return false
+    waking.asked ??= this.#greet()
+    if (context.inFlight('helloRequest', waking.asked!)) return false
+    this.#waking = context.peers.isAvailable(waking.asked!) ? null : { asked: null }
+    return this.#waking === null
+  }
+
   #shouldJoin(now: number): boolean {
     const { context } = this
+    if (!this.#knowsHeight()) return false
     if (this.#hasDuty()) return context.blocksBehind <= MAX_LAG_BLOCKS
     if (!this.#hasRoom() || !this.#isCurrent()) return false
     const isApplying = !this.#isMember(context.tree.final.state!) && context.mempool.of(context.publicKey).length > 0
@@ -103,8 +146,18 @@ export class FollowPolicy {
 
   #shouldLeave(): boolean {
     const { height } = this.context.tree.final
-    if (this.#hasDuty() || this.#isNextForSeat()) this.#dutyAt = height
-    return height > this.#dutyAt + LINGER_BLOCKS && !this.#hasRoom()
+    if (this.#waking !== null) return true
+    if (this.#hasDuty()) this.#dutyAt = height
+    return height > this.#dutyAt + LINGER_BLOCKS && !this.#hasRoom() && !this.#mayBeSeatedWithoutServer()
+  }
+
+  /** While the authority is silent there may be no feed, on which this node could hear of a new seat. */
+  #mayBeSeatedWithoutServer(): boolean {
+    const { context } = this
+    const { genesis, head, now, publicKey } = context
+    const record = context.agent(publicKey)
+    const isReady = record !== null && isAlive(record, head.height, readyBlocks(genesis))
+    return isReady && !context.isPresent(cachedHex(genesis.authority), context.presentSince(now))
   }
 
   /** The states of the final block and the head. */
@@ -115,7 +168,8 @@ export class FollowPolicy {
 
   /**
    * Whether this node is due to vote or propose, or needs the authority to end its abstention. The
-   * rounds know the set of a recovery checkpoint before any state does.
+   * rounds know the set of a recovery checkpoint before any state does. A member that is next for a
+   * seat counts too, because without links of its own it could not take that seat if the server failed.
    */
   #hasDuty(): boolean {
     const { genesis, publicKey, rounds } = this.context
@@ -123,16 +177,12 @@ export class FollowPolicy {
     return this.#states.some(state =>
       seatingOf(state) === null
         ? state.sets.some(({ weights }) => weights.has(cachedHex(publicKey)))
-        : isOnCommittee(state, publicKey)
+        : isOnCommittee(state, publicKey) || isNextForSeat(state, publicKey)
     )
   }
 
-  /** Such a member stays in gossip, because it would be back within a few blocks. */
-  #isNextForSeat(): boolean {
-    const { publicKey, tree } = this.context
-    const seating = seatingOf(tree.final.state!)
-    const next = seating?.standby.slice(0, seating.vacancies + 1) ?? []
-    return next.some(member => equalBytes(member.publicKey, publicKey))
+  #isHall(state: WorldState): boolean {
+    return this.#regularsOf(state) > this.context.genesis.committeeSize
   }
 
   #isMember(state: WorldState): boolean {
@@ -144,12 +194,13 @@ export class FollowPolicy {
     return seatingOf(state) !== null || this.#membersOf(state).size > this.context.genesis.committeeSize
   }
 
-  /** Whether the room has a seat for every member and, unless this node is one, for every applicant too. */
+  /** Whether the room has a seat for every member and, unless this node is one, for all that may follow. */
   #hasRoom(): boolean {
     const { genesis, mempool } = this.context
     const states = this.#states
     if (states.some(state => this.#isFull(state))) return false
     if (this.#isMember(states[0]!)) return true
+    if (this.#isHall(states[0]!)) return false
     const newest = states.at(-1)!
     const applications = mempool
       .inArrivalOrder()

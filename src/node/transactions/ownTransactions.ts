@@ -110,7 +110,6 @@ export class OwnTransactions {
   }
 
   sendRoutine(intent: SignedIntent, now: number): void {
-    this.#noteIntent(intent)
     const composed = this.#compose(intent)
     if (composed.ok) this.#send(this.#sign(composed.value, this.#freeNonce()), now)
   }
@@ -318,7 +317,7 @@ export class OwnTransactions {
 
   /** A heartbeat is harmless, unless it would bring back an agent that must stay out of the set. */
   #filler(record: AgentRecord): ComposedIntent {
-    const heartbeat = this.leaving ? null : this.#compose({ kind: 'heartbeat' })
+    const heartbeat = this.leaving || this.context.isAside ? null : this.#compose({ kind: 'heartbeat' })
     return heartbeat?.ok === true ? heartbeat.value : fillerFor(record)
   }
 

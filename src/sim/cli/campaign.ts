@@ -1,5 +1,5 @@
 /** Turns the command-line options into a campaign: the runs for a range of seeds. */
-import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
+import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import { FAMILIES } from '../../core/families/registry'
 import { HIGHEST_UPGRADE, RULES_VERSION } from '../../core/state/version'
 import { attackRun, defaultFamilyFor } from '../adversaries/attacks'
@@ -9,6 +9,7 @@ import { BREAKS, LEAKS, STANDARD, createScenario } from '../engine/scenario'
 import { checkCommitteeSize } from '../engine/simGenesis'
 import { planFaults } from '../faults/faultPlan'
 import { hallMixRun } from '../faults/hallMix'
+import { lectureMixRun } from '../faults/lectureMix'
 import { roomMixRun } from '../faults/roomMix'
 import { withLightNodes } from '../workloads/lightArrivals'
 import { withUserRequests } from '../workloads/userRequests'
@@ -77,7 +78,10 @@ export function planCampaign(options: Options): Campaign {
   if (options.export !== undefined && jobs.length > 1)
     reject('--export writes the log of a single run. Use --seeds 1 and one family.')
 
-  if (mix === 'hall' && reportsRoomStats) reject('--mix hall cannot be combined with --visitors or --attack.')
+  const isCrowded = mix === 'hall' || mix === 'lecture'
+  if (isCrowded && reportsRoomStats) reject(`--mix ${mix} cannot be combined with --visitors or --attack.`)
+  if (options.weights !== undefined && mix !== 'hall') reject('--weights needs --mix hall.')
+  if (mix === 'lecture' && (options.byzantine ?? 0) > 0) reject('--mix lecture has no Byzantine nodes. Use --mix hall.')
 
   const isRoomMix = mix !== 'fixed' && !reportsRoomStats
   const seedPicksNodes = isRoomMix && options.nodes === undefined
@@ -97,9 +101,12 @@ export function planCampaign(options: Options): Campaign {
         rules,
         blockIntervalMs: (interval ?? 2) * 1000
       }
-      return mix === 'hall'
-        ? withUserRequests(hallMixRun({ ...room, committeeSize: options.committee ?? null }))
-        : withAudience(roomMixRun(room))
+      if (!isCrowded) return withAudience(roomMixRun(room))
+      const hall = { ...room, committeeSize: options.committee ?? null }
+      const weighted = options.weights && {
+        membership: options.weights === 'stake' ? MEMBERSHIP_STAKE : MEMBERSHIP_SPACE
+      }
+      return withUserRequests(mix === 'hall' ? hallMixRun({ ...hall, ...weighted }) : lectureMixRun(hall))
     }
     const scenario = createScenario('standard', {
       ...job,
@@ -127,7 +134,7 @@ export function planCampaign(options: Options): Campaign {
 
   const committeeError = checkCommitteeSize(createRun(jobs[0]!).scenario)
   if (committeeError !== null)
-    reject(`${options.committee === undefined ? '--mix hall' : '--committee'} ${committeeError}.`)
+    reject(`${options.committee === undefined ? `--mix ${mix}` : '--committee'} ${committeeError}.`)
 
   const formatFlags = (...names: ('mutant' | PrintableFlag)[]): string[] =>
     names.flatMap(name => {
@@ -136,7 +143,9 @@ export function planCampaign(options: Options): Campaign {
       return value === true ? `--${name}` : `--${name} ${String(value)}`
     })
 
-  const drawn = mix === 'hall' ? { nodes: 'by seed', byzantine: 'by seed' } : { nodes: '4-7', byzantine: '0-1' }
+  const drawn = isCrowded
+    ? { nodes: 'by seed', byzantine: mix === 'hall' ? 'by seed' : '0' }
+    : { nodes: '4-7', byzantine: '0-1' }
   return {
     jobs,
     reportsRoomStats,
@@ -151,7 +160,7 @@ export function planCampaign(options: Options): Campaign {
     replayCommand: ({ family, seed }) =>
       [
         `npm run sim -- --family ${family}`,
-        ...formatFlags('mix', 'visitors', 'nodes', 'byzantine', 'committee', 'minutes'),
+        ...formatFlags('mix', 'weights', 'visitors', 'nodes', 'byzantine', 'committee', 'minutes'),
         `--seeds 1 --seed-start ${seed}`,
         ...formatFlags('mode', 'attack', 'adversaries', 'plots', 'by-space', 'rules', 'leaks', 'breaks'),
         ...formatFlags('interval', 'mutant', 'real-vrf'),

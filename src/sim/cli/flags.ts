@@ -79,7 +79,8 @@ const behaviour = oneOf('Byzantine behaviour', ADVERSARY_KINDS)
 const family = oneOf('family', FAMILIES, ({ name }) => name)
 const mutant = oneOf('mutant', ALL_MUTANTS, ({ name }) => name)
 const flawedRule = oneOf('flawed rule', FLAWED_RULES, ({ id }) => id)
-const mix = oneOf<'room' | 'fixed' | 'hall'>('mix', ['room', 'fixed', 'hall'])
+const mix = oneOf<'room' | 'fixed' | 'hall' | 'lecture'>('mix', ['room', 'fixed', 'hall', 'lecture'])
+const weighting = oneOf<'stake' | 'space'>('weighting', ['stake', 'space'])
 const habit = oneOf('visitor habit', HABIT_NAMES)
 
 /**
@@ -92,8 +93,9 @@ export const FLAGS = {
   mix: valued(
     'NAME',
     mix,
-    'room (default): a realistic room; fixed: a fixed validator set; hall: more members than seats'
+    'room (default): a realistic room; fixed: a fixed validator set; hall: more members than seats; lecture: phones that lock'
   ),
+  weights: valued('NAME', weighting, 'weight the votes of --mix hall by stake or by space'),
   nodes: valued('N', integer(1), 'the number of nodes (default: 4; by seed, 4 to 7 in a room and 10 to 23 in a hall)'),
   byzantine: valued('N', integer(0), 'how many are Byzantine (default: 1; in a room or a hall, none on odd seeds)'),
   committee: valued(

@@ -50,6 +50,7 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
     case 'configure':
     case 'holdBack':
     case 'announceAll':
+    case 'stepAside':
     case 'finalBlock':
     case 'proved':
       return {}

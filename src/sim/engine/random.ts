@@ -27,6 +27,8 @@ export const streams = {
   users: 66,
   userRate: 67,
   hallMix: 68,
+  lecture: 69,
+  phones: 70,
   visits: 100
 } as const
 

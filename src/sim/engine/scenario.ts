@@ -2,7 +2,7 @@
  * Defines the parameters of a simulated run and their common presets. A scenario, including its
  * seed, determines the whole run.
  */
-import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
+import { MEMBERSHIP_INVITED, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import type { RankedRounds } from '../../core/consensus/rankedRounds'
 import type { ChainRules } from '../../core/chain/execute'
 import type { Signer } from '../../core/crypto/ed25519'
@@ -244,7 +244,7 @@ export interface Scenario {
   society: boolean
   /**
    * The membership policy in the genesis. With open registration a Sybil attacker can outvote the
-   * others, so f < n/3 no longer holds.
+   * others, so f < n/3 no longer holds. A `visitors` room is open unless this names stake or space.
    */
   membership: number
   taste: boolean
@@ -408,6 +408,10 @@ export const BREAKS = {
 /** Like `BREAKS`, but the room has no authority and relies on the inactivity leak. */
 export const LEAKS = { ...BREAKS, minCommittee: 1, leakAfter: 40 } as const satisfies Partial<Scenario>
 
+/** Whether votes are weighted by stake or by space. */
+export const isWeighted = ({ membership }: Partial<Pick<Scenario, 'membership'>>): boolean =>
+  membership === MEMBERSHIP_STAKE || membership === MEMBERSHIP_SPACE
+
 /** The fields of a scenario that a `visitors` room takes from the server's defaults instead. */
 const SERVER_PARAMETERS = ['epochLength', 'lookahead', 'heartbeatTtl', 'minCommittee', 'membership'] as const
 
@@ -419,7 +423,9 @@ export function createScenario(
   faults: 'standard' | 'fault-free',
   overrides: Partial<Scenario> & Pick<Scenario, 'seed' | 'nodes'>
 ): Scenario {
-  const ignored = SERVER_PARAMETERS.find(name => name in overrides && overrides[name] !== DEFAULT_PARAMETERS[name])
+  const ignored = SERVER_PARAMETERS.filter(name => name !== 'membership' || !isWeighted(overrides)).find(
+    name => name in overrides && overrides[name] !== DEFAULT_PARAMETERS[name]
+  )
   if (overrides.visitors === true && ignored !== undefined)
     throw new Error(`A room with visitors ignores the scenario field "${ignored}". Set it through "genesis" instead.`)
   return { ...STANDARD, byzantine: 0, ...(faults === 'fault-free' ? FAULT_FREE : {}), ...overrides }

@@ -16,6 +16,7 @@ export type SimEvent =
   | { kind: 'opened'; node: number; life: number; effect: Extract<Effect, { type: 'store' }> }
   | { kind: 'links'; node: number; life: number }
   | { kind: 'follow'; node: number; life: number; feed: Feed | null }
+  | { kind: 'visibility'; node: number; life: number; isHidden: boolean }
   | {
       kind: 'disk'
       node: number

@@ -11,6 +11,7 @@ import { COMMITTEE_RULES, RULES_VERSION, STATE_VERSION } from '../../core/state/
 import type { ChainConfig, Genesis, Plot } from '../../core/schema'
 import { foundersPlot } from '../../node/production/foundersPlot'
 import type { Random } from './random'
+import { isWeighted } from './scenario'
 import type { Scenario } from './scenario'
 
 /**
@@ -77,25 +78,31 @@ function plotsOf(
 }
 
 /**
- * @param signers one per node, in order. All nodes except clones and newcomers are founders. In a
- *   `visitors` scenario, only the first node is a founder.
+ * Whether a node is in the genesis. A `visitors` room has only the server there or, if its votes are
+ * weighted, two nodes in three. The others then start without weight.
  */
+export function isFounder(scenario: Scenario, node: number): boolean {
+  if (!scenario.visitors) return node < scenario.nodes - Math.max(scenario.clones, scenario.newcomers)
+  return isWeighted(scenario) ? node % 3 !== 2 : node === 0
+}
+
+/** @param signers one per node, in order */
 export function genesisOf(scenario: Scenario, signers: readonly Signer[], random: Random): Genesis {
-  const founders = signers.slice(
-    0,
-    scenario.visitors ? 1 : scenario.nodes - Math.max(scenario.clones, scenario.newcomers)
-  )
+  const founders = signers.filter((_, node) => isFounder(scenario, node))
   const byStake = scenario.membership === MEMBERSHIP_STAKE
-  const deposit = byStake ? MIN_DEPOSIT : 0n
+  // On every third seed, a crowded room has deposits of two sizes.
+  const isLarge = (founder: number): boolean => scenario.visitors && scenario.seed % 3 === 0 && founder % 4 === 1
+  const depositOf = (founder: number): bigint => (byStake ? (isLarge(founder) ? 10n : 1n) * MIN_DEPOSIT : 0n)
   return createGenesis({
     name: 'simulation',
     time: SIM_EPOCH_MS,
     salt: random.bytes(32),
-    founders: founders.map((signer, i) => ({ publicKey: signer.publicKey, name: nameAt(i), deposit })),
+    founders: founders.map((signer, i) => ({ publicKey: signer.publicKey, name: nameAt(i), deposit: depositOf(i) })),
     config: configOf(scenario),
     ...(scenario.visitors
       ? { ...RECOVERABLE_PARAMETERS, schemaVersion: scenario.rules ?? RULES_VERSION }
       : parametersOf(scenario)),
+    ...(isWeighted(scenario) ? { membership: scenario.membership } : {}),
     ...(scenario.committeeSize === undefined ? {} : { committeeSize: scenario.committeeSize }),
     ...(scenario.rules === STATE_VERSION ? LEGACY_PARAMETERS : {}),
     // Set the block reward so that ten blocks earn the minimum deposit for voting rights, as in a

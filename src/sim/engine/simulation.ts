@@ -72,7 +72,8 @@ const inputCodes: Record<Input['type'], number> = {
   proved: 12,
   announceAll: 13,
   finalBlock: 14,
-  holdBack: 15
+  holdBack: 15,
+  stepAside: 16
 }
 
 /** Callbacks for observing a run. The app's first screen uses them to draw the run. */
@@ -323,6 +324,7 @@ export class Simulation {
       case 'opened':
       case 'links':
       case 'follow':
+      case 'visibility':
       case 'disk':
         return this.#deliverLocal(event)
       case 'restart':
@@ -352,10 +354,12 @@ export class Simulation {
   }
 
   /**
-   * Delivers news from a node's own disk or connections. An event for an earlier incarnation is
+   * Delivers news from a node's own disk, connections or page. An event for an earlier incarnation is
    * dropped, and an event for a frozen tab is rescheduled for when it thaws.
    */
-  #deliverLocal(event: Extract<SimEvent, { kind: 'stored' | 'opened' | 'links' | 'follow' | 'disk' }>): void {
+  #deliverLocal(
+    event: Extract<SimEvent, { kind: 'stored' | 'opened' | 'links' | 'follow' | 'visibility' | 'disk' }>
+  ): void {
     const node = this.nodes[event.node]!
     if (node.life !== event.life || !node.online) return
     if (!awake(node, this.now)) return this.#queue.push(node.frozenUntil, event)
@@ -368,6 +372,8 @@ export class Simulation {
         return this.#nodeFaults.deliverLinks(node)
       case 'follow':
         return this.#nodeFaults.follow(node, event.feed)
+      case 'visibility':
+        return void this.#input(node, { type: 'stepAside', isAside: event.isHidden }, Number(event.isHidden))
       case 'disk':
         return this.#disks.deliverRead(node, event)
     }
@@ -548,7 +554,7 @@ export class Simulation {
     input:
       | { type: 'configure'; config: ProducerConfig }
       | { type: 'submit'; intent: Intent; byAgent?: true }
-      | Extract<Input, { type: 'gossip' | 'request' | 'decide' | 'holdBack' | 'announceAll' }>
+      | Extract<Input, { type: 'gossip' | 'request' | 'decide' | 'holdBack' | 'announceAll' | 'stepAside' }>
   ): Result<{ id: string }> | null {
     const node = this.nodes[index]!
     const effects = this.#input(node, input.type === 'submit' ? { ...input, id: SOCIAL_SUBMIT_ID } : input, node.index)

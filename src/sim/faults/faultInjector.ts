@@ -41,6 +41,8 @@ export interface FaultTarget {
   /** Suspends the node's device until the given time. Call `wake` to resume it. */
   sleep(node: number, until: number): void
   wake(node: number): void
+  /** Tells the node that its page is hidden or visible. A suspended node learns it on waking. */
+  setHidden(node: number, isHidden: boolean): void
 }
 
 export class FaultInjector {
@@ -122,6 +124,10 @@ export class FaultInjector {
         return
       case 'goodbye':
         return target.leave(fault.node)
+      case 'hide':
+        target.setHidden(fault.node, true)
+        this.#undo.set(index, () => target.setHidden(fault.node, false))
+        return
       case 'sleep':
         return this.#sleep(index, fault.node, target.timeOf(fault.until))
     }

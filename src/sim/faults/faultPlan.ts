@@ -84,6 +84,8 @@ export type Fault =
    * intact.
    */
   | ({ kind: 'sleep'; node: number } & Span)
+  /** A phone's page is hidden, so its node steps aside. A `sleep` or `crash` may suspend it meanwhile. */
+  | ({ kind: 'hide'; node: number } & Span)
   /** The node is honest until `at`, and Byzantine for the remainder of the run. */
   | { kind: 'liar'; node: number; lie: AdversaryKind; at: number }
 
@@ -108,7 +110,15 @@ export const FAULT_KINDS = [
  * Fault kinds that `planFaults` never produces. They come from visitor workloads, the randomised
  * room faults (roomMix.ts) and the lab.
  */
-const OTHER_KINDS = ['visit', 'goodbye', 'sleep', 'slow', 'step', 'interrupt'] as const satisfies readonly FaultKind[]
+const OTHER_KINDS = [
+  'visit',
+  'goodbye',
+  'sleep',
+  'hide',
+  'slow',
+  'step',
+  'interrupt'
+] as const satisfies readonly FaultKind[]
 
 /** No random fault starts in the first second, so that the nodes can complete their handshakes. */
 const FIRST_FAULT_MS = 1000
@@ -386,6 +396,7 @@ function validateFault(value: unknown, nodes: number): string | null {
         : 'a "step" event needs a valid "node" and an integer "ms"'
     case 'freeze':
     case 'sleep':
+    case 'hide':
       return isNode(fault.node) ? null : `a "${fault.kind}" event needs a valid "node"`
     default:
       return isNode(fault.node) && Number.isInteger(fault.rateMilli) && Math.abs(fault.rateMilli as number) < 1000

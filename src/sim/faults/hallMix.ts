@@ -1,15 +1,18 @@
 /**
- * Plans a lecture hall: an open room with more members than seats (R20). Most members arrive in a
+ * Plans a lecture hall: a room with more members than seats (R20). Most members arrive in a
  * burst. They reload, lock their phones and leave, alone and together, with and without a goodbye, and
  * partitions cut some of them off from the server. With Byzantine members, the server recovers the
  * room only in the `proven` mode.
  */
+import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
 import { DEFAULT_COMMITTEE_SIZE } from '../../core/limits'
 import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
 import { STANDARD, createScenario } from '../engine/scenario'
+import { isFounder } from '../engine/simGenesis'
 import { planAdversaries, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
+import { planAnyLock, planGlances } from './phoneLocks'
 import { closeLinksDuring, FAULTY_SHARE, GOODBYE_MS, MIN_SETTLE_MS } from './roomMix'
 import type { RoomMixOptions } from './roomMix'
 
@@ -35,12 +38,14 @@ const LATE_PERMILLE = 120
 /** The time in which a group locks its phones or closes its tabs. */
 const GROUP_SPREAD_MS = 4000
 /** The longest that a hall may go without a final block while enough of its committee is reachable (L7). */
-const PAUSE_LIMIT_MS = 60_000
+export const PAUSE_LIMIT_MS = 60_000
 const LIGHT_NODES = 5
 
 export interface HallMixOptions extends RoomMixOptions {
   /** If null, a hall of more than 32 nodes has the default, and the seed picks a number for a smaller one. */
   committeeSize: number | null
+  /** Weights the votes by stake or by space. Otherwise the room is open. */
+  membership?: number
 }
 
 export function hallMixRun(options: HallMixOptions): Run {
@@ -74,10 +79,11 @@ export function hallMixRun(options: HallMixOptions): Run {
     transfersPerMinute: 12,
     socialPerMinute: 0,
     lightNodes: LIGHT_NODES,
+    plots: options.membership === MEMBERSHIP_SPACE,
     healAtMs,
     virtualMs: healAtMs + Math.max(MIN_SETTLE_MS, options.virtualMs - healAtMs)
   })
-  const planner = new HallPlanner(random, nodes, nodes - byzantine, healAtMs)
+  const planner = new HallPlanner(random, nodes, nodes - byzantine, healAtMs, node => isFounder(scenario, node))
   return { scenario, plan: [...planAdversaries(scenario, random), ...planner.plan(scenario.virtualMs)] }
 }
 
@@ -97,7 +103,8 @@ class HallPlanner {
     readonly random: Random,
     readonly nodes: number,
     readonly honest: number,
-    readonly endMs: number
+    readonly endMs: number,
+    readonly isFounder: (node: number) => boolean
   ) {
     this.#absences = Array.from({ length: nodes }, () => [])
     this.#settledAt = Math.min(endMs >> 1, 5000 + nodes * ARRIVAL_MS_PER_MEMBER)
@@ -114,6 +121,8 @@ class HallPlanner {
       if (random.chance(150)) this.#close(node, this.#span([5000, 90_000]), random.chance(500))
       // The longest locks outlast the blocks that a node fetches one by one, so it downloads a snapshot.
       if (random.chance(400)) this.#lock(node, this.#span(random.chance(800) ? [3000, 60_000] : [60_000, 360_000]))
+      const glances = { node, ...this.#span([1000, 15_000]) }
+      if (random.chance(200) && this.#reserve(node, glances)) this.#faults.push(...planGlances(random, glances))
     }
     if (random.chance(400))
       this.#faults.push({ kind: 'crash', node: 0, writes: random.pick(WRITES), ...this.#span([500, 20_000]) })
@@ -136,7 +145,9 @@ class HallPlanner {
     const isHonest = node < this.honest
     // The first sets are too small to tolerate more than one Byzantine member.
     const inBurst = random.between(isHonest ? 0 : this.#settledAt >> 2, this.#settledAt)
-    const at = isHonest && random.chance(LATE_PERMILLE) ? random.below(endMs) : inBurst
+    const drawn = isHonest && random.chance(LATE_PERMILLE) ? random.below(endMs) : inBurst
+    // The first set consists of founders, so the room cannot start without them.
+    const at = this.isFounder(node) ? 0 : drawn
     const leaves = isHonest && random.chance(166)
     const until = leaves ? random.between(Math.max(at, this.#settledAt), endMs) : virtualMs + 1
     this.#faults.push({ kind: 'visit', node, writes: 'kept', at, until })
@@ -159,7 +170,7 @@ class HallPlanner {
   }
 
   #lock(node: number, span: Span): void {
-    if (this.#reserve(node, span)) this.#faults.push({ kind: 'sleep', node, ...span })
+    if (this.#reserve(node, span)) this.#faults.push(...planAnyLock(this.random, { node, ...span }))
   }
 
   /** Many members lock their phones or close their tabs together, as when the lecturer moves on. */

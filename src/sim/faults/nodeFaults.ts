@@ -110,6 +110,10 @@ export class NodeFaults implements FaultTarget {
     this.#announceLinks(this.#host.links.concernedBy(node))
   }
 
+  setHidden(index: number, isHidden: boolean): void {
+    this.#queue.push(this.#host.now, { kind: 'visibility', node: index, life: this.#host.nodes[index]!.life, isHidden })
+  }
+
   drift(index: number, driftPermille: number | null): void {
     const node = this.#host.nodes[index]!
     if (driftPermille === null) node.clock.resync()

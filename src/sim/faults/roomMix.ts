@@ -7,6 +7,7 @@
  */
 import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
+import { planAnyLock, planGlances } from './phoneLocks'
 import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
 import { STANDARD, createScenario } from '../engine/scenario'
@@ -81,7 +82,8 @@ export function roomMixRun(options: RoomMixOptions): Run {
   const planner = new Planner(random, members, clones, Math.floor(options.virtualMs * FAULTY_SHARE))
   // These faults have a stream of their own, so that a seed's other faults do not depend on them.
   const stressPlanner = new Planner(new Random(options.seed, streams.roomStress), members, clones, planner.endMs)
-  const faults = [...planner.plan(), ...stressPlanner.planStress()]
+  const phonePlanner = new Planner(new Random(options.seed, streams.phones), members, clones, planner.endMs)
+  const faults = [...planner.plan(), ...stressPlanner.planStress(), ...phonePlanner.planPhones()]
   const lastFaultAt = Math.max(planner.endMs, ...faults.map(fault => ('until' in fault ? fault.until : fault.at)))
   const operator = planOperatorRestarts(faults, lastFaultAt)
   const healAtMs = lastFaultAt + (operator.length > 0 ? OPERATOR_MS : 0)
@@ -259,6 +261,17 @@ class Planner {
     this.#faults.push({ kind: 'partition', left, oneWay: random.chance(200), at, until })
     this.#faults.push(...closeLinksDuring(random, left, { at, until }))
     if (random.chance(400)) this.#crash(0, this.#span([300, 3000], at + random.below(5000)))
+  }
+
+  /** In half of all runs, visitors lock their phones or switch between apps, alone and together. */
+  planPhones(): Fault[] {
+    const { random } = this
+    const count = random.chance(500) ? random.between(1, Math.ceil(this.endMs / 60_000)) : 0
+    return range(0, count).flatMap(() => {
+      const plan = random.chance(500) ? planAnyLock : planGlances
+      const { at, until } = this.#span([2000, 30_000])
+      return this.#someVisitors(500).flatMap(node => plan(random, { node, at: at + random.below(1500), until }))
+    })
   }
 
   #reload(): void {

@@ -100,6 +100,10 @@ export class ExtraNodes {
     for (const { phase, connection } of this.list) if (phase === 'live') void connection.api.setVisible(visible)
   }
 
+  stepAside(isAside: boolean): void {
+    for (const { phase, connection } of this.list) if (phase === 'live') void connection.api.stepAside(isAside)
+  }
+
   leaveAll(): void {
     for (const { phase, connection } of this.list) if (phase === 'live') void connection.api.leave()
   }

@@ -20,6 +20,7 @@ import type { SessionEnvironment } from '../environment'
 import { AwaitedTransactions } from './awaitedTransactions'
 import { NOT_A_NODE, PendingRequests, type NodeClient } from './nodeClient'
 import type { ExtraNodes } from './extraNodes.svelte'
+import { suspendsHiddenPages } from './hiddenPages'
 import { NodeKey } from './nodeKey.svelte'
 import { RunningAgent } from './runningAgent.svelte'
 import { SocialWatch } from './socialWatch'
@@ -353,8 +354,16 @@ export class TabNode implements NodeClient {
 
   async setVisible(visible: boolean): Promise<void> {
     this.#isVisible = visible
+    if (suspendsHiddenPages(navigator)) this.#stepAside(!visible)
     this.extras?.setVisible(visible)
     await this.query(api => api.setVisible(visible))
+  }
+
+  /** A tab that holds the room's authority is suspended with all its nodes, so none of them steps aside. */
+  #stepAside(isAside: boolean): void {
+    if (isAside && this.view.status?.room.authority?.mine === true) return
+    void this.query(api => api.stepAside(isAside))
+    this.extras?.stepAside(isAside)
   }
 
   /**

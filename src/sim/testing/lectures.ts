@@ -1,0 +1,43 @@
+/** Runs a lecture (lectureMix.ts), and measures what its projector would show. */
+import type { Scenario } from '../engine/scenario'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import type { SimPlatform } from '../engine/simulation'
+import { lectureRun } from '../faults/lectureMix'
+import type { Lecture } from '../faults/lectureMix'
+
+/** A final block is overdue after two block intervals and a margin. */
+const OVERDUE_AFTER_MS = 5000
+const STEP_MS = 100
+
+export interface LectureResult {
+  /** The time for which the server's next final block was overdue. */
+  overdueMs: number
+  /** The longest time without a final block. */
+  longestMs: number
+  /** The most phones that took part in gossip at once. */
+  mostInGossip: number
+  recoveries: number
+}
+
+/** @throws Violation */
+export function measureLecture(
+  lecture: Lecture,
+  platform: SimPlatform,
+  changes: Partial<Scenario> = {}
+): LectureResult {
+  const { scenario, plan } = lectureRun(lecture, changes)
+  const simulation = new Simulation(scenario, platform, {}, plan)
+  const result = { overdueMs: 0, longestMs: 0, mostInGossip: 0 }
+  let last = { height: 0, at: 0 }
+  for (let ms = STEP_MS; ms <= lecture.lectureMs; ms += STEP_MS) {
+    simulation.runUntil(SIM_EPOCH_MS + ms)
+    const [server, ...phones] = simulation.nodes
+    const inGossip = phones.filter(({ online, asleep, feed }) => online && !asleep && feed === null).length
+    result.mostInGossip = Math.max(result.mostInGossip, inGossip)
+    result.longestMs = Math.max(result.longestMs, ms - last.at)
+    if (ms - last.at > OVERDUE_AFTER_MS) result.overdueMs += STEP_MS
+    const { height } = server!.core.tree.final
+    if (height > last.height) last = { height, at: ms }
+  }
+  return { ...result, recoveries: simulation.checkpoints }
+}
