@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
-import { Classroom, PHONE, press, VOTES_MS } from './support/classroom'
+import { AWAKE_PHONE, Classroom, PHONE, press, VOTES_MS } from './support/classroom'
 import { serverStatus, status, waitForStatus } from './support/node'
 import { hideTab, openPage, showTab } from './support/page'
 import { reporter } from './support/report'
@@ -36,7 +36,7 @@ describe('phones in a class', () => {
 
   beforeAll(async () => {
     server = await startServer({ intervalMs: 1000 })
-    early = await openPage(await (await sharedBrowser()).newContext(PHONE), server.url, 'unseen')
+    early = await openPage(await (await sharedBrowser()).newContext(AWAKE_PHONE), server.url, 'unseen')
   })
   afterAll(async () => {
     await early?.context().close()
@@ -95,7 +95,7 @@ describe('phones in a class', () => {
       await waitForVoters(5)
     }))
 
-  it('counts a locked phone as absent, and lets it vote again after unlocking, without a tap', () =>
+  it('counts a phone that locks without a goodbye as absent, and lets it vote again after unlocking, without a tap', () =>
     report('locked-phone', async () => {
       const unlock = await lockPhone(early)
       await panelOf(watcher).getByText('3 students here').waitFor()

@@ -21,6 +21,11 @@ export const FINAL_MS = 40_000
 /** Enough Tab presses to reach any control on the teacher's screen with a full class. */
 const MAX_TAB_PRESSES = 200
 export const PHONE = { ...devices['Pixel 7'], viewport: { width: 390, height: 844 } }
+/**
+ * Stands for a phone whose screen stays on, in a tab that is `unseen` only to save CPU. It has a
+ * desktop's user agent, so it does not step aside when it is hidden.
+ */
+export const AWAKE_PHONE = { ...PHONE, userAgent: devices['Desktop Chrome'].userAgent }
 
 export class Classroom {
   readonly students: Page[] = []
@@ -47,8 +52,8 @@ export class Classroom {
     return [this.teacher, this.projector, ...this.students].filter(page => !page.isClosed())
   }
 
-  visit(url: string, options: BrowserContextOptions = {}): Promise<Page> {
-    return openIn(this.#contexts, url, options)
+  visit(url: string, options: BrowserContextOptions = {}, visibility: TabVisibility = 'seen'): Promise<Page> {
+    return openIn(this.#contexts, url, options, visibility)
   }
 
   async close(): Promise<void> {
@@ -65,7 +70,7 @@ export class Classroom {
    */
   async enter(name: string, { phone = false, copy = '', watches = false, isListed = true } = {}): Promise<Page> {
     const joinUrl = phone ? await scanQrCode(this.projector) : copy === '' ? `${this.server.url}/` : copy
-    const student = await openIn(this.#contexts, joinUrl, phone ? PHONE : {}, 'unseen')
+    const student = await openIn(this.#contexts, joinUrl, phone ? AWAKE_PHONE : {}, 'unseen')
     this.students.push(student)
     if (copy !== '') await this.asStudent(student, async () => this.#typeClassCode(student))
     await this.asStudent(student, async () => {

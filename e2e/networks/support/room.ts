@@ -1,7 +1,7 @@
 /** Joins students to a class on a test host, and checks that their room works. */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { PHONE } from '../../support/classroom'
+import { AWAKE_PHONE } from '../../support/classroom'
 import { hashAt, status } from '../../support/node'
 import type { NodeStatus } from '../../support/node'
 import { hideTab, showTab } from '../../support/page'
@@ -38,7 +38,7 @@ export const openClass = (server: Server): Promise<unknown> => server.api('class
 
 /** Opens the URL on a phone and joins the class. The tab then goes into the background. */
 export async function joinClass(host: Host, url: string, name: string): Promise<Student> {
-  const page = await host.open(url, 'unseen', PHONE)
+  const page = await host.open(url, 'unseen', AWAKE_PHONE)
   await showTab(page)
   await page.getByLabel('Your name, shown to the class').fill(name)
   await page.getByRole('button', { name: /^Join as/ }).tap()

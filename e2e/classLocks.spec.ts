@@ -1,0 +1,101 @@
+/** Tests a default class on plain http whose four phones answer a question, lock together and wake. */
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { INSECURE_HOST } from './support/chromium'
+import { Classroom, FINAL_MS, PHONE, press, VOTES_MS } from './support/classroom'
+import { serverStatus } from './support/node'
+import { hideTab, showTab } from './support/page'
+import { reporter } from './support/report'
+import { startServer } from './support/server'
+import type { RunningServer } from './support/server'
+import { lockPhone } from './support/tabFaults'
+import { askPrepared, prepareQuestions } from './support/teacher'
+import { waitFor } from './support/wait'
+
+const NAMES = ['Ada', 'Ben', 'Cy', 'Dee']
+
+describe('a class whose phones lock together', () => {
+  let server: RunningServer
+  let room: Classroom
+  const phones: Page[] = []
+  /** The final heights at which the server has reported a pause. */
+  const pauses: number[] = []
+
+  const waitForServer = (
+    what: string,
+    isMet: (status: Awaited<ReturnType<typeof serverStatus>>) => boolean,
+    ms: number
+  ) =>
+    waitFor(
+      what,
+      () => serverStatus(server.url),
+      status => {
+        if (status.paused !== null) pauses.push(status.finalHeight)
+        return isMet(status)
+      },
+      ms
+    )
+  const allVote = () =>
+    waitForServer(
+      'five validators that vote',
+      ({ quorum }) => quorum.validators === 5 && quorum.present === 5,
+      VOTES_MS
+    )
+  async function waitForBlocks(count: number): Promise<void> {
+    const { finalHeight } = await serverStatus(server.url)
+    await waitForServer(`${count} more final blocks`, status => status.finalHeight >= finalHeight + count, FINAL_MS)
+  }
+
+  beforeAll(async () => {
+    server = await startServer({ intervalMs: 2000 })
+    room = await Classroom.open(server)
+    await prepareQuestions(room.teacher, 'How many of five validators are a quorum?\na) Three\nb) Four *')
+  })
+  afterAll(async () => {
+    await room?.close()
+    await server?.stop()
+  })
+  const report = reporter(
+    () => [...room.pages, ...phones],
+    () => server.output()
+  )
+
+  it('lets four phones vote and answer a prepared question', () =>
+    report('answering', async () => {
+      for (const name of NAMES) {
+        const phone = await room.visit(`http://${INSECURE_HOST}:${server.port}/`, PHONE, 'unseen')
+        phones.push(phone)
+        await showTab(phone)
+        await phone.getByLabel('Your name, shown to the class').fill(name)
+        await press(phone, `Join as ${name}`)
+      }
+      await allVote()
+      await askPrepared(room.teacher, 1)
+      for (const phone of phones) await press(phone, phone === phones[0] ? /Three/ : /Four/)
+      await room.waitForProjector('four answers', /4 of 4/)
+    }))
+
+  it.each(['first', 'second'])(
+    'keeps finalising through the %s lock, after which all vote again without a tap',
+    which =>
+      report(`${which}-lock`, async () => {
+        await Promise.all(phones.map(hideTab))
+        await waitForServer('four goodbyes', ({ quorum }) => quorum.present === 1, FINAL_MS)
+        const unlocks = await Promise.all(phones.map(lockPhone))
+        await waitForBlocks(8)
+        if (which === 'first') await press(room.teacher, 'Show the results')
+        await Promise.all(unlocks.map(unlock => unlock()))
+        await allVote()
+        await waitForBlocks(2)
+        for (const phone of phones) await phone.getByText('This device votes.').waitFor()
+        expect(pauses).toEqual([])
+      })
+  )
+
+  it('shows each student the result that was revealed while the phone was locked', () =>
+    report('results', async () => {
+      for (const phone of phones.slice(1)) await phone.getByText('Your answer was right: “Four”.').waitFor()
+      for (const phone of phones)
+        expect(await phone.locator('body').innerText()).not.toMatch(/failed|has left|have left/i)
+    }))
+})
