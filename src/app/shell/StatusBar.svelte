@@ -2,7 +2,7 @@
   import { t } from '../i18n'
   import { useApp } from './appContext'
   import { showsSimulation } from './sections'
-  import { familyName } from '../ui/familyText'
+  import { scheduledChangeText } from '../ui/familyText'
   import { openClass } from '../features/classroom/openClass.svelte'
   import { describeTurn } from '../features/room/committeeTurn'
   import { INACTIVE_REASONS, isReturning, isVoting } from '../features/why/isVoting'
@@ -52,7 +52,7 @@
       <!-- A healthy chain is final up to its newest block or the one before. -->
       {#if status.height > status.finalHeight + 1}<li translate="no">{text.final(status.finalHeight)}</li>{/if}
       {#if scheduled}<li>
-          <a href="#/chain?open=room">{text.change(familyName(scheduled.family), scheduled.fromHeight)}</a>
+          <a href="#/chain?open=room">{scheduledChangeText(status.family, scheduled)}</a>
         </li>{/if}
     </ul>
     <p>
