@@ -85,9 +85,8 @@ function roleOf(
     return interruptsLetters || (/^\p{Ll}/u.test(line.text) && !startsQuestion) ? 'continuation' : 'question'
   }
   const leavesAnswers = following.length === 2 && following.every(({ startsBlock }) => !startsBlock)
-  return expectsAnswers(line.text) && leavesAnswers && (asks(line.text) || draft.answers.length > 1)
-    ? 'question'
-    : 'answer'
+  const isComplete = draft.answers.length > 1 || asks(draft.text)
+  return isComplete && expectsAnswers(line.text) && leavesAnswers ? 'question' : 'answer'
 }
 
 function draftOf(line: TextLine, answer: AnswerLine, previous: Draft | undefined): Draft {
