@@ -6,7 +6,6 @@ import {
   RULES_VERSION,
   STATE_VERSION
 } from '../../src/core/state/version'
-import type { ServerOptions } from './options'
 import { StartError } from './startError'
 
 /** Each release that introduced rules, with the newest rules that it supports. */
@@ -30,8 +29,15 @@ export function readRules(text: string | undefined): number | null {
   )
 }
 
+interface RulesAndOptions {
+  rules: number | null
+  carriesOn: boolean
+  committeeSize: number | null
+  recovery: string | undefined
+}
+
 /** @throws StartError if another option needs newer rules than the chosen ones */
-export function rejectOptionsThatRulesLack({ rules, carriesOn, committeeSize, recovery }: ServerOptions): void {
+export function rejectOptionsThatRulesLack({ rules, carriesOn, committeeSize, recovery }: RulesAndOptions): void {
   if (rules === null) return
   const needs = (option: string, first: number) =>
     new StartError(

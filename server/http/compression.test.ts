@@ -4,7 +4,8 @@ import { expect, it } from 'vitest'
 import type { ClassBoard, ClassUpdate } from '../../src/bridge/classroom'
 import { updateParts } from '../classroom/updateParts'
 import { RELEASE_A177DE3B } from '../testing/released'
-import { BodyPart, bodyPart, gzipOf } from './compression'
+import { bodyPart, gzipOf } from './compression'
+import type { BodyPart } from './compression'
 
 const gunzip = (parts: BodyPart[]): string => gunzipSync(Buffer.concat(gzipOf(parts))).toString()
 

@@ -24,7 +24,7 @@ const otherLayout = Uint8Array.of(NEWER, 0, 1, 2, 3)
 async function serverAnswering(answer: unknown): Promise<string> {
   const server = createServer((_, response) => response.end(JSON.stringify(answer)))
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  onTestFinished(() => void server.close().closeAllConnections())
+  onTestFinished(() => server.close().closeAllConnections())
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 

@@ -94,7 +94,7 @@ const FIRST_PAINT_TIMEOUT_MS = 3000
 const CLASS_TIMEOUT_MS = 3000
 
 let hasStarted = false
-function start(simulate: () => unknown): void {
+function start(simulate: () => Promise<void>): void {
   if (hasStarted) return
   hasStarted = true
   if (!isStudentsPage) registerOfflineWorker()
@@ -110,7 +110,7 @@ function start(simulate: () => unknown): void {
  * Loads the workers after the first paint, which is complete two frames from now. Browsers restore
  * most tabs hidden, and a hidden tab gets no frames. A fallback timer resumes the node in such a tab.
  */
-function startAfterPaint(simulate: () => unknown = () => session.simulation.open()): void {
+function startAfterPaint(simulate: () => Promise<void> = () => session.simulation.open()): void {
   requestAnimationFrame(() => requestAnimationFrame(() => start(simulate)))
   setTimeout(() => start(simulate), document.hidden ? 0 : FIRST_PAINT_TIMEOUT_MS)
 }
