@@ -81,5 +81,6 @@ export const blockedStudentsText = {
   state: 'WebSocket blocked',
   shortState: 'no connection',
   count: (n: number) => `${plural(n, 'student')} cannot connect.`,
-  meanwhile: 'A hotspot avoids the network’s filter. Students join automatically once the connection works.'
+  meanwhile:
+    'A travel router avoids the network’s filter, and so does a hotspot for up to about ten devices. Students join automatically once the connection works.'
 }
