@@ -6,6 +6,7 @@
 import { availableParallelism, cpus } from 'node:os'
 import { ensurePageBuilt } from '../scripts/build/buildPage.mjs'
 import { block } from './block'
+import { capture } from './capture'
 import { classroom } from './classroom'
 import { finality } from './finality'
 import { grading } from './grading'
@@ -64,6 +65,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   finality,
   leaving,
   lecture,
+  capture,
   workbench: () => workbench(values),
   'workbench-tab': workbenchTab,
   grading: () => grading(values),
