@@ -1,13 +1,16 @@
 /** Checks what a student's phone downloads on plain http, where a whole class shares one Wi-Fi. */
 import { expect, it, onTestFinished } from 'vitest'
 import { INSECURE_HOST } from './support/chromium'
-import { Classroom, PHONE } from './support/classroom'
+import { Classroom, FINAL_MS, PHONE } from './support/classroom'
+import { status, waitForStatus } from './support/node'
 import { showScreen } from './support/page'
 import { startServer } from './support/server'
 import { startWireMeter } from './support/wireMeter'
 
 /** Everything up to the join form, with the node's worker and all headers. */
 const JOIN_FORM_BUDGET_BYTES = 730_000
+/** The same up to a running node. The rest is the class panel and the Live screen. */
+const FIRST_VISIT_BUDGET_BYTES = 850_000
 
 async function openJoinForm() {
   const server = await startServer()
@@ -30,4 +33,14 @@ it('gives a student the join form without the simulator, until a screen shows on
 
   await showScreen(phone, '#/chain')
   await expect.poll(() => hasWorker('sim'), { timeout: 30_000 }).toBe(true)
+})
+
+it('prefetches no screens while the class is arriving', async () => {
+  const { meter, phone } = await openJoinForm()
+  await phone.getByRole('button', { name: /^Join as/ }).tap()
+  await phone.getByRole('region', { name: 'Class', exact: true }).waitFor()
+  const joined = await status(phone)
+  await waitForStatus(phone, 'three more blocks', ({ finalHeight }) => finalHeight >= joined.finalHeight + 3, FINAL_MS)
+  expect(meter.requests().filter(path => /sim\.worker|Dialog|(?<!JoinClass)Screen/.test(path))).toEqual([])
+  expect(meter.httpBytes()).toBeLessThan(FIRST_VISIT_BUDGET_BYTES)
 })

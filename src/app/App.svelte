@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, tick } from 'svelte'
+  import { onMount, tick, untrack } from 'svelte'
   import type { EventView } from '../bridge/views/events'
   import { LOAD_FAILURE_EVENT } from '../bridge/client'
   import { webAssemblyProblem } from '../bridge/webAssembly'
@@ -23,6 +23,7 @@
   import JoinPanel from './features/room/JoinPanel.svelte'
   import RejoinCard from './features/room/RejoinCard.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
+  import { prefetchLazyModules } from './offline/prefetch'
   import { LAZY_COMPONENTS } from './shell/lazyComponents'
   import { SCREEN_LOADERS } from './shell/screenTable'
   import { HELP_ICON, sectionOf } from './shell/sections'
@@ -40,8 +41,6 @@
     newRoom: () => import('./features/room/NewRoomDialog.svelte'),
     why: () => import('./features/why/WhyPanel.svelte')
   }
-  /** Delay before each prefetch, so that prefetching does not compete with the node's traffic. */
-  const PREFETCH_DELAY_MS = 200
   const overlay: Overlay = $state({ open: null, question: null, loadFailures: 0 })
   // The session lives as long as the page, so the initial value of this prop never changes.
   // svelte-ignore state_referenced_locally
@@ -66,24 +65,6 @@
   const focusHeading = (within: HTMLElement) => within.querySelector('h1')?.focus({ preventScroll: true })
   const focusAfterNavigation = (element: HTMLElement) => {
     if (hasNavigated) focusHeading(element)
-  }
-
-  /**
-   * Prefetches all lazily loaded modules while the server is still reachable, so that a class can
-   * continue after its server has stopped. Modules load one at a time, because in the first seconds
-   * every tab in the class is also opening its peer connections.
-   */
-  async function prefetchLazyModules(): Promise<void> {
-    for (const load of [
-      ...Object.values(LAZY_COMPONENTS),
-      ...Object.values(DIALOGS),
-      ...Object.values(SCREEN_LOADERS)
-    ]) {
-      await new Promise(resolve => setTimeout(resolve, PREFETCH_DELAY_MS))
-      // A failed prefetch increases the failure count, which would show an error banner. Undo that
-      // increase, because the user did not request this module.
-      await load().catch(() => (overlay.loadFailures = Math.max(0, overlay.loadFailures - 1)))
-    }
   }
 
   function announceEvents(events: readonly EventView[]) {
@@ -128,7 +109,9 @@
   )
   const hasFinalBlock = $derived(session.live && (session.node.status?.finalHeight ?? 0) > 0)
   $effect(() => {
-    if (hasFinalBlock) void prefetchLazyModules()
+    // The user did not request these modules, so a failure must not show the banner.
+    const undoFailure = () => (overlay.loadFailures = Math.max(0, overlay.loadFailures - 1))
+    if (hasFinalBlock) void untrack(() => prefetchLazyModules(DIALOGS, undoFailure))
   })
   $effect(() => {
     app.announcer.paused = !session.settings.announcements

@@ -8,7 +8,6 @@ import { fromHex } from '../core/encoding/bytes'
 import { publicKeyOf } from '../core/crypto/ed25519'
 import { decodeGenesis, isZeroKey } from '../core/chain/genesis'
 import type { Checkpoint } from '../core/light/stateHeader'
-import { RULES_VERSION } from '../core/state/version'
 import { loadChain } from '../node/storage/storedChain'
 import type { StoredChain } from '../node/storage/storedChain'
 import { startingCheckpoint } from '../node/runtime/light/startingCheckpoint'
@@ -33,7 +32,7 @@ import { openPlots } from './plots/openPlots'
 import { openScripts } from './openScripts'
 import { unlockKey, openStore } from './storage/openStore'
 import { catchUpFromAuthority } from './network/catchUpFromAuthority'
-import { outdatedFailure, StartFailure } from './startFailure'
+import { StartFailure } from './startFailure'
 import { StorageWait } from './storage/storageWait'
 import { usableTransports } from './network/usableTransports'
 import { remoteNetworkLimitation, detectLimitations } from './limitations'
@@ -93,7 +92,6 @@ export async function openNode(
   rtcPort: MessagePort | null,
   { onProgress, warn, onLost }: StartListener
 ): Promise<OpenedNode> {
-  if (options.rules !== null && options.rules > RULES_VERSION) throw outdatedFailure()
   const missing = detectLimitations(options)
   if (options.name !== null) validateName(options.name)
   const usable = usableTransports(options, missing)

@@ -13,16 +13,6 @@ export class StartFailure extends Error {
 }
 
 /**
- * Creates the error for a room whose rules this version of the app does not support. The user must
- * load a newer version.
- */
-export const outdatedFailure = (): StartFailure =>
-  new StartFailure(
-    'outdated',
-    'This room needs a newer version of this page. Reload to update. Your key, your chain and your drafts are kept.'
-  )
-
-/**
  * The start failed because the stored key is protected by a passphrase and could not be unlocked.
  */
 export class LockedKeyError extends StartFailure {

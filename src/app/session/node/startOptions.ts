@@ -25,7 +25,7 @@ export function networkOptions(
     checkpoint: room?.checkpoint ?? null,
     transports: { ...transports },
     iceServers: server.iceServers,
-    rules: server.rules
+    rules: room === null || room.networkId === server.networkId ? server.rules : null
   }
 }
 

@@ -1,0 +1,40 @@
+/**
+ * Loads lazy modules while the server is still reachable, so that a room can continue after its
+ * server has stopped.
+ */
+import { openClass } from '../features/classroom/openClass.svelte'
+import { wasServedToClass } from '../session/declaredServer'
+import { LAZY_COMPONENTS } from '../shell/lazyComponents'
+import { SCREEN_LOADERS } from '../shell/screenTable'
+
+type Loader = () => Promise<unknown>
+
+/** Delay before each module, so that prefetching does not compete with the node's traffic. */
+const MODULE_DELAY_MS = 200
+/** A student's page waits at least this long, so that the rest of the class can join first. */
+const CLASS_DELAY_MS = 120_000
+/** It waits up to this much longer, so that the phones do not all download at once. */
+const CLASS_SPREAD_MS = 180_000
+
+const sleep = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))
+
+/** What a student can reach from the room. The lab, the course and the agent's editor are most of the rest. */
+function studentModules({ help, why }: Record<'help' | 'why', Loader>): Loader[] {
+  const { blockPicture, goalsDialog, nodeDialog } = LAZY_COMPONENTS
+  const { alliances, block, chain, check, memes, node, you } = SCREEN_LOADERS
+  return [why, nodeDialog, check, chain, block, you, blockPicture, memes, alliances, goalsDialog, node, help]
+}
+
+/** @param onFailure called for each module that does not load */
+export async function prefetchLazyModules(
+  dialogs: Record<'help' | 'why', Loader>,
+  onFailure: () => void
+): Promise<void> {
+  const isStudent = wasServedToClass() || openClass.board !== null
+  if (isStudent) await sleep(CLASS_DELAY_MS + Math.random() * CLASS_SPREAD_MS)
+  const everything = [LAZY_COMPONENTS, dialogs, SCREEN_LOADERS].flatMap(group => Object.values<Loader>(group))
+  for (const load of isStudent ? studentModules(dialogs) : everything) {
+    await sleep(MODULE_DELAY_MS)
+    await load().catch(onFailure)
+  }
+}
