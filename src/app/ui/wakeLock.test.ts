@@ -77,7 +77,16 @@ async function plainHttp({ isWebKit }) {
   vi.stubGlobal(
     'AudioContext',
     class {
+      resume = async () => {}
+      suspend = async () => {}
       createMediaStreamDestination = () => ({ stream: { getAudioTracks: () => ['silence'] } })
+    }
+  )
+  vi.stubGlobal(
+    'ConstantSourceNode',
+    class {
+      connect() {}
+      start() {}
     }
   )
   vi.resetModules()
@@ -104,6 +113,7 @@ it('gives WebKit a silent sound track, and gets its permission from an earlier t
   await fire('click')
   expect(video.play).toHaveBeenCalledOnce()
   expect(video.paused).toBe(true)
-  modules.keepScreenOn()
+  const stop = modules.keepScreenOn()
   expect([video.paused, video.muted, tracks]).toEqual([false, false, ['silence']])
+  stop()
 })
