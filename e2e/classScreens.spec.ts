@@ -5,7 +5,7 @@ import { audit } from './support/axe'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { Classroom, PHONE, press } from './support/classroom'
 import { startCrowd } from './support/crowd'
-import { consoleOf, showScreen } from './support/page'
+import { consoleOf, hideTab, showScreen, showTab } from './support/page'
 import { scanQrCode } from './support/qrScanner'
 import { startServer } from './support/server'
 import { waitFor } from './support/wait'
@@ -14,7 +14,7 @@ import { waitFor } from './support/wait'
 const CROWD_MS = 150_000
 
 interface ClassBoard {
-  pupils: { name: string; isWaiting?: boolean; votesSoon?: boolean }[]
+  pupils: { name: string; votes: boolean; isWaiting?: boolean; votesSoon?: boolean }[]
 }
 interface ClassUpdate {
   board: ClassBoard
@@ -30,7 +30,8 @@ async function openClass(args: string[] = []): Promise<Classroom> {
 
 async function joinByPhone(room: Classroom, name: string): Promise<Page> {
   const url = room.server.url.replace('127.0.0.1', INSECURE_HOST)
-  const phone = await room.visit(url, { ...PHONE, viewport: { width: 390, height: 760 } })
+  const phone = await room.visit(url, { ...PHONE, viewport: { width: 390, height: 760 } }, 'unseen')
+  await showTab(phone)
   await phone.getByLabel('Your name, shown to the class').fill(name)
   await press(phone, /^Join as/)
   return phone
@@ -107,7 +108,7 @@ it('keeps the screen of a student who is about to vote on without the Wake Lock 
 })
 
 it(
-  'tells a waiting phone that the room is paused, and the projector whose phones to unlock',
+  'tells a phone about a lost seat, a near turn and a pause, and the projector whose phones to unlock',
   { timeout: 600_000 },
   async () => {
     const room = await openClass(['--committee', '5'])
@@ -118,6 +119,21 @@ it(
     const panel = phone.getByRole('region', { name: 'Class', exact: true })
     const header = phone.getByRole('region', { name: 'Status' })
 
+    const waitForMaya = (what: string, isMet: (student: ClassBoard['pupils'][number]) => boolean) =>
+      waitFor(
+        what,
+        () => boardOf(room),
+        ({ pupils }) => pupils.some(each => each.name === 'Maya' && isMet(each)),
+        CROWD_MS
+      )
+
+    await panel.getByText('You have a seat on the committee').waitFor({ timeout: CROWD_MS })
+    await hideTab(phone)
+    await waitForMaya('the locked phone to give up its seat', ({ votes }) => !votes)
+    await showTab(phone)
+    await panel.getByText('Your seat was passed on while this device was asleep.').waitFor()
+    expect(await phone.locator('body').innerText()).not.toMatch(/has left|does not vote/)
+
     await press(room.teacher, /^Split the room/)
     await press(room.teacher, 'Ask the class')
     const warning = panel.getByText('Your turn is near.')
@@ -126,9 +142,7 @@ it(
       (await panel.getByRole('heading').boundingBox())!.y
     )
 
-    const isWaiting = ({ pupils }: ClassBoard) =>
-      pupils.some(each => each.name === 'Maya' && each.isWaiting === true && each.votesSoon !== true)
-    await waitFor('the phone to wait for a seat', () => boardOf(room), isWaiting, CROWD_MS)
+    await waitForMaya('the phone to wait for a seat', each => each.isWaiting === true && each.votesSoon !== true)
     await stopCrowd()
     await room.waitForProjector('the names', /The room is paused\. Unlock the phones of .* Any .*enough\./, CROWD_MS)
     await panel.getByText('The room is paused, but you can answer.').waitFor()

@@ -19,9 +19,7 @@
 <div class="vote" data-vote={vote.state}>
   <p>
     <strong role="status">{vote.heading ?? s.vote[vote.state]}</strong>
-    {#if lost !== null && vote.state === 'waits' && !vote.isTurnNear}<span class="below" role="status"
-        >{hallText.lostTurn[lost]}</span
-      >{/if}
+    {#if lost !== null && vote.state === 'waits'}<span class="below" role="status">{hallText.lostTurn[lost]}</span>{/if}
     {#if vote.advice && !vote.isTurnNear}<span class="below">{vote.advice}</span>{/if}
     {#if !isBrief}
       <span class="small muted below">

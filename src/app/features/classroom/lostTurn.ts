@@ -1,6 +1,5 @@
 /** Works out what a phone's sleep has cost its student, who would otherwise only see a new, longer wait. */
 import type { Status } from '../../../bridge/views/status'
-import { awakeHeight } from '../room/committeeTurn'
 
 export type LostTurn = 'gave-up-seat' | 'missed-turn'
 export type TurnMoment = Pick<Status, 'committee' | 'finalHeight' | 'validator'>
@@ -17,6 +16,6 @@ export function lostTurn(before: TurnMoment, now: TurnMoment): LostTurn | null {
     return now.finalHeight > old.height + (members - seats) * rotationBlocks ? 'missed-turn' : null
   // A turn also moves back by a seat or two when new members are drawn ahead of it.
   const isLater = (turn.height ?? Infinity) > old.height + 2 * rotationBlocks
-  const wasCalled = now.finalHeight >= awakeHeight(before.committee!)!
+  const wasCalled = now.finalHeight >= (old.awakeFrom ?? old.height)
   return turn.stage === 'next-lap' || (isLater && wasCalled) ? 'missed-turn' : null
 }

@@ -40,7 +40,8 @@ it.each([
   ['queued', 50, { state: 'waits', why: expect.stringMatching(/checks every block/), isTurnNear: true }],
   ['next-lap', 360, { state: 'waits', heading: expect.stringMatching(/is drawn/), isTurnNear: false }]
 ] as const)('describes the turn of a member that is %s for %i blocks', (stage, blocks, expected) => {
-  const committee = { seats: 32, members: 300, rotationBlocks: 4, turn: { stage, height: status.finalHeight + blocks } }
+  const height = status.finalHeight + blocks
+  const committee = { seats: 32, members: 300, rotationBlocks: 4, turn: { stage, height, awakeFrom: height - 37 } }
   const room = { ...status.room, blockIntervalMs: 2000 }
   expect(ownVote(factsWith({ validator: stage === 'voting', committee, room }))).toMatchObject(expected)
 })

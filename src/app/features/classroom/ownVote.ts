@@ -41,7 +41,9 @@ function committeeVote(status: Status, isPaused: boolean): OwnVote | null {
 export function ownVote(facts: OwnVoteFacts, known = { hasCommittee: false, isPaused: false }): OwnVote {
   const { status, me } = facts
   if (status.role === 'light') return { state: 'watches', why: studentText.watchesWhy }
-  if (isReturning(status)) return { state: 'soon', heading: studentText.returning, why: studentText.returningWhy }
+  const hasCommittee = known.hasCommittee || status.committee != null
+  if (isReturning(status))
+    return { state: hasCommittee ? 'waits' : 'soon', heading: studentText.returning, why: studentText.returningWhy }
   const onCommittee = committeeVote(status, known.isPaused)
   if (onCommittee !== null) return onCommittee
   if (isVoting(status)) return { state: 'votes', why: studentText.votesWhy(status.quorum.validators) }
@@ -52,6 +54,6 @@ export function ownVote(facts: OwnVoteFacts, known = { hasCommittee: false, isPa
     kind === 'needs-deposit' ||
     kind === 'needs-space' ||
     (status.room.membership === 'invited' && me === null)
-  const lacksSeat = (known.hasCommittee || status.committee != null) && !status.validator
+  const lacksSeat = hasCommittee && !status.validator
   return { state: needsAction ? 'not' : lacksSeat ? 'waits' : 'soon', why: explainOwnVote(facts).sentence }
 }

@@ -1,4 +1,5 @@
 import { on } from 'svelte/events'
+import { suspendsHiddenPages } from '../../session/node/hiddenPages'
 import type { Session } from '../../session/session.svelte'
 import { lostTurn } from './lostTurn'
 import type { LostTurn, TurnMoment } from './lostTurn'
@@ -12,7 +13,7 @@ export function watchLostTurn(session: Session): { readonly current: LostTurn | 
   let current = $state<LostTurn | null>(null)
   $effect(() =>
     on(document, 'visibilitychange', () => {
-      if (document.hidden && matchMedia('(pointer: coarse)').matches) beforeSleep = session.node.status
+      if (document.hidden && suspendsHiddenPages(navigator)) beforeSleep = session.node.status
     })
   )
   $effect(() => {

@@ -12,7 +12,7 @@ const describeAt = (turn: CommitteeTurnView | null, blockIntervalMs = 2000, stal
 
 describe('describeTurn (R20)', () => {
   it('gives the wait for a seat in minutes, at the pace of the room', () => {
-    expect(describeAt({ stage: 'queued', height: 460 })).toEqual({
+    expect(describeAt({ stage: 'queued', height: 460, awakeFrom: 423 })).toEqual({
       isSeated: false,
       label: 'Your turn in 12\u00A0min',
       sentence: 'Your turn on the committee comes in about 12 minutes.',
@@ -43,6 +43,9 @@ describe('describeTurn (R20)', () => {
       isNear: true
     })
   })
+
+  it('warns a member that is elected, however slow the room', () =>
+    expect(describeAt({ stage: 'elected', height: 105 }, 60_000)?.isNear).toBe(true))
 
   it.each(['voting', 'elected', 'queued', 'next-lap'] as const)(
     'gives no time at the stage %s while blocks have stopped',

@@ -1,6 +1,5 @@
 /** Says when this node votes in a room that has more members than seats (R20). */
-import type { CommitteeView, Status } from '../../../bridge/views/status'
-import { STANDBY_MEMBERS } from '../../../core/limits'
+import type { Status } from '../../../bridge/views/status'
 import { committeeText as text } from '../../i18n/committee'
 
 export interface TurnDescription {
@@ -25,18 +24,11 @@ const MINUTE_MS = 60_000
 const msUntil = (height: number, { finalHeight, room }: TurnFacts): number =>
   (height - finalHeight) * room.blockIntervalMs
 
-/** Returns the height from which a waiting member must be awake to get its seat, or null if none is due. */
-export function awakeHeight({ rotationBlocks, turn }: CommitteeView): number | null {
-  if (turn?.height == null || turn.stage === 'voting') return null
-  // A member is called `STANDBY_MEMBERS` changes of seat before its election, which takes two more to apply.
-  // One whose place in the next lap is not drawn yet may be the first to be called.
-  return (turn as { awakeFrom?: number }).awakeFrom ?? turn.height - (STANDBY_MEMBERS + 2) * rotationBlocks
-}
-
 /** The time is rounded down, so that a user who follows the advice is early. */
 function wakingAdvice(status: TurnFacts, isStalled: boolean): Pick<TurnDescription, 'advice' | 'isNear'> {
-  const height = awakeHeight(status.committee!)
-  if (height === null) return {}
+  const { awakeFrom, stage } = status.committee!.turn!
+  const height = stage === 'elected' ? status.finalHeight : awakeFrom
+  if (height === undefined) return {}
   const minutes = Math.floor(msUntil(height, status) / MINUTE_MS)
   if (minutes < 1) return { advice: text.awake.now, isNear: true }
   return isStalled ? {} : { advice: text.awake.from(minutes) }
