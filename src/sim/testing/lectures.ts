@@ -29,7 +29,7 @@ export function measureLecture(
   const simulation = new Simulation(scenario, platform, {}, plan)
   const result = { overdueMs: 0, longestMs: 0, mostInGossip: 0 }
   let last = { height: 0, at: 0 }
-  for (let ms = STEP_MS; ms <= lecture.lectureMs; ms += STEP_MS) {
+  for (let ms = STEP_MS; ms < lecture.lectureMs; ms += STEP_MS) {
     simulation.runUntil(SIM_EPOCH_MS + ms)
     const [server, ...phones] = simulation.nodes
     const inGossip = phones.filter(({ online, asleep, feed }) => online && !asleep && feed === null).length
