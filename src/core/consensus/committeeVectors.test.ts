@@ -2,9 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { cachedHex, toHex } from '../encoding/bytes'
+import { nameToBytes } from '../names'
 import { seatingOf } from '../state/seating'
 import { Hall } from '../testing/hall'
-import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN } from './validatorSet'
+import { signerAt } from '../testing/network'
+import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from './validatorSet'
 
 /**
  * After a deliberate protocol change, regenerate these files with `UPDATE_VECTORS=1 npx vitest run
@@ -15,6 +17,13 @@ const fileOf = rules =>
 const [MEMBERS, SEATS, EPOCHS] = [18, 5, 32]
 /** Every third member is silent between these heights. */
 const SILENCE = { from: 8, until: 48 }
+/** The founders of a stake room. The silence leaves too few of them for its seats. */
+const DEPOSITORS = Array.from({ length: 6 }, (_, number) => ({
+  publicKey: signerAt(number).publicKey,
+  name: nameToBytes(`n${number}`),
+  balance: 0n,
+  deposit: number === 2 ? 10_000_000n : 1_000_000n
+}))
 
 /** Records the election at the end of each epoch. Members are given by their number. */
 function electionsOf(hall: Hall) {
@@ -37,11 +46,18 @@ function electionsOf(hall: Hall) {
   return { networkId: toHex(hall.network.networkId), elections }
 }
 
-it.each([8, 9])('R20: reproduces the golden vectors of two crowded rooms of rules %i byte for byte', schemaVersion => {
+it.each([8, 9])('R20: reproduces the golden vectors of crowded rooms of rules %i byte for byte', schemaVersion => {
   const room = { schemaVersion, committeeSize: SEATS }
   const vectors = {
     open: electionsOf(new Hall({ ...room, membership: MEMBERSHIP_OPEN }).admit(MEMBERS - 1)),
-    invited: electionsOf(new Hall({ ...room, membership: MEMBERSHIP_INVITED }, MEMBERS))
+    invited: electionsOf(new Hall({ ...room, membership: MEMBERSHIP_INVITED }, MEMBERS)),
+    ...(schemaVersion > 8 && {
+      stake: electionsOf(
+        new Hall({ ...room, membership: MEMBERSHIP_STAKE, agents: DEPOSITORS }, DEPOSITORS.length).admit(
+          MEMBERS - DEPOSITORS.length
+        )
+      )
+    })
   }
   const fresh = `${JSON.stringify(vectors, null, 1)}\n`
   if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(fileOf(schemaVersion), fresh)
