@@ -89,7 +89,7 @@
           {#if student && hasNames}
             <span class={['label', { before: x < 0 }]} style:translate="{label.x}em {label.y}em"
               ><span translate="no" dir="auto">{student === server ? board.server.name : student.name}</span
-              >{#if student === server}<small>{hallText.server}</small>{/if}</span
+              >{#if student === server && count <= MAX_SEATS_FOR_LARGE_NAMES}<small>{hallText.server}</small>{/if}</span
             >
           {/if}
           {#if student}<span class="visually-hidden">{stateText(student, board)}</span>{/if}

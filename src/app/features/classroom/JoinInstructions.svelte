@@ -111,7 +111,7 @@
     text-align: center;
   }
   .hall .qr {
-    width: min(27em, 88vw);
+    width: min(27em, 88vw, 100cqh - 6.2em);
   }
   .hall .address:not(.long) {
     font-size: 2em;

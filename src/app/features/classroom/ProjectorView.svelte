@@ -209,6 +209,7 @@
     gap: 2em;
   }
   .inviting {
+    container-type: size;
     display: grid;
     grid-template: minmax(0, 1fr) / auto minmax(0, 1fr);
     gap: 3em;
@@ -218,6 +219,7 @@
   }
   @media (max-width: 719px) {
     .inviting {
+      container-type: normal;
       grid-template: none / minmax(0, 1fr);
     }
     .projector {

@@ -185,18 +185,20 @@
     <header class={['flow', 'apart', isVoteBelow && 'fixed']}>
       <!-- A notice below a question is out of sight on a phone. Here it takes no extra space. -->
       {#if isQuestionOpen && pause}<span class="where small near">{pauseText.stillAnswer}</span>
-      {:else if isVoteBelow && vote?.isTurnNear}<span class="where small near">{hallText.turnIsNear}</span>
+      {:else if isVoteBelow && vote?.isTurnNear && vote.advice}<span class="where small near"
+          >{hallText.turnIsNear}</span
+        >
       {:else}<span class="where small muted">{s.in(board.joinCode, headcountOf(board).here)}</span>{/if}
       <span class="me"
         ><Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
         <strong translate="no" dir="auto">{me.name}</strong></span
       >
     </header>
-    {#if !isVoteBelow}{@render voteStatus()}{/if}
     {#if mayHaveMoved}<NewAddressForm name={me.name} />
     {:else if client.lostSince !== null}<p class="caution" role="status">{connectionLostText(board)}</p>
     {:else if awaitsRestart}<p class="caution" role="status">{s.back.awaitsRestart}</p>
     {:else if !isQuestionOpen}{@render pauseNotice()}{/if}
+    {#if !isVoteBelow}{@render voteStatus()}{/if}
     {#if board.isOver}
       {#await import('./StudentSummary.svelte') then { default: StudentSummary }}<StudentSummary
           {board}

@@ -29,7 +29,7 @@
         {/if}
       </span>
     {/if}
-    {#if vote.isTurnNear}<span class="near below" role="status">{vote.advice}</span>
+    {#if vote.isTurnNear && vote.advice}<span class="near below" role="status">{vote.advice}</span>
     {:else if mayLock && !isWatching && vote.state !== 'waits'}<span class="small below">{s.keepScreenOn}</span>{/if}
   </p>
   {#if isWatching && !isBrief}

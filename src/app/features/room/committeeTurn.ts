@@ -8,7 +8,7 @@ export interface TurnDescription {
   label: string
   /** Such as "Your turn on the committee comes in about 12 minutes." */
   sentence: string
-  /** Says from when the device must be awake to get its seat. Unset unless it waits for one. */
+  /** Says from when the device must be awake to get its seat. Unset while blocks have stopped. */
   advice?: string
   /** Whether that time has come, or is too near to let the screen lock. */
   isNear?: boolean
@@ -30,8 +30,8 @@ function wakingAdvice(status: TurnFacts, isStalled: boolean): Pick<TurnDescripti
   const height = stage === 'elected' ? status.finalHeight : awakeFrom
   if (height === undefined) return {}
   const minutes = Math.floor(msUntil(height, status) / MINUTE_MS)
-  if (minutes < 1) return { advice: text.awake.now, isNear: true }
-  return isStalled ? {} : { advice: text.awake.from(minutes) }
+  if (isStalled) return { isNear: minutes < 1 }
+  return minutes < 1 ? { advice: text.awake.now, isNear: true } : { advice: text.awake.from(minutes) }
 }
 
 /**
