@@ -1,12 +1,9 @@
 <script lang="ts">
   import { returningText as r } from '../../i18n/rejoin'
-  import { displayNameOf } from '../../session/displayName'
   import type { LoadFailureCause } from '../../shell/loadFailure'
   import { useApp } from '../../shell/appContext'
   import { saveFile } from '../../ui/saveFile'
   import { getNamedRoom } from '../classroom/namedRoom'
-  import { joinNextClass } from '../classroom/nextClass'
-  import { openClass } from '../classroom/openClass.svelte'
 
   /**
    * Shown when this tab's chain, room or app version is out of date, or the app failed to load. It
@@ -32,19 +29,18 @@
     announcer.announceNow(result.ok ? r.saved(result.value.length) : result.message)
   }
 
-  /** The name under which this tab's user attended a class in the old room, if they did. */
-  function studentName(): string | undefined {
+  /** A student keeps their name. The class's code is not part of the first screen, and may fail to load. */
+  async function joinNewRoom() {
     const { status } = session.node
-    if (status === null || getNamedRoom() !== status.networkId) return undefined
-    const listed = openClass.board?.pupils.find(({ publicKey }) => publicKey === status.publicKey)
-    return listed?.name ?? displayNameOf(status.name)
+    const wasStudent = status !== null && getNamedRoom() === status.networkId
+    const nextClass = wasStudent && (await import('../classroom/nextClass').catch(() => null))
+    await (nextClass ? nextClass.joinNextClass(session, status) : tab.rejoin('room'))
   }
 
   function proceed() {
-    const name = why === 'room' ? studentName() : undefined
     if (why === 'earlier') settings.change({ earlier: null })
-    else if (name !== undefined) void joinNextClass(session, name)
-    else if (why === 'chain' || why === 'room') void tab.rejoin(why)
+    else if (why === 'room') void joinNewRoom()
+    else if (why === 'chain') void tab.rejoin(why)
     else location.reload()
   }
 </script>
