@@ -11,12 +11,12 @@ import { signerAt } from '../testing/network'
 import { awakeFrom, committeeTurns } from './committeeTurns'
 import { MEMBERSHIP_STAKE } from './validatorSet'
 
-const range = (from, to) => Array.from({ length: to - from }, (_, i) => from + i)
+const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => from + i)
 const turnsOf = hall => committeeTurns(hall.state, hall.network.genesis)
-const mineTo = (hall, height) => hall.mine(height - hall.tip.height)
+const mineTo = (hall: Hall, height: number) => hall.mine(height - hall.tip.height)
 
 /** Returns a queued member whose turn is at least this many blocks away, and the height of its first vote. */
-function memberDueIn(hall, blocks) {
+function memberDueIn(hall: Hall, blocks: number): [number, number] {
   const due = [...turnsOf(hall)].filter(
     ([, { stage, height }]) => stage === 'queued' && height >= hall.tip.height + blocks
   )
@@ -25,7 +25,7 @@ function memberDueIn(hall, blocks) {
 }
 
 /** Returns the first height at which the member votes, or null if there is none up to `limit`. */
-function firstVote(hall, member, limit) {
+function firstVote(hall: Hall, member: number, limit: number) {
   while (hall.tip.height < limit) if (hall.mine().validators.includes(member)) return hall.tip.height + 1
   return null
 }

@@ -215,7 +215,8 @@ describe('newcomers', () => {
     expect(room.core(0).tree.final.state!.agentCount).toBe(41)
     expect(lagOf(room, room.visitors)).toBeLessThanOrEqual(1)
     const outside = watched.filter(steps => switches(steps).length === 0)
-    expect(outside.length).toBeGreaterThanOrEqual(40 - 9)
+    // Seven take the seats, one a seat by rotation, and two are next in the queue.
+    expect(outside.length).toBeGreaterThanOrEqual(40 - 10)
     expect(Math.max(...outside.map(steps => sent(steps).length))).toBeLessThanOrEqual(12)
   })
 

@@ -19,7 +19,7 @@ const seatsOf = (room, node = 0) => {
 const statusOf = (room, node) => room.core(0).agent(room.core(node).publicKey).status
 const inGossip = room => room.sim.nodes.filter(({ online, asleep, feed }) => online && !asleep && feed === null).length
 const sleep = (node, at, until) => ({ kind: 'sleep', node, at: 1000 * at, until: 1000 * until })
-const lock = (node, at, until, runsForMs = 300) => [
+const lock = (node: number, at: number, until: number, runsForMs = 300) => [
   sleep(node, at + runsForMs / 1000, until),
   { kind: 'hide', node, at: 1000 * at, until: 1000 * until }
 ]
