@@ -100,6 +100,15 @@ it('has every export of the library', async () => {
     command: [...VITEST, '--environment=jsdom'],
     head: IMPORT + fakeTimeOf('vi'),
     tail: `
+it('leaves the memory of other buffers alone', async () => {
+  const net = await startTestnet({ nodes: 2, accounts: 2, timeoutMs: ${RUN_MS} })
+  // Small buffers share pools, so one of these lies at the start of almost every pool.
+  const markers = []
+  const timer = setInterval(() => markers.push(...Array.from({ length: 300 }, () => Buffer.allocUnsafe(32).fill(7))), 5)
+  await net.waitForHeight(net.nodes[0].status().finalHeight + 10).finally(() => net.stop())
+  clearInterval(timer)
+  assert.equal(markers.filter(marker => marker.some(byte => byte !== 7)).length, 0)
+})
 it('says what to do about a feature that jsdom breaks', () =>
   assert.rejects(startTestnet({ data: 'unused' }), { code: 'dom-environment', message: /--pool=vmForks/ }))`
   },

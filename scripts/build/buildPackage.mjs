@@ -31,6 +31,7 @@ const TIME_GLOBALS = [
   ...['Date', 'performance', 'queueMicrotask', 'process.nextTick']
 ]
 const REAL_TIME = join(root, 'server/library/realTime.ts')
+const REAL_BUFFERS = join(root, 'server/library/realBuffers.ts')
 
 /** The script interpreter loads its WebAssembly from a file in the same folder. */
 const INTERPRETER_WASM = 'emscripten-module.wasm'
@@ -73,7 +74,10 @@ async function buildPackage() {
     plugins: [installedCommandsPlugin, emitInterpreterPlugin, licenceNoticePlugins().write],
     external: ['classic-level'],
     chunks,
-    inject: Object.fromEntries(TIME_GLOBALS.map(name => [name, [REAL_TIME, name.replace('process.', '')]]))
+    inject: {
+      ...Object.fromEntries(TIME_GLOBALS.map(name => [name, [REAL_TIME, name.replace('process.', '')]])),
+      ArrayBuffer: [REAL_BUFFERS, 'ArrayBuffer']
+    }
   })
   await bundleInBothFormats(folder, 'library', 'server/library/entry.ts')
   writeTypes()
