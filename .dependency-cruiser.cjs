@@ -329,6 +329,12 @@ module.exports = {
       { to: ['^src/bridge/', ...npm('comlink/', 'valibot/')], types: ['^src/core/', '^src/agent/', '^src/node/'] }
     ),
     ...layer(
+      'library',
+      'The handles of the library run in Node.js and in a page, so they may import only the bridge.',
+      { path: '^src/library/' },
+      { to: ['^src/library/', '^src/bridge/'] }
+    ),
+    ...layer(
       'assignment',
       'The reader of assignments may import only the bridge, Valibot, and the TOML parser with its helpers.',
       { path: ASSIGNMENT },

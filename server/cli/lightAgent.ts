@@ -1,5 +1,6 @@
 /** Runs the light node of `quorumble agent --role light`, and prints what it verifies. */
 import type { FinalHead } from '../../src/bridge/views/light'
+import { finalHeads } from '../../src/library/lightNodeHandle'
 import type { LightRuntime } from '../../src/node/runtime/light/lightRuntime'
 import { printError, printLine } from '../../src/platform/server/output'
 import { openLightPeer } from '../node/lightPeer'
@@ -21,7 +22,7 @@ export async function runLightAgent(options: LightPeerOptions, log?: LogLevel): 
 }
 
 async function printFinalHeads(node: LightRuntime): Promise<void> {
-  for await (const head of node.finalHeads()) printLine(describeHead(head))
+  for await (const head of finalHeads(node)) printLine(describeHead(head))
 }
 
 const describeHead = ({ height, hash, signedWeight, totalWeight }: FinalHead): string =>

@@ -16,8 +16,8 @@ import type { Testnet, TestnetOptions } from '../testnet/types'
 import { expandHome } from '../../src/platform/server/homePath'
 import { StartError } from '../cli/startError'
 import type { ProtocolOptions } from './protocolOptions'
-import type { RunningLightNode } from './runningLightNode'
-import type { RunningNode } from './runningNode'
+import type { RunningLightNode } from '../../src/library/runningLightNode'
+import type { RunningNode } from '../../src/library/runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
 import { domObstacle, fakeTimersObstacle } from './testEnvironment'
 
@@ -135,9 +135,12 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
   const { warnOfUnknownOptions } = await import('./unknownOptions')
   warnOfUnknownOptions('startNode() for a light node', options, ['join', 'role', 'name', 'data', 'key'])
   const { openLightPeer } = await import('../node/lightPeer')
-  const { lightNodeHandle } = await import('./lightNodeHandle')
+  const { lightNodeHandle } = await import('../../src/library/lightNodeHandle')
+  const { warnOfUnknownFields } = await import('./unknownFields')
+  const { printError } = await import('../../src/platform/server/output')
   const dataDirectory = data == null ? null : expandHome(data)
-  return lightNodeHandle(await openLightPeer({ join, name: name ?? null, dataDirectory, key }))
+  const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key })
+  return lightNodeHandle(node, { stop, reportError: printError, inspectIntent: warnOfUnknownFields })
 }
 
 async function startFullNode(options: NodeOptions): Promise<RunningNode> {

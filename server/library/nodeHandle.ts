@@ -1,12 +1,16 @@
 /** Wraps a node in the library's public interface. */
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import type { BlockDetail } from '../../src/bridge/views/chain'
+import { errorOf } from '../../src/library/failures'
+import { printError } from '../../src/platform/server/output'
+import { finalBlocks } from '../node/finalBlocks'
 import type { Peer } from '../node/peer'
-import { NodeListeners } from './nodeListeners'
-import type { RunningNode } from './runningNode'
+import { NodeListeners } from '../../src/library/nodeListeners'
+import type { RunningNode } from '../../src/library/runningNode'
 import { warnOfUnknownFields } from './unknownFields'
 
 export function nodeHandle({ node, stop }: Peer): RunningNode {
-  const listeners = new NodeListeners()
+  const listeners = new NodeListeners<NodeRuntime>(printError)
   listeners.follow(node)
   return {
     ...nodeMethods(() => node, listeners),
@@ -17,9 +21,22 @@ export function nodeHandle({ node, stop }: Peer): RunningNode {
   }
 }
 
+async function* blocksFrom(listeners: NodeListeners<NodeRuntime>, from: number): AsyncGenerator<BlockDetail, void> {
+  let height = from
+  for await (const run of listeners.runs())
+    for await (const found of finalBlocks(run, height)) {
+      if (!found.ok) throw errorOf(found)
+      height++
+      yield found.value
+    }
+}
+
 /** @param current returns the node's current run, or throws if it has none */
-export function nodeMethods(current: () => NodeRuntime, listeners: NodeListeners): Omit<RunningNode, 'stop'> {
-  const whileRunning = (): NodeListeners => {
+export function nodeMethods(
+  current: () => NodeRuntime,
+  listeners: NodeListeners<NodeRuntime>
+): Omit<RunningNode, 'stop'> {
+  const whileRunning = (): NodeListeners<NodeRuntime> => {
     current()
     return listeners
   }
@@ -29,7 +46,7 @@ export function nodeMethods(current: () => NodeRuntime, listeners: NodeListeners
     until: async condition => whileRunning().until(condition),
     finalBlocks: (from = current().status().finalHeight + 1) => {
       if (!Number.isSafeInteger(from) || from < 0) throw new RangeError(`"from" must be a block height (got ${from}).`)
-      return whileRunning().finalBlocks(Math.max(1, from))
+      return blocksFrom(whileRunning(), Math.max(1, from))
     },
     block: async heightOrHash => current().block(heightOrHash),
     transaction: async id => current().transaction(id),

@@ -90,7 +90,7 @@ it(
     const bytesRead = () => crowd.map(node => node.slices().info.light.bytesRead)
     await vi.waitFor(async () => {
       const before = bytesRead()
-      await Promise.all(crowd.map(node => node.finalAbove(Number(node.status().finalHeight) + 2)))
+      await Promise.all(crowd.map(node => node.headsAbove(Number(node.status().finalHeight) + 2)))
       expect(bytesRead()).toEqual(before)
     }, eventually())
   }

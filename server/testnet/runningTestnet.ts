@@ -1,7 +1,7 @@
 /** Implements the public `Testnet`: it checks each call's arguments and delegates the work. */
 import type { TransactionIntent } from '../../src/bridge/api'
 import { fromHex } from '../../src/core/encoding/bytes'
-import type { RunningNode } from '../library/runningNode'
+import type { RunningNode } from '../../src/library/runningNode'
 import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
 import { warnOfUnknownFields } from '../library/unknownFields'
 import { warnOfUnknownOptions } from '../library/unknownOptions'

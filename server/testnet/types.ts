@@ -6,7 +6,7 @@
 import type { TransactionIntent } from '../../src/bridge/api'
 import type { ConflictRule } from '../../src/bridge/views/room'
 import type { TransactionContent } from '../../src/bridge/transactionFields'
-import type { RunningNode } from '../library/runningNode'
+import type { RunningNode } from '../../src/library/runningNode'
 
 export interface TestnetOptions {
   /** The number of validators, from 1 to 32. The default is 4. */

@@ -18,8 +18,9 @@ import { openLevelStore } from '../../src/platform/server/levelStore'
 import { watermarksInFolder } from '../../src/platform/server/watermarkFiles'
 import { printLog } from '../cli/nodeLog'
 import type { LogLevel } from '../cli/nodeLog'
+import { printError } from '../../src/platform/server/output'
 import { nodeMethods } from '../library/nodeHandle'
-import { NodeListeners } from '../library/nodeListeners'
+import { NodeListeners } from '../../src/library/nodeListeners'
 import { storeDirectory, WATERMARKS_FOLDER } from '../node/dataDirectory'
 import { loadFastVrf } from '../node/fastVrf'
 import { openServerPlots } from '../threads/plotThread'
@@ -70,7 +71,7 @@ export class Validator {
   isEquivocating = false
   readonly #signer: Signer
   #memory: MemoryDatabase | null = null
-  readonly #listeners = new NodeListeners()
+  readonly #listeners = new NodeListeners<NodeRuntime>(printError)
   /** Serialises starts and crashes. It never rejects. */
   #changing: Promise<void> = Promise.resolve()
 

@@ -50,6 +50,7 @@ import { LightSocial } from '../../views/lightSocial'
 import { finalHeadOf, lightAccount, lightAgents, lightChain, lightNameOf, lightStatus } from '../../views/lightViews'
 import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
 import { toSharedCheckpoint } from '../../views/sharedCheckpoint'
+import { FinalHeadLog } from './finalHeadLog'
 import { HeaderWriter } from './headerWriter'
 import { ProvedRulesVersion } from './rulesVersion'
 
@@ -103,9 +104,10 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   #isWatched = false
   readonly #rulesVersion: ProvedRulesVersion
   readonly #ownTransactions: OwnTransactionList
-  /** Called when a newer block is final or the node stops. */
-  readonly #finalWaiters: (() => void)[] = []
-  #hasStopped = false
+  readonly #heads = new FinalHeadLog(() => {
+    const { isCurrent, headerChain } = this.#core.trust
+    return isCurrent ? headerChain.blocks.map(block => finalHeadOf(block)) : []
+  })
 
   /**
    * Opens and starts a light node. Rejects if the store cannot be read (with `StoreError`), if the
@@ -199,7 +201,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'keep':
         return this.#headerWriter.keep(effect.steps)
       case 'finalised':
-        return this.#wakeFinalWaiters()
+        return this.#heads.update()
       case 'event':
         return this.#onEvent(effect.event, now)
     }
@@ -212,7 +214,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         return
       case 'newest':
         this.#newestHeadMs = now - this.#startedAt
-        this.#wakeFinalWaiters()
+        this.#heads.update()
         // Persist immediately, because the tab may close at any moment.
         return this.#headerWriter.flush()
       case 'checkpoint':
@@ -256,12 +258,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** Persists the header chain before the node stops. */
   protected onHalt(): void {
     this.#headerWriter.flush()
-    this.#hasStopped = true
-    this.#wakeFinalWaiters()
-  }
-
-  #wakeFinalWaiters(): void {
-    for (const wake of this.#finalWaiters.splice(0)) wake()
+    this.#heads.end()
   }
 
   // ----------------------------------------------------------------------------------- public API
@@ -293,27 +290,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     }
   }
 
-  /**
-   * Waits until the node has caught up and has verified a final block above `height`.
-   * @returns the recent blocks above that height, or null if the node has stopped
-   */
-  async finalAbove(height: number): Promise<FinalHead[] | null> {
-    const { trust } = this.#core
-    while (!this.#hasStopped) {
-      const blocks = trust.isCurrent ? trust.headerChain.blocks.filter(({ header }) => header.height > height) : []
-      if (blocks.length > 0) return blocks.map(block => ({ ...finalHeadOf(block) }))
-      await new Promise<void>(resolve => this.#finalWaiters.push(resolve))
-    }
-    return null
-  }
-
-  /** Yields the newest final block and each later one that the node verifies, until it stops. */
-  async *finalHeads(): AsyncGenerator<FinalHead, void> {
-    for (let heads = (await this.finalAbove(0))?.slice(-1) ?? null; heads !== null;) {
-      const { height } = heads.at(-1)!
-      yield* heads
-      heads = await this.finalAbove(height)
-    }
+  /** Waits for verified final blocks above the height, or for the newest one if the height is null. */
+  headsAbove(height: number | null): Promise<ApiResult<FinalHead[]>> {
+    return this.#heads.above(height)
   }
 
   /** Requests an agent's record with its proof. Only this node's own agent can be named by its id. */

@@ -1,10 +1,10 @@
 /** The public interface of a node that runs in this process. */
-import type { Result, TransactionIntent } from '../../src/bridge/api'
-import type { AgentAccount, CustomState, OwnTransaction, TransactionStatus } from '../../src/bridge/lookups'
-import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
-import type { BlockDetail } from '../../src/bridge/views/chain'
-import type { Status } from '../../src/bridge/views/status'
-import type { Update } from '../../src/bridge/views/update'
+import type { Result, TransactionIntent } from '../bridge/api'
+import type { AgentAccount, CustomState, OwnTransaction, TransactionStatus } from '../bridge/lookups'
+import type { SpaceView, SpaceCommand } from '../bridge/space'
+import type { BlockDetail } from '../bridge/views/chain'
+import type { Status } from '../bridge/views/status'
+import type { Update } from '../bridge/views/update'
 
 /** A full node that verifies every block, votes, and proposes a block when it is the proposer. */
 export interface RunningNode {

@@ -1,18 +1,15 @@
-/** The subscriptions, waits and block streams of one node. They continue when the node restarts. */
-import type { BlockDetail } from '../../src/bridge/views/chain'
-import type { Status } from '../../src/bridge/views/status'
-import type { Update } from '../../src/bridge/views/update'
-import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
-import { printError } from '../../src/platform/server/output'
-import { finalBlocks } from '../node/finalBlocks'
+/** The subscriptions and waits of one node. They continue when the node restarts. */
+import type { Status } from '../bridge/views/status'
+import type { Update } from '../bridge/views/update'
+import { errorOf, STOPPED } from './failures'
+import type { NodeFeed } from './nodeSource'
 
-type AnyRun = Pick<NodeRuntime, 'status' | 'subscribe' | 'unsubscribe'>
-type FullRun = AnyRun & Pick<NodeRuntime, 'block' | 'finalAbove'>
-
-export class NodeListeners<Run extends AnyRun = FullRun> {
+export class NodeListeners<Run extends NodeFeed = NodeFeed> {
   /** The node's latest run, which may have crashed. It is null before the first and after the last. */
   #run: Run | null = null
   readonly #onChange = new Set<() => void>()
+
+  constructor(readonly reportError: (text: string) => void) {}
 
   /** @param run the node's new run, or null if it has stopped permanently */
   follow(run: Run | null): void {
@@ -26,7 +23,7 @@ export class NodeListeners<Run extends AnyRun = FullRun> {
         await listener(update)
       } catch (error) {
         // The node would silently drop a listener that throws.
-        printError(`A listener that was passed to subscribe() failed: ${String(error)}`)
+        this.reportError(`A listener that was passed to subscribe() failed: ${String(error)}`)
       }
     })
   }
@@ -43,23 +40,16 @@ export class NodeListeners<Run extends AnyRun = FullRun> {
             reject(error as Error)
           }
         }
-        unsubscribe = this.#listen(check, () =>
-          reject(Object.assign(new Error('The node has stopped.'), { code: 'stopped' }))
-        )
+        unsubscribe = this.#listen(check, () => reject(errorOf(STOPPED)))
       })
     } finally {
       unsubscribe()
     }
   }
 
-  async *finalBlocks(this: NodeListeners, from: number): AsyncGenerator<BlockDetail, void> {
-    let height = from
-    for (let run = this.#run; run !== null; run = await this.#runAfter(run))
-      for await (const found of finalBlocks(run, height)) {
-        if (!found.ok) throw Object.assign(new Error(found.message), { code: found.code })
-        height++
-        yield found.value
-      }
+  /** Yields the current run, and then each later one as it starts. */
+  async *runs(): AsyncGenerator<Run, void> {
+    for (let run = this.#run; run !== null; run = await this.#runAfter(run)) yield run
   }
 
   /** @returns a function that unsubscribes */

@@ -1,11 +1,11 @@
 /** Wraps a light node in the library's public interface. */
-import type { Failure } from '../../src/bridge/api'
-import type { LightRuntime } from '../../src/node/runtime/light/lightRuntime'
-import type { LightPeer } from '../node/lightPeer'
+import type { Failure } from '../bridge/api'
+import type { FinalHead } from '../bridge/views/light'
+import { errorOf } from './failures'
 import { NodeListeners } from './nodeListeners'
+import type { HandleHost, LightNodeSource } from './nodeSource'
 import type { RunningLightNode } from './runningLightNode'
 import type { RunningNode } from './runningNode'
-import { warnOfUnknownFields } from './unknownFields'
 
 const needsFullNode = (cause: string, alternative = ''): Failure => ({
   ok: false,
@@ -19,24 +19,34 @@ const NO_BLOCKS = 'A light node stores no blocks.'
 const FULL_NODE_CALLS: Pick<RunningNode, 'block' | 'finalBlocks' | 'space'> = {
   block: async () => needsFullNode(NO_BLOCKS, 'Call prove("block/<height>") for a block’s hash'),
   finalBlocks: () => {
-    const { code, message } = needsFullNode(NO_BLOCKS, 'Call finalHeads() for their headers')
-    throw Object.assign(new Error(message), { code })
+    throw errorOf(needsFullNode(NO_BLOCKS, 'Call finalHeads() for their headers'))
   },
   space: async () => needsFullNode('A light node proposes no blocks, so it cannot use plots.')
 }
 
-export function lightNodeHandle({ node, stop }: LightPeer): RunningLightNode {
-  const listeners = new NodeListeners<LightRuntime>()
+/** Yields the newest final block and each later one that the node verifies, until it stops. */
+export async function* finalHeads(node: Pick<LightNodeSource, 'headsAbove'>): AsyncGenerator<FinalHead, void> {
+  for (let height: number | null = null; ;) {
+    const heads = await node.headsAbove(height)
+    if (!heads.ok && heads.code === 'stopped') return
+    if (!heads.ok) throw errorOf(heads)
+    height = heads.value.at(-1)!.height
+    yield* heads.value
+  }
+}
+
+export function lightNodeHandle(node: LightNodeSource, host: HandleHost & { stop(): Promise<void> }): RunningLightNode {
+  const listeners = new NodeListeners<LightNodeSource>(host.reportError)
   listeners.follow(node)
   return {
     ...FULL_NODE_CALLS,
     status: () => node.status(),
     subscribe: listener => listeners.subscribe(listener),
     until: async condition => listeners.until(condition),
-    finalHeads: () => node.finalHeads(),
+    finalHeads: () => finalHeads(node),
     account: async (publicKey = node.status().publicKey) => node.account(publicKey),
     submit: async intent => {
-      warnOfUnknownFields(intent)
+      host.inspectIntent?.(intent)
       const sent = await node.submit(intent)
       return !sent.ok && sent.code === 'light'
         ? needsFullNode('A light node neither votes nor proposes blocks, so it cannot send this transaction.')
@@ -47,7 +57,7 @@ export function lightNodeHandle({ node, stop }: LightPeer): RunningLightNode {
     prove: async subject => node.prove(subject),
     stop: async () => {
       listeners.follow(null)
-      await stop()
+      await host.stop()
     }
   }
 }

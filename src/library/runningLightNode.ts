@@ -1,7 +1,7 @@
 /** The public interface of a light node that runs in this process. */
-import type { Result, TransactionIntent } from '../../src/bridge/api'
-import type { AgentAccount, TransactionStatus } from '../../src/bridge/lookups'
-import type { FinalHead } from '../../src/bridge/views/light'
+import type { Result, TransactionIntent } from '../bridge/api'
+import type { AgentAccount, TransactionStatus } from '../bridge/lookups'
+import type { FinalHead } from '../bridge/views/light'
 import type { RunningNode } from './runningNode'
 
 /**

@@ -1,0 +1,50 @@
+/**
+ * What the library's handles need from a node. A runtime has these methods, and so can a proxy for one
+ * in a worker, because every argument and result is plain data.
+ */
+import type { Result, TransactionIntent } from '../bridge/api'
+import type { AgentAccount, OwnTransaction, TransactionStatus } from '../bridge/lookups'
+import type { FinalHead } from '../bridge/views/light'
+import type { Status } from '../bridge/views/status'
+import type { Update } from '../bridge/views/update'
+
+/** The synchronous part. A proxy answers it from the updates that it has received. */
+export interface NodeFeed {
+  status(): Status
+  transactions(): OwnTransaction[]
+  /** The listener soon gets the full state, and then the changes. */
+  subscribe(listener: (update: Update) => void | Promise<void>): number
+  unsubscribe(id: number): void
+}
+
+/** The calls that both kinds of node answer. Once the node has stopped, each fails with `stopped`. */
+export interface NodeCalls {
+  account(publicKey: string): Promise<Result<AgentAccount>>
+  submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
+  transaction(id: string): Promise<Result<TransactionStatus>>
+}
+
+export interface LightNodeCalls extends NodeCalls {
+  prove(subject: string): Promise<Result<string>>
+  /** Waits for verified final blocks above the height, or for the newest one if the height is null. */
+  headsAbove(height: number | null): Promise<Result<FinalHead[]>>
+}
+
+/** The calls that a worker must forward. */
+export const LIGHT_NODE_CALLS = Object.keys({
+  account: true,
+  submit: true,
+  transaction: true,
+  prove: true,
+  headsAbove: true
+} satisfies Record<keyof LightNodeCalls, true>) as (keyof LightNodeCalls)[]
+
+export type LightNodeSource = NodeFeed & LightNodeCalls
+
+/** What a handle needs from its platform. */
+export interface HandleHost {
+  /** Reports a mistake in the user's program that no call can return. */
+  reportError: (text: string) => void
+  /** Is shown each transaction before it is submitted, and may warn of unknown fields. */
+  inspectIntent?(intent: TransactionIntent): void
+}
