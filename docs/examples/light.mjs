@@ -1,17 +1,21 @@
-// Joins a room as a light node, sends a transfer and follows the final blocks until it has an outcome.
+// Joins a room as a light node, sends a transfer and waits for its outcome.
 // Usage: node light.mjs http://127.0.0.1:8080
 import { startNode } from 'quorumble'
 
-const node = await startNode({ join: process.argv[2], role: 'light' })
-const { room } = await node.until(({ registration }) => registration.registeredAt !== null)
-const sent = await node.submit({ kind: 'transfer', to: room.authority.publicKey, amount: '1500' })
-if (!sent.ok) throw new Error(sent.message)
-
-for await (const { height, hash } of node.finalHeads()) {
-  console.log(`Verified block ${height}: ${hash}`)
-  const [transfer, account] = [await node.transaction(sent.value.id), await node.account()]
-  if (!transfer.ok || !account.ok || transfer.value.status === 'pending') continue
-  console.log(`The transfer is ${transfer.value.status}. The proved balance is ${account.value.balance} thousandths.`)
-  break
+function valueOf(result) {
+  if (!result.ok) throw new Error(result.message)
+  return result.value
 }
-await node.stop()
+
+const node = await startNode({ join: process.argv[2], role: 'light' })
+try {
+  const { room, finalHeight, finalHash } = valueOf(await node.waitUntilCurrent())
+  console.log(`Verified block ${finalHeight}: ${finalHash}`)
+  await node.until(({ registration }) => registration.registeredAt !== null)
+  const { id } = valueOf(await node.submit({ kind: 'transfer', to: room.authority.publicKey, amount: '1500' }))
+  const { status } = valueOf(await node.waitForTransaction(id))
+  const { balance } = valueOf(await node.account())
+  console.log(`The transfer is ${status}. The proved balance is ${balance} thousandths.`)
+} finally {
+  await node.stop()
+}

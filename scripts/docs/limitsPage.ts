@@ -126,6 +126,15 @@ const SECTIONS: readonly Section[] = [
     ]
   },
   {
+    heading: 'Library',
+    limits: [
+      'src/library/readQueue.ts MAX_RUNNING_READS MAX_WAITING_READS',
+      'src/library/waits.ts CURRENT_TIMEOUT_MS',
+      'src/library/sharedMethods.ts CATCH_UP_TIMEOUT_MS',
+      'src/node/runtime/light/finalHeadLog.ts MAX_UNREAD_HEADS'
+    ]
+  },
+  {
     heading: 'In-browser simulator',
     limits: [
       'src/sim/service/labScenario.ts MAX_LAB_NODES MAX_LAB_SECONDS',

@@ -41,8 +41,9 @@ function printChanges(node: LightRuntime, log: LogLevel | undefined): void {
     if (own !== undefined) report('balance', `Its proved balance is ${units(own.balance)}.`)
     if (info !== undefined) report('checkpoint', info.light?.checkpoint?.problem?.message ?? null, printError)
     if (status === undefined || status.finalHeight === 0) return
-    const cause = status.peers.length === 0 ? 'No server is reachable' : 'The room has paused'
-    report('stall', status.stalledSince === null ? null : `${cause}. Waiting for block #${status.finalHeight + 1}.`)
+    // The node's events say why it has no connection.
+    const isPaused = status.isCurrent && status.stalledSince !== null
+    report('stall', isPaused ? `The room has paused. Waiting for block #${status.finalHeight + 1}.` : null)
   })
 }
 

@@ -3,7 +3,14 @@ import type { AllianceView } from '../../src/bridge/alliances'
 import type { BlockCheck } from '../../src/bridge/audit'
 import type { ClassFrame, ClassUpdate } from '../../src/bridge/classroom'
 import type { IceServer } from '../../src/bridge/iceServers'
-import type { AgentAccount, CustomState, TransactionStatus } from '../../src/bridge/lookups'
+import type {
+  AgentAccount,
+  AgentCharacter,
+  AgentTrust,
+  CustomState,
+  DisputeList,
+  TransactionStatus
+} from '../../src/bridge/lookups'
 import type { MemeView } from '../../src/bridge/memes'
 import type { PracticeNodesView } from '../../src/bridge/practiceNodes'
 import type { SpaceView } from '../../src/bridge/space'
@@ -55,7 +62,7 @@ interface WitnessAnswer {
 }
 
 /** An agent in the state at the head, which may not be final. */
-interface ListedAgent extends AgentView {
+interface ListedAgent extends AgentView, AgentCharacter {
   /** The sequence number of the agent's next transaction. */
   nonce: number
 }
@@ -69,6 +76,8 @@ export interface ApiResponses {
   getStatus: Status
   listAgents: Page<ListedAgent>
   getAgent: AgentAccount
+  getTrust: AgentTrust
+  listDisputes: DisputeList
   getCustom: CustomState
   listPeers: Page<PeerView>
   listMemes: Page<MemeView>

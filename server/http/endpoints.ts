@@ -55,6 +55,13 @@ const BLOCK_ID: Parameter = {
   schema: { type: 'string', pattern: '^([0-9]{1,16}|[0-9a-fA-F]{64}|final)$' }
 }
 const LIST = { parameters: [AFTER], errors: { 400: [OTHER_CODES] } }
+const AGENT_ID: Parameter = {
+  name: 'agent',
+  in: 'path',
+  description: 'A public key or an agent id.',
+  schema: { type: 'string', pattern: '^([0-9a-fA-F]{64}|[0-9a-fA-F]{40})$' }
+}
+const AGENT = { parameters: [AGENT_ID], errors: { 400: ['bad-agent-key'], 404: ['unknown-agent'] } }
 const CLASS_REFUSALS = ['cross-origin', 'unknown-host', 'bad-host']
 
 /** The path to which signed transactions are submitted. */
@@ -81,7 +88,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
     summary: 'List the agents',
     ...LIST,
     description:
-      'Lists all registered agents with their balance, status and `nonce` (the sequence number of their next transaction).',
+      'Lists all registered agents with their balance, status, personality, reputation and `nonce` (the sequence number of their next transaction).',
     example: '/api/agents'
   },
   {
@@ -89,18 +96,28 @@ export const ENDPOINTS: readonly Endpoint[] = [
     method: 'GET',
     path: '/api/agents/<key or id>',
     summary: 'Get the account of an agent',
-    parameters: [
-      {
-        name: 'agent',
-        in: 'path',
-        description: 'A public key or an agent id.',
-        schema: { type: 'string', pattern: '^([0-9a-fA-F]{64}|[0-9a-fA-F]{40})$' }
-      }
-    ],
-    errors: { 400: ['bad-agent-key'], 404: ['unknown-agent'] },
+    ...AGENT,
     description:
       'Returns an agent’s account at the latest final block, by public key or agent id. The list of agents reads the head instead, which may not be final. Sign a new transaction with `nextNonce`, which also counts the agent’s transactions that are pending on this node.',
     example: '/api/agents/<key>'
+  },
+  {
+    id: 'getTrust',
+    method: 'GET',
+    path: '/api/trust/<key or id>',
+    summary: 'Get the trust in an agent',
+    ...AGENT,
+    description: 'Returns how much each other agent trusts this one at the latest final block, from −1000 to 1000.',
+    example: '/api/trust/<key>'
+  },
+  {
+    id: 'listDisputes',
+    method: 'GET',
+    path: '/api/disputes',
+    summary: 'List the disputes',
+    description:
+      'Lists the open and the latest decided disputes at the latest final block, newest first. To give an opinion, submit a [`judge` intent](CONSOLE.md#what-can-be-submitted) with the `id`.',
+    example: '/api/disputes'
   },
   {
     id: 'getCustom',

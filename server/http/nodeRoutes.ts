@@ -76,6 +76,8 @@ export function createNodeRoutes(
     listAlliances: listRoute('alliances'),
     listTransactions: listRoute('transactions'),
     getAgent: ({ node, parameter }) => node.account(parameter),
+    getTrust: ({ node, parameter }) => node.trust(parameter),
+    listDisputes: ({ node }) => node.disputes(),
     getCustom: ({ node, parameter }) => node.custom(parameter),
     submitTransaction,
     getTransaction: ({ node, parameter }) => node.transaction(parameter),

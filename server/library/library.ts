@@ -4,34 +4,54 @@
  */
 import type { ScriptMessage } from '../../src/agent/script/message'
 import type { Result, TransactionIntent } from '../../src/bridge/api'
-import type { AgentAccount, CustomState, DropReason, OwnTransaction, TransactionStatus } from '../../src/bridge/lookups'
+import type {
+  AgentAccount,
+  AgentTrust,
+  CustomState,
+  Dispute,
+  DisputeList,
+  DropReason,
+  FinalTransaction,
+  OwnTransaction,
+  Payment,
+  TransactionStatus
+} from '../../src/bridge/lookups'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { TransactionFields } from '../../src/bridge/transactionFields'
 import type { BlockDetail, TransactionView } from '../../src/bridge/views/chain'
 import type { FinalHead } from '../../src/bridge/views/light'
-import type { Status } from '../../src/bridge/views/status'
+import type { ConnectionView, Status } from '../../src/bridge/views/status'
 import type { Update } from '../../src/bridge/views/update'
 import type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '../../src/bridge/workbench'
 import type { Testnet, TestnetOptions } from '../testnet/types'
+import { checkNodeOptions } from '../../src/library/nodeOptions'
 import { expandHome } from '../../src/platform/server/homePath'
 import { StartError } from '../cli/startError'
 import type { ProtocolOptions } from './protocolOptions'
 import type { RunningLightNode } from '../../src/library/runningLightNode'
-import type { RunningNode } from '../../src/library/runningNode'
+import type { NodeWaitOptions, PaymentOptions, RunningNode } from '../../src/library/runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
 import { domObstacle, fakeTimersObstacle } from './testEnvironment'
 
 export type {
   AgentAccount,
+  AgentTrust,
   Attack,
   BlockDetail,
   CheckProgress,
   CheckResult,
+  ConnectionView,
   CustomState,
+  Dispute,
+  DisputeList,
   DropReason,
   Fault,
   FinalHead,
+  FinalTransaction,
   Newcomer,
+  NodeWaitOptions,
+  Payment,
+  PaymentOptions,
   ProtocolOptions,
   Result,
   RunningLightNode,
@@ -117,7 +137,7 @@ export function startNode(options: LightNodeOptions): Promise<RunningLightNode>
  */
 export function startNode(options: NodeOptions): Promise<RunningNode>
 export async function startNode(options: NodeOptions | LightNodeOptions): Promise<RunningNode | RunningLightNode> {
-  const obstacle = fakeTimersObstacle() ?? domObstacle('startNode')
+  const obstacle = fakeTimersObstacle() ?? domObstacle('startNode') ?? checkNodeOptions(options)
   if (obstacle !== null) throw new StartError(obstacle.message)
   return options.role === 'light' ? startLightNode(options) : startFullNode(options)
 }

@@ -2,6 +2,7 @@
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import type { BlockDetail } from '../../src/bridge/views/chain'
 import { errorOf } from '../../src/library/failures'
+import { sharedMethods } from '../../src/library/sharedMethods'
 import { printError } from '../../src/platform/server/output'
 import { finalBlocks } from '../node/finalBlocks'
 import type { Peer } from '../node/peer'
@@ -36,27 +37,17 @@ export function nodeMethods(
   current: () => NodeRuntime,
   listeners: NodeListeners<NodeRuntime>
 ): Omit<RunningNode, 'stop'> {
-  const whileRunning = (): NodeListeners<NodeRuntime> => {
-    current()
-    return listeners
-  }
+  const { methods, read, readState } = sharedMethods(current, listeners, { inspectIntent: warnOfUnknownFields })
   return {
-    status: () => current().status(),
-    subscribe: listener => whileRunning().subscribe(listener),
-    until: async condition => whileRunning().until(condition),
+    ...methods,
     finalBlocks: (from = current().status().finalHeight + 1) => {
       if (!Number.isSafeInteger(from) || from < 0) throw new RangeError(`"from" must be a block height (got ${from}).`)
-      return blocksFrom(whileRunning(), Math.max(1, from))
+      // A crashed node throws at once.
+      current()
+      return blocksFrom(listeners, Math.max(1, from))
     },
-    block: async heightOrHash => current().block(heightOrHash),
-    transaction: async id => current().transaction(id),
-    transactions: () => current().transactions(),
-    account: async publicKeyOrId => current().account(publicKeyOrId),
-    custom: async name => current().custom(name),
-    submit: async intent => {
-      warnOfUnknownFields(intent)
-      return current().submit(intent)
-    },
+    block: heightOrHash => read(node => node.block(heightOrHash)),
+    custom: name => readState(node => node.custom(name)),
     space: async command => current().space(command ?? null)
   }
 }

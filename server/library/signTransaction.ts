@@ -14,6 +14,7 @@ import { checkDisplayName } from '../../src/core/text/displayName'
 import { readKeyFile, writeKeyFile } from '../../src/node/storage/keyFile'
 import { payloadOf } from '../../src/node/transactions/payloads'
 import { parseIntent } from '../../src/node/intents/intents'
+import { badOption } from '../../src/library/failures'
 import { warnOfUnknownFields } from './unknownFields'
 
 /**
@@ -39,9 +40,10 @@ export interface Newcomer {
 
 /** @returns the text of a key file for a new key that has not signed anything */
 export function newKey({ name, networkId }: Newcomer): ApiResult<string> {
+  if (typeof name !== 'string') return { ...badOption('name', 'a string', name), code: 'bad-name' }
   const checked = checkDisplayName(name)
   if (!checked.ok) return { ok: false, code: 'bad-name', message: `This name cannot be used: ${checked.detail}.` }
-  if (fromHex(networkId)?.length !== 32) return BAD_NETWORK
+  if (typeof networkId !== 'string' || fromHex(networkId)?.length !== 32) return BAD_NETWORK
   const secretKey = getRandomValues(new Uint8Array(32))
   return { ok: true, value: writeKeyFile({ secretKey, name: checked.onChain }, networkId, { height: 0, promises: 0 }) }
 }
@@ -61,9 +63,10 @@ export interface Unsigned {
 /** @returns the signed transaction, hex-encoded */
 export function signTransaction({ key, networkId, nonce, intent }: Unsigned): ApiResult<string> {
   warnOfUnknownFields(intent)
+  if (typeof key !== 'string') return badOption('key', 'the text of a key file, read as UTF-8', key)
   const file = readKeyFile(key)
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
-  const network = fromHex(networkId)
+  const network = typeof networkId === 'string' ? fromHex(networkId) : null
   if (network?.length !== 32) return BAD_NETWORK
   const { secretKey } = file.value.identity
   const sender = publicKeyOf(secretKey)

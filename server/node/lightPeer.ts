@@ -9,6 +9,7 @@ import { startingCheckpoint } from '../../src/node/runtime/light/startingCheckpo
 import { loadChain } from '../../src/node/storage/storedChain'
 import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/nodeFast'
 import { printError } from '../../src/platform/server/output'
+import { createServerProbe } from '../../src/platform/libp2p/serverProbe'
 import { systemClock } from '../../src/platform/systemClock'
 import { StartError } from '../cli/startError'
 import { version } from '../version'
@@ -60,6 +61,7 @@ export async function openLightPeer({ join, name, dataDirectory, key }: LightPee
         network: await createPeerNetwork(identity, room),
         identity,
         genesis: room.genesis,
+        serverProbe: createServerProbe(room.relays, room.networkId),
         checkpoint,
         clock: systemClock,
         ...verification(),

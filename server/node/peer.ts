@@ -15,6 +15,7 @@ import { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import { createNodeVerifier } from '../../src/node/runtime/driver/signatureVerifier'
 import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/nodeFast'
 import type { TabNodeInit } from '../../src/platform/libp2p/tabNode'
+import { createServerProbe } from '../../src/platform/libp2p/serverProbe'
 import { systemClock } from '../../src/platform/systemClock'
 import { createServerComputeThread } from '../threads/computeThread'
 import { loadFastVrf } from './fastVrf'
@@ -100,6 +101,7 @@ export async function openPeer({
         network,
         identity,
         genesis: room.genesis,
+        serverProbe: createServerProbe(room.relays, room.networkId),
         role: 'full',
         renewsRules: true,
         clock,

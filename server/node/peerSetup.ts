@@ -6,6 +6,7 @@ import { defaultName } from '../../src/agent/names'
 import { publicKeyOf } from '../../src/core/crypto/ed25519'
 import { checkDisplayName } from '../../src/core/text/displayName'
 import { abbreviate } from '../../src/core/text/graphemes'
+import { badOption } from '../../src/library/failures'
 import { importWatermark, readKeyFile } from '../../src/node/storage/keyFile'
 import { agentIdText, watermarkFileName } from '../../src/node/storage/watermarkFileName'
 import { StoreError } from '../../src/node/ports'
@@ -14,6 +15,7 @@ import { createTabNetwork } from '../../src/platform/libp2p/tabNode'
 import type { TabNodeInit } from '../../src/platform/libp2p/tabNode'
 import { MemoryDatabase, MemoryStore } from '../../src/platform/memoryStore'
 import { openLevelStore } from '../../src/platform/server/levelStore'
+import { openSocket } from '../../src/platform/server/openSocket'
 import { watermarksInFolder } from '../../src/platform/server/watermarkFiles'
 import { StartError } from '../cli/startError'
 import { WATERMARKS_FOLDER } from './dataDirectory'
@@ -23,6 +25,7 @@ import type { Room } from './roomDiscovery'
 export function freshIdentity(name: string | null): Identity {
   const secretKey = getRandomValues(new Uint8Array(32))
   if (name === null) return { secretKey, name: defaultName(publicKeyOf(secretKey)) }
+  if (typeof name !== 'string') throw new StartError(badOption('name', 'a string', name).message)
   const checked = checkDisplayName(name)
   if (!checked.ok) throw new StartError(`"${abbreviate(name, 64)}" is not a valid name: ${checked.detail}.`)
   return { secretKey, name: checked.onChain }
@@ -92,6 +95,7 @@ export function createPeerNetwork(
     networkId,
     relays,
     webrtc,
+    openSocket,
     rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
   })
 }

@@ -4,7 +4,7 @@
  */
 import type { Result } from '../../src/bridge/api'
 import type { BlockCheck } from '../../src/bridge/audit'
-import type { AgentAccount, CustomState, TransactionStatus } from '../../src/bridge/lookups'
+import type { AgentAccount, AgentTrust, CustomState, DisputeList, TransactionStatus } from '../../src/bridge/lookups'
 import type { SpaceView } from '../../src/bridge/space'
 import type { BlockDetail } from '../../src/bridge/views/chain'
 import type { ListName, ListPage } from '../../src/bridge/views/lists'
@@ -41,6 +41,9 @@ export interface ServerNode {
   transaction(id: string): Promise<Result<TransactionStatus>>
   /** Returns an agent's account at the newest final block, by public key or agent id. */
   account(keyOrId: string): Promise<Result<AgentAccount>>
+  /** Returns the other agents' trust in an agent at the newest final block. */
+  trust(keyOrId: string): Promise<Result<AgentTrust>>
+  disputes(): Promise<Result<DisputeList>>
   /** Returns a custom transaction kind's memory at the newest final block. */
   custom(name: string): Promise<Result<CustomState>>
   /**

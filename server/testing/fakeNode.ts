@@ -50,6 +50,8 @@ export const fakeStatus: Status = {
   finalHeight: 10,
   finalHash: hex('d'),
   stateRoot: hex('e'),
+  isCurrent: true,
+  connection: null,
   peers: [
     { peerId: 'one', transport: 'webrtc' },
     { peerId: 'two', transport: 'websocket' },
@@ -262,6 +264,8 @@ export class FakeNode implements ServerNode {
       ? { ok: true, value: { id, status: 'pending', tentative: null } }
       : { ok: false, code: 'unknown-transaction', message: 'No such transaction here.' }
   account: ServerNode['account'] = async () => ({ ok: false, code: 'unknown-agent', message: 'No such agent here.' })
+  trust: ServerNode['trust'] = async () => ({ ok: false, code: 'unknown-agent', message: 'No such agent here.' })
+  disputes: ServerNode['disputes'] = async () => ({ ok: true, value: { height: 10, disputes: [] } })
   custom: ServerNode['custom'] = async () => ({ ok: false, code: 'unknown-custom-kind', message: 'No such kind here.' })
   finalWaiters = new FinalWaiters(fakeStatus.finalHeight)
   finalAbove: ServerNode['finalAbove'] = (height, signal) => this.finalWaiters.wait(height, signal)

@@ -1,5 +1,7 @@
-/** The results of looking up one transaction, one agent or one custom kind. */
+/** The results of looking up transactions, agents, disputes, payments and custom kinds. */
+import type { ConflictChoice, ConflictKind } from './conflicts'
 import type { Hex } from './hex'
+import type { PersonalityName } from './intents'
 import type { AgentView } from './views/agents'
 import type { TransactionView } from './views/chain'
 
@@ -73,7 +75,7 @@ export type OwnTransaction = TransactionStatus & {
 }
 
 /** An agent's account in the state after the newest final block. */
-export interface AgentAccount extends Omit<AgentView, 'mine' | 'online'> {
+export interface AgentAccount extends Omit<AgentView, 'mine' | 'online'>, AgentCharacter {
   /** The number of the agent's transactions that are final. */
   nonce: number
   /**
@@ -94,4 +96,68 @@ export interface CustomState {
   blockHash: Hex
   /** The fields depend on the kind. Agents appear as public keys. */
   memory: Record<string, unknown>
+}
+
+/** What an agent has declared about itself on the chain, and what the chain has recorded of its conduct. */
+export interface AgentCharacter {
+  /** An agent that has declared none has the default for its key. */
+  personality: Exclude<PersonalityName, 'unset'> | 'custom'
+  /** From 0 to 1000. It starts at 500, and falls for offences, lost disputes and broken alliances. */
+  reputation: number
+}
+
+/** The other agents' trust in one agent, after a final block. */
+export interface AgentTrust {
+  publicKey: Hex
+  height: number
+  /** Trust ranges from −1000 to 1000 and decays towards 0. Agents whose trust is 0 are omitted. */
+  trustedBy: { publicKey: Hex; trust: number }[]
+}
+
+/** An accusation that an agent has contradicted itself. Others give their opinion with a `judge` transaction. */
+export interface Dispute {
+  id: Hex
+  kind: ConflictKind
+  /** The public key of the accused agent. */
+  subject: Hex
+  openedBy: Hex
+  openedAt: number
+  /** The height of the block that decides it. Only opinions in earlier blocks count. */
+  closesAt: number
+  /** The ids of the two transactions or alliances, or the roots of the claimed and the actual record. */
+  first: Hex
+  second: Hex
+  opinions: { publicKey: Hex; choice: ConflictChoice }[]
+  /** Null while the dispute is open. */
+  outcome: ConflictChoice | null
+}
+
+/** The latest 64 disputes after the final block `height`, newest first. */
+export interface DisputeList {
+  height: number
+  disputes: Dispute[]
+}
+
+/** A final transaction that pays an account. Fees and block rewards are not payments. */
+export interface Payment {
+  /** The id of the transaction. */
+  id: Hex
+  /** An offer is an `interact` transaction, which also buys the recipient's trust. */
+  kind: 'transfer' | 'offer'
+  from: Hex
+  to: Hex
+  /** In thousandths of a unit. */
+  amount: string
+  height: number
+  blockHash: Hex
+  /** The transaction's position in its block. */
+  index: number
+  /** The time of the block, in Unix ms. */
+  timestamp: number
+}
+
+/** The payments to one account in a run of final blocks, which ends below `nextHeight`. */
+export interface PaymentPage {
+  payments: Payment[]
+  nextHeight: number
 }

@@ -5,3 +5,16 @@ export const STOPPED: Failure = { ok: false, code: 'stopped', message: 'The node
 /** Converts a failure for a call that cannot return one, such as a stream. */
 export const errorOf = ({ code, message }: Failure): Error & { code: string } =>
   Object.assign(new Error(message), { code })
+
+/** Names a value that a program has passed, without printing what may be long or secret. */
+function describeValue(value: unknown): string {
+  if (value == null || typeof value === 'number' || typeof value === 'boolean') return String(value)
+  if (Array.isArray(value)) return 'a list'
+  return typeof value === 'object' ? 'an object' : `a ${typeof value}`
+}
+
+export const badOption = (name: string, expected: string, value: unknown): Failure => ({
+  ok: false,
+  code: 'bad-option',
+  message: `'${name}' must be ${expected} (got ${describeValue(value)}).`
+})

@@ -6,6 +6,7 @@ import { NodeListeners } from './nodeListeners'
 import type { HandleHost, LightNodeSource } from './nodeSource'
 import type { RunningLightNode } from './runningLightNode'
 import type { RunningNode } from './runningNode'
+import { sharedMethods } from './sharedMethods'
 
 const needsFullNode = (cause: string, alternative = ''): Failure => ({
   ok: false,
@@ -16,7 +17,9 @@ const needsFullNode = (cause: string, alternative = ''): Failure => ({
 const NO_BLOCKS = 'A light node stores no blocks.'
 
 /** A program without types can still make a full node's calls, and learns why they fail. */
-const FULL_NODE_CALLS: Pick<RunningNode, 'block' | 'finalBlocks' | 'space'> = {
+const FULL_NODE_CALLS: Pick<RunningNode, 'block' | 'custom' | 'finalBlocks' | 'space'> = {
+  custom: async () =>
+    needsFullNode('A light node stores no state.', 'Call prove("state/social/custom") for the encoded memory'),
   block: async () => needsFullNode(NO_BLOCKS, 'Call prove("block/<height>") for a block’s hash'),
   finalBlocks: () => {
     throw errorOf(needsFullNode(NO_BLOCKS, 'Call finalHeads() for their headers'))
@@ -38,23 +41,18 @@ export async function* finalHeads(node: Pick<LightNodeSource, 'headsAbove'>): As
 export function lightNodeHandle(node: LightNodeSource, host: HandleHost & { stop(): Promise<void> }): RunningLightNode {
   const listeners = new NodeListeners<LightNodeSource>(host.reportError)
   listeners.follow(node)
+  const { methods, readState } = sharedMethods(() => node, listeners, host)
   return {
     ...FULL_NODE_CALLS,
-    status: () => node.status(),
-    subscribe: listener => listeners.subscribe(listener),
-    until: async condition => listeners.until(condition),
+    ...methods,
     finalHeads: () => finalHeads(node),
-    account: async (publicKey = node.status().publicKey) => node.account(publicKey),
     submit: async intent => {
-      host.inspectIntent?.(intent)
-      const sent = await node.submit(intent)
+      const sent = await methods.submit(intent)
       return !sent.ok && sent.code === 'light'
         ? needsFullNode('A light node neither votes nor proposes blocks, so it cannot send this transaction.')
         : sent
     },
-    transaction: async id => node.transaction(id),
-    transactions: () => node.transactions(),
-    prove: async subject => node.prove(subject),
+    prove: subject => readState(() => node.prove(subject)),
     stop: async () => {
       listeners.follow(null)
       await host.stop()

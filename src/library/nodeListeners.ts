@@ -11,6 +11,10 @@ export class NodeListeners<Run extends NodeFeed = NodeFeed> {
 
   constructor(readonly reportError: (text: string) => void) {}
 
+  get run(): Run | null {
+    return this.#run
+  }
+
   /** @param run the node's new run, or null if it has stopped permanently */
   follow(run: Run | null): void {
     this.#run = run
@@ -18,7 +22,7 @@ export class NodeListeners<Run extends NodeFeed = NodeFeed> {
   }
 
   subscribe(listener: (update: Update) => unknown): () => void {
-    return this.#listen(async update => {
+    return this.listen(async update => {
       try {
         await listener(update)
       } catch (error) {
@@ -40,7 +44,7 @@ export class NodeListeners<Run extends NodeFeed = NodeFeed> {
             reject(error as Error)
           }
         }
-        unsubscribe = this.#listen(check, () => reject(errorOf(STOPPED)))
+        unsubscribe = this.listen(check, () => reject(errorOf(STOPPED)))
       })
     } finally {
       unsubscribe()
@@ -53,7 +57,7 @@ export class NodeListeners<Run extends NodeFeed = NodeFeed> {
   }
 
   /** @returns a function that unsubscribes */
-  #listen(onUpdate: (update: Update, run: Run) => void | Promise<void>, onEnd?: () => void): () => void {
+  listen(onUpdate: (update: Update, run: Run) => void | Promise<void>, onEnd?: () => void): () => void {
     let leaveRun: (() => void) | null = null
     const unsubscribe = (): void => {
       this.#onChange.delete(joinRun)

@@ -3,7 +3,14 @@
  * in a worker, because every argument and result is plain data.
  */
 import type { Result, TransactionIntent } from '../bridge/api'
-import type { AgentAccount, OwnTransaction, TransactionStatus } from '../bridge/lookups'
+import type {
+  AgentAccount,
+  AgentTrust,
+  DisputeList,
+  OwnTransaction,
+  PaymentPage,
+  TransactionStatus
+} from '../bridge/lookups'
 import type { FinalHead } from '../bridge/views/light'
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'
@@ -20,6 +27,10 @@ export interface NodeFeed {
 /** The calls that both kinds of node answer. Once the node has stopped, each fails with `stopped`. */
 export interface NodeCalls {
   account(publicKey: string): Promise<Result<AgentAccount>>
+  trust(publicKey: string): Promise<Result<AgentTrust>>
+  disputes(): Promise<Result<DisputeList>>
+  /** Lists the payments to a public key in a run of final blocks, which starts at the height. */
+  paymentsFrom(to: string, height: number): Promise<Result<PaymentPage>>
   submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
   transaction(id: string): Promise<Result<TransactionStatus>>
 }
@@ -33,6 +44,9 @@ export interface LightNodeCalls extends NodeCalls {
 /** The calls that a worker must forward. */
 export const LIGHT_NODE_CALLS = Object.keys({
   account: true,
+  trust: true,
+  disputes: true,
+  paymentsFrom: true,
   submit: true,
   transaction: true,
   prove: true,

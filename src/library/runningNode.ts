@@ -1,32 +1,111 @@
-/** The public interface of a node that runs in this process. */
+/** The public interface of a running node. */
 import type { Result, TransactionIntent } from '../bridge/api'
-import type { AgentAccount, CustomState, OwnTransaction, TransactionStatus } from '../bridge/lookups'
+import type {
+  AgentAccount,
+  AgentTrust,
+  CustomState,
+  DisputeList,
+  FinalTransaction,
+  OwnTransaction,
+  Payment,
+  TransactionStatus
+} from '../bridge/lookups'
 import type { SpaceView, SpaceCommand } from '../bridge/space'
 import type { BlockDetail } from '../bridge/views/chain'
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'
 
-/** A full node that verifies every block, votes, and proposes a block when it is the proposer. */
-export interface RunningNode {
-  /** Returns the same data as a server's `GET /api/status`. */
+/** The part of an `AbortSignal` that the library uses, so that its types need neither DOM nor Node.js types. */
+interface Abortable {
+  readonly aborted: boolean
+  addEventListener(type: 'abort', listener: () => void): void
+  removeEventListener(type: 'abort', listener: () => void): void
+}
+
+export interface NodeWaitOptions {
+  /** After this time, the wait fails with `timeout` and a message that gives the cause. It may be `Infinity`. */
+  timeoutMs?: number | undefined
+  /** Ends the wait with the failure `aborted`. */
+  signal?: Abortable | undefined
+}
+
+export interface PaymentOptions {
+  /** The recipient's public key. The default is this node's own. */
+  to?: string | undefined
+  /** The first block to read. The default is the first that becomes final once the node is current. */
+  fromHeight?: number | undefined
+  /** The last payment that the program has handled. The stream continues behind it, and ignores `fromHeight`. */
+  after?: Pick<Payment, 'height' | 'index'> | null | undefined
+  /** Ends the stream. */
+  signal?: Abortable | undefined
+}
+
+/**
+ * The calls of both full and light nodes. Eight reads run at once, 2,000 more wait their turn, and
+ * further ones fail with `busy`. A wait that the node cannot fulfil fails with `room-replaced`,
+ * `diverged`, `fork` or `stopped`.
+ */
+export interface SharedNode {
+  /** Returns the same data as a server's `GET /api/status`. `connection` says why the room is out of reach. */
   status(): Status
   /**
    * Resolves as soon as the status meets the condition. Rejects if the condition throws, or if the
    * node stops first or has already stopped.
    */
   until(condition: (status: Status) => boolean): Promise<Status>
-  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
+  /** Waits until the node has caught up with the newest final block that its peers show, by default for 30 s. */
+  waitUntilCurrent(options?: NodeWaitOptions): Promise<Result<Status>>
+  /**
+   * Returns an agent's balance, nonce, status, personality and reputation at the latest final block. It
+   * waits up to 15 s for the room, and then fails with `not-current` on a full node and `no-peer` on a
+   * light node. So do `trust`, `disputes` and `custom`. A testnet's validator answers from what it has.
+   * @param publicKey defaults to this node's own key. A full node also accepts an agent id.
+   */
+  account(publicKey?: string): Promise<Result<AgentAccount>>
+  /**
+   * Returns the other agents' trust in an agent.
+   * @param publicKey as for `account`
+   */
+  trust(publicKey?: string): Promise<Result<AgentTrust>>
+  /** Lists the open and the latest decided disputes. */
+  disputes(): Promise<Result<DisputeList>>
+  /** Signs and sends a transaction. Success does not mean that it is final. Amounts are in thousandths. */
+  submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
+  /**
+   * Waits until a transaction is final, by default without a timeout. It fails with `dropped` only if the
+   * transaction can never execute. After any other failure it may still do so.
+   */
+  waitForTransaction(id: string, options?: NodeWaitOptions): Promise<Result<FinalTransaction>>
   /**
    * Reports whether a transaction is pending, final or dropped, and shows its fields, as
    * `GET /api/transactions/<id>` does. It fails with `unknown-transaction` if this node has no
-   * record of the id. A transaction from this node's `submit` stays pending until it is final or can
-   * never execute, so it is safe to submit a dropped one again.
+   * record of the id; a light node knows only its own. A transaction from this node's `submit` stays
+   * pending until it is final or can never execute, so it is safe to submit a dropped one again.
    */
   transaction(id: string): Promise<Result<TransactionStatus>>
   /** Lists the pending and the latest finished transactions that this node has signed, newest first. */
   transactions(): OwnTransaction[]
-  /** Returns an agent's balance, nonce and status at the latest final block. */
-  account(publicKeyOrId: string): Promise<Result<AgentAccount>>
+  /**
+   * Yields every final payment to an account once and in order, until the node stops. It waits while the
+   * room is out of reach, and throws `history-unavailable` if no peer supplies a block. A light node
+   * downloads and verifies every block of the range.
+   */
+  payments(options?: PaymentOptions): AsyncIterable<Payment>
+  /**
+   * Calls `listener` with the full state first, and then with changes at most ten times per second.
+   * @returns a function that unsubscribes
+   */
+  subscribe(listener: (update: Update) => void): () => void
+  /**
+   * Stops the node and closes its network and store. If the other validators need to know that this
+   * node is leaving in order to continue, it tells them first.
+   */
+  stop(): Promise<void>
+}
+
+/** A full node that verifies every block, votes, and proposes a block when it is the proposer. */
+export interface RunningNode extends SharedNode {
+  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
   /**
    * Returns what a custom transaction kind, such as `poll` or `lease`, stores at the latest final
    * block, as `GET /api/custom/<name>` does. The `custom` intent changes it.
@@ -39,23 +118,8 @@ export interface RunningNode {
    */
   finalBlocks(from?: number): AsyncIterable<BlockDetail>
   /**
-   * Signs and broadcasts a transaction. Success means that it is in the mempool, not that it is
-   * final. Amounts are in thousandths.
-   */
-  submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
-  /**
    * Returns the node's proof-of-space plots, which are stored in the `data` folder, after running
    * the optional command. `{ kind: 'make', bytes }` creates a plot.
    */
   space(command?: SpaceCommand): Promise<Result<SpaceView>>
-  /**
-   * Calls `listener` with the full state first, and then with changes at most ten times per second.
-   * @returns a function that unsubscribes
-   */
-  subscribe(listener: (update: Update) => void): () => void
-  /**
-   * Stops the node and closes its network and store. If the other validators need to know that this
-   * node is leaving in order to continue, it tells them first.
-   */
-  stop(): Promise<void>
 }

@@ -83,6 +83,16 @@ export interface NetworkInfo {
   dataPath: 'transferred' | 'forwarded' | 'none'
 }
 
+/** What a room's server says over HTTP. `silent` is a timeout, and `unreachable` any other failure. */
+export type ServerAnswer = 'same-room' | 'other-room' | 'silent' | 'unreachable'
+
+/** Asks a room's servers which room they host, to explain why a node has no link to them. */
+export interface ServerProbe {
+  /** Never rejects. Resolves with null once the probe has been stopped. */
+  ask(): Promise<ServerAnswer | null>
+  stop(): void
+}
+
 /** The peers to which a published message was sent. This does not confirm that they received it. */
 export interface Delivery {
   sent: readonly PeerId[]

@@ -137,6 +137,8 @@ export class FakeNetwork {
       parted: null,
       version: '0.1.0',
       at: 0,
+      isCurrent: true,
+      connection: null,
       roomAheadMs: 0
     }
   }

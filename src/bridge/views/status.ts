@@ -50,6 +50,13 @@ export interface Status {
   /** The state root after the latest final block. */
   stateRoot: Hex
   peers: { peerId: string; transport: Transport }[]
+  /**
+   * Whether the node is in contact with the room and has caught up with the newest final block that
+   * its peers have shown. It stays true while the room is paused.
+   */
+  isCurrent: boolean
+  /** The contact with the room's server. Null on a server, a testnet's validator and the page's own node. */
+  connection: ConnectionView | null
   /** Whether this node may propose at the next height. */
   eligible: boolean
   reason: string
@@ -112,6 +119,28 @@ export interface Status {
    * rough estimate, and only for offsets of a minute or more.
    */
   roomAheadMs: number
+}
+
+/**
+ * A node's contact with its room. It keeps trying to connect until it is `stopped`.
+ * - `room-replaced`: the server now hosts another room.
+ * - `websocket-blocked`: the server answers over HTTP, but no WebSocket to it works.
+ * - `server-silent`: requests get no answer in time.
+ * - `server-unreachable`: requests fail, or something other than the server answers them.
+ * - `server-full`: the server accepts no more followers.
+ */
+export interface ConnectionView {
+  state:
+    | 'connecting'
+    | 'connected'
+    | 'room-replaced'
+    | 'websocket-blocked'
+    | 'server-silent'
+    | 'server-unreachable'
+    | 'server-full'
+    | 'stopped'
+  /** The state as a sentence, with the remedy. */
+  message: string
 }
 
 /** The committee of a room in which only some of the members vote at once (R20). */

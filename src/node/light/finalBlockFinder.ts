@@ -1,9 +1,10 @@
-/** Fetches a final block for a light node, and verifies it against a proved hash. */
+/** Fetches final blocks for a light node, and verifies them against a proved hash. */
 import { toHex } from '../../core/encoding/bytes'
 import { MAX_RANGE_BLOCKS } from '../../core/limits'
 import type { Result } from '../../core/result'
-import type { BlockRecord } from '../../core/schema'
+import type { Block, BlockRecord } from '../../core/schema'
 import type { FinalBlock } from '../base/messages'
+import type { PeerId } from '../ports'
 import { blocksLeadTo } from './blockLinks'
 import type { LightContext } from './lightContext'
 import type { LookupQueue } from './lookupQueue'
@@ -37,13 +38,51 @@ export class FinalBlockFinder {
     )
   }
 
+  /**
+   * Fetches as many consecutive final blocks as one reply holds. Their hashes lead to a proved one, so
+   * a peer can neither add nor omit a transaction. Calls `done` once, with none if no peer supplies them.
+   */
+  findRun(
+    from: number,
+    done: (blocks: readonly Block[]) => void,
+    attempts = Math.min(MAX_PEERS, this.context.peers.size)
+  ): void {
+    const { context } = this
+    const peer = this.#peerFor(attempts)
+    const retry = (): void => this.findRun(from, done, attempts - 1)
+    const isAsked =
+      peer !== null &&
+      context.ask(peer, 'rangeRequest', { from, count: MAX_RANGE_BLOCKS }, answer => {
+        const known = Math.max(0, this.trust.headerChain.tip.height - from + 1)
+        const blocks = answer.ok ? answer.value.blocks.slice(0, known) : []
+        if (blocks[0]?.header.height !== from) return retry()
+        this.#findHash(from + blocks.length - 1, hash => {
+          if (hash === null) return done([])
+          if (blocksLeadTo(context.network.networkId, hash, blocks)) return done(blocks)
+          context.reportMismatch(peer, 'other-block')
+          retry()
+        })
+      })
+    if (!isAsked) done([])
+  }
+
+  #findHash(height: number, done: (hash: Uint8Array | null) => void): void {
+    const known = this.trust.headerChain.hashAt(height)
+    if (known !== null) return done(known)
+    const take = (found: Result<LookupResult>): void => done(found.ok ? (found.value.value as BlockRecord).hash : null)
+    this.lookups.start({ subject: { kind: 'block', height }, done: take }, this.context.now)
+  }
+
+  /** The last attempt goes to the authority, usually a server, which is the likeliest to store old blocks. */
+  #peerFor(attempts: number): PeerId | null {
+    return attempts === 0 ? null : ((attempts === 1 ? this.context.authority : null) ?? this.context.nextFullPeer())
+  }
+
   #fetch(height: number, hash: Uint8Array, attempts: number, done: Done): void {
     const { context } = this
-    // The authority, usually a server, is the likeliest to store old blocks.
-    const peer = (attempts === 1 ? context.authority : null) ?? context.nextFullPeer()
+    const peer = this.#peerFor(attempts)
     // A range must end at a certificate, which may be several blocks later.
     const isAsked =
-      attempts > 0 &&
       peer !== null &&
       context.ask(peer, 'rangeRequest', { from: height, count: MAX_RANGE_BLOCKS }, answer => {
         // A peer without the block is not penalised. Its store may lag behind or have been pruned.

@@ -15,6 +15,7 @@ import type { HeaderUpdate } from '../../core/light/headerUpdate'
 import type { StateHeader } from '../../core/light/schema'
 import type { Checkpoint, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import { parseSubject } from '../../core/proofs/subject'
+import { ok } from '../../core/result'
 import { ROLE_LIGHT } from '../../core/schema'
 import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
 import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
@@ -248,6 +249,10 @@ export class LightCore {
         const done: LookupCallback = result => context.effect({ type: 'lookedUp', id: input.id, result })
         return subject.ok ? this.#lookups.start({ subject: subject.value, done }, now) : done(subject)
       }
+      case 'readBlocks':
+        return this.#finder.findRun(input.from, blocks =>
+          context.effect({ type: 'blocksRead', id: input.id, result: ok(blocks) })
+        )
       case 'watch':
         this.recent.isWatched = input.on
         return this.#polls.pollWithin(now, 0)

@@ -214,6 +214,7 @@ export class LookupQueue {
   }
 
   #finishProof(lookup: ValueLookup, proof: StateProof, { value, stateHeader }: OpenedProof): void {
+    this.trust.confirmations++
     const steps = this.trust.headerChain.stepsTo(proof.header)
     if (steps === null)
       this.#retry(lookup, fail('not-later', 'the headers that lead to this header are no longer retained'))

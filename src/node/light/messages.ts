@@ -7,7 +7,7 @@ import type { TrustedState } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
 import type { BlockVerdict } from '../../core/proofs/blockWitness'
 import type { BlockWitness, WitnessRequest } from '../../core/proofs/blockWitnessSchema'
-import type { Transaction } from '../../core/schema'
+import type { Block, Transaction } from '../../core/schema'
 import type { StateProof } from '../../core/proofs/proofSchema'
 import type { Input, SharedEffect } from '../base/messages'
 
@@ -18,6 +18,8 @@ export type LightInput =
    * core/proofs/subject.ts.
    */
   | { type: 'lookUp'; id: number; subject: string }
+  /** Requests a run of final blocks from a height on. */
+  | { type: 'readBlocks'; id: number; from: number }
   /** Requests a stateless check of a final block. */
   | { type: 'checkBlock'; id: number; block: WitnessRequest }
   /**
@@ -98,6 +100,8 @@ export type LightEvent =
 export type LightEffect =
   | SharedEffect
   | { type: 'lookedUp'; id: number; result: Result<LookupResult> }
+  /** The blocks are verified. There are none if no peer has supplied them. */
+  | { type: 'blocksRead'; id: number; result: Result<readonly Block[]> }
   | { type: 'blockChecked'; id: number; result: Result<CheckedBlock> }
   /** Rejects a peer's request for data that a light node does not have. */
   | { type: 'refuse'; id: number }

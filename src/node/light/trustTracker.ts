@@ -61,6 +61,8 @@ export class TrustTracker {
    * stale one from an earlier run.
    */
   isCurrent = false
+  /** Counts the times that a peer has shown its newest state, or a value in it. */
+  confirmations = 0
   /** True if the authority has shown a final history that conflicts with the trusted one. */
   hasDiverged = false
   #hasSeenConflict = false
@@ -218,6 +220,7 @@ export class TrustTracker {
   noteCurrent(): null {
     if (!this.isCurrent) this.context.event({ kind: 'newest', state: this.headerChain.head })
     this.isCurrent = true
+    this.confirmations++
     this.checkpointError = null
     return null
   }

@@ -4,6 +4,7 @@
  */
 import type { MessageOf } from '../../core/encoding/wire'
 import { toHex } from '../../core/encoding/bytes'
+import { quorumWeight } from '../../core/state/worldState'
 import type { Failure, Result } from '../../core/result'
 import type { BlockAudit, BlockCheck } from '../../bridge/audit'
 import type { CertificateCheck } from '../../bridge/blockVotes'
@@ -15,9 +16,20 @@ import type { Status } from '../../bridge/views/status'
 import type { NodeSlices } from '../../bridge/views/update'
 import type { DiscardedHistory, ResubmissionReport } from '../../bridge/resubmission'
 import type { SpaceView, SpaceCommand } from '../../bridge/space'
-import type { AgentAccount, CustomState, OwnTransaction, TransactionStatus } from '../../bridge/lookups'
+import type {
+  AgentAccount,
+  AgentTrust,
+  CustomState,
+  DisputeList,
+  OwnTransaction,
+  PaymentPage,
+  TransactionStatus
+} from '../../bridge/lookups'
 import { agentAccount } from './lookups/agentAccount'
 import { customState } from './lookups/customState'
+import { finalDisputes, finalTrust } from './lookups/finalSocialState'
+import { paymentPage } from './lookups/payments'
+import { finalRun } from './blocks/finalRun'
 import { FinalWaiters } from './lookups/finalWaiters'
 import type { Abortable } from './lookups/finalWaiters'
 import { TransactionReader } from './lookups/transactionReader'
@@ -123,6 +135,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   #social: SocialQueries | null = null
   /** Whether a subscriber is watching the `SocialView`. */
   #socialWatched = false
+  /** The period of contact with the room in which this node last had no block to catch up on. */
+  #caughtUpIn: number | null = null
 
   /**
    * Opens the node and starts its network. Rejects if `openCore` fails or the network cannot start.
@@ -146,6 +160,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         return effects
       },
       publicKey: core.publicKey,
+      peers: core.peers,
       context: {
         networkId: core.networkId,
         finalHeight: () => core.tree.final.height,
@@ -354,8 +369,25 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       this.timers.now()
     )
     const { divergence, conflictingPeers } = this.#divergenceMonitor
+    const contact = { isCurrent: this.#isCurrent(), connection: this.connection.view() }
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-    return { ...status, divergence, parted: divergence, conflictingPeers }
+    return { ...status, ...contact, divergence, parted: divergence, conflictingPeers }
+  }
+
+  /** A node that has caught up stays current while its peers finalise each block a moment sooner. */
+  #isCurrent(): boolean {
+    const { connection } = this
+    const core = this.#core
+    connection.observe()
+    if (connection.isStopped || core.stateSync !== null || this.isOutOfSync()) {
+      this.#caughtUpIn = null
+      return false
+    }
+    if (core.blocksBehind === 0) this.#caughtUpIn = connection.period
+    if (connection.isConnected) return this.#caughtUpIn === connection.period
+    // No block becomes final without a validator that is a quorum by itself.
+    const set = core.rounds.setAt(core.tree.final.height + 1)
+    return set != null && (set.weights.get(toHex(core.publicKey)) ?? 0) >= quorumWeight(set.total)
   }
 
   /** @param above final blocks up to this height are omitted */
@@ -431,6 +463,23 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** Returns an agent's account at the newest final block, by public key or agent id. */
   account(keyOrId: string): Promise<ApiResult<AgentAccount>> {
     return this.runUserCall(async () => agentAccount(this.#core, keyOrId))
+  }
+
+  /** Returns the other agents' trust in an agent at the newest final block. */
+  trust(keyOrId: string): Promise<ApiResult<AgentTrust>> {
+    return this.runUserCall(async () => finalTrust(this.#core, keyOrId))
+  }
+
+  disputes(): Promise<ApiResult<DisputeList>> {
+    return this.runUserCall(async () => ({ ok: true, value: finalDisputes(this.#core) }))
+  }
+
+  /** Lists the payments to a public key in a run of final blocks. */
+  paymentsFrom(to: string, height: number): Promise<ApiResult<PaymentPage>> {
+    return this.runUserCall(async () => {
+      const blocks = await finalRun(this.#core, this.options.store, this.#blocks.askPeers, height)
+      return paymentPage(this.#core.networkId, to, height, blocks)
+    })
   }
 
   /** Returns a custom transaction kind's memory at the newest final block. */

@@ -2,6 +2,7 @@
  * Describes the room's agents. A hall has over a thousand, of which a block changes a few, so an
  * unchanged agent keeps its view and an unchanged list keeps its array.
  */
+import type { AgentCharacter } from '../../bridge/lookups'
 import type { AgentView } from '../../bridge/views/agents'
 import { cachedHex, toHex } from '../../core/encoding/bytes'
 import { nameFromBytes } from '../../core/names'
@@ -16,7 +17,7 @@ import {
 import type { AgentRecord } from '../../core/schema'
 import { hasLightMark } from '../../core/transactions/lightMark'
 import type { NodeCore } from '../full/nodeCore'
-import { isBot } from '../queries/personality'
+import { isBot, personalityOfRecord } from '../queries/personality'
 
 const AGENT_STATUSES: Readonly<Record<number, AgentView['status']>> = {
   [AGENT_ACTIVE]: 'active',
@@ -47,6 +48,11 @@ export function agentsView(core: NodeCore, online: ReadonlySet<string>): AgentVi
   lastLists.set(core, list)
   return list
 }
+
+export const agentCharacter = (agent: AgentRecord): AgentCharacter => ({
+  personality: personalityOfRecord(agent).type,
+  reputation: agent.reputation
+})
 
 export function agentView(agent: AgentRecord, seen: Pick<AgentView, 'validator' | 'mine' | 'online'>): AgentView {
   const last = lastViews.get(agent)

@@ -15,7 +15,7 @@ import type { AgentView } from '../../bridge/views/agents'
 import type { BlockView, ChainView } from '../../bridge/views/chain'
 import type { FinalHead } from '../../bridge/views/light'
 import type { PauseView, Status } from '../../bridge/views/status'
-import { agentView } from './agentViews'
+import { agentCharacter, agentView } from './agentViews'
 import { FAMILY_VIEWS, modeName, roomOf } from './nodeViews'
 import type { NodeEnvironment } from './nodeViews'
 import { reasonOf } from './eligibilityReasons'
@@ -98,6 +98,8 @@ export function lightStatus(
     finalHash: hash,
     stateRoot: toHex(head.stateRoot),
     peers: environment.peers,
+    isCurrent: core.trust.isCurrent && core.trust.fork === null && divergence === null,
+    connection: null,
     eligible: false,
     syncing: null,
     divergence,
@@ -243,5 +245,12 @@ export function lightAccount(core: LightCore, { value, height, hash }: LookupRes
   const validator = core.head.sets[0]!.weights.has(toHex(record.publicKey))
   const { mine: _mine, online: _online, ...view } = agentView(record, { validator, mine: false, online: false })
   const signed = equalBytes(record.publicKey, core.publicKey) ? core.account.journal.nextNonce : 0
-  return { ...view, nonce: record.nonce, nextNonce: Math.max(record.nonce, signed), height, blockHash: toHex(hash) }
+  return {
+    ...view,
+    ...agentCharacter(record),
+    nonce: record.nonce,
+    nextNonce: Math.max(record.nonce, signed),
+    height,
+    blockHash: toHex(hash)
+  }
 }

@@ -144,6 +144,8 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     finalHash: final.hash,
     stateRoot: toHex(final.header.stateRoot),
     peers: environment.peers,
+    isCurrent: core.blocksBehind === 0 && core.stateSync === null,
+    connection: null,
     eligible,
     ...reason,
     validator: core.rounds.isValidator(core.rounds.round),

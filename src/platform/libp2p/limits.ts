@@ -255,6 +255,8 @@ export const MIN_RELAY_BACKOFF_MS = 500
 export const MAX_RELAY_BACKOFF_MS = 2_000
 /** How long a tab waits for its server's `/healthz` before it dials regardless. */
 export const SERVER_PROBE_TIMEOUT_MS = 3_000
+/** How long a server may take to say which room it hosts before it counts as silent. */
+export const ROOM_PROBE_TIMEOUT_MS = 5_000
 /** A gap of this length between two ticks means that the device has slept, and its links may be dead. */
 export const SLEEP_GAP_MS = 10_000
 /**

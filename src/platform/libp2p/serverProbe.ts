@@ -1,11 +1,46 @@
-/**
- * Asks over HTTP whether the page's own server is back. After each failed WebSocket, Firefox delays
- * the next one further, by up to a minute, so a tab must not keep dialling a server that is away.
- */
+/** Asks over HTTP about a server to which a node has no WebSocket. */
+import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { SERVER_PROBE_TIMEOUT_MS } from './limits'
+import type { ServerAnswer, ServerProbe } from '../../node/ports'
+import { MAX_RELAYS, ROOM_PROBE_TIMEOUT_MS, SERVER_PROBE_TIMEOUT_MS } from './limits'
+
+/** Of several servers' answers, the first in this order counts. */
+const ANSWER_PRIORITY: readonly ServerAnswer[] = ['same-room', 'other-room', 'silent', 'unreachable']
+
+/** @param relays the multiaddrs of the room's relays, which share their ports with the servers' APIs */
+export function createServerProbe(relays: readonly string[], networkId: string): ServerProbe {
+  const urls = relays.slice(0, MAX_RELAYS).flatMap(relay => urlBeside(multiaddr(relay), 'api/bootstrap') ?? [])
+  let pending: AbortController | undefined
+  let isStopped = false
+  return {
+    ask: async () => {
+      const request = (pending = new AbortController())
+      if (isStopped) request.abort()
+      const timer = setTimeout(() => request.abort(), ROOM_PROBE_TIMEOUT_MS)
+      const answers = await Promise.all(urls.map(url => askForRoom(url, networkId, request.signal)))
+      clearTimeout(timer)
+      return isStopped ? null : (ANSWER_PRIORITY.find(answer => answers.includes(answer)) ?? 'unreachable')
+    },
+    stop: () => {
+      isStopped = true
+      pending?.abort()
+    }
+  }
+}
+
+async function askForRoom(url: URL, networkId: string, signal: AbortSignal): Promise<ServerAnswer> {
+  try {
+    const answer = (await (await fetch(url, { signal })).json()) as { networkId?: unknown }
+    if (typeof answer.networkId !== 'string') return 'unreachable'
+    return answer.networkId === networkId ? 'same-room' : 'other-room'
+  } catch {
+    return signal.aborted ? 'silent' : 'unreachable'
+  }
+}
 
 /**
+ * Asks whether the page's own server is back. After each failed WebSocket, Firefox delays the next
+ * one further, by up to a minute, so a tab must not keep dialling a server that is away.
  * @param origin the page's origin. Its content security policy allows no requests to other hosts.
  * @returns false if the relay is worth dialling, which includes every case that cannot be told
  */
@@ -13,7 +48,7 @@ export async function isKnownToBeAway(
   relay: Multiaddr,
   origin = (globalThis as { location?: { origin: string } }).location?.origin
 ): Promise<boolean> {
-  const url = healthUrlOf(relay)
+  const url = urlBeside(relay, 'healthz')
   if (url === null || url.origin !== origin) return false
   try {
     const response = await fetch(url, {
@@ -28,14 +63,14 @@ export async function isKnownToBeAway(
   }
 }
 
-function healthUrlOf(relay: Multiaddr): URL | null {
+function urlBeside(relay: Multiaddr, path: string): URL | null {
   const components = relay.getComponents()
   const valueOf = (wanted: string) => components.find(({ name }) => name === wanted)?.value
   const [{ name, value: host = '' } = { name: '' }] = components
   const scheme = components.some(each => each.name === 'tls' || each.name === 'wss') ? 'https' : 'http'
   try {
     const root = `${scheme}://${name === 'ip6' ? `[${host}]` : host}:${valueOf('tcp')}`
-    return new URL('healthz', `${root}/${(valueOf('http-path') ?? '').replace(/^\//, '')}`)
+    return new URL(path, `${root}/${(valueOf('http-path') ?? '').replace(/^\//, '')}`)
   } catch {
     return null
   }

@@ -5,6 +5,7 @@ import type { Libp2pOptions } from 'libp2p'
 import { createNode } from './createNode'
 import { withHttpPaths } from './httpPath'
 import { closingOnAbort } from './webSocketAbort'
+import type { OpenSocket } from './webSocketAbort'
 import { asError } from './frames'
 import { Libp2pNetwork } from './libp2pNetwork'
 import type { Libp2pNetworkInit } from './libp2pNetwork'
@@ -33,6 +34,8 @@ export interface TabNodeInit {
   relays: readonly string[]
   /** libp2p's WebRTC transport, or null to use relayed links only. */
   webrtc: TransportFactory | null
+  /** Defaults to the platform's `WebSocket`. */
+  openSocket?: OpenSocket
   rtc: Libp2pNetworkInit['rtc']
 }
 
@@ -76,7 +79,11 @@ export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork
     networkId: init.networkId,
     listen: init.webrtc ? ['/webrtc'] : [],
     announce: [],
-    transports: [withHttpPaths(closingOnAbort(webSockets())), transport, ...(init.webrtc ? [init.webrtc] : [])],
+    transports: [
+      withHttpPaths(closingOnAbort(webSockets(), init.openSocket)),
+      transport,
+      ...(init.webrtc ? [init.webrtc] : [])
+    ],
     gater: {
       // Allow every address. By default, libp2p in a browser refuses to dial private or unencrypted
       // addresses, and the address of a server on a school network is both.

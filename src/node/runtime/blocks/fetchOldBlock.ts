@@ -4,15 +4,16 @@
  */
 import { equalBytes, utf8 } from '../../../core/encoding/bytes'
 import { MAX_RANGE_BLOCKS } from '../../../core/limits'
-import type { BlockRecord } from '../../../core/schema'
+import type { Block, BlockRecord } from '../../../core/schema'
 import { blockHash, transactionRoot } from '../../../core/crypto/signing'
 import { messageBytes } from '../../../core/encoding/wire'
 import { openProofOnOwnChain } from './proofQueries'
+import { blocksLeadTo } from '../../light/blockLinks'
 import type { NodeCore } from '../../full/nodeCore'
 import type { PeerQuestion } from '../../queries/peerQuestion'
 import type { FoundBlock } from '../../queries/findBlock'
 
-type AskPeers = <T>(question: PeerQuestion<T>) => Promise<T | null>
+export type AskPeers = <T>(question: PeerQuestion<T>) => Promise<T | null>
 
 /** @param askPeers asks peers in turn and returns the first useful answer, or null */
 export async function fetchOldBlock(core: NodeCore, height: number, askPeers: AskPeers): Promise<FoundBlock | null> {
@@ -20,6 +21,26 @@ export async function fetchOldBlock(core: NodeCore, height: number, askPeers: As
   if (height >= final.height) return null
   const record = final.state!.blockRecord(height) ?? (await askPeers(blockRecordQuestion(core, height)))
   return record === null ? null : askPeers(blockQuestion(core, height, record.hash))
+}
+
+/** Fetches as many consecutive final blocks from the height on as one reply holds, or none. */
+export async function fetchOldRun(core: NodeCore, from: number, askPeers: AskPeers): Promise<readonly Block[]> {
+  const { final } = core.tree
+  const blocks = await askPeers<readonly Block[]>({
+    name: 'rangeRequest',
+    request: messageBytes({ kind: 'rangeRequest', value: { from, count: MAX_RANGE_BLOCKS } }),
+    use: answer =>
+      answer.kind === 'rangeReply' && answer.value.blocks[0]?.header.height === from
+        ? answer.value.blocks.slice(0, Math.max(0, final.height - from + 1))
+        : null
+  })
+  if (blocks === null || blocks.length === 0) return []
+  const height = from + blocks.length - 1
+  const last =
+    height === final.height
+      ? { hash: final.hashBytes }
+      : (final.state!.blockRecord(height) ?? (await askPeers(blockRecordQuestion(core, height))))
+  return last !== null && blocksLeadTo(core.networkId, last.hash, blocks) ? blocks : []
 }
 
 function blockRecordQuestion(core: NodeCore, height: number): PeerQuestion<BlockRecord> {

@@ -23,11 +23,13 @@ import type { Clock } from '../../clock'
 import { StoreWriter } from '../../storage/storeWriter'
 import type { Input, Intent, SharedEffect, RequestName } from '../../base/messages'
 import { replyBytes } from '../../lightServer/replyBytes'
+import type { PeerBook } from '../../base/peerBook'
+import { ConnectionMonitor } from './connectionMonitor'
 import { DeliveryCounter } from './deliveryCounter'
 import { isRejection } from '../../network/ingress'
 import type { IngressContext } from '../../network/ingress'
 import { RequestError } from '../../ports'
-import type { Feed, Identity, Network, NodeStore, PeerId, PeerLink, Topic, Verdict } from '../../ports'
+import type { Feed, Identity, Network, NodeStore, PeerId, PeerLink, ServerProbe, Topic, Verdict } from '../../ports'
 import type { EventFeed } from '../../views/eventFeed'
 import type { LogBuffer } from '../../views/logBuffer'
 import { LIVE_MAX_BURST_MS, LIVE_PACE_MS, Publisher } from './publisher'
@@ -59,6 +61,8 @@ export interface LiveOptions {
   version: string
   /** Set for a server. Its tabs get most gossip from it, and may follow its feeds instead. */
   isRelay?: boolean
+  /** Set for a node that reports the cause of a missing link in `Status.connection`. */
+  serverProbe?: ServerProbe
   /** Features that this origin or browser lacks, shown on the Node screen. */
   missing?: NodeInfoView['missing']
 }
@@ -69,6 +73,7 @@ export type SharedInput = Extract<Input, { type: 'tick' | 'feed' | 'request' | '
 export interface NodeKind<OwnInput, OwnEffect> {
   handle(input: SharedInput | OwnInput, now: number): (SharedEffect | OwnEffect)[]
   publicKey: Uint8Array
+  peers: PeerBook
   /** The chain data that ingress needs to validate inbound messages. */
   context: IngressContext
   /** The feed that this kind of node follows. */
@@ -97,6 +102,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   protected readonly inbound: InboundVerifier
   protected readonly requests: PeerRequests
   protected readonly links = new PeerLinks()
+  protected readonly connection: ConnectionMonitor
   protected readonly storeWriter: StoreWriter
   protected readonly publisher: Publisher<Update>
   /** Pending calls from the user. */
@@ -131,6 +137,17 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
       this.timers,
       LIVE_PACE_MS,
       LIVE_MAX_BURST_MS
+    )
+    this.connection = new ConnectionMonitor(
+      {
+        now: () => this.timers.now(),
+        peers: () => kind.peers.all(),
+        finalHeight: () => kind.context.finalHeight(),
+        relays: () => network.info().relays,
+        onChange: ({ state, message }, isNews) =>
+          isNews ? this.notify(state === 'connected' ? 'sync' : 'warning', message) : this.publisher.changed()
+      },
+      options.serverProbe
     )
     this.#ticker = new Ticker(
       this.timers,
@@ -315,6 +332,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   }
 
   protected beat(): void {
+    this.connection.observe()
     void this.storeWriter.measure(this.publisher.isVisible)
     this.publisher.routine()
   }
@@ -428,6 +446,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
 
   async #halt(): Promise<void> {
     this.onHalt()
+    this.connection.stop()
     this.timers.end()
     this.publisher.stop()
     for (const calls of [this.userCalls, this.answers, this.requests, this.inbound]) calls.end()

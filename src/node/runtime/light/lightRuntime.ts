@@ -11,6 +11,7 @@ import type { Checkpoint } from '../../../core/light/stateHeader'
 import { formatProofFile, buildProofFile } from '../../../core/proofs/proofFile'
 import { fail } from '../../../core/result'
 import type { Failure, Result } from '../../../core/result'
+import type { Block } from '../../../core/schema'
 import type { BlockAudit, BlockCheck } from '../../../bridge/audit'
 import type { CertificateCheck } from '../../../bridge/blockVotes'
 import type {
@@ -19,7 +20,14 @@ import type {
   SharedCheckpoint,
   TransactionIntent
 } from '../../../bridge/api'
-import type { AgentAccount, OwnTransaction, TransactionStatus } from '../../../bridge/lookups'
+import type {
+  AgentAccount,
+  AgentTrust,
+  DisputeList,
+  OwnTransaction,
+  PaymentPage,
+  TransactionStatus
+} from '../../../bridge/lookups'
 import type { BlockDetail } from '../../../bridge/views/chain'
 import type { CheckpointTrustView, FinalHead } from '../../../bridge/views/light'
 import type { MiningStatus } from '../../../bridge/views/production'
@@ -39,6 +47,7 @@ import { EventFeed } from '../../views/eventFeed'
 import { namedTransactionView } from '../../views/blockDetail'
 import { ownStatus, OwnTransactionList } from '../../views/ownTransactionView'
 import { BAD_TRANSACTION_ID, isTransactionId } from '../lookups/transactionTracker'
+import { paymentPage } from '../lookups/payments'
 import { LogBuffer } from '../../views/logBuffer'
 import { socialFeedEntry } from '../../views/socialEvents'
 import type { SocialLookup } from '../../views/socialEvents'
@@ -52,6 +61,7 @@ import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } 
 import { toSharedCheckpoint } from '../../views/sharedCheckpoint'
 import { FinalHeadLog } from './finalHeadLog'
 import { HeaderWriter } from './headerWriter'
+import { ProvedSocialState } from './provedSocialState'
 import { ProvedRulesVersion } from './rulesVersion'
 
 /** How often the views are refreshed, so that elapsed times on screen stay current. */
@@ -90,7 +100,7 @@ type LightRuntimeOptions = LiveOptions & {
   /** Set for a tab. While it is visible, the node fetches the names of the agents that it shows. */
   hasScreen?: boolean
 }
-type OwnInput = Extract<LightInput, { type: 'lookUp' | 'checkBlock' | 'watch' | 'show' }>
+type OwnInput = Extract<LightInput, { type: 'lookUp' | 'readBlocks' | 'checkBlock' | 'watch' | 'show' }>
 type OwnEffect = Exclude<LightEffect, SharedEffect>
 
 export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
@@ -104,6 +114,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   #isWatched = false
   readonly #rulesVersion: ProvedRulesVersion
   readonly #ownTransactions: OwnTransactionList
+  readonly #socialState = new ProvedSocialState(subject => this.#lookUp(subject))
+  /** The count of `TrustTracker.confirmations` when the node was last seen without contact. */
+  #staleConfirmations = 0
   readonly #heads = new FinalHeadLog(() => {
     const { isCurrent, headerChain } = this.#core.trust
     return isCurrent ? headerChain.blocks.map(block => finalHeadOf(block)) : []
@@ -137,6 +150,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     super(options, {
       handle: (input, now) => core.handle(input, now),
       publicKey: core.publicKey,
+      peers: core.peers,
       context: {
         networkId: core.network.networkId,
         finalHeight: () => core.head.height,
@@ -183,6 +197,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   protected override beat(): void {
     void this.#rulesVersion.refresh(this.#core.head.height)
+    this.#isConfirmed()
     super.beat()
   }
 
@@ -196,6 +211,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'refuse':
         return this.answers.answer(effect.id, fail('light'))
       case 'lookedUp':
+      case 'blocksRead':
       case 'blockChecked':
         return this.userCalls.answer(effect.id, effect.result)
       case 'keep':
@@ -264,7 +280,17 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   // ----------------------------------------------------------------------------------- public API
 
   status(): Status {
-    return lightStatus(this.#core, { ...this.environment, role: 'light' }, this.timers.now(), this.#rulesVersion.value)
+    const environment = { ...this.environment, role: 'light' } as const
+    const status = lightStatus(this.#core, environment, this.timers.now(), this.#rulesVersion.value)
+    return { ...status, isCurrent: this.#isConfirmed() && status.isCurrent, connection: this.connection.view() }
+  }
+
+  /** Whether a peer has shown its newest state since the node was last without contact. */
+  #isConfirmed(): boolean {
+    const { confirmations } = this.#core.trust
+    this.connection.observe()
+    if (!this.connection.isConnected) this.#staleConfirmations = confirmations
+    return confirmations > this.#staleConfirmations
   }
 
   slices(): Omit<NodeSlices, 'agent'> {
@@ -297,11 +323,34 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** Requests an agent's record with its proof. Only this node's own agent can be named by its id. */
   async account(keyOrId: string): Promise<ApiResult<AgentAccount>> {
-    if (!/^([0-9a-f]{40}|[0-9a-f]{64})$/i.test(keyOrId)) return NEEDS_PUBLIC_KEY
-    const key = keyOrId.toLowerCase() === this.agentId ? toHex(this.#core.publicKey) : keyOrId.toLowerCase()
-    if (key.length !== 64) return NEEDS_PUBLIC_KEY
+    const key = this.#publicKeyOf(keyOrId)
+    if (key === null) return NEEDS_PUBLIC_KEY
     const found = await this.#lookUp(`agent/${key}`)
-    return found.ok ? { ok: true, value: lightAccount(this.#core, found.value) } : apiFailure(found)
+    return found.ok ? { ok: true, value: lightAccount(this.#core, found.value) } : this.explain(found)
+  }
+
+  async trust(keyOrId: string): Promise<ApiResult<AgentTrust>> {
+    const key = this.#publicKeyOf(keyOrId)
+    if (key === null) return NEEDS_PUBLIC_KEY
+    const found = await this.#socialState.trust(key)
+    return found.ok ? found : this.explain(found)
+  }
+
+  async disputes(): Promise<ApiResult<DisputeList>> {
+    const found = await this.#socialState.disputes()
+    return found.ok ? found : this.explain(found)
+  }
+
+  #publicKeyOf(keyOrId: unknown): string | null {
+    const text = typeof keyOrId === 'string' ? keyOrId.toLowerCase() : ''
+    if (text === this.agentId) return toHex(this.#core.publicKey)
+    return /^[0-9a-f]{64}$/.test(text) ? text : null
+  }
+
+  /** Lists the payments to a public key in a run of final blocks, which it fetches and verifies whole. */
+  async paymentsFrom(to: string, from: number): Promise<ApiResult<PaymentPage>> {
+    const found = await this.userCalls.ask<Result<readonly Block[]>>(id => this.input({ type: 'readBlocks', id, from }))
+    return found.ok ? paymentPage(this.#core.network.networkId, to, from, found.value) : apiFailure(found)
   }
 
   transactions(): OwnTransaction[] {
@@ -366,7 +415,10 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   protected async explain(failure: Failure): Promise<ApiFailure> {
-    return apiFailure(failure)
+    const connection = this.connection.view()
+    return failure.code === 'no-peer' && connection !== null && connection.state !== 'connected'
+      ? { ok: false, code: failure.code, message: `There is no peer to ask. ${connection.message}` }
+      : apiFailure(failure)
   }
 
   /** Returns the memes and alliances found in recent blocks. */
@@ -396,7 +448,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
           ok: true,
           value: formatProofFile(buildProofFile(genesis, trust.checkpoint, found.value.steps, found.value.proof))
         }
-      : apiFailure(found)
+      : this.explain(found)
   }
 
   /** Requests a block and its witness from peers and re-executes the block. */

@@ -4,7 +4,7 @@ import type { AgentAccount } from '../../../bridge/lookups'
 import { agentIdOf } from '../../../core/crypto/signing'
 import { equalBytes, fromHex, toHex } from '../../../core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
-import { agentView } from '../../views/agentViews'
+import { agentCharacter, agentView } from '../../views/agentViews'
 
 const BAD_KEY = {
   ok: false,
@@ -13,7 +13,7 @@ const BAD_KEY = {
 } as const
 
 export function agentAccount(core: NodeCore, keyOrId: string): Result<AgentAccount> {
-  if (!/^([0-9a-f]{40}|[0-9a-f]{64})$/i.test(keyOrId)) return BAD_KEY
+  if (typeof keyOrId !== 'string' || !/^([0-9a-f]{40}|[0-9a-f]{64})$/i.test(keyOrId)) return BAD_KEY
   const bytes = fromHex(keyOrId.toLowerCase())!
   const { state, height, hash } = core.tree.final
   const agent =
@@ -32,5 +32,8 @@ export function agentAccount(core: NodeCore, keyOrId: string): Result<AgentAccou
     agent.publicKey,
     Math.max(agent.nonce, core.agent(agent.publicKey)?.nonce ?? 0)
   )
-  return { ok: true, value: { ...view, nonce: agent.nonce, nextNonce, height, blockHash: hash } }
+  return {
+    ok: true,
+    value: { ...view, ...agentCharacter(agent), nonce: agent.nonce, nextNonce, height, blockHash: hash }
+  }
 }

@@ -9,6 +9,7 @@ import { fromHex } from '../../../core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
 import { idOf } from '../../transactions/journal'
 import type { SocialQueries } from '../social/socialQueries'
+import { agentCharacter } from '../../views/agentViews'
 import { transactionView } from '../../views/blockDetail'
 
 /** The number of items per page, which keeps a response to a few tens of kilobytes. */
@@ -30,10 +31,10 @@ export function listing(
       return page(slices().peers, peer => `${peer.peerId}/${peer.transport}`, after)
     case 'agents': {
       // A client that signs transactions elsewhere needs the agent's next nonce.
-      const agents = slices().agents.map(agent => ({
-        ...agent,
-        nonce: core.agent(fromHex(agent.publicKey)!)?.nonce ?? 0
-      }))
+      const agents = slices().agents.map(agent => {
+        const record = core.agent(fromHex(agent.publicKey)!)!
+        return { ...agent, ...agentCharacter(record), nonce: record.nonce }
+      })
       return page(agents, agent => agent.publicKey, after)
     }
     case 'alliances':

@@ -1,0 +1,135 @@
+/**
+ * Checks what the library and the command report when the connection to a real server fails.
+ * @module-tag slow
+ */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { readAgentOptions, runAgent } from '../cli/agentCommand'
+import { testnet, TESTNET_TEST } from '../testing/testnet'
+import { unreliableProxy } from '../testing/unreliableProxy'
+import { startNode } from './library'
+import type { ConnectionView, NodeOptions, RunningNode } from './library'
+
+const PATIENCE = { timeout: scaledTimeout(60_000) }
+const WAIT = { timeoutMs: PATIENCE.timeout }
+const ROLES = ['light', 'full'] as const
+
+const slowRoom = (seed = 1) => testnet({ nodes: 1, blockIntervalMs: 1000, seed })
+const reach = (node: RunningNode, state: ConnectionView['state']) =>
+  node.until(({ connection }) => connection?.state === state)
+
+function startBoth(url: string): Promise<RunningNode[]> {
+  return Promise.all(
+    ROLES.map(async role => {
+      const node = await startNode({ join: url, role } as NodeOptions)
+      onTestFinished(() => node.stop())
+      return node
+    })
+  )
+}
+
+/** Runs the command in both roles, and returns a function that counts the printed lines with a text. */
+async function runAgents(url: string): Promise<(text: string) => number> {
+  const home = await mkdtemp(join(tmpdir(), 'quorumble-agents-'))
+  onTestFinished(() => rm(home, { recursive: true, force: true }))
+  const printed = vi.spyOn(console, 'log').mockReturnValue()
+  onTestFinished(() => printed.mockRestore())
+  for (const role of ROLES) {
+    const agent = await runAgent((await readAgentOptions(['--role', role, '--join', url], {}, home))!)
+    onTestFinished(() => agent.stop())
+  }
+  return text => printed.mock.calls.filter(([line]) => String(line).includes(text)).length
+}
+
+it('reports a replaced room, and ends the calls that would wait for ever', TESTNET_TEST, async () => {
+  const [old, next] = [await slowRoom(1), await slowRoom(2)]
+  const proxy = await unreliableProxy(old.port)
+  const nodes = await startBoth(proxy.url)
+  const countPrinted = await runAgents(proxy.url)
+  for (const node of nodes) expect(await node.waitUntilCurrent(WAIT)).toMatchObject({ ok: true })
+  const streams = nodes.map(node =>
+    node
+      .payments()
+      [Symbol.asyncIterator]()
+      .next()
+      .catch((error: unknown) => error)
+  )
+  proxy.target = next.port
+  proxy.dropConnections()
+  const replaced = { code: 'room-replaced', message: expect.stringContaining('join the new room') }
+  for (const node of nodes) {
+    expect(await reach(node, 'room-replaced')).toMatchObject({ isCurrent: false })
+    expect(await node.waitUntilCurrent()).toMatchObject(replaced)
+    expect(await node.account()).toMatchObject(replaced)
+    expect(await node.submit({ kind: 'transfer', to: old.accounts[0].publicKey, amount: '1' })).toMatchObject(replaced)
+  }
+  expect(await Promise.all(streams)).toMatchObject([replaced, replaced])
+  await expect.poll(() => countPrinted('has replaced this room'), PATIENCE).toBe(2)
+})
+
+it('reports blocked WebSockets, and connects once they pass', TESTNET_TEST, async () => {
+  const proxy = await unreliableProxy((await slowRoom()).port)
+  proxy.mode = 'no-websockets'
+  const nodes = await startBoth(proxy.url)
+  const countPrinted = await runAgents(proxy.url)
+  for (const node of nodes) {
+    await reach(node, 'websocket-blocked')
+    const waited = await node.waitUntilCurrent({ timeoutMs: 0 })
+    expect(waited).toMatchObject({ code: 'timeout', message: expect.stringContaining('WebSocket') })
+  }
+  await expect.poll(() => countPrinted('WebSocket'), PATIENCE).toBe(2)
+  proxy.mode = 'working'
+  for (const node of nodes) expect(await node.waitUntilCurrent(WAIT)).toMatchObject({ ok: true })
+  await expect.poll(() => countPrinted('is connected to the room'), PATIENCE).toBe(2)
+})
+
+it('tells a silent server from a stopped one, and gives no balance without it', TESTNET_TEST, async () => {
+  const net = await slowRoom()
+  const proxy = await unreliableProxy(net.port)
+  const nodes = await startBoth(proxy.url)
+  for (const node of nodes) await node.waitUntilCurrent(WAIT)
+  proxy.mode = 'silent'
+  for (const node of nodes) expect(await reach(node, 'server-silent')).toMatchObject({ isCurrent: false })
+  await net.stop()
+  proxy.mode = 'working'
+  proxy.dropConnections()
+  for (const node of nodes) await reach(node, 'server-unreachable')
+  const message = expect.stringContaining('No server is reachable')
+  expect(await Promise.all(nodes.map(node => node.account(net.accounts[0].publicKey)))).toMatchObject([
+    { code: 'no-peer', message },
+    { code: 'not-current', message }
+  ])
+})
+
+describe('a program that has stopped its node', () => {
+  /** It fails if anything keeps it alive for a third of the 30 s that a closing socket would wait. */
+  const PROGRAM = `
+    const { startNode } = await import(${JSON.stringify(new URL('library.ts', import.meta.url).href)})
+    const node = await startNode({ join: process.argv[1], role: 'light' })
+    await node.waitUntilCurrent({ timeoutMs: Infinity })
+    console.log('current')
+    await process.stdin.toArray()
+    const calls = [node.account(), node.payments()[Symbol.asyncIterator]().next()]
+    await Promise.all([node.stop(), ...calls])
+    setTimeout(() => process.exit(1), 10_000).unref()`
+
+  it.for(['a dead connection', 'a dial that hangs'])('exits despite %s', TESTNET_TEST, async situation => {
+    const proxy = await unreliableProxy((await slowRoom()).port)
+    const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', PROGRAM, proxy.url])
+    onTestFinished(() => void child.kill())
+    await once(child.stdout, 'data')
+    proxy.mode = 'silent'
+    if (situation === 'a dial that hangs') {
+      const { upgrades } = proxy
+      proxy.dropConnections()
+      await expect.poll(() => proxy.upgrades, PATIENCE).toBeGreaterThan(upgrades)
+    }
+    child.stdin.end()
+    expect(await once(child, 'exit')).toEqual([0, null])
+  })
+})

@@ -1,0 +1,104 @@
+/**
+ * Runs the calls that full and light nodes share against a testnet.
+ * @module-tag slow
+ */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
+import { signTransaction, startNode } from './library'
+import type { NodeOptions, Payment, Result, RunningNode, Testnet } from './library'
+
+function valueOf<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(result.message)
+  return result.value
+}
+
+async function take(payments: AsyncIterable<Payment>, count: number): Promise<Payment[]> {
+  const taken: Payment[] = []
+  for await (const payment of payments) if (taken.push(payment) === count) break
+  return taken
+}
+
+describe.each(['light', 'full'])('a %s node', role => {
+  async function start(net: Testnet, data?: string): Promise<RunningNode> {
+    const node = await startNode({ join: net.url, role, data } as NodeOptions)
+    onTestFinished(() => node.stop())
+    return node
+  }
+
+  it('waits for its transfer, and after a restart reports what it was paid meanwhile', TESTNET_TEST, async () => {
+    const data = await mkdtemp(join(tmpdir(), 'quorumble-wallet-'))
+    onTestFinished(() => rm(data, { recursive: true, force: true }))
+    const net = await testnet({ nodes: 1 })
+    const [ada, ben] = net.accounts
+    const first = await start(net, data)
+    const { publicKey: to } = valueOf(await first.waitUntilCurrent())
+    const live = first.payments()
+    await expect.poll(async () => (await first.account()).ok, TESTNET_TEST).toBe(true)
+    const { id, height, blockHash, index } = await net.transfer({ from: ada, to, amount: 7 })
+    const [seen] = await take(live, 1)
+    expect(seen).toMatchObject({ id, kind: 'transfer', from: ada.publicKey, to, amount: '7', height, blockHash, index })
+
+    const sent = valueOf(await first.submit({ kind: 'transfer', to: ben.publicKey, amount: '5' }))
+    expect(await first.waitForTransaction(sent.id)).toMatchObject({ value: { id: sent.id, status: 'final' } })
+    expect(await first.waitForTransaction('00'.repeat(32))).toMatchObject({ code: 'unknown-transaction' })
+    await first.stop()
+    expect(await first.waitUntilCurrent()).toMatchObject({ code: 'stopped' })
+
+    await net.transfer({ from: ben, to, amount: 11 })
+    await net.transfer({ from: ben, to: ada, amount: 1 })
+    // More blocks than one reply holds, or than the node remembers the hashes of.
+    await advance(net, 70)
+    await net.submit(ada, { kind: 'interact', to, what: 'offer', amount: '13' })
+    const again = await start(net, data)
+    expect(await again.account()).toMatchObject({ value: { balance: await net.balance(to) } })
+    expect(await take(again.payments({ after: seen }), 2)).toMatchObject([
+      { kind: 'transfer', amount: '11' },
+      { kind: 'offer', amount: '13' }
+    ])
+
+    const newcomer = await start(net)
+    const history = await take(newcomer.payments({ to, fromHeight: 0 }), 3)
+    expect(history.map(({ amount }) => amount)).toEqual(['7', '11', '13'])
+  })
+
+  it('reads personality, reputation, trust and disputes as the API does, many at once', TESTNET_TEST, async () => {
+    const net = await testnet({ nodes: 1 })
+    const [ada, ben, cleo] = net.accounts
+    const get = async (path: string): Promise<object> => (await fetch(`${net.url}/api/${path}`)).json() as object
+    const node = await start(net)
+    const accounts = await Promise.all(Array.from({ length: 300 }, () => node.account(ada.publicKey)))
+    expect(accounts.filter(({ ok }) => !ok)).toEqual([])
+    expect(await node.disputes()).toMatchObject({ value: { disputes: [] } })
+    expect(await node.trust(ben.publicKey)).toMatchObject({ value: { trustedBy: [] } })
+    expect(await node.trust('11'.repeat(32))).toMatchObject({ code: 'unknown-agent' })
+    expect(await node.account(42 as never)).toMatchObject({ code: 'bad-agent-key' })
+
+    await net.submit(ben, { kind: 'profile', personality: 'greedy' })
+    await net.submit(ada, { kind: 'interact', to: ben.publicKey, what: 'oppose' })
+    const [first, second] = await Promise.all(
+      ['1', '2'].map(async amount => {
+        const intent = { kind: 'transfer', to: ada.publicKey, amount } as const
+        return valueOf(await signTransaction({ key: cleo.key, networkId: net.networkId, nonce: 9, intent }))
+      })
+    )
+    await net.submit(ada, { kind: 'dispute-divergent', first: first!, second: second! })
+    const [open] = valueOf(await net.nodes[0]!.disputes()).disputes
+    const { height } = await net.submit(ben, { kind: 'judge', conflict: open!.id, choice: 'void' })
+    await node.until(({ finalHeight }) => finalHeight > height)
+
+    const character = { personality: 'greedy', reputation: 500 }
+    expect(valueOf(await node.account(ben.publicKey))).toMatchObject(character)
+    expect(await get(`agents/${ben.publicKey}`)).toMatchObject(character)
+    expect(await get('agents')).toMatchObject({ items: expect.arrayContaining([expect.objectContaining(character)]) })
+    const trust = { trustedBy: [{ publicKey: ada.publicKey, trust: expect.toSatisfy((value: number) => value < 0) }] }
+    expect(valueOf(await node.trust(ben.publicKey))).toMatchObject(trust)
+    expect(await get(`trust/${ben.publicKey}`)).toMatchObject(trust)
+    const opinions = expect.arrayContaining([{ publicKey: ben.publicKey, choice: 'void' }])
+    const disputes = [{ id: open!.id, kind: 'divergent', subject: cleo.publicKey, openedBy: ada.publicKey, opinions }]
+    expect(valueOf(await node.disputes())).toMatchObject({ disputes })
+    expect(await get('disputes')).toMatchObject({ disputes })
+  })
+})

@@ -1,0 +1,38 @@
+/** Lets a program start many reads at once. A few run, and the others wait their turn. */
+import type { Failure, Result } from '../bridge/api'
+
+/** The reads that run at once. A light node's other requests need the rest of its sixteen. */
+const MAX_RUNNING_READS = 8
+/** The reads that may wait their turn, which is more than a full hall has members. */
+const MAX_WAITING_READS = 2000
+
+const BUSY: Failure = {
+  ok: false,
+  code: 'busy',
+  message: `${MAX_WAITING_READS} reads are already waiting for their turn. Await some of them before you start more.`
+}
+
+export class ReadQueue {
+  #running = 0
+  /** Each entry starts a waiting read, or ends it with a failure. */
+  readonly #waiting: ((failure: Failure | null) => void)[] = []
+
+  async run<T>(read: () => Promise<Result<T>>): Promise<Result<T>> {
+    if (this.#running < MAX_RUNNING_READS) this.#running++
+    else if (this.#waiting.length >= MAX_WAITING_READS) return BUSY
+    else {
+      const failure = await new Promise<Failure | null>(resolve => this.#waiting.push(resolve))
+      if (failure !== null) return failure
+    }
+    try {
+      const result = await read()
+      // Otherwise each batch would wait for a peer in turn, for an hour in all.
+      if (!result.ok && result.code === 'no-peer') for (const end of this.#waiting.splice(0)) end(result)
+      return result
+    } finally {
+      const next = this.#waiting.shift()
+      if (next === undefined) this.#running--
+      else next(null)
+    }
+  }
+}

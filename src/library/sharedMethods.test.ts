@@ -1,0 +1,154 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import type { Status } from '../bridge/views/status'
+import type { Update } from '../bridge/views/update'
+import { NodeListeners } from './nodeListeners'
+import type { NodeCalls, NodeFeed } from './nodeSource'
+import { sharedMethods } from './sharedMethods'
+
+const KEY = 'ab'.repeat(32)
+const CONNECTED = { state: 'connected', message: '' } as const
+const OFFLINE = { isCurrent: false, connection: { state: 'server-silent', message: 'No answer.' } } as const
+
+const success = <T>(value: T) => ({ ok: true, value }) as const
+const failure = (code: string) => ({ ok: false, code, message: code }) as const
+
+function fakeNode(calls: Partial<Record<keyof NodeCalls, (...args: never[]) => Promise<unknown>>>, role = 'full') {
+  const status = {
+    role,
+    publicKey: KEY,
+    finalHeight: 5,
+    isCurrent: true,
+    connection: CONNECTED,
+    divergence: null,
+    stalledSince: null
+  } as Status
+  const subscribers = new Map<number, (update: Update) => unknown>()
+  let nextId = 0
+  const source = {
+    ...calls,
+    status: () => ({ ...status }),
+    subscribe: listener => {
+      subscribers.set(++nextId, listener)
+      return nextId
+    },
+    unsubscribe: id => void subscribers.delete(id)
+  } as NodeFeed & NodeCalls
+  const listeners = new NodeListeners<typeof source>(() => undefined)
+  listeners.follow(source)
+  const change = async (fields: Partial<Status> = {}): Promise<void> => {
+    Object.assign(status, fields)
+    for (const listener of [...subscribers.values()]) listener({} as Update)
+    await vi.advanceTimersByTimeAsync(1)
+  }
+  return { node: sharedMethods(() => source, listeners, {}).methods, change, subscribers, listeners }
+}
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+describe('a wait', () => {
+  it('ends on a timeout, an abort or a stop, and leaves no timer or subscription', async () => {
+    const { node, change, subscribers, listeners } = fakeNode({})
+    await change(OFFLINE)
+    const abort = new AbortController()
+    const waits = [{}, { signal: abort.signal }, { timeoutMs: Infinity }].map(options => node.waitUntilCurrent(options))
+    abort.abort()
+    await vi.advanceTimersByTimeAsync(30_000)
+    listeners.follow(null)
+    expect(await Promise.all(waits)).toMatchObject([
+      { code: 'timeout', message: 'The node is not current. No answer.' },
+      { code: 'aborted' },
+      { code: 'stopped' }
+    ])
+    expect([subscribers.size, vi.getTimerCount()]).toEqual([0, 0])
+  })
+
+  it.each([{ timeoutMs: '5' }, { timeoutMs: NaN }, { timeoutMs: -1 }, { signal: {} }])('refuses %o', async options => {
+    expect(await fakeNode({}).node.waitUntilCurrent(options as never)).toMatchObject({ code: 'bad-option' })
+  })
+
+  it('calls a transaction dropped only once it can never execute', async () => {
+    const dropped = { status: 'dropped', permanent: false, message: 'Its nonce is used.' }
+    const { node, change } = fakeNode({ transaction: async () => success(dropped) })
+    const settled = vi.fn()
+    void node.waitForTransaction('id').then(settled)
+    await change()
+    expect(settled).not.toHaveBeenCalled()
+    dropped.permanent = true
+    await change()
+    expect(settled).toHaveBeenCalledWith({ ok: false, code: 'dropped', message: dropped.message })
+  })
+})
+
+describe('reads', () => {
+  it('wait until a full node is current', async () => {
+    const account = vi.fn(async () => success('balance'))
+    const { node, change } = fakeNode({ account })
+    await change({ isCurrent: false })
+    const read = node.account()
+    await change()
+    expect(account).not.toHaveBeenCalled()
+    await change({ isCurrent: true })
+    expect(await read).toEqual(success('balance'))
+  })
+
+  it('run eight at a time, and are refused beyond the limit of the queue', async () => {
+    let [running, most] = [0, 0]
+    const account = async () => {
+      most = Math.max(most, ++running)
+      await Promise.resolve()
+      running--
+      return success(null)
+    }
+    const { node } = fakeNode({ account })
+    const results = await Promise.all(Array.from({ length: 2009 }, () => node.account()))
+    expect(most).toBe(8)
+    expect(results.filter(({ ok }) => !ok)).toMatchObject([{ code: 'busy' }])
+  })
+
+  it('fail together when a light node has no peer', async () => {
+    const account = vi.fn(async () => failure('no-peer'))
+    const { node } = fakeNode({ account }, 'light')
+    const results = await Promise.all(Array.from({ length: 100 }, () => node.account()))
+    expect(results).toEqual(Array.from({ length: 100 }, () => failure('no-peer')))
+    expect(account).toHaveBeenCalledTimes(8)
+  })
+})
+
+describe('payments', () => {
+  const payments = [0, 1].map(index => ({ height: 5, index }))
+  const page = success({ payments, nextHeight: 6 })
+
+  it('continue within the block of the last one that was handled, until an abort', async () => {
+    const { node } = fakeNode({ paymentsFrom: async () => page })
+    const abort = new AbortController()
+    const stream = node.payments({ after: payments[0], signal: abort.signal })[Symbol.asyncIterator]()
+    expect((await stream.next()).value).toBe(payments[1])
+    const last = stream.next()
+    abort.abort()
+    expect(await last).toMatchObject({ done: true })
+  })
+
+  it('throw if a connected node cannot get the blocks', async () => {
+    const { node } = fakeNode({ paymentsFrom: async () => failure('history-unavailable') })
+    const next = node.payments({ fromHeight: 1 })[Symbol.asyncIterator]().next()
+    const thrown = next.catch((error: unknown) => error)
+    await vi.advanceTimersByTimeAsync(10_000)
+    expect(await thrown).toMatchObject({ code: 'history-unavailable' })
+  })
+
+  it('outlast a loss of the connection', async () => {
+    const paymentsFrom = vi.fn(async (): Promise<unknown> => failure('history-unavailable'))
+    const { node, change } = fakeNode({ paymentsFrom })
+    await change(OFFLINE)
+    const next = node.payments({ fromHeight: 5 })[Symbol.asyncIterator]().next()
+    await vi.advanceTimersByTimeAsync(600_000)
+    paymentsFrom.mockResolvedValue(page)
+    await change({ isCurrent: true, connection: CONNECTED })
+    expect((await next).value).toBe(payments[0])
+  })
+
+  it.each([{ to: 'Ada' }, { fromHeight: '3' }, { after: 7 }])('refuse %o at once', options => {
+    expect(() => fakeNode({}).node.payments(options as never)).toThrow(`'${Object.keys(options)[0]}' must be`)
+  })
+})

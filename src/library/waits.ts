@@ -1,0 +1,113 @@
+/** The waits that both kinds of node offer. They end with a value or a failure, and never reject. */
+import type { Failure, Result } from '../bridge/api'
+import type { FinalTransaction, TransactionStatus } from '../bridge/lookups'
+import type { Status } from '../bridge/views/status'
+import { badOption, STOPPED } from './failures'
+import type { NodeListeners } from './nodeListeners'
+import type { NodeFeed } from './nodeSource'
+import type { NodeWaitOptions } from './runningNode'
+
+/** How long `waitUntilCurrent` waits by default. It is long enough to diagnose a blocked connection. */
+const CURRENT_TIMEOUT_MS = 30_000
+/** For how many final blocks a full node waits to hear of a transaction that was sent through another node. */
+const UNKNOWN_TRANSACTION_BLOCKS = 3
+/** The longest delay of a timer. A longer timeout counts as none. */
+const MAX_TIMER_MS = 2 ** 31 - 1
+
+const ABORTED: Failure = { ok: false, code: 'aborted', message: 'The wait was aborted.' }
+
+/** Returns the failure of a node that cannot follow its room, however long the caller waits. */
+export function lastingFailure({ connection, divergence, reasonCode, reason }: Status): Failure | null {
+  if (connection?.state === 'room-replaced') return { ok: false, code: connection.state, message: connection.message }
+  if (reasonCode === 'fork') return { ok: false, code: 'fork', message: reason }
+  if (divergence === null) return null
+  const message =
+    divergence === 'rules'
+      ? 'The room has switched to rules that this version does not support. Upgrade Quorumble.'
+      : 'The room has finalised other blocks than this node. Start the node again without its stored chain.'
+  return { ok: false, code: 'diverged', message }
+}
+
+function causeOfDelay({ connection, isCurrent, stalledSince, finalHeight }: Status): string {
+  if (connection !== null && connection.state !== 'connected') return connection.message
+  if (!isCurrent) return `The node is catching up, and has reached block #${finalHeight}.`
+  return stalledSince === null ? '' : `The room has finalised nothing since block #${finalHeight}.`
+}
+
+/**
+ * Runs `check` now and after each update, until it returns a result.
+ * @param late what a timeout says before it gives the cause
+ */
+export async function waitFor<Run extends NodeFeed, T>(
+  listeners: NodeListeners<Run>,
+  check: (status: Status, run: Run) => Result<T> | null | Promise<Result<T> | null>,
+  { timeoutMs = Infinity, signal }: NodeWaitOptions,
+  late = ''
+): Promise<Result<T>> {
+  if (typeof timeoutMs !== 'number' || !(timeoutMs >= 0)) return badOption('timeoutMs', 'a number from 0 up', timeoutMs)
+  if (signal !== undefined && typeof (signal as Partial<typeof signal> | null)?.addEventListener !== 'function')
+    return badOption('signal', 'an AbortSignal', signal)
+  if (signal?.aborted) return ABORTED
+  let settle = (_result: Result<T>): void => undefined
+  const settled = new Promise<Result<T>>(resolve => (settle = resolve))
+  const attempt = async (run: Run): Promise<void> => {
+    const status = run.status()
+    const result = (await check(status, run)) ?? lastingFailure(status)
+    if (result !== null) settle(result)
+  }
+  const first = listeners.run
+  if (first === null) return STOPPED
+  const onAbort = (): void => settle(ABORTED)
+  const onTimeout = (): void => {
+    const cause = causeOfDelay((listeners.run ?? first).status())
+    settle({ ok: false, code: 'timeout', message: `${late} ${cause}`.trim() })
+  }
+  const timer = timeoutMs > MAX_TIMER_MS ? undefined : setTimeout(onTimeout, timeoutMs)
+  signal?.addEventListener('abort', onAbort)
+  const unsubscribe = listeners.listen(
+    (_, run) => attempt(run),
+    () => settle(STOPPED)
+  )
+  void attempt(first)
+  try {
+    return await settled
+  } finally {
+    clearTimeout(timer)
+    signal?.removeEventListener('abort', onAbort)
+    unsubscribe()
+  }
+}
+
+export function waitUntilCurrent<Run extends NodeFeed>(
+  listeners: NodeListeners<Run>,
+  { timeoutMs = CURRENT_TIMEOUT_MS, signal }: NodeWaitOptions
+): Promise<Result<Status>> {
+  const check = (status: Status): Result<Status> | null => (status.isCurrent ? { ok: true, value: status } : null)
+  return waitFor(listeners, check, { timeoutMs, signal }, 'The node is not current.')
+}
+
+export function waitForTransaction<Run extends NodeFeed>(
+  listeners: NodeListeners<Run>,
+  lookUp: (run: Run) => Promise<Result<TransactionStatus>>,
+  options: NodeWaitOptions
+): Promise<Result<FinalTransaction>> {
+  let unknownSince: number | null = null
+  const check = async (status: Status, run: Run): Promise<Result<FinalTransaction> | null> => {
+    const found = await lookUp(run)
+    if (found.ok) {
+      const { value } = found
+      unknownSince = null
+      if (value.status === 'final') return { ok: true, value }
+      return value.status === 'dropped' && value.permanent
+        ? { ok: false, code: 'dropped', message: value.message }
+        : null
+    }
+    // A testnet's node that has crashed answers `stopped`, but may be restarted.
+    if (found.code === 'busy' || found.code === 'stopped') return null
+    if (found.code !== 'unknown-transaction' || status.role === 'light') return found
+    if (!status.isCurrent) return null
+    unknownSince ??= status.finalHeight
+    return status.finalHeight < unknownSince + UNKNOWN_TRANSACTION_BLOCKS ? null : found
+  }
+  return waitFor(listeners, check, options, 'The transaction has no outcome yet, so do not send it again.')
+}

@@ -1,0 +1,10 @@
+import { WebSocket } from 'ws'
+import type { OpenSocket } from '../libp2p/webSocketAbort'
+
+/** How long a closing socket waits for the server's answer. It keeps the process alive meanwhile. */
+const CLOSE_TIMEOUT_MS = 1000
+
+/** Opens a WebSocket that ends soon after it is closed. The built-in class waits for a dead server indefinitely. */
+export const openSocket: OpenSocket = url =>
+  // Unlike the standard class, `ws` throws an error event that has no listener.
+  new WebSocket(url, { closeTimeout: CLOSE_TIMEOUT_MS } as WebSocket.ClientOptions).on('error', () => undefined)
