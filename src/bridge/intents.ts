@@ -113,3 +113,13 @@ export const SUBMIT_HELP = `quorumble.submit({ kind: 'transfer', to: '<public ke
                               { kind: 'reanchor' }; memes and alliances: { kind: 'meme', draft, attach }, { kind: 'react', meme, reaction },
                               { kind: 'propose-alliance', members, purpose, label, terms }, { kind: 'accept-alliance', alliance },
                               { kind: 'decline-alliance', alliance }, { kind: 'break-alliance', alliance }`
+
+/** A transaction that a node has signed and sent. */
+export interface Submission {
+  id: string
+  /**
+   * False if the node has not been able to store it yet. The node keeps trying, and forgets the
+   * transaction if it stops first. It may become final all the same, so do not send it again.
+   */
+  isStored?: false
+}

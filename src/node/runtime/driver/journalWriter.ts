@@ -2,13 +2,24 @@
 import type { Clock } from '../../clock'
 import type { NodeStore } from '../../ports'
 
-/** The longest that a submission waits for a store that does not answer. The transaction is already sent. */
+/** The longest that a submission waits for a store that fails or does not answer. The transaction is already sent. */
 const MAX_WAIT_MS = 2000
+/** The first delay before a failed write is repeated. It is short enough for a submission to see several attempts. */
+const FIRST_RETRY_MS = 100
+/** The delay doubles up to this, so that a full disk is not written to all the time. */
+const MAX_RETRY_MS = 5000
 
 export class JournalWriter {
-  /** The newest text, until its write begins. */
-  #unwritten: string | null = null
+  /** The newest text. Texts are numbered from 1. */
+  #newest = { number: 0, text: '' }
+  #storedNumber = 0
   #writes: Promise<void> = Promise.resolve()
+  #isQueued = false
+  /** The delay after the latest write, or 0 if that succeeded. */
+  #retryMs = 0
+  #cancelRetry: (() => void) | null = null
+  /** For each submission that waits, the number of the text that it needs. */
+  readonly #waiting = new Map<() => void, number>()
 
   constructor(
     readonly store: Pick<NodeStore, 'keepJournal'>,
@@ -17,29 +28,55 @@ export class JournalWriter {
   ) {}
 
   write(text: string): void {
-    if (this.#unwritten === null) this.#writes = this.#writes.then(() => this.#writeNewest())
-    this.#unwritten = text
+    this.#newest = { number: this.#newest.number + 1, text }
+    this.#queue()
   }
 
-  /** A failed write is not retried, because the next change writes the whole journal again. */
+  #queue(): void {
+    if (!this.#isQueued) this.#writes = this.#writes.then(() => this.#writeNewest())
+    this.#isQueued = true
+  }
+
   async #writeNewest(): Promise<void> {
-    const text = this.#unwritten!
-    this.#unwritten = null
-    await this.store
-      .keepJournal(text)
-      .catch((error: unknown) => this.warn(`failed to store this node's pending transactions: ${String(error)}`))
+    const { number, text } = this.#newest
+    this.#isQueued = false
+    this.#cancelRetry?.()
+    if (number === this.#storedNumber) return
+    try {
+      await this.store.keepJournal(text)
+    } catch (error) {
+      if (this.#retryMs === 0)
+        this.warn(`failed to store this node's pending transactions, and will try again: ${String(error)}`)
+      this.#retryMs = Math.min(MAX_RETRY_MS, 2 * this.#retryMs || FIRST_RETRY_MS)
+      this.#cancelRetry = this.clock.after(this.#retryMs, () => this.#queue())
+      return
+    }
+    this.#storedNumber = number
+    this.#retryMs = 0
+    for (const [notify, needed] of this.#waiting) if (needed <= number) notify()
   }
 
-  /** Resolves when everything given to `write` so far is stored, or the store has failed. */
-  written(): Promise<void> {
-    return new Promise(resolve => {
-      const cancel = this.clock.after(MAX_WAIT_MS, resolve)
-      void this.#writes.then(cancel).then(resolve)
-    })
+  /** Resolves with whether everything given to `write` so far has been stored in time. */
+  async written(): Promise<boolean> {
+    const needed = this.#newest.number
+    if (needed > this.#storedNumber)
+      await new Promise<void>(resolve => {
+        const notify = (): void => {
+          cancel()
+          this.#waiting.delete(notify)
+          resolve()
+        }
+        const cancel = this.clock.after(MAX_WAIT_MS, notify)
+        this.#waiting.set(notify, needed)
+      })
+    return needed <= this.#storedNumber
   }
 
-  /** Waits for the last write, however long it takes. */
-  end(): Promise<void> {
-    return this.#writes
+  /** Makes a last attempt if one is needed, and waits for it, however long it takes. */
+  async end(): Promise<void> {
+    this.#queue()
+    await this.#writes
+    this.#cancelRetry?.()
+    for (const notify of this.#waiting.keys()) notify()
   }
 }

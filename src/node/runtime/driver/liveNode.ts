@@ -19,6 +19,7 @@ import type { OwnTransaction, TransactionStatus } from '../../../bridge/lookups'
 import type { NodeInfoView, SignatureCountView } from '../../../bridge/views/diagnostics'
 import type { Status } from '../../../bridge/views/status'
 import type { NodeSlices, Update } from '../../../bridge/views/update'
+import type { Submission } from '../../../bridge/intents'
 import type { Clock } from '../../clock'
 import { StoreWriter } from '../../storage/storeWriter'
 import type { Input, Intent, SharedEffect, RequestName } from '../../base/messages'
@@ -388,18 +389,18 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   }
 
   /**
-   * Signs and sends a transaction. Resolves once it is stored, so that a restart cannot lose it.
+   * Signs and sends a transaction. Resolves once it is stored, so that a restart cannot lose it, or
+   * with `isStored: false` if the store has not managed that yet.
    * @param by `agent` for anything that the user did not ask for, such as the leave of a closing tab
    */
-  async submit(intent: TransactionIntent, by: 'user' | 'agent' = 'user'): Promise<ApiResult<{ id: string }>> {
+  async submit(intent: TransactionIntent, by: 'user' | 'agent' = 'user'): Promise<ApiResult<Submission>> {
     const parsed = await this.parse(intent)
     if (!parsed.ok) return parsed
     const result = await this.userCalls.ask<Result<{ id: string }>>(id =>
       this.input({ type: 'submit', id, intent: parsed.value, ...(by === 'agent' && { byAgent: true }) })
     )
     if (!result.ok) return this.explain(result)
-    await this.#journalWriter.written()
-    return result
+    return (await this.#journalWriter.written()) ? result : { ok: true, value: { ...result.value, isStored: false } }
   }
 
   subscribe(listener: (update: Update) => void | Promise<void>): number {

@@ -208,6 +208,30 @@ describe('look-ups on a node', () => {
     }
   )
 
+  it('repeats a failed write of the journal, and says so if that takes too long', async () => {
+    await room.finalise(2)
+    const keepJournal = vi.spyOn(MemoryStore.prototype, 'keepJournal').mockRejectedValue(new Error('disk full'))
+    onTestFinished(() => keepJournal.mockRestore())
+    const send = async (amount: string) => {
+      const sent = room.node.submit({ kind: 'transfer', to: keyOf(ALICE), amount })
+      await room.clock.runFor(2500)
+      return valueOf(await sent)
+    }
+    const first = await send('5')
+    expect(first.isStored).toBe(false)
+    keepJournal.mockReset().mockRejectedValueOnce(new Error('disk full'))
+    const second = await send('6')
+    expect(second).not.toHaveProperty('isStored')
+    keepJournal.mockRejectedValue(new Error('disk full'))
+    const third = await send('7')
+    keepJournal.mockReset()
+    await room.node.stop()
+    await room.open()
+    expect(room.node.transactions().map(({ id }) => id)).toEqual(
+      expect.arrayContaining([first.id, second.id, third.id])
+    )
+  })
+
   it('reports the eviction of a transaction from a full mempool', async () => {
     valueOf(await room.node.agent.run({ toml: 'max_transactions = 6', script: null }))
     await room.finalise(2)
