@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
+import { fail } from '../../core/result'
 import { AGENT_LEFT } from '../../core/schema'
 import type { Block } from '../../core/schema'
 import { signerAt } from '../../core/testing/network'
@@ -116,6 +117,28 @@ describe("a light node's transaction that no block accepts", () => {
     expect(outcomeOf(light, next)?.status).toBe('final')
     expect(balanceOf(cluster)).toBe(100_000n - 7n)
     expect(light.core.own!.record!.status).toBe(AGENT_LEFT)
+  })
+})
+
+describe('a light node whose transaction reaches no peer', () => {
+  it('keeps it through any number of blocks, and sends it once it can', () => {
+    const { cluster, light } = registeredLightNode()
+    const handle = light.core.handle.bind(light.core)
+    const isSending = effect => effect.type === 'publish' || effect.message?.kind === 'submitRequest'
+    light.core.handle = (input, now) =>
+      handle(input, now).flatMap(effect => {
+        if (!isSending(effect)) return effect
+        const timeout = { type: 'reply', id: effect.id, from: effect.to, result: fail('timeout') }
+        return effect.type === 'request' ? handle(timeout, now) : []
+      })
+    const id = send(light, 5n)
+    const { height } = light.core.own!
+    light.run(90_000)
+    expect(light.core.own!.height).toBeGreaterThan(height + 32)
+    light.core.handle = handle
+    light.run(16_000)
+    expect(outcomeOf(light, id)?.status).toBe('final')
+    expect(balanceOf(cluster)).toBe(100_000n - 5n)
   })
 })
 

@@ -55,6 +55,13 @@ const SENDABLE_KINDS: ReadonlySet<number> = new Set([
  * turn. It has no state to check one against, and the chain includes it within a few blocks or never.
  */
 const CANCEL_AFTER_BLOCKS = 16
+/**
+ * A peer that has confirmed a transaction is assumed to hold it for this many blocks. It may have
+ * restarted since, so the node then sends it again.
+ */
+const HELD_BLOCKS = 4
+/** A transaction is cancelled only if a peer has held it for this many of its blocks. */
+const MIN_HELD_BLOCKS = 8
 const LEAVE: ComposedIntent = { kind: 'compose', transaction: TX_LEAVE, payload: new Uint8Array(0) }
 
 /** Returns the total that a transaction debits from its sender. */
@@ -78,6 +85,10 @@ export class Account {
   #intervalMs: number
   /** How many newer proofs have shown the same nonce while a transaction was pending. */
   #idleProofs = 0
+  /** How many of those a peer has held the transaction for. */
+  #heldProofs = 0
+  /** The highest nonce that a peer has confirmed, and the idle proofs for which that still counts. */
+  #confirmed = { nonce: -1, proofsLeft: 0 }
 
   /**
    * @param name the name to register under, or null to disable automatic registration
@@ -115,12 +126,19 @@ export class Account {
     // A registration and its leave stay pending, because they are valid only as signed.
     if (record === null) return
     this.#routine = this.#routine.filter(({ nonce }) => nonce >= record.nonce)
-    if (record.nonce !== before?.record?.nonce || this.waiting.length === 0) this.#idleProofs = 0
-    else if (height > before.height && ++this.#idleProofs > CANCEL_AFTER_BLOCKS) this.#cancel(record.nonce)
+    if (record.nonce !== before?.record?.nonce || this.waiting.length === 0) this.#idleProofs = this.#heldProofs = 0
+    else if (height > before.height) this.#noteIdleProof(record.nonce)
+  }
+
+  /** A block that passes while no peer has the transaction says nothing about its validity. */
+  #noteIdleProof(nonce: number): void {
+    if (this.#confirmed.nonce >= nonce && this.#confirmed.proofsLeft-- > 0) this.#heldProofs++
+    if (++this.#idleProofs % HELD_BLOCKS === 0) this.#resubmitAt = 0
+    if (this.#idleProofs > CANCEL_AFTER_BLOCKS && this.#heldProofs >= MIN_HELD_BLOCKS) this.#cancel(nonce)
   }
 
   #cancel(nonce: number): void {
-    this.#idleProofs = 0
+    this.#idleProofs = this.#heldProofs = 0
     this.#routine = this.#routine.filter(transaction => transaction.nonce !== nonce)
     const entry = this.journal.inFlight.find(({ transaction }) => transaction.nonce === nonce)
     if (entry?.cancelled === null) this.journal.cancel(entry, fail('not-included'))
@@ -224,7 +242,7 @@ export class Account {
   }
 
   resubmitSoon(): void {
-    this.#resubmitAt = 0
+    this.#resubmitAt = this.#resubmissions = 0
   }
 
   /**
@@ -237,16 +255,15 @@ export class Account {
     this.#intervalMs = intervalMs
     if (waiting.length === 0) return Infinity
     if (now < this.#resubmitAt) return this.#resubmitAt
+    // Without a peer the resubmission stays due, and the input that brings one leads here again.
+    const peer = this.context.nextFullPeer()
+    if (peer === null) return Infinity
     this.#resubmissions++
     this.#resubmitAt = now + this.#resubmitDelayMs()
-    const peer = this.context.nextFullPeer()
-    if (peer !== null)
-      this.context.ask(
-        peer,
-        'submitRequest',
-        { transactions: waiting.slice(0, MAX_SUBMIT_TRANSACTIONS) },
-        () => undefined
-      )
+    const transactions = waiting.slice(0, MAX_SUBMIT_TRANSACTIONS)
+    this.context.ask(peer, 'submitRequest', { transactions }, answer => {
+      if (answer.ok) this.#confirmed = { nonce: transactions.at(-1)!.nonce, proofsLeft: HELD_BLOCKS }
+    })
     return this.#resubmitAt
   }
 }

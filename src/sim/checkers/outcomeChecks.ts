@@ -1,6 +1,7 @@
 /**
  * Compares what honest nodes report about their users' transactions with the reference chain. A
- * reported outcome must be true (T1), and every accepted transaction must get one (T2).
+ * reported outcome must be true (T1), and every accepted transaction must get one (T2). A light
+ * node must not give one up that it could not send (T3).
  */
 import { cachedHex, equalBytes } from '../../core/encoding/bytes'
 import type { Transaction } from '../../core/schema'
@@ -37,6 +38,8 @@ export class OutcomeChecks {
   readonly #executed = new Map<string, { height: number; index: number }>()
   /** For each journal, its pending transactions and how many blocks each has waited. */
   readonly #pending = new WeakMap<Journal, Map<string, number>>()
+  /** The ids of light nodes' transactions that have reached a full node. */
+  readonly #delivered = new Set<string>()
   #height = 0
 
   constructor(readonly hashAt: (height: number) => string | null) {}
@@ -93,6 +96,17 @@ export class OutcomeChecks {
       accepted.outcome = outcome
       this.#compare(id, accepted)
     }
+  }
+
+  noteDelivered(transactions: readonly Transaction[]): void {
+    for (const transaction of transactions) this.#delivered.add(idOf(transaction))
+  }
+
+  /** A light node cannot check a transaction, so it may give one up only after a full node has had it (T3). */
+  checkCancelled(sender: string, journal: Journal): void {
+    for (const { id, cancelled } of journal.entries)
+      if (cancelled?.code === 'not-included' && !this.#delivered.has(id))
+        throw new Violation('T3', `${sender} gave up transaction ${id.slice(0, 8)}, which no full node has received`)
   }
 
   #accept(sender: string, transaction: Transaction): Accepted {

@@ -1,7 +1,7 @@
 /**
  * The ids of the invariants in docs/PROTOCOL.md. S stands for safety and L for liveness. R1, R10 and
  * R20 are protocol rules that can be checked from outside a node. F1 to F3 concern heartbeats, proofs
- * of space and the proposer ranking. T1 and T2 concern the outcomes of users' transactions.
+ * of space and the proposer ranking. T1 to T3 concern the outcomes of users' transactions.
  * `throw` means that a node threw an exception, which must not
  * happen on any input or on a restart from its store.
  */
@@ -12,7 +12,7 @@ export type Invariant =
   | 'R10'
   | 'R20'
   | `F${1 | 2 | 3}`
-  | `T${1 | 2}`
+  | `T${1 | 2 | 3}`
   | 'throw'
 
 /** Thrown when an invariant is broken, which ends the run. */

@@ -84,6 +84,8 @@ export interface SimObserver extends SentObserver {
    * rule on purpose.
    */
   violation?(violation: Violation): void
+  /** Receives what a server sends to the light nodes that follow it. */
+  headerUpdate?(node: number, message: Extract<Effect, { type: 'broadcast' }>['message']): void
   /** Receives each line of the event log (eventLog.ts). */
   log?(line: LogLine): void
 }
@@ -430,6 +432,7 @@ export class Simulation {
       case 'follow':
         return this.#nodeFaults.planFollow(node, effect.feed)
       case 'broadcast':
+        if (effect.feed === 'headers') this.observer.headerUpdate?.(node.index, effect.message)
         return this.#transport.broadcast(node, effect)
       case 'request':
         return this.#transport.sendRequest(node, effect)

@@ -29,6 +29,8 @@ import { LOST } from '../engine/simNetwork'
 import { awake } from '../engine/simNode'
 import type { SimNode, Simulation } from '../engine/simulation'
 import { honestAnswer } from './lightCrowd'
+import { planOutage } from './lightOutages'
+import type { LinkState } from './lightOutages'
 import { lightUserRequest } from './userRequests'
 
 /** The numbers of light nodes from which a seed picks. */
@@ -48,8 +50,10 @@ const LIGHT_USERS = 2
 /** The shortest and longest time between two actions of a light node's user. */
 const USER_PAUSE_MS = [100, 20_000] as const
 /** The probability, in permille, that such an action is a reload, and how long the page is then closed. */
-const RELOAD_PERMILLE = 250
+const RELOAD_PERMILLE = 100
 const RELOAD_MS = [100, 20_000] as const
+/** The probability, in permille, that the user acts just as the connection fails. */
+const OUTAGE_PERMILLE = 200
 
 /** The stay of one light node, in ms since the start of the run. */
 export interface LightVisit {
@@ -68,6 +72,9 @@ interface LightVisitor {
   readonly core: LightCore
   readonly ingress: Ingress
   wakeAt: number
+  link: LinkState
+  /** Whether it links only to the server, whose feed it follows. */
+  readonly follows: boolean
 }
 
 /** Adds light nodes to a run in which anyone may register and no node is Byzantine. */
@@ -95,6 +102,8 @@ export class LightArrivals {
   readonly #random: Random
   readonly #verifier: SyncVerifier
   #checkedHeight = 0
+  /** The light node that follows the server's feed, if any. */
+  #follower: LightVisitor | null = null
 
   constructor(
     readonly simulation: Simulation,
@@ -105,6 +114,7 @@ export class LightArrivals {
     this.#random = new Random(scenario.seed, streams.lightNodes)
     this.#verifier = createSyncVerifier({ cache: new VerificationCache(), fast: platform.fastVerify })
     for (const visit of visits) this.#queue.push(SIM_EPOCH_MS + visit.at, () => this.#arrive(visit))
+    simulation.observer.headerUpdate = (node, message) => node === 0 && this.#feed(messageBytes(message))
     if (visits.length > 0) this.#queue.push(now, () => this.#checkSets())
   }
 
@@ -150,7 +160,8 @@ export class LightArrivals {
       peer,
       home,
       closesAt: hasUser ? Infinity : SIM_EPOCH_MS + until,
-      journal: undefined
+      journal: undefined,
+      follows: hasUser && this.keys.size === 1
     })
     if (hasUser) this.#planAction(signer, light)
   }
@@ -158,18 +169,27 @@ export class LightArrivals {
   #planAction(signer: Signer, light: LightVisitor): void {
     const random = this.#random
     this.#queue.push(this.simulation.now + random.between(...USER_PAUSE_MS), () => {
-      const intent = lightUserRequest(random, light.core)
-      if (intent !== null) this.#input(light, { type: 'submit', id: 0, intent })
+      const untilHealMs = SIM_EPOCH_MS + this.simulation.scenario.healAtMs - this.simulation.now
+      if (untilHealMs > 0 && light.link === 'up' && random.chance(OUTAGE_PERMILLE))
+        for (const { afterMs, state } of planOutage(random, untilHealMs))
+          this.#queue.push(this.simulation.now + afterMs, () => this.#setLink(light, state))
+      this.#queue.push(this.simulation.now + 1, () => {
+        const intent = lightUserRequest(random, light.core, this.simulation.checkers.newestState.agents())
+        if (intent !== null) this.#input(light, { type: 'submit', id: 0, intent })
+      })
       if (!random.chance(RELOAD_PERMILLE)) return this.#planAction(signer, light)
-      light.closesAt = this.simulation.now
+      light.closesAt = this.simulation.now + 2
       this.#queue.push(light.closesAt + random.between(...RELOAD_MS), () =>
         this.#planAction(signer, this.#open(signer, { ...light, closesAt: Infinity }))
       )
     })
   }
 
-  #open(signer: Signer, visitor: Pick<LightVisitor, 'peer' | 'home' | 'closesAt' | 'journal'>): LightVisitor {
-    const { genesis, nodes } = this.simulation
+  #open(
+    signer: Signer,
+    visitor: Pick<LightVisitor, 'peer' | 'home' | 'closesAt' | 'journal' | 'follows'>
+  ): LightVisitor {
+    const { genesis } = this.simulation
     const core = new LightCore({ genesis, signer, name: visitor.peer, journal: visitor.journal })
     core.agents.isShown = true
     const ingress = new Ingress({
@@ -178,15 +198,28 @@ export class LightArrivals {
       setAt: () => null,
       isAgent: () => false
     })
-    const peers = nodes.filter(({ index, online }) => online || index === 0).map(({ index }) => String(index))
-    const light = { ...visitor, core, ingress, wakeAt: Infinity }
+    const light: LightVisitor = { ...visitor, core, ingress, wakeAt: Infinity, link: 'down' }
+    if (light.follows) this.#follower = light
     this.#checkJournal(light)
-    this.#input(light, { type: 'links', peers })
+    this.#setLink(light, 'up')
     return light
   }
 
+  #setLink(light: LightVisitor, state: LinkState): void {
+    const before = light.link
+    light.link = state
+    if (state === 'half-open') return
+    if (before === 'half-open' || state === 'down') this.#input(light, { type: 'links', peers: [] })
+    if (state === 'down') return
+    const linked = this.simulation.nodes.filter(({ index, online }) => index === 0 || (online && !light.follows))
+    const peers = linked.map(({ index }) => String(index))
+    this.#input(light, { type: 'links', peers, ...(light.follows && { feeding: peers }) })
+  }
+
   #checkJournal({ peer, core }: LightVisitor): void {
-    this.#check(() => this.simulation.outcomes.checkJournal(peer, core.account.journal))
+    const { outcomes } = this.simulation
+    this.#check(() => outcomes.checkJournal(peer, core.account.journal))
+    this.#check(() => outcomes.checkCancelled(peer, core.account.journal))
   }
 
   #input(light: LightVisitor, input: LightInput): void {
@@ -215,9 +248,9 @@ export class LightArrivals {
   }
 
   /** Calls `deliver` when a message arrives, unless it is lost. */
-  #send(from: number, to: number, deliver: () => void): void {
+  #send(light: LightVisitor, from: number, to: number, deliver: () => void): void {
     const at = this.simulation.network.arrival(from, to, this.simulation.now, this.#random)
-    if (at !== LOST) this.#queue.push(at, deliver)
+    if (at !== LOST && light.link === 'up') this.#queue.push(at, () => light.link === 'up' && deliver())
   }
 
   #admit<N extends Message['kind']>(
@@ -230,16 +263,27 @@ export class LightArrivals {
     return isRejection(message) ? null : message
   }
 
-  #publish({ home, peer }: LightVisitor, { topic, message }: Extract<LightEffect, { type: 'publish' }>): void {
+  #publish(light: LightVisitor, { topic, message }: Extract<LightEffect, { type: 'publish' }>): void {
     const { simulation } = this
     const bytes = messageBytes(message)
-    for (const node of simulation.nodes)
-      this.#send(home, node.index, () => {
+    for (const node of light.follows ? simulation.nodes.slice(0, 1) : simulation.nodes)
+      this.#send(light, light.home, node.index, () => {
         if (!awake(node, simulation.now)) return
         const opened = node.ingress.openGossip(null, topic, bytes, null, node.clock.at(simulation.now))
         const admitted = this.#admit(node.ingress, opened)
-        if (admitted !== null) simulation.give(node.index, { type: 'gossip', from: peer, message: admitted })
+        if (admitted === null) return
+        if (admitted.kind === 'transaction') simulation.outcomes.noteDelivered([admitted.value])
+        simulation.give(node.index, { type: 'gossip', from: light.peer, message: admitted })
       })
+  }
+
+  #feed(bytes: Uint8Array): void {
+    const light = this.#follower
+    if (light === null) return
+    this.#send(light, 0, light.home, () => {
+      const message = this.#admit(light.ingress, light.ingress.openFeed('0', 'headers', bytes, this.simulation.now))
+      if (message !== null) this.#input(light, { type: 'feed', from: '0', message })
+    })
   }
 
   #request(light: LightVisitor, { id, to, message }: Extract<LightEffect, { type: 'request' }>): void {
@@ -248,10 +292,10 @@ export class LightArrivals {
     this.#queue.push(this.simulation.now + REQUEST_TIMEOUT_MS, () =>
       this.#input(light, { type: 'reply', id, from: to, result: fail('timeout') })
     )
-    this.#send(light.home, node.index, () => {
+    this.#send(light, light.home, node.index, () => {
       const answer = this.#answer(node, light.peer, message)
       if (answer === null) return
-      this.#send(node.index, light.home, () => {
+      this.#send(light, node.index, light.home, () => {
         const reply = this.#admit(light.ingress, light.ingress.openReply(message.kind, answer))
         this.#input(light, { type: 'reply', id, from: to, result: reply === null ? fail('bad-reply') : ok(reply) })
       })
@@ -266,6 +310,7 @@ export class LightArrivals {
     if (message === null) return null
     if (asked.kind === 'rangeRequest') return messageBytes(rangeReply(node.store, asked.value.from, asked.value.count))
     if (asked.kind !== 'submitRequest') return honestAnswer(node, asked)
+    simulation.outcomes.noteDelivered(asked.value.transactions)
     simulation.give(node.index, { type: 'request', id: 0, from, message })
     return encodeMessage('submitReply', { accepted: asked.value.transactions.length })
   }

@@ -2,6 +2,7 @@
  * Picks what a user asks of a node. Users act on what the screen shows, which is the head. During
  * a partition, their requests therefore depend on transactions that are only in tentative blocks.
  */
+import type { AgentRecord } from '../../core/schema'
 import type { Intent } from '../../node/base/messages'
 import type { NodeCore } from '../../node/full/nodeCore'
 import type { LightCore } from '../../node/light/lightCore'
@@ -36,8 +37,12 @@ export function userRequest(random: Random, core: NodeCore): Intent | null {
 }
 
 /** A light node cannot check a recipient, so some of its payments go to a key that is not registered. */
-export function lightUserRequest(random: Random, { account, agents: { registry } }: LightCore): Intent | null {
-  if (registry === null || account.journal.inFlight.length > 1) return null
-  const to = random.chance(200) ? random.bytes(32) : random.pick(registry.records).publicKey
+export function lightUserRequest(
+  random: Random,
+  { account }: LightCore,
+  agents: readonly AgentRecord[]
+): Intent | null {
+  if (account.journal.inFlight.length > 1) return null
+  const to = random.chance(200) ? random.bytes(32) : random.pick(agents).publicKey
   return transferOf(to, BigInt(random.between(1, 1000)))
 }
