@@ -296,6 +296,7 @@ module.exports = {
       {
         to: [
           '^src/tab/',
+          '^src/library/',
           '^src/node/',
           '^src/core/',
           '^src/agent/',
@@ -331,8 +332,14 @@ module.exports = {
     ...layer(
       'library',
       'The handles of the library run in Node.js and in a page, so they may import only the bridge.',
-      { path: '^src/library/' },
-      { to: ['^src/library/', '^src/bridge/'] }
+      { path: '^src/library/', pathNot: ['^src/library/discovery/'] },
+      { to: ['^src/library/(?!discovery/)', '^src/bridge/'], types: ['^src/library/discovery/'] }
+    ),
+    ...layer(
+      'discovery',
+      'Room discovery runs in Node.js and in a worker, so it may import only the bridge and core.',
+      { path: '^src/library/discovery/' },
+      { to: ['^src/library/', '^src/bridge/', '^src/core/'] }
     ),
     ...layer(
       'assignment',

@@ -22,6 +22,7 @@ const SECTIONS: readonly Section[] = [
       'server/http/relayGate.ts RELAY_LIMITS.maxSocketsPerAddress',
       'src/platform/browser/tabNetwork.ts MAX_TABS',
       'src/platform/browser/identitySlots.ts MAX_SLOTS',
+      'src/library/discovery/pinnedRoom.ts MAX_JOIN_SERVERS',
       'src/platform/libp2p/limits.ts TARGET_LINKS MAX_LINKS',
       'src/core/limits.ts MAX_VALIDATORS MAX_AGENTS MAX_NAME_BYTES MAX_TENTATIVE_HEIGHTS',
       'src/core/text/displayName.ts MAX_DISPLAY_NAME_LENGTH',

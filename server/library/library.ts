@@ -28,6 +28,7 @@ import { checkNodeOptions } from '../../src/library/nodeOptions'
 import { expandHome } from '../../src/platform/server/homePath'
 import { StartError } from '../cli/startError'
 import type { ProtocolOptions } from './protocolOptions'
+import type { JoinOptions } from '../../src/library/joinOptions'
 import type { RunningLightNode } from '../../src/library/runningLightNode'
 import type { NodeWaitOptions, PaymentOptions, RunningNode } from '../../src/library/runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
@@ -115,12 +116,7 @@ export interface NodeOptions {
   }
 }
 
-export interface LightNodeOptions extends Pick<NodeOptions, 'name' | 'data'> {
-  /**
-   * The address of the server whose room to join, or an invitation link. If the link names a trusted
-   * checkpoint, the node starts from that block instead of the genesis.
-   */
-  join: string
+export interface LightNodeOptions extends JoinOptions, Pick<NodeOptions, 'name' | 'data'> {
   role: 'light'
   /** The text of a key file, as `newKey` returns it. If omitted, the node uses the key in `data` or a new one. */
   key?: string
@@ -143,7 +139,7 @@ export async function startNode(options: NodeOptions | LightNodeOptions): Promis
 }
 
 async function startLightNode(options: LightNodeOptions): Promise<RunningLightNode> {
-  const { join, name, data, key } = options
+  const { join, name, data, key, networkId, checkpoint } = options
   if ((options as { agent?: unknown }).agent !== undefined)
     throw new StartError(
       "A light node proposes no blocks, so it cannot run an agent. Leave out 'agent', or use role: 'full'."
@@ -153,13 +149,21 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
       "'key' must be the text of a key file. Read the file as UTF-8, or pass the value from newKey()."
     )
   const { warnOfUnknownOptions } = await import('./unknownOptions')
-  warnOfUnknownOptions('startNode() for a light node', options, ['join', 'role', 'name', 'data', 'key'])
+  warnOfUnknownOptions('startNode() for a light node', options, [
+    'join',
+    'role',
+    'name',
+    'data',
+    'key',
+    'networkId',
+    'checkpoint'
+  ])
   const { openLightPeer } = await import('../node/lightPeer')
   const { lightNodeHandle } = await import('../../src/library/lightNodeHandle')
   const { warnOfUnknownFields } = await import('./unknownFields')
   const { printError } = await import('../../src/platform/server/output')
   const dataDirectory = data == null ? null : expandHome(data)
-  const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key })
+  const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key, networkId, checkpoint })
   return lightNodeHandle(node, { stop, reportError: printError, inspectIntent: warnOfUnknownFields })
 }
 

@@ -2,6 +2,7 @@
 import '../../src/platform/server/polyfills'
 import type { Checkpoint as NamedCheckpoint } from '../../src/bridge/views/light'
 import type { Checkpoint } from '../../src/core/light/stateHeader'
+import type { JoinOptions } from '../../src/library/joinOptions'
 import type { NodeStore } from '../../src/node/ports'
 import { createNodeVerifier } from '../../src/node/runtime/driver/signatureVerifier'
 import { LightRuntime } from '../../src/node/runtime/light/lightRuntime'
@@ -14,15 +15,12 @@ import { systemClock } from '../../src/platform/systemClock'
 import { StartError } from '../cli/startError'
 import { version } from '../version'
 import { createPeerNetwork, freshIdentity, openPeerStore } from './peerSetup'
-import { findRoom, parseServerAddress } from './roomDiscovery'
+import { findLightRoom } from './roomDiscovery'
 import type { Room } from './roomDiscovery'
 
-export interface LightPeerOptions {
-  /**
-   * A server address, an invitation link, or a room that has been found already. If a link names a
-   * trusted checkpoint, the node starts from it.
-   */
-  join: string | Room
+export interface LightPeerOptions extends Omit<JoinOptions, 'join'> {
+  /** As in `JoinOptions`, or a room that has been found already. */
+  join: JoinOptions['join'] | Room
   /** The name of a new agent. If null, a name is generated. */
   name: string | null
   /** The folder for the key and the verified headers. If null, both are held in memory. */
@@ -46,10 +44,11 @@ function verification(): ReturnType<typeof createNodeVerifier> {
 }
 
 /** @throws StartError if the room is unreachable, or the options or the store are unusable */
-export async function openLightPeer({ join, name, dataDirectory, key }: LightPeerOptions): Promise<LightPeer> {
+export async function openLightPeer({ join, name, dataDirectory, key, ...pins }: LightPeerOptions): Promise<LightPeer> {
   const fresh = freshIdentity(name)
-  const named = typeof join === 'string' ? checkpointInLink(join) : null
-  const room = typeof join === 'string' ? await findRoom(join) : join
+  const { checkpoint: named, ...room } = isRoom(join)
+    ? { ...join, checkpoint: null }
+    : await findLightRoom({ ...pins, join })
   const store = await openPeerStore({ dataDirectory, networkId: room.networkId, key, otherKey: 'refuse' })
   try {
     const identity = await store.identity(() => fresh)
@@ -77,14 +76,7 @@ export async function openLightPeer({ join, name, dataDirectory, key }: LightPee
   }
 }
 
-/** Reads `checkpoint=<height>-<hash>` without validating it, which `startingCheckpoint` does. */
-function checkpointInLink(link: string): NamedCheckpoint | null {
-  const [, query = ''] = parseServerAddress(link).hash.split('?')
-  const text = new URLSearchParams(query).get('checkpoint')
-  if (text === null) return null
-  const [, height = '', hash = ''] = /^(\d+)-(.*)$/.exec(text) ?? []
-  return { height: Number(height), hash: hash.toLowerCase() }
-}
+const isRoom = (join: unknown): join is Room => 'genesis' in Object(join)
 
 async function compareCheckpoint(
   store: NodeStore,

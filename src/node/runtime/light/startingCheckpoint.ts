@@ -47,6 +47,7 @@ export async function compareWithStore(
 
 /**
  * Decides where a light node starts when its link names a checkpoint.
+ * @param linkCheckpoint with `isRequired`, it is used even if a chain is stored
  * @param notify receives a status message for the user
  * @returns the checkpoint, or undefined to continue from the stored chain. Fails with
  *   `checkpoint-damaged` if the checkpoint is malformed, or with `checkpoint-contradicts`.
@@ -54,7 +55,7 @@ export async function compareWithStore(
 export async function startingCheckpoint(
   store: Parameters<typeof compareWithStore>[0],
   networkId: string,
-  linkCheckpoint: NamedCheckpoint,
+  linkCheckpoint: NamedCheckpoint & { isRequired?: boolean },
   notify: (message: string) => void = () => undefined
 ): Promise<Result<Checkpoint | undefined>> {
   // The value may come from browser storage, so its type cannot be trusted.
@@ -74,7 +75,8 @@ export async function startingCheckpoint(
       code: 'checkpoint-contradicts',
       message: `The link names block ${toHex(hash).slice(0, 16)}… at #${height}, but this node has ${comparison.hash.slice(0, 16)}… at that height, so they are on different chains. Its chain was not changed. Ask for a new link, or join without the checkpoint to continue with that chain.`
     }
-  if (comparison.what === 'begun' || comparison.what === 'nothing') return { ok: true, value: { height, hash } }
+  if (comparison.what === 'begun' || comparison.what === 'nothing' || linkCheckpoint.isRequired === true)
+    return { ok: true, value: { height, hash } }
   notify('This tab already has a chain and continues from it, so the link’s checkpoint is not needed.')
   return { ok: true, value: undefined }
 }

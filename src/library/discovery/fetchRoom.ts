@@ -1,0 +1,155 @@
+/**
+ * Fetches the genesis and relays of a server's room from its address, as a page does from the
+ * server that delivered it.
+ */
+import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from '../../bridge/serverUrl'
+import { fromHex, toHex } from '../../core/encoding/bytes'
+import { decodeGenesis } from '../../core/chain/genesis'
+import { newerRulesOf } from '../../core/chain/newerRules'
+import { networkIdOf } from '../../core/crypto/signing'
+import { RULES_VERSION } from '../../core/state/version'
+
+/** Timeout of one request. Even a server that is still starting responds immediately, with 503. */
+const REQUEST_TIMEOUT_MS = 10_000
+/** How long to keep retrying while the server is starting or its proxy cannot reach it, and the delay between attempts. */
+const STARTUP_TIMEOUT_MS = 30_000
+const RETRY_DELAY_MS = 500
+/** Maximum response length in characters. The page applies the same limit. */
+const MAX_RESPONSE_LENGTH = 1_000_000
+
+/** Why a node cannot join. The message gives the cause and the remedy. */
+export class JoinError extends Error {
+  constructor(
+    readonly code: string,
+    message: string
+  ) {
+    super(message)
+  }
+}
+
+export interface Room {
+  /** The genesis hash in hex. */
+  networkId: string
+  genesis: Uint8Array
+  /** Multiaddrs of the server's relay. */
+  relays: string[]
+}
+
+/**
+ * @param address a server address, such as `http://192.168.0.7:8080`, or an invitation link to its
+ *   room
+ * @param version this node's release
+ * @param signal ends the attempt
+ * @throws JoinError if the server is unreachable, is not a Quorumble server, hosts a room with
+ *   newer rules, or no longer hosts the room in the link
+ */
+export async function fetchRoom(address: string, version: string, signal?: AbortSignal): Promise<Room> {
+  const url = parseServerAddress(address)
+  const folder = serverFolder(url)
+  const response = await fetchBootstrap(folder, signal)
+  const answer = parseAnswer(await response.text().catch(() => ''))
+  refuseNewerRoom(answer, folder, version)
+  const room = readRoom(answer)
+  if (room === null)
+    throw new JoinError(
+      'not-a-server',
+      `${nameOf(folder)} responded, but it is not a Quorumble server. Give the address at which the Quorumble page opens.`
+    )
+  const invitedRoomId = roomIdInLink(url)
+  if (invitedRoomId !== undefined && invitedRoomId !== room.networkId)
+    throw new JoinError(
+      'other-room',
+      `The server at ${nameOf(folder)} no longer hosts the room in this invitation. Ask for a new link, or give only the server address.`
+    )
+  // A proxy may have redirected the request, for example to https.
+  return { ...room, relays: relaysSeenFrom(new URL('..', response.url), room.relays) }
+}
+
+/** @throws JoinError if the text is not an address */
+export function parseServerAddress(given: string): URL {
+  // Strip the punctuation around an address that was copied from a sentence or an email.
+  const text = given.trim().replace(/^[<"']+|[.,;>"')]+$/g, '')
+  const withScheme = /^https?:\/\//i.test(text) ? text : `http://${text}`
+  try {
+    return new URL(withScheme)
+  } catch {
+    throw new JoinError(
+      'bad-address',
+      `"${text}" is not a valid address. Give the address of a server's page, for example http://127.0.0.1:8080.`
+    )
+  }
+}
+
+export const roomIdInLink = (link: URL): string | undefined => /^#\/room\/([0-9a-f]{64})/.exec(link.hash)?.[1]
+
+export const nameOf = (folder: URL): string => folder.href.replace(/\/$/, '')
+
+async function fetchBootstrap(folder: URL, signal?: AbortSignal): Promise<Response> {
+  const url = new URL('api/bootstrap', folder)
+  const deadline = performance.now() + STARTUP_TIMEOUT_MS
+  for (;;) {
+    const response = await fetch(url, { signal: withTimeout(signal) }).catch((error: unknown) => {
+      const { cause, message } = error as Error
+      const reason = (cause as { code?: string } | undefined)?.code ?? message
+      throw new JoinError(
+        'server-unreachable',
+        `No server responds at ${nameOf(folder)} (${reason}). Start the server, or check the address.`
+      )
+    })
+    if (!isTemporaryStatus(response.status)) return response
+    await response.body?.cancel()
+    if (performance.now() > deadline)
+      throw new JoinError(
+        'server-unreachable',
+        `The server at ${nameOf(folder)} has been unavailable for ${STARTUP_TIMEOUT_MS / 1000} s (HTTP ${response.status}). It may be restarting, or stopped behind its proxy. Try again later.`
+      )
+    await new Promise(resolve => setTimeout(resolve, RETRY_DELAY_MS))
+  }
+}
+
+/** Browsers from 2023 lack `AbortSignal.any`. */
+function withTimeout(signal: AbortSignal | undefined): AbortSignal {
+  const timeout = AbortSignal.timeout(REQUEST_TIMEOUT_MS)
+  if (signal === undefined) return timeout
+  if (signal.aborted) return signal
+  const either = new AbortController()
+  for (const source of [timeout, signal])
+    source.addEventListener('abort', () => either.abort(source.reason), { signal: either.signal })
+  return either.signal
+}
+
+type Answer = { genesis?: unknown; relays?: unknown } | null
+
+function parseAnswer(text: string): Answer {
+  if (text.length > MAX_RESPONSE_LENGTH) return null
+  try {
+    return JSON.parse(text) as Answer
+  } catch {
+    return null
+  }
+}
+
+const genesisOf = (answer: Answer): Uint8Array | null =>
+  typeof answer?.genesis === 'string' ? fromHex(answer.genesis) : null
+
+/** The room's rules can be newer than those of its genesis, and the rest of the answer may have any form. */
+function refuseNewerRoom(answer: Answer, folder: URL, version: string): void {
+  const server = serverVersionOf(answer)
+  const rules = Math.max(server?.rules ?? 0, newerRulesOf(genesisOf(answer) ?? new Uint8Array(0)) ?? 0)
+  if (rules <= RULES_VERSION) return
+  throw new JoinError(
+    'newer-room',
+    `The room at ${nameOf(folder)} uses rules ${rules}${server === null ? '' : ` (Quorumble ${server.version})`}, ` +
+      `but this node (Quorumble ${version}) supports rules up to ${RULES_VERSION}. ` +
+      `Upgrade it to a newer version, or ask the server's operator for a new room with --rules ${RULES_VERSION}.`
+  )
+}
+
+function readRoom(answer: Answer): Room | null {
+  const bytes = genesisOf(answer)
+  const genesis = bytes === null ? null : decodeGenesis(bytes)
+  const relays = Array.isArray(answer?.relays) ? answer.relays.filter(relay => typeof relay === 'string') : []
+  return genesis?.ok === true && relays.length > 0
+    ? { networkId: toHex(networkIdOf(genesis.value)), genesis: bytes!, relays }
+    : null
+}
