@@ -86,10 +86,11 @@ async function buildPackage() {
 /** The declarations count as CommonJS, because an ES module can import those, but not the reverse. */
 function writeTypes() {
   const types = join(folder, 'types')
-  writeDeclarations(join(root, ENTRIES.libraryMain), root, types)
+  writeDeclarations([join(root, ENTRIES.libraryMain), join(root, 'src/library/browser/browser.ts')], root, types)
   writeFileSync(join(types, 'package.json'), '{ "type": "commonjs" }\n')
   for (const file of ['library.d.mts', 'library.d.cts'])
     writeFileSync(join(folder, file), "export * from './types/server/library/library.js'\n")
+  writeFileSync(join(folder, 'browser.d.mts'), "export * from './types/src/library/browser/browser.js'\n")
 }
 
 /** Builds the page and the programs if they are older than their sources. */

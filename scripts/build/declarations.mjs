@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Generates the library's type declarations. It keeps only those that the entry file's exports
+ * Generates the library's type declarations. It keeps only those that the entry files' exports
  * refer to, because the others need packages that are bundled and so not installed for users.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -17,12 +17,12 @@ const RELATIVE_IMPORT = /(from |import\()(['"])(\.{1,2}\/[^'"]+)\2/g
  */
 
 /**
- * @param {string} entry a TypeScript file
- * @param {string} folder the folder that contains `entry` and all of its imports
+ * @param {readonly string[]} entries TypeScript files
+ * @param {string} folder the folder that contains `entries` and all of their imports
  * @param {string} target the output folder, which mirrors the structure of `folder`
  * @throws if a public type depends on another package
  */
-export function writeDeclarations(entry, folder, target) {
+export function writeDeclarations(entries, folder, target) {
   /** @type {Map<string, Module>} */
   const modules = new Map()
 
@@ -78,8 +78,9 @@ export function writeDeclarations(entry, folder, target) {
     }
   }
 
-  for (const statement of load(entry).statements)
-    if (!ts.isImportDeclaration(statement)) for (const name of namesOf(statement)) keep(entry, name)
+  for (const entry of entries)
+    for (const statement of load(entry).statements)
+      if (!ts.isImportDeclaration(statement)) for (const name of namesOf(statement)) keep(entry, name)
 
   for (const [file, { kept }] of modules) {
     const parts = [...kept].sort(([a], [b]) => a.pos - b.pos).map(([, text]) => text)

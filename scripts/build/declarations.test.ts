@@ -31,7 +31,7 @@ it(
   'generates type declarations that let a sample script using the library pass type checking',
   { tags: 'slow' },
   () => {
-    writeDeclarations(join(root, 'server/library/library.ts'), root, folder)
+    writeDeclarations([join(root, 'server/library/library.ts')], root, folder)
     const scriptWith = (line: string) =>
       `import { startNode } from './server/library/library.js'\nconst node = await startNode({ join: 'http://127.0.0.1:8080' })\n${line}`
     expect(

@@ -53,6 +53,9 @@ const SECURITY_HEADERS: OutgoingHttpHeaders = {
  */
 const INERT_HEADERS: OutgoingHttpHeaders = { 'content-security-policy': "default-src 'none'" }
 
+/** The browser library, which pages of any origin may import. */
+const LIBRARY_PATH = '/quorumble.js'
+
 const JSON_HEADERS: OutgoingHttpHeaders = { 'content-type': 'application/json', 'cache-control': 'no-store' }
 
 export function send(
@@ -151,7 +154,7 @@ export async function sendFile(
     vary: 'accept-encoding',
     'cache-control': file.immutable ? `public, max-age=${IMMUTABLE_MAX_AGE_S}, immutable` : 'no-cache',
     // A sandboxed frame has no origin, so all of its requests for assets are cross-origin.
-    ...(file.immutable ? { 'access-control-allow-origin': '*' } : {}),
+    ...(file.immutable || path === LIBRARY_PATH ? { 'access-control-allow-origin': '*' } : {}),
     ...(path === EMBED_PATH ? { 'content-security-policy': EMBED_POLICY } : {})
   }
   // On plain http a browser does not say whether a frame is asking, so the server cannot redirect

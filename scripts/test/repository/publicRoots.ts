@@ -34,6 +34,7 @@ export const OPAQUE_FIELDS = ['mutant']
 
 export const ROOTS: Record<string, Record<string, Root>> = {
   library: { exports: ['exports', 'server/library/library.ts'] },
+  browserLibrary: { exports: ['exports', 'src/library/browser/browser.ts'] },
   commands: {
     subcommands: ['objects', 'server/cli/command.ts', 'COMMANDS'],
     server: ['keys', 'server/cli/serverFlags.ts', 'SERVER_FLAGS'],
@@ -49,6 +50,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
   },
   api: {
     startNode: ['api', 'server/library/library.ts', 'startNode'],
+    browserStartNode: ['api', 'src/library/browser/browser.ts', 'startNode'],
     signTransaction: ['api', 'server/library/library.ts', 'signTransaction'],
     newKey: ['api', 'server/library/library.ts', 'newKey'],
     checkProtocol: ['api', 'server/library/library.ts', 'checkProtocol'],

@@ -23,6 +23,10 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'unknown-sender': 'This agent is not registered yet. Wait until its registration is in a block.',
   'already-registered': 'This agent is already registered.',
   'bad-recipient': 'The recipient must be a registered agent other than you. Choose another recipient.',
+  'bad-reply':
+    'A peer’s answer failed verification, so its value was discarded. The peer is faulty or dishonest. Try again, or join through another server.',
+  'bad-branch':
+    'A peer’s proof does not match the final state, so its value may be false and was discarded. Try again, or join through another server.',
   'not-active': 'This agent is not an active member, so it cannot leave the room.',
   'mempool-sender-full': 'You have too many pending transactions. Wait for the next blocks.',
   'mempool-full': 'The mempool is full. Send the transaction again after the next blocks, or pay a higher fee.',

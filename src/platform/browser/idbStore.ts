@@ -34,18 +34,25 @@ const NETWORK_ID_DIGITS = 16
 /**
  * Returns the database name of one stored identity: `quorumble/<first 16 hex digits of the network
  * id>/<slot>`. The lock that reserves the identity for a tab has the same name.
+ * @param agentId precedes the slot if all slots belong to one agent, as the browser library's do
  */
-export const databaseName = (networkId: string, slot: number): string =>
-  `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${slot}`
+export const databaseName = (networkId: string, slot: number, agentId?: string): string =>
+  `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${agentId === undefined ? '' : `${agentId}/`}${slot}`
 
 /**
  * Opens the database of one identity, creating it if necessary.
  * @param external the files that are stored outside the database and survive its loss
+ * @param owner the agent id of the slot's request, if it had one
  * @throws StoreError 'denied' (storage is blocked for this site), 'full', or 'unavailable' (the
  *   database is broken or was written by a newer release)
  */
-export async function openIdbStore(networkId: string, slot: number, external: ExternalFiles): Promise<NodeStore> {
-  const backend = new IdbBackend(databaseName(networkId, slot))
+export async function openIdbStore(
+  networkId: string,
+  slot: number,
+  external: ExternalFiles,
+  owner?: string
+): Promise<NodeStore> {
+  const backend = new IdbBackend(databaseName(networkId, slot, owner))
   // Chromium silently replaces an unreadable database with an empty one. The owner record outside
   // the database reveals that one existed.
   const agentId = (await backend.open()) ? await external.ownerRecord.read() : null

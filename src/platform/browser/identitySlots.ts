@@ -57,6 +57,8 @@ export interface SlotRequest {
   own?: string | null
   /** Takes this slot and no other, and waits for its holder to release it. */
   only?: number
+  /** Chooses among the slots of this agent, whose tabs share a key but not a database. */
+  agentId?: string
   /**
    * Called when another tab has taken over this tab's leased identity, in which case the node must
    * stop. Never called with Web Locks.
@@ -76,8 +78,8 @@ export interface SlotRequest {
  *   one, or any other code if a lease cannot be stored
  */
 export async function takeSlot(networkId: string, request: SlotRequest = {}): Promise<HeldSlot> {
-  const { own, only, onLost, onWaiting } = request
-  const names = Array.from({ length: MAX_SLOTS }, (_, slot) => databaseName(networkId, slot))
+  const { own, only, agentId, onLost, onWaiting } = request
+  const names = Array.from({ length: MAX_SLOTS }, (_, slot) => databaseName(networkId, slot, agentId))
   const presence = new SlotPresence()
   const lost = (): void => {
     presence.close()
@@ -88,12 +90,14 @@ export async function takeSlot(networkId: string, request: SlotRequest = {}): Pr
   const tryTake = (name: string) => (lease === null ? tryLock(name) : lease.tryTake(name))
 
   const acquire = async (name: string): Promise<(() => Promise<void>) | null> => {
-    for (let probes = 0; probes < (name === own ? MAX_OWN_SLOT_PROBES : MAX_PROBES); probes++) {
+    // Where all slots belong to one agent, any other will do.
+    const isNeeded = name === own && agentId === undefined
+    for (let probes = 0; probes < (isNeeded ? MAX_OWN_SLOT_PROBES : MAX_PROBES); probes++) {
       if (probes === MAX_PROBES) onWaiting?.()
       const unlock = await tryTake(name)
       if (unlock !== null || (await presence.probe(name))) return unlock
     }
-    if (name !== own) return null
+    if (!isNeeded) return null
     throw new StoreError(
       'unavailable',
       'Another tab of this site holds this agent and does not respond. Switch to that tab or close it, then try again.'
@@ -113,7 +117,7 @@ export async function takeSlot(networkId: string, request: SlotRequest = {}): Pr
   }
 
   const hold = (slot: number, unlock: () => Promise<void>): HeldSlot => {
-    const name = databaseName(networkId, slot)
+    const name = databaseName(networkId, slot, agentId)
     presence.hold(name)
     const release = async (): Promise<void> => {
       presence.close()
@@ -123,7 +127,7 @@ export async function takeSlot(networkId: string, request: SlotRequest = {}): Pr
   }
 
   try {
-    if (only !== undefined) return hold(only, await waitFor(databaseName(networkId, only)))
+    if (only !== undefined) return hold(only, await waitFor(databaseName(networkId, only, agentId)))
     for (const name of names.toSorted((a, b) => Number(b === own) - Number(a === own))) {
       const unlock = await acquire(name)
       if (unlock !== null) return hold(names.indexOf(name), unlock)

@@ -1,6 +1,6 @@
 /**
  * Manages the `quorumble` database, which all tabs of an origin share. It stores the genesis of the
- * origin's own network and the networks joined so far. Where Web Locks are unavailable, it also
+ * origin's own network, the networks joined so far and the keys of the browser library. Where Web Locks are unavailable, it also
  * stores the leases with which tabs reserve their identities.
  */
 import type { DBSchema, IDBPDatabase } from 'idb'
@@ -39,7 +39,7 @@ interface Lease {
 }
 
 interface Schema extends DBSchema {
-  settings: { key: 'originGenesis' | 'originFounder' | 'lastNetwork' | 'class'; value: unknown }
+  settings: { key: 'originGenesis' | 'originFounder' | 'lastNetwork' | 'class' | `library/${string}`; value: unknown }
   networks: { key: string; value: KnownNetwork; indexes: { usedAt: number } }
   leases: { key: string; value: Lease }
 }
@@ -118,6 +118,25 @@ export function forgetOriginGenesis(): Promise<void> {
   return withOriginDatabase(async db => {
     await db.delete('settings', 'originGenesis')
     await db.delete('settings', 'originFounder')
+  })
+}
+
+/**
+ * Changes a value that the tabs of the browser library share. A single readwrite transaction decides
+ * it, so tabs that do so concurrently agree.
+ * @returns the new value
+ */
+export function updateLibrarySetting<T>(name: string, change: (stored: T | undefined) => T): Promise<T> {
+  return withOriginDatabase(async db => {
+    const tx = db.transaction('settings', 'readwrite', { durability: 'strict' })
+    const update = async (): Promise<T> => {
+      const stored = (await tx.store.get(`library/${name}`)) as T | undefined
+      const value = change(stored)
+      if (value !== stored) await tx.store.put(value, `library/${name}`)
+      return value
+    }
+    const [value] = await Promise.all([update(), tx.done])
+    return value
   })
 }
 

@@ -42,6 +42,8 @@ export interface RelayManagerInit {
   feeds: FeedClient
   /** Whether to connect also to the other servers that those relays list. */
   discoversRelays: boolean
+  /** Whether those relays may be asked over HTTP if they are back, although they are on another origin. */
+  probesOtherOrigins?: boolean
   /** Called when a relay connects or disconnects and when its directory changes. */
   onChange(): void
 }
@@ -271,7 +273,9 @@ export class RelayManager {
     const audience = this.#init.feeds.wanted === null ? 0 : Math.min(MAX_FOLLOWERS, relay.feedStatus?.audience ?? 0)
     const spreadMs = audience * REDIAL_SPREAD_MS_PER_FOLLOWER
     try {
-      if (relay.hasFailedDial && (await isKnownToBeAway(relay.addresses[0]!))) throw new Error(relay.error ?? '')
+      const origin = this.#init.probesOtherOrigins === true && !relay.isDiscovered ? '*' : undefined
+      if (relay.hasFailedDial && (await isKnownToBeAway(relay.addresses[0]!, origin)))
+        throw new Error(relay.error ?? '')
       const connection = await this.#libp2p.dial(relay.addresses[0]!, {
         signal: AbortSignal.timeout(RELAY_DIAL_TIMEOUT_MS + spreadMs)
       })

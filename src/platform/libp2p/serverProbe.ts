@@ -42,6 +42,7 @@ async function askForRoom(url: URL, networkId: string, signal: AbortSignal): Pro
  * Asks whether the page's own server is back. After each failed WebSocket, Firefox delays the next
  * one further, by up to a minute, so a tab must not keep dialling a server that is away.
  * @param origin the page's origin. Its content security policy allows no requests to other hosts.
+ *   `*` allows any.
  * @returns false if the relay is worth dialling, which includes every case that cannot be told
  */
 export async function isKnownToBeAway(
@@ -49,7 +50,7 @@ export async function isKnownToBeAway(
   origin = (globalThis as { location?: { origin: string } }).location?.origin
 ): Promise<boolean> {
   const url = urlBeside(relay, 'healthz')
-  if (url === null || url.origin !== origin) return false
+  if (url === null || (origin !== '*' && url.origin !== origin)) return false
   try {
     const response = await fetch(url, {
       redirect: 'manual',

@@ -353,6 +353,12 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     return found.ok ? paymentPage(this.#core.network.networkId, to, from, found.value) : apiFailure(found)
   }
 
+  /** This agent's nonce in the latest proof of its record, and that of its next transaction. */
+  nonces(): { provedNonce: number; nextNonce: number } {
+    const provedNonce = this.#core.own?.record?.nonce ?? 0
+    return { provedNonce, nextNonce: Math.max(provedNonce, this.#core.account.journal.nextNonce) }
+  }
+
   transactions(): OwnTransaction[] {
     return this.#ownTransactions.all()
   }

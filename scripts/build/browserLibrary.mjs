@@ -1,0 +1,66 @@
+// @ts-check
+/**
+ * Builds the browser library as one ES module that contains its worker. A server offers it as
+ * `/quorumble.js`, and the package exports the same file as `quorumble/browser`.
+ */
+import { fileURLToPath } from 'node:url'
+import { build } from 'vite'
+
+const FILE_NAME = 'quorumble.js'
+
+/**
+ * libp2p includes this curve for peer ids, but nodes refuse every peer whose id is not Ed25519. Without
+ * it, libp2p rejects such a key as invalid.
+ * @type {import('vite').Plugin}
+ */
+const withoutSecp256k1 = {
+  name: 'without-secp256k1',
+  load: {
+    filter: { id: /@noble[\\/]curves[\\/]secp256k1\.js$/ },
+    handler: () => 'export const secp256k1 = null'
+  }
+}
+
+/**
+ * @param {string} source a path from the project's root
+ * @param {'es' | 'iife'} format
+ * @param {Record<string, string>} constants the strings that replace global names
+ * @param {import('vite').Plugin} plugin
+ */
+async function bundle(source, format, constants, plugin) {
+  const entry = fileURLToPath(new URL(`../../${source}`, import.meta.url))
+  const result = await build({
+    configFile: false,
+    publicDir: false,
+    logLevel: 'warn',
+    plugins: [plugin, withoutSecp256k1],
+    define: Object.fromEntries(Object.entries(constants).map(([name, text]) => [name, JSON.stringify(text)])),
+    build: {
+      write: false,
+      target: 'es2023',
+      lib: { entry, formats: [format], name: 'quorumble' },
+      rolldownOptions: { output: { minify: true }, checks: { bundlerTimings: false } }
+    }
+  })
+  const [output] = /** @type {import('vite').Rolldown.RolldownOutput[]} */ (result)
+  if (!output) throw new Error(`${source} produced no script.`)
+  return output.output[0].code
+}
+
+/**
+ * @param {string} version
+ * @param {import('vite').Plugin} collectLicences
+ * @returns {import('vite').Plugin}
+ */
+export function browserLibrary(version, collectLicences) {
+  return {
+    name: 'browser-library',
+    apply: 'build',
+    async buildStart() {
+      const worker = await bundle('workers/library.worker.ts', 'iife', { __APP_VERSION__: version }, collectLicences)
+      const code = await bundle('src/library/browser/browser.ts', 'es', { __LIBRARY_WORKER__: worker }, collectLicences)
+      const notice = `/*! Quorumble ${version}, MIT licence. The licences of the packages that it includes are in licences.txt. */`
+      this.emitFile({ type: 'asset', fileName: FILE_NAME, source: `${notice}\n${code}` })
+    }
+  }
+}

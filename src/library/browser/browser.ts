@@ -1,0 +1,85 @@
+/**
+ * The browser library (`import { startNode } from 'quorumble/browser'`), which runs a light node in a
+ * worker of any web page. Importing it has no effects, so that a server can render that page.
+ */
+import { errorOf } from '../failures'
+import { lightNodeHandle } from '../lightNodeHandle'
+import type { RunningLightNode } from '../runningLightNode'
+import { startWorker, workerObstacle } from './inlineWorker'
+import { readOptions } from './options'
+import type { LightNodeOptions } from './options'
+import { RemoteNode } from './remoteNode'
+
+export type { Result, TransactionIntent } from '../../bridge/api'
+export type {
+  AgentAccount,
+  AgentTrust,
+  Dispute,
+  DisputeList,
+  DropReason,
+  FinalTransaction,
+  OwnTransaction,
+  Payment,
+  TransactionStatus
+} from '../../bridge/lookups'
+export type { TransactionFields } from '../../bridge/transactionFields'
+export type { TransactionView } from '../../bridge/views/chain'
+export type { FinalHead } from '../../bridge/views/light'
+export type { ConnectionView, Status } from '../../bridge/views/status'
+export type { Update } from '../../bridge/views/update'
+export type { NodeWaitOptions, PaymentOptions } from '../runningNode'
+export type { LightNodeOptions, RunningLightNode }
+
+const IN_MEMORY =
+  'The browser does not let this site store data, so the node’s key and pending transactions are lost on reload. Allow site data for this address.'
+
+// oxlint-disable-next-line no-console -- the developer's console is the library's only output
+const warn = (text: string): void => console.warn(`Quorumble: ${text}`)
+// oxlint-disable-next-line no-console -- the developer's console is the library's only output
+const reportError = (text: string): void => console.error(`Quorumble: ${text}`)
+
+/**
+ * Starts a light node and joins the room. Every tab of a site is the same agent, whose key is stored in
+ * IndexedDB. Rejects with a `code` and a message that gives the cause and the remedy if no server
+ * responds, an option is unusable or the page's content security policy forbids the worker.
+ */
+export async function startNode(options: LightNodeOptions): Promise<RunningLightNode> {
+  const obstacle = workerObstacle()
+  if (obstacle !== null) throw errorOf(obstacle)
+  const checked = readOptions(options, location.href, warn)
+  if (!checked.ok) throw errorOf(checked)
+
+  const slotKey = `quorumble/library/${checked.value.data}`
+  const remote = new RemoteNode(
+    { ...checked.value, slotName: withSessionStorage(storage => storage.getItem(slotKey)) },
+    {
+      startWorker,
+      onStarted: ({ slotName }) =>
+        slotName === null ? warn(IN_MEMORY) : void withSessionStorage(storage => storage.setItem(slotKey, slotName)),
+      onFailure: ({ message }) => {
+        reportError(message)
+        void node.stop()
+      }
+    }
+  )
+  // In the back/forward cache, WebKit would freeze the worker in the middle of a database transaction.
+  const listening = new AbortController()
+  addEventListener('pagehide', () => remote.suspend(), { signal: listening.signal })
+  addEventListener('pageshow', () => remote.resume(), { signal: listening.signal })
+  const stop = (): Promise<void> => remote.stop().finally(() => listening.abort())
+  const node = lightNodeHandle(remote.source, { reportError, stop })
+
+  const started = await remote.start()
+  if (started.ok) return node
+  await stop()
+  throw errorOf(started)
+}
+
+/** Returns null if the browser blocks storage for this site. */
+function withSessionStorage<T>(use: (storage: Storage) => T): T | null {
+  try {
+    return use(sessionStorage)
+  } catch {
+    return null
+  }
+}

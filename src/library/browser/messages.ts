@@ -1,0 +1,51 @@
+/** What the browser library's page and its worker say to each other. Every exchange is a call and its reply. */
+import type { Result } from '../../bridge/api'
+import type { OwnTransaction } from '../../bridge/lookups'
+import type { Status } from '../../bridge/views/status'
+import type { Update } from '../../bridge/views/update'
+import type { PinnedRoom } from '../discovery/pinnedRoom'
+import type { JoinOptions } from '../joinOptions'
+import type { LightNodeCalls } from '../nodeSource'
+
+/** The options of `startNode`, with their defaults. */
+export interface WorkerOptions extends JoinOptions {
+  name: string | null
+  data: string
+  key: string | null
+  /** The database that this tab used before a reload, which holds its pending transactions. */
+  slotName: string | null
+}
+
+/** What a later worker needs to continue as the same node, even while no server responds. */
+export interface Session {
+  room: PinnedRoom
+  identity: { secretKey: Uint8Array; name: string }
+  /** Null if the browser blocks storage, so that the node runs in memory. */
+  slotName: string | null
+}
+
+export interface WorkerCalls extends LightNodeCalls {
+  start(options: WorkerOptions, earlier: Session | null): Promise<Result<Session>>
+  /** Waits for a subscriber's next update. The first call with an id subscribes. */
+  nextUpdate(subscriber: number): Promise<Result<Update>>
+  unsubscribe(subscriber: number): Promise<Result<null>>
+  stop(): Promise<Result<null>>
+}
+
+export interface Call {
+  id: number
+  method: keyof WorkerCalls
+  args: unknown[]
+}
+
+/** Lets the page answer the synchronous calls with data that is as new as the reply. */
+export interface Snapshot {
+  status: Status
+  transactions: OwnTransaction[]
+}
+
+export type WorkerMessage =
+  /** `snapshot` leaves out what has not changed. */
+  | { type: 'reply'; id: number; result: Result<unknown>; snapshot: Partial<Snapshot> }
+  /** The browser has given this worker's database to another tab, as WebKit may while a page is suspended. */
+  | { type: 'slot-lost' }

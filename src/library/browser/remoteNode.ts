@@ -1,0 +1,189 @@
+/**
+ * Stands in the page for the light node in a worker. The worker can be replaced at any time, and the
+ * calls and subscriptions then continue with the next one.
+ */
+import type { Failure, Result } from '../../bridge/api'
+import type { Update } from '../../bridge/views/update'
+import { STOPPED } from '../failures'
+import { LIGHT_NODE_CALLS } from '../nodeSource'
+import type { LightNodeCalls, LightNodeSource } from '../nodeSource'
+import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from './messages'
+
+/** The id of each worker's first call. */
+const START_ID = 0
+
+const INTERRUPTED: Failure = {
+  ok: false,
+  code: 'interrupted',
+  message:
+    'The page was suspended before the node had confirmed this transaction. Look for it in transactions() before you send it again.'
+}
+
+export interface WorkerHandle {
+  post(call: Call): void
+  terminate(): void
+}
+
+export interface WorkerListener {
+  onMessage(message: WorkerMessage): void
+  onFailure(failure: Failure): void
+}
+
+export interface RemoteNodeHost {
+  startWorker(listener: WorkerListener): WorkerHandle
+  onStarted(session: Session): void
+  /** Called if the node fails after its first start. It has then stopped. */
+  onFailure(failure: Failure): void
+}
+
+interface PendingCall {
+  call: Call
+  resolve(result: Result<unknown>): void
+  isSent: boolean
+}
+
+export class RemoteNode {
+  readonly #pending = new Map<number, PendingCall>()
+  readonly #subscribers = new Set<number>()
+  #nextId = 1
+  #worker: WorkerHandle | null = null
+  /** Whether the current worker's node has started. Until then, calls wait in the page. */
+  #isReady = false
+  #hasEnded = false
+  #session: Session | null = null
+  #snapshot = {} as Snapshot
+
+  /** It is usable once `start` has succeeded. */
+  readonly source: LightNodeSource = {
+    ...(Object.fromEntries(
+      LIGHT_NODE_CALLS.map(method => [method, (...args: unknown[]) => this.#call(method, args)])
+    ) as unknown as LightNodeCalls),
+    status: () => this.#snapshot.status,
+    transactions: () => [...this.#snapshot.transactions],
+    subscribe: listener => {
+      const id = this.#nextId++
+      this.#subscribers.add(id)
+      void this.#deliverUpdates(id, listener)
+      return id
+    },
+    unsubscribe: id => {
+      this.#subscribers.delete(id)
+      void this.#call('unsubscribe', [id])
+    }
+  }
+
+  constructor(
+    private readonly options: WorkerOptions,
+    private readonly host: RemoteNodeHost
+  ) {}
+
+  async start(): Promise<Result<unknown>> {
+    const started = this.#call('start', [])
+    this.resume()
+    const result = await started
+    // This subscriber keeps the snapshot current.
+    if (result.ok) this.source.subscribe(() => undefined)
+    return result
+  }
+
+  /** Ends the worker at once. Calls wait until `resume`. */
+  suspend(): void {
+    this.#worker?.terminate()
+    this.#worker = null
+    this.#isReady = false
+    for (const [id, pending] of this.#pending) {
+      // Repeating it could pay twice. Every other call only reads.
+      if (pending.isSent && pending.call.method === 'submit') this.#settle(id, INTERRUPTED)
+      else if (pending.call.method === 'stop') this.#settle(id, STOPPED)
+      pending.isSent = false
+    }
+  }
+
+  /** Starts a worker, unless there is one or the node has stopped. */
+  resume(): void {
+    if (this.#worker !== null || this.#hasEnded) return
+    const worker: WorkerHandle = (this.#worker = this.host.startWorker({
+      onMessage: message => this.#worker === worker && this.#receive(message),
+      onFailure: failure => this.#worker === worker && this.#fail(failure)
+    }))
+    const slotName = this.#session?.slotName ?? this.options.slotName
+    this.#post({ id: START_ID, method: 'start', args: [{ ...this.options, slotName }, this.#session] })
+  }
+
+  async stop(): Promise<void> {
+    if (this.#isReady) await this.#call('stop', [])
+    this.#end(STOPPED)
+  }
+
+  #call(method: keyof WorkerCalls, args: unknown[]): Promise<Result<unknown>> {
+    if (this.#hasEnded) return Promise.resolve(STOPPED)
+    return new Promise(resolve => {
+      const call = { id: method === 'start' ? START_ID : this.#nextId++, method, args }
+      const pending = { call, resolve, isSent: false }
+      this.#pending.set(call.id, pending)
+      if (this.#isReady) this.#send(pending)
+    })
+  }
+
+  #send(pending: PendingCall): void {
+    pending.isSent = true
+    this.#post(pending.call)
+  }
+
+  #post({ id, method, args }: Call): void {
+    try {
+      this.#worker!.post({ id, method, args: args.map(withoutProxies) })
+    } catch {
+      this.#settle(id, { ok: false, code: 'bad-argument', message: `The arguments of ${method}() must be plain data.` })
+    }
+  }
+
+  #settle(id: number, result: Result<unknown>): void {
+    this.#pending.get(id)?.resolve(result)
+    this.#pending.delete(id)
+  }
+
+  #receive(message: WorkerMessage): void {
+    if (message.type === 'slot-lost') {
+      this.suspend()
+      return this.resume()
+    }
+    const { id, result, snapshot } = message
+    this.#snapshot = { ...this.#snapshot, ...snapshot }
+    if (id !== START_ID) return this.#settle(id, result)
+    if (!result.ok) return this.#fail(result)
+    this.#session = result.value as Session
+    this.#isReady = true
+    this.host.onStarted(this.#session)
+    this.#settle(id, result)
+    for (const pending of this.#pending.values()) this.#send(pending)
+  }
+
+  #fail(failure: Failure): void {
+    this.#end(failure)
+    if (this.#session !== null) this.host.onFailure(failure)
+  }
+
+  #end(failure: Failure): void {
+    this.#hasEnded = true
+    this.suspend()
+    for (const id of this.#pending.keys()) this.#settle(id, failure)
+  }
+
+  /** Asks for each update only when the listener has handled the last, so the node merges them for a slow one. */
+  async #deliverUpdates(id: number, listener: (update: Update) => void | Promise<void>): Promise<void> {
+    while (this.#subscribers.has(id)) {
+      const update = await this.#call('nextUpdate', [id])
+      if (!update.ok) return
+      if (this.#subscribers.has(id)) await listener(update.value as Update)
+    }
+  }
+}
+
+/** Copies an argument, because the reactive objects of Vue and Svelte cannot be sent to a worker. */
+function withoutProxies(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutProxies)
+  if (Object.prototype.toString.call(value) !== '[object Object]') return value
+  const fields = Object.entries(value as object).filter(([, field]) => typeof field !== 'function')
+  return Object.fromEntries(fields.map(([name, field]) => [name, withoutProxies(field)]))
+}

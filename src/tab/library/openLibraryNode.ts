@@ -1,0 +1,133 @@
+/**
+ * Assembles the browser library's light node. All tabs of a site share one key. Each has its own
+ * database and peer id, so that no tab waits for another, which a phone may have frozen.
+ */
+import '../../platform/withResolvers'
+import type { Session, WorkerOptions } from '../../library/browser/messages'
+import { JoinError, parseServerAddress } from '../../library/discovery/fetchRoom'
+import { findPinnedRoom } from '../../library/discovery/pinnedRoom'
+import type { PinnedRoom } from '../../library/discovery/pinnedRoom'
+import type { Identity, NodeStore } from '../../node/ports'
+import { createNodeVerifier } from '../../node/runtime/driver/signatureVerifier'
+import { LightRuntime } from '../../node/runtime/light/lightRuntime'
+import { startingCheckpoint } from '../../node/runtime/light/startingCheckpoint'
+import { readKeyFile } from '../../node/storage/keyFile'
+import { NO_OWNER_RECORD } from '../../node/storage/store/backendStore'
+import { loadChain } from '../../node/storage/storedChain'
+import { agentIdText } from '../../node/storage/watermarkFileName'
+import { isDenied } from '../../platform/browser/idbErrors'
+import { openIdbStore } from '../../platform/browser/idbStore'
+import { takeSlot } from '../../platform/browser/identitySlots'
+import type { HeldSlot, SlotRequest } from '../../platform/browser/identitySlots'
+import { updateLibrarySetting } from '../../platform/browser/originDb'
+import { createWebCryptoFastVerifier } from '../../platform/crypto/webCryptoFast'
+import { createFollowerNetwork } from '../../platform/libp2p/followerNetwork'
+import { createServerProbe } from '../../platform/libp2p/serverProbe'
+import { MemoryStore } from '../../platform/memoryStore'
+import { systemClock } from '../../platform/systemClock'
+import { createIdentity } from '../identity'
+import { StartFailure } from '../startFailure'
+import type { LibraryNode } from './libraryService'
+import { TabTurns } from './tabTurns'
+
+declare const __APP_VERSION__: string
+
+/** A light node never votes, so it needs no record of its votes outside the database. */
+const NO_EXTERNAL_FILES = { openWatermark: null, ownerRecord: NO_OWNER_RECORD }
+
+/** @throws StartFailure or StoreError */
+export async function openLibraryNode(
+  options: WorkerOptions,
+  earlier: Session | null,
+  onLost: () => void
+): Promise<LibraryNode> {
+  const offered = options.key === null ? createIdentity(options.name) : identityInKeyFile(options.key)
+  const room = earlier?.room ?? (await findRoom(options))
+  const { networkId, genesis, relays } = room
+  const storedIdentity = () =>
+    unlessDenied(updateLibrarySetting<Identity>(`key/${networkId}/${options.data}`, stored => stored ?? offered))
+  const identity = earlier?.identity ?? (options.key === null ? await storedIdentity() : null) ?? offered
+  const slotRequest = { agentId: agentIdText(identity), own: options.slotName, onLost }
+  const { store, slot } = (await unlessDenied(openSlot(networkId, slotRequest))) ?? {
+    store: new MemoryStore(),
+    slot: null
+  }
+  try {
+    // A damaged chain is fetched again, which needs nothing of the user.
+    const chain = await loadChain(store, () => undefined)
+    const checkpoint = room.checkpoint && (await startingCheckpoint(store, networkId, room.checkpoint))
+    if (checkpoint?.ok === false) throw new StartFailure(checkpoint.code, checkpoint.message)
+    const secretKey = crypto.getRandomValues(new Uint8Array(32))
+    const node = await LightRuntime.open(
+      {
+        store,
+        network: await createFollowerNetwork({ secretKey, networkId, relays }),
+        identity,
+        genesis,
+        serverProbe: createServerProbe(relays, networkId),
+        checkpoint: checkpoint?.value,
+        clock: systemClock,
+        ...createNodeVerifier(await createWebCryptoFastVerifier(crypto.subtle), null),
+        version: __APP_VERSION__
+      },
+      chain
+    )
+    if (slot !== null) submitInTurn(node, slot.name)
+    const stop = (): Promise<void> => node.stop().then(() => slot?.release())
+    return { node, session: { room, identity, slotName: slot?.name ?? null }, stop }
+  } catch (error) {
+    await store.close()
+    await slot?.release()
+    throw error
+  }
+}
+
+/** A browser does not say why it has refused a request, so the message lists the rules that may apply. */
+async function findRoom(options: WorkerOptions): Promise<PinnedRoom> {
+  try {
+    return await findPinnedRoom(options, __APP_VERSION__)
+  } catch (error) {
+    if (!(error instanceof JoinError)) throw error
+    if (error.code !== 'server-unreachable') throw new StartFailure(error.code, error.message)
+    const isMixed =
+      origin.startsWith('https:') && [options.join].flat().some(link => parseServerAddress(link).protocol === 'http:')
+    const rule = isMixed
+      ? 'A page on https can join only a server on https.'
+      : 'If this page has a content security policy, its connect-src must allow the server and its WebSocket.'
+    throw new StartFailure(error.code, `${error.message} ${rule}`)
+  }
+}
+
+function submitInTurn(node: LightRuntime, slotName: string): void {
+  const turns = new TabTurns({
+    slotName,
+    updateTurn: change => updateLibrarySetting(`turn/${node.networkId}/${node.agentId}`, change),
+    progress: () => ({ height: node.status().finalHeight, ...node.nonces() })
+  })
+  const submit = node.submit.bind(node)
+  node.submit = intent => turns.inTurn(() => submit(intent))
+}
+
+function identityInKeyFile(text: string): Identity {
+  const file = readKeyFile(text)
+  if (!file.ok) throw new StartFailure(file.code, file.detail)
+  return file.value.identity
+}
+
+async function openSlot(networkId: string, request: SlotRequest): Promise<{ store: NodeStore; slot: HeldSlot }> {
+  const slot = await takeSlot(networkId, request)
+  try {
+    return { store: await openIdbStore(networkId, slot.slot, NO_EXTERNAL_FILES, request.agentId), slot }
+  } catch (error) {
+    await slot.release()
+    throw error
+  }
+}
+
+/**
+ * Resolves to null if the browser blocks storage for this site. Any other failure is thrown, because a
+ * stored key may exist and a new one must not take its place.
+ */
+function unlessDenied<T>(work: Promise<T>): Promise<T | null> {
+  return work.catch((error: unknown) => (isDenied(error) ? null : Promise.reject(error as Error)))
+}
