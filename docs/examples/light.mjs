@@ -11,7 +11,6 @@ const node = await startNode({ join: process.argv[2], role: 'light' })
 try {
   const { room, finalHeight, finalHash } = valueOf(await node.waitUntilCurrent())
   console.log(`Verified block ${finalHeight}: ${finalHash}`)
-  await node.until(({ registration }) => registration.registeredAt !== null)
   const { id } = valueOf(await node.submit({ kind: 'transfer', to: room.authority.publicKey, amount: '1500' }))
   const { status } = valueOf(await node.waitForTransaction(id))
   const { balance } = valueOf(await node.account())

@@ -52,13 +52,10 @@ it('reports a replaced room, and ends the calls that would wait for ever', TESTN
   const nodes = await startBoth(proxy.url)
   const countPrinted = await runAgents(proxy.url)
   for (const node of nodes) expect(await node.waitUntilCurrent(WAIT)).toMatchObject({ ok: true })
-  const streams = nodes.map(node =>
-    node
-      .payments()
-      [Symbol.asyncIterator]()
-      .next()
-      .catch((error: unknown) => error)
-  )
+  const streams = nodes.map(async node => {
+    const payments = node.payments()[Symbol.asyncIterator]()
+    return payments.next().catch((error: unknown) => error)
+  })
   proxy.target = next.port
   proxy.dropConnections()
   const replaced = { code: 'room-replaced', message: expect.stringContaining('join the new room') }

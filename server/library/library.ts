@@ -16,6 +16,7 @@ import type {
   Payment,
   TransactionStatus
 } from '../../src/bridge/lookups'
+import type { Submission } from '../../src/bridge/intents'
 import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
 import type { TransactionFields } from '../../src/bridge/transactionFields'
 import type { BlockDetail, TransactionView } from '../../src/bridge/views/chain'
@@ -63,6 +64,7 @@ export type {
   SpaceCommand,
   SpaceCommand as SpaceWish,
   Status,
+  Submission,
   TransactionFields,
   TransactionIntent,
   OwnTransaction,
@@ -164,7 +166,8 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
   const { printError } = await import('../../src/platform/server/output')
   const dataDirectory = data == null ? null : expandHome(data)
   const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key, networkId, checkpoint })
-  return lightNodeHandle(node, { stop, reportError: printError, inspectIntent: warnOfUnknownFields })
+  const lacksJournal = key !== undefined && dataDirectory === null
+  return lightNodeHandle(node, { stop, lacksJournal, reportError: printError, inspectIntent: warnOfUnknownFields })
 }
 
 async function startFullNode(options: NodeOptions): Promise<RunningNode> {

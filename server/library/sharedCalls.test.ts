@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
-import { signTransaction, startNode } from './library'
+import { newKey, signTransaction, startNode } from './library'
 import type { NodeOptions, Payment, Result, RunningNode, Testnet } from './library'
 
 function valueOf<T>(result: Result<T>): T {
@@ -21,6 +21,21 @@ async function take(payments: AsyncIterable<Payment>, count: number): Promise<Pa
   return taken
 }
 
+it('pays once for each run of a program that has a key and no data folder', TESTNET_TEST, async () => {
+  const net = await testnet({ nodes: 1, blockIntervalMs: 1000 })
+  const to = net.accounts[0].publicKey
+  const key = valueOf(await newKey({ name: 'Kiosk', networkId: net.networkId }))
+  const ids = new Set<string>()
+  for (let run = 0; run < 3; run++) {
+    const node = await startNode({ join: net.url, role: 'light', key })
+    onTestFinished(() => node.stop())
+    ids.add(valueOf(await node.submit({ kind: 'transfer', to, amount: '1' })).id)
+    await node.stop()
+  }
+  expect(ids.size).toBe(3)
+  await expect.poll(() => net.balance(to), TESTNET_TEST).toBe('1003')
+})
+
 describe.each(['light', 'full'])('a %s node', role => {
   async function start(net: Testnet, data?: string): Promise<RunningNode> {
     const node = await startNode({ join: net.url, role, data } as NodeOptions)
@@ -31,12 +46,12 @@ describe.each(['light', 'full'])('a %s node', role => {
   it('waits for its transfer, and after a restart reports what it was paid meanwhile', TESTNET_TEST, async () => {
     const data = await mkdtemp(join(tmpdir(), 'quorumble-wallet-'))
     onTestFinished(() => rm(data, { recursive: true, force: true }))
-    const net = await testnet({ nodes: 1 })
+    const net = await testnet({ nodes: 1, blockIntervalMs: 200 })
     const [ada, ben] = net.accounts
     const first = await start(net, data)
     const { publicKey: to } = valueOf(await first.waitUntilCurrent())
     const live = first.payments()
-    await expect.poll(async () => (await first.account()).ok, TESTNET_TEST).toBe(true)
+    expect(await first.account()).toMatchObject({ value: { publicKey: to } })
     const { id, height, blockHash, index } = await net.transfer({ from: ada, to, amount: 7 })
     const [seen] = await take(live, 1)
     expect(seen).toMatchObject({ id, kind: 'transfer', from: ada.publicKey, to, amount: '7', height, blockHash, index })

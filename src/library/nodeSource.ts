@@ -11,6 +11,7 @@ import type {
   PaymentPage,
   TransactionStatus
 } from '../bridge/lookups'
+import type { Submission } from '../bridge/intents'
 import type { FinalHead } from '../bridge/views/light'
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'
@@ -31,7 +32,7 @@ export interface NodeCalls {
   disputes(): Promise<Result<DisputeList>>
   /** Lists the payments to a public key in a run of final blocks, which starts at the height. */
   paymentsFrom(to: string, height: number): Promise<Result<PaymentPage>>
-  submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
+  submit(intent: TransactionIntent): Promise<Result<Submission>>
   transaction(id: string): Promise<Result<TransactionStatus>>
 }
 
@@ -61,4 +62,6 @@ export interface HandleHost {
   reportError: (text: string) => void
   /** Is shown each transaction before it is submitted, and may warn of unknown fields. */
   inspectIntent?(intent: TransactionIntent): void
+  /** Set if the node was given a key, and stores no journal of the transactions that it signs. */
+  lacksJournal?: boolean
 }

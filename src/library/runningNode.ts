@@ -10,6 +10,7 @@ import type {
   Payment,
   TransactionStatus
 } from '../bridge/lookups'
+import type { Submission } from '../bridge/intents'
 import type { SpaceView, SpaceCommand } from '../bridge/space'
 import type { BlockDetail } from '../bridge/views/chain'
 import type { Status } from '../bridge/views/status'
@@ -69,8 +70,12 @@ export interface SharedNode {
   trust(publicKey?: string): Promise<Result<AgentTrust>>
   /** Lists the open and the latest decided disputes. */
   disputes(): Promise<Result<DisputeList>>
-  /** Signs and sends a transaction. Success does not mean that it is final. Amounts are in thousandths. */
-  submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
+  /**
+   * Signs and sends a transaction. Success does not mean that it is final. Amounts are in thousandths. A
+   * new node first waits up to 15 s for its registration. A node with a `key` but no `data` waits until it
+   * has seen three final blocks, in case an earlier run has a transaction pending, or fails with `nonce-unknown`.
+   */
+  submit(intent: TransactionIntent): Promise<Result<Submission>>
   /**
    * Waits until a transaction is final, by default without a timeout. It fails with `dropped` only if the
    * transaction can never execute. After any other failure it may still do so.

@@ -12,11 +12,17 @@ const OFFLINE = { isCurrent: false, connection: { state: 'server-silent', messag
 const success = <T>(value: T) => ({ ok: true, value }) as const
 const failure = (code: string) => ({ ok: false, code, message: code }) as const
 
-function fakeNode(calls: Partial<Record<keyof NodeCalls, (...args: never[]) => Promise<unknown>>>, role = 'full') {
+function fakeNode(
+  calls: Partial<Record<keyof NodeCalls, (...args: never[]) => Promise<unknown>>>,
+  role = 'full',
+  host = {}
+) {
   const status = {
     role,
     publicKey: KEY,
     finalHeight: 5,
+    room: { blockIntervalMs: 1000 },
+    registration: { registeredAt: 1 },
     isCurrent: true,
     connection: CONNECTED,
     divergence: null,
@@ -40,7 +46,7 @@ function fakeNode(calls: Partial<Record<keyof NodeCalls, (...args: never[]) => P
     for (const listener of [...subscribers.values()]) listener({} as Update)
     await vi.advanceTimersByTimeAsync(1)
   }
-  return { node: sharedMethods(() => source, listeners, {}).methods, change, subscribers, listeners }
+  return { node: sharedMethods(() => source, listeners, host).methods, change, subscribers, listeners }
 }
 
 beforeEach(() => void vi.useFakeTimers())
@@ -112,6 +118,32 @@ describe('reads', () => {
     const results = await Promise.all(Array.from({ length: 100 }, () => node.account()))
     expect(results).toEqual(Array.from({ length: 100 }, () => failure('no-peer')))
     expect(account).toHaveBeenCalledTimes(8)
+  })
+})
+
+describe('submissions', () => {
+  const transfer = (amount: string) => ({ kind: 'transfer', to: KEY, amount }) as const
+
+  it('wait for a new node’s registration, and keep their order', async () => {
+    const submit = vi.fn(async (_intent: unknown) => success({ id: '' }))
+    const { node, change } = fakeNode({ submit })
+    await change({ registration: { registeredAt: null } } as Status)
+    const sent = ['1', '2'].map(amount => node.submit(transfer(amount)))
+    await change()
+    expect(submit).not.toHaveBeenCalled()
+    await change({ registration: { registeredAt: 5 } } as Status)
+    await Promise.all(sent)
+    expect(submit.mock.calls).toEqual([[transfer('1')], [transfer('2')]])
+  })
+
+  it('of a node without a journal fail in a paused room, and succeed three blocks later', async () => {
+    const calls = { submit: async () => success({ id: '' }), account: async () => success({ height: 8 }) }
+    const { node, change } = fakeNode(calls, 'light', { lacksJournal: true })
+    const early = node.submit(transfer('1'))
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(await early).toMatchObject({ code: 'nonce-unknown' })
+    await change({ finalHeight: 8 })
+    expect(await node.submit(transfer('1'))).toMatchObject({ ok: true })
   })
 })
 

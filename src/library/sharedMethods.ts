@@ -1,14 +1,25 @@
 /** The part of the public interface that full and light nodes share. */
-import type { Result } from '../bridge/api'
+import type { Failure, Result } from '../bridge/api'
+import type { Status } from '../bridge/views/status'
+import { outlastEarlierRun } from './earlierRun'
 import type { NodeListeners } from './nodeListeners'
 import type { HandleHost, NodeCalls, NodeFeed } from './nodeSource'
 import { paymentStream } from './paymentStream'
 import { ReadQueue } from './readQueue'
 import type { SharedNode } from './runningNode'
-import { lastingFailure, waitForTransaction, waitUntilCurrent } from './waits'
+import { lastingFailure, waitFor, waitForTransaction, waitUntilCurrent } from './waits'
 
 /** How long a read of the state waits for a full node to catch up. A light node waits as long for a peer. */
 const CATCH_UP_TIMEOUT_MS = 15_000
+
+/** How long a call on behalf of a new node waits for its registration, which takes a block or two. */
+const REGISTRATION_TIMEOUT_MS = 15_000
+
+const isRegistered = ({ registration: { registeredAt }, finalHeight }: Status): boolean =>
+  registeredAt !== null && registeredAt <= finalHeight
+
+const replacedRoom = (status: Status): Failure | null =>
+  status.connection?.state === 'room-replaced' ? lastingFailure(status) : null
 
 type Read<Run> = <T>(call: (run: Run) => Promise<Result<T>>) => Promise<Result<T>>
 
@@ -19,7 +30,7 @@ type Read<Run> = <T>(call: (run: Run) => Promise<Result<T>>) => Promise<Result<T
 export function sharedMethods<Run extends NodeFeed & NodeCalls>(
   current: () => Run,
   listeners: NodeListeners<Run>,
-  host: Pick<HandleHost, 'inspectIntent'>
+  host: Pick<HandleHost, 'inspectIntent' | 'lacksJournal'>
 ): { methods: Omit<SharedNode, 'stop'>; read: Read<Run>; readState: Read<Run> } {
   const queue = new ReadQueue()
   const ownKey = (): string => current().status().publicKey
@@ -33,12 +44,29 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     // A testnet's validator has no server, and a test that partitions it wants to see what it holds.
     if (status.isCurrent || status.connection === null) return read(call)
     // A light node gets each value from a peer, so it has no old one to give.
-    if (status.role === 'light')
-      return (status.connection.state === 'room-replaced' && lastingFailure(status)) || read(call)
+    if (status.role === 'light') return replacedRoom(status) ?? read(call)
     const ready = await waitUntilCurrent(listeners, { timeoutMs: CATCH_UP_TIMEOUT_MS })
     if (ready.ok) return read(call)
     return ready.code === 'timeout' ? { ...ready, code: 'not-current' } : ready
   }
+  const registration = () =>
+    waitFor(listeners, status => (isRegistered(status) ? { ok: true, value: null } : null), {
+      timeoutMs: REGISTRATION_TIMEOUT_MS
+    })
+  const readAgent = async <T>(key: string, call: (run: Run) => Promise<Result<T>>): Promise<Result<T>> => {
+    const found = await readState(call)
+    const isEarly = !found.ok && found.code === 'unknown-agent' && key === ownKey()
+    return isEarly && (await registration()).ok ? readState(call) : found
+  }
+  const earlierRun = host.lacksJournal === true ? outlastEarlierRun(listeners) : null
+  const prepare = async (): Promise<Failure | null> => {
+    const failure = (await earlierRun?.()) ?? null
+    // If the registration is late, the node's own refusal says so.
+    if (failure === null && current().status().registration.registeredAt === null) await registration()
+    return failure
+  }
+  /** Submissions share one wait, so that they keep their order. */
+  let preparing: Promise<Failure | null> | null = null
   const methods: Omit<SharedNode, 'stop'> = {
     status: () => current().status(),
     subscribe: listener => whileRunning().subscribe(listener),
@@ -49,13 +77,19 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     payments: options => paymentStream(whileRunning(), { ...options, to: options?.to ?? ownKey() }),
     transaction: id => read(run => run.transaction(id)),
     transactions: () => current().transactions(),
-    account: async (key = ownKey()) => readState(run => run.account(key)),
-    trust: async (key = ownKey()) => readState(run => run.trust(key)),
+    account: async (key = ownKey()) => readAgent(key, run => run.account(key)),
+    trust: async (key = ownKey()) => readAgent(key, run => run.trust(key)),
     disputes: () => readState(run => run.disputes()),
     submit: async intent => {
       host.inspectIntent?.(intent)
       const status = current().status()
-      return (status.connection?.state === 'room-replaced' && lastingFailure(status)) || current().submit(intent)
+      const isEarly = status.connection !== null && status.registration.registeredAt === null
+      const mustWait =
+        (isEarly || earlierRun !== null || preparing !== null) &&
+        (intent as { kind?: unknown } | undefined)?.kind !== 'register'
+      const failure =
+        replacedRoom(status) ?? (mustWait ? await (preparing ??= prepare().finally(() => (preparing = null))) : null)
+      return failure ?? current().submit(intent)
     }
   }
   return { methods, read, readState }

@@ -22,6 +22,7 @@ export type {
   Payment,
   TransactionStatus
 } from '../../bridge/lookups'
+export type { Submission } from '../../bridge/intents'
 export type { TransactionFields } from '../../bridge/transactionFields'
 export type { TransactionView } from '../../bridge/views/chain'
 export type { FinalHead } from '../../bridge/views/light'

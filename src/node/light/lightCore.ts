@@ -246,7 +246,12 @@ export class LightCore {
         return context.effect({ type: 'submitted', id: input.id, result: this.account.submit(input.intent, now) })
       case 'lookUp': {
         const subject = parseSubject(input.subject)
-        const done: LookupCallback = result => context.effect({ type: 'lookedUp', id: input.id, result })
+        const isOwn = subject.ok && subject.value.kind === 'agent' && equalBytes(subject.value.key, this.publicKey)
+        const done: LookupCallback = result => {
+          // The next transaction must not be signed from an older record than the user has seen.
+          if (isOwn && result.ok) this.account.note(result.value.value as AgentRecord, result.value.height)
+          context.effect({ type: 'lookedUp', id: input.id, result })
+        }
         return subject.ok ? this.#lookups.start({ subject: subject.value, done }, now) : done(subject)
       }
       case 'readBlocks':

@@ -17,7 +17,9 @@ function watched() {
       peers: () => world.peers,
       finalHeight: () => world.height,
       relays: () => [world.relay],
-      onChange: ({ state }, isNews) => void (isNews && world.news.push(state))
+      onChange: ({ state }, isNews) => {
+        if (isNews) world.news.push(state)
+      }
     },
     { ask: async () => world.answer, stop: () => undefined }
   )
