@@ -75,7 +75,7 @@ it('reports blocked WebSockets, and connects once they pass', TESTNET_TEST, asyn
   const nodes = await startBoth(proxy.url)
   const countPrinted = await runAgents(proxy.url)
   for (const node of nodes) {
-    await reach(node, 'websocket-blocked')
+    expect((await reach(node, 'websocket-blocked')).reason).not.toContain('Invite someone')
     const waited = await node.waitUntilCurrent({ timeoutMs: 0 })
     expect(waited).toMatchObject({ code: 'timeout', message: expect.stringContaining('WebSocket') })
   }

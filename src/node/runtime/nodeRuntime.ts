@@ -369,9 +369,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       this.timers.now()
     )
     const { divergence, conflictingPeers } = this.#divergenceMonitor
-    const contact = { isCurrent: this.#isCurrent(), connection: this.connection.view() }
+    const isCurrent = this.#isCurrent()
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered
-    return { ...status, ...contact, divergence, parted: divergence, conflictingPeers }
+    return this.withConnection({ ...status, isCurrent, divergence, parted: divergence, conflictingPeers })
   }
 
   /** A node that has caught up stays current while its peers finalise each block a moment sooner. */

@@ -23,7 +23,7 @@ export type Tamper = (peer: number, name: RequestName, bytes: Uint8Array) => Uin
 export class TestLightNode {
   readonly core: LightCore
   readonly events: LightEvent[] = []
-  readonly done: Extract<LightEffect, { type: 'submitted' | 'lookedUp' | 'blockChecked' }>[] = []
+  readonly done: Extract<LightEffect, { type: 'submitted' | 'lookedUp' | 'blockChecked' | 'blocksRead' }>[] = []
   readonly penalised: string[] = []
   storedSteps: Extract<LightEffect, { type: 'keep' }>['steps'] = []
   storedJournal: string | undefined
@@ -82,7 +82,12 @@ export class TestLightNode {
 
   #perform(effect: LightEffect): void {
     if (effect.type === 'event') this.events.push(effect.event)
-    else if (effect.type === 'submitted' || effect.type === 'lookedUp' || effect.type === 'blockChecked')
+    else if (
+      effect.type === 'submitted' ||
+      effect.type === 'lookedUp' ||
+      effect.type === 'blockChecked' ||
+      effect.type === 'blocksRead'
+    )
       this.done.push(effect)
     else if (effect.type === 'penalise') this.penalised.push(effect.peer)
     else if (effect.type === 'keep') this.storedSteps = effect.steps

@@ -367,6 +367,13 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     return { peerId: network.peerId, name: identity.name, version, peers: this.links.transports() }
   }
 
+  /** Adds the state of the connection, which explains a lack of peers better than the core can. */
+  protected withConnection(status: Status): Status {
+    const connection = this.connection.view()
+    const isExplained = status.reasonCode === 'alone' && connection !== null && !this.connection.isConnected
+    return { ...status, connection, reason: isExplained ? connection.message : status.reason }
+  }
+
   protected info(own: Pick<NodeInfoView, 'validation' | 'light'>): NodeInfoView {
     const { missing = [], network, signatures } = this.options
     const { verdicts } = this.inbound

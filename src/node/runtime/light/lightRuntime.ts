@@ -282,7 +282,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   status(): Status {
     const environment = { ...this.environment, role: 'light' } as const
     const status = lightStatus(this.#core, environment, this.timers.now(), this.#rulesVersion.value)
-    return { ...status, isCurrent: this.#isConfirmed() && status.isCurrent, connection: this.connection.view() }
+    return this.withConnection({ ...status, isCurrent: this.#isConfirmed() && status.isCurrent })
   }
 
   /** Whether a peer has shown its newest state since the node was last without contact. */
