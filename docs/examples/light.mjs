@@ -2,19 +2,18 @@
 // Usage: node light.mjs http://127.0.0.1:8080
 import { startNode } from 'quorumble'
 
-function valueOf(result) {
-  if (!result.ok) throw new Error(result.message)
-  return result.value
-}
-
 const node = await startNode({ join: process.argv[2], role: 'light' })
-try {
-  const { room, finalHeight, finalHash } = valueOf(await node.waitUntilCurrent())
-  console.log(`Verified block ${finalHeight}: ${finalHash}`)
-  const { id } = valueOf(await node.submit({ kind: 'transfer', to: room.authority.publicKey, amount: '1500' }))
-  const { status } = valueOf(await node.waitForTransaction(id))
-  const { balance } = valueOf(await node.account())
-  console.log(`The transfer is ${status}. The proved balance is ${balance} thousandths.`)
-} finally {
-  await node.stop()
-}
+const current = await node.waitUntilCurrent()
+if (!current.ok) throw new Error(current.message)
+const { room, finalHeight, finalHash } = current.value
+console.log(`Verified block ${finalHeight}: ${finalHash}`)
+
+const sent = await node.submit({ kind: 'transfer', to: room.authority.publicKey, amount: '1500' })
+if (!sent.ok) throw new Error(sent.message)
+const outcome = await node.waitForTransaction(sent.value.id)
+if (!outcome.ok) throw new Error(outcome.message)
+
+const account = await node.account()
+if (!account.ok) throw new Error(account.message)
+console.log(`The transfer is final. The proved balance is ${account.value.balance} thousandths.`)
+await node.stop()
