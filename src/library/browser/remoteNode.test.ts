@@ -81,6 +81,13 @@ describe('a node in a worker', () => {
     expect(onFailure).toHaveBeenCalledExactlyOnceWith(crash)
   })
 
+  it('is neither current nor registered until the next worker has shown it', async () => {
+    const status = () => ({ isCurrent: true, registration: { registeredAt: 3 } }) as never
+    const { remote, node } = await connect(() => ({ status }))
+    remote.suspend()
+    expect(node.status()).toEqual({ isCurrent: false, registration: { registeredAt: null } })
+  })
+
   it('does not come back after it was stopped while suspended', async () => {
     const { remote, workers } = await connect(() => ({}))
     remote.suspend()

@@ -3,6 +3,7 @@
  * calls and subscriptions then continue with the next one.
  */
 import type { Failure, Result } from '../../bridge/api'
+import type { Status } from '../../bridge/views/status'
 import type { Update } from '../../bridge/views/update'
 import { STOPPED } from '../failures'
 import { LIGHT_NODE_CALLS } from '../nodeSource'
@@ -16,7 +17,7 @@ const INTERRUPTED: Failure = {
   ok: false,
   code: 'interrupted',
   message:
-    'The page was suspended before the node had confirmed this transaction. Look for it in transactions() before you send it again.'
+    'The node was suspended or stopped before it had confirmed this transaction. Look for it in transactions() before you send it again.'
 }
 
 export interface WorkerHandle {
@@ -90,6 +91,7 @@ export class RemoteNode {
   suspend(): void {
     this.#worker?.terminate()
     this.#worker = null
+    if (this.#isReady && !this.#hasEnded) this.#snapshot.status = unproved(this.#snapshot.status)
     this.#isReady = false
     for (const [id, pending] of this.#pending) {
       // Repeating it could pay twice. Every other call only reads.
@@ -179,6 +181,13 @@ export class RemoteNode {
     }
   }
 }
+
+/** The next worker must catch up and prove its record again, and a `submit` must wait for that. */
+const unproved = (status: Status): Status => ({
+  ...status,
+  isCurrent: false,
+  registration: { ...status.registration, registeredAt: null }
+})
 
 /** Copies an argument, because the reactive objects of Vue and Svelte cannot be sent to a worker. */
 function withoutProxies(value: unknown): unknown {

@@ -49,7 +49,8 @@ export async function isKnownToBeAway(
   relay: Multiaddr,
   origin = (globalThis as { location?: { origin: string } }).location?.origin
 ): Promise<boolean> {
-  const url = urlBeside(relay, 'healthz')
+  // Only the API answers pages of other origins.
+  const url = urlBeside(relay, origin === '*' ? 'api/bootstrap' : 'healthz')
   if (url === null || (origin !== '*' && url.origin !== origin)) return false
   try {
     const response = await fetch(url, {
