@@ -15,6 +15,7 @@ import { hall } from './hall/hall'
 import { idleServer } from './idle'
 import { leaving } from './leaving'
 import { lecture } from './lecture'
+import { library } from './library'
 import { light } from './light'
 import { plots } from './plots'
 import { formatReport } from './report'
@@ -56,6 +57,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   plots,
   simulator,
   light,
+  library,
   witness,
   tab,
   'tab-cost': tabCost,
@@ -75,7 +77,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
 }
 
 /** Benchmarks for which the page is built first. */
-const NEEDS_BUILT_PAGE = ['light', 'tab', 'tab-cost', 'class', 'finality', 'workbench-tab']
+const NEEDS_BUILT_PAGE = ['light', 'library', 'tab', 'tab-cost', 'class', 'finality', 'workbench-tab']
 
 const names = values.only === undefined ? Object.keys(BENCHMARKS) : [values.only]
 const unknown = names.find(name => !(name in BENCHMARKS))
