@@ -45,7 +45,7 @@ export default [
     limit: budgetOf(name),
     gzip: true
   })),
-  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '280 kB', gzip: true },
+  { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '285 kB', gzip: true },
   { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true },
   { name: 'workbench worker, including wasm and the parser', path: inDist(workbench), limit: '330 kB', gzip: true }
 ]

@@ -2,6 +2,7 @@
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
+import { guideExamples } from './support/libraryGuide'
 import { openLibraryPage, run } from './support/libraryPage'
 import { consoleOf } from './support/page'
 import { startServer } from './support/server'
@@ -9,8 +10,10 @@ import type { RunningServer } from './support/server'
 import { freezeWorkers } from './support/tabFaults'
 import { startUserSite } from './support/userSite'
 import type { UserSite } from './support/userSite'
+import { waitFor } from './support/wait'
 
 const INTERVAL_MS = 500
+const PAYMENT_MS = 30_000
 
 let server: RunningServer
 let site: UserSite
@@ -56,14 +59,14 @@ describe.each(['localhost', INSECURE_HOST])('the browser library on %s', host =>
 })
 
 describe('the browser library', () => {
-  it('continues its waits and a pending payment after the back/forward cache', async () => {
+  it('continues its waits and payments after the back/forward cache', async () => {
     const page = await open()
     await run(page, 'start().then(registered)')
     const id = await run<string>(page, "(await send('1000')).value.id")
     await run(page, `void (window.waiting = outcome('${id}'))`)
-    for (const type of ['pagehide', 'pageshow'])
-      await run(page, `dispatchEvent(new PageTransitionEvent('${type}', { persisted: true }))`)
-    expect(await run(page, '[await waiting, await spent()]')).toEqual(['final', 1000])
+    const leaveAndReturn = "['pagehide', 'pageshow'].map(type => dispatchEvent(new PageTransitionEvent(type)))"
+    expect(await run(page, `(${leaveAndReturn}, await send('500'))`)).toMatchObject({ ok: true })
+    expect(await run(page, "[await waiting, await pay('1'), await spent()]")).toEqual(['final', 'final', 1501])
   })
 
   it('ends its worker and its waits when it stops', async () => {
@@ -76,6 +79,44 @@ describe('the browser library', () => {
       { ok: false, code: 'stopped' }
     ])
     await expect.poll(() => page.workers(), { timeout: 30_000 }).toEqual([])
+  })
+
+  it('receives the payments that were made while it was away, as in the guide', async () => {
+    const [payer, shop] = [await open(), await open()]
+    await run(payer, "start({ data: 'payer' }).then(registered)")
+    const to = await run<string>(shop, 'start()')
+    await run(shop, 'registered()')
+    const listen = () => run(shop, `void (async () => { ${guideExamples(server.url).payments} })()`)
+    const pay = (amount: number) =>
+      run(
+        payer,
+        `node.waitForTransaction((await node.submit({ kind: 'transfer', to: '${to}', amount: '${amount}' })).value.id)`
+      )
+    const received = async () => consoleOf(shop).flatMap(line => /Received (\d+)/.exec(line)?.[1] ?? [])
+    await listen()
+    await pay(1)
+    await waitFor('the first payment', received, amounts => amounts.length > 0, PAYMENT_MS)
+    await shop.reload()
+    await pay(2)
+    await run(shop, 'start()')
+    await listen()
+    expect(await waitFor('the second payment', received, amounts => amounts.length > 1, PAYMENT_MS)).toEqual(['1', '2'])
+  })
+
+  it('says that its server is away, and completes the payments of a reloaded and a waiting page', async () => {
+    const first = await startServer({ intervalMs: INTERVAL_MS })
+    onTestFinished(() => first.stop())
+    const pages = [await open('/', 'localhost', first.port), await open('/', INSECURE_HOST, first.port)]
+    const inBoth = (script: string) => Promise.all(pages.map(page => run<string>(page, script)))
+    await inBoth('start().then(registered)')
+    await first.kill()
+    await inBoth("node.until(({ connection }) => connection.state === 'server-unreachable')")
+    const ids = await inBoth("(await send('1000')).value.id")
+    await pages[0]!.reload()
+    const second = await startServer({ port: first.port, dataDir: first.dataDir })
+    onTestFinished(() => second.stop())
+    await run(pages[0]!, 'start()')
+    expect(await Promise.all(pages.map((page, i) => run(page, `outcome('${ids[i]}')`)))).toEqual(['final', 'final'])
   })
 
   it('needs only one of its servers', async () => {

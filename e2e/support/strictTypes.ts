@@ -10,6 +10,8 @@ const TSC = fileURLToPath(new URL('../../node_modules/typescript/bin/tsc', impor
 const PROGRAM = `
 import { checkProtocol, newKey, signTransaction, startNode, startTestnet } from 'quorumble'
 import type { Status, TransactionIntent, TransactionStatus } from 'quorumble'
+import type { RunningLightNode } from 'quorumble'
+import { startNode as startInPage } from 'quorumble/browser'
 
 const node = await startNode({ join: 'http://127.0.0.1:8080' })
 const { networkId, publicKey }: Status = await node.until(status => status.validator)
@@ -42,6 +44,10 @@ for await (const { height } of light.finalHeads()) await light.prove('block/' + 
 await light.block(1)
 // @ts-expect-error a light node runs no agent
 await startNode({ join: '', role: 'light', agent: {} })
+
+const inPage: RunningLightNode = await startInPage({ join: ['/room', 'https://example.org'], networkId })
+// @ts-expect-error a page runs only a light node
+await startInPage({ join: '', role: 'full' })
 
 const net = await startTestnet({ nodes: 4 })
 // @ts-expect-error the number of nodes is a number

@@ -148,6 +148,8 @@ it('every code block declares its language, so that no command is missed', () =>
   expect(
     blocks
       .filter(({ language }) => !['sh', 'js', ...NON_EXECUTABLE_LANGUAGES].includes(language))
+      // e2e/browsers/library.suite.ts opens this page.
+      .filter(({ page, language }) => page !== 'docs/LIBRARY.md' || language !== 'html')
       .map(({ page, text }) => `${page}: ${text}`)
   ).toEqual([])
   const indented = pages.flatMap(page =>
@@ -190,10 +192,13 @@ describe('JavaScript examples in the documentation', () => {
     expect(shown.map(({ text }) => text)).toEqual([read('docs/examples/partition.test.mjs')])
   })
 
-  it('appear only in documents whose examples are run by a test (e2e/console.spec.ts runs those for the console)', () => {
+  it('appear only in documents whose examples are run by a test (e2e/console.spec.ts runs those for the console, and e2e/support/libraryGuide.ts reads those for the library)', () => {
     expect(
       scripts.filter(
-        ({ page }) => !['docs/USING.md', 'docs/TESTNET.md', 'docs/WORKBENCH.md', 'CONTRIBUTING.md'].includes(page)
+        ({ page }) =>
+          !['docs/USING.md', 'docs/TESTNET.md', 'docs/WORKBENCH.md', 'docs/LIBRARY.md', 'CONTRIBUTING.md'].includes(
+            page
+          )
       )
     ).toEqual([])
   })

@@ -179,7 +179,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
       429: ['mempool-full', 'mempool-sender-full', 'rate-limited']
     },
     description:
-      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../HOSTING.md#agents-and-scripts). [`sign.mjs`](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`.',
+      'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../LIBRARY.md). [`sign.mjs`](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`.',
     example: '/api/transactions'
   },
   {

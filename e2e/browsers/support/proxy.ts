@@ -1,5 +1,5 @@
 /**
- * A SOCKS5 proxy that forwards only to one test server on this machine.
+ * A SOCKS5 proxy that forwards only to a test's servers on this machine.
  *
  * It gives every engine a host name that is not a secure context (WebKit has no option to map
  * names), and it rejects the browser's own background requests, such as update checks.
@@ -44,14 +44,15 @@ async function readTarget(client: Socket): Promise<string | null> {
 
 const reply = (code: number) => Uint8Array.of(VERSION, code, 0, ADDRESS.ipv4, 0, 0, 0, 0, 0, 0)
 
-export async function startProxy(serverPort: number): Promise<Proxy> {
-  const allowed = [SECURE_HOST, INSECURE_HOST].map(host => `${host}:${serverPort}`)
+export async function startProxy(...serverPorts: number[]): Promise<Proxy> {
+  const hosts = [SECURE_HOST, INSECURE_HOST, 'localhost']
+  const allowed = new Map(serverPorts.flatMap(port => hosts.map(host => [`${host}:${port}`, port])))
   const clients = new Set<Socket>()
 
   async function serve(client: Socket): Promise<void> {
-    const target = await readTarget(client)
-    if (target === null || !allowed.includes(target)) return void client.end(reply(REPLY.refused))
-    const upstream = connect({ port: serverPort, host: '127.0.0.1', noDelay: true })
+    const port = allowed.get((await readTarget(client)) ?? '')
+    if (port === undefined) return void client.end(reply(REPLY.refused))
+    const upstream = connect({ port, host: '127.0.0.1', noDelay: true })
     upstream.on('error', () => client.destroy())
     client.on('close', () => upstream.destroy())
     client.write(reply(REPLY.granted))

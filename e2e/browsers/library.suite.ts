@@ -1,0 +1,68 @@
+/** Runs the guide's plain page, which imports `/quorumble.js` from another origin, in each engine. */
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { guideExamples } from '../support/libraryGuide'
+import { startServer } from '../support/server'
+import type { RunningServer } from '../support/server'
+import { startUserSite } from '../support/userSite'
+import type { UserSite } from '../support/userSite'
+import { ENGINES } from './support/driver'
+import { INSECURE_HOST, SECURE_HOST, startProxy } from './support/proxy'
+import type { Proxy } from './support/proxy'
+import { Tab } from './support/tab'
+
+const INTERVAL_MS = 500
+
+let server: RunningServer
+let site: UserSite
+let proxy: Proxy
+
+beforeAll(async () => {
+  ;[server, site] = await Promise.all([startServer({ intervalMs: INTERVAL_MS }), startUserSite()])
+  proxy = await startProxy(server.port, site.port)
+})
+afterAll(() => Promise.all([proxy.stop(), site.stop(), server.stop()]))
+
+/** Runs in the page. Returns the balance and its block, unless the block is too old or the balance is excluded. */
+function shownBalance(aboveHeight: number, otherThan: number | null): { balance: number; height: number } | null {
+  const [balance = NaN, height = NaN] = document.querySelector('output')!.value.split(' at block ').map(Number)
+  return height > aboveHeight && balance !== otherThan ? { balance, height } : null
+}
+
+describe.each(ENGINES)('the browser library in %s', engine => {
+  let tab: Tab
+  beforeAll(async () => {
+    tab = await Tab.launch(engine, proxy.port)
+  })
+  afterAll(() => tab.driver.close())
+
+  it.each([
+    ['localhost', SECURE_HOST],
+    [INSECURE_HOST, INSECURE_HOST]
+  ])('pays, reloads and shows its proved balance on %s', async (host, serverHost) => {
+    site.files.set('/wallet', { text: guideExamples(`http://${serverHost}:${server.port}`).page })
+    await tab.open(`http://${host}:${site.port}/wallet`)
+    expect(await tab.run(() => isSecureContext)).toBe(host === 'localhost')
+    const first = await tab.until('a balance', shownBalance, 0, null)
+    await tab.click(/^Pay/)
+    const paid = await tab.until('a new balance', shownBalance, 0, first.balance)
+    expect(paid.balance).toBe(first.balance - 1.5)
+
+    await tab.reload()
+    const reloaded = await tab.until('a balance after the reload', shownBalance, paid.height, null)
+    expect(reloaded.balance).toBe(paid.balance)
+
+    await tab.driver.goto(`http://${host}:${site.port}/`)
+    await tab.driver.back()
+    await tab.click(/^Pay/)
+    const returned = await tab.until('a new balance after the Back button', shownBalance, 0, paid.balance)
+    expect(returned.balance).toBe(first.balance - 3)
+  })
+
+  it('names the remedy if a content security policy forbids its worker', async () => {
+    site.files.set('/strict', { text: '<!doctype html>', policy: "worker-src 'self'" })
+    await tab.open(`http://localhost:${site.port}/strict`)
+    const start = `({ startNode }) => startNode({ join: '${server.url}' })`
+    const failure = `import('${server.url}/quorumble.js').then(${start}).then(String, error => error.message)`
+    expect(await tab.driver.evaluate(failure)).toContain('Add blob: to worker-src')
+  })
+})
