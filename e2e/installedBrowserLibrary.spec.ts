@@ -32,7 +32,7 @@ describe('quorumble/browser in the installed package', () => {
 
   it.each(Object.keys(BUNDLERS))('pays from a page without configuration under %s', async bundler => {
     const site = await BUNDLERS[bundler]!(installed.folder)
-    onTestFinished(async () => void (await site.stop()))
+    onTestFinished(() => site.stop())
     const context = await (await sharedBrowser()).newContext()
     onTestFinished(() => context.close())
     const page = await context.newPage()

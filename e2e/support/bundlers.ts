@@ -19,7 +19,7 @@ const VITE = '../node_modules/vite/bin/vite.js'
 
 interface Site {
   port: number
-  stop(): Promise<unknown>
+  stop(): Promise<void>
 }
 
 const pageWith = (script: string): string => `<!doctype html><script type="module" src="${script}"></script>`
@@ -39,9 +39,9 @@ async function serveWithVite(folder: string, command: 'dev' | 'preview'): Promis
   const args = [VITE, command, '--host', '127.0.0.1', '--port', String(port)]
   const child = spawn(process.execPath, args, { cwd: folder, env: environment, stdio: ['pipe', 'ignore', 'inherit'] })
   const exit = once(child, 'exit')
-  const stop = () => {
+  const stop = async () => {
     child.kill()
-    return exit
+    await exit
   }
   const isUp = async () => (await fetch(`http://127.0.0.1:${port}/`)).ok
   await waitFor(`vite ${command}`, isUp, Boolean, BUILD_MS).catch(async (error: unknown) => {

@@ -36,8 +36,10 @@ const NETWORK_ID_DIGITS = 16
  * id>/<slot>`. The lock that reserves the identity for a tab has the same name.
  * @param agentId precedes the slot if all slots belong to one agent, as the browser library's do
  */
-export const databaseName = (networkId: string, slot: number, agentId?: string): string =>
-  `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${agentId === undefined ? '' : `${agentId}/`}${slot}`
+export function databaseName(networkId: string, slot: number, agentId?: string): string {
+  const place = agentId === undefined ? slot : `${agentId}/${slot}`
+  return `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${place}`
+}
 
 /**
  * Opens the database of one identity, creating it if necessary.
