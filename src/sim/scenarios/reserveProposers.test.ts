@@ -58,8 +58,8 @@ describe('a large midnight room', () => {
   })
 
   it('lets the authority propose within two slots, so that recovery finds a block (R14)', () => {
-    const { room, ranked } = settled({ seed: 2 })
-    expect(ranked.indexOf(0)).toBeGreaterThan(3)
+    const isRankedLow = ({ ranked }): boolean => ranked.indexOf(0) > 3
+    const { room } = [1, 2, 3, 4, 5, 6].map(seed => settled({ seed })).find(isRankedLow)
     for (const node of range(1, NODES - 1)) room.sim.crash(node, null, 'kept')
     room.run((1000 + 2 * SLOT_MS) / 1000)
     const { tree, rounds } = room.sim.nodes[0].core

@@ -8,7 +8,7 @@ import { ABSTENTION_CALL } from '../../core/schema'
 import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import { TX_UPGRADE } from '../../core/transactions/dispatcher'
 import { defaultRoom, range } from '../testing/defaultRoom'
-import { DATA_LOSSES, forgetCheckpoint, roomWithBackup, votingRoom } from '../testing/recoverySchedules'
+import { DATA_LOSSES, forgetCheckpoint, passUntil, roomWithBackup, votingRoom } from '../testing/recoverySchedules'
 
 /** Collects the gossip messages that a node sends from now on. */
 function recordGossip(room, node) {
@@ -110,9 +110,13 @@ describe('a forced restart by a restored authority that was the only validator',
     room.pass(10)
     room.sim.crash(0, 500, 'kept')
     room.pass(10)
-    const height = room.height(1) + 1
-    for (let step = 0; step < 1000 && room.height(1) < height; step++) room.pass(0.01)
-    const { hash } = room.core(1).tree.final
+    // A block of node 1 would survive in its vote records.
+    const isByAuthority = () => room.sim.indexOfKey(room.core(1).tree.final.header.proposer) === 0
+    do {
+      const before = room.height(1)
+      passUntil(room, () => room.height(1) > before)
+    } while (!isByAuthority())
+    const { height, hash } = room.core(1).tree.final
     room.sim.crash(1, null, writes)
     room.pass(6)
     room.sim.crash(0, null, 'kept')
@@ -207,6 +211,8 @@ describe.each([7, RULES_VERSION])('under rules %i', rules => {
 describe('an authority that loses its database while half of the validators are missing', () => {
   function loseDatabase(secondsIntoStall) {
     const room = votingRoom(4)
+    // The next round has not begun yet.
+    room.pass(1)
     for (const node of [2, 3]) room.sim.crash(node, null, 'kept')
     room.pass(secondsIntoStall)
     room.sim.crash(0, null, 'kept')
