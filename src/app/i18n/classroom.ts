@@ -193,7 +193,7 @@ export const classText = {
     thinking: 'thinking',
     answered: 'answered'
   },
-  answered: (n: number, of: number) => `${n} of ${of} have answered`,
+  answered: (n: number, of: number) => (of === 0 ? 'Unlock your phone to answer' : `${n} of ${of} have answered`),
   stillThinking: (names: readonly string[]) => `Still thinking: ${names.map(name => isolate(name)).join(', ')}.`,
   chain: 'The newest final blocks',
   block: (height: number) => `#${height}`,

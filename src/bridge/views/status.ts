@@ -54,6 +54,8 @@ export interface Status {
   eligible: boolean
   reason: string
   reasonCode: ReasonCode
+  /** Set if the reason is `left` although the user has not left, as after a locked screen. The node rejoins by itself. */
+  isReturning?: true
   /** Whether this node is in the validator set of the next height. */
   validator: boolean
   /** This node's progress towards joining the validator set. */

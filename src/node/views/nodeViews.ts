@@ -146,6 +146,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     peers: environment.peers,
     eligible,
     ...reason,
+    ...(reason.reasonCode === 'left' && !core.leaving && { isReturning: true }),
     validator: core.rounds.isValidator(core.rounds.round),
     registration,
     // oxlint-disable-next-line typescript/no-deprecated -- the name that earlier releases offered

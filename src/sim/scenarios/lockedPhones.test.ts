@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { cachedHex } from '../../core/encoding/bytes'
 import { AGENT_ACTIVE, AGENT_LEFT } from '../../core/schema'
+import { statusView } from '../../node/views/nodeViews'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { defaultRoom, range } from '../testing/defaultRoom'
@@ -103,6 +104,18 @@ describe('phones that step aside', () => {
     setHidden(room, [0, 1], false)
     room.pass(6)
     expect(statusOf(room, 1)).toBe(AGENT_LEFT)
+  })
+
+  it('report that they are returning, unlike a user who has left', () => {
+    const room = votingRoom(6)
+    room.sim.submit(2, { kind: 'leave' })
+    setHidden(room, [1], true)
+    room.pass(4.5)
+    setHidden(room, [1], false)
+    const environment = { peerId: '', name: '', role: 'full', peers: [], version: '', storeSound: true }
+    const [phone, leaver] = [1, 2].map(node => statusView(room.core(node), environment, room.sim.now))
+    expect(phone).toMatchObject({ reasonCode: 'left', isReturning: true })
+    expect([leaver.reasonCode, leaver.isReturning]).toEqual(['left', undefined])
   })
 
   it('keep their place in the queue of a room of rules 8, by sending no leave', () => {

@@ -48,7 +48,9 @@ it.each([
 
 it('asks nothing of a student whose phone is rejoining by itself, unlike one who has left', () => {
   const afterLeaving = (isRejoining: boolean) =>
-    ownVote(factsWith({ validator: false, ...reasonOf('left', isRejoining) }))
+    ownVote(
+      factsWith({ validator: false, ...reasonOf('left', isRejoining), ...(isRejoining && { isReturning: true }) })
+    )
   expect(afterLeaving(true)).toMatchObject({ state: 'soon', heading: 'This device is rejoining the room.' })
   expect(afterLeaving(false)).toMatchObject({ state: 'not', why: expect.stringContaining('has left') })
 })

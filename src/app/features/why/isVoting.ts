@@ -14,9 +14,5 @@ export const INACTIVE_REASONS: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 /** Whether the node is in the validator set and able to vote. */
 export const isVoting = ({ validator, reasonCode }: Status): boolean => validator && !INACTIVE_REASONS.has(reasonCode)
 
-/**
- * Whether the node was away, as a locked phone is, and is rejoining by itself. An agent whose user has
- * left has the same code, and another reason.
- */
-export const isReturning = ({ reason, reasonCode }: Status): boolean =>
-  reasonCode === 'left' && reason.includes('automatically')
+/** Whether the node was away, as a locked phone is, and is rejoining by itself. */
+export const isReturning = (status: Status): boolean => status.isReturning === true
