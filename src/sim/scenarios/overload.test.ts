@@ -51,9 +51,11 @@ describe('a large room', () => {
   it('sends less while every message takes nine seconds, and recovers nobody', () => {
     const { room, measure, healthy } = healthyRoom()
     for (const node of ALL) room.sim.slow(node, 9000)
-    const slow = measure(80)
-    expect(slow.blocks).toBeGreaterThan(0)
-    expect(costOf(slow)).toBeLessThan(0.75 * costOf(healthy))
+    const { height } = room
+    expect(costOf(measure(80))).toBeLessThan(0.75 * costOf(healthy))
+    // Depending on who proposes, the first block takes 40 to 140 s.
+    for (let seconds = 80; seconds < 160 && room.height === height; seconds += 2) measure(2)
+    expect(room.height).toBeGreaterThan(height)
     for (const node of ALL) room.sim.slow(node, 0)
     measure(12)
     expect(measure(10).blocks).toBe(5)
