@@ -47,8 +47,11 @@ export class RoundPoller {
   #isIdling = false
   /** When polling was last reset, by the local clock. */
   #resetAt = -Infinity
-  /** A peer that is back after an absence, and so is the likeliest to have what this node lacks. */
-  #returned: PeerId | null = null
+  /**
+   * The peers that are back after an absence, and so are the likeliest to have what this node lacks.
+   * The latest comes last. Some cannot be asked, because a poll from before their return is still unanswered.
+   */
+  #returned: PeerId[] = []
   /** When each unanswered poll of a room that saves traffic was sent, by the local clock. */
   readonly #sentAt = new Map<PeerId, number>()
   /** When a poll was last answered within a slot, which is the assumed bound on a round trip. */
@@ -72,7 +75,8 @@ export class RoundPoller {
 
   /** Reacts to a message from an agent (hex key) that was absent. */
   noteReturn(agent: string): void {
-    if (this.context.rounds.savesTraffic) this.#returned = this.context.peers.linkTo(agent) ?? this.#returned
+    const peer = this.context.rounds.savesTraffic ? this.context.peers.linkTo(agent) : null
+    if (peer !== null) this.#returned = [...this.#returned, peer].slice(-1 - PEERS_PER_POLL)
     this.#resume()
   }
 
@@ -108,10 +112,10 @@ export class RoundPoller {
     this.#isIdling = now < idleUntil && this.#backoffMs === intervalMs
     if (this.#isIdling) return idleUntil
     // The answer to an earlier poll may be waiting in a queue, which another poll would lengthen.
-    const returned = this.#returned !== null && peers.isAvailable(this.#returned) ? this.#returned : null
+    const returned = this.#returned.findLast(peer => peers.isAvailable(peer) && !this.#sentAt.has(peer)) ?? null
     const count = Math.max(PEERS_PER_POLL - this.#sentAt.size, returned === null ? 0 : 1)
     if (count === 0) return Infinity
-    this.#returned = null
+    this.#returned = []
     this.#polled = { round: rounds.round, votes: this.#votesInRound() }
     if (!isStarting) this.#fruitlessPolls++
     this.#backoffMs = nextBackoff(this.#backoffMs, intervalMs)

@@ -23,17 +23,12 @@ describe('a large room that is split in halves', () => {
     expect(copies.roundsReply).toBeLessThanOrEqual(2 * 3 * NODES)
   })
 
-  it.each([4, 7, 10])('ends its round within five slots of healing after %i more seconds', seconds => {
+  it.each([4, 7, 10])('finalises again within five slots of healing after %i more seconds', seconds => {
     const room = splitRoom()
     room.run(seconds)
     const before = room.height
-    const { rounds } = room.sim.nodes[0].core
-    const { round } = rounds
     room.sim.heal('all')
     room.run(6)
-    expect(rounds.round).toBeGreaterThan(round)
-    // Each half has voted for its own block, so only a later round can be final.
-    room.run(3)
     expect(room.height).toBeGreaterThan(before)
   })
 })
