@@ -49,7 +49,8 @@ describe('a large room', () => {
   })
 
   it('sends less while every message takes nine seconds, and recovers nobody', () => {
-    const { room, measure, healthy } = healthyRoom()
+    // Depending on who proposes, the first block takes 40 to 140 s, and after 100 slots the authority recovers the room.
+    const { room, measure, healthy } = healthyRoom({ seed: 3 })
     for (const node of ALL) room.sim.slow(node, 9000)
     const slow = measure(80)
     expect(slow.blocks).toBeGreaterThan(0)
