@@ -10,7 +10,7 @@ const SCRIPT_MS = 90_000
  * Defines what the scripts of a test may use. `start` sets `node`, and `pay` resolves to the status
  * of a payment to the server once it has an outcome.
  */
-export const libraryHelpers = (server: string): string => `
+const libraryHelpers = (server: string): string => `
 window.start = async options => {
   const { startNode } = await import('${server}/quorumble.js')
   window.node = await startNode({ join: '${server}', ...options })
