@@ -192,7 +192,11 @@ describe('a student with a new key', () => {
     const missing = [ANNA, BEN].map(n => ({ publicKey: keyOf(n), name: 'on chain' }))
     node.status = () => ({ ...fakeStatus, paused: { since: 0, missing, newcomers: 0 } })
     everyoneFallsSilent()
-    expect((await greet(NEW, 'Anna', ANNA)).board!.paused).toEqual({ missing: ['Anna', 'Ben'], returned: ['Anna'] })
+    expect((await greet(NEW, 'Anna', ANNA)).board!.paused).toEqual({
+      missing: ['Anna', 'Ben'],
+      returned: ['Anna'],
+      votesToResume: 1
+    })
   })
 
   it('gets a place in a full class, a limited number of times', () => {

@@ -21,6 +21,7 @@ import { supportPrinting } from './shell/printing'
 import { repairHash } from './shell/repairHash'
 import { parseRoute } from './shell/routes'
 import { openRtcWire } from './session/rtcWire'
+import { suspendsHiddenPages } from './session/node/hiddenPages'
 import { Session } from './session/session.svelte'
 import { browserStorage } from './session/browserStorage'
 import { Settings } from './session/settings.svelte'
@@ -61,6 +62,7 @@ const session = new Session({
   settings,
   programs: async () => new (await import('./session/node/agentPrograms')).AgentPrograms(storage),
   isSmallDevice: isSmallDevice(),
+  suspendsHiddenPages: suspendsHiddenPages(navigator),
   findClass: () => findRunningClass().catch(() => null),
   seed: seedFromQuery(location.search),
   rules: rulesFromQuery(location.search)

@@ -33,6 +33,7 @@ const session = new Session({
   settings: new Settings(null, ''),
   programs: refuseNode,
   isSmallDevice: false,
+  suspendsHiddenPages: false,
   findClass: async () => null,
   seed: seedFromQuery(''),
   rules: null

@@ -24,6 +24,8 @@ export interface SessionEnvironment {
    * light node.
    */
   isSmallDevice: boolean
+  /** Whether the device suspends a hidden page, whose node then steps aside. */
+  suspendsHiddenPages: boolean
   /** Asks the server for the network id of its running class. Resolves to null if it has none. */
   findClass(): Promise<string | null>
   /**

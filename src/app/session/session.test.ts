@@ -34,6 +34,7 @@ function session(
     page: { secureContext: true, origin: 'http://host' },
     settings: loadSettings(search),
     isSmallDevice: false,
+    suspendsHiddenPages: false,
     findClass: async () => null,
     seed: 0x7f3,
     rules,

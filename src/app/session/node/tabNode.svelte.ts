@@ -20,7 +20,6 @@ import type { SessionEnvironment } from '../environment'
 import { AwaitedTransactions } from './awaitedTransactions'
 import { NOT_A_NODE, PendingRequests, type NodeClient } from './nodeClient'
 import type { ExtraNodes } from './extraNodes.svelte'
-import { suspendsHiddenPages } from './hiddenPages'
 import { NodeKey } from './nodeKey.svelte'
 import { RunningAgent } from './runningAgent.svelte'
 import { SocialWatch } from './socialWatch'
@@ -354,7 +353,7 @@ export class TabNode implements NodeClient {
 
   async setVisible(visible: boolean): Promise<void> {
     this.#isVisible = visible
-    if (suspendsHiddenPages(navigator)) this.#stepAside(!visible)
+    if (this.#environment.suspendsHiddenPages) this.#stepAside(!visible)
     this.extras?.setVisible(visible)
     await this.query(api => api.setVisible(visible))
   }
