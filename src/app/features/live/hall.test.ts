@@ -57,7 +57,7 @@ describe('a room of 300 members and 1,000 light nodes', () => {
     const stalled = { ...follower, stalledSince: 1 }
     expect([conditionAt(follower), conditionAt(stalled)]).toEqual(['fine', 'standstill'])
     expect(explainRoom({ status: stalled, agents, ownNetwork: false, isCut: false }).sentence).toContain(
-      'not receiving'
+      'No new final blocks are arriving'
     )
     expect(companyStep(follower, [], null)).toBeNull()
   })
