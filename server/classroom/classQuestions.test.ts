@@ -121,7 +121,7 @@ describe('the correct answer', () => {
   })
 })
 
-it('enlarges the join code until the lesson goes on', async () => {
+it('enlarges the join code until the lesson continues', async () => {
   expect((await teach({ kind: 'invite', back: false })).board!.showsJoinCode).toBe(true)
   expect((await ask(POLL)).board!.showsJoinCode).toBeUndefined()
 })
