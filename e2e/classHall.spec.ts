@@ -29,7 +29,9 @@ it('lets 300 students join, wait for a turn, answer, and be found and removed', 
   await phone.getByLabel('Your name, shown to the class').fill('Ángela Núñez')
   await press(phone, /^Join as/)
   const panel = phone.getByRole('region', { name: 'Class', exact: true })
-  await panel.getByText(/Your turn on the committee comes in about \d+ minutes/).waitFor({ timeout: ARRIVAL_MS })
+  // A latecomer has a place only if the current lap began after its arrival.
+  const wait = /(Your turn on the committee comes|The order of the next turns is drawn) in about \d+ minutes/
+  await panel.getByText(wait).waitFor({ timeout: ARRIVAL_MS })
   await room.waitForProjector('a change of seat', /300 students are here[^]*takes the seat of[^]*Next on the committee/)
   expect(await projector.getByRole('region', { name: 'Committee', exact: true }).locator('li').count()).toBe(SEATS)
   expect(await auditView(projector, 'projector, hall')).toEqual([])
