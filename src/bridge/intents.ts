@@ -87,6 +87,8 @@ export type TransactionIntent =
    * the kind's action, such as `{ name: 'printer', blocks: 100 }` for a `lease`.
    */
   | { kind: 'custom'; name: string; values: Record<string, unknown> }
+  /** Appends a message of at most 512 bytes to a channel. The first message opens the channel. */
+  | { kind: 'post'; channel: string; text: string }
   /**
    * Publishes a meme. If `attach` is true, the node does not gossip the meme but includes it in the
    * next block that this agent proposes.
@@ -105,7 +107,7 @@ export const SUBMIT_HELP = `quorumble.submit({ kind: 'transfer', to: '<public ke
                               also { kind: 'register', name, personality }, { kind: 'leave' }, { kind: 'heartbeat' }, { kind: 'produce', on },
                               { kind: 'deposit', amount }, { kind: 'withdraw', amount }, { kind: 'profile', status, personality, traitsHash },
                               { kind: 'interact', to, what: 'support' | 'oppose' | 'offer', amount }, { kind: 'poll', question, options },
-                              { kind: 'answer', option }, { kind: 'custom', name, values },
+                              { kind: 'answer', option }, { kind: 'custom', name, values }, { kind: 'post', channel, text },
                               { kind: 'dispute', member, first, second }, { kind: 'dispute-divergent', first, second },
                               { kind: 'dispute-claim', claim },
                               { kind: 'judge', conflict, choice: 'keepFirst' | 'keepSecond' | 'void' }; for the room's authority only:

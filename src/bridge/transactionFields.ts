@@ -156,6 +156,12 @@ interface SharesFields {
   shares: { plot: number; page: number }[]
 }
 
+/** A message to a channel. */
+interface PostFields {
+  channel: string
+  text: string
+}
+
 export interface TransactionFields {
   register: RegisterFields
   transfer: TransferFields
@@ -182,6 +188,7 @@ export interface TransactionFields {
   custom: CustomFields
   upgrade: UpgradeFields
   shares: SharesFields
+  post: PostFields
 }
 
 /** A transaction's kind, with the fields of that kind. */

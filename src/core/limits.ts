@@ -226,6 +226,28 @@ export const MAX_CUSTOM_KINDS = 16
  * Maximum size of the data that one custom transaction kind stores: this is as much as one meme.
  */
 export const MAX_CUSTOM_BYTES = 4096
+/** Maximum size of a channel's name. */
+export const MAX_CHANNEL_NAME_BYTES = 64
+/** Maximum size of a message in a channel: this is enough for a move or a paragraph, but not for a file. */
+export const MAX_POST_BYTES = 512
+/**
+ * Maximum number of messages in a block: even the largest then leave space for about 200 heartbeats
+ * and payments.
+ */
+export const MAX_BLOCK_POSTS = 320
+/** Maximum number of one sender's messages in a block: further ones wait for the next blocks. */
+export const MAX_BLOCK_POSTS_PER_SENDER = 16
+/** Maximum number of messages in a channel: a newcomer must download and apply them all. */
+export const MAX_CHANNEL_LENGTH = 100_000
+/** Maximum number of channels in a room: that is one for each student of the largest class, in 20 kB of state. */
+export const MAX_CHANNELS = 320
+/** Maximum number of channels that one agent has opened: it cannot use up the room's channels. */
+export const MAX_CHANNELS_PER_AGENT = 32
+/**
+ * Time without a message after which a new channel may replace a channel: that happens only if the
+ * room or the new channel's opener has no other place.
+ */
+export const CHANNEL_IDLE_MS = 24 * 60 * 60 * 1000
 /** Maximum size of the action that one custom transaction carries. */
 export const MAX_CUSTOM_ACTION_BYTES = 2048
 /**

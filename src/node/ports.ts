@@ -146,7 +146,7 @@ export interface StoredBlock {
   hash: string
   height: number
   bytes: Uint8Array
-  /** Hex ids of the agents and memes that the block affects. `blocksOf` searches by these ids. */
+  /** Hex ids of the agents, memes and channels that the block affects. `blocksOf` searches by these ids. */
   subjects: string[]
 }
 export const CERTIFICATE_KINDS = ['notarise', 'finalise', 'fallback'] as const

@@ -39,6 +39,9 @@ import {
   signOpinion,
   signAbstention
 } from '../../../src/core/crypto/signing'
+import { batchesOf } from '../../../src/core/channels/batches'
+import { proveChannel } from '../../../src/core/channels/channelProof'
+import { channelId } from '../../../src/core/channels/schema'
 import { chunkOf, manifestOf, readManifest } from '../../../src/core/state/chunks'
 import { conflictAt } from '../../../src/core/state/conflicts'
 import { ledgerOf } from '../../../src/core/state/provedSpace'
@@ -57,7 +60,8 @@ import {
   agentTransactions,
   divergentEvidence,
   governanceTransactions,
-  newestAlliance
+  newestAlliance,
+  postExample
 } from './transactions'
 
 export interface Examples {
@@ -156,6 +160,8 @@ function messageExamples(): {
   const fallback = new Fallback(second.height)
   fallback.addCertificate(prepares)
   fallback.noteStored({ phase: 'prepare', view: 1, hash: second.hash })
+  const posted = postExample().tip
+  const channel = channelId(utf8('auction-1'))
   const messages: Examples['messages'] = {
     announce,
     vote: voteFor(network, signers[0]!, second),
@@ -183,6 +189,7 @@ function messageExamples(): {
     witnessRequest: { hash: [first.hashBytes], height: 0 },
     packedWitnessRequest: { hash: [first.hashBytes], height: 0 },
     agentsRequest: { keys: [room.key(1)] },
+    channelRequest: { channel, height: 1, from: 0 },
     helloReply: { ...hello, publicKey: room.key(1) },
     bodiesReply: { blocks: [block] },
     rangeReply: { blocks: [block, toBlock(second)], certificate: [final] },
@@ -196,6 +203,10 @@ function messageExamples(): {
     witnessReply: { found: [witness], code: EMPTY },
     packedWitnessReply: { found: [packed], code: EMPTY },
     agentsReply: { headers: [stateHeader], records: proveAgents(second.state!, [room.key(1)]) },
+    channelReply: {
+      proof: [proveChannel(posted.state!, channel)],
+      batches: [...batchesOf(posted.header, posted.transactions!, posted.state!).values()]
+    },
     headerUpdate: new HeaderFeed().next([first, second], { entry: second, header: stateHeader })!
   }
   const { signature: _, ...unsignedTransfer } = transfer
@@ -285,7 +296,7 @@ export function buildExamples(): Examples {
   }
   return {
     rules: traffic.room.network.rules,
-    networkIds: [room, governance.room, traffic.room].map(({ network }) => network.networkId),
+    networkIds: [room, governance.room, traffic.room, postExample()].map(({ network }) => network.networkId),
     messages: traffic.messages,
     transactions: { ...agentExamples, ...governance.transactions },
     records: records as Record<RecordName, unknown>

@@ -154,6 +154,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     who: 'A light node that shows their names, in a room whose registry is too large to fetch whole.',
     rules: []
   },
+  channelRequest: {
+    what: 'Requests a channel’s messages from a number on, up to a final block.',
+    who: 'A light node that reads the channel, or a full node that lacks its older blocks.',
+    rules: ['R21']
+  },
   packedWitnessRequest: {
     what: 'Requests a final block and its witness (the part of the state that the block reads) in a much smaller encoding.',
     who: 'A light node that wants to execute a block itself. If the peer rejects this request as unknown, the node sends witnessRequest instead.',
@@ -202,6 +207,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
     what: 'A state header, and the records of those agents that are registered.',
     who: REPLY_SENDER,
     rules: []
+  },
+  channelReply: {
+    what: 'A proof of the channel’s length and digest after that block, and a page of its messages.',
+    who: REPLY_SENDER,
+    rules: ['R21']
   },
   headerUpdate: {
     what: 'The newest state header without the validator sets that the previous one implied, and hints of what has changed.',

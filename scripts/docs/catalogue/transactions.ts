@@ -28,6 +28,7 @@ import {
 } from '../../../src/core/schema'
 import type { Transaction } from '../../../src/core/schema'
 import { blockHash, proposalBytes, transactionId } from '../../../src/core/crypto/signing'
+import { RECOVERABLE_PARAMETERS } from '../../../src/core/chain/genesis'
 import { PAGE_FUNCTION } from '../../../src/core/plots/leafFunctions'
 import { ALLIANCE_PURPOSES } from '../../../src/core/state/alliances'
 import { CONFLICT_DIVERGENT, conflictAt } from '../../../src/core/state/conflicts'
@@ -180,6 +181,11 @@ export const TRANSACTION_MEANINGS: Record<TransactionName, Meaning> = {
     what: 'Submits shares, which are the entries of the sender’s plots that best answer a height’s challenge. They show how much space the sender stores.',
     who: 'Every node, automatically and about once per height, in rooms where storage space selects the voters or proposers.',
     rules: ['R9']
+  },
+  post: {
+    what: 'Appends a message to a channel. The first message opens the channel.',
+    who: 'Any agent, usually from an application.',
+    rules: ['R21']
   }
 }
 
@@ -251,6 +257,7 @@ export function agentTransactions(room: Room): Omit<Record<TransactionName, Tran
   const conflictOpinion = accept(room, room.opinion(1, conflictAt(room.state, 0).id, 1))
   const question = { step: POLL_ASK, question: utf8('Go on?'), options: [utf8('yes'), utf8('no')], option: 0 }
   const custom = accept(room, room.custom(0, poll.number, PollAction, question))
+  const post = postExample().tip.transactions![0]!
   const leave = accept(room, compose.leave(networkId, newcomer, 1))
   const withdraw = room.sign(0, TX_WITHDRAW, DepositPayload, { amount: 16_000n })
   const afterLeaving = room.state.edit()
@@ -266,8 +273,15 @@ export function agentTransactions(room: Room): Omit<Record<TransactionName, Tran
   const { evidence, voteEvidence } = evidenceTransactions(room)
   return {
     ...{ register, transfer, heartbeat, leave, evidence, voteEvidence, deposit, withdraw, producer, plot, profile },
-    ...{ meme, react, alliance, allianceSign, allianceBreak, social, conflict, conflictOpinion, custom }
+    ...{ meme, react, alliance, allianceSign, allianceBreak, social, conflict, conflictOpinion, custom, post }
   }
+}
+
+/** Returns a room whose rules have channels, with one message in its last block. */
+export function postExample(): Room {
+  const room = new Room(4, RECOVERABLE_PARAMETERS)
+  accept(room, room.post(2, 'auction-1', '{"price":5}'))
+  return room
 }
 
 /** Makes agent 5 sign two different transactions with the same nonce. */

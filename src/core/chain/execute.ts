@@ -4,6 +4,7 @@
  * validator set if an epoch ends, and update the state's record of the chain.
  */
 import { cachedHex, equalBytes, u32le } from '../encoding/bytes'
+import { PostQuota, settleChannels } from '../channels/blockRules'
 import { awayPredicate, elect, memberPredicate } from '../consensus/committee'
 import { epochOf, isLastOfEpoch } from '../consensus/validatorSet'
 import { taggedHash } from '../crypto/hash'
@@ -222,6 +223,7 @@ function finishBlock(
   )
   settleTurns(edit, rules, parent, header)
   settleSpace(edit, header.height)
+  settleChannels(edit, header, included)
   settleMembers(edit, rules, parent, header.height)
   const { chain } = edit
   chain.height = header.height
@@ -340,7 +342,9 @@ function selectTransactions(
       .filter(each => isImmediateLeave(each) && context.state.agent(each.sender) === null)
       .map(leave => [cachedHex(leave.sender), leave])
   )
+  const quota = new PostQuota()
   const fits = (...group: Transaction[]): boolean =>
+    quota.allows(group[0]!) &&
     transactions.length + group.length <= maxTransactions &&
     group.reduce((sum, each) => sum + bodyBytesOf(each), bytes) <= maxBytes
 
@@ -367,6 +371,7 @@ function selectTransactions(
     }
     for (const each of group) {
       apply(context, each)
+      quota.count(each)
       transactions.push(each)
       bytes += bodyBytesOf(each)
     }
@@ -431,7 +436,10 @@ export function executeBlock(
   const edit = beginBlock(parent, parentHash)
   const context = { state: edit, height: header.height, genesis: rules.genesis, networkId: rules.networkId }
   const { check, apply } = transactionRules(rules)
+  const quota = new PostQuota()
   for (const transaction of transactions) {
+    if (!quota.allows(transaction)) return fail('too-many-posts')
+    quota.count(transaction)
     const failure = check(context, transaction)
     if (failure !== null) return fail(`transaction-${failure.code}`, failure.detail)
     apply(context, transaction)

@@ -47,7 +47,10 @@ export const HeaderUpdate = new ContainerType({
   records: new ListCompositeType(Claim, MAX_UPDATE_RECORDS),
   /** `touched` and `hasSocial` describe the blocks above this height, up to `header`. */
   since: Height,
-  /** The start of the public key of each agent that a transaction names. */
+  /**
+   * The start of the public key of each agent that a transaction names, and of the id of each channel
+   * with a message in a block that this update makes final.
+   */
   touched: new ByteListType(HINT_BYTES * MAX_HINTED_AGENTS),
   hasSocial: new UintNumberType(1),
   /** `configTag` of the state's configuration. */

@@ -5,7 +5,7 @@
 import { CustomRecord } from '../schema'
 import type { StateEdit, StateReader } from './worldState'
 
-function recordPosition(state: StateReader, number: number): number | null {
+export function recordPosition(state: StateReader, number: number): number | null {
   const { custom } = state.view.social
   for (let position = 0; position < custom.length; position++)
     if (custom.getReadonly(position).kind === number) return position

@@ -10,7 +10,8 @@ export const STATE_VERSION = 3
  * - 6: voting weight by proved disk space.
  * - 7: the list of agents that may be present (the attendance list).
  * - 8: a bounded committee (R20), a light node's registration in one transaction, and leases.
- * - 9: a queue for seats that new keys cannot hold up, and in which absent members keep their place.
+ * - 9: a queue for seats that new keys cannot hold up, and in which absent members keep their place;
+ *   channels (R21).
  */
 export const RULES_VERSION = 9
 /**
@@ -54,3 +55,5 @@ export const CUSTOM_LIMIT_RULES = 8
  * neither new keys nor members without weight delay the others (R20).
  */
 export const QUEUE_RULES = 9
+/** The first rules version that has channels (R21). */
+export const CHANNEL_RULES = 9

@@ -4,6 +4,7 @@
  */
 import type { BlockEntry } from '../chain/blockTree'
 import { executeBlock } from '../chain/execute'
+import { PostPayload } from '../channels/schema'
 import { encode } from '../encoding/codec'
 import type { Schema } from '../encoding/codec'
 import type { Signer } from '../crypto/ed25519'
@@ -29,6 +30,7 @@ import {
   TX_CONFLICT_OPINION,
   TX_CUSTOM,
   TX_MEME,
+  TX_POST,
   TX_REACT,
   TX_SOCIAL
 } from '../transactions/dispatcher'
@@ -182,6 +184,10 @@ export class Room {
 
   opinion(agent: number, conflict: Uint8Array, choice: number): Transaction {
     return this.sign(agent, TX_CONFLICT_OPINION, ConflictOpinionPayload, { conflict, choice })
+  }
+
+  post(agent: number, channel: string, text: string): Transaction {
+    return this.sign(agent, TX_POST, PostPayload, { channel: utf8(channel), text: utf8(text) })
   }
 
   custom<A>(agent: number, kind: number, schema: Schema<A>, action: A): Transaction {

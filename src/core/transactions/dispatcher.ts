@@ -23,6 +23,7 @@ import { meme, reaction } from './memes'
 import { deposit, transfer, withdraw } from './balances'
 import { evidence, voteEvidence } from './offences'
 import { plot } from './plots'
+import { post } from './post'
 import { shares } from './shares'
 import { social } from './social'
 
@@ -53,6 +54,7 @@ export const TX_CONFLICT_OPINION = 22
 export const TX_CUSTOM = 23
 export const TX_UPGRADE = 24
 export const TX_SHARES = 25
+export const TX_POST = 26
 
 /**
  * One descriptor for each transaction kind, in ascending order. `label` is the kind's name in views
@@ -84,7 +86,8 @@ export const TRANSACTION_KINDS = {
   conflictOpinion: { number: TX_CONFLICT_OPINION, label: 'judge', rule: conflictOpinion },
   custom: { number: TX_CUSTOM, label: 'custom', rule: custom },
   upgrade: { number: TX_UPGRADE, label: 'upgrade', rule: upgrade },
-  shares: { number: TX_SHARES, label: 'shares', rule: shares }
+  shares: { number: TX_SHARES, label: 'shares', rule: shares },
+  post: { number: TX_POST, label: 'post', rule: post }
 } as const satisfies Record<string, { number: number; label: string; rule: Rule<unknown> }>
 
 export type TransactionName = keyof typeof TRANSACTION_KINDS

@@ -81,7 +81,11 @@ export const STATE_ERRORS = [
   'opinions-closed',
   // Errors of custom transaction kinds.
   'unknown-custom-kind',
-  'custom-refused'
+  'custom-refused',
+  // Errors of messages to a channel.
+  'bad-post',
+  'channel-full',
+  'too-many-channels'
 ] as const
 export type StateError = (typeof STATE_ERRORS)[number]
 

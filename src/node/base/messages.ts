@@ -6,6 +6,7 @@
 import type { ExternalAnswer } from '../../core/families/spacetime/proofCache'
 import type { ProducerConfig } from '../../agent/config/config'
 import type { Decision } from '../../agent/script/decision'
+import type { ChannelRequest } from '../../core/channels/schema'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import type { WitnessRequest } from '../../core/proofs/blockWitnessSchema'
 import type { Failure, Result } from '../../core/result'
@@ -42,7 +43,8 @@ export const REQUEST_NAMES = [
   'witnessRequest',
   'packedWitnessRequest',
   'roundGapsRequest',
-  'agentsRequest'
+  'agentsRequest',
+  'channelRequest'
 ] as const
 export type RequestName = (typeof REQUEST_NAMES)[number]
 /** Maps a request kind to the kind of its reply. */
@@ -254,6 +256,8 @@ export type Effect =
   | { type: 'serveWitness'; id: number; asked: WitnessRequest; packed: boolean }
   /** Answer a peer's request for a Merkle proof, reading old blocks from the store if necessary. */
   | { type: 'serveProof'; id: number; subject: Uint8Array }
+  /** Answer a peer's request for a channel's messages, reading old blocks from the store if necessary. */
+  | { type: 'serveChannel'; id: number; asked: ChannelRequest }
   /** Persist the vote record together with these blocks (R6), then deliver a `stored` input. */
   | { type: 'store'; row: VoteRow; blocks: StoredBlock[] }
   | { type: 'commit'; batch: CommitBatch }

@@ -94,6 +94,8 @@ export class RequestHandler {
         })
       case 'proofRequest':
         return context.effect({ type: 'serveProof', id, subject: message.value.subject })
+      case 'channelRequest':
+        return context.effect({ type: 'serveChannel', id, asked: message.value })
       case 'witnessRequest':
       case 'packedWitnessRequest':
         return context.effect({

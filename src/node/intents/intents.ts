@@ -5,14 +5,16 @@
  * chain itself are in rejectionMessages.ts.
  */
 import type { Failure, Result, TransactionIntent } from '../../bridge/api'
-import { compareBytes } from '../../core/encoding/bytes'
+import { PostPayload } from '../../core/channels/schema'
+import { compareBytes, utf8 } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
 import { isAcceptableKey } from '../../core/crypto/ed25519'
 import {
   MAX_ALLIANCE_MEMBERS,
   MAX_POLL_OPTION_BYTES,
   MAX_POLL_OPTIONS,
-  MAX_POLL_QUESTION_BYTES
+  MAX_POLL_QUESTION_BYTES,
+  MAX_POST_BYTES
 } from '../../core/limits'
 import { checkName, nameToBytes } from '../../core/names'
 import { fail } from '../../core/result'
@@ -37,6 +39,7 @@ import { ALLIANCE_PURPOSES } from '../../core/state/alliances'
 import { CHOICES } from '../../core/state/conflicts'
 import { REACTIONS } from '../../core/state/memes'
 import { poll, POLL_ANSWER, POLL_ASK } from '../../core/state/poll'
+import { CHANNEL_NAME_RULE, isChannelName } from '../../core/transactions/post'
 import { SOCIAL_KINDS } from '../../core/transactions/social'
 import {
   TX_ALLIANCE,
@@ -47,6 +50,7 @@ import {
   TX_DEPOSIT,
   TX_INVITE,
   TX_MEME,
+  TX_POST,
   TX_PROFILE,
   TX_REACT,
   TX_SOCIAL,
@@ -284,6 +288,22 @@ export const INTENT_SPECS = {
       values: field(raw => raw, BAD_INTENT, 'The values must be an object with the fields of the action.')
     },
     ({ name, values }) => customIntent(name, values),
+    true
+  ),
+  post: defineIntent(
+    {
+      channel: field(
+        raw => (isChannelName(raw) ? utf8(raw) : undefined),
+        'bad-channel',
+        `The channel’s name must be ${CHANNEL_NAME_RULE}.`
+      ),
+      text: field(
+        utf8Text(MAX_POST_BYTES),
+        'bad-post',
+        `A message must be text of at most ${MAX_POST_BYTES} bytes. Shorten it, or send it in several parts.`
+      )
+    },
+    values => composeIntent(TX_POST, PostPayload, values),
     true
   ),
 

@@ -76,6 +76,10 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   fork: 'This node has seen two conflicting certificates (signed votes for different blocks at one height) and no longer trusts any peer.',
   'other-history':
     'The peers that this tab asked have different final blocks from this tab. Rejoin the room, or wait for a peer that has the same blocks as this tab.',
+  'channel-pruned':
+    'No connected node still stores the earlier messages of this channel. Join through a server that has archived the room since the channel began, or continue in a new channel.',
+  'channel-expired':
+    'The room has replaced this channel, because it had no message for a day and its place was needed. Open the channel again to start afresh.',
   'no-peer': 'No full node is connected, so there is no peer to ask. Wait for one, or check the Node screen.',
   timeout: 'The peer did not answer in time. Try again.',
   stopped: 'This node has stopped. Start it again.',

@@ -2,15 +2,20 @@
  * Tracks a light node's own account: its latest proved record, its pending transactions and its
  * membership. Requested transactions have the same life cycle as on a full node (see journal.ts).
  */
+import { postIn } from '../../core/channels/batches'
+import type { ProvedChannel } from '../../core/channels/channelProof'
+import { cachedHex, equalBytes } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
-import { MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
+import { GenerationMap } from '../../core/generationMap'
+import { MAX_CHANNELS, MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
 import { checkName, nameToBytes } from '../../core/names'
 import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
+import type { Failure, Result } from '../../core/result'
 import { AGENT_ACTIVE, AGENT_PENALISED, TransferPayload } from '../../core/schema'
 import type { AgentRecord, Transaction } from '../../core/schema'
 import { signTransaction } from '../../core/crypto/signing'
 import { signLightRegistration, signMarkedRegistration } from '../../core/transactions/lightRegistration'
+import { channelRulesRejection, fullChannelRejection, newChannelRejection } from '../../core/transactions/post'
 import { mayRegister } from '../../core/transactions/rule'
 import {
   TX_ALLIANCE,
@@ -20,6 +25,7 @@ import {
   TX_HEARTBEAT,
   TX_LEAVE,
   TX_MEME,
+  TX_POST,
   TX_REACT,
   TX_SOCIAL,
   TX_TRANSFER
@@ -48,7 +54,8 @@ const SENDABLE_KINDS: ReadonlySet<number> = new Set([
   TX_ALLIANCE_SIGN,
   TX_ALLIANCE_BREAK,
   TX_SOCIAL,
-  TX_CUSTOM
+  TX_CUSTOM,
+  TX_POST
 ])
 /**
  * The number of new final blocks after which a light node cancels the transaction that is next in
@@ -76,7 +83,13 @@ export class Account {
    * supplied a proof. `record` is null if the agent is not in the registry.
    */
   known: { record: AgentRecord | null; height: number } | null = null
+  /** The agent's position in the registry, once a proof has shown it. */
+  position: number | null = null
   readonly journal: TransactionJournal
+  /** The latest proofs of the channels that the node reads, by id in hex, with the room's time then. */
+  readonly #channels = new GenerationMap<string, { proved: ProvedChannel; timeMs: number }>(MAX_CHANNELS)
+  /** A channel has shown that the final chain has used the nonces below this one. */
+  #postedBelow = 0
   /** The pending transactions that the node sends by itself: its registration, a leave or a filler. */
   #routine: Transaction[] = []
   #resubmitAt = 0
@@ -104,6 +117,11 @@ export class Account {
     if (journal.held !== undefined) journal.discard(journal.held, NEEDS_FULL_NODE)
     for (const entry of journal.inFlight)
       if (entry.transaction.kind === TX_HEARTBEAT) journal.cancel(entry, NEEDS_FULL_NODE)
+  }
+
+  /** The lowest nonce that the final chain may not have used. */
+  get provedNonce(): number {
+    return Math.max(this.known?.record?.nonce ?? 0, this.#postedBelow)
   }
 
   /** The transactions that this node wants in a block, in nonce order. */
@@ -152,6 +170,22 @@ export class Account {
     this.known ??= { record: null, height: 0 }
   }
 
+  noteChannel(id: string, proved: ProvedChannel, timeMs: number): void {
+    this.#channels.set(id, { proved, timeMs })
+  }
+
+  /** Takes one of this agent's messages from a verified channel, which saves fetching its block. */
+  notePost(
+    { id, nonce, text }: { id: Uint8Array; nonce: number; text: Uint8Array },
+    place: Parameters<TransactionJournal['noteIncluded']>[1]
+  ): void {
+    const entry = this.journal.inFlight.find(({ transaction }) => transaction.nonce === nonce)
+    const post = entry === undefined ? null : postIn(entry.transaction)
+    if (post === null || !equalBytes(post.id, id) || !equalBytes(post.text, text)) return
+    this.journal.noteIncluded(entry!, place)
+    this.#postedBelow = Math.max(this.#postedBelow, nonce + 1)
+  }
+
   // ----------------------------------------------------------------------------- new transactions
 
   submit(intent: Intent, now: number): Result<{ id: string }> {
@@ -176,9 +210,22 @@ export class Account {
     if (this.journal.isFull) return fail('mempool-sender-full')
     const transaction = this.#sign(composed, Math.max(record.nonce, this.journal.nextNonce))
     const cost = [...this.waiting, transaction].reduce((sum, each) => sum + costOf(each), 0n)
-    if (record.balance < cost) return fail('insufficient-balance')
+    const refusal = record.balance < cost ? fail('insufficient-balance') : this.#checkPost(transaction)
+    if (refusal !== null) return refusal
     this.#publish(transaction, now)
     return ok(transaction)
+  }
+
+  /** Refuses a message that the latest proof of its channel rules out. The chain would ignore it in silence. */
+  #checkPost(transaction: Transaction): Failure | null {
+    const post = postIn(transaction)
+    if (post === null) return null
+    const known = this.#channels.get(cachedHex(post.id))
+    if (known === undefined) return channelRulesRejection(this.context.genesis.schemaVersion)
+    const { proved, timeMs } = known
+    return proved.head === null
+      ? newChannelRejection(proved.others, this.position ?? -1, timeMs)
+      : fullChannelRejection(proved.head)
   }
 
   #register(text: string, now: number): Result<Transaction> {
@@ -233,11 +280,11 @@ export class Account {
       return
     }
     const { waiting } = this
-    let nonce = record.nonce
+    let nonce = this.provedNonce
     while (waiting.some(transaction => transaction.nonce === nonce)) nonce++
     if (this.name !== null && record.status === AGENT_ACTIVE && !waiting.some(({ kind }) => kind === TX_LEAVE))
       this.#sendRoutine(this.#sign(LEAVE, nonce), now)
-    else if (nonce === record.nonce && this.journal.inFlight.length > 0)
+    else if (nonce === this.provedNonce && this.journal.inFlight.length > 0)
       this.#sendRoutine(this.#sign(fillerFor(record), nonce), now)
   }
 

@@ -22,6 +22,8 @@ import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
 import type { RequestName } from '../base/messages'
 import type { PeerBook } from '../base/peerBook'
+import { idOfChannel } from '../channels/channelMessages'
+import { ChannelReader } from '../channels/channelReader'
 import type { PeerId } from '../ports'
 import { agentsNamedIn } from '../storage/blockSubjects'
 import { Account } from './account'
@@ -31,6 +33,7 @@ import { FinalBlockFinder } from './finalBlockFinder'
 import { TrustTracker } from './trustTracker'
 import { ClockSkewEstimator } from './clockSkewEstimator'
 import type { HeaderChain } from './headerChain'
+import { LightChannels } from './lightChannels'
 import { LightContext } from './lightContext'
 import { LookupQueue } from './lookupQueue'
 import { OwnState } from './ownState'
@@ -86,6 +89,8 @@ export class LightCore {
   /** The other agents that the screen shows. */
   readonly agents: AgentDirectory
   readonly #own: OwnState
+  readonly #channels: LightChannels
+  readonly #channelReader: ChannelReader
   readonly #feed: FeedReader
   readonly #polls: PollSchedule
   /**
@@ -105,6 +110,8 @@ export class LightCore {
     this.recent = new RecentBlocks(this.#context)
     this.agents = new AgentDirectory(this.#context, this.trust, this.#lookups, () => this.#shownKeys())
     this.#own = new OwnState(this.#context, this.trust, this.#lookups, this.account)
+    this.#channels = new LightChannels(this.#context, this.trust, this.account)
+    this.#channelReader = new ChannelReader(this.#channels)
     this.#feed = new FeedReader(this.#context, this.trust, (update, now) => this.#noteUpdate(update, now))
     this.#polls = new PollSchedule(this.#context)
   }
@@ -209,6 +216,7 @@ export class LightCore {
     if (message.kind !== 'headerUpdate') return
     this.#context.feeder = from
     this.#own.noteHints(message.value)
+    this.#channels.noteHints(message.value)
     if (this.#feed.take(from, message.value, now)) return
     if (this.trust.hasDiverged || this.trust.isSyncing) return
     // A poll fills a gap. The proof of a record also shows whether a lower block is on another chain.
@@ -258,6 +266,11 @@ export class LightCore {
         return this.#finder.findRun(input.from, blocks =>
           context.effect({ type: 'blocksRead', id: input.id, result: ok(blocks) })
         )
+      case 'readChannel': {
+        const id = idOfChannel(input.channel, this.genesis.schemaVersion)
+        const done = (result: ChannelRead): void => context.effect({ type: 'channelRead', id: input.id, result })
+        return id.ok ? this.#channelReader.read(id.value, input.cursor, done) : done(id)
+      }
       case 'watch':
         this.recent.isWatched = input.on
         return this.#polls.pollWithin(now, 0)
@@ -397,4 +410,5 @@ export class LightCore {
 }
 
 type BlockChecked = Extract<LightEffect, { type: 'blockChecked' }>['result']
+type ChannelRead = Extract<LightEffect, { type: 'channelRead' }>['result']
 type LookupCallback = (found: Extract<LightEffect, { type: 'lookedUp' }>['result']) => void

@@ -2,6 +2,7 @@
  * Defines the inputs and effects of a light node. They are plain data: a subset of a full node's,
  * plus some that only a light node has.
  */
+import type { ChannelCursor, ChannelStep } from '../../bridge/channels'
 import type { Result } from '../../core/result'
 import type { TrustedState } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
@@ -20,6 +21,8 @@ export type LightInput =
   | { type: 'lookUp'; id: number; subject: string }
   /** Requests a run of final blocks from a height on. */
   | { type: 'readBlocks'; id: number; from: number }
+  /** Requests one step of reading a channel (see `ChannelReader.read`). */
+  | { type: 'readChannel'; id: number; channel: string; cursor: ChannelCursor | null }
   /** Requests a stateless check of a final block. */
   | { type: 'checkBlock'; id: number; block: WitnessRequest }
   /**
@@ -102,6 +105,7 @@ export type LightEffect =
   | { type: 'lookedUp'; id: number; result: Result<LookupResult> }
   /** The blocks are verified. There are none if no peer has supplied them. */
   | { type: 'blocksRead'; id: number; result: Result<readonly Block[]> }
+  | { type: 'channelRead'; id: number; result: Result<ChannelStep> }
   | { type: 'blockChecked'; id: number; result: Result<CheckedBlock> }
   /** Rejects a peer's request for data that a light node does not have. */
   | { type: 'refuse'; id: number }

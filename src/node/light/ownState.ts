@@ -2,9 +2,10 @@
  * Keeps the two values that every light node needs up to date: its own record and the room's
  * configuration. A node that follows a feed requests them only when they may have changed.
  */
-import { equalBytes } from '../../core/encoding/bytes'
+import { equalBytes, fromUtf8 } from '../../core/encoding/bytes'
 import { configTag, isHinted } from '../../core/light/headerUpdate'
 import type { HeaderUpdate } from '../../core/light/headerUpdate'
+import { parsePath } from '../../core/proofs/subject'
 import type { Result } from '../../core/result'
 import type { AgentRecord, ChainConfig } from '../../core/schema'
 import type { PeerId } from '../ports'
@@ -108,6 +109,7 @@ export class OwnState {
     this.#isAsking = true
     const done = (found: Result<LookupResult>): void => {
       this.#isAsking = false
+      if (found.ok) this.account.position ??= parsePath(fromUtf8(found.value.proof.claim[0]!.path)!)!.at(-1) as number
       if (found.ok) this.account.note(found.value.value as AgentRecord, found.value.height)
       else if (found.code === 'unknown-agent') this.account.noteUnregistered()
       else return this.#retryLater(intervalMs)

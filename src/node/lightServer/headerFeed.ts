@@ -1,5 +1,6 @@
 /** Builds the updates that a server pushes to light nodes, each relative to the one before. */
 import type { BlockEntry } from '../../core/chain/blockTree'
+import { channelsIn } from '../../core/channels/batches'
 import { cachedHex } from '../../core/encoding/bytes'
 import { configTag, hintOf, MAX_UPDATE_ANCESTORS, MAX_UPDATE_RECORDS, setChanges } from '../../core/light/headerUpdate'
 import type { HeaderUpdate } from '../../core/light/headerUpdate'
@@ -30,6 +31,7 @@ export class HeaderFeed {
     const { validators: _validators, anchor, ...rest } = newest.header
     const covered = this.#blocks.filter(block => block.height <= height)
     const transactions = covered.flatMap(block => block.transactions ?? [])
+    const newlyFinal = this.#blocks.filter(block => block.height > certified).flatMap(block => block.transactions ?? [])
     const changes = setChanges(previous, newest.header)
     this.#previous = newest.header
     this.#blocks = this.#blocks.slice(covered.length)
@@ -40,7 +42,7 @@ export class HeaderFeed {
       anchor: anchor.length > 0 ? anchor : transactions.filter(({ kind }) => kind === TX_CHECKPOINT).slice(-1),
       records: proveAgents(state!, newcomers(previous, changes.newSets).slice(0, MAX_UPDATE_RECORDS)),
       since: (covered[0]?.height ?? height + 1) - 1,
-      touched: hintOf(transactions.flatMap(agentsNamedIn)),
+      touched: hintOf([...channelsIn(newlyFinal), ...transactions.flatMap(agentsNamedIn)]),
       hasSocial: Number(transactions.some(isShownByLightNodes)),
       config: configTag(state!.config)
     }

@@ -95,6 +95,7 @@ const WITNESS_COST_BYTES = 512 * 1024
 const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.proofRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.agentsRequest.id]: 4 * PROOF_COST_BYTES,
+  [MESSAGES.channelRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.stateHeaderRequest.id]: STATE_HEADER_COST_BYTES,
   [MESSAGES.manifestRequest.id]: MANIFEST_COST_BYTES,
   [MESSAGES.chunksRequest.id]: CHUNKS_COST_BYTES,

@@ -7,6 +7,7 @@ import { toHex } from '../../core/encoding/bytes'
 import { quorumWeight } from '../../core/state/worldState'
 import type { Failure, Result } from '../../core/result'
 import type { BlockAudit, BlockCheck } from '../../bridge/audit'
+import type { ChannelCursor, ChannelPage, ChannelStep } from '../../bridge/channels'
 import type { CertificateCheck } from '../../bridge/blockVotes'
 import type { Failure as ApiFailure, Result as ApiResult, SharedCheckpoint, TransactionIntent } from '../../bridge/api'
 import type { BlockDetail } from '../../bridge/views/chain'
@@ -26,6 +27,7 @@ import type {
   TransactionStatus
 } from '../../bridge/lookups'
 import { agentAccount } from './lookups/agentAccount'
+import { ChannelQueries } from './lookups/channelQueries'
 import { customState } from './lookups/customState'
 import { finalDisputes, finalTrust } from './lookups/finalSocialState'
 import { paymentPage } from './lookups/payments'
@@ -132,6 +134,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #blocks: BlockQueries
   readonly #proofs: ProofQueries
   readonly #ranges: RangeCache
+  readonly #channels: ChannelQueries
   #social: SocialQueries | null = null
   /** Whether a subscriber is watching the `SocialView`. */
   #socialWatched = false
@@ -206,6 +209,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     })
     this.#blocks = new BlockQueries(core, options.store, question => this.requests.askPeers(core.peers, question))
     this.#ranges = new RangeCache(options.store)
+    this.#channels = new ChannelQueries(core, options, this.requests)
     this.#proofs = new ProofQueries(core, options.store, {
       peers: () => core.peers.all().map(({ peer }) => peer),
       ask: (peer, bytes) => this.requests.ask(peer, 'proofRequest', bytes)
@@ -244,6 +248,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   protected override input(input: Parameters<LiveNode<OwnInput, OwnEffect>['input']>[0]): Effect[] {
     const effects = super.input(input)
     this.#transactions.follow()
+    this.#channels.follow()
     this.#finalWaiters.advance(this.#core.tree.final.height)
     try {
       if (this.#keepsStandings) this.#standings.follow()
@@ -323,6 +328,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         )
       case 'serveProof':
         return this.answers.answerWith(effect.id, this.#proofs.answer(effect.subject))
+      case 'serveChannel':
+        return this.answers.answerWith(effect.id, this.#channels.answer(effect.asked))
       case 'store':
       case 'commit':
       case 'findChunks':
@@ -480,6 +487,19 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       const blocks = await finalRun(this.#core, this.options.store, this.#blocks.askPeers, height)
       return paymentPage(this.#core.networkId, to, height, blocks)
     })
+  }
+
+  /** Waits until a block above the height is final, and then takes one step of reading a channel. */
+  async readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<ApiResult<ChannelStep>> {
+    await this.#finalWaiters.wait(above)
+    const step = await this.userCalls.track(() => this.#channels.step(channel, cursor))
+    return step.ok ? step : apiFailure(step)
+  }
+
+  /** Returns a page of a channel's final messages, from the one with this index on. */
+  async channel(name: string, from: number): Promise<ApiResult<ChannelPage>> {
+    const page = await this.userCalls.track(() => this.#channels.page(name, from))
+    return page.ok ? page : apiFailure(page)
   }
 
   /** Returns a custom transaction kind's memory at the newest final block. */

@@ -1,7 +1,8 @@
 /**
- * Lists the agents and memes that a block affects, so that the store can index blocks by them. The
+ * Lists the agents, memes and channels that a block affects, so that the store can index blocks by them. The
  * index plays no part in consensus.
  */
+import { channelId, PostPayload } from '../../core/channels/schema'
 import { cachedHex, toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import {
@@ -22,23 +23,24 @@ import {
   TX_EVIDENCE,
   TX_INVITE,
   TX_MEME,
+  TX_POST,
   TX_REACT,
   TX_SOCIAL,
   TX_TRANSFER,
   TX_VOTE_EVIDENCE
 } from '../../core/transactions/dispatcher'
 
-/** The agents and memes that a transaction refers to, apart from its sender. */
+/** What a transaction refers to, apart from its sender. */
 interface Subjects {
   /** The agents' public keys. */
   agents: readonly Uint8Array[]
-  /** The memes' ids. */
-  memes?: readonly Uint8Array[]
+  /** The ids of memes or channels. */
+  ids?: readonly Uint8Array[]
 }
 
 const NO_SUBJECTS: Subjects = { agents: [] }
 
-/** @returns the sorted, distinct hex ids of agents (20 bytes) and memes (32 bytes) */
+/** @returns the sorted, distinct hex ids of channels (16 bytes), agents (20 bytes) and memes (32 bytes) */
 export function subjectsOf({ header, transactions }: Block): string[] {
   const perTransaction = transactions.map(transactionSubjects)
   const keys = [
@@ -47,8 +49,8 @@ export function subjectsOf({ header, transactions }: Block): string[] {
     ...perTransaction.flatMap(({ agents }) => agents)
   ]
   const agents = new Map(keys.map(key => [cachedHex(key), key]))
-  const memes = new Set(perTransaction.flatMap(({ memes: ids = [] }) => ids.map(toHex)))
-  return [...[...agents.values()].map(key => toHex(agentIdOf(key))), ...memes].sort()
+  const others = new Set(perTransaction.flatMap(({ ids = [] }) => ids.map(toHex)))
+  return [...[...agents.values()].map(key => toHex(agentIdOf(key))), ...others].sort()
 }
 
 /** Returns the public keys of a transaction's sender and of the agents that it refers to. */
@@ -81,13 +83,13 @@ function transactionSubjects(transaction: Transaction): Subjects {
       return meme.ok
         ? {
             agents: meme.value.targets,
-            memes: [memeId(meme.value.format, meme.value.recipe), ...meme.value.references]
+            ids: [memeId(meme.value.format, meme.value.recipe), ...meme.value.references]
           }
         : NO_SUBJECTS
     }
     case TX_REACT: {
       const reaction = decode(ReactPayload, payload)
-      return reaction.ok ? { agents: [], memes: [reaction.value.meme] } : NO_SUBJECTS
+      return reaction.ok ? { agents: [], ids: [reaction.value.meme] } : NO_SUBJECTS
     }
     case TX_ALLIANCE: {
       const alliance = decode(AlliancePayload, payload)
@@ -96,6 +98,10 @@ function transactionSubjects(transaction: Transaction): Subjects {
     case TX_SOCIAL: {
       const social = decode(SocialPayload, payload)
       return social.ok ? { agents: [social.value.to] } : NO_SUBJECTS
+    }
+    case TX_POST: {
+      const post = decode(PostPayload, payload)
+      return post.ok ? { agents: [], ids: [channelId(post.value.channel)] } : NO_SUBJECTS
     }
     default:
       return NO_SUBJECTS

@@ -140,6 +140,11 @@ export class TransactionJournal {
     }
   }
 
+  /** Finishes an entry that is known to be in a final block, although the node has not seen that block. */
+  noteIncluded(entry: Readonly<JournalEntry>, place: { height: number; blockHash: string; index: number }): void {
+    this.#finish(entry, { status: 'final', ...place })
+  }
+
   /**
    * Takes this agent's record in a final state. Call it after `noteFinalBlock` for the blocks that
    * the node has seen, because any other used nonce starts a search.

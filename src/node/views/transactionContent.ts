@@ -136,7 +136,8 @@ const READERS: { readonly [Name in TransactionName]: Reader<TransactionPayload<N
       : { action: 'answer', option }
   },
   upgrade: ({ version }) => ({ version }),
-  shares: ({ height, seed, shares }) => ({ height, seed: toHex(seed), shares })
+  shares: ({ height, seed, shares }) => ({ height, seed: toHex(seed), shares }),
+  post: ({ channel, text }) => ({ channel: textOf(channel), text: textOf(text) })
 }
 
 /** A malformed transaction, which no mempool or valid block contains, gets no fields. */

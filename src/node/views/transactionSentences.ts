@@ -106,7 +106,8 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
   shares: ({ sender }, payload) =>
     payload
       ? `${sender} proves its storage space: ${payload.shares.length} of its stored values are close enough to the random challenge for block #${payload.height}`
-      : `${sender} proves its storage space`
+      : `${sender} proves its storage space`,
+  post: ({ sender }, payload) => `${sender} posts to ${(payload && fromUtf8(payload.channel)) ?? 'a channel'}`
 }
 
 export function describeTransaction(

@@ -13,6 +13,7 @@ import { fail } from '../../../core/result'
 import type { Failure, Result } from '../../../core/result'
 import type { Block } from '../../../core/schema'
 import type { BlockAudit, BlockCheck } from '../../../bridge/audit'
+import type { ChannelCursor, ChannelStep } from '../../../bridge/channels'
 import type { CertificateCheck } from '../../../bridge/blockVotes'
 import type {
   Failure as ApiFailure,
@@ -47,6 +48,7 @@ import { EventFeed } from '../../views/eventFeed'
 import { namedTransactionView } from '../../views/blockDetail'
 import { ownStatus, OwnTransactionList } from '../../views/ownTransactionView'
 import { BAD_TRANSACTION_ID, isTransactionId } from '../lookups/transactionTracker'
+import { FinalWaiters } from '../lookups/finalWaiters'
 import { paymentPage } from '../lookups/payments'
 import { LogBuffer } from '../../views/logBuffer'
 import { socialFeedEntry } from '../../views/socialEvents'
@@ -100,7 +102,7 @@ type LightRuntimeOptions = LiveOptions & {
   /** Set for a tab. While it is visible, the node fetches the names of the agents that it shows. */
   hasScreen?: boolean
 }
-type OwnInput = Extract<LightInput, { type: 'lookUp' | 'readBlocks' | 'checkBlock' | 'watch' | 'show' }>
+type OwnInput = Extract<LightInput, { type: 'lookUp' | 'readBlocks' | 'readChannel' | 'checkBlock' | 'watch' | 'show' }>
 type OwnEffect = Exclude<LightEffect, SharedEffect>
 
 export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
@@ -117,6 +119,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #socialState = new ProvedSocialState(subject => this.#lookUp(subject))
   /** The count of `TrustTracker.confirmations` when the node was last seen without contact. */
   #staleConfirmations = 0
+  readonly #finalWaiters: FinalWaiters
   readonly #heads = new FinalHeadLog(() => {
     const { isCurrent, headerChain } = this.#core.trust
     return isCurrent ? headerChain.blocks.map(block => finalHeadOf(block)) : []
@@ -165,6 +168,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       beatIntervalMs: BEAT_INTERVAL_MS
     })
     this.#core = core
+    this.#finalWaiters = new FinalWaiters(core.tip.height)
     this.#hasScreen = core.agents.isShown = options.hasScreen === true
     this.#headerWriter = new HeaderWriter(
       stateHeaders => this.storeWriter.commit({ ...EMPTY_BATCH, stateHeaders }),
@@ -212,11 +216,13 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         return this.answers.answer(effect.id, fail('light'))
       case 'lookedUp':
       case 'blocksRead':
+      case 'channelRead':
       case 'blockChecked':
         return this.userCalls.answer(effect.id, effect.result)
       case 'keep':
         return this.#headerWriter.keep(effect.steps)
       case 'finalised':
+        this.#finalWaiters.advance(this.#core.tip.height)
         return this.#heads.update()
       case 'event':
         return this.#onEvent(effect.event, now)
@@ -275,6 +281,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   protected onHalt(): void {
     this.#headerWriter.flush()
     this.#heads.end()
+    this.#finalWaiters.end()
   }
 
   // ----------------------------------------------------------------------------------- public API
@@ -353,9 +360,18 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     return found.ok ? paymentPage(this.#core.network.networkId, to, from, found.value) : apiFailure(found)
   }
 
-  /** This agent's nonce in the latest proof of its record, and that of its next transaction. */
+  /** Waits until a block above the height is final, and then takes one step of reading a channel. */
+  async readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<ApiResult<ChannelStep>> {
+    await this.#finalWaiters.wait(above)
+    const step = await this.userCalls.ask<Result<ChannelStep>>(id =>
+      this.input({ type: 'readChannel', id, channel, cursor })
+    )
+    return step.ok ? step : this.explain(step)
+  }
+
+  /** The agent's lowest nonce that may be unused, and that of its next transaction. */
   nonces(): { provedNonce: number; nextNonce: number } {
-    const provedNonce = this.#core.own?.record?.nonce ?? 0
+    const { provedNonce } = this.#core.account
     return { provedNonce, nextNonce: Math.max(provedNonce, this.#core.account.journal.nextNonce) }
   }
 

@@ -1,0 +1,194 @@
+import { describe, expect, it } from 'vitest'
+import { executeBlock } from '../chain/execute'
+import { RECOVERABLE_PARAMETERS } from '../chain/genesis'
+import { transactionRoot } from '../crypto/signing'
+import { verifyZip215 } from '../crypto/ed25519'
+import { toHex, utf8 } from '../encoding/bytes'
+import { encode } from '../encoding/codec'
+import {
+  CHANNEL_IDLE_MS,
+  MAX_BLOCK_POSTS,
+  MAX_BLOCK_POSTS_PER_SENDER,
+  MAX_CHANNEL_LENGTH,
+  MAX_CHANNELS,
+  MAX_CHANNELS_PER_AGENT,
+  MAX_POST_BYTES
+} from '../limits'
+import { branchOf } from '../proofs/merkleBranch'
+import { State, TransferPayload } from '../schema'
+import { channelHeads, findChannel, writeChannel } from '../state/channels'
+import { writeCustomRecord } from '../state/customRecords'
+import { checkWitness, makeWitness } from '../state/witness'
+import { makeBlock } from '../testing/network'
+import { Room } from '../testing/room'
+import { checkTransaction, TX_POST, TX_TRANSFER } from '../transactions/dispatcher'
+import { batchesOf, EMPTY_DIGEST, nextDigest } from './batches'
+import { openChannelProof, proveChannel } from './channelProof'
+import { ChannelHead, channelId, PostPayload } from './schema'
+
+const idOf = (name: string) => channelId(utf8(name))
+const headOf = (room: Room, name: string) => findChannel(room.state, idOf(name))?.head
+const range = (length: number) => Array.from({ length }, (_, i) => i)
+
+function open(room: Room, agent: number, count: number): void {
+  for (const i of range(count)) {
+    room.submit(room.post(agent, `of-${agent}-${i}`, 'hello'))
+    if ((i + 1) % MAX_BLOCK_POSTS_PER_SENDER === 0 || i === count - 1) room.mine()
+  }
+}
+
+/** Returns the code with which a transaction is rejected after the room has been idle. */
+function codeAfter(room: Room, idleMs: number, transaction) {
+  const state = room.state.edit()
+  state.chain.timestamp += idleMs
+  const { genesis, networkId } = room.network
+  return checkTransaction({ state, height: room.next, genesis, networkId }, transaction)?.code ?? null
+}
+
+describe('R21, channels', () => {
+  it('commits to the length of each channel and to its messages in order', () => {
+    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    const first = room
+      .submit(room.post(0, 'a', 'one'))
+      .submit(room.post(1, 'b', 'other'))
+      .submit(room.post(0, 'a', 'two'))
+      .mine().tip
+    const second = room
+      .mine()
+      .submit(room.post(2, 'a', 'three'))
+      .mine().tip
+    const batches = [first, second].map(({ header, transactions }) =>
+      batchesOf(header, transactions!, room.state).get(toHex(idOf('a')))
+    )
+    expect(batches.flatMap(({ posts }) => posts.map(({ text }) => text))).toEqual(['one', 'two', 'three'].map(utf8))
+    expect(headOf(room, 'a')).toMatchObject({
+      length: 3,
+      openedAt: 1,
+      digest: batches.reduce(nextDigest, EMPTY_DIGEST)
+    })
+    expect(headOf(room, 'b')).toMatchObject({ length: 1, opener: room.agentIndex(1) })
+    // The encoding is part of the protocol.
+    expect(toHex(encode(ChannelHead, headOf(room, 'a')))).toMatchInlineSnapshot(
+      `"d505f889ec4763b0867a6e8f51fa4f1f0300000001000000000000001555b00174ba6e09d9d853669fd3f192280b0f604dc8fee1ba5ac847eeb3fbf80a221af8"`
+    )
+  })
+
+  it('rejects a bad name, bytes that are not text, and any message under rules 8', () => {
+    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    for (const name of ['', '..', '-x', 'a b', 'a/b', 'ü', 'a\n'])
+      expect(room.rejectionCode(room.post(0, name, 'x'))).toBe('bad-post')
+    const notText = room.sign(0, TX_POST, PostPayload, { channel: utf8('a'), text: Uint8Array.of(0xff) })
+    expect(room.rejectionCode(notText)).toBe('bad-post')
+    expect(room.rejectionCode(room.post(0, 'a', 'x'.repeat(MAX_POST_BYTES)))).toBeNull()
+    expect(room.rejectionCode(room.post(0, 'a', 'x'.repeat(MAX_POST_BYTES + 1)))).not.toBeNull()
+    const older = new Room(4, { ...RECOVERABLE_PARAMETERS, schemaVersion: 8 })
+    expect(older.rejectionCode(older.post(0, 'a', 'x'))).toBe('unknown-transaction')
+  })
+
+  it('leaves space in a block for payments, however many of the largest messages wait', { tags: 'slow' }, () => {
+    const room = new Room(24, RECOVERABLE_PARAMETERS)
+    const waiting = []
+    const add = transaction => waiting.push(transaction) && room.submit(transaction)
+    for (const agent of range(23)) for (const _ of range(20)) add(room.post(agent, 'c'.repeat(64), 'x'.repeat(512)))
+    for (const _ of range(190)) add(room.sign(23, TX_TRANSFER, TransferPayload, { to: room.key(0), amount: 1n }))
+    const included = makeBlock(room.network, room.tip, { transactions: waiting }).transactions
+    const posts = included.filter(({ kind }) => kind === TX_POST)
+    expect([posts.length, included.length - posts.length]).toEqual([MAX_BLOCK_POSTS, 190])
+    expect(Math.max(...posts.map(({ nonce }) => nonce))).toBe(MAX_BLOCK_POSTS_PER_SENDER - 1)
+  })
+
+  it('rejects a block in which one sender exceeds its share', () => {
+    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    const posts = range(MAX_BLOCK_POSTS_PER_SENDER + 1).map(() => {
+      const post = room.post(0, 'a', 'x')
+      room.submit(post)
+      return post
+    })
+    const { header, transactions } = makeBlock(room.network, room.tip, { transactions: posts })
+    expect(transactions).toHaveLength(MAX_BLOCK_POSTS_PER_SENDER)
+    const greedy = { ...header, txRoot: transactionRoot(posts) }
+    expect(executeBlock(room.network.rules, room.state, room.tip.hashBytes, greedy, posts)).toMatchObject({
+      code: 'too-many-posts'
+    })
+  })
+
+  it('limits the channels of one agent, until one of them has been idle for a day', () => {
+    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    open(room, 0, MAX_CHANNELS_PER_AGENT)
+    const further = room.post(0, 'further', 'x')
+    expect(room.rejectionCode(further)).toBe('too-many-channels')
+    expect(room.rejectionCode(room.post(0, 'of-0-0', 'x'))).toBeNull()
+    expect(room.rejectionCode(room.post(1, 'further', 'x'))).toBeNull()
+    expect(codeAfter(room, CHANNEL_IDLE_MS - 60_000, further)).toBe('too-many-channels')
+    expect(codeAfter(room, CHANNEL_IDLE_MS + 60_000, further)).toBeNull()
+  })
+
+  it('limits the channels of a room, and proves each of them', { tags: 'slow' }, () => {
+    const room = new Room(11, RECOVERABLE_PARAMETERS)
+    for (const agent of range(10)) open(room, agent, MAX_CHANNELS_PER_AGENT)
+    expect(channelHeads(room.state)).toHaveLength(MAX_CHANNELS)
+    expect(room.rejectionCode(room.post(10, 'further', 'x'))).toBe('too-many-channels')
+    expect(codeAfter(room, CHANNEL_IDLE_MS + 60_000, room.post(10, 'further', 'x'))).toBeNull()
+    for (const head of channelHeads(room.state))
+      expect(openChannelProof(proveChannel(room.state, head.id), head.id, room.state.root)).toEqual({
+        ok: true,
+        value: { head }
+      })
+    const absent = openChannelProof(proveChannel(room.state, idOf('none')), idOf('none'), room.state.root)
+    expect(absent).toMatchObject({ value: { head: null, others: { length: MAX_CHANNELS } } })
+  })
+
+  it('rejects a message to a full channel', () => {
+    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    room.submit(room.post(0, 'a', 'x')).mine()
+    const state = room.state.edit()
+    writeChannel(state, 0, { ...headOf(room, 'a'), length: MAX_CHANNEL_LENGTH })
+    const { genesis, networkId } = room.network
+    expect(checkTransaction({ state, height: 2, genesis, networkId }, room.post(1, 'a', 'x'))?.code).toBe(
+      'channel-full'
+    )
+  })
+
+  it('lets a light node execute a block of messages from its witness', () => {
+    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    const parent = room.submit(room.post(0, 'a', 'x')).mine().state
+    const { header, signature, transactions } = room.submit(room.post(1, 'a', 'y'), room.post(2, 'b', 'z')).mine().tip
+    const block = { header, signature, transactions }
+    const witness = makeWitness(room.network.rules, parent, block)
+    expect(checkWitness(room.network.rules, parent.root, block, witness.value, verifyZip215)).toEqual({
+      ok: true,
+      value: header.stateRoot
+    })
+  })
+})
+
+describe('the proof of a channel', () => {
+  const room = new Room(4, RECOVERABLE_PARAMETERS)
+  const before = room.state
+  room.submit(room.post(0, 'a', 'x'), room.post(1, 'b', 'y')).mine()
+  const { state } = room
+
+  it('cannot hide a channel, or show another channel or state in its place', () => {
+    const opens = proof => openChannelProof(proof, idOf('a'), state.root).ok
+    const honest = proveChannel(state, idOf('a'))
+    expect(opens(honest)).toBe(true)
+    expect(opens(proveChannel(state, idOf('b')))).toBe(false)
+    expect(opens(proveChannel(state, idOf('none')))).toBe(false)
+    expect(opens(proveChannel(before, idOf('a')))).toBe(false)
+    expect(opens({ present: [], absent: [] })).toBe(false)
+    const [present] = honest.present
+    for (const change of [{ head: { ...present.head, length: 0 } }, { record: 200 }, { entry: 200 }, { siblings: [] }])
+      expect(opens({ present: [{ ...present, ...change }], absent: [] })).toBe(false)
+  })
+
+  it('does not take the bytes of another record for an entry', () => {
+    const head = { ...headOf(room, 'a'), length: 7 }
+    const edit = state.edit()
+    writeCustomRecord(edit, 1, encode(ChannelHead, head))
+    const forged = edit.finish()
+    const record = forged.view.social.custom.length - 1
+    const { gindex } = State.getPathInfo(['social', 'custom', record, 'data'])
+    const present = [{ record, entry: 0, head, siblings: branchOf(forged.view.node, gindex * 128n) }]
+    expect(openChannelProof({ present, absent: [] }, head.id, forged.root).ok).toBe(false)
+  })
+})

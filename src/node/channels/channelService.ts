@@ -1,0 +1,121 @@
+/**
+ * Serves the channels of a full node, to peers and to the node's own user. It collects the batches as
+ * blocks become final, and rebuilds the earlier part of a channel from the store when a reader needs it.
+ */
+import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
+import { batchesOf, EMPTY_DIGEST, nextDigest } from '../../core/channels/batches'
+import { proveChannel } from '../../core/channels/channelProof'
+import type { Batch, ChannelHead, ChannelReply, ChannelRequest } from '../../core/channels/schema'
+import { cachedHex, equalBytes, fromHex } from '../../core/encoding/bytes'
+import type { Block } from '../../core/schema'
+import { findChannel } from '../../core/state/channels'
+import { ChannelLog } from './channelLog'
+
+/**
+ * The memory for the messages of all channels, on a server and on another node. The channel that was
+ * read last stays whatever its size, and the others are read from the store again when needed.
+ */
+export const CHANNEL_MEMORY_BYTES = { archive: 256 * 1024 * 1024, other: 8 * 1024 * 1024 } as const
+/** The number of final blocks after which a node searches its store again for messages that it did not find. */
+const SEARCH_RETRY_BLOCKS = 64
+
+/** Passes `done` some stored final blocks below a height that post to a channel, newest first, or none. */
+export type ReadStoredBlocks = (channel: string, below: number, done: (blocks: readonly Block[]) => void) => void
+
+export class ChannelService {
+  /** By channel id in hex, the least recently read first. */
+  readonly #logs = new Map<string, ChannelLog>()
+  /** The readers that wait while the store is searched for a log's earlier batches. */
+  readonly #waiting = new Map<ChannelLog, (() => void)[]>()
+  #followedHeight = 0
+
+  constructor(
+    private readonly tree: Pick<BlockTree, 'final' | 'get'>,
+    private readonly readStored: ReadStoredBlocks,
+    private readonly maxBytes: number
+  ) {}
+
+  /** Call it whenever the final block may have changed. */
+  follow(): void {
+    if (this.tree.final.height === this.#followedHeight) return
+    const blocks = this.#finalBlocksAbove(this.#followedHeight).reverse()
+    this.#followedHeight = this.tree.final.height
+    for (const { header, transactions, state } of blocks)
+      for (const [id, batch] of batchesOf(header, transactions ?? [], state!)) {
+        const { head } = findChannel(state!, fromHex(id)!)!
+        this.#logAt({ ...head, length: head.length - batch.posts.length }).append(batch, head)
+        this.#evict()
+      }
+  }
+
+  answer({ channel, height, from }: ChannelRequest, done: (reply: ChannelReply) => void): void {
+    const entry = this.#finalBlocksAbove(height - 1).at(-1)
+    const proof = entry?.height === height ? [proveChannel(entry.state!, channel)] : []
+    this.read(channel, from, log => {
+      const page = log?.page(from, height)
+      done({ proof, batches: page?.first === from ? page.batches : [] })
+    })
+  }
+
+  /** Passes `done` a channel's log, which holds message `from` unless it is pruned, or null if there is no such channel. */
+  read(id: Uint8Array, from: number, done: (log: ChannelLog | null) => void): void {
+    this.follow()
+    const { state, height } = this.tree.final
+    const head = findChannel(state!, id)?.head
+    if (head === undefined) return done(null)
+    const log = this.#logAt(head)
+    this.#logs.delete(cachedHex(id))
+    this.#logs.set(cachedHex(id), log)
+    if (from >= log.first || height < log.searchAt) return done(log)
+    const waiting = this.#waiting.get(log)
+    if (waiting !== undefined) return void waiting.push(() => done(log))
+    this.#waiting.set(log, [() => done(log)])
+    this.#search(log, log.batches[0]?.height ?? height + 1, [])
+  }
+
+  /** Returns the final blocks in memory above a height, newest first. */
+  #finalBlocksAbove(height: number): BlockEntry[] {
+    const blocks: BlockEntry[] = []
+    for (let at: BlockEntry | undefined = this.tree.final; at?.state != null; at = this.tree.get(at.parent)) {
+      if (at.height <= height) break
+      blocks.push(at)
+    }
+    return blocks
+  }
+
+  /** Returns the log that ends at this head. It is a new one if the node has skipped blocks. */
+  #logAt(head: ChannelHead): ChannelLog {
+    const id = cachedHex(head.id)
+    const known = this.#logs.get(id)?.head
+    if (known?.length !== head.length || known.openedAt !== head.openedAt) this.#logs.set(id, new ChannelLog(head))
+    return this.#logs.get(id)!
+  }
+
+  /** @param found the batches found so far, newest first */
+  #search(log: ChannelLog, below: number, found: Batch[]): void {
+    const id = cachedHex(log.head.id)
+    this.readStored(id, below, stored => {
+      const blocks = stored.filter(({ header }) => header.height >= log.head.openedAt)
+      for (const { header, transactions } of blocks)
+        found.push(batchesOf(header, transactions, this.tree.final.state!).get(id)!)
+      if (blocks.length > 0) return this.#search(log, blocks.at(-1)!.header.height, found)
+      // A node that has pruned or skipped blocks lacks some, which only the digest shows.
+      const digest = [...found.reverse(), ...log.batches].reduce(nextDigest, EMPTY_DIGEST)
+      if (equalBytes(digest, log.head.digest)) log.complete(found)
+      else log.searchAt = this.tree.final.height + SEARCH_RETRY_BLOCKS
+      const waiting = this.#waiting.get(log)!
+      this.#waiting.delete(log)
+      for (const resume of waiting) resume()
+      this.#evict()
+    })
+  }
+
+  #evict(): void {
+    let bytes = [...this.#logs.values()].reduce((sum, log) => sum + log.bytes, 0)
+    for (const [id, log] of this.#logs) {
+      if (bytes <= this.maxBytes || this.#logs.size === 1) return
+      bytes -= log.bytes
+      this.#logs.delete(id)
+    }
+  }
+}
