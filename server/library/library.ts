@@ -74,6 +74,9 @@ export type {
   Update
 }
 
+export type { ChannelMessage } from '../../src/bridge/channels'
+export type { AcceptedAction, ActionContext, App, AppOptions } from '../../src/library/app/types'
+
 export type {
   Address,
   Amount,

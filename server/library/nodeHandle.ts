@@ -1,6 +1,7 @@
 /** Wraps a node in the library's public interface. */
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import type { BlockDetail } from '../../src/bridge/views/chain'
+import type { AppWatcher } from '../../src/library/app/openApp'
 import { errorOf } from '../../src/library/failures'
 import { sharedMethods } from '../../src/library/sharedMethods'
 import { printError } from '../../src/platform/server/output'
@@ -10,11 +11,11 @@ import { NodeListeners } from '../../src/library/nodeListeners'
 import type { RunningNode } from '../../src/library/runningNode'
 import { warnOfUnknownFields } from './unknownFields'
 
-export function nodeHandle({ node, stop }: Peer): RunningNode {
+export function nodeHandle({ node, stop }: Peer, watcher?: AppWatcher): RunningNode {
   const listeners = new NodeListeners<NodeRuntime>(printError)
   listeners.follow(node)
   return {
-    ...nodeMethods(() => node, listeners),
+    ...nodeMethods(() => node, listeners, watcher),
     stop: async () => {
       listeners.follow(null)
       await stop()
@@ -35,9 +36,13 @@ async function* blocksFrom(listeners: NodeListeners<NodeRuntime>, from: number):
 /** @param current returns the node's current run, or throws if it has none */
 export function nodeMethods(
   current: () => NodeRuntime,
-  listeners: NodeListeners<NodeRuntime>
+  listeners: NodeListeners<NodeRuntime>,
+  watcher?: AppWatcher
 ): Omit<RunningNode, 'stop'> {
-  const { methods, read, readState } = sharedMethods(current, listeners, { inspectIntent: warnOfUnknownFields })
+  const { methods, read, readState } = sharedMethods(current, listeners, {
+    inspectIntent: warnOfUnknownFields,
+    watcher
+  })
   return {
     ...methods,
     finalBlocks: (from = current().status().finalHeight + 1) => {

@@ -7,6 +7,7 @@ import type { Clock } from '../../src/node/clock'
 import { nodeHandle } from '../library/nodeHandle'
 import type { RunningNode } from '../../src/library/runningNode'
 import { openPeer } from '../node/peer'
+import type { AppCopies } from './appCopies'
 import { readInteger } from './settings'
 import { stoppedError, TestnetError } from './testnetError'
 import type { AttachOptions } from './types'
@@ -25,7 +26,8 @@ export class AttachedNodes {
    */
   constructor(
     readonly url: string,
-    readonly clock: Clock
+    readonly clock: Clock,
+    readonly apps: AppCopies
   ) {}
 
   async attach(options: AttachOptions): Promise<RunningNode> {
@@ -60,7 +62,8 @@ export class AttachedNodes {
       stopPeer = stop
       const plotting = plotBytes === undefined ? null : await node.space({ kind: 'make', bytes: plotBytes })
       if (plotting?.ok === false) throw new Error(plotting.message)
-      return nodeHandle({ node, stop: () => (closing ??= close()) })
+      const watcher = this.apps.watcherFor({ name: node.status().name, isRunning: () => closing === null })
+      return nodeHandle({ node, stop: () => (closing ??= close()) }, watcher)
     } catch (error) {
       await close()
       throw new TestnetError('cannot-attach', `The node could not be attached. ${(error as Error).message}`)

@@ -1,10 +1,14 @@
 /** Implements the public `Testnet`: it checks each call's arguments and delegates the work. */
 import type { TransactionIntent } from '../../src/bridge/api'
-import { fromHex } from '../../src/core/encoding/bytes'
+import { channelId } from '../../src/core/channels/schema'
+import { fromHex, utf8 } from '../../src/core/encoding/bytes'
+import { findChannel } from '../../src/core/state/channels'
+import type { App } from '../../src/library/app/types'
 import type { RunningNode } from '../../src/library/runningNode'
 import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
 import { warnOfUnknownFields } from '../library/unknownFields'
 import { warnOfUnknownOptions } from '../library/unknownOptions'
+import { AppCopies, firstDifference } from './appCopies'
 import { AttachedNodes } from './attachedNodes'
 import type { Cluster } from './cluster'
 import { describeBlock } from './finalChain'
@@ -43,6 +47,7 @@ export class RunningTestnet implements Testnet {
   readonly #cluster: Cluster
   readonly #timeoutMs: number
   readonly #waiters = new Waiters()
+  readonly #apps = new AppCopies()
   readonly #submitter: Submitter
   readonly #attached: AttachedNodes
   #stopping: Promise<void> | null = null
@@ -52,13 +57,13 @@ export class RunningTestnet implements Testnet {
     this.#cluster = cluster
     this.#timeoutMs = timeoutMs
     this.#submitter = new Submitter(cluster, this.#waiters)
-    this.#attached = new AttachedNodes(gateway.url, cluster.clock)
+    this.#attached = new AttachedNodes(gateway.url, cluster.clock, this.#apps)
     this.url = gateway.url
     this.port = gateway.port
     this.pageIsBuilt = gateway.pageIsBuilt
     this.networkId = plan.networkId
     this.resumed = plan.resumed
-    this.nodes = cluster.validators.map(validator => validator.createHandle())
+    this.nodes = cluster.validators.map(validator => validator.createHandle(this.#apps))
     this.accounts = this.#submitter.accounts
     cluster.onFinal = fresh => {
       this.#submitter.onFinal(fresh)
@@ -202,6 +207,36 @@ export class RunningTestnet implements Testnet {
         return validators.some(isBehind) ? null : describeBlock(target)
       }
     )
+  }
+
+  async checkApp<State>(app: string | App<State, never>, options: WaitOptions = {}): Promise<State> {
+    const timeoutMs = this.#timeoutOf('checkApp()', options)
+    const channel = typeof app === 'string' ? app : (readObject(app, 'The application') as App).channel
+    const copies = (): App[] => this.#apps.of(channel).map(copy => copy.app)
+    const [first] = this.#apps.of(channel)
+    const entry = this.#cluster.entry()
+    if (first === undefined || entry == null)
+      throw badOption(`No running node has opened the channel ${channel}. Call app() on the testnet's nodes first.`)
+    const late = (): string =>
+      `Not every copy of ${channel} had all actions within ${timeoutMs} ms. ${this.#cluster.describe()}`
+    // Copies that apply an action in the same millisecond would agree on `Date.now()`.
+    const openLatecomer = () =>
+      entry
+        .createHandle(this.#apps, 'a copy that was opened later')
+        .app({ ...first.options, onProgress: undefined, signal: undefined })
+    await this.#waiters.until(timeoutMs, late, () => (copies().some(({ pending }) => pending.length > 0) ? null : true))
+    const length = findChannel(this.#cluster.chain.tip.state!, channelId(utf8(channel)))?.head.length ?? 0
+    const latecomer = await this.#waiters.limit(timeoutMs, late, openLatecomer)
+    const unsubscribes = copies().map(({ subscribe }) => subscribe(() => this.#waiters.check()))
+    try {
+      await this.#waiters.until(timeoutMs, late, () => (copies().some(copy => copy.length < length) ? null : true))
+      const difference = firstDifference(this.#apps.of(channel), length)
+      if (difference !== null) throw difference
+      return latecomer.state as State
+    } finally {
+      for (const unsubscribe of unsubscribes) unsubscribe()
+      latecomer.stop()
+    }
   }
 
   async stop(): Promise<void> {

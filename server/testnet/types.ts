@@ -6,6 +6,7 @@
 import type { TransactionIntent } from '../../src/bridge/api'
 import type { ConflictRule } from '../../src/bridge/views/room'
 import type { TransactionContent } from '../../src/bridge/transactionFields'
+import type { App } from '../../src/library/app/types'
 import type { RunningNode } from '../../src/library/runningNode'
 
 export interface TestnetOptions {
@@ -129,7 +130,7 @@ export interface AttachOptions extends WaitOptions {
 /**
  * The error with which a testnet's calls fail. `code` is `bad-option`, `bad-data`,
  * `data-mismatch`, `cannot-listen`, `cannot-attach`, `timeout`, `stopped`, `crashed`,
- * `disagreement`, `busy`, `fake-timers`, `dom-environment`, or the chain's reason for refusing a
+ * `disagreement`, `app-disagreement`, `busy`, `fake-timers`, `dom-environment`, or the chain's reason for refusing a
  * transaction, such as `insufficient-balance`.
  */
 export interface TestnetFailure extends Error {
@@ -183,6 +184,13 @@ export interface Testnet {
    * that block. Rejects if any two nodes have finalised different blocks at one height.
    */
   checkAgreement(options?: WaitOptions): Promise<FinalBlock>
+  /**
+   * Waits until no action is pending and every copy of an application on a running node has all final
+   * actions, and returns their state. It also replays the channel, as a latecomer would. If two copies
+   * differ, it rejects with `app-disagreement`, and the error's `action` is the first message on which they do.
+   * @param app one of the copies, or the name of their channel
+   */
+  checkApp<State = unknown>(app: App<State, never> | string, options?: WaitOptions): Promise<State>
 
   /**
    * Stops every node, frees its store, closes the port and rejects pending calls. It may be called

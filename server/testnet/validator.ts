@@ -25,6 +25,7 @@ import { storeDirectory, WATERMARKS_FOLDER } from '../node/dataDirectory'
 import { loadFastVrf } from '../node/fastVrf'
 import { openServerPlots } from '../threads/plotThread'
 import { version } from '../version'
+import type { AppCopies } from './appCopies'
 import type { ChainPlan } from './chainPlan'
 import { withTwinProposals } from './networkWrappers'
 import { TestnetError } from './testnetError'
@@ -112,8 +113,11 @@ export class Validator {
     throw new TestnetError('crashed', `Node ${this.index} is not running. Start it with restart(${this.index}).`)
   }
 
-  /** Returns the node's public interface, which follows it across restarts. */
-  createHandle(): TestnetNode {
+  /**
+   * Returns the node's public interface, which follows it across restarts.
+   * @param name what a comparison calls the applications that are opened through it
+   */
+  createHandle(apps: AppCopies, name = `node ${this.index}`): TestnetNode {
     const isRunning = (): boolean => this.runtime !== null
     return {
       index: this.index,
@@ -122,7 +126,7 @@ export class Validator {
       get running() {
         return isRunning()
       },
-      ...nodeMethods(() => this.requireRuntime(), this.#listeners)
+      ...nodeMethods(() => this.requireRuntime(), this.#listeners, apps.watcherFor({ name, isRunning }))
     }
   }
 

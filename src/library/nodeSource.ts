@@ -3,6 +3,7 @@
  * in a worker, because every argument and result is plain data.
  */
 import type { Result, TransactionIntent } from '../bridge/api'
+import type { ChannelCursor, ChannelStep } from '../bridge/channels'
 import type {
   AgentAccount,
   AgentTrust,
@@ -32,6 +33,8 @@ export interface NodeCalls {
   disputes(): Promise<Result<DisputeList>>
   /** Lists the payments to a public key in a run of final blocks, which starts at the height. */
   paymentsFrom(to: string, height: number): Promise<Result<PaymentPage>>
+  /** Waits until a block above the height is final, and then reads a page of the messages after the cursor. */
+  readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<Result<ChannelStep>>
   submit(intent: TransactionIntent): Promise<Result<Submission>>
   transaction(id: string): Promise<Result<TransactionStatus>>
 }
@@ -48,6 +51,7 @@ export const LIGHT_NODE_CALLS = Object.keys({
   trust: true,
   disputes: true,
   paymentsFrom: true,
+  readChannel: true,
   submit: true,
   transaction: true,
   prove: true,

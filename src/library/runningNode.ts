@@ -15,20 +15,10 @@ import type { SpaceView, SpaceCommand } from '../bridge/space'
 import type { BlockDetail } from '../bridge/views/chain'
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'
+import type { App, AppOptions } from './app/types'
+import type { Abortable, NodeWaitOptions } from './waitOptions'
 
-/** The part of an `AbortSignal` that the library uses, so that its types need neither DOM nor Node.js types. */
-interface Abortable {
-  readonly aborted: boolean
-  addEventListener(type: 'abort', listener: () => void): void
-  removeEventListener(type: 'abort', listener: () => void): void
-}
-
-export interface NodeWaitOptions {
-  /** After this time, the wait fails with `timeout` and a message that gives the cause. It may be `Infinity`. */
-  timeoutMs?: number | undefined
-  /** Ends the wait with the failure `aborted`. */
-  signal?: Abortable | undefined
-}
+export type { NodeWaitOptions }
 
 export interface PaymentOptions {
   /** The recipient's public key. The default is this node's own. */
@@ -96,6 +86,13 @@ export interface SharedNode {
    * downloads and verifies every block of the range.
    */
   payments(options?: PaymentOptions): AsyncIterable<Payment>
+  /**
+   * Opens an application: a state that every reader computes from the same messages of a channel.
+   * It resolves once it has caught up, and waits for as long as the room is out of reach. It rejects with
+   * `channel-pruned` if no peer still has the messages, and with `no-channels` in a room of rules 8 or older.
+   */
+  // oxlint-disable-next-line typescript/no-explicit-any -- an action without a declared type is any JSON value
+  app<State, Action = any>(options: AppOptions<State, Action>): Promise<App<State, Action>>
   /**
    * Calls `listener` with the full state first, and then with changes at most ten times per second.
    * @returns a function that unsubscribes

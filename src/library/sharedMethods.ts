@@ -1,6 +1,8 @@
 /** The part of the public interface that full and light nodes share. */
 import type { Failure, Result } from '../bridge/api'
 import type { Status } from '../bridge/views/status'
+import { openApp } from './app/openApp'
+import type { AppWatcher } from './app/openApp'
 import { outlastEarlierRun } from './earlierRun'
 import type { NodeListeners } from './nodeListeners'
 import type { HandleHost, NodeCalls, NodeFeed } from './nodeSource'
@@ -30,7 +32,7 @@ type Read<Run> = <T>(call: (run: Run) => Promise<Result<T>>) => Promise<Result<T
 export function sharedMethods<Run extends NodeFeed & NodeCalls>(
   current: () => Run,
   listeners: NodeListeners<Run>,
-  host: Pick<HandleHost, 'inspectIntent' | 'lacksJournal'>
+  host: Pick<HandleHost, 'inspectIntent' | 'lacksJournal'> & { watcher?: AppWatcher | undefined }
 ): { methods: Omit<SharedNode, 'stop'>; read: Read<Run>; readState: Read<Run> } {
   const queue = new ReadQueue()
   const ownKey = (): string => current().status().publicKey
@@ -75,6 +77,7 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     waitForTransaction: async (id, options) =>
       waitForTransaction(whileRunning(), run => queue.run(() => run.transaction(id)), options ?? {}),
     payments: options => paymentStream(whileRunning(), { ...options, to: options?.to ?? ownKey() }),
+    app: async options => openApp({ listeners: whileRunning(), node: methods, watcher: host.watcher }, options),
     transaction: id => read(run => run.transaction(id)),
     transactions: () => current().transactions(),
     account: async (key = ownKey()) => readAgent(key, run => run.account(key)),

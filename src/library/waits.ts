@@ -35,12 +35,12 @@ function causeOfDelay({ connection, isCurrent, stalledSince, finalHeight }: Stat
 }
 
 /**
- * Runs `check` now and after each update, until it returns a result.
+ * Starts `work` and waits for its result, unless the time runs out or the signal aborts first.
  * @param late what a timeout says before it gives the cause
  */
-export async function waitFor<Run extends NodeFeed, T>(
+export async function withDeadline<Run extends NodeFeed, T>(
   listeners: NodeListeners<Run>,
-  check: (status: Status, run: Run) => Result<T> | null | Promise<Result<T> | null>,
+  work: (run: Run) => Promise<Result<T>>,
   { timeoutMs = Infinity, signal }: NodeWaitOptions,
   late = ''
 ): Promise<Result<T>> {
@@ -48,34 +48,47 @@ export async function waitFor<Run extends NodeFeed, T>(
   if (signal !== undefined && typeof (signal as Partial<typeof signal> | null)?.addEventListener !== 'function')
     return badOption('signal', 'an AbortSignal', signal)
   if (signal?.aborted) return ABORTED
-  let settle = (_result: Result<T>): void => undefined
-  const settled = new Promise<Result<T>>(resolve => (settle = resolve))
-  const attempt = async (run: Run): Promise<void> => {
-    const status = run.status()
-    const result = (await check(status, run)) ?? lastingFailure(status)
-    if (result !== null) settle(result)
-  }
   const first = listeners.run
   if (first === null) return STOPPED
-  const onAbort = (): void => settle(ABORTED)
+  let giveUp = (_failure: Failure): void => undefined
+  const givenUp = new Promise<Failure>(resolve => (giveUp = resolve))
+  const onAbort = (): void => giveUp(ABORTED)
   const onTimeout = (): void => {
     const cause = causeOfDelay((listeners.run ?? first).status())
-    settle({ ok: false, code: 'timeout', message: `${late} ${cause}`.trim() })
+    giveUp({ ok: false, code: 'timeout', message: `${late} ${cause}`.trim() })
   }
   const timer = timeoutMs > MAX_TIMER_MS ? undefined : setTimeout(onTimeout, timeoutMs)
   signal?.addEventListener('abort', onAbort)
-  const unsubscribe = listeners.listen(
-    (_, run) => attempt(run),
-    () => settle(STOPPED)
-  )
-  void attempt(first)
   try {
-    return await settled
+    return await Promise.race([work(first), givenUp])
   } finally {
     clearTimeout(timer)
     signal?.removeEventListener('abort', onAbort)
-    unsubscribe()
   }
+}
+
+/** Runs `check` now and after each update, until it returns a result or the deadline passes. */
+export async function waitFor<Run extends NodeFeed, T>(
+  listeners: NodeListeners<Run>,
+  check: (status: Status, run: Run) => Result<T> | null | Promise<Result<T> | null>,
+  options: NodeWaitOptions,
+  late = ''
+): Promise<Result<T>> {
+  let unsubscribe = (): void => undefined
+  const work = (first: Run) =>
+    new Promise<Result<T>>(settle => {
+      const attempt = async (run: Run): Promise<void> => {
+        const status = run.status()
+        const result = (await check(status, run)) ?? lastingFailure(status)
+        if (result !== null) settle(result)
+      }
+      unsubscribe = listeners.listen(
+        (_, run) => attempt(run),
+        () => settle(STOPPED)
+      )
+      void attempt(first)
+    })
+  return withDeadline(listeners, work, options, late).finally(() => unsubscribe())
 }
 
 export function waitUntilCurrent<Run extends NodeFeed>(

@@ -28,6 +28,7 @@ export type { TransactionView } from '../../bridge/views/chain'
 export type { FinalHead } from '../../bridge/views/light'
 export type { ConnectionView, Status } from '../../bridge/views/status'
 export type { Update } from '../../bridge/views/update'
+export type { AcceptedAction, ActionContext, App, AppOptions } from '../app/types'
 export type { NodeWaitOptions, PaymentOptions } from '../runningNode'
 export type { LightNodeOptions, RunningLightNode }
 

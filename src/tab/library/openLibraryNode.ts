@@ -27,6 +27,7 @@ import { MemoryStore } from '../../platform/memoryStore'
 import { systemClock } from '../../platform/systemClock'
 import { createIdentity } from '../identity'
 import { StartFailure } from '../startFailure'
+import { withChannelCache } from './channelCache'
 import type { LibraryNode } from './libraryService'
 import { TabTurns } from './tabTurns'
 
@@ -73,6 +74,7 @@ export async function openLibraryNode(
       chain
     )
     if (slot !== null) submitInTurn(node, slot.name)
+    if (slot !== null) node.readChannel = withChannelCache(networkId, node.readChannel.bind(node))
     const stop = (): Promise<void> => node.stop().then(() => slot?.release())
     return { node, session: { room, identity, slotName: slot?.name ?? null }, stop }
   } catch (error) {

@@ -1,0 +1,129 @@
+/** @module-tag slow */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { get } from 'svelte/store'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { startNode, startTestnet } from '../library/library'
+
+vi.setConfig({ testTimeout: 180_000 })
+
+const AUCTION = {
+  channel: 'auction-1',
+  initial: { price: 0, winner: null },
+  apply(state, bid, { sender }) {
+    if (!(bid.price > state.price)) throw new Error('The bid is too low.')
+    return { price: bid.price, winner: sender }
+  }
+}
+const LOG = { channel: 'log', initial: [], apply: (log, entry) => void log.push(entry) }
+const range = (length: number) => Array.from({ length }, (_, i) => i)
+
+async function testnet(options = {}) {
+  const net = await startTestnet({ accounts: 1, ...options })
+  onTestFinished(() => net.stop())
+  return net
+}
+
+async function joinAs(url: string, role) {
+  const node = await startNode({ join: url, role })
+  onTestFinished(() => node.stop())
+  return node
+}
+
+it('orders bids from both sides of a partition, and shows each side its own meanwhile', async () => {
+  const net = await testnet()
+  const copies = await Promise.all(net.nodes.map(node => node.app(AUCTION)))
+  const [left, , right] = copies
+  expect(await left.send({ price: 5 })).toMatchObject({ ok: true, value: { index: 0 } })
+  expect(left.state).toEqual({ price: 5, winner: net.nodes[0].publicKey })
+  await net.checkApp(left)
+
+  await net.partition([0, 1], [2, 3])
+  const bids = [left.send({ price: 7 }), right.send({ price: 7 })]
+  expect([left.pending, left.pendingState.price, left.state.price]).toEqual([[{ price: 7 }], 7, 5])
+  expect(right.pendingState.winner).toBe(net.nodes[2].publicKey)
+  expect(await left.send({ price: 6 }, { timeoutMs: 1500 })).toMatchObject({ code: 'timeout' })
+  await net.heal()
+
+  const results = await Promise.all(bids)
+  expect(results.filter(({ ok }) => !ok)).toEqual([{ ok: false, code: 'refused', message: 'The bid is too low.' }])
+  const winner = net.nodes[results[0].ok ? 0 : 2].publicKey
+  expect(await net.checkApp('auction-1')).toEqual({ price: 7, winner })
+  expect(copies.map(({ length, pending }) => [length, pending.length])).toEqual(copies.map(() => [4, 0]))
+  expect(get(right)).toBe(right.state)
+})
+
+it.each([
+  ['Math.random()', () => Math.random()],
+  ['Date.now()', () => Date.now()]
+])('names the first action at which %s makes the copies differ', async (_, draw) => {
+  const net = await testnet({ nodes: 2 })
+  const apply = (state, action) => ({ value: action === 'roll' ? draw() : 0 })
+  const [game] = await Promise.all(net.nodes.map(node => node.app({ channel: 'dice', initial: { value: 0 }, apply })))
+  await Promise.all(['wait', 'wait', 'roll', 'wait'].map(action => game.send(action)))
+  await expect(net.checkApp(game)).rejects.toMatchObject({
+    code: 'app-disagreement',
+    message: expect.stringMatching(
+      /first differ at action 2, which .* sent in block \d+: "roll"\. node 0 reached \{"value":/
+    ),
+    action: { index: 2, text: '"roll"' }
+  })
+})
+
+it('continues through restarts, for full and light nodes, and refuses what strangers send', async () => {
+  const data = await mkdtemp(join(tmpdir(), 'quorumble-apps-'))
+  const net = await startTestnet({ accounts: 1, data })
+  onTestFinished(() => net.stop().then(() => rm(data, { recursive: true, force: true })))
+  const copies = await Promise.all(net.nodes.map(node => node.app(LOG)))
+  const light = await joinAs(net.url, 'light')
+  const onLight = await light.app(LOG)
+  const long = (i: number) => `${i} ${'x'.repeat(480)}`
+  const sent = await Promise.all(range(300).flatMap(i => [copies[1].send(long(i)), onLight.send(long(i))]))
+  expect(sent.filter(({ ok }) => !ok)).toEqual([])
+  await net.submit(net.accounts[0], { kind: 'post', channel: 'log', text: 'not JSON' })
+  expect(light.transactions().filter(({ status }) => status !== 'final')).toEqual([])
+
+  // The server then holds the older messages only in its store.
+  await net.waitForHeight(net.nodes[0].status().finalHeight + 140)
+  await net.restart(0)
+  expect(await onLight.send('last')).toMatchObject({ ok: true, value: { index: 601 } })
+  const state = await net.checkApp('log')
+  expect(state).toHaveLength(601)
+  expect(onLight.state).toEqual(state)
+  for (const role of ['light', 'full']) {
+    const progress = []
+    const late = await (await joinAs(net.url, role)).app({ ...LOG, onProgress: each => progress.push(each) })
+    expect(late.state).toEqual(state)
+    expect(progress.length).toBeGreaterThan(1)
+    expect(progress.at(-1)).toEqual({ done: 602, total: 602 })
+  }
+})
+
+it('refuses what is past a limit at once, with the cause', async () => {
+  const net = await testnet({ nodes: 1 })
+  const light = await joinAs(net.url, 'light')
+  await expect(light.app({ ...LOG, channel: 'my game' })).rejects.toMatchObject({ code: 'bad-channel' })
+  await expect(light.app({ ...LOG, apply: undefined })).rejects.toThrow(/'apply' must be a function/)
+  await expect(light.app({ ...LOG, initial: new Date() })).rejects.toThrow(/holds a Date/)
+  const app = await light.app(LOG)
+  expect(await app.send('x'.repeat(600))).toMatchObject({
+    code: 'bad-post',
+    message: expect.stringContaining('512 bytes')
+  })
+  expect(await app.send(undefined)).toMatchObject({ code: 'bad-option' })
+  expect(app.pending).toEqual([])
+  const opened = await Promise.all(range(32).map(i => light.submit({ kind: 'post', channel: `c${i}`, text: '' })))
+  await light.waitForTransaction(opened.at(-1).value.id)
+  expect(await (await light.app(LOG)).send(1)).toMatchObject({ code: 'too-many-channels' })
+
+  const waiting = (await net.nodes[0].app(LOG)).send(1)
+  await net.stop()
+  expect(await waiting).toMatchObject({ ok: false })
+  const older = await testnet({ nodes: 1, rules: 8 })
+  await expect(older.nodes[0].app(LOG)).rejects.toMatchObject({ code: 'no-channels' })
+  const inOlder = await joinAs(older.url, 'light')
+  expect(await inOlder.submit({ kind: 'post', channel: 'a', text: '' })).toMatchObject({
+    message: expect.stringContaining('rules version 9')
+  })
+})

@@ -1,0 +1,208 @@
+/** Implements `node.app`: it applies a channel's messages to a state, and tells subscribers of each change. */
+import type { Failure, Result } from '../../bridge/api'
+import type { ChannelMessage, ChannelStep } from '../../bridge/channels'
+import { badOption, errorOf, STOPPED } from '../failures'
+import type { NodeListeners } from '../nodeListeners'
+import type { NodeCalls, NodeFeed } from '../nodeSource'
+import type { NodeWaitOptions, SharedNode } from '../runningNode'
+import { withDeadline } from '../waits'
+import { ActionSender } from './actionSender'
+import { followChannel } from './followChannel'
+import { copyState } from './plainState'
+import { StateMachine } from './stateMachine'
+import type { AcceptedAction, App, AppOptions } from './types'
+
+/** The number of messages after which a long catch-up lets the page respond. */
+const MESSAGES_PER_TASK = 2000
+/** Stands in for the beacon of a block that does not exist yet. */
+const UNKNOWN_SEED = '0'.repeat(64)
+
+/** Lets a testnet compare the copies of an application. */
+export interface AppWatcher {
+  /** @returns a function that is called after each final message */
+  watch(
+    app: App,
+    options: AppOptions<unknown, unknown>
+  ): (message: ChannelMessage, refusal: string | null, machine: StateMachine<unknown, unknown>) => void
+}
+
+interface AppHost<Run extends NodeFeed> {
+  listeners: NodeListeners<Run>
+  node: Pick<SharedNode, 'submit' | 'status' | 'transactions'>
+  watcher?: AppWatcher | undefined
+}
+
+function checkOptions(options: Partial<AppOptions<unknown, unknown>> | null | undefined): Failure | null {
+  const { channel, apply, initial } = options ?? {}
+  if (typeof channel !== 'string') return badOption('channel', 'a name such as "auction-1"', channel)
+  if (typeof apply !== 'function') return badOption('apply', 'a function (state, action, context)', apply)
+  return initial === undefined ? badOption('initial', 'the state before the first action', initial) : null
+}
+
+function textOf(action: unknown): Result<string> {
+  try {
+    const text = JSON.stringify(action) as string | undefined
+    return text === undefined ? badOption('action', 'a JSON value', action) : { ok: true, value: text }
+  } catch (error) {
+    return { ok: false, code: 'bad-option', message: `'action' must be a JSON value (${String(error)}).` }
+  }
+}
+
+/** Resolves once the application has caught up. */
+export async function openApp<State, Action, Run extends NodeFeed & NodeCalls>(
+  host: AppHost<Run>,
+  options: AppOptions<State, Action>
+): Promise<App<State, Action>> {
+  const invalid = checkOptions(options as AppOptions<unknown, unknown>)
+  if (invalid !== null) throw errorOf(invalid)
+  const copy = new AppCopy(host, options)
+  const opened = await withDeadline(host.listeners, () => copy.start(), { signal: options.signal })
+  if (opened.ok) return copy.handle
+  copy.handle.stop()
+  throw errorOf(opened)
+}
+
+class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
+  readonly handle: App<State, Action>
+  readonly #machine: StateMachine<State, Action>
+  readonly #sender: ActionSender<Run>
+  readonly #subscribers = new Set<(state: State) => void>()
+  readonly #stopping = new AbortController()
+  readonly #publicKey: string
+  #onMessage: ReturnType<AppWatcher['watch']> | undefined
+  #state: State
+  #length = 0
+  #failure: Failure | null = null
+  /** Computed when first read, and then the same object until the next change, as React requires. */
+  #preview: { pending: readonly Action[]; state?: { value: State } } | null = null
+
+  constructor(
+    private readonly host: AppHost<Run>,
+    private readonly options: AppOptions<State, Action>
+  ) {
+    const { channel, initial } = options
+    this.#publicKey = host.node.status().publicKey
+    this.#machine = new StateMachine(options, initial)
+    this.#state = copyState(initial, true).value
+    this.#sender = new ActionSender(channel, host.node, host.listeners, () => this.#notify())
+    const read = (get: () => unknown): PropertyDescriptor => ({ get, enumerable: true })
+    const calls: Partial<App<State, Action>> = {
+      channel,
+      send: (action, wait) => this.#send(action, wait ?? {}),
+      subscribe: listener => this.#subscribe(listener),
+      stop: () => this.#end(STOPPED)
+    }
+    this.handle = Object.defineProperties(calls as App<State, Action>, {
+      state: read(() => this.#state),
+      length: read(() => this.#length),
+      failure: read(() => this.#failure),
+      pending: read(() => this.#pending.pending),
+      pendingState: read(() => (this.#pending.state ??= { value: this.#tryPending() }).value)
+    })
+  }
+
+  start(): Promise<Result<null>> {
+    const { node, watcher } = this.host
+    this.#onMessage = watcher?.watch(this.handle as App, this.options as AppOptions<unknown, unknown>)
+    this.#sender.restore(node.transactions())
+    return new Promise(resolve => {
+      // Only a bug in the user's callbacks or state can throw.
+      const onError = (error: unknown): Failure => ({ ok: false, code: 'bad-app', message: String(error) })
+      void this.#follow(resolve)
+        .catch(onError)
+        .then(failure => {
+          resolve(failure)
+          this.#end(failure)
+        })
+    })
+  }
+
+  async #follow(onOpened: (result: Result<null>) => void): Promise<Failure> {
+    const { signal } = this.#stopping
+    const steps = followChannel(this.host.listeners, this.options.channel, signal)
+    for (let isOpen = false; ;) {
+      const { done, value: step } = await steps.next()
+      if (signal.aborted) return STOPPED
+      if (done || (!step.ok && !isOpen)) return step as Failure
+      if (!step.ok) this.#fail(step)
+      else if (step.value.progress !== null) this.options.onProgress?.(step.value.progress)
+      else {
+        const total = step.value.messages.length
+        if (!isOpen && total > 0) this.options.onProgress?.({ done: total, total })
+        await this.#take(step.value)
+        isOpen = true
+        onOpened({ ok: true, value: null })
+      }
+    }
+  }
+
+  async #take({ messages }: ChannelStep): Promise<void> {
+    const verdicts: Parameters<ActionSender<Run>['noteVerdict']>[] = []
+    for (const [i, message] of messages.entries()) {
+      if (i > 0 && i % MESSAGES_PER_TASK === 0) await new Promise(resolve => setTimeout(resolve))
+      const refusal = this.#machine.take(message)
+      this.#onMessage?.(message, refusal, this.#machine as StateMachine<unknown, unknown>)
+      if (message.sender === this.#publicKey) verdicts.push([message.nonce, { ...message, refusal }])
+    }
+    const hasChanged = messages.length > 0 || this.#failure !== null
+    if (messages.length > 0) this.#state = copyState(this.#machine.working, true).value
+    this.#length += messages.length
+    this.#failure = null
+    for (const verdict of verdicts) this.#sender.noteVerdict(...verdict)
+    if (this.#sender.settle() || hasChanged) this.#notify()
+  }
+
+  get #pending(): { pending: readonly Action[]; state?: { value: State } } {
+    return (this.#preview ??= { pending: Object.freeze(this.#sender.texts.map(text => JSON.parse(text) as Action)) })
+  }
+
+  #tryPending(): State {
+    const { texts } = this.#sender
+    const status = this.host.listeners.run?.status()
+    if (texts.length === 0 || status === undefined) return this.#state
+    const machine = new StateMachine(this.options, this.#state)
+    const block = { height: status.finalHeight + 1, time: Date.now(), seed: UNKNOWN_SEED, isPending: true } as const
+    for (const [i, text] of texts.entries())
+      machine.take({ ...block, text, index: this.#length + i, sender: this.#publicKey, name: status.name })
+    return copyState(machine.working, true).value
+  }
+
+  async #send(action: Action, wait: NodeWaitOptions): Promise<Result<AcceptedAction>> {
+    const text = textOf(action)
+    if (!text.ok) return text
+    if (this.#stopping.signal.aborted) return this.#failure ?? STOPPED
+    const late = 'The action is not final yet, so do not send it again.'
+    return withDeadline(this.host.listeners, () => this.#sender.send(text.value), wait, late)
+  }
+
+  #subscribe(listener: (state: State) => void): () => void {
+    // The same function may subscribe twice.
+    const subscriber = (state: State): void => listener(state)
+    listener(this.#state)
+    this.#subscribers.add(subscriber)
+    return () => void this.#subscribers.delete(subscriber)
+  }
+
+  #notify(): void {
+    this.#preview = null
+    for (const subscriber of [...this.#subscribers])
+      try {
+        if (this.#subscribers.has(subscriber)) subscriber(this.#state)
+      } catch (error) {
+        this.host.listeners.reportError(`A subscriber of ${this.options.channel} failed: ${String(error)}`)
+      }
+  }
+
+  #fail(failure: Failure): void {
+    if (failure.code === this.#failure?.code) return
+    this.#failure = failure
+    this.#notify()
+  }
+
+  #end(failure: Failure): void {
+    if (this.#stopping.signal.aborted) return
+    this.#stopping.abort()
+    this.#sender.end(failure)
+    this.#fail(failure)
+  }
+}

@@ -1,0 +1,78 @@
+/** The public types of `node.app`. */
+import type { Failure, Result } from '../../bridge/api'
+import type { NodeWaitOptions } from '../waitOptions'
+
+/** What `apply` knows about an action. Every reader gets the same values. */
+export interface ActionContext {
+  /** The sender's public key. */
+  readonly sender: string
+  /** The sender's name, which need not be unique. */
+  readonly name: string
+  /** The action's number in the channel, from 0. Refused actions count too. */
+  readonly index: number
+  /** The height of the action's block. */
+  readonly height: number
+  /** The block's time, in milliseconds since 1970. Use it instead of `Date.now()`. */
+  readonly time: number
+  /**
+   * Returns a number from 0 up to 1, derived from the block's beacon. Use it instead of `Math.random()`.
+   * The block's proposer knows the numbers before it orders the actions.
+   */
+  readonly random: () => number
+  /** True while the action is only tried for `pendingState`. The other values are then guesses. */
+  readonly isPending: boolean
+}
+
+export interface AppOptions<State, Action> extends Pick<NodeWaitOptions, 'signal'> {
+  /** Up to 64 English letters, digits, dots, hyphens and underscores. */
+  channel: string
+  /** The state before the first action. It may hold plain objects, arrays, typed arrays, maps and sets. */
+  initial: State
+  /**
+   * Returns the next state, or changes `state` and returns nothing. If it throws, the action is refused
+   * and the state stays as it was. It may run more than once for an action, so it must have no other
+   * effect. Anyone can send any JSON value as an action, whatever its declared type.
+   */
+  // oxlint-disable-next-line typescript/no-invalid-void-type -- a function without `return` has this type
+  apply(state: NoInfer<State>, action: Action, context: ActionContext): NoInfer<State> | void
+  /** Is called while the application catches up, with the number of new messages that have arrived. */
+  onProgress?: ((progress: { done: number; total: number }) => void) | undefined
+}
+
+/** An action that is final, and that `apply` has accepted. */
+export interface AcceptedAction {
+  /** The id of its transaction. */
+  id: string
+  index: number
+  /** Its block, and the position of its transaction there. */
+  height: number
+  position: number
+}
+
+/** One reader's copy of an application. Its functions can be passed on without their object. */
+export interface App<State = unknown, Action = unknown> {
+  readonly channel: string
+  /** The state after all final actions. It is frozen, and is a new object after each change. */
+  readonly state: State
+  /** The number of final messages, including refused ones. */
+  readonly length: number
+  /** This node's own actions that are not final yet, oldest first. */
+  readonly pending: readonly Action[]
+  /** What `state` would be if those actions came next. */
+  readonly pendingState: State
+  /** Why the application cannot read newer actions although its node has peers, or null. */
+  readonly failure: Failure | null
+  /**
+   * Sends an action, which must fit into 512 bytes of JSON, and waits until it is final and `state`
+   * includes it. It fails with `refused` and the error's message if `apply` has thrown. After `timeout`,
+   * `aborted`, `interrupted` or `stopped`, the action may still become final.
+   */
+  readonly send: (action: Action, options?: NodeWaitOptions) => Promise<Result<AcceptedAction>>
+  /**
+   * Calls `listener` with `state` now, and whenever `state`, `pending` or `failure` changes.
+   * @returns a function that unsubscribes
+   */
+  readonly subscribe: (listener: (state: State) => void) => () => void
+  /** Stops reading the channel. The node keeps running. */
+  readonly stop: () => void
+}
