@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+// oxlint-disable-next-line no-restricted-imports -- an application must work as a user's Svelte store
 import { get } from 'svelte/store'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { startNode, startTestnet } from '../library/library'

@@ -76,7 +76,11 @@ const EXPECTED: Record<TransactionName, object> = {
   conflictOpinion: { conflict, choice: 'keepFirst' },
   custom: { action: 'poll', question: 'Go on?', options: ['yes', 'no'] },
   upgrade: { version: HIGHEST_UPGRADE },
-  shares: { height: 6, seed: expect.stringMatching(/^[0-9a-f]{16}$/), shares: [3, 14].map(page => ({ plot: 0, page })) },
+  shares: {
+    height: 6,
+    seed: expect.stringMatching(/^[0-9a-f]{16}$/),
+    shares: [3, 14].map(page => ({ plot: 0, page }))
+  },
   post: { channel: 'auction-1', text: '{"price":5}' }
 }
 

@@ -53,7 +53,7 @@ export async function openApp<State, Action, Run extends NodeFeed & NodeCalls>(
   host: AppHost<Run>,
   options: AppOptions<State, Action>
 ): Promise<App<State, Action>> {
-  const invalid = checkOptions(options as AppOptions<unknown, unknown>)
+  const invalid = checkOptions(options)
   if (invalid !== null) throw errorOf(invalid)
   const copy = new AppCopy(host, options)
   const opened = await withDeadline(host.listeners, () => copy.start(), { signal: options.signal })
@@ -103,7 +103,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
 
   start(): Promise<Result<null>> {
     const { node, watcher } = this.host
-    this.#onMessage = watcher?.watch(this.handle as App, this.options as AppOptions<unknown, unknown>)
+    this.#onMessage = watcher?.watch(this.handle as App, this.options)
     this.#sender.restore(node.transactions())
     return new Promise(resolve => {
       // Only a bug in the user's callbacks or state can throw.
@@ -141,7 +141,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
     for (const [i, message] of messages.entries()) {
       if (i > 0 && i % MESSAGES_PER_TASK === 0) await new Promise(resolve => setTimeout(resolve))
       const refusal = this.#machine.take(message)
-      this.#onMessage?.(message, refusal, this.#machine as StateMachine<unknown, unknown>)
+      this.#onMessage?.(message, refusal, this.#machine)
       if (message.sender === this.#publicKey) verdicts.push([message.nonce, { ...message, refusal }])
     }
     const hasChanged = messages.length > 0 || this.#failure !== null

@@ -12,13 +12,18 @@ function run(apply, initial, texts: string[]) {
 
 describe('an application’s state machine', () => {
   it.each([0, 5000])('undoes what a refused action has changed, in a state of %i further values', padding => {
-    const apply = (state, { value, fails }) => {
+    const apply = (state: typeof initial, { value, fails }: { value: number; fails: boolean }) => {
       state.values.push(value)
       state.byValue.set(value, (state.byValue.get(value) ?? 0) + 1)
       state.nested.sum += value
       if (fails || state.nested.sum % 7 === 0) throw new Error('No.')
     }
-    const initial = { values: [], byValue: new Map(), nested: { sum: 0 }, padding: new Array(padding).fill(0) }
+    const initial = {
+      values: [],
+      byValue: new Map<number, number>(),
+      nested: { sum: 0 },
+      padding: new Array(padding).fill(0)
+    }
     const actions = fc.array(fc.record({ value: fc.nat(20), fails: fc.boolean() }), { maxLength: 30 })
     fc.assert(
       fc.property(actions, list => {
@@ -44,7 +49,13 @@ describe('an application’s state machine', () => {
   })
 
   it('refuses what is not JSON, and what makes apply fail', () => {
-    const { state, refusals } = run((sum, { by }) => sum + by.valueOf(), 0, ['{"by":1}', '{', '', 'null', '{"by":2}'])
+    const { state, refusals } = run((sum: number, { by }: { by: number }) => sum + by.valueOf(), 0, [
+      '{"by":1}',
+      '{',
+      '',
+      'null',
+      '{"by":2}'
+    ])
     expect(state).toBe(3)
     expect(refusals.map(refusal => refusal !== null)).toEqual([false, true, true, true, false])
   })
@@ -84,7 +95,7 @@ describe('an application’s state machine', () => {
     const copiesFor = (count: number) => {
       let copied = 0
       let last = null
-      const apply = (state, action) => {
+      const apply = (state: unknown[], action) => {
         if (state !== last) copied += state.length
         last = state
         state.push(action)
