@@ -1,6 +1,6 @@
 /** Runs the guide's plain page, which imports `/quorumble.js` from another origin, in each engine. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { guideExamples } from '../support/libraryGuide'
+import { firstApplication, guideExamples } from '../support/libraryGuide'
 import { startServer } from '../support/server'
 import type { RunningServer } from '../support/server'
 import { startUserSite } from '../support/userSite'
@@ -56,6 +56,20 @@ describe.each(ENGINES)('the browser library in %s', engine => {
     await tab.click(/^Pay/)
     const returned = await tab.until('a new balance after the Back button', shownBalance, 0, paid.balance)
     expect(returned.balance).toBe(first.balance - 3)
+  })
+
+  it('runs the first application of the guide, whose state survives a reload', async () => {
+    const text = firstApplication(`http://${SECURE_HOST}:${server.port}`).replace('auction-1', engine)
+    site.files.set('/auction', { text })
+    const shows = (price: number) => document.querySelector('output')!.value.startsWith(`${price} from `) || null
+    await tab.open(`http://localhost:${site.port}/auction`)
+    for (const price of [0, 1]) {
+      await tab.until(`the price ${price}`, shows, price)
+      await tab.click(/^Bid/)
+      await tab.until(`the price ${price + 1}`, shows, price + 1)
+      await tab.reload()
+    }
+    await tab.until('the price after a reload', shows, 2)
   })
 
   it('names the remedy if a content security policy forbids its worker', async () => {

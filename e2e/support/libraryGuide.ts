@@ -1,13 +1,19 @@
-/** Reads the examples in docs/LIBRARY.md, so that the specs run exactly what it shows. */
+/** Reads the examples in docs/LIBRARY.md and docs/APPS.md, so that the specs run exactly what they show. */
 import { readFileSync } from 'node:fs'
 
 /** @param server replaces the address in the examples */
-export function guideExamples(server: string): { program: string; page: string; payments: string } {
-  const guide = readFileSync(new URL('../../docs/LIBRARY.md', import.meta.url), 'utf8')
-  const [program, page, payments, ...others] = [...guide.matchAll(/^```\w+\n([^]*?)^```$/gm)].map(([, text]) =>
-    text!.replaceAll('http://127.0.0.1:8080', server)
-  )
-  if (payments === undefined || others.length > 0)
-    throw new Error('The examples in docs/LIBRARY.md have changed. Give each one a name here, and a test.')
-  return { program: program!, page: page!, payments }
+function examplesIn(name: string, count: number, server: string): string[] {
+  const guide = readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8')
+  const examples = [...guide.matchAll(/^```\w+\n([^]*?)^```$/gm)]
+  if (examples.length !== count)
+    throw new Error(`The examples in docs/${name} have changed. Give each one a name here, and a test.`)
+  return examples.map(([, text]) => text!.replaceAll('http://127.0.0.1:8080', server))
 }
+
+export function guideExamples(server: string): { program: string; page: string; payments: string } {
+  const [program, page, payments] = examplesIn('LIBRARY.md', 3, server)
+  return { program: program!, page: page!, payments: payments! }
+}
+
+/** The guide's second example is run by scripts/docs/documentedCommands.test.ts. */
+export const firstApplication = (server: string): string => examplesIn('APPS.md', 2, server)[0]!

@@ -52,6 +52,7 @@ const commands = blocks.flatMap(({ language, text }) =>
     : []
 )
 const scripts = blocks.filter(({ language }) => language === 'js')
+const LIBRARY_GUIDES = ['docs/LIBRARY.md', 'docs/APPS.md']
 
 /** Maps each command that this file does not run to the test or CI step that does. */
 const RUN_ELSEWHERE: Record<string, string> = {
@@ -126,6 +127,7 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
     shortenedBy: '--runs 50',
     expectedOutput: /1 without a violation.* The table is in grades.csv/
   },
+  'node auction.test.mjs': { expectedOutput: /^All copies agree on 5\.\n$/ },
   'node grade.mjs': { expectedOutput: /^No violation in 500 runs/ },
   'quorumble page site --room https://class.example': { expectedOutput: /join the room at https:..class.example/ },
   'quorumble page site': { expectedOutput: /The page is in site/ },
@@ -148,8 +150,8 @@ it('every code block declares its language, so that no command is missed', () =>
   expect(
     blocks
       .filter(({ language }) => !['sh', 'js', ...NON_EXECUTABLE_LANGUAGES].includes(language))
-      // e2e/browsers/library.suite.ts opens this page.
-      .filter(({ page, language }) => page !== 'docs/LIBRARY.md' || language !== 'html')
+      // e2e/browsers/library.suite.ts opens these pages.
+      .filter(({ page, language }) => !LIBRARY_GUIDES.includes(page) || language !== 'html')
       .map(({ page, text }) => `${page}: ${text}`)
   ).toEqual([])
   const indented = pages.flatMap(page =>
@@ -196,7 +198,7 @@ describe('JavaScript examples in the documentation', () => {
     expect(
       scripts.filter(
         ({ page }) =>
-          !['docs/USING.md', 'docs/TESTNET.md', 'docs/WORKBENCH.md', 'docs/LIBRARY.md', 'CONTRIBUTING.md'].includes(
+          !['docs/USING.md', 'docs/TESTNET.md', 'docs/WORKBENCH.md', ...LIBRARY_GUIDES, 'CONTRIBUTING.md'].includes(
             page
           )
       )
@@ -276,6 +278,9 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
     mkdirSync(join(folder, 'submissions'))
     for (const name of ['protocol.js', 'submissions/ada.js']) writeFileSync(join(folder, name), protocol!.text)
     writeFileSync(join(folder, 'grade.mjs'), grader!.text)
+    const [appTest, ...untested] = scripts.filter(({ page }) => page === 'docs/APPS.md')
+    expect(untested).toEqual([])
+    writeFileSync(join(folder, 'auction.test.mjs'), appTest!.text)
     const library = join(folder, 'node_modules', 'quorumble')
     mkdirSync(library, { recursive: true })
     writeFileSync(join(library, 'index.mjs'), `export * from ${JSON.stringify(await programFile('library'))}`)
