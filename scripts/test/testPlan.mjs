@@ -107,6 +107,7 @@ const SMALL_HALL = {
 const ALL_SIMULATIONS = [
   { name: 'room mix', script: 'sim', options: '--mix room --minutes 4 --seeds 3 --seed-start 2' },
   { name: 'room mix, nine nodes', script: 'sim', options: '--mix room --nodes 9 --minutes 2 --seeds 2 --seed-start 1' },
+  { name: 'channels', script: 'sim', options: '--mix room --channels --minutes 4 --seeds 3 --seed-start 1' },
   SMALL_HALL,
   {
     name: 'halls',

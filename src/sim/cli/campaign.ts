@@ -1,7 +1,7 @@
 /** Turns the command-line options into a campaign: the runs for a range of seeds. */
 import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import { FAMILIES } from '../../core/families/registry'
-import { HIGHEST_UPGRADE, RULES_VERSION } from '../../core/state/version'
+import { CHANNEL_RULES, HIGHEST_UPGRADE, RULES_VERSION } from '../../core/state/version'
 import { attackRun, defaultFamilyFor } from '../adversaries/attacks'
 import { MUTANTS } from '../checkers/mutants'
 import type { Run } from '../engine/runFile'
@@ -80,6 +80,7 @@ export function planCampaign(options: Options): Campaign {
 
   const isCrowded = mix === 'hall' || mix === 'lecture'
   if (isCrowded && reportsRoomStats) reject(`--mix ${mix} cannot be combined with --visitors or --attack.`)
+  if (options.channels && rules < CHANNEL_RULES) reject(`--channels needs --rules ${CHANNEL_RULES} or newer.`)
   if (options.weights !== undefined && mix !== 'hall') reject('--weights needs --mix hall.')
   if (mix === 'lecture' && (options.byzantine ?? 0) > 0) reject('--mix lecture has no Byzantine nodes. Use --mix hall.')
 
@@ -127,7 +128,8 @@ export function planCampaign(options: Options): Campaign {
   }
 
   function createRun(job: Job): Run {
-    const { scenario, plan } = planRun(job)
+    const { scenario: planned, plan } = planRun(job)
+    const scenario = options.channels ? { ...planned, postsPerMinute: POSTS_PER_MINUTE } : planned
     const { committee: committeeSize } = options
     return { scenario: committeeSize === undefined ? scenario : { ...scenario, committeeSize }, plan }
   }
@@ -163,10 +165,13 @@ export function planCampaign(options: Options): Campaign {
         ...formatFlags('mix', 'weights', 'visitors', 'nodes', 'byzantine', 'committee', 'minutes'),
         `--seeds 1 --seed-start ${seed}`,
         ...formatFlags('mode', 'attack', 'adversaries', 'plots', 'by-space', 'rules', 'leaks', 'breaks'),
-        ...formatFlags('interval', 'mutant', 'real-vrf'),
+        ...formatFlags('channels', 'interval', 'mutant', 'real-vrf'),
         '--verbose'
       ].join(' ')
   }
 }
+
+/** With the bursts, a room then posts about four messages per block. */
+const POSTS_PER_MINUTE = 60
 
 const withAudience = (run: Run): Run => withUserRequests(withLightNodes(run))

@@ -117,6 +117,7 @@ export const FLAGS = {
   ),
   mutant: valued('NAME', mutant, 'inject a deliberate bug; most imply --mix fixed'),
   plots: toggle("register the founders' plots before the first block; implies --mix fixed"),
+  channels: toggle('users post to channels and read them from nodes that lie, under rules 9'),
   'by-space': toggle('like --plots, and weight each vote by recently proved space, in any family'),
   breaks: toggle('inject only group absences and forced checkpoints; implies --mix fixed; use --byzantine 0'),
   leaks: toggle('like --breaks, with an inactivity leak instead of checkpoints; also works with --attack'),

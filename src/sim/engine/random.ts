@@ -29,6 +29,7 @@ export const streams = {
   hallMix: 68,
   lecture: 69,
   phones: 70,
+  channels: 71,
   visits: 100
 } as const
 

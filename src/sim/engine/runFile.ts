@@ -109,7 +109,7 @@ function parseScenario(fields: Record<string, unknown>): Scenario {
   return scenario
 }
 
-const OPTIONAL_NUMBERS = ['anchorAfterMs', 'lightNodes', 'openMarkMs', 'requestsPerMinute', 'rules']
+const OPTIONAL_NUMBERS = ['anchorAfterMs', 'lightNodes', 'openMarkMs', 'postsPerMinute', 'requestsPerMinute', 'rules']
 
 /** @returns the reason why the field is invalid, or null if it is valid */
 function validateField(name: string, field: unknown): string | null {

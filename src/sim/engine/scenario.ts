@@ -294,6 +294,8 @@ export interface Scenario {
   lightNodes?: number
   /** How often users act on what their node's head shows (userRequests.ts). Defaults to 0. */
   requestsPerMinute?: number
+  /** How often users post to a channel, if `LightArrivals` drives the run. Defaults to 0. */
+  postsPerMinute?: number
   /**
    * The limit on consecutive heights that are finalised late (L5). This field and the next three
    * configure the checks in roomWatch.ts. A value of 0 or false disables a check.

@@ -163,6 +163,11 @@ export class SimStore {
     return this.#read(tx => finalBlocks(tx, count, { from }))
   }
 
+  /** Returns the final blocks below a height that affect a subject, newest first. */
+  blocksOf(subject: string, below: number, count: number): StoredBlock[] {
+    return this.#read(tx => finalBlocks(tx, count, { of: subject, to: below - 1, newestFirst: true }))
+  }
+
   /** The finalisation certificate of a height. */
   certificate(height: number): StoredCertificate | null {
     return (

@@ -28,6 +28,8 @@ import { SIM_EPOCH_MS } from '../engine/simGenesis'
 import { LOST } from '../engine/simNetwork'
 import { awake } from '../engine/simNode'
 import type { SimNode, Simulation } from '../engine/simulation'
+import { ChannelUsers } from './channelUsers'
+import type { ChannelUser } from './channelUsers'
 import { honestAnswer } from './lightCrowd'
 import { planOutage } from './lightOutages'
 import type { LinkState } from './lightOutages'
@@ -75,6 +77,8 @@ interface LightVisitor {
   link: LinkState
   /** Whether it links only to the server, whose feed it follows. */
   readonly follows: boolean
+  /** The callbacks of its user's reads of channels, by id. */
+  readonly reads: Parameters<ChannelUser['read']>[2][]
 }
 
 /** Adds light nodes to a run in which anyone may register and no node is Byzantine. */
@@ -98,6 +102,8 @@ function planLightVisits({ seed, lightNodes = 0, nodes, healAtMs, virtualMs }: S
 export class LightArrivals {
   /** The public keys (hex) of the light nodes that have arrived. */
   readonly keys = new Set<string>()
+  /** Null unless the scenario has posts. */
+  readonly channels: ChannelUsers | null
   readonly #queue: EventQueue<() => void>
   readonly #random: Random
   readonly #verifier: SyncVerifier
@@ -113,6 +119,7 @@ export class LightArrivals {
     this.#queue = new EventQueue(now)
     this.#random = new Random(scenario.seed, streams.lightNodes)
     this.#verifier = createSyncVerifier({ cache: new VerificationCache(), fast: platform.fastVerify })
+    this.channels = (scenario.postsPerMinute ?? 0) > 0 ? new ChannelUsers(simulation, this.#queue) : null
     for (const visit of visits) this.#queue.push(SIM_EPOCH_MS + visit.at, () => this.#arrive(visit))
     simulation.observer.headerUpdate = (node, message) => node === 0 && this.#feed(messageBytes(message))
     if (visits.length > 0) this.#queue.push(now, () => this.#checkSets())
@@ -198,10 +205,21 @@ export class LightArrivals {
       setAt: () => null,
       isAgent: () => false
     })
-    const light: LightVisitor = { ...visitor, core, ingress, wakeAt: Infinity, link: 'down' }
+    const light: LightVisitor = { ...visitor, core, ingress, wakeAt: Infinity, link: 'down', reads: [] }
     if (light.follows) this.#follower = light
     this.#checkJournal(light)
     this.#setLink(light, 'up')
+    this.channels?.addLightUser({
+      name: light.peer,
+      isRunning: () => this.simulation.now < light.closesAt,
+      hashAt: height => {
+        const hash = core.trust.headerChain.hashAt(height)
+        return hash && toHex(hash)
+      },
+      read: (channel, cursor, done) =>
+        this.#input(light, { type: 'readChannel', id: light.reads.push(done) - 1, channel, cursor }),
+      submit: intent => this.#input(light, { type: 'submit', id: 0, intent })
+    })
     return light
   }
 
@@ -230,6 +248,7 @@ export class LightArrivals {
   #perform(light: LightVisitor, effect: LightEffect): void {
     if (effect.type === 'publish') this.#publish(light, effect)
     else if (effect.type === 'request') this.#request(light, effect)
+    else if (effect.type === 'channelRead') light.reads[effect.id]!(effect.result)
     else if (effect.type === 'keepJournal') {
       light.journal = effect.text
       this.#checkJournal(light)
@@ -309,6 +328,7 @@ export class LightArrivals {
     const message = this.#admit(node.ingress, opened)
     if (message === null) return null
     if (asked.kind === 'rangeRequest') return messageBytes(rangeReply(node.store, asked.value.from, asked.value.count))
+    if (asked.kind === 'channelRequest') return encodeMessage('channelReply', this.channels!.answer(node, asked.value))
     if (asked.kind !== 'submitRequest') return honestAnswer(node, asked)
     simulation.outcomes.noteDelivered(asked.value.transactions)
     simulation.give(node.index, { type: 'request', id: 0, from, message })

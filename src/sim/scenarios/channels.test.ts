@@ -1,0 +1,59 @@
+/** Tests channels in a room of full and light nodes whose servers lie. The checkers verify R21 and T1 to T3. */
+import { expect, it, vi } from 'vitest'
+import { ChannelReader } from '../../node/channels/channelReader'
+import { SIM_EPOCH_MS } from '../engine/simulation'
+import { defaultRoom, range } from '../testing/defaultRoom'
+import { SIM_CHANNELS } from '../workloads/channelUsers'
+import { LightArrivals } from '../workloads/lightArrivals'
+
+function runChannels(seed: number, healAtMs: number, faults = []) {
+  const room = defaultRoom(5, { seed, postsPerMinute: 120, requestsPerMinute: 1, healAtMs }, faults)
+  room.join(range(1, 4))
+  // The first follows the server's feed, the second polls every node, and the third arrives after the faults.
+  const visits = [1000, 2000, healAtMs + 20_000].map((at, home) => ({ at, until: Infinity, home }))
+  const arrivals = new LightArrivals(room.sim, visits)
+  arrivals.runUntil(SIM_EPOCH_MS + healAtMs + 70_000)
+  return arrivals.channels
+}
+
+function expectComplete({ checks, progress }): void {
+  const readers = [...range(0, 4).map(node => `node ${node}`), ...range(1, 3).map(light => `Phone ${light}`)]
+  for (const channel of SIM_CHANNELS) {
+    const { length } = checks.expected(channel)
+    expect(length).toBeGreaterThan(0)
+    const lengths = readers.map(reader => [reader, progress.get(`${reader}/${channel}`).cursor?.length])
+    expect(lengths).toEqual(readers.map(reader => [reader, length]))
+  }
+}
+
+it.each([1, 2, 3])(
+  'R21: every node reads the same complete log through partitions, restarts and lies (seed %i)',
+  { tags: 'slow' },
+  seed => {
+    const users = runChannels(seed, 620_000, [
+      { kind: 'partition', left: [0, 1], oneWay: false, at: 40_000, until: 70_000 },
+      // This node misses so many blocks that it downloads a state, and needs the messages from a peer.
+      { kind: 'crash', node: 4, writes: 'torn', at: 100_000, until: 480_000 },
+      { kind: 'crash', node: 0, writes: 'torn', at: 300_000, until: 310_000 },
+      { kind: 'wipe', node: 3, backup: false, at: 520_000, until: 530_000 },
+      { kind: 'crash', node: 0, writes: 'torn', at: 600_000, until: 610_000 }
+    ])
+    expectComplete(users)
+    expect(Object.entries(users.counts).filter(([, count]) => count < 10)).toEqual([])
+  }
+)
+
+it('R21: is violated by a reader that passes on a message without checking it', { tags: 'slow' }, () => {
+  // oxlint-disable-next-line typescript/unbound-method -- it is called with its reader below
+  const { read } = ChannelReader.prototype
+  const spy = vi.spyOn(ChannelReader.prototype, 'read').mockImplementation(function (id, cursor, done) {
+    read.call(this, id, cursor, step =>
+      done(step.ok ? { ...step, value: { ...step.value, messages: step.value.messages.toReversed() } } : step)
+    )
+  })
+  try {
+    expect(() => runChannels(1, 30_000)).toThrow(/^R21: /)
+  } finally {
+    spy.mockRestore()
+  }
+})
