@@ -5,6 +5,7 @@
  */
 import { availableParallelism, cpus } from 'node:os'
 import { ensurePageBuilt } from '../scripts/build/buildPage.mjs'
+import { apps } from './apps'
 import { block } from './block'
 import { capture } from './capture'
 import { classroom } from './classroom'
@@ -58,6 +59,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   simulator,
   light,
   library,
+  apps,
   witness,
   tab,
   'tab-cost': tabCost,
@@ -77,7 +79,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
 }
 
 /** Benchmarks for which the page is built first. */
-const NEEDS_BUILT_PAGE = ['light', 'library', 'tab', 'tab-cost', 'class', 'finality', 'workbench-tab']
+const NEEDS_BUILT_PAGE = ['light', 'library', 'apps', 'tab', 'tab-cost', 'class', 'finality', 'workbench-tab']
 
 const names = values.only === undefined ? Object.keys(BENCHMARKS) : [values.only]
 const unknown = names.find(name => !(name in BENCHMARKS))
