@@ -1,10 +1,13 @@
 /** Tests channels in a room of full and light nodes whose servers lie. The checkers verify R21 and T1 to T3. */
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { ChannelReader } from '../../node/channels/channelReader'
+import { LightCore } from '../../node/light/lightCore'
 import { SIM_EPOCH_MS } from '../engine/simulation'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import { SIM_CHANNELS } from '../workloads/channelUsers'
 import { LightArrivals } from '../workloads/lightArrivals'
+import * as lightOutages from '../workloads/lightOutages'
+import * as userRequests from '../workloads/userRequests'
 
 function runChannels(seed: number, healAtMs: number, faults = []) {
   const room = defaultRoom(5, { seed, postsPerMinute: 120, requestsPerMinute: 1, healAtMs }, faults)
@@ -42,6 +45,25 @@ it.each([1, 2, 3])(
     expect(Object.entries(users.counts).filter(([, count]) => count < 10)).toEqual([])
   }
 )
+
+it('costs a follower only the blocks with messages in its channels, also when it sends them', { tags: 'slow' }, () => {
+  const { sim } = defaultRoom(1, { postsPerMinute: 2, requestsPerMinute: 1, healAtMs: 400_000 })
+  const handle = vi.spyOn(LightCore.prototype, 'handle')
+  onTestFinished(() => handle.mockRestore())
+  // Its link must not fail, and its user must make no payments.
+  const actions = vi.spyOn(userRequests, 'lightUserRequest').mockReturnValue(null)
+  const outages = vi.spyOn(lightOutages, 'planOutage').mockReturnValue([])
+  onTestFinished(() => [actions, outages].forEach(spy => spy.mockRestore()))
+  const arrivals = new LightArrivals(sim, [{ at: 1000, until: Infinity, home: 0 }])
+  arrivals.runUntil(SIM_EPOCH_MS + 400_000)
+  const requests = handle.mock.results.flatMap(({ value }) => value).filter(({ type }) => type === 'request')
+  const count = kind => requests.filter(({ message }) => message.kind === kind).length
+  const posts = SIM_CHANNELS.flatMap(channel => arrivals.channels.checks.expected(channel))
+  // Without hints, it would ask about both channels after every block.
+  expect(count('channelRequest')).toBeLessThan(sim.checkers.height / 3)
+  // It fetches the block of its own message only if it was closed or reloading at the time.
+  expect(count('rangeRequest')).toBeLessThan(posts.filter(({ sender }) => arrivals.keys.has(sender)).length)
+})
 
 it('R21: is violated by a reader that passes on a message without checking it', { tags: 'slow' }, () => {
   // oxlint-disable-next-line typescript/unbound-method -- it is called with its reader below
