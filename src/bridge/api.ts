@@ -235,7 +235,7 @@ export interface NodeApi {
   /**
    * Builds a proof of a value and returns it as the text of a proof file (docs/PROTOCOL.md). The
    * proof refers to the latest state that has its own certificate.
-   * @param subject `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `transaction/<block
+   * @param subject `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `transaction/<height or
    *   hash>/<index>`, `block/<height>` or `state/<path>`. A light node that has seen a fork also
    *   accepts `fork`, which returns both certificates.
    */

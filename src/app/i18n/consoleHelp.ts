@@ -12,7 +12,7 @@ ${SUBMIT_HELP}
 quorumble.transaction(id)     whether a transaction is pending, final or dropped, as GET /api/transactions/<id>
 quorumble.transactions()      this node's own recent transactions with their outcomes, newest first
 quorumble.prove('agent/<public key>')
-                              a proof file for a value; also 'head', 'block/<height>', 'transaction/<block hash>/<index>', 'state/agents/treasury'
+                              a proof file for a value; also 'head', 'block/<height>', 'transaction/<height or hash>/<index>', 'state/agents/treasury'
 quorumble.checkProof(text)    verify a proof file; needs no node or network
 quorumble.setRole('light')    store no blocks and verify signatures only; setRole('full') switches back
 quorumble.memes()             on-chain memes, newest first; memes(next) returns the following page

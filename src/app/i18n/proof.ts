@@ -44,10 +44,13 @@ export const proofText = {
     `The proof starts from block #${height}. It assumes that this block is final, but does not prove it.`,
   what: {
     transaction: 'This transaction is in the final chain',
+    message: (key: string, channel: string, height: number) =>
+      `The key ${key} posted this message to the channel ${channel} in final block #${height}:`,
     head: (height: number) => `Block #${height} is final.`,
     block: (height: number) => `Block #${height} is in the final chain`,
     state: (path: string) => `The chain’s state holds the value below at ${path}`
   },
+  messageNote: 'The proof does not say whether an application accepted the message.',
   value: { proved: 'The proved value', claimed: 'The claimed value' },
   valueSummary: (kind: ProvedValue['kind'], fields: number) =>
     `${plural(fields, 'field')} of ${{ head: 'the block’s header', transaction: 'the transaction', state: 'the chain’s state' }[kind]}`,

@@ -10,6 +10,8 @@ const ANSWERS = {
 }
 
 export const transactionText = {
+  post: (sender: string, channel: string) => `${isolate(sender)} posts to ${channel}`,
+  emptyMessage: 'The message is empty.',
   pending: 'Pending.',
   failed: 'Failed.',
   final: 'Confirmed.',

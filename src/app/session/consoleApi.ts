@@ -63,7 +63,7 @@ export interface QuorumbleConsole {
   transactions(): Promise<Result<OwnTransaction[]>>
   /**
    * Returns the text of a proof file. Subjects include `head`, `agent/<public key>`,
-   * `transaction/<block hash>/<index>`, `block/<height>` and `state/<path>`.
+   * `transaction/<height or block hash>/<index>`, `block/<height>` and `state/<path>`.
    */
   prove(subject: string): Promise<Result<string>>
   /** Verifies a proof file. Needs neither a node nor a network connection. */

@@ -7,7 +7,9 @@
  * block hash → validator sets → signatures → quorum → link to the previous state header → … →
  * genesis or checkpoint.
  */
-import { equalBytes, fromHex, toHex } from '../encoding/bytes'
+import { PostPayload } from '../channels/schema'
+import { decode } from '../encoding/codec'
+import { equalBytes, fromHex, fromUtf8, toHex } from '../encoding/bytes'
 import { certificateChecks, certificateWeight } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import type { SignatureCheck } from '../crypto/ed25519'
@@ -34,6 +36,7 @@ import type { Genesis } from '../schema'
 import { blockHash, networkIdOf } from '../crypto/signing'
 import { isQuorum, quorumWeight, validatorSet } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
+import { TX_POST } from '../transactions/dispatcher'
 import { depthOf, pairHash, resolvePath } from './merkleBranch'
 import type { Path, PathTarget, CompositeSchema } from './merkleBranch'
 import { decodeHex } from './proofFile'
@@ -85,6 +88,8 @@ export interface ProvedValue {
   kind: 'state' | 'transaction' | 'head'
   path: string
   value: unknown
+  /** Present if the transaction posts to a channel. `height` is that of its block. */
+  message?: { sender: string; channel: string; text: string; height: number }
 }
 
 export interface ProofReport {
@@ -127,6 +132,15 @@ function toPlainData(value: unknown): unknown {
   if (typeof value === 'object' && value !== null)
     return Object.fromEntries(Object.entries(value).map(([key, own]) => [key, toPlainData(own)]))
   return value
+}
+
+function messageOf({ kind, sender, payload }: Transaction, block: FileBlock): Pick<ProvedValue, 'message'> {
+  const post = kind === TX_POST ? valueOr(decode(PostPayload, payload)) : null
+  const header = valueOr(decodeHex(Header, block.header))
+  if (post === null || header === null) return {}
+  const [channel, text] = [fromUtf8(post.channel), fromUtf8(post.text)]
+  if (channel === null || text === null) return {}
+  return { message: { sender: toHex(sender), channel, text, height: header.height } }
 }
 
 function parseHeader(entry: FileHeader, i: number): ParsedStateHeader {
@@ -207,7 +221,12 @@ class ProofChecker {
     if (block !== null) {
       const transaction = decodeHex(Transaction, block.claim.value)
       return transaction.ok
-        ? { kind: 'transaction', path: `${block.hash}/${block.claim.path}`, value: toPlainData(transaction.value) }
+        ? {
+            kind: 'transaction',
+            path: `${block.hash}/${block.claim.path}`,
+            value: toPlainData(transaction.value),
+            ...messageOf(transaction.value, block)
+          }
         : null
     }
     if (claim === null) {
@@ -376,7 +395,9 @@ class ProofChecker {
       block.claim,
       header?.txRoot ?? null,
       '/block/header',
-      'transaction root'
+      'transaction root',
+      // A longer path would let a payload, whose bytes its sender chose, pass for another's transaction.
+      block.claim.path.split('/')[0]
     )
     this.#checkBlockHash('block', '/block', 'block', block, null)
   }

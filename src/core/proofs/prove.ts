@@ -106,6 +106,8 @@ function checkListBounds(schema: CompositeSchema, root: MerkleNode, path: Path):
   return null
 }
 
+const NOT_YET = fail('not-yet', 'the block is newer than the latest state that can be proved')
+
 export interface BlockBody {
   header: Header
   transactions: readonly Transaction[]
@@ -120,7 +122,7 @@ export interface BlockBody {
  * - `other-era` if the era's records do not match the era root
  * - any error of `proveValue`
  * @param state the state of `header`
- * @param body looks up a final block by hash, for transaction proofs
+ * @param body looks up a final block by hash or height, for transaction proofs
  * @param era looks up the records of blocks that are no longer recent
  */
 export function prove(
@@ -128,14 +130,15 @@ export function prove(
   header: StateHeader,
   state: WorldState,
   subject: Subject,
-  body: (hash: Uint8Array) => BlockBody | null,
+  body: (block: Uint8Array | number) => BlockBody | null,
   era: EraLookup = () => null
 ): Result<StateProof> {
   if (subject.kind === 'head') return ok({ header, claim: [], block: [] })
   if (subject.kind === 'transaction') {
+    if (typeof subject.block === 'number' && subject.block > header.header.height) return NOT_YET
     const found = body(subject.block)
     return found === null
-      ? fail('unknown-block', 'this node has no final block with this hash')
+      ? fail('unknown-block', 'this node has no final block with this hash or height')
       : proveTransaction(networkId, header, state, found, subject.index, era)
   }
   if (subject.kind === 'block') {
@@ -181,7 +184,7 @@ function proveAncestor(
   part: Path,
   era: EraLookup
 ): Result<Claim[]> {
-  if (height >= stateHeight) return fail('not-yet', 'the block is newer than the latest state that can be proved')
+  if (height >= stateHeight) return NOT_YET
   if (isRecent(height, stateHeight)) {
     const claim = proveValue(State, state.view.node, [...recentRecordPath(height), ...part])
     return claim.ok ? ok([claim.value]) : claim

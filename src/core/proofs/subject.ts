@@ -1,8 +1,8 @@
 /**
  * Parses and formats proof subjects. A subject names what to prove, as text short enough for a link
- * or a request: `agent/<key>`, `alliance/<id>`, `meme/<id>`, `transaction/<block hash>/<index>`,
- * `block/<height>`, `state/<path>` or `head`. The steps of a path are separated by slashes, and a
- * numeric step is a list index.
+ * or a request: `agent/<key>`, `alliance/<id>`, `meme/<id>`, `block/<height>`,
+ * `transaction/<height or block hash>/<index>`, `state/<path>` or `head`. The steps of a path are
+ * separated by slashes, and a numeric step is a list index.
  */
 import { fromHex, toHex } from '../encoding/bytes'
 import { fail, ok } from '../result'
@@ -25,7 +25,8 @@ export type Subject =
    * one field would not show whose record it is.
    */
   | { kind: 'agent' | 'alliance' | 'meme'; key: Uint8Array }
-  | { kind: 'transaction'; block: Uint8Array; index: number }
+  /** `block` is the hash or the height of a final block. */
+  | { kind: 'transaction'; block: Uint8Array | number; index: number }
   /** The state's record of the block at this height, however old that block is. */
   | { kind: 'block'; height: number }
   | { kind: 'state'; path: Path }
@@ -52,7 +53,7 @@ export function formatSubject(subject: Subject): string {
     case 'meme':
       return `${subject.kind}/${toHex(subject.key)}`
     case 'transaction':
-      return `transaction/${toHex(subject.block)}/${subject.index}`
+      return `transaction/${typeof subject.block === 'number' ? subject.block : toHex(subject.block)}/${subject.index}`
     case 'block':
       return `block/${subject.height}`
     case 'state':
@@ -67,7 +68,7 @@ export function formatSubject(subject: Subject): string {
 export function parseSubject(text: unknown): Result<Subject> {
   const bad = fail(
     'bad-subject',
-    'expected head, agent/<key>, alliance/<id>, meme/<id>, transaction/<block hash>/<index>, block/<height> or state/<path>'
+    'expected head, agent/<key>, alliance/<id>, meme/<id>, transaction/<height or block hash>/<index>, block/<height> or state/<path>'
   )
   if (typeof text !== 'string') return bad
   if (text === 'head') return ok({ kind: 'head' })
@@ -75,14 +76,13 @@ export function parseSubject(text: unknown): Result<Subject> {
   const [kind, first = '', second, ...more] = text.split('/')
   if (text.length > MAX_SUBJECT_CHARS) return bad
   if (kind === 'state') return path !== null && resolvePath(State, path).ok ? ok({ kind, path }) : bad
-  if (kind === 'block')
-    return second === undefined && /^(?:0|[1-9]\d{0,9})$/.test(first) && Number(first) < 2 ** 32
-      ? ok({ kind, height: Number(first) })
-      : bad
-  const key = fromHex(first)
-  if (key?.length !== 32 || more.length > 0) return bad
-  if (kind === 'agent' || kind === 'alliance' || kind === 'meme') return second === undefined ? ok({ kind, key }) : bad
-  if (kind === 'transaction')
-    return second !== undefined && /^\d{1,9}$/.test(second) ? ok({ kind, block: key, index: Number(second) }) : bad
-  return bad
+  const height = /^(?:0|[1-9]\d{0,9})$/.test(first) && Number(first) < 2 ** 32 ? Number(first) : null
+  if (kind === 'block') return second === undefined && height !== null ? ok({ kind, height }) : bad
+  const key = first.length === 64 ? fromHex(first) : null
+  if (kind === 'agent' || kind === 'alliance' || kind === 'meme')
+    return key !== null && second === undefined ? ok({ kind, key }) : bad
+  const block = height ?? key
+  return kind === 'transaction' && block !== null && /^\d{1,9}$/.test(second ?? '') && more.length === 0
+    ? ok({ kind, block, index: Number(second) })
+    : bad
 }

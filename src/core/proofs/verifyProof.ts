@@ -95,8 +95,9 @@ function extractValue(
     const hash = blockHash(network.networkId, block.header)
     const inner = openClaim(TransactionList, block.claim, block.header.txRoot)
     if (!inner.ok) return inner
-    if (!equalBytes(hash, subject.block) || inner.value.path[0] !== subject.index || inner.value.path.length !== 1)
-      return wrongSubject
+    const isRequestedBlock =
+      typeof subject.block === 'number' ? block.header.height === subject.block : equalBytes(hash, subject.block)
+    if (!isRequestedBlock || inner.value.path[0] !== subject.index || inner.value.path.length !== 1) return wrongSubject
     if (claim === undefined)
       return equalBytes(hash, blockHash(network.networkId, header.header)) ? ok(inner.value.value) : wrongSubject
     const ancestor = openAncestor(claims, root, header.header.height, block.header.height, ['hash'])

@@ -60,11 +60,11 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   unlinked:
     'This node lacks part of the history needed to trace the proof back to the first block. Try again later, or request the proof from the room’s server.',
   'unknown-block':
-    'This node does not have that final block. Check the hash, or request the block from the room’s server.',
+    'This node does not have that final block. Check the hash or height, or request the block from the room’s server.',
   'state-gone':
     'The state before this block is no longer in memory, because nodes keep only recent states. Choose a more recent block.',
   'bad-subject':
-    'This is not a valid subject for a proof. Examples: head, agent/<public key>, transaction/<block hash>/<index>, block/<height>, state/agents/treasury.',
+    'This is not a valid subject for a proof. Examples: head, agent/<public key>, transaction/<height or block hash>/<index>, block/<height>, state/agents/treasury.',
   'checkpoint-unproved':
     'No connected node can prove the link’s checkpoint (its starting block). Either the link is too old, or the nodes that have that block are offline. Ask for a new link, or start from genesis, the first block.',
   'checkpoint-other-chain':

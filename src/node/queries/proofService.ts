@@ -43,7 +43,7 @@ export function proofOf(core: Prover, text: string, stored: StoredProofData = NO
   // Encoding a large registry only to find that it does not fit would cost 10 ms for every tab.
   if (text === REGISTRY && provable.entry.state!.agentCount * AgentRecord.minSize > MAX_VALUE_BYTES)
     return fail('too-large', 'the registry is too large to prove; request one agent')
-  const body = (hash: Uint8Array): BlockBody | null => bodyOf(core.tree, hash, provable.entry) ?? stored.body
+  const body = (block: Uint8Array | number): BlockBody | null => bodyOf(core.tree, block, provable.entry) ?? stored.body
   return prove(core.networkId, provable.header, provable.entry.state!, subject.value, body, era =>
     era === stored.era ? stored.records : null
   )
@@ -66,8 +66,9 @@ export function answerProof(core: Prover, subject: Uint8Array): Uint8Array {
  * Returns a block's body only if the block is final, because a block on another branch cannot be
  * proved.
  */
-function bodyOf(tree: Prover['tree'], hash: Uint8Array, provedBlock: BlockEntry): BlockBody | null {
-  const entry = tree.get(toHex(hash))
+function bodyOf(tree: Prover['tree'], block: Uint8Array | number, provedBlock: BlockEntry): BlockBody | null {
+  let entry = typeof block === 'number' ? provedBlock : tree.get(toHex(block))
+  if (typeof block === 'number') while (entry !== undefined && entry.height > block) entry = tree.get(entry.parent)
   if (entry?.transactions == null || (entry !== provedBlock && !tree.isAncestor(entry, tree.final))) return null
   return { header: entry.header, transactions: entry.transactions }
 }

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest'
+import { PostPayload } from '../../core/channels/schema'
+import { utf8 } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
 import { TransferPayload, UpgradePayload } from '../../core/schema'
-import { transactionKinds, TX_TRANSFER, TX_UPGRADE } from '../../core/transactions/dispatcher'
+import { transactionKinds, TX_POST, TX_TRANSFER, TX_UPGRADE } from '../../core/transactions/dispatcher'
 import { describeTransaction } from './transactionSentences'
 
 const [ada, bob] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
@@ -24,6 +26,17 @@ describe('describeTransaction', () => {
   it('isolates right-to-left names, so that the amount stays between them', () => {
     const payload = encode(TransferPayload, { to: bob, amount: 5000n })
     expect(sentenceOf(TX_TRANSFER, payload, ['שרה', 'علی 2'])).toBe('\u2068שרה\u2069 sends 5 to \u2068علی 2\u2069')
+  })
+
+  it.each([
+    ['JSON', '{"price":5}', '{"price":5}'],
+    ['line breaks and terminal escapes', 'a\r\n\u001b[2J\u009b\u2028', String.raw`a\r\n\u001b[2J\u009b\u2028`],
+    ['direction controls', '\u2069\u202eabc', String.raw`\u2069\u202eabc`],
+    ['right-to-left text', 'שלום', '\u2068שלום\u2069'],
+    ['too many characters', '😀'.repeat(128), `${'😀'.repeat(64)}…`]
+  ])('quotes a message with %s', (_, text, quoted) => {
+    const payload = encode(PostPayload, { channel: utf8('wall'), text: utf8(text) })
+    expect(sentenceOf(TX_POST, payload)).toBe(`Ada posts to wall: “${quoted}”`)
   })
 
   it('describes every kind even if its payload is malformed', () => {

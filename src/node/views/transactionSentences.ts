@@ -1,4 +1,5 @@
 /** Describes each kind of transaction in one sentence. */
+import { printable } from '../../bridge/printableJson'
 import { fromUtf8 } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import { FAMILIES } from '../../core/families/registry'
@@ -32,6 +33,15 @@ function formatAmount(thousandths: bigint): string {
     .padStart(3, '0')
     .replace(/0+$/, '')
   return fraction === '' ? String(thousandths / 1000n) : `${thousandths / 1000n}.${fraction}`
+}
+
+/** The most characters that a sentence quotes of a message, so that it fits into a notice. A channel's name is no longer. */
+const MAX_QUOTED_CHARS = 64
+
+function excerpt(bytes: Uint8Array): string {
+  const characters = Array.from(fromUtf8(bytes) ?? '')
+  const start = printable(characters.slice(0, MAX_QUOTED_CHARS).join(''))
+  return isolate(characters.length > MAX_QUOTED_CHARS ? `${start}…` : start)
 }
 
 /** Memes and alliances have their sentences beside the other social code. */
@@ -107,7 +117,10 @@ const SENTENCES: { readonly [N in TransactionName]: Sentence<TransactionPayload<
     payload
       ? `${sender} proves its storage space: ${payload.shares.length} of its stored values are close enough to the random challenge for block #${payload.height}`
       : `${sender} proves its storage space`,
-  post: ({ sender }, payload) => `${sender} posts to ${(payload && fromUtf8(payload.channel)) ?? 'a channel'}`
+  post: ({ sender }, payload) =>
+    payload
+      ? `${sender} posts to ${excerpt(payload.channel)}: “${excerpt(payload.text)}”`
+      : `${sender} posts to a channel`
 }
 
 export function describeTransaction(

@@ -97,6 +97,7 @@
   caption {
     padding-bottom: var(--gap-1, 0.25rem);
     font-weight: 600;
+    overflow-wrap: anywhere;
     text-align: start;
   }
   th[scope='rowgroup'] {

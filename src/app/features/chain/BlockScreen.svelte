@@ -27,6 +27,7 @@
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
   import ProposerRankingTable from './ProposerRankingTable.svelte'
+  import MessageText from '../transactions/MessageText.svelte'
   import { transactionLine } from '../transactions/transactionLine'
   import WhyButton from '../why/WhyButton.svelte'
   import '../../ui/cards.css'
@@ -171,6 +172,7 @@
                     session.node.social?.alliances
                   )}{/if}
               </p>
+              {#if tx.kind === 'post'}<MessageText text={tx.fields.text} />{/if}
               <div class="flow muted small">
                 {#if tx.fee !== '0'}{blockText.fee(formatAmount(tx.fee))}{/if}
                 <code title={blockText.nonce(tx.nonce)}>{shortHash(tx.id)}</code>

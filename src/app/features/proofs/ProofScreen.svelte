@@ -15,6 +15,7 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
+  import MessageText from '../transactions/MessageText.svelte'
   import ProofOutline from './ProofOutline.svelte'
   import ProofStepList from './ProofStepList.svelte'
   import ProofTerms from './ProofTerms.svelte'
@@ -269,6 +270,10 @@
       <h2>{report.ok ? proofText.holds : proofText.broken}</h2>
       {#if report.ok}
         <p class="claim">{claimSentence(report, formatAmount)}</p>
+        {#if report.proved?.message}
+          <MessageText text={report.proved.message.text} />
+          <p class="muted small">{proofText.messageNote}</p>
+        {/if}
         {#if finalisedBy !== ''}<p>{finalisedBy}</p>{/if}
         {#if report.steps.some(({ kind }) => kind === 'anchor')}<p>{byCheckpointText.inProof}</p>{/if}
         <p class="muted small">
@@ -406,6 +411,7 @@
   }
   .claim {
     font-size: var(--step-1);
+    overflow-wrap: anywhere;
   }
   .bar {
     position: sticky;

@@ -1,34 +1,46 @@
 import { expect, it } from 'vitest'
+import { PostPayload } from '../../../core/channels/schema'
+import { signTransaction } from '../../../core/crypto/signing'
+import { toHex, utf8 } from '../../../core/encoding/bytes'
+import { encode } from '../../../core/encoding/codec'
+import { openProof } from '../../../core/proofs/verifyProof'
+import { TX_POST } from '../../../core/transactions/dispatcher'
 import { VerificationCache } from '../../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../../core/crypto/verifier'
-import { makeStateHeader } from '../../../core/light/stateHeader'
+import { lightNetwork, makeStateHeader } from '../../../core/light/stateHeader'
 import { checkProof } from '../../../core/proofs/checkProofFile'
 import { buildProofFile, type ProofFile } from '../../../core/proofs/proofFile'
-import { prove } from '../../../core/proofs/prove'
+import { prove, proveValue } from '../../../core/proofs/prove'
 import type { Subject } from '../../../core/proofs/subject'
-import { VOTE_FINALISE } from '../../../core/schema'
+import { TransactionList, VOTE_FINALISE } from '../../../core/schema'
+import { CHANNEL_RULES } from '../../../core/state/version'
 import { flipBits, withValueAt } from '../../../core/testing/alteredProof'
 import { addBlock, certificateFor, compose, createNetwork, makeBlock } from '../../../core/testing/network'
 import { proofStages } from './proofStages'
 import { claimSentence } from './proofSteps'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null })
-const network = createNetwork(4)
+const network = createNetwork(4, { schemaVersion: CHANNEL_RULES })
 const { networkId, signers, tree } = network
-const transactions = [compose.transfer(networkId, signers[0]!, 0, signers[1]!.publicKey, 1n)]
+const payload = encode(PostPayload, { channel: utf8('wall'), text: utf8('Hello') })
+const transactions = [
+  compose.transfer(networkId, signers[0]!, 0, signers[1]!.publicKey, 1n),
+  signTransaction(networkId, { kind: TX_POST, sender: signers[1]!.publicKey, nonce: 0, fee: 0n, payload }, signers[1]!)
+]
 const first = addBlock(tree, makeBlock(network, tree.final, { transactions }))
 tree.stateOf(first)
 const second = addBlock(tree, makeBlock(network, first))
 tree.stateOf(second)
 
 /** Proves `subject` at block #2, which three of the four validators have signed. */
-function fileOf(subject: Subject): ProofFile {
+function proofOf(subject: Subject) {
   const certificate = certificateFor(network, signers.slice(1), second, VOTE_FINALISE)
   const header = makeStateHeader(second.header, second.state!, certificate)
   const proof = prove(networkId, header, second.state!, subject, () => ({ header: first.header, transactions }))
   if (!proof.ok) throw new Error(proof.code)
-  return buildProofFile(network.genesis, null, [], proof.value)
+  return proof.value
 }
+const fileOf = (subject: Subject): ProofFile => buildProofFile(network.genesis, null, [], proofOf(subject))
 const stagesOf = (file: ProofFile) => proofStages(checkProof(file, verifier))
 
 it('needs no Merkle proof of a value to show that the newest block is final', () => {
@@ -58,4 +70,31 @@ it('replaces the claim of the stage that an altered byte breaks with the reason'
     const failed = stagesOf(withValueAt(file, pointer, flipBits(hex, 0, 1))).filter(({ ok }) => !ok)
     expect(failed).toEqual([{ kind, ok: false, text: expect.stringMatching(reason) }])
   }
+})
+
+const MESSAGE = { kind: 'transaction', block: 1, index: 1 } as const
+
+it('says who posted a message to which channel, and in which block', () => {
+  const report = checkProof(fileOf(MESSAGE), verifier)
+  const sender = toHex(signers[1]!.publicKey)
+  expect(report).toMatchObject({ ok: true, height: 2, proved: { message: { sender, text: 'Hello' } } })
+  expect(claimSentence(report, String)).toBe(
+    `The key ${sender.slice(0, 16)}… posted this message to the channel wall in final block #1:`
+  )
+  expect(checkProof(fileOf({ ...MESSAGE, index: 0 }), verifier).proved).not.toHaveProperty('message')
+})
+
+it('does not accept a transaction at another height or position than the requested one', () => {
+  const open = (subject: Subject) => openProof(lightNetwork(network.genesis), subject, proofOf(MESSAGE))
+  expect(open(MESSAGE)).toMatchObject({ ok: true })
+  expect(open({ ...MESSAGE, block: 2 })).toMatchObject({ code: 'other-subject' })
+  expect(open({ ...MESSAGE, index: 0 })).toMatchObject({ code: 'other-subject' })
+})
+
+it('does not accept a payload in the place of a transaction', () => {
+  const part = proveValue(TransactionList, TransactionList.toViewDU(transactions).node, [1, 'payload'])
+  if (!part.ok) throw new Error(part.code)
+  const proof = { ...proofOf(MESSAGE), block: [{ header: first.header, claim: part.value }] }
+  const { steps } = checkProof(buildProofFile(network.genesis, null, [], proof), verifier)
+  expect(steps.filter(({ ok }) => !ok)).toMatchObject([{ section: 'block', code: 'bad-path' }])
 })

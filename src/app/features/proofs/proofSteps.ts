@@ -2,9 +2,11 @@
  * Prepares a proof for display: groups its steps, formats the proved value and lets the user tamper
  * with the proof file.
  */
+import { printable } from '../../../bridge/printableJson'
 import type { ProofReport, ProofStep } from '../../../core/proofs/checkProofFile'
 import { proofText } from '../../i18n/proof'
 import type { GroupKind } from '../../i18n/proof'
+import { shortHash } from '../../ui/format'
 
 export interface StepGroup {
   kind: GroupKind
@@ -136,10 +138,12 @@ function blockHeight({ proved }: ProofReport): number | null {
     : null
 }
 
-/** Says in one sentence what a valid proof shows. */
+/** Says in one sentence what a valid proof shows. A message's text must follow it. */
 export function claimSentence(report: ProofReport, amount: (thousandths: string) => string): string {
   const { what, asOf } = proofText
   const height = report.height ?? 0
+  const message = report.proved?.message
+  if (message) return what.message(shortHash(message.sender, 16), printable(message.channel), message.height)
   if (report.proved?.kind === 'transaction') return asOf(what.transaction, height)
   if (report.proved?.kind !== 'state') return what.head(height)
   const block = blockHeight(report)

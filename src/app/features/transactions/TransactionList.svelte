@@ -3,6 +3,7 @@
   import { transactionText } from '../../i18n/transactions'
   import { useApp } from '../../shell/appContext'
   import { dateAndTime } from '../../ui/format'
+  import MessageText from './MessageText.svelte'
   import TransactionFate from './TransactionFate.svelte'
   import { transactionLine } from './transactionLine'
 
@@ -28,6 +29,7 @@
           <span>{transactionLine(transaction, session.node.social?.alliances)}</span>
           <time class="small muted" datetime={new Date(submittedAt).toISOString()}>{dateAndTime(submittedAt)}</time>
         </p>
+        {#if transaction.kind === 'post'}<MessageText text={transaction.fields.text} />{/if}
         <p class="small"><TransactionFate {id} isSilent /></p>
       </li>
     {/each}

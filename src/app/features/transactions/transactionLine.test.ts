@@ -17,3 +17,8 @@ it.each([
 it('keeps the general sentence for an alliance that the node does not know', () => {
   expect(transactionLine(answer('break-alliance'), [])).toBe('general')
 })
+
+it('leaves a message out of its line, because it is shown in full below', () => {
+  const post = { kind: 'post', fields: { channel: 'wall', text: 'Hello' }, senderName: 'Ada', text: 'general' }
+  expect(transactionLine(post as never)).toBe('Ada posts to wall')
+})

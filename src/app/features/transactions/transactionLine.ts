@@ -6,6 +6,8 @@ import { transactionText } from '../../i18n/transactions'
 /** An answer names its alliance only by id, and one kind of answer declines, withdraws and breaks. */
 export function transactionLine(transaction: TransactionView, alliances: readonly AllianceView[] = []): string {
   const { kind, fields, sender, senderName, text } = transaction
+  // The node's sentence quotes only the start of a message, and `MessageText` shows all of it.
+  if (kind === 'post') return transactionText.post(senderName, fields.channel)
   if (kind !== 'accept-alliance' && kind !== 'break-alliance') return text
   const alliance = alliances.find(({ id }) => id === fields.alliance)
   if (alliance === undefined) return text

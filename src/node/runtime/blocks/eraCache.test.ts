@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { toHex } from '../../../core/encoding/bytes'
-import { decode, encode } from '../../../core/encoding/codec'
+import { decode, decodeTrusted, encode } from '../../../core/encoding/codec'
 import { VerificationCache } from '../../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../../core/crypto/verifier'
 import { lightNetwork } from '../../../core/light/stateHeader'
@@ -119,15 +119,35 @@ describe('proofs of old blocks', () => {
     expect(store.reads - before).toBeLessThanOrEqual(16)
   })
 
-  it('can also prove a transaction in an old block when a peer requests it', async () => {
-    const text = `transaction/${old.hash}/0`
-    const message = decodeMessage(await queries().answer(new TextEncoder().encode(text)), ['proofReply'])
-    const subject = parseSubject(text)
-    if (!message.ok || !subject.ok) throw new Error('expected a valid reply and subject')
-    const [proof] = message.value.value.proof
-    const opened = openProof(lightNetwork(core().genesis), subject.value, proof!)
-    expect(opened).toMatchObject({ ok: true })
-    expect(opened.ok && (opened.value.value as Transaction).signature).toEqual(old.transaction.signature)
+  it.each(['hash', 'height'] as const)(
+    'can also prove a transaction in an old block when a peer requests it by %s',
+    async by => {
+      const text = `transaction/${old[by]}/0`
+      const message = decodeMessage(await queries().answer(new TextEncoder().encode(text)), ['proofReply'])
+      const subject = parseSubject(text)
+      if (!message.ok || !subject.ok) throw new Error('expected a valid reply and subject')
+      const [proof] = message.value.value.proof
+      const opened = openProof(lightNetwork(core().genesis), subject.value, proof!)
+      expect(opened).toMatchObject({ ok: true })
+      expect(opened.ok && (opened.value.value as Transaction).signature).toEqual(old.transaction.signature)
+    }
+  )
+
+  it('take the final block at a height, not a stored sibling', async () => {
+    for (const { height } of stored.filter((each, i) => each.height === stored[i + 1]?.height).slice(0, -1))
+      expect(await queries().proofOf(`transaction/${height}/999`)).toMatchObject({ code: 'not-there' })
+    const block = decodeTrusted(Block, stored.find(({ hash }) => hash === old.hash)!.bytes)
+    block.header.timestamp++
+    const sibling = {
+      hash: toHex(blockHash(core().networkId, block.header)),
+      height: old.height,
+      bytes: encode(Block, block),
+      subjects: []
+    }
+    const forked = new CountingStore([sibling, ...stored].sort((a, b) => a.height - b.height))
+    expect(await queries(forked).proofOf(`transaction/${old.height}/0`)).toEqual(
+      await queries().proofOf(`transaction/${old.hash}/0`)
+    )
   })
 
   it('fail with an error for a block that was never finalised, was pruned or does not exist yet', async () => {
@@ -136,6 +156,8 @@ describe('proofs of old blocks', () => {
     const pruned = new CountingStore(stored.filter(({ height }) => height > 20))
     expect(await queries(pruned).proofOf('block/3')).toMatchObject({ code: 'too-old' })
     expect(await queries(pruned).proofOf(`transaction/${old.hash}/0`)).toMatchObject({ code: 'unknown-block' })
+    expect(await queries(pruned).proofOf(`transaction/${old.height}/0`)).toMatchObject({ code: 'unknown-block' })
+    expect(await queries().proofOf(`transaction/${core().tree.final.height + 9}/0`)).toMatchObject({ code: 'not-yet' })
     expect(await new EraCache(core().genesis, pruned).records(0, new Uint8Array(32))).toBeNull()
     expect(await queries().proofOf(`block/${core().tree.final.height + 9}`)).toMatchObject({ code: 'not-yet' })
   })

@@ -5,6 +5,7 @@
 import { fromUtf8, toHex, utf8 } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
 import { lightNetwork, linkStateHeader } from '../../../core/light/stateHeader'
+import { RECENT_HASHES } from '../../../core/limits'
 import { eraOf, eraPath, isRecent, prove } from '../../../core/proofs/prove'
 import type { BlockBody } from '../../../core/proofs/prove'
 import type { StateProof } from '../../../core/proofs/proofSchema'
@@ -123,9 +124,19 @@ export class ProofQueries {
   async #readStored(subject: Subject): Promise<StoredProofData | null> {
     if (subject.kind === 'block') return this.#withEra(subject.height, null)
     if (subject.kind !== 'transaction') return null
-    const found = await this.#store.block(toHex(subject.block))
+    const hash = typeof subject.block === 'number' ? await this.#finalHashAt(subject.block) : subject.block
+    const found = hash === undefined ? null : await this.#store.block(toHex(hash))
     const block = found === null ? null : decode(Block, found.bytes)
     return block?.ok ? this.#withEra(block.value.header.height, block.value) : null
+  }
+
+  /** Takes the hash from the state's records, because the store can also hold a sibling of a final block. */
+  async #finalHashAt(height: number): Promise<Uint8Array | undefined> {
+    const { entry } = this.#core.light.provableState()!
+    if (height === entry.height) return entry.hashBytes
+    const record =
+      entry.state!.blockRecord(height) ?? (await this.#withEra(height, null)).records?.[height % RECENT_HASHES]
+    return record?.hash
   }
 
   async #withEra(height: number, body: BlockBody | null): Promise<StoredProofData> {
