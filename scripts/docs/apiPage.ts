@@ -35,8 +35,8 @@ const PAGE_WIDTH = 120
 
 /**
  * Starts a server and calls every endpoint once. To make the responses informative, an agent first
- * publishes a meme and offers an alliance, and a new key submits a transaction that was signed
- * offline.
+ * publishes a meme, offers an alliance and posts to a channel, and a new key submits a transaction
+ * that was signed offline.
  * @param others further requests, whose responses follow those of the examples
  */
 export async function collectApiExamples(
@@ -75,13 +75,15 @@ export async function collectApiExamples(
           rewardShare: 0,
           breakPenalty: 100
         }
-      })
+      }),
+      peer.submit({ kind: 'post', channel: 'auction-1', text: '{"price":5}' })
     ]
     const ids = (await Promise.all(submissions)).map(result => {
       if (!result.ok) throw new Error(result.message)
       return result.value.id
     })
     await peer.until(({ mempool, finalHeight }) => mempool === 0 && finalHeight > 6)
+    await peer.waitForTransaction(ids.at(-1)!)
     const values: Record<string, string> = { '<key>': agent, '<id>': ids[0]! }
     const request = async (endpoint: Endpoint, path = endpoint.example): Promise<ApiExample> => {
       const isSubmission = endpoint.id === 'submitTransaction'

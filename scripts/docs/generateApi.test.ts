@@ -35,6 +35,8 @@ const FAILURES = [
   ['getBlock', '/api/blocks/999999', 404, 'unknown-block'],
   ['streamBlocks', '/api/blocks/stream?from=x', 400, 'bad-height'],
   ['listMemes', '/api/memes?after=x', 400, 'bad-place'],
+  ['getChannel', '/api/channels/two%20words', 400, 'bad-channel'],
+  ['getChannel', '/api/channels/auction-1?from=-1', 400, 'bad-index'],
   ['getProof', '/api/proof/nonsense', 400, 'bad-subject']
 ] as const
 

@@ -1,6 +1,7 @@
 /** The bodies of the API's responses. The schemas in docs/openapi.json are generated from them. */
 import type { AllianceView } from '../../src/bridge/alliances'
 import type { BlockCheck } from '../../src/bridge/audit'
+import type { ChannelPage } from '../../src/bridge/channels'
 import type { ClassFrame, ClassUpdate } from '../../src/bridge/classroom'
 import type { IceServer } from '../../src/bridge/iceServers'
 import type {
@@ -79,6 +80,7 @@ export interface ApiResponses {
   getTrust: AgentTrust
   listDisputes: DisputeList
   getCustom: CustomState
+  getChannel: ChannelPage
   listPeers: Page<PeerView>
   listMemes: Page<MemeView>
   listAlliances: Page<AllianceView>

@@ -131,6 +131,26 @@ export const ENDPOINTS: readonly Endpoint[] = [
     example: '/api/custom/lease'
   },
   {
+    id: 'getChannel',
+    method: 'GET',
+    path: '/api/channels/<name>',
+    summary: 'Read the messages of a channel',
+    parameters: [
+      { name: 'name', in: 'path', description: 'The name of the channel.' },
+      {
+        name: 'from',
+        in: 'query',
+        description: 'The index of the first message. The default is 0.',
+        schema: { type: 'integer', minimum: 0 }
+      }
+    ],
+    errors: { 400: ['bad-channel', 'bad-index'], 409: ['no-channels'], 410: ['channel-pruned'] },
+    description: `Returns a page of a [channel’s](../PROTOCOL.md#channels) final messages, in order. Request \`?from=<next>\` until \`next\` equals \`length\`, and again later for new messages. A channel that nobody has posted to is empty. The status is 409 if the room’s rules are older than version 9, and 410 if this server does not store the first requested message.
+
+To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#post-apitransactions). An application’s action is JSON in \`text\`, and is listed even if the application refuses it. \`/api/proof/transaction/<height>/<position>\` returns the proof file of a message.`,
+    example: '/api/channels/auction-1'
+  },
+  {
     id: 'listPeers',
     method: 'GET',
     path: '/api/peers',
@@ -285,7 +305,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     ],
     errors: { 400: ['bad-subject'], 404: ['unknown-agent', 'unknown-block', 'not-yet', OTHER_CODES] },
     description:
-      'Returns a proof file that links a value to validator signatures. The `#/proof` screen of any copy of the page can verify it, even offline. The subjects are `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `block/<height>`, `transaction/<block hash>/<index>` and `state/<path>`.',
+      'Returns a proof file that links a value to validator signatures. The `#/proof` screen of any copy of the page can verify it, even offline. The subjects are `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `block/<height>`, `transaction/<height or block hash>/<index>` and `state/<path>`.',
     example: '/api/proof/block/1'
   },
   {

@@ -62,6 +62,17 @@ describe('GET /api', () => {
     expect(headers.get('cache-control')).toBe('no-store')
   })
 
+  it('returns 410 for a channel’s message that the server does not store', async () => {
+    expect(await get('/api/channels/wall?from=7')).toMatchObject({
+      status: 410,
+      body: { code: 'channel-pruned', message: expect.stringContaining('does not store message 7') }
+    })
+  })
+
+  it.each(['', '-1', '1.5', '1e3', 'x', '9'.repeat(20)])('refuses to read a channel from "%s"', async from => {
+    expect(await get(`/api/channels/wall?from=${from}`)).toMatchObject({ status: 400, body: { code: 'bad-index' } })
+  })
+
   it('returns who may propose the next block, and the outcomes of this node’s recent proposals', async () => {
     const { body } = await get('/api/mining/status')
     expect(body).toEqual({

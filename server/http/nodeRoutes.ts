@@ -79,6 +79,7 @@ export function createNodeRoutes(
     getTrust: ({ node, parameter }) => node.trust(parameter),
     listDisputes: ({ node }) => node.disputes(),
     getCustom: ({ node, parameter }) => node.custom(parameter),
+    getChannel: channelPage,
     submitTransaction,
     getTransaction: ({ node, parameter }) => node.transaction(parameter),
     streamBlocks: context => streamBlocks(context, blockStreams),
@@ -113,6 +114,20 @@ async function miningEvent(node: ServerNode): Promise<string | null> {
   // The genesis block is always final, so this is false only once the node has stopped.
   const isRunning = await node.finalAbove(-1)
   return isRunning ? JSON.stringify(miningStatus(node)) : null
+}
+
+const channelPage: Route<'getChannel'> = async ({ node, parameter, query }) => {
+  const from = query.get('from') ?? '0'
+  if (!/^\d{1,15}$/.test(from))
+    return refuse('bad-index', '"from" must be the index of a message, such as 0 or the "next" of the previous page.')
+  const page = await node.channel(parameter, Number(from))
+  // The node's own message is for a reader that has also asked its peers.
+  return page.ok || page.code !== 'channel-pruned'
+    ? page
+    : refuse(
+        page.code,
+        `This server does not store message ${from} of this channel. Give a later "from", or ask a server that has archived the room since the channel began.`
+      )
 }
 
 const submitTransaction: Route<'submitTransaction'> = async ({ request, node }) => {

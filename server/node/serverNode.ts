@@ -4,6 +4,7 @@
  */
 import type { Result } from '../../src/bridge/api'
 import type { BlockCheck } from '../../src/bridge/audit'
+import type { ChannelPage } from '../../src/bridge/channels'
 import type { AgentAccount, AgentTrust, CustomState, DisputeList, TransactionStatus } from '../../src/bridge/lookups'
 import type { SpaceView } from '../../src/bridge/space'
 import type { BlockDetail } from '../../src/bridge/views/chain'
@@ -46,6 +47,8 @@ export interface ServerNode {
   disputes(): Promise<Result<DisputeList>>
   /** Returns a custom transaction kind's memory at the newest final block. */
   custom(name: string): Promise<Result<CustomState>>
+  /** Returns a page of a channel's final messages, from the one with this index on. */
+  channel(name: string, from: number): Promise<Result<ChannelPage>>
   /**
    * Resolves with true once a block above the height is final, or with false if the node stops or
    * the signal aborts first.

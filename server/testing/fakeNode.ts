@@ -268,6 +268,7 @@ export class FakeNode implements ServerNode {
   disputes: ServerNode['disputes'] = async () => ({ ok: true, value: { height: 10, disputes: [] } })
   custom: ServerNode['custom'] = async () => ({ ok: false, code: 'unknown-custom-kind', message: 'No such kind here.' })
   finalWaiters = new FinalWaiters(fakeStatus.finalHeight)
+  channel: ServerNode['channel'] = async () => ({ ok: false, code: 'channel-pruned', message: 'Not stored here.' })
   finalAbove: ServerNode['finalAbove'] = (height, signal) => this.finalWaiters.wait(height, signal)
   prove: ServerNode['prove'] = async subject =>
     subject === 'head'
