@@ -1,14 +1,40 @@
 /** Runs the first application of docs/APPS.md and the two examples that a server offers. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
-import { describe, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { programFile } from '../scripts/build/testPrograms.mjs'
+import type * as Library from '../server/library/library'
+import { audit } from './support/axe'
+import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { firstApplication } from './support/libraryGuide'
-import { recordConsole } from './support/page'
+import { joinTab } from './support/node'
+import { consoleOf, recordConsole, showScreen } from './support/page'
+import { scanQrCode } from './support/qrScanner'
+import { startReverseProxy } from './support/reverseProxy'
 import { startServer } from './support/server'
+import type { RunningServer, ServerOptions } from './support/server'
+import { teacherUrlOf } from './support/teacherUrl'
+import { scaleBlockInterval } from './support/wait'
+import { startWireMeter } from './support/wireMeter'
+
+const SOON = { timeout: 30_000 }
+const MARKUP = '<b>Bob</b>'
+
+async function serve(options: ServerOptions = {}): Promise<RunningServer> {
+  const server = await startServer({ intervalMs: 500, ...options })
+  onTestFinished(() => server.stop())
+  return server
+}
+
+async function startTestnet(): Promise<Library.Testnet> {
+  const library = (await import(pathToFileURL(await programFile('library')).href)) as typeof Library
+  const net = await library.startTestnet({ blockIntervalMs: scaleBlockInterval(300) })
+  onTestFinished(() => net.stop())
+  return net
+}
 
 /** Opens an address in a browser context of its own, and so as a new agent. */
 async function visit(url: string): Promise<Page> {
@@ -28,10 +54,39 @@ function saveToDisk(html: string): string {
   return pathToFileURL(join(folder, 'mine.html')).href
 }
 
+const press = (page: Page, name: string) => page.getByRole('button', { name }).click()
+const says = (page: Page, text: RegExp) => expect.poll(() => page.locator('#status').innerText(), SOON).toMatch(text)
+
+async function enter(url: string, name: string, expected: RegExp): Promise<Page> {
+  const page = await visit(url)
+  await page.getByLabel('Your name').fill(name)
+  await press(page, 'Join')
+  await says(page, expected)
+  return page
+}
+
+/** Paints red from the first pixel of a row. */
+async function paintRow(page: Page, row: number, count: number): Promise<void> {
+  await page.getByRole('radio', { name: 'Red' }).check()
+  const { x, y, width } = (await page.locator('#wall').boundingBox())!
+  const centre = (index: number) => ((index + 0.5) * width) / 24
+  await page.mouse.move(x + centre(0), y + centre(row))
+  await page.mouse.down()
+  await page.mouse.move(x + centre(count - 1), y + centre(row), { steps: 3 })
+  await page.mouse.up()
+}
+
+function showsPixels(page: Page, expected: { final: number; pending: number }): Promise<void> {
+  const count = async () => ({
+    final: await page.locator('#wall [style*="background-color: rgb"]').count(),
+    pending: await page.locator('#wall .pending').count()
+  })
+  return expect.poll(count, SOON).toEqual(expected)
+}
+
 describe('the first application of the guide', () => {
   it('is shared by two browsers that open it from disk', async () => {
-    const server = await startServer({ intervalMs: 500 })
-    onTestFinished(() => server.stop().then(() => undefined))
+    const server = await serve()
     const file = saveToDisk(firstApplication(server.url))
     const [ada, bob] = await Promise.all([visit(file), visit(file)])
     await ada.getByRole('button').click()
@@ -39,5 +94,147 @@ describe('the first application of the guide', () => {
     await ada.reload()
     await ada.getByRole('button').click()
     await bob.getByText(first.replace('1', '2')).waitFor()
+  })
+})
+
+describe('the pixel wall', () => {
+  it('holds pixels back during a partition, also over a reload, and shows them to everyone after it', async () => {
+    const net = await startTestnet()
+    const url = `${net.url}/examples/pixels.html`
+    const ada = await enter(url, 'Ada', /empty/)
+    const bob = await enter(url.replace('127.0.0.1', INSECURE_HOST), MARKUP, /empty/)
+    await paintRow(ada, 0, 24)
+    await showsPixels(bob, { final: 24, pending: 0 })
+    for (const key of ['ArrowDown', 'Space']) await bob.locator('#wall').press(key)
+    await ada.getByText(MARKUP).waitFor()
+
+    await net.partition([0, 1], [2, 3])
+    await says(ada, /No block has become final/)
+    await paintRow(ada, 5, 1)
+    await says(ada, /^1 pixel of yours waits .* split/)
+    await expect.poll(() => net.nodes[0]!.status().mempool, SOON).toBeGreaterThan(0)
+    expect(await audit(ada, 'pixel wall')).toEqual([])
+    await ada.reload()
+    await showsPixels(ada, { final: 25, pending: 1 })
+    await showsPixels(bob, { final: 25, pending: 0 })
+
+    await net.heal()
+    for (const page of [ada, bob]) await showsPixels(page, { final: 26, pending: 0 })
+    expect([ada, bob].flatMap(consoleOf)).toEqual([])
+  })
+
+  it('ignores malformed actions, and fetches only new messages after a reload', async () => {
+    const net = await startTestnet()
+    const meter = await startWireMeter(net.port)
+    onTestFinished(() => meter.stop())
+    const stranger = await net.nodes[1]!.app({ channel: 'pixels-1', initial: 0, apply: () => 0 })
+    const padding = 'x'.repeat(440)
+    const malformed = [
+      null,
+      'red',
+      { colour: 8, pixels: [9] },
+      { colour: 2, pixels: [9, -1] },
+      { colour: 2, pixels: 9 }
+    ]
+    const strokes = Array.from({ length: 96 }, () => ({ colour: 2, pixels: [0], padding }))
+    await Promise.all([...malformed, ...strokes].map(action => stranger.send(action)))
+    const page = await enter(`${meter.url}/examples/pixels.html`, '', /is final/)
+    await showsPixels(page, { final: 1, pending: 0 })
+    const firstVisit = meter.bytes()
+
+    await page.goto('about:blank')
+    await stranger.send({ colour: 2, pixels: [1] })
+    meter.reset()
+    await page.goto(`${meter.url}/examples/pixels.html`)
+    await showsPixels(page, { final: 2, pending: 0 })
+    expect(firstVisit - meter.bytes()).toBeGreaterThan((strokes.length * padding.length) / 2)
+  })
+
+  it.each(['kept', 'stripped'])('can be downloaded below /%s of a proxy, changed and opened from disk', async path => {
+    const proxy = await startReverseProxy((await serve()).port)
+    onTestFinished(() => proxy.stop())
+    const served = await enter(`http://127.0.0.1:${proxy.port}/${path}/examples/pixels.html`, 'Ada', /empty/)
+    const [download] = await Promise.all([served.waitForEvent('download'), press(served, 'Download')])
+    const html = readFileSync(await download.path(), 'utf8')
+    const copy = await enter(saveToDisk(html.replace('The wall is empty', 'My wall is empty')), 'Bob', /^My wall/)
+    await paintRow(copy, 0, 2)
+    await showsPixels(served, { final: 2, pending: 0 })
+  })
+})
+
+describe('the auction', () => {
+  it('decides equal bids by their order, sells at the deadline and offers another lot', async () => {
+    const net = await startTestnet()
+    const url = `${net.url}/examples/auction.html`
+    const pages = [await enter(url, 'Ada', /Nothing is on sale/), await enter(url, MARKUP, /Nothing is on sale/)]
+    const open = async (page: Page, title: string) => {
+      await page.getByLabel('What is for sale').fill(title)
+      await page.getByLabel('Bidding lasts').selectOption('30')
+      await press(page, 'Open the lot')
+      for (const each of pages) await each.getByRole('heading', { name: title }).waitFor()
+    }
+    await open(pages[1]!, '<i>Cake</i>')
+    await net.partition([0, 1], [2, 3])
+    for (const page of pages) await says(page, /No block has become final/)
+    for (const page of pages) await press(page, 'Bid 20')
+    for (const page of pages) await page.getByText('Pending').waitFor()
+    await net.heal()
+
+    const bids = async (page: Page) => {
+      await page.getByText('Refused: bid 1 offered 20 first').waitFor()
+      return (await page.locator('#bids li').allTextContents()).map(text => text.replace(' (you)', ''))
+    }
+    expect(await bids(pages[0]!)).toEqual(await bids(pages[1]!))
+    expect(await audit(pages[0]!, 'auction')).toEqual([])
+    const [winner, loser] = (await pages[0]!.locator('#leader').innerText()).includes('Ada')
+      ? pages
+      : pages.toReversed()
+    await loser!.getByText(/^Sold to/).waitFor({ timeout: 2 * SOON.timeout })
+    await says(winner!, /80 coins/)
+    await says(loser!, /100 coins/)
+    await open(loser!, 'Tea')
+    expect(await winner!.locator('#earlier').innerText()).toMatch(/<i>Cake<\/i>\s+20\s+Sold to .* \(you\)/)
+    expect(pages.flatMap(consoleOf)).toEqual([])
+  })
+})
+
+describe('the examples', () => {
+  async function openInvitation(server: RunningServer): Promise<Page> {
+    const page = await joinTab((await visit('about:blank')).context(), server.url)
+    await showScreen(page, '#/')
+    await page.getByRole('button', { name: 'Invite', exact: true }).click()
+    await page.getByRole('img', { name: 'QR code of the room link' }).waitFor()
+    return page
+  }
+
+  it('are linked from the invitation, and say when their server has gone', async () => {
+    const server = await serve()
+    const page = await openInvitation(server)
+    await page.getByText('Auction').click()
+    expect(await scanQrCode(page)).toBe(`${server.url}/examples/auction.html`)
+    const auction = await enter(`${server.url}/examples/auction.html`, 'Ada', /Nothing is on sale/)
+    await server.stop()
+    await says(auction, /server/)
+  })
+
+  it('are offered by the projector view at the address of the class', async () => {
+    const server = await serve({ args: ['--public-url', 'https://school.example/room/'] })
+    await (await visit(await teacherUrlOf(server))).getByRole('link', { name: 'Projector view' }).waitFor()
+    const projector = await visit(`${server.url}/#/class`)
+    await press(projector, 'Example applications')
+    expect(await scanQrCode(projector)).toBe('https://school.example/room/examples/pixels.html')
+  })
+
+  it('are not offered in a room of older rules, and say why they cannot run there', async () => {
+    const server = await serve({ args: ['--rules', '8'] })
+    expect(await (await openInvitation(server)).getByText('Auction').count()).toBe(0)
+    await enter(`${server.url}/examples/auction.html`, 'Ada', /rules.* 9/)
+  })
+
+  it('let an uninvited visitor only watch', async () => {
+    const server = await serve({ args: ['--membership', 'invited'] })
+    const page = await enter(`${server.url}/examples/pixels.html`, 'Ada', /only watch .* invites [0-9a-f]{64}/)
+    await paintRow(page, 0, 2)
+    await showsPixels(page, { final: 0, pending: 0 })
   })
 })

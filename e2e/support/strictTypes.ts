@@ -49,6 +49,19 @@ const inPage: RunningLightNode = await startInPage({ join: ['/room', 'https://ex
 // @ts-expect-error a page runs only a light node
 await startInPage({ join: '', role: 'full' })
 
+const auction = await inPage.app({
+  channel: 'auction-1',
+  initial: { price: 0 },
+  apply: (state, bid: { price: number }, { time }) => ({ price: state.price + bid.price + time })
+})
+auction.subscribe(({ price }) => price.toFixed())
+// @ts-expect-error the state has the type of its initial value
+auction.state.winner
+// @ts-expect-error an action has the type that apply() declares
+await auction.send({ price: '5' })
+// @ts-expect-error apply() returns a state
+await node.app({ channel: 'count', initial: 0, apply: count => String(count) })
+
 const net = await startTestnet({ nodes: 4 })
 // @ts-expect-error the number of nodes is a number
 await startTestnet({ nodes: 'four' })

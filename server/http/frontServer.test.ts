@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import { createHash } from 'node:crypto'
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { request as httpRequest } from 'node:http'
 import type { IncomingHttpHeaders } from 'node:http'
@@ -29,6 +30,8 @@ beforeAll(async () => {
   await writeFile(join(root, 'secret.txt'), 'secret')
   await writeFile(join(dist, 'index.html'), '<!doctype html><html><title>Quorumble</title>')
   await writeFile(join(dist, 'embed.html'), '<!doctype html><title>Quorumble lab</title>')
+  await mkdir(join(dist, 'examples'))
+  await writeFile(join(dist, 'examples', 'wall.html'), '<script type="module">a\r\nb</script><style>p{}</style>')
   await writeFile(join(dist, 'assets', 'index-B2xYz_9a.js'), SCRIPT)
   await writeFile(join(dist, 'assets', 'node.worker-B2xYz_9a.js'), SCRIPT)
   await writeFile(join(dist, 'assets', 'core-Qwertz12.wasm'), Buffer.alloc(2000))
@@ -388,4 +391,14 @@ describe('FrontServer: slow clients', () => {
       await shortTimeoutServer.close()
     }
   )
+})
+
+it('lets an example application run its own inline code and no other', async () => {
+  const hashOf = (text: string) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
+  const { headers } = await rawRequest('/room/examples/wall.html')
+  expect(String(headers['content-security-policy']).split('; ').slice(0, 3)).toEqual([
+    "default-src 'none'",
+    `script-src 'self' 'wasm-unsafe-eval' ${hashOf('a\nb')}`,
+    `style-src ${hashOf('p{}')}`
+  ])
 })

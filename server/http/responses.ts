@@ -155,6 +155,7 @@ export async function sendFile(
     'cache-control': file.immutable ? `public, max-age=${IMMUTABLE_MAX_AGE_S}, immutable` : 'no-cache',
     // A sandboxed frame has no origin, so all of its requests for assets are cross-origin.
     ...(file.immutable || path === LIBRARY_PATH ? { 'access-control-allow-origin': '*' } : {}),
+    ...(file.policy !== undefined && { 'content-security-policy': file.policy }),
     ...(path === EMBED_PATH ? { 'content-security-policy': EMBED_POLICY } : {})
   }
   // On plain http a browser does not say whether a frame is asking, so the server cannot redirect

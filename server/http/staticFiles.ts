@@ -49,6 +49,7 @@ const COMPRESSED_EXTENSIONS = new Set(['.png', '.jpg', '.webp', '.woff2', '.ico'
 const HASHED_ASSET = /^\/assets\/.+-[\w-]{8,}\.\w+$/
 /** A worker runs under the policy of its own response. Other assets run under that of the page. */
 const INERT_ASSET = /^\/assets\/(?!.*\.worker).+\.(js|css|woff2)$/
+const EXAMPLE = /^\/examples\/.+\.html$/
 
 export interface StaticFile {
   bytes: Buffer
@@ -59,6 +60,8 @@ export interface StaticFile {
   immutable: boolean
   /** The hashes of an HTML file's inline scripts, as sources for a content security policy. */
   scriptHashes?: string[]
+  /** A content security policy that replaces the page's. */
+  policy?: string
   /** True if the file needs no permissions from its own content security policy. */
   isInert: boolean
   /** The variant of the page that is served while a class is running. */
@@ -83,7 +86,7 @@ export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<strin
       throw new Error(
         `${folder} is too large to be the built page: it has over ${MAX_FILES} files or ${MAX_BYTES} bytes.`
       )
-    files.set(url, url === '/index.html' ? pageFile(url, content) : staticFile(url, content))
+    files.set(url, (url === '/index.html' ? pageFile : EXAMPLE.test(url) ? exampleFile : staticFile)(url, content))
   }
   const index = files.get('/index.html')
   if (index) files.set('/', index)
@@ -108,12 +111,35 @@ async function listFiles(folder: string): Promise<string[]> {
 /** Marks the page as coming from a server, so that it waits for this server whenever it is away. */
 function pageFile(url: string, bytes: Buffer): StaticFile {
   const html = declareServer(bytes.toString(), OWN_SERVER)
-  // Browsers hash a script after normalising its line endings.
-  const scripts = [...html.replaceAll('\r\n', '\n').matchAll(/<script>(.*?)<\/script>/gs)]
-  const scriptHashes = scripts.map(([, code]) => `'sha256-${createHash('sha256').update(code!).digest('base64')}'`)
+  const scriptHashes = hashesIn(html, /<script>(.*?)<\/script>/gs)
   const variant = (text: string) => ({ ...staticFile(url, Buffer.from(text)), scriptHashes })
   return { ...variant(html), duringClass: variant(declareClass(html)) }
 }
+
+/** An example application is one file, with inline code and styles, that runs the browser library. */
+function exampleFile(url: string, bytes: Buffer): StaticFile {
+  const html = bytes.toString()
+  const policy = [
+    "default-src 'none'",
+    `script-src 'self' 'wasm-unsafe-eval' ${hashesIn(html, /<script type="module">(.*?)<\/script>/gs).join(' ')}`,
+    `style-src ${hashesIn(html, /<style>(.*?)<\/style>/gs).join(' ')}`,
+    'worker-src blob:',
+    'img-src data:',
+    "connect-src 'self' ws: wss:",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'self'",
+    'trusted-types quorumble-library',
+    "require-trusted-types-for 'script'"
+  ]
+  return { ...staticFile(url, bytes), policy: policy.join('; ') }
+}
+
+/** Returns sources for a content security policy. Browsers hash an element after normalising its line endings. */
+const hashesIn = (html: string, elements: RegExp): string[] =>
+  [...html.replaceAll('\r\n', '\n').matchAll(elements)].map(
+    ([, content]) => `'sha256-${createHash('sha256').update(content!).digest('base64')}'`
+  )
 
 function staticFile(url: string, bytes: Buffer): StaticFile {
   const extension = extname(url)

@@ -2,13 +2,18 @@
   import type { SharedCheckpoint } from '../../../bridge/api'
   import { t } from '../../i18n'
   import { checkpointText } from '../../i18n/checkpoint'
+  import { exampleText } from '../../i18n/examples'
   import { inviteText } from '../../i18n/invite'
+  import { declaredServer } from '../../session/declaredServer'
   import { useApp } from '../../shell/appContext'
   import { roomHref } from '../../shell/routes'
+  import ExampleLink from './ExampleLink.svelte'
+  import { examplesFor, type Example } from './examples'
   import { inviteRelays } from './inviteRelays'
   import CopyButton from '../../ui/CopyButton.svelte'
   import Dialog from '../../ui/Dialog.svelte'
   import QrCode from '../../ui/QrCode.svelte'
+  import SegmentedControl from '../../ui/SegmentedControl.svelte'
 
   /**
    * Shows the room link as text and as a QR code that is large enough to scan from the back of a
@@ -38,49 +43,71 @@
   const link = $derived(
     `${location.origin}${location.pathname}${roomHref(session.node.status?.networkId ?? '', relays, checkpoint)}`
   )
-  const thisDeviceOnly = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
+  let shown = $state<Example | 'room'>('room')
+  const server = declaredServer().folder
+  const isServersRoom = $derived(
+    session.tab.server !== null && session.tab.server.networkId === session.node.status?.networkId
+  )
+  // An example joins the room of the server that offers it.
+  const examples = $derived(isServersRoom ? examplesFor(session.node.status?.room.rules ?? 0) : [])
+  const thisDeviceOnly = $derived(
+    ['localhost', '127.0.0.1', '[::1]'].includes((shown === 'room' ? location : server).hostname)
+  )
   /**
    * The page's own address, if opening it is enough to join this room, and null otherwise. It is
    * enough when the page's server belongs to this network.
    */
   const shortAddress = $derived(
-    !thisDeviceOnly && session.tab.server !== null && session.tab.server.networkId === session.node.status?.networkId
-      ? `${location.host}${location.pathname.replace(/\/$/, '')}`
-      : null
+    !thisDeviceOnly && isServersRoom ? `${location.host}${location.pathname.replace(/\/$/, '')}` : null
   )
 </script>
 
 <Dialog title={inviteText.title} {onclose}>
+  {#if examples.length > 0}
+    <div>
+      <SegmentedControl
+        label={exampleText.choose}
+        options={[['room', exampleText.room], ...examples]}
+        bind:value={shown}
+      />
+    </div>
+  {/if}
   {#if relays.length > 0 && thisDeviceOnly}
     <div class="here" role="note">
       <p><strong>{inviteText.local}</strong></p>
       <p>{inviteText.localHow}</p>
     </div>
-  {:else}<p>{inviteText.intro}</p>{/if}
-  <div class="qr"><QrCode text={link} label={inviteText.qr} /></div>
-  {#if shortAddress !== null}<p class="typed">{inviteText.typed} <strong translate="no">{shortAddress}</strong></p>{/if}
-  <p class="link"><code>{link}</code></p>
-  <CopyButton text={link} what={inviteText.copyName} label={t.copy} primary />
-  <label class="check"
-    ><input
-      type="checkbox"
-      bind:checked={includesCheckpoint}
-      onchange={updateCheckpoint}
-      aria-describedby="checkpoint-note"
-    />
-    {checkpointText.share}</label
-  >
-  <div id="checkpoint-note" class="stack small muted">
-    <p>{checkpointText.shareNote}</p>
-    {#if checkpoint}
-      <p class="told">{checkpointText.shared(checkpoint.height, checkpoint.hash)}</p>
-      <p>{checkpointText.meaning}</p>
-      <p>{checkpointText.until(checkpoint.keptBlocks, checkpoint.keptBlocks * intervalMs)}</p>
-    {:else if checkpointError !== ''}<p class="error" role="alert">{checkpointError}</p>{:else if includesCheckpoint}<p>
-        {checkpointText.looking}
+  {:else if shown === 'room'}<p>{inviteText.intro}</p>{/if}
+  {#if shown !== 'room'}<ExampleLink example={shown} {server} />{:else}
+    <div class="qr"><QrCode text={link} label={inviteText.qr} /></div>
+    {#if shortAddress !== null}<p class="typed">
+        {inviteText.typed} <strong translate="no">{shortAddress}</strong>
       </p>{/if}
-  </div>
-  {#if relays.length === 0}<p class="muted">{inviteText.noRelay}</p>{/if}
+    <p class="link"><code>{link}</code></p>
+    <CopyButton text={link} what={inviteText.copyName} label={t.copy} primary />
+    <label class="check"
+      ><input
+        type="checkbox"
+        bind:checked={includesCheckpoint}
+        onchange={updateCheckpoint}
+        aria-describedby="checkpoint-note"
+      />
+      {checkpointText.share}</label
+    >
+    <div id="checkpoint-note" class="stack small muted">
+      <p>{checkpointText.shareNote}</p>
+      {#if checkpoint}
+        <p class="told">{checkpointText.shared(checkpoint.height, checkpoint.hash)}</p>
+        <p>{checkpointText.meaning}</p>
+        <p>{checkpointText.until(checkpoint.keptBlocks, checkpoint.keptBlocks * intervalMs)}</p>
+      {:else if checkpointError !== ''}<p class="error" role="alert">
+          {checkpointError}
+        </p>{:else if includesCheckpoint}<p>
+          {checkpointText.looking}
+        </p>{/if}
+    </div>
+    {#if relays.length === 0}<p class="muted">{inviteText.noRelay}</p>{/if}
+  {/if}
 </Dialog>
 
 <style>

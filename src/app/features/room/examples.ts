@@ -1,0 +1,9 @@
+/** The example applications in public/examples, which a server offers beside the page. */
+import { CHANNEL_RULES } from '../../../core/state/version'
+import { exampleText } from '../../i18n/examples'
+
+export type Example = 'pixels' | 'auction'
+
+/** Returns the examples that work in a room of these rules, each with its name. */
+export const examplesFor = (rules: number): (readonly [Example, string])[] =>
+  rules < CHANNEL_RULES ? [] : (['pixels', 'auction'] as const).map(example => [example, exampleText[example].name])
