@@ -1,101 +1,84 @@
-/** Records what each copy of an application makes of each action, and finds the first on which two differ. */
-import { createHash } from 'node:crypto'
+/** Records what each copy of an application makes of each action, so that they can be compared. */
 import type { ChannelMessage } from '../../src/bridge/channels'
 import type { AppWatcher } from '../../src/library/app/openApp'
+import { StateMachine } from '../../src/library/app/stateMachine'
 import type { App, AppOptions } from '../../src/library/app/types'
-import { TestnetError } from './testnetError'
+import { differ, firstDifference, outcomeOf } from './appDifference'
+import type { History } from './appDifference'
+import type { TestnetError } from './testnetError'
 
-/** A state with more values than this is recorded only now and then, or a long channel would take quadratic time. */
-const MAX_EXACT_VALUES = 8192
-/** A longer state is recorded as a hash. */
-const MAX_SHOWN_CHARS = 200
+/** Four copies agree on a coin toss once in eight times, so a check replays the channel up to this often. */
+const MAX_REPLAYS = 24
+/** A long channel is replayed less often, for about this many actions in all. */
+const REPLAYED_ACTIONS = 20_000
+/** Each replay sees the clock later by this much, a little over a day, so that hours and seconds differ too. */
+const REPLAY_DELAY_MS = 90_061_001
 
-interface Outcome {
-  message: ChannelMessage
-  refusal: string | null
-  /** The state after the message, or null if it was not recorded. */
-  state: string | null
-}
-
-export interface AppCopy {
-  readonly holder: { name: string; isRunning(): boolean }
+interface Copy extends History {
   readonly app: App
   readonly options: AppOptions<unknown, unknown>
-  readonly outcomes: Outcome[]
+  isRunning(): boolean
 }
 
-/** Writes what JSON would drop or refuse. */
-function replacer(_: string, value: unknown): unknown {
-  if (value instanceof Map || value instanceof Set) return [...value]
-  const isLost = typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value))
-  return isLost ? String(value) : value
-}
-
-function describeState(state: unknown): string {
-  const text = JSON.stringify(state, replacer)
-  if (text.length <= MAX_SHOWN_CHARS) return text
-  return `a state with the hash ${createHash('sha256').update(text).digest('hex').slice(0, 16)}`
+/** Applies the messages as a latecomer would. */
+function replay({ options }: Copy, messages: readonly ChannelMessage[], delayMs: number): History {
+  const { now } = Date
+  Date.now = () => now() + delayMs
+  try {
+    const machine = new StateMachine(options, options.initial)
+    const outcomes = messages.map(message => outcomeOf(message, machine.take(message), machine))
+    return { name: 'a later replay', outcomes, state: () => machine.working }
+  } finally {
+    Date.now = now
+  }
 }
 
 export class AppCopies {
-  #copies: AppCopy[] = []
+  #copies: Copy[] = []
+  readonly #warnedChannels = new Set<string>()
 
-  watcherFor(holder: AppCopy['holder']): AppWatcher {
+  watcherFor(holder: Pick<Copy, 'name' | 'isRunning'>): AppWatcher {
     return {
       watch: (app, options) => {
-        const outcomes: Outcome[] = []
-        this.#copies = [...this.#open, { holder, app, options, outcomes }]
-        return (message, refusal, { working, size, isSaved }) =>
-          outcomes.push({
-            message,
-            refusal,
-            state: size <= MAX_EXACT_VALUES || isSaved ? describeState(working) : null
-          })
+        const copy: Copy = { ...holder, app, options, outcomes: [], state: () => app.state }
+        this.#copies = [...this.#copies.filter(isOpen), copy]
+        return (message, refusal, machine) => {
+          copy.outcomes.push(outcomeOf(message, refusal, machine))
+          this.#warnIfDifferent(copy, message.index)
+        }
       }
     }
-  }
-
-  get #open(): AppCopy[] {
-    return this.#copies.filter(({ app }) => app.failure?.code !== 'stopped')
   }
 
   /** Returns the copies of a channel that have not been stopped, on the nodes that are running. */
-  of(channel: string): AppCopy[] {
-    return this.#open.filter(({ app, holder }) => app.channel === channel && holder.isRunning())
+  of(channel: string): App[] {
+    return this.#running(channel).map(({ app }) => app)
+  }
+
+  /** Compares the running copies, which must all have `length` messages, with each other and with replays. */
+  compare(channel: string, length: number): TestnetError | null {
+    const copies = this.#running(channel)
+    const [first] = copies as [Copy]
+    const messages = first.outcomes.slice(0, length).map(({ message }) => message)
+    const count = Math.min(MAX_REPLAYS, Math.ceil(REPLAYED_ACTIONS / (length + 1)))
+    const replays = Array.from({ length: count }, (_, i) => replay(first, messages, (i + 1) * REPLAY_DELAY_MS))
+    return firstDifference(channel, [...copies, ...replays], length)
+  }
+
+  #running(channel: string): Copy[] {
+    return this.#copies.filter(copy => copy.app.channel === channel && isOpen(copy) && copy.isRunning())
+  }
+
+  /** A test's own assertion often fails before it gets to `checkApp`, and then hides the cause. */
+  #warnIfDifferent(copy: Copy, index: number): void {
+    const { channel } = copy.app
+    const other = this.#running(channel).find(each => each !== copy && each.outcomes.length > index)
+    if (other === undefined || this.#warnedChannels.has(channel)) return
+    if (!differ(other.outcomes[index]!, copy.outcomes[index]!)) return
+    this.#warnedChannels.add(channel)
+    const { message } = firstDifference(channel, [other, copy], index + 1)!
+    process.emitWarning(message, { code: 'QUORUMBLE_APP_DISAGREEMENT' })
   }
 }
 
-/** Compares the copies on the first `length` messages, and on their states if they have no more than those. */
-export function firstDifference(copies: readonly AppCopy[], length: number): TestnetError | null {
-  const [first, ...others] = copies as [AppCopy, ...AppCopy[]]
-  let agreedBelow = 0
-  for (const [index, own] of first.outcomes.slice(0, length).entries()) {
-    const isLast = index === length - 1
-    const stateOf = ({ app, outcomes }: AppCopy): string | null =>
-      outcomes[index]!.state ?? (isLast && app.length === length ? describeState(app.state) : null)
-    // The wording of an error may differ between copies without harm.
-    const differs = (other: AppCopy): boolean =>
-      (own.refusal === null) !== (other.outcomes[index]!.refusal === null) ||
-      (stateOf(first) !== null && stateOf(other) !== null && stateOf(first) !== stateOf(other))
-    const other = others.find(differs)
-    if (other !== undefined) {
-      const describe = (copy: AppCopy): string => {
-        const { refusal } = copy.outcomes[index]!
-        const result = refusal === null ? `reached ${stateOf(copy) ?? 'a new state'}` : `refused it (${refusal})`
-        return `${copy.holder.name} ${result}`
-      }
-      const { name, height, text } = own.message
-      const earlier =
-        agreedBelow < index ? ` The state is large, so the cause may be as early as action ${agreedBelow}.` : ''
-      return Object.assign(
-        new TestnetError(
-          'app-disagreement',
-          `The copies of ${first.app.channel} first differ at action ${index}, which ${name} sent in block ${height}: ${text}. ${describe(first)}, but ${describe(other)}.${earlier} apply() must depend only on its arguments, so use its random() and time instead of Math.random() and Date.now().`
-        ),
-        { action: own.message }
-      )
-    }
-    if (own.state !== null) agreedBelow = index + 1
-  }
-  return null
-}
+const isOpen = ({ app }: Copy): boolean => app.failure?.code !== 'stopped'

@@ -18,6 +18,7 @@ const AUCTION = {
   }
 }
 const LOG = { channel: 'log', initial: [], apply: (log, entry) => void log.push(entry) }
+const IN_AN_HOUR = Date.now() + 3_600_000
 const range = (length: number) => Array.from({ length }, (_, i) => i)
 
 async function testnet(options = {}) {
@@ -56,20 +57,31 @@ it('orders bids from both sides of a partition, and shows each side its own mean
 })
 
 it.each([
-  ['Math.random()', () => Math.random()],
-  ['Date.now()', () => Date.now()]
-])('names the first action at which %s makes the copies differ', async (_, draw) => {
-  const net = await testnet({ nodes: 2 })
-  const apply = (state, action) => ({ value: action === 'roll' ? draw() : 0 })
-  const [game] = await Promise.all(net.nodes.map(node => node.app({ channel: 'dice', initial: { value: 0 }, apply })))
+  ['a coin toss', () => Math.random() < 0.5],
+  ['a deadline by the clock', () => Date.now() < IN_AN_HOUR]
+])('names the first action at which %s makes copies differ, even on a single node', async (_, draw) => {
+  const net = await testnet({ nodes: 1 })
+  const apply = (state, action) => ({ game: { turns: [action === 'roll' && draw()] } })
+  const game = await net.nodes[0].app({ channel: 'dice', initial: {}, apply })
   await Promise.all(['wait', 'wait', 'roll', 'wait'].map(action => game.send(action)))
   await expect(net.checkApp(game)).rejects.toMatchObject({
     code: 'app-disagreement',
     message: expect.stringMatching(
-      /first differ at action 2, which .* sent in block \d+: "roll"\. node 0 reached \{"value":/
+      /first differ at action 2, which .* sent in block \d+: "roll"\. Afterwards, state\.game\.turns\[0\] is \w+ for node 0, but \w+ for a later replay/
     ),
     action: { index: 2, text: '"roll"' }
   })
+  expect(Date.now()).toBeLessThan(IN_AN_HOUR)
+})
+
+it('warns as soon as two copies differ', async () => {
+  const net = await testnet({ nodes: 2 })
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+  onTestFinished(() => warn.mockRestore())
+  const [game] = await Promise.all(net.nodes.map(node => node.app({ channel: 'dice', initial: 0, apply: Math.random })))
+  await Promise.all([game.send(1), game.send(2)])
+  await expect(net.checkApp('dice')).rejects.toThrow(/action 0.* for node 0, but .* for node 1/)
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('first differ at action 0'), expect.anything()]])
 })
 
 it('continues through restarts, for full and light nodes, and refuses what strangers send', async () => {

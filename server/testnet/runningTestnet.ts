@@ -8,7 +8,7 @@ import type { RunningNode } from '../../src/library/runningNode'
 import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
 import { warnOfUnknownFields } from '../library/unknownFields'
 import { warnOfUnknownOptions } from '../library/unknownOptions'
-import { AppCopies, firstDifference } from './appCopies'
+import { AppCopies } from './appCopies'
 import { AttachedNodes } from './attachedNodes'
 import type { Cluster } from './cluster'
 import { describeBlock } from './finalChain'
@@ -212,30 +212,26 @@ export class RunningTestnet implements Testnet {
   async checkApp<State>(app: string | App<State, never>, options: WaitOptions = {}): Promise<State> {
     const timeoutMs = this.#timeoutOf('checkApp()', options)
     const channel = typeof app === 'string' ? app : (readObject(app, 'The application') as App).channel
-    const copies = (): App[] => this.#apps.of(channel).map(copy => copy.app)
-    const [first] = this.#apps.of(channel)
-    const entry = this.#cluster.entry()
-    if (first === undefined || entry == null)
-      throw badOption(`No running node has opened the channel ${channel}. Call app() on the testnet's nodes first.`)
-    const late = (): string =>
-      `Not every copy of ${channel} had all actions within ${timeoutMs} ms. ${this.#cluster.describe()}`
-    // Copies that apply an action in the same millisecond would agree on `Date.now()`.
-    const openLatecomer = () =>
-      entry
-        .createHandle(this.#apps, 'a copy that was opened later')
-        .app({ ...first.options, onProgress: undefined, signal: undefined })
-    await this.#waiters.until(timeoutMs, late, () => (copies().some(({ pending }) => pending.length > 0) ? null : true))
-    const length = findChannel(this.#cluster.chain.tip.state!, channelId(utf8(channel)))?.head.length ?? 0
-    const latecomer = await this.#waiters.limit(timeoutMs, late, openLatecomer)
+    const copies = (): App[] => this.#apps.of(channel)
+    const waitFor = (isDone: (copy: App) => boolean) =>
+      this.#waiters.until(
+        timeoutMs,
+        () => `Not every copy of ${channel} had all actions within ${timeoutMs} ms. ${this.#cluster.describe()}`,
+        () => (copies().every(isDone) ? true : null)
+      )
     const unsubscribes = copies().map(({ subscribe }) => subscribe(() => this.#waiters.check()))
     try {
-      await this.#waiters.until(timeoutMs, late, () => (copies().some(copy => copy.length < length) ? null : true))
-      const difference = firstDifference(this.#apps.of(channel), length)
+      await waitFor(({ pending }) => pending.length === 0)
+      const length = findChannel(this.#cluster.chain.tip.state!, channelId(utf8(channel)))?.head.length ?? 0
+      await waitFor(copy => copy.length >= length)
+      const [first] = copies()
+      if (first === undefined)
+        throw badOption(`No running node has opened the channel ${channel}. Call app() on the testnet's nodes first.`)
+      const difference = this.#apps.compare(channel, length)
       if (difference !== null) throw difference
-      return latecomer.state as State
+      return first.state as State
     } finally {
       for (const unsubscribe of unsubscribes) unsubscribe()
-      latecomer.stop()
     }
   }
 

@@ -186,7 +186,7 @@ export interface Testnet {
   checkAgreement(options?: WaitOptions): Promise<FinalBlock>
   /**
    * Waits until no action is pending and every copy of an application on a running node has all final
-   * actions, and returns their state. It also replays the channel, as a latecomer would. If two copies
+   * actions, and returns their state. It also replays the channel, as latecomers would. If two copies
    * differ, it rejects with `app-disagreement`, and the error's `action` is the first message on which they do.
    * @param app one of the copies, or the name of their channel
    */

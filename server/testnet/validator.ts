@@ -113,11 +113,8 @@ export class Validator {
     throw new TestnetError('crashed', `Node ${this.index} is not running. Start it with restart(${this.index}).`)
   }
 
-  /**
-   * Returns the node's public interface, which follows it across restarts.
-   * @param name what a comparison calls the applications that are opened through it
-   */
-  createHandle(apps: AppCopies, name = `node ${this.index}`): TestnetNode {
+  /** Returns the node's public interface, which follows it across restarts. */
+  createHandle(apps: AppCopies): TestnetNode {
     const isRunning = (): boolean => this.runtime !== null
     return {
       index: this.index,
@@ -126,7 +123,11 @@ export class Validator {
       get running() {
         return isRunning()
       },
-      ...nodeMethods(() => this.requireRuntime(), this.#listeners, apps.watcherFor({ name, isRunning }))
+      ...nodeMethods(
+        () => this.requireRuntime(),
+        this.#listeners,
+        apps.watcherFor({ name: `node ${this.index}`, isRunning })
+      )
     }
   }
 

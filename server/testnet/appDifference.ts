@@ -1,0 +1,100 @@
+/** Finds the first action at which two copies of an application differ, and says how. */
+import { createHash } from 'node:crypto'
+import type { ChannelMessage } from '../../src/bridge/channels'
+import type { StateMachine } from '../../src/library/app/stateMachine'
+import { TestnetError } from './testnetError'
+
+/** A state with more values than this is recorded only now and then, or a long channel would take quadratic time. */
+const MAX_EXACT_VALUES = 8192
+/** A state whose JSON is longer than this is recorded as a hash. */
+const MAX_RECORDED_CHARS = 4096
+/** The length to which an error message cuts a value. */
+const MAX_SHOWN_CHARS = 100
+
+export interface Outcome {
+  message: ChannelMessage
+  refusal: string | null
+  /** The JSON of the state after the message or of its hash, or null if it was not recorded. */
+  state: string | null
+}
+
+export interface History {
+  readonly name: string
+  readonly outcomes: Outcome[]
+  /** Returns the state after all outcomes. */
+  state(): unknown
+}
+
+/** Writes what JSON would drop or refuse. */
+function replacer(_: string, value: unknown): unknown {
+  if (value instanceof Map || value instanceof Set) return [...value]
+  const isLost = typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value))
+  return isLost ? String(value) : value
+}
+
+function record(state: unknown): string {
+  const text = JSON.stringify(state, replacer)
+  if (text.length <= MAX_RECORDED_CHARS) return text
+  return JSON.stringify(`a large state with the hash ${createHash('sha256').update(text).digest('hex').slice(0, 16)}`)
+}
+
+export function outcomeOf(
+  message: ChannelMessage,
+  refusal: string | null,
+  { working, size, isSaved }: StateMachine<unknown, unknown>
+): Outcome {
+  return { message, refusal, state: size <= MAX_EXACT_VALUES || isSaved ? record(working) : null }
+}
+
+/** The wording of an error may differ between copies without harm. */
+export const differ = (a: Outcome, b: Outcome): boolean =>
+  (a.refusal === null) !== (b.refusal === null) || (a.state !== null && b.state !== null && a.state !== b.state)
+
+const show = (value: unknown): string =>
+  value === undefined ? 'missing' : JSON.stringify(value).slice(0, MAX_SHOWN_CHARS)
+
+/** Descends to the first place in which two JSON values differ. */
+function narrow(a: unknown, b: unknown, path: string): [path: string, a: unknown, b: unknown] {
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return [path, a, b]
+  const [left, right] = [a, b] as Record<string, unknown>[] as [Record<string, unknown>, Record<string, unknown>]
+  const key = Object.keys({ ...a, ...b }).find(each => JSON.stringify(left[each]) !== JSON.stringify(right[each]))
+  return key === undefined
+    ? [path, a, b]
+    : narrow(left[key], right[key], Array.isArray(a) ? `${path}[${key}]` : `${path}.${key}`)
+}
+
+function describe(names: readonly [string, string], a: Outcome, b: Outcome): string {
+  if ((a.refusal === null) !== (b.refusal === null)) {
+    const [accepted, refused] = a.refusal === null ? names : names.toReversed()
+    return `It was accepted by ${accepted}, but refused by ${refused}: ${a.refusal ?? b.refusal}`
+  }
+  const [path, left, right] = narrow(JSON.parse(a.state!), JSON.parse(b.state!), 'state')
+  return `Afterwards, ${path} is ${show(left)} for ${names[0]}, but ${show(right)} for ${names[1]}.`
+}
+
+/** Compares the histories on their first `length` messages. */
+export function firstDifference(channel: string, histories: readonly History[], length: number): TestnetError | null {
+  const [first, ...others] = histories as [History, ...History[]]
+  let agreedBelow = 0
+  for (let index = 0; index < length; index++) {
+    const outcomeIn = (history: History): Outcome => {
+      const outcome = history.outcomes[index]!
+      const isNewest = outcome.state === null && history.outcomes.length === index + 1
+      return isNewest ? { ...outcome, state: record(history.state()) } : outcome
+    }
+    const own = outcomeIn(first)
+    const other = others.find(history => differ(own, outcomeIn(history)))
+    if (other !== undefined) {
+      const { name, height, text } = own.message
+      const sentences = [
+        `The copies of ${channel} first differ at action ${index}, which ${name} sent in block ${height}: ${text}.`,
+        describe([first.name, other.name], own, outcomeIn(other)),
+        ...(agreedBelow < index ? [`The state is large, so the cause may be as early as action ${agreedBelow}.`] : []),
+        'apply() must depend only on its arguments, so use its random() and time instead of Math.random() and Date.now().'
+      ]
+      return Object.assign(new TestnetError('app-disagreement', sentences.join(' ')), { action: own.message })
+    }
+    if (own.state !== null) agreedBelow = index + 1
+  }
+  return null
+}
