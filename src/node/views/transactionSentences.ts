@@ -1,5 +1,5 @@
 /** Describes each kind of transaction in one sentence. */
-import { printable } from '../../bridge/printableJson'
+import { printable } from '../../core/text/printable'
 import { fromUtf8 } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import { FAMILIES } from '../../core/families/registry'

@@ -2,7 +2,7 @@
  * Prepares a proof for display: groups its steps, formats the proved value and lets the user tamper
  * with the proof file.
  */
-import { printable } from '../../../bridge/printableJson'
+import { printable } from '../../../core/text/printable'
 import type { ProofReport, ProofStep } from '../../../core/proofs/checkProofFile'
 import { proofText } from '../../i18n/proof'
 import type { GroupKind } from '../../i18n/proof'

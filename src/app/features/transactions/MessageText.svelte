@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { printable } from '../../../bridge/printableJson'
+  import { printable } from '../../../core/text/printable'
   import { transactionText } from '../../i18n/transactions'
 
   /** Shows a channel's message in full. Anyone can post any text, so it is set apart from the page's own. */
