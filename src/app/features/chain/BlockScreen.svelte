@@ -9,6 +9,7 @@
   import { formatAmount } from '../../ui/formatAmount'
   import { shortHash } from '../../ui/format'
   import { proofLinkText } from '../../i18n/proofLink'
+  import { transactionText } from '../../i18n/transactions'
   import { statusText } from './blockStatusText'
   import { blockStepOf } from './blockKeys'
   import { voteSummary } from './voteSummary'
@@ -39,6 +40,11 @@
   let { route }: { route: Extract<Route, { screen: 'block' }> } = $props()
   const { session, router } = useApp()
 
+  /** A block can hold hundreds of messages, which would bury the sections below the list. */
+  const FIRST_TRANSACTIONS = 50
+
+  /** The hash of the block whose transactions are all shown. */
+  let expanded = $state<string | null>(null)
   let response = $state.raw<Result<BlockDetail> | null>(null)
   const id = $derived(blockQuery(route.id))
   const light = $derived(session.live && session.view.status?.role === 'light')
@@ -163,7 +169,7 @@
       <section class="card" aria-label={blockText.transactions}>
         <h2>{blockText.transactions}</h2>
         <ul class="stack">
-          {#each block.transactionList as tx, index (tx.id)}
+          {#each expanded === block.hash ? block.transactionList : block.transactionList.slice(0, FIRST_TRANSACTIONS) as tx, index (tx.id)}
             <li>
               <p class="what">
                 <Avatar publicKey={tx.sender} />
@@ -188,6 +194,16 @@
             <li class="muted">{blockText.noTransactions}</li>
           {/each}
         </ul>
+        {#if block.transactionList.length > FIRST_TRANSACTIONS}
+          {@const isExpanded = expanded === block.hash}
+          <p>
+            <button class="button" type="button" onclick={() => (expanded = isExpanded ? null : block.hash)}
+              >{isExpanded
+                ? transactionText.list.fewer
+                : transactionText.list.all(block.transactionList.length)}</button
+            >
+          </p>
+        {/if}
       </section>
     </div>
     <DisclosureList>
