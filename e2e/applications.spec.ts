@@ -38,7 +38,7 @@ async function startTestnet(): Promise<Library.Testnet> {
 
 /** Opens an address in a browser context of its own, and so as a new agent. */
 async function visit(url: string): Promise<Page> {
-  const context = await (await sharedBrowser()).newContext()
+  const context = await (await sharedBrowser()).newContext({ hasTouch: true })
   onTestFinished(() => context.close())
   const page = await context.newPage()
   recordConsole(page)
@@ -123,6 +123,21 @@ describe('the pixel wall', () => {
     expect([ada, bob].flatMap(consoleOf)).toEqual([])
   })
 
+  it('holds pixels back while a teacher splits a class of simulated students', async () => {
+    const server = await serve()
+    const teacher = await visit(await teacherUrlOf(server))
+    await teacher.getByRole('button', { name: 'Add 3 simulated' }).first().click()
+    const page = await enter(`${server.url}/examples/pixels.html`, 'Ada', /empty/)
+    await teacher.getByText('3 simulated students vote.', { exact: true }).waitFor({ timeout: 2 * SOON.timeout })
+    for (const name of ['Split the room', 'Run it now']) await press(teacher, name)
+    await says(page, /split/)
+    await paintRow(page, 2, 4)
+    await says(page, /^4 pixels of yours wait .* split/)
+    await showsPixels(page, { final: 0, pending: 4 })
+    await press(teacher, 'Back to normal')
+    await showsPixels(page, { final: 4, pending: 0 })
+  })
+
   it('ignores malformed actions, and fetches only new messages after a reload', async () => {
     const net = await startTestnet()
     const meter = await startWireMeter(net.port)
@@ -157,8 +172,8 @@ describe('the pixel wall', () => {
     const [download] = await Promise.all([served.waitForEvent('download'), press(served, 'Download')])
     const html = readFileSync(await download.path(), 'utf8')
     const copy = await enter(saveToDisk(html.replace('The wall is empty', 'My wall is empty')), 'Bob', /^My wall/)
-    await paintRow(copy, 0, 2)
-    await showsPixels(served, { final: 2, pending: 0 })
+    await copy.locator('#wall').tap()
+    await showsPixels(served, { final: 1, pending: 0 })
   })
 })
 
@@ -214,7 +229,7 @@ describe('the examples', () => {
     expect(await scanQrCode(page)).toBe(`${server.url}/examples/auction.html`)
     const auction = await enter(`${server.url}/examples/auction.html`, 'Ada', /Nothing is on sale/)
     await server.stop()
-    await says(auction, /server/)
+    await says(auction, /^No server is reachable/)
   })
 
   it('are offered by the projector view at the address of the class', async () => {

@@ -72,6 +72,12 @@ describe.each(ENGINES)('the browser library in %s', engine => {
     await tab.until('the price after a reload', shows, 2)
   })
 
+  it('opens an example application under the server’s content security policy', async () => {
+    await tab.open(`http://${INSECURE_HOST}:${server.port}/examples/pixels.html`)
+    await tab.click(/^Join$/)
+    await tab.until('the wall', () => document.querySelector('#status')!.textContent.includes('is empty') || null)
+  })
+
   it('names the remedy if a content security policy forbids its worker', async () => {
     site.files.set('/strict', { text: '<!doctype html>', policy: "worker-src 'self'" })
     await tab.open(`http://localhost:${site.port}/strict`)

@@ -47,6 +47,7 @@
     opacity: 0;
   }
   dialog {
+    --qr-size: 56vh;
     width: min(44rem, calc(100vw - 1.5rem));
     margin: auto;
     color: var(--text);

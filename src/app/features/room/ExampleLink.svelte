@@ -11,18 +11,18 @@
 </script>
 
 <p>{about} {exampleText.change}</p>
-<div class="qr"><QrCode text={href} label={exampleText.qr(name)} plain /></div>
 <a {href} target="_blank" translate="no">{href.replace('http://', '')}</a>
+<div class="qr"><QrCode text={href} label={exampleText.qr(name)} plain /></div>
 
 <style>
   .qr {
     overflow: hidden;
-    width: min(100%, 48vh);
+    width: min(100%, var(--qr-size, 40vh));
     margin-inline: auto;
     border-radius: var(--radius-small);
   }
   a {
-    font-size: var(--step-1);
+    font-size: clamp(var(--step-small), 3vw, var(--step-2));
     text-align: center;
     overflow-wrap: anywhere;
   }
