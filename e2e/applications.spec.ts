@@ -6,7 +6,6 @@ import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { programFile } from '../scripts/build/testPrograms.mjs'
-import type * as Library from '../server/library/library'
 import { audit } from './support/axe'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { firstApplication } from './support/libraryGuide'
@@ -23,14 +22,30 @@ import { startWireMeter } from './support/wireMeter'
 const SOON = { timeout: 30_000 }
 const MARKUP = '<b>Bob</b>'
 
+interface Testnet {
+  url: string
+  port: number
+  nodes: {
+    status(): { mempool: number }
+    app(options: object): Promise<{ send(action: unknown): Promise<unknown> }>
+  }[]
+  partition(...groups: number[][]): Promise<void>
+  heal(): Promise<void>
+  stop(): Promise<void>
+}
+
+interface Library {
+  startTestnet(options: { blockIntervalMs: number }): Promise<Testnet>
+}
+
 async function serve(options: ServerOptions = {}): Promise<RunningServer> {
   const server = await startServer({ intervalMs: 500, ...options })
   onTestFinished(() => server.stop())
   return server
 }
 
-async function startTestnet(): Promise<Library.Testnet> {
-  const library = (await import(pathToFileURL(await programFile('library')).href)) as typeof Library
+async function startTestnet(): Promise<Testnet> {
+  const library = (await import(pathToFileURL(await programFile('library')).href)) as Library
   const net = await library.startTestnet({ blockIntervalMs: scaleBlockInterval(300) })
   onTestFinished(() => net.stop())
   return net

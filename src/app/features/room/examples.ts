@@ -1,6 +1,8 @@
 /** The example applications in public/examples, which a server offers beside the page. */
-import { CHANNEL_RULES } from '../../../core/state/version'
 import { exampleText } from '../../i18n/examples'
+
+/** The page may not import the core's constant, so a test compares the two. */
+const CHANNEL_RULES = 9
 
 export type Example = 'pixels' | 'auction'
 
