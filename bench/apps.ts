@@ -8,11 +8,15 @@ import type { Browser } from 'playwright-core'
 import { launchOptions } from '../e2e/support/chromium'
 import { startServer } from '../e2e/support/server'
 import { startUserSite } from '../e2e/support/userSite'
-import { startNode, startTestnet } from '../server/library/library'
+import { ensurePackageBuilt } from '../scripts/build/package.mjs'
+import type * as Library from '../server/library/library'
 import type { App, RunningLightNode } from '../server/library/library'
 import { median } from './measure'
 import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
+
+const LIBRARY_URL = new URL('../program/library.mjs', import.meta.url).href
+const loadLibrary = async () => (await import(LIBRARY_URL)) as typeof Library
 
 const LIGHT_NODES = 100
 /** The actions that each of them keeps pending, which together overfill a block. */
@@ -42,6 +46,7 @@ async function paint(app: App<number[], Stroke>, count: number): Promise<void> {
 
 /** Sends actions one by one, evenly spread over the block interval. */
 async function timeToFinal(url: string, intervalMs: number): Promise<number[]> {
+  const { startNode } = await loadLibrary()
   const node = await startNode({ join: url, role: 'light' })
   const app = await node.app(wall('single'))
   await paint(app, 0)
@@ -134,6 +139,8 @@ const timesRow = (what: string, times: number[]): Row => ({
 })
 
 export async function apps(): Promise<Report> {
+  await ensurePackageBuilt()
+  const { startNode, startTestnet } = await loadLibrary()
   const net = await startTestnet()
   const rows = [timesRow('testnet', await timeToFinal(net.url, 200).finally(() => net.stop()))]
   const server = await startServer()

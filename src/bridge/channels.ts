@@ -46,6 +46,8 @@ export interface ChannelPage {
   /** The final block, and the number of messages that the channel has after it. */
   height: number
   length: number
+  /** The height of the channel's first message, or 0. It changes if the channel expires and is opened again. */
+  openedAt: number
   messages: ChannelMessage[]
   /** The index of the message after these. The page is the last if that equals `length`. */
   next: number

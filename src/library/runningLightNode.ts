@@ -18,7 +18,7 @@ export interface RunningLightNode extends SharedNode {
   /**
    * Returns the text of a proof file, which anyone can check without a network.
    * @param subject such as `head`, `agent/<public key>`, `block/<height>` or
-   *   `transaction/<block hash>/<index>`
+   *   `transaction/<block hash or height>/<index>`
    */
   prove(subject: string): Promise<Result<string>>
 }

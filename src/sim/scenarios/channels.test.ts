@@ -66,7 +66,6 @@ it('costs a follower only the blocks with messages in its channels, also when it
 })
 
 it('R21: is violated by a reader that passes on a message without checking it', { tags: 'slow' }, () => {
-  // oxlint-disable-next-line typescript/unbound-method -- it is called with its reader below
   const { read } = ChannelReader.prototype
   const spy = vi.spyOn(ChannelReader.prototype, 'read').mockImplementation(function (id, cursor, done) {
     read.call(this, id, cursor, step =>

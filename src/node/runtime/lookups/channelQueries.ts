@@ -69,13 +69,14 @@ export class ChannelQueries {
     if (!id.ok) return id
     const log = await new Promise<ChannelLog | null>(resolve => this.#service.read(id.value, from, resolve))
     const { height } = this.core.tree.final
-    const length = log?.head.length ?? 0
-    if (log === null || from >= length) return ok({ channel: name, height, length, messages: [], next: length })
+    const { length = 0, openedAt = 0 } = log?.head ?? {}
+    if (log === null || from >= length)
+      return ok({ channel: name, height, length, openedAt, messages: [], next: length })
     const { first, batches } = log.page(from, height)
     const messages = messagesOf(batches, first).slice(from - first)
     return messages.length === 0
       ? fail('channel-pruned')
-      : ok({ channel: name, height, length, messages, next: from + messages.length })
+      : ok({ channel: name, height, length, openedAt, messages, next: from + messages.length })
   }
 
   async #storedBlocks(channel: string, below: number): Promise<Block[]> {
