@@ -198,9 +198,14 @@ describe('JavaScript examples in the documentation', () => {
     expect(
       scripts.filter(
         ({ page }) =>
-          !['docs/USING.md', 'docs/TESTNET.md', 'docs/WORKBENCH.md', ...LIBRARY_GUIDES, 'CONTRIBUTING.md'].includes(
-            page
-          )
+          ![
+            'docs/USING.md',
+            'docs/TESTNET.md',
+            'docs/WORKBENCH.md',
+            ...LIBRARY_GUIDES,
+            'README.md',
+            'CONTRIBUTING.md'
+          ].includes(page)
       )
     ).toEqual([])
   })
@@ -293,6 +298,13 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
   afterAll(async () => {
     await server?.stop()
     rmSync(folder, { recursive: true, force: true })
+  })
+
+  it('runs the README’s application', async () => {
+    const [example, ...others] = scripts.filter(({ page }) => page === 'README.md')
+    expect(others).toEqual([])
+    writeFileSync(join(folder, 'counter.mjs'), example!.text.replace('http://127.0.0.1:8080', url))
+    await runAndCheck('node counter.mjs', { expectedOutput: /^0 clicks[^]*^1 clicks/m })
   })
 
   it('can start every documented simulation without errors', async () => {

@@ -45,6 +45,8 @@ it('orders bids from both sides of a partition, and shows each side its own mean
   const bids = [left.send({ price: 7 }), right.send({ price: 7 })]
   expect([left.pending, left.pendingState.price, left.state.price]).toEqual([[{ price: 7 }], 7, 5])
   expect(right.pendingState.winner).toBe(net.nodes[2].publicKey)
+  expect(left.preview({ price: 6 })).toEqual({ ok: false, code: 'refused', message: 'The bid is too low.' })
+  expect(left.preview({ price: 8 })).toMatchObject({ ok: true, value: { price: 8 } })
   expect(await left.send({ price: 6 }, { timeoutMs: 1500 })).toMatchObject({ code: 'timeout' })
   await net.heal()
 

@@ -74,7 +74,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   #length = 0
   #failure: Failure | null = null
   /** Computed when first read, and then the same object until the next change, as React requires. */
-  #preview: { pending: readonly Action[]; state?: { value: State } } | null = null
+  #pendingView: { pending: readonly Action[]; state?: { value: State } } | null = null
 
   constructor(
     private readonly host: AppHost<Run>,
@@ -89,6 +89,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
     const calls: Partial<App<State, Action>> = {
       channel,
       send: (action, wait) => this.#send(action, wait ?? {}),
+      preview: action => this.#previewAction(action),
       subscribe: listener => this.#subscribe(listener),
       stop: () => this.#end(STOPPED)
     }
@@ -97,7 +98,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
       length: read(() => this.#length),
       failure: read(() => this.#failure),
       pending: read(() => this.#pending.pending),
-      pendingState: read(() => (this.#pending.state ??= { value: this.#tryPending() }).value)
+      pendingState: read(() => (this.#pending.state ??= { value: this.#try().state }).value)
     })
   }
 
@@ -153,24 +154,38 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   }
 
   get #pending(): { pending: readonly Action[]; state?: { value: State } } {
-    return (this.#preview ??= { pending: Object.freeze(this.#sender.texts.map(text => JSON.parse(text) as Action)) })
+    return (this.#pendingView ??= {
+      pending: Object.freeze(this.#sender.texts.map(text => JSON.parse(text) as Action))
+    })
   }
 
-  #tryPending(): State {
-    const { texts } = this.#sender
+  /** Applies the pending actions, and then these further ones. The result has the verdict on the last. */
+  #try(...further: string[]): { state: State; refusal: string | null } {
+    const texts = [...this.#sender.texts, ...further]
     const status = this.host.listeners.run?.status()
-    if (texts.length === 0 || status === undefined) return this.#state
+    if (texts.length === 0 || status === undefined) return { state: this.#state, refusal: null }
     const machine = new StateMachine(this.options, this.#state)
     const block = { height: status.finalHeight + 1, time: Date.now(), seed: UNKNOWN_SEED, isPending: true } as const
-    for (const [i, text] of texts.entries())
+    const refusals = texts.map((text, i) =>
       machine.take({ ...block, text, index: this.#length + i, sender: this.#publicKey, name: status.name })
-    return copyState(machine.working, true).value
+    )
+    return { state: copyState(machine.working, true).value, refusal: refusals.at(-1) ?? null }
+  }
+
+  #previewAction(action: Action): Result<State> {
+    const text = this.#textToSend(action)
+    if (!text.ok) return text
+    const { state, refusal } = this.#try(text.value)
+    return refusal === null ? { ok: true, value: state } : { ok: false, code: 'refused', message: refusal }
+  }
+
+  #textToSend(action: Action): Result<string> {
+    return this.#stopping.signal.aborted ? (this.#failure ?? STOPPED) : textOf(action)
   }
 
   async #send(action: Action, wait: NodeWaitOptions): Promise<Result<AcceptedAction>> {
-    const text = textOf(action)
+    const text = this.#textToSend(action)
     if (!text.ok) return text
-    if (this.#stopping.signal.aborted) return this.#failure ?? STOPPED
     const late = 'The action is not final yet, so do not send it again.'
     return withDeadline(this.host.listeners, () => this.#sender.send(text.value), wait, late)
   }
@@ -184,7 +199,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   }
 
   #notify(): void {
-    this.#preview = null
+    this.#pendingView = null
     for (const subscriber of [...this.#subscribers])
       try {
         if (this.#subscribers.has(subscriber)) subscriber(this.#state)

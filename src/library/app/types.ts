@@ -58,7 +58,7 @@ export interface App<State = unknown, Action = unknown> {
   readonly length: number
   /** This node's own actions that are not final yet, oldest first. */
   readonly pending: readonly Action[]
-  /** What `state` would be if those actions came next. */
+  /** What `state` would be if those actions came next. It skips those that `apply` would refuse. */
   readonly pendingState: State
   /** Why the application cannot read newer actions although its node has peers, or null. */
   readonly failure: Failure | null
@@ -68,6 +68,8 @@ export interface App<State = unknown, Action = unknown> {
    * `aborted`, `interrupted` or `stopped`, the action may still become final.
    */
   readonly send: (action: Action, options?: NodeWaitOptions) => Promise<Result<AcceptedAction>>
+  /** Tries an action on `pendingState` without sending it. Others' actions may still come first. */
+  readonly preview: (action: Action) => Result<State>
   /**
    * Calls `listener` with `state` now, and whenever `state`, `pending` or `failure` changes.
    * @returns a function that unsubscribes
