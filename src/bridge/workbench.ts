@@ -258,6 +258,8 @@ export interface CheckResult {
   /** Null if the file could not be loaded. */
   settings: ProtocolSettings | null
   attacks: Attack[]
+  /** Reasons to read a protocol that passed, each a sentence. They name what the search cannot attack. */
+  suspicions?: string[]
 }
 
 export type CheckProgress =
