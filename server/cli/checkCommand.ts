@@ -20,6 +20,7 @@ import { withWorkbench } from '../threads/workbenchThread'
 import { describeProgress, describeTotals, gradeRecord, replayCommand, reportLines, showStatus } from './checkOutput'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
 import type { FlagTable, FlagValues } from './flags'
+import { LAYOUT_NAMES } from './layouts'
 import { splitList } from './optionValues'
 import { StartError } from './startError'
 import { findSubmissions, isTypeScript } from './submissions'
@@ -56,6 +57,10 @@ const CHECK_FLAGS = {
     value: '<name>',
     help: 'grade only this file, with one row for each student: a name, a path or a pattern such as "src/*.js"'
   },
+  layout: {
+    value: '<name>',
+    help: `how the submissions are arranged: ${LAYOUT_NAMES.join(', ')} (default: recognised from the names)`
+  },
   'step-limit': {
     value: '<n>',
     help: `give up on a protocol after this many steps, on any machine (default: ${STEPS_PER_RUN} for each run, and at least ${MIN_STEP_LIMIT})`
@@ -79,7 +84,7 @@ const CHECK_HELP = `Searches for faults that break a consensus protocol, and shr
   quorumble check <zip archive, folder or files> [options]
 
 A zip archive, a folder or several files give a CSV table, in which every student has a row.
-The exports of Moodle, Canvas, Blackboard, Gradescope and GitHub Classroom need no unpacking or renaming.
+The exports of Moodle, Canvas, Blackboard, Brightspace and Gradescope need no unpacking or renaming.
 The exit code is 0 for no violation, 1 for a violation, and 2 if a file cannot run or an option is wrong.
 
 ${formatFlags(CHECK_FLAGS)}`
@@ -107,7 +112,7 @@ export async function runCheckCommand(args: readonly string[]): Promise<number> 
     if (flags.file?.trim() === '') throw new StartError('--file is empty. Give a name such as protocol.js.')
     await withWorkbench(client => verifyChecks(client, search))
     const isClass = paths.length > 1 || isZip(paths[0]) || (await isFolder(paths[0]))
-    const isTable = isClass || flags.csv || (flags.out ?? flags.file) !== undefined
+    const isTable = isClass || flags.csv || (flags.out ?? flags.file ?? flags.layout) !== undefined
     return await (isTable ? checkMany(paths, search, flags) : checkOne(paths[0], search, flags))
   } catch (error) {
     // An uncaught exception would exit with the code of a violation.
@@ -212,7 +217,7 @@ async function checkMany(paths: readonly string[], search: Search, flags: Flags)
     )
   if (out !== undefined && !/\.csv$/i.test(out))
     throw new StartError(`--out is '${out}'. Give a name that ends in .csv.`)
-  const submissions = await findSubmissions(paths, flags.file)
+  const submissions = await findSubmissions(paths, flags.file, flags.layout)
   const table = out === undefined ? null : await open(out, 'w').catch(cannotWrite(out))
   const results: CheckResult[] = []
   let written = 0

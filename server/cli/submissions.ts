@@ -3,6 +3,7 @@ import { resolve, sep } from 'node:path'
 import { compareText, sharedFolder } from '../../src/bridge/contestEntrants'
 import type { ProtocolFile } from '../../src/bridge/protocolFile'
 import { printError } from '../../src/platform/server/output'
+import { LAYOUT_NAMES } from './layouts'
 import { StartError } from './startError'
 import { studentsIn } from './students'
 import type { Student } from './students'
@@ -24,6 +25,10 @@ export const isTypeScript = (path: string): boolean => /\.[cm]?ts(?:\.txt)?$/i.t
 
 export interface Submission {
   student: string
+  /** The platform's id, user name or e-mail address for the student, or an empty string. */
+  platformId: string
+  /** The paths of the student's code files that no row grades. */
+  passedOver: string[]
   /** A file, or the folder of a student who handed in no protocol. Folders and archives are separated by `/`. */
   path: string
   /** The protocol, or a sentence that says why there is none. */
@@ -34,7 +39,13 @@ export interface Submission {
  * @param pattern names the one file of each student to grade
  * @throws StartError if the only folder or archive cannot be read, or holds no code at all
  */
-export async function findSubmissions(paths: readonly string[], pattern?: string): Promise<Submission[]> {
+export async function findSubmissions(
+  paths: readonly string[],
+  pattern?: string,
+  layout?: string
+): Promise<Submission[]> {
+  if (layout !== undefined && !LAYOUT_NAMES.includes(layout))
+    throw new StartError(`--layout is '${layout}'. Give one of ${LAYOUT_NAMES.join(', ')}.`)
   const absolute = (path: string): string => resolve(path).replaceAll(sep, '/') + (path.endsWith('/') ? '/' : '')
   // A file that is named twice, directly or through its folder, is checked once.
   const unique = new Map<string, SubmittedFile>()
@@ -51,7 +62,8 @@ export async function findSubmissions(paths: readonly string[], pattern?: string
   for (const student of students) {
     const hasNamesake = students.some(other => other !== student && other.name === student.name)
     const name = hasNamesake ? `${student.name} (${student.id})` : student.name
-    for (const { path, file } of await choose(student, pattern)) submissions.push({ student: name, path, file })
+    for (const { path, file } of await choose(student, pattern))
+      submissions.push({ student: name, platformId: '', passedOver: [], path, file })
   }
   return submissions
 }
@@ -85,7 +97,7 @@ async function withArchivesOpened(files: Student['files']): Promise<Student['fil
   return opened.flat().filter(({ parts }) => parts.at(-1) !== '')
 }
 
-async function choose(student: Student, pattern?: string): Promise<Omit<Submission, 'student'>[]> {
+async function choose(student: Student, pattern?: string): Promise<Pick<Submission, 'path' | 'file'>[]> {
   const files = (await withArchivesOpened(student.files)).map(file => ({ ...file, name: file.parts.join('/') }))
   const matches = pattern === undefined ? null : matcherOf(pattern)
   const candidates = files
