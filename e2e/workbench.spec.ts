@@ -198,6 +198,7 @@ describe('a teacher’s assignment', () => {
       .replace('Two-phase commit"', 'Übung 3"')
       .replace('Three databases', '<b>Three</b> databases')
       .replace(/^attacks = .*/m, 'attacks = ["loss"]')
+      .replace(/^.*"Crashes".*\n/m, '')
       .replace('runs = 2000', 'runs = 200')
     const lineOf = (text: string) => file.split('\n').findIndex(line => line.includes(text)) + 1
 
@@ -215,6 +216,7 @@ describe('a teacher’s assignment', () => {
     expect(await student.getByText('Search settings').count()).toBe(0)
     await button(student, 'Attack').click()
     await student.getByText('Termination violated').waitFor()
+    await student.getByText('Your last attack earned 2 of 7 points.').waitFor()
     const summary = await sentence(student)
     expect(summary).toContain('although the coordinator is up')
     const classmate = await openPage(context, await copy(student, 'Copy link'))
@@ -234,6 +236,7 @@ describe('a teacher’s assignment', () => {
     await student.getByText('The saved counterexample does not break this code.').waitFor()
     await button(student, 'Attack').click()
     await student.getByText('Assignment passed.').waitFor()
+    await student.getByText('Your last attack earned 7 of 7 points.').waitFor()
     expect(await download(student, 'Download to hand in')).toEqual({ name: 'übung-3.js', text: solution })
     expect(await auditView(student, 'assignment')).toEqual([])
     await editor(student).press('x')

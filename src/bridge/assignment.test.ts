@@ -31,6 +31,14 @@ describe('an assignment', () => {
     })
   })
 
+  it('may have stages', () => {
+    const tables = '[[stages]]\nname = "Calm"\npoints = 0.5\nattacks = []\n[[stages]]\nname = "All"\npoints = 2\n'
+    expect(parseAssignment(FILE + tables).value.stages).toEqual([
+      { name: 'Calm', points: 0.5, attacks: [] },
+      { name: 'All', points: 2 }
+    ])
+  })
+
   it('may have a byte order mark and CRLF', () => {
     expect(parseAssignment(`\uFEFF${FILE.replaceAll('\n', '\r\n')}`)).toEqual(parseAssignment(FILE))
   })
@@ -49,6 +57,21 @@ describe('an assignment', () => {
     ['"crash"', 'crash', 'Line 7: Put text in quotes'],
     ["them\n'''", 'them', "A text that begins with ''' is not closed"],
     ['export const deadline = 5', '', 'Line 13: “checks” must be code'],
+    ['nodes = 3', 'nodes = 3\nstages = []', 'Line 9: “stages” must be a list of 1 to 10 stages'],
+    ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = -1 }]', 'Line 9: “stages” must be'],
+    ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = nan }]', 'Line 9: “stages” must be'],
+    ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = 1, atacks = [] }]', 'Line 9: “stages” must be'],
+    ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = 1, attacks = [] }]', 'No stage has all'],
+    [
+      'nodes = 3',
+      'nodes = 3\nstages = [{ name = "A", points = 1, attacks = ["drift"] }]',
+      '“A” has the attack “drift”'
+    ],
+    [
+      'checks =',
+      '[[stages]]\nname = "A"\npoints = 1\nchecks =',
+      'Line 13: A stage has only a name, points and attacks. Put “checks” above'
+    ],
     ['Decide.', 'x'.repeat(100_000), 'the limit is 100000']
   ])('explains mistake %#', (right, wrong, problem) => {
     expect(parseAssignment(FILE.replace(right, wrong)).problem).toContain(problem)

@@ -9,6 +9,7 @@ import { explainSyntaxError } from '../agent/config/syntaxHints'
 import { findKeyLine } from '../agent/config/tomlLines'
 import { unpackText } from './packedText'
 import type { Parsed } from './parse'
+import type { Stage } from './stages'
 import { ATTACKS, DEFAULT_RUNS, GOALS, MODEL_ATTACKS, WORKBENCH_LIMITS } from './workbench'
 import type { Attack, CheckOptions, ProtocolSettings } from './workbench'
 
@@ -18,6 +19,10 @@ const FORMAT = 1
 const MAX_LENGTH = WORKBENCH_LIMITS.sourceLength
 /** The most characters in a title, which is a heading and names the file that a student hands in. */
 const MAX_TITLE_LENGTH = 100
+/** The most stages in an assignment. Each can cost a search for every student. */
+const MAX_STAGES = 10
+/** The most points for one stage. More is a typing mistake. */
+const MAX_POINTS = 1000
 /** A key that needs more edits than this is not a likely typing mistake. */
 const MAX_EDITS = 2
 
@@ -31,6 +36,7 @@ export interface Assignment {
   settings: ProtocolSettings
   attacks: readonly Attack[]
   runs: number
+  stages: readonly Stage[] | undefined
   /** The module that src/workbench/checks.ts describes, with the line numbers that it has in the file. */
   checks: string | undefined
 }
@@ -38,14 +44,20 @@ export interface Assignment {
 const Text = v.pipe(v.string(), v.regex(/\S/))
 const upTo = (max: number): v.GenericSchema<number> => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max))
 
+const Title = v.pipe(Text, v.trim(), v.maxLength(MAX_TITLE_LENGTH))
+const Attacks = v.optional(v.array(v.picklist(ATTACKS)))
+const Points = v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_POINTS))
+const StageSchema = v.strictObject({ name: Title, points: Points, attacks: Attacks })
+
 const FileSchema = v.object({
   format: v.literal(FORMAT),
-  title: v.pipe(Text, v.trim(), v.maxLength(MAX_TITLE_LENGTH)),
+  title: Title,
   model: v.picklist(['crash', 'byzantine']),
   nodes: upTo(WORKBENCH_LIMITS.nodes),
   goal: v.picklist(GOALS),
-  attacks: v.optional(v.array(v.picklist(ATTACKS))),
+  attacks: Attacks,
   runs: v.optional(upTo(WORKBENCH_LIMITS.runs), DEFAULT_RUNS),
+  stages: v.optional(v.pipe(v.array(StageSchema), v.minLength(1), v.maxLength(MAX_STAGES))),
   task: v.pipe(Text, v.trim()),
   starter: Text,
   checks: v.optional(Text)
@@ -60,6 +72,7 @@ const EXPECTED: Record<keyof typeof FileSchema.entries, string> = {
   goal: '"value", "log" or "store".',
   attacks: `a list such as ["delay", "crash"]. The attacks are ${ATTACKS.join(', ')}.`,
   runs: `a whole number from 1 to ${WORKBENCH_LIMITS.runs}, without quotes.`,
+  stages: `a list of 1 to ${MAX_STAGES} stages with up to ${MAX_POINTS} points each, as in: stages = [{ name = "No faults", points = 2, attacks = [] }, { name = "Everything", points = 8 }]`,
   task: "the text for the students, between two lines with '''.",
   starter: "the code that the students start from, between two lines with '''.",
   checks: "code between two lines with '''. Leave the key out to use only the built-in checks."
@@ -79,7 +92,9 @@ export function parseAssignment(file: string): Parsed<Assignment> {
   if (!toml.ok) return toml
   const raw = toml.value
   // Code inside a string can look like a key.
-  const outline = text.replace(/('''|""")[^]*?\1/g, string => string.replace(/[^\n]/g, ''))
+  const outline = text
+    .replace(/('''|""")[^]*?\1/g, string => string.replace(/[^\n]/g, ''))
+    .replace('[[stages]]', '[stages]')
   const refuseKey = (key: string, problem: string): Parsed<never> => refuse(findKeyLine(outline, key), problem)
   if (typeof raw.format === 'number' && raw.format > FORMAT)
     return refuseKey('format', `Format ${raw.format} needs a newer version of Quorumble. This one reads ${FORMAT}.`)
@@ -90,17 +105,38 @@ export function parseAssignment(file: string): Parsed<Assignment> {
     const remedy = similar === undefined ? `The keys are ${keys.join(', ')}.` : `Did you mean “${similar}”?`
     return refuseKey(unknown, `Unknown key “${unknown.slice(0, MAX_TITLE_LENGTH)}”. ${remedy}`)
   }
+  const misplaced = keys.find(key => key !== 'attacks' && [raw.stages].flat().some(stage => key in Object(stage)))
+  if (misplaced !== undefined)
+    return refuseKey(
+      'stages',
+      `A stage has only a name, points and attacks. Put “${misplaced}” above the stages, where it applies to all.`
+    )
   const parsed = v.safeParse(FileSchema, raw)
   if (!parsed.success) {
     const key = parsed.issues[0].path![0].key as keyof typeof EXPECTED
     return refuseKey(key, `“${key}” ${key in raw ? '' : 'is missing. It '}must be ${EXPECTED[key]}`)
   }
-  const { title, task, starter, model, nodes, goal, runs, attacks = MODEL_ATTACKS[model] } = parsed.output
+  const { title, task, starter, model, nodes, goal, runs, stages, attacks = MODEL_ATTACKS[model] } = parsed.output
   if (goal === 'store' && (model !== 'crash' || attacks.includes('twins') || attacks.includes('alter')))
     return refuseKey('goal', 'A store has no Byzantine nodes. Use model = "crash", without twins and alter.')
+  const problem = stages && problemOfStages(stages, attacks)
+  if (problem) return refuseKey('stages', problem)
   const checks = parsed.output.checks && atItsLine(parsed.output.checks, text, findKeyLine(outline, 'checks') ?? 1)
   const settings = { model, nodes, goal }
-  return { ok: true, value: { text, title, task, starter, settings, attacks: [...new Set(attacks)], runs, checks } }
+  const value = { text, title, task, starter, settings, attacks: [...new Set(attacks)], runs, stages, checks }
+  return { ok: true, value }
+}
+
+/** Passing the assignment and earning every point must mean the same. */
+function problemOfStages(stages: readonly Stage[], all: readonly Attack[]): string | null {
+  for (const { name, attacks = [] } of stages) {
+    const extra = attacks.find(attack => !all.includes(attack))
+    if (extra !== undefined)
+      return `The stage “${name}” has the attack “${extra}”, but the assignment does not. Add it to the assignment’s “attacks”, or remove it from the stage.`
+  }
+  return stages.some(({ attacks = all }) => all.every(attack => attacks.includes(attack)))
+    ? null
+    : 'No stage has all of the assignment’s attacks. Leave out “attacks” in the last stage.'
 }
 
 function parseToml(text: string): Parsed<Record<string, unknown>> {

@@ -3,7 +3,7 @@ import { listed, plural } from './en'
 
 export const assignmentText = {
   heading: 'Write an assignment',
-  lead: 'An assignment is one text file with your task, starter code and attacks, and any checks of your own.',
+  lead: 'An assignment is one text file with your task, starter code and attacks, and any stages and checks of your own.',
   steps: [
     'Download an example and change it in any editor. The comments in “Two-phase commit” explain each key.',
     'Open your file here, and try it as a student would.',
@@ -22,6 +22,19 @@ export const assignmentText = {
   download: 'Download assignment',
   rules: (nodes: number, attacks: string[], runs: number) =>
     `${plural(nodes, 'node')}. To pass, press Attack and survive ${runs.toLocaleString('en-GB')} ${runs === 1 ? 'run' : 'runs'}${attacks.length === 0 ? '' : ` with ${listed(attacks, 0)}`}.`,
+  stages: 'Stages',
+  points: (points: number) => `${points} ${points === 1 ? 'point' : 'points'}`,
+  stageAttacks: (attacks: string[] | undefined) =>
+    attacks === undefined
+      ? 'With every attack'
+      : attacks.length === 0
+        ? 'Without attacks'
+        : `With ${listed(attacks, 0)}`,
+  reached: '✓ Reached',
+  notReached: '✗ Not reached',
+  scoring: 'Checking the stages…',
+  worth: (total: string) => `The stages are worth ${total}. Attack shows which you have reached.`,
+  earned: (score: number, total: string) => `Your last attack earned ${score} of ${total}.`,
   passed: 'Assignment passed.',
   passedNote: 'Your teacher may try further runs. Nothing has been sent to them.',
   handIn: 'Download to hand in'

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { assignmentOptions, type Assignment } from '../../../../bridge/assignment'
+  import type { CheckResult } from '../../../../bridge/workbench'
   import { mainPageUrl, useFrame } from '../../../embed/frameContext'
   import { assignmentText as text } from '../../../i18n/assignment'
   import { courseText } from '../../../i18n/course/screen'
@@ -7,12 +8,15 @@
   import { saveFile } from '../../../ui/saveFile'
   import CodeText from './exercises/CodeText.svelte'
   import { fileNameOf, MAX_PACKED_LENGTH } from './sharing'
+  import StageList from './StageList.svelte'
   import Workbench from './Workbench.svelte'
 
   /** A teacher's task above the workbench that judges it. `address` is its hash without a student's code. */
   let { assignment, address }: { assignment: Assignment; address: string } = $props()
 
-  const { title, task, starter, settings, attacks, runs } = $derived(assignment)
+  const { title, task, starter, settings, attacks, runs, stages } = $derived(assignment)
+  const options = $derived(assignmentOptions(assignment))
+  let stageList = $state<{ score: (result: CheckResult, source: string) => Promise<void> }>()
   const { exercise } = courseText
   const frame = useFrame()
   const link = () => (frame ? mainPageUrl(address) : `${location.origin}${location.pathname}${address}`)
@@ -43,10 +47,16 @@
       runs
     )}
   </p>
+  {#if stages}<StageList bind:this={stageList} {stages} {options} />{/if}
 </section>
 
 <!-- The title names the draft, so that a corrected assignment keeps the students' work. -->
-<Workbench draftKey="assignment/{title}" original={starter} options={assignmentOptions(assignment)}>
+<Workbench
+  draftKey="assignment/{title}"
+  original={starter}
+  {options}
+  onresult={(result, source) => void stageList?.score(result, source)}
+>
   {#snippet passed(source)}
     <section class="card verdict flow apart">
       <p role="status"><b>✓ {text.passed}</b> {text.passedNote}</p>
