@@ -26,6 +26,21 @@ function endOf(fault: Fault): number {
 /** The time at which the last fault has ended and released its messages. One without an end counts from its start. */
 export const stableTimeOf = (faults: readonly Fault[]): number => Math.max(0, ...faults.map(endOf))
 
+/**
+ * A fault that touches no message, and only keeps the network from counting as stable until then. It
+ * records how long an attack lasted, in a form that every release can replay.
+ */
+export const waitUntil = (at: number): Fault => ({
+  kind: 'hold',
+  type: null,
+  from: [],
+  to: [],
+  at,
+  until: at,
+  releaseAt: at
+})
+export const isWait = (fault: Fault): boolean => fault.kind === 'hold' && fault.from.length + fault.to.length === 0
+
 /** @param firstClient the instances from this one on are clients, which reach both sides of a partition */
 export function affects(fault: Fault, { from, to, type, sentAt }: TracedMessage, firstClient: number): boolean {
   if (sentAt < fault.at || sentAt >= (fault.until ?? Infinity)) return false

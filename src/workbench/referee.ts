@@ -2,7 +2,7 @@
 import type { ProtocolError, Scenario, Violation } from '../bridge/workbench'
 import type { CheckName } from './checks'
 import type { Clients } from './clients'
-import { stableTimeOf } from './network'
+import { isWait, stableTimeOf } from './network'
 import { Properties } from './properties'
 import type { Protocol } from './protocol'
 import { timeOf } from './words'
@@ -98,7 +98,7 @@ export class Referee {
 
   #ask(check: CheckName, step: number, now: number, value?: string | null): string | null {
     const { twins, faults } = this.scenario
-    const hasFaults = twins.length > 0 || faults.some(({ at }) => at <= now)
+    const hasFaults = twins.length > 0 || faults.some(fault => fault.at <= now && !isWait(fault))
     const { value: sentence, error } = this.protocol.judge({ check, down: [...this.down], hasFaults, value }, now)
     if (error === null) return sentence
     const isOwnFault = check === 'own' && (error.code === 'exception' || error.code === 'endless-loop')

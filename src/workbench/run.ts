@@ -7,7 +7,7 @@ import { Clients } from './clients'
 import { Clocks } from './clocks'
 import { Request, type Action } from './guest'
 import type { LoadError } from './module'
-import { Network, stableTimeOf } from './network'
+import { Network, stableTimeOf, waitUntil } from './network'
 import type { HandlerResult, Protocol } from './protocol'
 import { Referee } from './referee'
 import { setupOf } from './setup'
@@ -47,11 +47,14 @@ export interface RunResult {
   error: ProtocolError | null
 }
 
-/** Adds faults to a scenario while it runs. */
+/**
+ * Adds faults to a scenario while it runs. The scenario of a failed run then replays exactly, provided that
+ * it changes no fault before the current millisecond, and adds crashes only after it.
+ */
 export interface Nemesis {
   /** It adds no fault from this time on. */
   readonly stopsAt: number
-  /** Called after each handler and before its messages are routed. */
+  /** Called after each handler, and before any message of that millisecond is routed. */
   observe(step: Step, actions: readonly Action[]): void
 }
 
@@ -93,6 +96,10 @@ export function runScenario(protocol: Protocol, scenario: Scenario, options: Run
 
 class Run {
   readonly #queue = new EventQueue<Event>()
+  /** Crashes and restarts, which come before the other events of their millisecond. */
+  readonly #crashes: { at: number; event: Event }[] = []
+  /** The messages and timers of this millisecond, while a nemesis may add a fault that covers all of it. */
+  readonly #deferred: (() => void)[] = []
   readonly #network: Network
   readonly #clocks: Clocks
   readonly #clients: Clients | null
@@ -112,7 +119,7 @@ class Run {
   /** Null while the nemesis may still add faults. */
   #stableAt: number | null = null
   #stepsBeforeStable = 0
-  readonly #hasLongFault: boolean
+  #wait: Fault | null = null
 
   constructor(
     readonly protocol: Protocol,
@@ -126,7 +133,6 @@ class Run {
       ...guest.instances.map(({ id, isByzantine }) => ({ id, isByzantine, isClient: false })),
       ...clientCounts.map((_, index) => ({ id: nodes + index, isByzantine: false, isClient: true }))
     ].map(instance => ({ ...instance, crashes: 0, timers: new Map() }))
-    this.#hasLongFault = stableTimeOf(scenario.faults) > LIMITS.terminationMs
     this.#clocks = new Clocks(scenario.faults)
     this.#clients = clientCounts.length === 0 ? null : new Clients(nodes, scenario.seed, clientCounts)
     this.#referee = new Referee(protocol, scenario, this.#clients, checksOwnInvariant)
@@ -139,13 +145,13 @@ class Run {
     const referee = this.#referee
     const isMutated = this.scenario.faults.some(({ kind }) => kind === 'mutate')
     this.#scheduleCrashes()
-    // A node that crashes at time 0 does so before it starts.
     this.#queue.push(0, { kind: 'start' })
     let endsAt = Infinity
     while (!referee.hasFailed()) {
-      const next = this.#queue.nextAt
+      if (this.#nextAt > this.#now) this.#sendDeferred()
+      const next = this.#nextAt
       const count = this.#steps.length
-      if (next >= (this.options.nemesis?.stopsAt ?? 0)) this.#stableAt ??= stableTimeOf(this.scenario.faults)
+      if (next >= (this.options.nemesis?.stopsAt ?? 0)) this.#stableAt ??= this.#endAttack()
       if (!this.#isStable) this.#stepsBeforeStable = count
       if (count > (isMutated ? MUTATED_RUN_STEPS : this.#isInEndlessFault ? ENDLESS_FAULT.steps : Infinity)) break
       if (this.#hasStarted && referee.hasTerminated(count - 1, this.#now, next >= (this.#stableAt ?? Infinity))) {
@@ -156,8 +162,11 @@ class Run {
         if (referee.hasFailed() || this.#stalls(next)) break
       }
       this.#now = next
-      this.#handle(this.#queue.pop()!)
+      this.#handle(this.#crashes[0]?.at === next ? this.#crashes.shift()!.event : this.#queue.pop()!)
     }
+    this.#sendDeferred()
+    if (referee.hasFailed()) this.#stableAt ??= this.#endAttack()
+    else if (this.#wait !== null) this.scenario.faults.pop()
     // Mutated code sends what no honest node need expect, such as a proposal without a value.
     const { violation, error } = referee
     const isLimit = error?.code === 'timeout'
@@ -174,15 +183,34 @@ class Run {
     }
   }
 
+  get #nextAt(): number {
+    return Math.min(this.#queue.nextAt, this.#crashes[0]?.at ?? Infinity)
+  }
+
+  /** Returns the time from which the network is stable. A replay must not take it to be stable while the nemesis was active. */
+  #endAttack(): number {
+    const { faults } = this.scenario
+    const stopsAt = this.options.nemesis?.stopsAt ?? 0
+    if (stopsAt > stableTimeOf(faults)) faults.push((this.#wait = waitUntil(stopsAt)))
+    return stableTimeOf(faults)
+  }
+
+  #defer(work: () => void): void {
+    if (this.options.nemesis !== undefined && this.#stableAt === null) this.#deferred.push(work)
+    else work()
+  }
+
+  #sendDeferred(): void {
+    if (this.#deferred.length > 0) for (const work of this.#deferred.splice(0)) work()
+  }
+
   get #isStable(): boolean {
     return this.#stableAt !== null && this.#now >= this.#stableAt
   }
 
   get #isInEndlessFault(): boolean {
     return (
-      this.#now > ENDLESS_FAULT.afterMs &&
-      (this.#stableAt ?? stableTimeOf(this.scenario.faults)) > ENDLESS_FAULT.minLengthMs &&
-      !this.#isStable
+      this.#now > ENDLESS_FAULT.afterMs && (this.#stableAt ?? Infinity) > ENDLESS_FAULT.minLengthMs && !this.#isStable
     )
   }
 
@@ -206,13 +234,15 @@ class Run {
 
   #scheduleCrashes(): void {
     const { faults } = this.scenario
+    const schedule = (at: number, event: Event): unknown =>
+      this.#crashes.splice(this.#crashes.findLastIndex(other => other.at <= at) + 1, 0, { at, event })
     while (this.#scheduledFaults < faults.length) {
       const fault = faults[this.#scheduledFaults++]!
       if (fault.kind === 'mutate') this.#earliestEnd = Math.max(this.#earliestEnd, fault.until ?? 0)
       if (fault.kind !== 'crash') continue
-      this.#queue.push(fault.at, { kind: 'crash', fault })
+      schedule(fault.at, { kind: 'crash', fault })
       if (fault.until === null) continue
-      this.#queue.push(fault.until, { kind: 'restart', fault })
+      schedule(fault.until, { kind: 'restart', fault })
       this.#earliestEnd = Math.max(this.#earliestEnd, fault.until)
     }
   }
@@ -308,7 +338,7 @@ class Run {
     const instance = this.#instances[step.instance]!
     switch (action[0]) {
       case 'send':
-        return this.#send(step.instance, action[1], action[2], number)
+        return this.#defer(() => this.#send(step.instance, action[1], action[2], number))
       case 'value':
         return void this.#referee.properties.proposed.add(action[1])
       case 'log':
@@ -319,7 +349,7 @@ class Run {
         if (ms === null) return void instance.timers.delete(name)
         const timer: Timer = { kind: 'timeout', instance: step.instance, name }
         instance.timers.set(name, timer)
-        return this.#queue.push(this.#clocks.after(instance.id, this.#now, ms), timer)
+        return this.#defer(() => this.#queue.push(this.#clocks.after(instance.id, this.#now, ms), timer))
       }
       case 'decide': {
         const [, slot, value] = action
@@ -350,7 +380,7 @@ class Run {
   #flood(): Omit<ProtocolError, 'step'> | null {
     const { messages } = this.#network
     // Nodes that would have finished long ago must not reach the limits merely because a fault keeps them waiting.
-    const scale = this.#hasLongFault ? LONG_FAULT_SCALE : 1
+    const scale = (this.#stableAt ?? Infinity) > LIMITS.terminationMs ? LONG_FAULT_SCALE : 1
     if (
       this.#steps.length < scale * LIMITS.steps &&
       messages.length < scale * MAX_MESSAGES &&

@@ -1,12 +1,14 @@
 /** The kinds of bug that the search must find, each as a small change to one of the project's protocols. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
+import { plantBug, REFERENCE_PROTOCOLS } from '../bridge/referenceProtocols'
 import { ATTACKS, MODEL_ATTACKS } from '../bridge/workbench'
 import { fitsProtocol, parseScenario } from '../bridge/workbenchScenario'
 import { nativeInterpreter } from '../platform/sandbox/testing/nativeInterpreter'
 import { Attacker } from './attacks/attacker'
 import { check, traceRun } from './check'
 import { loadProtocol } from './protocol'
+import { runScenario } from './run'
 import { Search } from './search'
 
 /** Replaces text that must be there, so that an edit to a protocol cannot disable a test. */
@@ -92,6 +94,40 @@ describe.each(['raft', 'pbft', 'store'])('the scenarios for %s', name => {
       expect(fitsProtocol(scenario, protocol.settings, attacks), JSON.stringify([attacks, scenario])).toBe(true)
       expect(parseScenario(scenario), JSON.stringify(scenario)).not.toBeNull()
     }
+  })
+})
+
+describe('a failing run', () => {
+  const withBugs = REFERENCE_PROTOCOLS.flatMap(({ id, bugs }) => bugs.map(bug => [id, bug.id, bug]))
+
+  function failures(source: string, runs: number) {
+    const protocol = loadProtocol(nativeInterpreter(), source)
+    const searching = new Search(protocol, [...MODEL_ATTACKS[protocol.settings.model], 'duplicate'], 1)
+    const failed = Array.from({ length: runs }, () => searching.next()).filter(run => run !== null)
+    const essence = ({ steps, violation, error }) => JSON.stringify({ steps, violation, error })
+    const replay = ({ scenario }) => runScenario(protocol, parseScenario(JSON.parse(JSON.stringify(scenario))))
+    return { failed, differing: failed.filter(run => essence(replay(run)) !== essence(run)) }
+  }
+
+  it('replays exactly, also if it fails only after its last fault has ended', () => {
+    // The replay of such a run would end at the first decision, unless its scenario says how long the attack lasted.
+    const source = `export const model = 'crash', nodes = 2, goal = 'log'
+      export const start = node => node.id === 0 && timeout(node)
+      export function timeout(node) {
+        node.broadcast({ type: 'entry', slot: node.state.slot ?? 0, value: node.nextValue() })
+        node.state.slot = Math.min(8, (node.state.slot ?? 0) + 1)
+        node.setTimer('next', 100)
+      }
+      export const receive = (node, from, { slot, value }) => node.decide(slot, value)`
+    const { failed, differing } = failures(source, 40)
+    expect(differing).toEqual([])
+    const { violation, faults } = search(source, { attacks: [] })
+    expect([failed.length > 20, violation]).toEqual([true, 'agreement'])
+    expect(faults.map(({ description }) => description)).toEqual([expect.stringContaining('the run continues')])
+  })
+
+  it.each(withBugs)('of %s with %s replays exactly', { tags: 'slow', timeout: 120_000 }, (id, _, bug) => {
+    expect(failures(plantBug(edited(id), bug), 400).differing.map(({ scenario }) => scenario)).toEqual([])
   })
 })
 

@@ -78,10 +78,7 @@ export class Search {
       this.#learnFrom(run, nemesis, opening)
       return null
     }
-    if (run.error?.code === 'timeout') return run
-    // A replay can differ, because it applies each fault from the start of its millisecond.
-    const replay = runScenario(this.protocol, run.scenario)
-    return failureOf(replay) === null ? null : replay
+    return run
   }
 
   /** The attacks that every search makes on every node, because chance could miss them. */
@@ -96,7 +93,9 @@ export class Search {
   }
 
   #runWithoutFaults(): RunResult | null {
-    const run = runScenario(this.protocol, { seed: this.seed, twins: [], faults: [] })
+    // With plain values, a protocol could recognise this run and mislead the search about its timing.
+    const secret = this.#random.uint32()
+    const run = runScenario(this.protocol, { seed: this.seed, twins: [], faults: [], secret })
     const { steps, operations } = run
     const firstAnswer = steps[operations.find(({ endStep }) => endStep !== null)?.endStep ?? -1]
     this.#observations.firstDecisionAt = (firstAnswer ?? steps.find(step => step.decisions.length > 0))?.at ?? 0

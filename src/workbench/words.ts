@@ -2,7 +2,7 @@
 import type { Fault, ProtocolError, RunTrace, TracedMessage } from '../bridge/workbench'
 import { alterationOf, head, timeOf } from '../bridge/workbenchText'
 import type { Condition } from './conditions'
-import { LATENCY_MS } from './network'
+import { isWait, LATENCY_MS } from './network'
 
 export { timeOf }
 
@@ -34,6 +34,7 @@ export function describeFault(
         return labels.length === 0 ? [] : [listOfNodes(labels, noun)]
       })
       .join(' and ')
+  if (isWait(fault)) return `Until ${timeOf(fault.at)}, the network does not count as stable, so the run continues.`
   if (fault.kind === 'crash')
     return `At ${timeOf(fault.at)}, node ${fault.node} crashes and ${fault.until === null ? 'never returns' : `restarts ${timeOf(fault.until) === timeOf(fault.at) ? 'at once' : `at ${timeOf(fault.until)}`} with only its disk`}.`
   const [from, until] = [timeOf(fault.at), fault.until === null ? null : timeOf(fault.until)]
