@@ -159,8 +159,8 @@ const SECTIONS: readonly Section[] = [
       'server/library/protocolOptions.ts STEPS_PER_RUN MIN_STEP_LIMIT',
       'server/library/protocolSearch.ts RUN_CPU_SECONDS',
       'server/cli/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',
-      'server/cli/zipArchive.ts MAX_ENTRIES MAX_UNPACKED_GIB',
-      'server/cli/submissions.ts MAX_STUDENT_FILES MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
+      'server/cli/zipArchive.ts MAX_ENTRIES',
+      'server/cli/gradedFiles.ts MAX_STUDENT_FILES MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
     ]
   }
 ]

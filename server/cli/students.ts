@@ -1,132 +1,189 @@
-/** Works out whose files are whose, in a plain folder or in the export of a learning platform. */
+/**
+ * Works out whose files are whose. Each export has one layout, which follows from the names at its top. Everything
+ * below a student's name belongs to that student, whatever it is called.
+ */
+import { isPlatform, readName, recognisePlatform } from './layouts'
+import type { Layout, Platform } from './layouts'
+import { isCodeOrZip, isHelper, isZip, PROJECT_FOLDER } from './submittedFiles'
 import type { SubmittedFile } from './submittedFiles'
 
 /** The size of a platform's list of names. Gradescope's includes the output of its autograder. */
 const MAX_ROSTER_BYTES = 64 * 1024 * 1024
 
-/** How platforms name a student's file or folder. `id` tells namesakes apart, and `file` is the student's own name for it. */
-const PLATFORMS = {
-  moodle: /^(?<name>.+?)_(?<id>\d+)_assignsubmission_[a-z]+_?(?<file>.*)$/,
-  blackboard: /^(?<id>(?:[^_]*_)?(?<name>.+?))_attempt_\d{4}(?:-\d\d){5}(?:\.txt|_(?<file>.+))$/,
-  gradescope: /^(?<id>(?<name>submission_\d+))$/,
-  canvas: /^(?<name>\D+?)(?:_late)?_(?<id>\d{3,})_(?:\d{3,}_|(?=(?:text|link)\.html$))(?<file>.+)$/i
-}
 const GRADESCOPE_ROSTER = 'submission_metadata.yml'
-/** The subfolders of one project, as opposed to those of a class. */
-const PROJECT_FOLDER = /^(?:src|lib|dist|build|docs?|scripts|examples?|specs?|tests?|__tests__)$/i
+/** A table of grades from an earlier run, or a file that a platform or a package manager wrote. */
+const NOT_A_SUBMISSION = /\.csv$|^(?:index\.html|package(?:-lock)?\.json|submission_metadata\.yml)$/i
+/** Files that are named after their job, and not after a student. */
+const PROJECT_FILE = /^(?:protocol|index|main|run|utils?|helpers?)\./i
+const EXPORT_NAME = /submissions|export|download|gradebook/i
 
 /** A file with its path below some folder. The last part of a folder's path is empty. */
 type PlacedFile = SubmittedFile & { parts: string[] }
+/** A file or folder. The paths of a folder's files start below it. */
+interface Entry {
+  name: string
+  isFolder: boolean
+  files: PlacedFile[]
+}
 
 export interface Student {
   name: string
-  id: string
+  /** Tells namesakes apart. */
+  key: string
+  platformId: string
+  layout: Layout
   /** The student's folder, or first file. */
   path: string
   /** Their paths are those that the student chose. A loose file has no folder around it. */
-  files: (PlacedFile & { isLoose?: boolean })[]
+  files: (PlacedFile & { isLoose?: boolean; attempt?: string })[]
+  /** Says why the name may be wrong or missing. */
+  warning?: string
 }
 
-const onPlatform = (name: string): Partial<Record<'name' | 'id' | 'file', string>> | undefined =>
-  Object.values(PLATFORMS)
-    .map(pattern => pattern.exec(name)?.groups)
-    .find(Boolean)
-
-const below = (files: PlacedFile[]): PlacedFile[] => files.map(file => ({ ...file, parts: file.parts.slice(1) }))
 const stemOf = (name: string): string => name.replace(/(?:\.m?js)?\.[a-z]+$/i, '')
 
-function childrenOf(files: PlacedFile[]): [name: string, files: PlacedFile[]][] {
-  const children = new Map<string, PlacedFile[]>()
+function entriesOf({ files }: Entry): Entry[] {
+  const entries = new Map<string, Entry>()
   for (const file of files) {
-    const [name = ''] = file.parts
-    // A table of grades from an earlier run is nobody's submission.
-    if (name === '' || (file.parts.length === 1 && !file.isNamed && /\.csv$/i.test(name) && !onPlatform(name))) continue
-    children.set(name, children.get(name) ?? [])
-    children.get(name)!.push(file)
+    const [name = '', ...below] = file.parts
+    const isFolder = below.length > 0
+    if (name === '' || (!isFolder && !file.isNamed && NOT_A_SUBMISSION.test(name) && !isOnPlatform(name))) continue
+    const key = isFolder ? `${name}/` : name
+    if (!entries.has(key)) entries.set(key, { name, isFolder, files: [] })
+    entries.get(key)!.files.push(isFolder ? { ...file, parts: below } : file)
   }
-  return [...children]
+  return [...entries.values()]
 }
 
-/**
- * @param folders the names of the folder that holds the files and of those around it, innermost first
- * @param isWrapped whether the folder is an archive or the only entry of another, and so may be one student's
- */
-export async function studentsIn(folders: string[], files: PlacedFile[], isWrapped: boolean): Promise<Student[]> {
-  const [folder = '', parent = ''] = folders
-  const all = childrenOf(files)
-  const children = all.filter(([name]) => name !== GRADESCOPE_ROSTER)
-  const subfolders = children.filter(([, inside]) => inside[0]!.parts.length > 1).map(([name]) => name)
-  const names = children.map(([name]) => name)
-  const isProject = subfolders.every(name => PROJECT_FOLDER.test(name)) && areOneProject(folder, names, isWrapped)
-  if (isProject || PLATFORMS.moodle.test(folder)) return [inFolder(folder, parent, files)]
+const isOnPlatform = (name: string): boolean => recognisePlatform([{ name, isFolder: false }]) !== undefined
+const fileIn = (folder: Entry, name: string) => folder.files.find(({ parts }) => parts.join('/') === name)
 
-  const roster = await textOf(all.find(([name]) => name === GRADESCOPE_ROSTER)?.[1][0])
+/**
+ * @param name the name of the folder or archive that holds the files
+ * @param layout the layout that the teacher stated
+ */
+export async function findStudents(name: string, files: PlacedFile[], layout?: Layout): Promise<Student[]> {
+  const root = { name, isFolder: true, files }
+  // The teacher may have named one student's folder in an export.
+  const platform = layout === undefined ? recognisePlatform([root]) : undefined
+  const isOneStudent = platform === 'moodle' || platform === 'brightspace'
+  const found = isOneStudent ? [await onPlatform(platform, root, '')] : await studentsIn(root, isZip(name), layout)
   const students = new Map<string, Student>()
-  for (const [name, inside] of children) {
-    const isFolder = subfolders.includes(name)
-    // Archivers put one more folder around a class, and a course may have several exports.
-    const isClass =
-      isFolder &&
-      (onPlatform(name) === undefined || PLATFORMS.canvas.test(name)) &&
-      ((children.length === 1 && !folder.endsWith('-submissions')) || isExport(name, below(inside)))
-    const found = isClass
-      ? await studentsIn([name, folder], below(inside), true)
-      : [isFolder ? inFolder(name, folder, below(inside)) : await ofFile(name, inside[0]!)]
-    for (const student of found) {
-      student.name = (submittersOf(student.id, roster) || student.name).normalize()
-      const earlier = students.get(student.id)
-      if (earlier === undefined) students.set(student.id, student)
-      else earlier.files = [...earlier.files, ...student.files]
-    }
+  for (const student of found) {
+    // A group and a person can have the same id. Blackboard gives the name only in its receipts.
+    const key = [student.layout, student.key, student.layout === 'blackboard' ? '' : student.name].join('/').normalize()
+    const earlier = students.get(key)
+    if (earlier === undefined) students.set(key, { ...student, name: student.name.normalize() })
+    else earlier.files = [...earlier.files, ...student.files]
   }
   return [...students.values()]
 }
 
-/** Tells one student's files from a class with one file for each student. */
-function areOneProject(folder: string, names: string[], isWrapped: boolean): boolean {
-  if (names.some(onPlatform)) return false
-  const hasPackage = names.includes('package.json')
-  const protocols = names.filter(name => /^protocol(?!\.test|\.spec)/i.test(name))
-  const hasProtocol = protocols.length > 0 && protocols.every(name => stemOf(name) === 'protocol')
-  const mayBeOwn = isWrapped && !/submissions|export/i.test(folder)
-  return (
-    names.includes('src') || (mayBeOwn ? hasPackage || hasProtocol || names.length <= 1 : hasPackage && hasProtocol)
-  )
+/** @param isWrapped whether the folder is an archive or the only entry of another, and so may be one student's */
+async function studentsIn(folder: Entry, isWrapped: boolean, stated?: Layout): Promise<Student[]> {
+  const entries = entriesOf(folder)
+  const layout = stated ?? recognisePlatform(entries) ?? plainLayoutOf(folder, entries, isWrapped)
+  if (layout === 'single') return [{ ...inPlainFolder(folder), layout }]
+  if (isPlatform(layout) && entries.some(({ name }) => readName(layout, name))) {
+    const roster = layout === 'gradescope' ? await fileIn(folder, GRADESCOPE_ROSTER)?.read(MAX_ROSTER_BYTES) : undefined
+    const text = typeof roster === 'object' ? roster.toString() : ''
+    const warning = typeof roster === 'string' ? `The names in ${GRADESCOPE_ROSTER} were not read. ${roster}` : ''
+    const students = []
+    for (const entry of entries) students.push({ ...(await onPlatform(layout, entry, text)), warning })
+    return students
+  }
+  // Archivers put one more folder around a class.
+  const mayBeWrapper = stated === undefined ? layout === 'students' : isPlatform(stated) || isZip(folder.name)
+  if (mayBeWrapper && entries.length === 1 && entries[0]!.isFolder) return studentsIn(entries[0]!, true, stated)
+  if (layout === 'repositories') return entries.map(entry => inRepository(entry, prefixOf(folder)))
+
+  // A student's folder can imitate an export, so one among others counts only if the teacher named it as one.
+  const areExports = entries.every(entry => (entry.isFolder ? isExport(entry) : !isCodeOrZip(entry.name)))
+  const students = []
+  for (const entry of entries) {
+    const isTrusted = areExports || layout === 'sections' || EXPORT_NAME.test(entry.name) || isZip(entry.name)
+    if (entry.isFolder && stated !== 'students' && isTrusted && isExport(entry))
+      students.push(await studentsIn(entry, true, isPlatform(stated) ? stated : undefined))
+    else if (entry.isFolder && layout === 'sections')
+      students.push(entriesOf(entry).map(each => inSection(entry, each)))
+    else students.push([inPlainFolder(entry)])
+  }
+  return students.flat()
 }
 
-function isExport(folder: string, files: PlacedFile[]): boolean {
-  const names = childrenOf(files).map(([name]) => name)
-  const ids = new Set(names.map(name => onPlatform(name)?.id))
-  return names.includes(GRADESCOPE_ROSTER) || (ids.size > 1 && (!ids.has(undefined) || folder.endsWith('-submissions')))
+function plainLayoutOf(folder: Entry, entries: Entry[], isWrapped: boolean): Layout {
+  const prefix = prefixOf(folder)
+  if (prefix !== '' && entries.some(({ name, isFolder }) => isFolder && name.startsWith(prefix))) return 'repositories'
+  const folders = entries.filter(({ isFolder }) => isFolder).map(({ name }) => name)
+  const code = entries.filter(({ name, isFolder }) => !isFolder && isCodeOrZip(name)).map(({ name }) => name)
+  const personal = code.filter(name => !PROJECT_FILE.test(name) && !isHelper(name))
+  if (personal.length > 1 || !folders.every(name => PROJECT_FOLDER.test(name))) return 'students'
+  const hasPackage = fileIn(folder, 'package.json') !== undefined
+  const hasProtocol = code.some(name => stemOf(name) === 'protocol')
+  const mayBeOwn = isWrapped && !EXPORT_NAME.test(folder.name)
+  const isProject = mayBeOwn ? hasPackage || hasProtocol || entries.length <= 1 : hasPackage && hasProtocol
+  return isProject || folders.includes('src') ? 'single' : 'students'
 }
 
-function inFolder(folder: string, parent: string, files: PlacedFile[]): Student {
-  const given = onPlatform(folder)
-  // GitHub Classroom clones into `lab-submissions/lab-login`.
-  const prefix = /^(.+-)submissions(?:\.zip)?$/.exec(parent)?.[1] ?? ''
-  const name = given?.name ?? folder.slice(folder.startsWith(prefix) ? prefix.length : 0).replace(/\.zip$/i, '')
+function isExport(folder: Entry): boolean {
+  const entries = entriesOf(folder)
+  const platform = recognisePlatform(entries)
+  if (platform === 'gradescope') return fileIn(folder, GRADESCOPE_ROSTER) !== undefined
+  if (platform !== undefined) return new Set(entries.map(({ name }) => readName(platform, name)?.key)).size > 1
+  if (plainLayoutOf(folder, entries, true) === 'repositories') return true
+  return entries.length === 1 && isZip(folder.name) && entries[0]!.isFolder && isExport(entries[0]!)
+}
+
+function inPlainFolder({ name: entry, isFolder, files }: Entry): Student {
+  const name = (isFolder ? entry.replace(/\.zip$/i, '') : stemOf(entry)).normalize()
   const [{ path, parts }] = files as [PlacedFile]
-  return { name, id: given?.id ?? name.normalize(), path: path.split('/').slice(0, -parts.length).join('/'), files }
+  const student = { name, key: name, platformId: '', layout: 'students' as const }
+  return isFolder
+    ? { ...student, path: path.split('/').slice(0, -parts.length).join('/'), files }
+    : { ...student, path, files: files.map(file => ({ ...file, isLoose: true })) }
 }
 
-async function ofFile(fileName: string, file: PlacedFile): Promise<Student> {
-  const given = onPlatform(fileName)
-  const [name, own] = [given?.name ?? stemOf(fileName), given?.file]
-  const student = { name, id: given?.id ?? name.normalize(), path: file.path }
-  // Blackboard's receipt sorts before the files of its attempt, and has the full name.
-  if (own === undefined && PLATFORMS.blackboard.test(fileName))
-    return { ...student, name: /^\W*Name: (.+) \(.*\)\s*$/m.exec(await textOf(file))?.[1] ?? name, files: [] }
-  return { ...student, files: [{ ...file, parts: [own || fileName], isLoose: true }] }
+function inSection(section: Entry, entry: Entry): Student {
+  const student = inPlainFolder(entry)
+  return { ...student, key: `${section.name}/${student.key}`, layout: 'sections' }
 }
 
-async function textOf(file: SubmittedFile | undefined): Promise<string> {
-  const bytes = await file?.read(MAX_ROSTER_BYTES)
-  return typeof bytes === 'object' ? bytes.toString() : ''
+/** Repositories are cloned into `lab-submissions/lab-login`. */
+const prefixOf = (folder: Entry): string => /^(.+-)submissions(?:\.zip)?$/.exec(folder.name)?.[1] ?? ''
+
+function inRepository(entry: Entry, prefix: string): Student {
+  const student = inPlainFolder(entry)
+  if (!entry.isFolder) return student
+  const login = student.name.slice(student.name.startsWith(prefix) ? prefix.length : 0)
+  return { ...student, name: login, platformId: login, layout: 'repositories' }
+}
+
+/** An entry that the platform did not name is a student of its own, as in a plain folder. */
+async function onPlatform(layout: Platform, entry: Entry, roster: string): Promise<Student> {
+  const plain = inPlainFolder(entry)
+  const given = readName(layout, entry.name)
+  if (given === undefined) return plain
+  const { key, name, id, attempt, file: own } = given
+  const files = plain.files.map(file => ({
+    ...file,
+    attempt,
+    parts: entry.isFolder ? file.parts : [own || entry.name]
+  }))
+  const student = { name, key, platformId: id, layout, path: plain.path, files }
+  if (layout === 'gradescope')
+    return { ...student, name: submitters(key, roster, 'name') || name, platformId: submitters(key, roster, 'email') }
+  if (layout !== 'blackboard' || own !== undefined) return student
+  // Blackboard's receipt sorts before the files of its attempt. After its first line come the student's comments.
+  const receipt = await files[0]!.read(MAX_ROSTER_BYTES)
+  const [, fullName = name, user = id] = /^\W*Name: (.+) \((.*)\)/.exec(receipt.toString()) ?? []
+  return { ...student, name: fullName, platformId: user, files: [] }
 }
 
 /** Gradescope's roster is YAML with one key for each submission. Earlier attempts are indented further. */
-function submittersOf(id: string, roster: string): string {
-  if (!PLATFORMS.gradescope.test(id)) return ''
-  const block = new RegExp(`^${id}:[^]*?(?=^\\S|(?![^]))`, 'm').exec(roster)?.[0] ?? ''
-  return Array.from(block.matchAll(/^ {2}- :name: (["']?)(.+)\1$/gm), match => match[2]).join(', ')
+function submitters(key: string, roster: string, field: string): string {
+  const block = new RegExp(`(?:^|\\n)${key}:.*((?:\\r?\\n(?: .*)?)*)`).exec(roster)?.[1] ?? ''
+  const list = /\n {2}:submitters:((?:\r?\n {2}[- ] .*)*)/.exec(block)?.[1] ?? ''
+  return Array.from(list.matchAll(new RegExp(`^ {2}[- ] :${field}: (["']?)(.*)\\1$`, 'gm')), match => match[2]).join(
+    ', '
+  )
 }

@@ -1,30 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { zipSync } from 'fflate'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scratchFolder } from '../testing/released'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, it } from 'vitest'
+import { collectNotes, folderWith, protocol, rowsIn, saved, zipOf } from '../testing/submissions'
+import type { Files } from '../testing/submissions'
 import { findSubmissions } from './submissions'
 
-type Files = Record<string, string | Buffer>
-
-/** A protocol that says which file it is. */
-const protocol = (tag: string): string => `export function start() {}; export function receive() {} //${tag}`
-const zipOf = (files: Files): Buffer =>
-  Buffer.from(zipSync(Object.fromEntries(Object.entries(files).map(([name, data]) => [name, Buffer.from(data)]))))
-
-function folderWith(files: Files): string {
-  const folder = scratchFolder()
-  for (const [name, data] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true })
-    writeFileSync(join(folder, name), data)
-  }
-  return folder
-}
-const saved = (zip: Buffer): string => join(folderWith({ 'lab.zip': zip }), 'lab.zip')
-const rowsIn = async (paths: string[], pattern?: string): Promise<string[]> =>
-  (await findSubmissions(paths, pattern)).map(
-    ({ student, file }) => `${student}: ${typeof file === 'string' ? file : file.source.split('//').at(-1)}`
-  )
+let notes: string[]
+beforeEach(() => void (notes = collectNotes()))
 
 /** Changes the central header of an archive's first file. */
 function patched(zip: Buffer, patch: (header: Buffer) => unknown): Buffer {
@@ -64,6 +46,32 @@ describe('an export', () => {
       ['liada: a', 'wubo: b']
     ],
     [
+      'Canvas with groups',
+      {
+        'group1_7_4560_raft.js': protocol('a'),
+        'group1_7_4561_report.pdf': '%PDF',
+        'team_2_LATE_124_4570_raft.js': protocol('b')
+      },
+      ['group1: a', 'team_2: b']
+    ],
+    [
+      'Canvas with anonymous grading',
+      { 'LATE_anon_a1B2c_4560_raft.js': protocol('a'), 'anon_wu345_4570_raft.js': protocol('b') },
+      ['anon_a1B2c: a', 'anon_wu345: b']
+    ],
+    [
+      'Brightspace',
+      {
+        '11-50 - Ada Li-Ng - Mar 9, 2026 1159 AM/raft.js': protocol('early'),
+        '11-50 - Ada Li-Ng - Mar 10, 2026 1205 AM/raft.js': protocol('night'),
+        '11-50 - Ada Li-Ng - Mar 10, 2026 105 PM/raft.js': protocol('a'),
+        '12-50 - bwu - 30 April 2026 2300 - raft.js': protocol('early'),
+        '12-50 - bwu - 1 May 2026 0900 - raft.js': protocol('b'),
+        'index.html': '<html>'
+      },
+      ['Ada Li-Ng: a', 'bwu: b']
+    ],
+    [
       'Blackboard',
       {
         [`${attempt('a_li', 1)}.txt`]: 'Name: Ada Li (a_li)\r\nAssignment: Lab 1',
@@ -83,7 +91,7 @@ describe('an export', () => {
       ['Ada Li: a', 'Bo Wu, Cy: Jr: b']
     ],
     [
-      'GitHub Classroom',
+      'a folder of repositories',
       { ...repository('lab-1-submissions/lab-1-ada', 'a'), ...repository('lab-1-submissions/lab-1-bo-wu', 'b') },
       ['ada: a', 'bo-wu: b']
     ],
@@ -115,20 +123,145 @@ describe('an export', () => {
     expect(await rowsIn([join(folder, 'x.zip'), join(folder, 'y.zip')])).toEqual(['a1: p', 'b1: p', 'a2: p', 'b2: p'])
   })
 
-  it('gives one row for each student with --file, from the latest attempt', async () => {
-    const note = vi.spyOn(console, 'error').mockImplementation(() => undefined)
-    onTestFinished(() => note.mockRestore())
+  it.each<[string, Files, string[]]>([
+    ['moodle', { 'Ada_7_assignsubmission_file/p.js': '', 'Default group_assignsubmission_file/p.js': '' }, ['7', '']],
+    ['canvas', { 'ada_7_100_p.js': '', 'bo_8_text.html': '' }, ['7', '8']],
+    [
+      'blackboard',
+      { 'Lab_1_ali_attempt_2026-03-01-10-00-00.txt': 'Name: Ada (ali)', [`${attempt('bo', 1)}_p.js`]: '' },
+      ['bo', 'ali']
+    ],
+    [
+      'gradescope',
+      {
+        'submission_1/p.js': '',
+        'submission_2/p.js': '',
+        'submission_metadata.yml':
+          'submission_1:\n  :submitters:\n  - :name: A\n    :email: a@x.edu\n  - :name: B\n    :email: b@x.edu\n  :results:\n    :email: c@x.edu\n'
+      },
+      ['a@x.edu, b@x.edu', '']
+    ],
+    ['repositories', { 'lab-submissions/lab-ada/p.js': '', 'lab-submissions/lab-bo/p.js': '' }, ['ada', 'bo']],
+    ['students', { 'ada.js': '', 'bo/p.js': '' }, ['', '']]
+  ])('in the layout %s is announced, gives ids, and can be stated', async (layout, files, ids) => {
+    const path = saved(zipOf(files))
+    const found = await findSubmissions([path])
+    expect(found.map(({ platformId }) => platformId)).toEqual(ids)
+    expect(notes).toEqual([expect.stringContaining(`2 students in the layout "${layout}"`)])
+    expect(await findSubmissions([path], undefined, layout)).toEqual(found)
+  })
+
+  it('is refused if the stated layout is unknown or does not fit', async () => {
+    const paths = [folderWith({ 'ada.js': '' })]
+    await expect(rowsIn(paths, undefined, 'moddle')).rejects.toThrow('Give one of moodle, ')
+    await expect(rowsIn(paths, undefined, 'moodle')).rejects.toThrow('fits the layout moodle')
+  })
+
+  it('keeps a file that the teacher added', async () => {
+    const folder = folderWith({ 'ada_7_100_p.js': 'a', 'bo_8_101_p.js': 'b', 'late.js': 'c' })
+    expect(await rowsIn([folder])).toEqual(['ada: a', 'bo: b', 'late: c'])
+    expect(notes[0]).toContain('2 students in the layout "canvas" and 1 student in the layout "students"')
+  })
+
+  it('ignores a classmate’s id in the name of an upload', async () => {
+    const folder = folderWith({
+      'ann_101_900_p.js': protocol('a'),
+      'mal_102_901_p.js': protocol('m'),
+      'mal_102_902_x_101_assignsubmission_file_p.js': protocol('forged')
+    })
+    expect(await rowsIn([folder], 'p.js')).toEqual(['ann: a', 'mal: m'])
+  })
+})
+
+describe('a plain folder', () => {
+  const UNFINISHED = 'export function start() { //unfinished'
+
+  it.each(['.js', '/p.js'])('is not taken for one student of Canvas, with names that end in %s', async end => {
+    const folder = folderWith({ [`cs_101_2001_ada${end}`]: protocol('a'), [`cs_101_2002_bo${end}`]: 'b' })
+    expect(await rowsIn([folder])).toEqual(['cs_101_2001_ada: a', 'cs_101_2002_bo: b'])
+    expect(await rowsIn([folder], undefined, 'canvas')).toEqual(['cs: a'])
+  })
+
+  it('is one student’s only if it has nothing but a project', async () => {
+    const project = { 'package.json': '{}', 'protocol.js': protocol('p'), 'util.js': 'u', 'test/a.js': '' }
+    expect(await rowsIn([saved(zipOf(project))])).toEqual(['lab: p'])
+    const path = saved(zipOf({ 'package.json': '{}', 'protocol.js': protocol('p'), 'ada.js': 'a', 'bo.js': 'b' }))
+    expect(await rowsIn([path])).toEqual(['ada: a', 'bo: b', 'protocol: p'])
+    expect(await rowsIn([path], undefined, 'single')).toEqual(['lab: p'])
+  })
+
+  it.each<[Files, string | undefined]>([
+    [{ 'mon/ada.js': UNFINISHED, 'mon/bo.js': protocol('b'), 'tue/ada.js': protocol('c') }, undefined],
+    [
+      { 'mon/ada/p.js': UNFINISHED, 'mon/bo.zip': zipOf({ 'x/p.js': protocol('b') }), 'tue/ada/p.js': protocol('c') },
+      'p.js'
+    ]
+  ])('loses nobody in the folders of sections, and says how to name them (%#)', async (files, pattern) => {
+    const paths = [folderWith(files)]
+    expect(await rowsIn(paths, pattern)).toEqual(['mon: b', 'mon: unfinished', 'tue: c'])
+    expect(notes[1]).toMatch(/^mon: .*--layout sections/)
+    expect(await rowsIn(paths, pattern, 'sections')).toEqual(['ada (mon/ada): unfinished', 'bo: b', 'ada (tue/ada): c'])
+    expect(await rowsIn(paths, pattern, 'students')).toEqual(['mon: b', 'tue: c'])
+  })
+
+  it('does not take a student’s versions for students', async () => {
+    const folder = folderWith({ 'ada/v1/p.js': protocol('1'), 'ada/v2/p.js': protocol('2'), 'bo/p.js': 'b' })
+    expect(await rowsIn([folder], 'p.js')).toEqual(['ada: 2', 'bo: b'])
+  })
+
+  it('names the limits on files and folders', async () => {
+    const vendor = (student: string) =>
+      Object.fromEntries(Array.from({ length: 201 }, (_, i) => [`${student}/vendor/${i}.js`, '1']))
+    const path = saved(
+      zipOf({ ...vendor('ada'), 'ada/a/b/protocol.js': protocol('a'), ...vendor('bo'), 'bo/a/b/p.js': protocol('b') })
+    )
+    expect(await rowsIn([path])).toEqual(['ada: a', expect.stringMatching(/^bo: .*limit of 200 code files/)])
+    expect(notes[1]).toMatch(/^ada: .*limit of 200/)
+    expect((await findSubmissions([path])).map(({ passedOver }) => passedOver.length)).toEqual([201, 202])
+    const deep = folderWith({ [`ada/${'a/'.repeat(12)}p.js`]: 'a', 'bo/p.js': 'b' })
+    expect(await rowsIn([deep], 'p.js')).toEqual([expect.stringMatching(/^ada: .*limit of 12 levels/), 'bo: b'])
+  })
+
+  it.runIf(process.platform === 'linux')('may have names that are not UTF-8', async () => {
+    const folder = folderWith({ 'ada.js': 'a' })
+    const legacy = (path: string): Buffer => Buffer.concat([Buffer.from(`${folder}/`), Buffer.from(path, 'latin1')])
+    mkdirSync(legacy('Zoë'))
+    writeFileSync(legacy('Zoë/übung.js'), 'z')
+    expect(await rowsIn([folder])).toEqual(['Zoë: z', 'ada: a'])
+    expect(notes[1]).toContain('old encoding')
+    expect(await rowsIn([join(folder, 'Zo\ufffd.js')])).toEqual([expect.stringContaining('old encoding. Rename')])
+  })
+})
+
+describe('the latest attempt', () => {
+  it.each<[string, string | Buffer, string]>([
+    ['p.js', protocol('late'), 'late'],
+    ['p.js', 'broken', 'broken'],
+    ['lab.zip', zipOf({ 'lab/p.js': protocol('late') }), 'late'],
+    ['fixed.js', protocol('late'), 'late'],
+    ['report.pdf', '%PDF', 'early']
+  ])('counts if it has code, as with %s', async (name, contents, graded) => {
     const folder = folderWith({
       [`${attempt('ada', 1)}_p.js`]: protocol('early'),
-      [`${attempt('ada', 2)}_p.js`]: protocol('late'),
+      [`${attempt('ada', 2)}_${name}`]: contents,
       [`${attempt('bo', 1)}_q.js`]: protocol('b')
     })
-    expect(await rowsIn([folder])).toEqual(['ada: early', 'ada: late', 'bo: b'])
+    expect(await rowsIn([folder])).toEqual([`ada: ${graded}`, 'bo: b'])
     expect(await rowsIn([folder], 'p.js')).toEqual([
-      'ada: late',
+      `ada: ${graded}`,
       'bo: The submission has no file that matches p.js. It has q.js.'
     ])
-    expect(note.mock.calls).toEqual([[expect.stringContaining('ada has 2 files that match p.js')]])
+    const [ada] = await findSubmissions([folder])
+    expect(ada!.passedOver).toEqual(graded === 'early' ? [] : [expect.stringContaining(`${attempt('ada', 1)}_p.js`)])
+  })
+
+  it('is not guessed from dates in another language', async () => {
+    const folder = folderWith({
+      '1-5 - Ada - 9 mei 2026 1000/p.js': 'a',
+      '1-5 - Ada - 10 mei 2026 1000/p.js': 'a',
+      '2-5 - Bo - 9 mei 2026 1000/p.js': 'b'
+    })
+    expect(await rowsIn([folder])).toEqual([expect.stringMatching(/^Ada: The dates .* cannot be read/), 'Bo: b'])
   })
 })
 
@@ -139,6 +272,19 @@ describe('a zip archive', () => {
     const zip = zipOf({ 'Zo#\\p.js': 'a', './Zo##/p.js': 'b', '__MACOSX/Zo/._p.js': '', '../up/p.js': 'c' })
     const renamed = zip.toString('latin1').replaceAll('Zo##', 'Zo\xc3\xa9').replaceAll('Zo#', 'Zo\x89')
     expect(await rowsIn([saved(Buffer.from(renamed, 'latin1'))])).toEqual(['Zoé: b', 'Zoë: a', 'up: c'])
+  })
+
+  it('keeps apart names in Shift JIS whose second byte is a backslash', async () => {
+    const zip = zipOf({ '##a/p.js': 'a', '##b/p.js': 'b' })
+      .toString('latin1')
+      .replaceAll(/##(?=[ab]\/)/g, '\x95\\')
+    expect(await rowsIn([saved(Buffer.from(zip, 'latin1'))])).toEqual(['ò＼a: a', 'ò＼b: b'])
+    expect(notes[1]).toContain('old encoding')
+  })
+
+  it('may end with a name that resembles a zip64 locator', async () => {
+    const zip = zipOf({ 'ada/p.js': 'a', 'bo/p.js': 'b', [`bo/PK\x06\x07${'x'.repeat(16)}`]: '' })
+    expect(await rowsIn([saved(zip)])).toEqual(['ada: a', 'bo: b'])
   })
 
   it('may use zip64', async () => {
@@ -161,11 +307,14 @@ describe('a zip archive', () => {
     expect(await rowsIn([path])).toEqual([expect.stringMatching(`^ada: .*${cause}`), 'bo: b'])
   })
 
-  it('is refused as a whole if it is cut short or a bomb', async () => {
+  it('is refused as a whole if it is cut short', async () => {
     await expect(rowsIn([saved(one.subarray(0, 50))])).rejects.toThrow('lab.zip: The archive is damaged')
-    const bomb = zipOf({ 'a.js': '', 'b.js': '' })
+  })
+
+  it('does not unpack one student’s bomb, and grades the others', async () => {
+    const bomb = zipOf({ 'ada/a.js': '', 'bo/p.js': 'b', 'ada/b.zip': '' })
     for (const at of [bomb.indexOf('PK\x01\x02'), bomb.lastIndexOf('PK\x01\x02')])
       bomb.subarray(at).writeUInt32LE(3e9, 24)
-    await expect(rowsIn([saved(bomb)])).rejects.toThrow('limit of 4 GiB')
+    expect(await rowsIn([saved(bomb)])).toEqual([expect.stringMatching(/^ada: .*larger than 256 MiB/), 'bo: b'])
   })
 })

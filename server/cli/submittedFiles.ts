@@ -1,4 +1,5 @@
 /** Lists and reads the files that `quorumble check` is given, on disk or in a zip archive. */
+import { isUtf8 } from 'node:buffer'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import { decodeTextFile } from '../../src/bridge/fileText'
@@ -14,20 +15,32 @@ export const MAX_ARCHIVE_BYTES = 1024 * 1024 * 1024
 /** The levels of subfolders that `quorumble check` searches for submissions. */
 const MAX_FOLDER_DEPTH = 12
 /** Hidden files, and what archivers, operating systems and package managers add to a folder. */
-const CLUTTER = /^(?:\..*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$/i
+const CLUTTER = /^(?:\..*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$/is
 /** Binary data, RTF, PDF or HTML, which a word processor or a browser saves under any name. */
 const OTHER_FORMAT = /\0|^\s*(?:\{\\rtf|%PDF|<!doctype|<html)/i
+/** Notepad appends `.txt`, and Windows hides it. */
+export const CODE = /\.(?:[cm]?js|[cm]?ts)(?:\.txt)?$/i
+const HELPER = /(?:^|\/)(?:tests?|specs?|__tests__|coverage)\/|(?:^|[/._-])(?:test|spec|config|d)\.\w+$/i
+/** The subfolders of one project, as opposed to those of a class. */
+export const PROJECT_FOLDER = /^(?:src|lib|dist|build|docs?|scripts|examples?|specs?|tests?|__tests__)$/i
 
 export interface SubmittedFile {
   /** Folders and archives are separated by `/`. A folder is listed too, with a `/` at its end. */
   path: string
   /** Whether the command line names this very file. */
   isNamed?: boolean
+  /** Whether a name in the path is not Unicode, so that its characters are a guess. */
+  hasLegacyName?: boolean
+  /** Says why this folder or archive was not opened. */
+  problem?: string
   /** @returns the contents, or a sentence that says why they cannot be read */
   read: (maxBytes: number) => Promise<Buffer | string>
 }
 
 export const isZip = (path: string): boolean => /\.zip$/i.test(path)
+export const isCodeOrZip = (path: string): boolean => CODE.test(path) || isZip(path)
+export const isHelper = (path: string): boolean => HELPER.test(path)
+export const isTypeScript = (path: string): boolean => /\.[cm]?ts(?:\.txt)?$/i.test(path)
 export const isFolder = async (path: string): Promise<boolean> =>
   (await stat(path).catch(() => null))?.isDirectory() ?? false
 
@@ -38,23 +51,48 @@ const problemOf = (error: unknown): string =>
     ? error.message
     : `The file cannot be read (${(error as NodeJS.ErrnoException).code}). Check the path and its permissions.`
 
-export function onDisk(path: string): SubmittedFile {
+export const unreadable = (path: string, problem: string): SubmittedFile => ({
+  path,
+  problem,
+  read: () => Promise.resolve(problem)
+})
+
+/** @param location the path's bytes, which differ from its text if a name is not UTF-8 */
+export function onDisk(path: string, location: Buffer = Buffer.from(path)): SubmittedFile {
   const read = async (maxBytes: number): Promise<Buffer | string> => {
-    const stats = await stat(path)
+    const stats = await stat(location)
     // Reading a pipe or a device might never end.
     if (!stats.isFile()) return 'This is not a regular file. Save the protocol as a .js file.'
-    return stats.size > maxBytes ? tooLarge(maxBytes) : readFile(path)
+    return stats.size > maxBytes ? tooLarge(maxBytes) : readFile(location)
   }
-  return { path: join(path).replaceAll(sep, '/'), read: maxBytes => read(maxBytes).catch(problemOf) }
+  // Node replaces the bytes of an argument that are not UTF-8.
+  const explain = (error: unknown): string =>
+    path.includes('\ufffd')
+      ? 'The name is in an old encoding. Rename the file, or name a folder around it.'
+      : problemOf(error)
+  return {
+    path: join(path).replaceAll(sep, '/'),
+    hasLegacyName: !isUtf8(location),
+    read: maxBytes => read(maxBytes).catch(explain)
+  }
 }
 
-export async function filesInFolder(folder: string, depth = MAX_FOLDER_DEPTH): Promise<SubmittedFile[]> {
-  const entries = depth === 0 ? [] : await readdir(folder, { withFileTypes: true }).catch(problemOf)
-  if (typeof entries === 'string') return [{ ...onDisk(folder), read: () => Promise.resolve(entries) }]
+export async function filesInFolder(
+  folder: string,
+  location: Buffer = Buffer.from(folder),
+  depth = MAX_FOLDER_DEPTH
+): Promise<SubmittedFile[]> {
+  const entries =
+    depth === 0
+      ? `The folder is deeper than the limit of ${MAX_FOLDER_DEPTH} levels. Move the protocol up.`
+      : await readdir(location, { withFileTypes: true, encoding: 'buffer' }).catch(problemOf)
+  if (typeof entries === 'string') return [unreadable(onDisk(folder).path, entries)]
   const found = [[onDisk(`${folder}/`)]]
-  for (const entry of entries.filter(({ name }) => !CLUTTER.test(name))) {
-    const path = join(folder, entry.name)
-    found.push(entry.isDirectory() ? await filesInFolder(path, depth - 1) : [onDisk(path)])
+  for (const entry of entries) {
+    const name = entry.name.toString(isUtf8(entry.name) ? 'utf8' : 'latin1')
+    if (CLUTTER.test(name)) continue
+    const [path, bytes] = [join(folder, name), Buffer.concat([location, Buffer.from(sep), entry.name])]
+    found.push(entry.isDirectory() ? await filesInFolder(path, bytes, depth - 1) : [onDisk(path, bytes)])
   }
   return found.flat()
 }
@@ -64,13 +102,13 @@ export async function filesInZip(archive: SubmittedFile, maxBytes: number): Prom
   const zip = await archive.read(maxBytes)
   if (typeof zip === 'string') return zip
   try {
-    return listZip(zip).map(({ name, size, unpack }) => {
+    return listZip(zip).map(({ name, hasLegacyName, size, unpack }) => {
       const parts = name.split(/[\\/]+/).filter((part, i) => !/^\.\.?$/.test(part) && (part !== '' || i > 0))
       const clutter = parts.findIndex(part => CLUTTER.test(part))
       // Clutter stands for its folder, which may be all that shows that a student exists.
       const path = [archive.path, ...(clutter < 0 ? parts : [...parts.slice(0, clutter), ''])].join('/')
       const read = async (max: number) => (size > max ? tooLarge(max) : Promise.resolve().then(unpack).catch(problemOf))
-      return { path, read }
+      return { path, hasLegacyName, read }
     })
   } catch (error) {
     return problemOf(error)

@@ -8,8 +8,6 @@ import { StartError } from './startError'
 
 /** The entries in a zip archive, enough for a class that hands in its `node_modules`. */
 const MAX_ENTRIES = 500_000
-/** The unpacked size of a zip archive, in GiB. A larger one is taken for a decompression bomb. */
-const MAX_UNPACKED_GIB = 4
 /** The compression methods that every archiver supports. */
 const METHOD = { stored: 0, deflated: 8 }
 /** A size or an offset with this value is in the entry's zip64 field instead. */
@@ -22,6 +20,7 @@ const DAMAGED = 'The archive is damaged or cut short. Download or create it agai
 
 interface ZipEntry {
   name: string
+  hasLegacyName: boolean
   size: number
   /** @throws StartError with a sentence that says why the file cannot be unpacked */
   unpack: () => Buffer
@@ -32,22 +31,23 @@ export function listZip(zip: Buffer): ZipEntry[] {
   return orDamaged(() => {
     const end = zip.lastIndexOf('PK\x05\x06')
     if (end < 0) throw new StartError(DAMAGED)
-    const zip64 = startsWith(zip, end - 20, 'PK\x06\x07') ? readLong(zip, end - 12) : null
+    // Without zip64 the directory reaches the end record, and the name of its last file may resemble a locator.
+    const hasGap = zip.readUInt32LE(end + 16) + zip.readUInt32LE(end + 12) !== end
+    const zip64 = hasGap && startsWith(zip, end - 20, 'PK\x06\x07') ? readLong(zip, end - 12) : null
     const entries: ZipEntry[] = []
     let at = zip64 === null ? zip.readUInt32LE(end + 16) : readLong(zip, zip64 + 48)
     while (startsWith(zip, at, 'PK\x01\x02')) {
       const [entry, length] = readEntry(zip, zip.subarray(at))
       at += length
       if (entries.push(entry) > MAX_ENTRIES)
-        throw new StartError(`The archive has more than the limit of ${MAX_ENTRIES} entries. Leave out node_modules.`)
+        throw new StartError(
+          `The archive has more than the limit of ${MAX_ENTRIES} entries. Unpack it, or leave out node_modules.`
+        )
     }
     // Some archivers let the count overflow instead of using zip64.
     const count = zip64 === null ? zip.readUInt16LE(end + 10) : readLong(zip, zip64 + 32)
     if ((entries.length - count) % 2 ** 16 !== 0) throw new StartError(DAMAGED)
-    if (entries.reduce((sum, { size }) => sum + size, 0) <= MAX_UNPACKED_GIB * 2 ** 30) return entries
-    throw new StartError(
-      `The archive unpacks to more than the limit of ${MAX_UNPACKED_GIB} GiB. Leave out large files.`
-    )
+    return entries
   })
 }
 
@@ -64,9 +64,8 @@ function readEntry(zip: Buffer, header: Buffer): [entry: ZipEntry, headerLength:
   )
   // Some archivers add the name in UTF-8 as a field, and many use UTF-8 without setting its flag.
   const bytes = fields.get(0x7075)?.subarray(5) ?? header.subarray(46, nameEnd)
-  const name = isUtf8(bytes)
-    ? bytes.toString()
-    : Array.from(bytes, byte => CP437[byte - 128] ?? String.fromCharCode(byte)).join('')
+  const hasLegacyName = !isUtf8(bytes)
+  const name = hasLegacyName ? legacyName(bytes) : bytes.toString()
   const unpack = (): Buffer => {
     const method = header.readUInt16LE(10)
     if (header[8]! & 1) throw new StartError('The archive is encrypted. Create it again without a password.')
@@ -78,7 +77,13 @@ function readEntry(zip: Buffer, header: Buffer): [entry: ZipEntry, headerLength:
     if (file.length !== size || crc32(file) !== header.readUInt32LE(16)) throw new StartError(DAMAGED)
     return file
   }
-  return [{ name, size, unpack: () => orDamaged(unpack) }, fieldsEnd + header.readUInt16LE(32)]
+  return [{ name, hasLegacyName, size, unpack: () => orDamaged(unpack) }, fieldsEnd + header.readUInt16LE(32)]
+}
+
+/** In Shift JIS, GBK and Big5, a backslash can be the second half of a character, and must not start a folder. */
+function legacyName(bytes: Buffer): string {
+  const name = Array.from(bytes, byte => CP437[byte - 128] ?? String.fromCharCode(byte)).join('')
+  return name.replaceAll(name.includes('/') ? /\\/g : /(?<=[^ -~])\\(?=[^ -~]|\.\w+$)/g, '＼')
 }
 
 const readLong = (bytes: Buffer, at: number): number => Number(bytes.readBigUInt64LE(at))
