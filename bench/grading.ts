@@ -41,7 +41,11 @@ export function grading({ submissions = '100' }: { submissions?: string }): Repo
       const args = [...process.execArgv, command, 'check', zip, '--exercise', 'majority']
       const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
       if (stdout === '') throw new Error(stderr)
-      return { what, stdout, absolute: `${stderr.trim()} ${formatDuration(performance.now() - startedAt)}` }
+      return {
+        what,
+        stdout,
+        absolute: `${stderr.trim().split('\n').at(-1)} ${formatDuration(performance.now() - startedAt)}`
+      }
     })
     const rows = passes.map(pass => ({ ...pass, ratio: pass.stdout === passes[0]!.stdout ? 'identical' : 'DIFFERENT' }))
     return { title: `Grading ${files.length} submissions`, ratioOf: 'CSV', rows }

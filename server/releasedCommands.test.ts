@@ -21,6 +21,9 @@ async function capture(run) {
   return { result, out }
 }
 
+/** The table of `check` has gained four columns at its end since 0.5.0. */
+const withoutLaterColumns = table => table.replaceAll(/(?:,(?:"(?:[^"\r]|"")*"|[\d.]*)){4}\r\n/g, '\r\n')
+
 describe('quorumble check', () => {
   const check = (name, ...flags) => capture(() => runCheckCommand([samples.path(`workbench/${name}`), ...flags]))
 
@@ -51,7 +54,9 @@ describe('quorumble check', () => {
     const file = join(scratchFolder(), 'grades.csv')
     expect((await check('submissions', '--exercise', 'leader', '--runs', '100', '--out', file)).result).toBe(2)
     const withoutPaths = table => table.replaceAll(/"[^"]*leader\.js"/g, '')
-    expect(withoutPaths(readFileSync(file, 'utf8'))).toBe(withoutPaths(samples.text('workbench/grades.csv')))
+    expect(withoutPaths(withoutLaterColumns(readFileSync(file, 'utf8')))).toBe(
+      withoutPaths(samples.text('workbench/grades.csv'))
+    )
   })
 
   it('gives a protocol every member of `node` that the release had', async () => {
@@ -103,7 +108,7 @@ describe('quorumble check, given the files of a177de3b,', () => {
     const flags = ['--assignment', path('assignment.toml'), '--file', 'protocol.js', '--runs', '100', '--out', file]
     expect((await check('submissions.zip', ...flags)).result).toBe(2)
     const withoutFolders = table => table.replaceAll(/"[^"]*submissions\.zip/g, '"')
-    expect(withoutFolders(readFileSync(file, 'utf8'))).toBe(withoutFolders(text('grades.csv')))
+    expect(withoutFolders(withoutLaterColumns(readFileSync(file, 'utf8')))).toBe(withoutFolders(text('grades.csv')))
   })
 })
 

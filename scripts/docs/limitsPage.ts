@@ -156,6 +156,7 @@ const SECTIONS: readonly Section[] = [
     limits: [
       'src/bridge/workbench.ts WORKBENCH_LIMITS.sourceLength WORKBENCH_LIMITS.nodes WORKBENCH_LIMITS.runs WORKBENCH_LIMITS.terminationMs',
       'src/bridge/workbench.ts WORKBENCH_LIMITS.steps WORKBENCH_LIMITS.actionsPerStep WORKBENCH_LIMITS.messageLength',
+      'src/bridge/assignment.ts MAX_STAGES MAX_POINTS',
       'server/library/protocolOptions.ts STEPS_PER_RUN MIN_STEP_LIMIT',
       'server/library/protocolSearch.ts RUN_CPU_SECONDS',
       'server/cli/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',

@@ -93,7 +93,7 @@ describe('the options of quorumble check', () => {
   it('are all in the manual', async () => {
     const { code, out } = await check('--help')
     const flags = out.match(/(?<=^ {2})--(?!help)[\w-]+/gm)!
-    expect([code, flags.length]).toEqual([0, 15])
+    expect([code, flags.length]).toEqual([0, 17])
     expect(flags.filter(flag => !manual.includes(flag))).toEqual([])
   })
 })
@@ -259,10 +259,10 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
       expect.stringContaining('1 without a violation, 1 with a violation, 5 that could not run')
     ])
     expect((await readFile(table, 'utf8')).split('\r\n')).toEqual([
-      '\ufeff"student","file","result","model","nodes","goal","attacks","runs","seed","line","summary"',
+      '\ufeff"student","file","result","model","nodes","goal","attacks","runs","seed","line","summary","score","id","passed_over","review"',
       expect.stringMatching(/^"'=SUM\(1\)",.*,"error",/),
       expect.stringMatching(
-        /^"Zoë, ""Z""",.*,"no violation","crash",3,"value","restart",200,1,,"No violation in 200 runs."$/
+        /^"Zoë, ""Z""",.*,"no violation","crash",3,"value","restart",200,1,,"No violation in 200 runs.",100,"","",""$/
       ),
       expect.stringMatching(/^"binary",.*,"error",.*an archive/),
       expect.stringMatching(/^"endless",.*,"error",.*,6,.*never ends/),

@@ -10,20 +10,30 @@ import { formatProtocolFile, parseProtocolFile } from '../../src/bridge/protocol
 import { ATTACKS, DEFAULT_RUNS } from '../../src/bridge/workbench'
 import type { CheckResult, Scenario } from '../../src/bridge/workbench'
 import type { WorkbenchClient } from '../../src/bridge/workbenchClient'
-import { failedCheck } from '../../src/bridge/workbenchScenario'
 import { expandHome } from '../../src/platform/server/homePath'
 import { printError, printLine } from '../../src/platform/server/output'
 import { isLink, MIN_STEP_LIMIT, planSearch, STEPS_PER_RUN } from '../library/protocolOptions'
 import type { Search } from '../library/protocolOptions'
-import { gradeProtocol, searchProtocol, verifyChecks } from '../library/protocolSearch'
+import { searchProtocol, verifyChecks } from '../library/protocolSearch'
 import { withWorkbench } from '../threads/workbenchThread'
-import { describeProgress, describeTotals, gradeRecord, replayCommand, reportLines, showStatus } from './checkOutput'
+import {
+  cannotWrite,
+  describeTotals,
+  gradeLines,
+  gradeRecord,
+  replayCommand,
+  reportLines,
+  showStatus
+} from './checkOutput'
+import { createFeedbackFolder, feedbackOn, gradescopeResults, writeFeedback } from './feedback'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
 import type { FlagTable, FlagValues } from './flags'
+import { byStudent, checkFile, gradeStudent } from './grading'
+import type { Row } from './grading'
 import { LAYOUT_NAMES } from './layouts'
 import { splitList } from './optionValues'
 import { StartError } from './startError'
-import { findSubmissions, isTypeScript } from './submissions'
+import { findSubmissions } from './submissions'
 import type { Submission } from './submissions'
 import { isFolder, isZip, onDisk, readProtocol } from './submittedFiles'
 import { readTextFile } from './textFile'
@@ -74,6 +84,8 @@ const CHECK_FLAGS = {
   json: { help: 'print one line of JSON for each protocol' },
   csv: { help: 'print a CSV table, even for one file' },
   out: { value: '<file>', help: 'write the CSV table to this file' },
+  feedback: { value: '<folder>', help: "write each student's score, report and counterexample into this new folder" },
+  gradescope: { value: '<file>', help: "grade the files as one student's, and write Gradescope's results.json" },
   help: HELP_FLAG
 } as const satisfies FlagTable
 type Flags = FlagValues<typeof CHECK_FLAGS>
@@ -112,7 +124,15 @@ export async function runCheckCommand(args: readonly string[]): Promise<number> 
     if (flags.file?.trim() === '') throw new StartError('--file is empty. Give a name such as protocol.js.')
     await withWorkbench(client => verifyChecks(client, search))
     const isClass = paths.length > 1 || isZip(paths[0]) || (await isFolder(paths[0]))
-    const isTable = isClass || flags.csv || (flags.out ?? flags.file ?? flags.layout) !== undefined
+    const isTable =
+      isClass ||
+      flags.csv ||
+      (flags.out ?? flags.file ?? flags.layout ?? flags.feedback ?? flags.gradescope) !== undefined
+    if (isTable && (flags.save !== undefined || flags.trace))
+      throw new StartError(
+        `--${flags.trace ? 'trace' : 'save'} applies to one protocol. Name a single file, without --csv or --out. For a class, use --feedback.`
+      )
+    if (flags.gradescope !== undefined) return await checkForGradescope(paths, search, flags, flags.gradescope)
     return await (isTable ? checkMany(paths, search, flags) : checkOne(paths[0], search, flags))
   } catch (error) {
     // An uncaught exception would exit with the code of a violation.
@@ -139,22 +159,6 @@ async function readSearch(flags: Flags): Promise<Search> {
   return planSearch(given, name => `--${name.replace('Limit', '-limit')}`)
 }
 
-async function checkFile(
-  client: WorkbenchClient,
-  { path, file }: Pick<Submission, 'path' | 'file'>,
-  search: Search,
-  run: typeof searchProtocol,
-  onStatus: (text: string) => void
-): Promise<CheckResult> {
-  if (typeof file === 'string')
-    return failedCheck({ code: 'invalid', message: file, line: null, step: null }, search.options)
-  const result = await run(client, file, search, progress => onStatus(describeProgress(progress)))
-  if (result.error?.code !== 'syntax' || !isTypeScript(path)) return result
-  const message =
-    'The file is TypeScript, and a protocol must be JavaScript. Remove the types, or compile it to a .js file.'
-  return failedCheck({ ...result.error, message }, search.options)
-}
-
 async function checkOne(path: string, search: Search, flags: Flags): Promise<number> {
   const read = await readProtocol(onDisk(path))
   const file = typeof read === 'string' ? null : read
@@ -168,6 +172,7 @@ async function checkOne(path: string, search: Search, flags: Flags): Promise<num
     printError('The counterexample in the file is damaged or comes from a newer release, so it was not replayed.')
   if (flags.json) console.log(printableJson(result))
   else for (const line of reportLines(path, file?.source ?? '', result, trace, flags.trace === true)) printLine(line)
+  if (!flags.json) for (const line of gradeLines(result)) printLine(line)
   if (file === null || result.scenario === null) return exitCodeOf(result)
 
   if (flags.save !== undefined) await saveCounterexample(flags.save, file.source, result.scenario)
@@ -201,46 +206,47 @@ async function saveCounterexample(path: string, source: string, scenario: Scenar
   await writeFile(path, formatProtocolFile(source, scenario)).catch(cannotWrite(path))
 }
 
-const cannotWrite =
-  (path: string) =>
-  (error: unknown): never => {
-    const { code } = error as NodeJS.ErrnoException
-    throw new StartError(`${path} cannot be written (${code}). Check its folder, and close it in other programs.`)
-  }
-
-/** Writes each row as soon as those above it are known, so an interrupted command keeps its results. */
+/** Writes each student's rows as soon as those above are known, so an interrupted command keeps its results. */
 async function checkMany(paths: readonly string[], search: Search, flags: Flags): Promise<number> {
-  const { json, out, save, trace } = flags
-  if (save !== undefined || trace)
-    throw new StartError(
-      `--${trace ? 'trace' : 'save'} applies to one protocol. Name a single file, without --csv or --out.`
-    )
+  const { json, out, feedback } = flags
   if (out !== undefined && !/\.csv$/i.test(out))
     throw new StartError(`--out is '${out}'. Give a name that ends in .csv.`)
-  const submissions = await findSubmissions(paths, flags.file, flags.layout)
+  const students = byStudent(await findSubmissions(paths, flags.file, flags.layout))
+  if (feedback !== undefined) await createFeedbackFolder(feedback)
   const table = out === undefined ? null : await open(out, 'w').catch(cannotWrite(out))
-  const results: CheckResult[] = []
+  const results: Row[][] = []
   let written = 0
   const writeRows = (): void => {
-    for (; written in results; written++) {
-      const [submission, result] = [submissions[written]!, results[written]!]
-      showStatus('')
-      const record = gradeRecord(submission, result)
-      const text = (written === 0 ? toCsv([Object.keys(record)]) : '') + toCsvLine(Object.values(record))
-      if (table !== null) writeSync(table.fd, text)
-      if (json) console.log(printableJson({ student: submission.student, file: submission.path, ...result }))
-      else if (table === null) process.stdout.write(text)
-      else printLine(`${submission.path}: ${record.result}`)
-    }
+    for (; written in results; written++)
+      for (const [i, { submission, grade, counts }] of results[written]!.entries()) {
+        showStatus('')
+        const { student, path, platformId: id, passedOver } = submission
+        const record = gradeRecord(submission, grade, counts)
+        const text = (written + i === 0 ? toCsv([Object.keys(record)]) : '') + toCsvLine(Object.values(record))
+        if (table !== null) writeSync(table.fd, text)
+        if (json) console.log(printableJson({ student, file: path, ...grade, score: record.score, id, passedOver }))
+        else if (table === null) process.stdout.write(text)
+        else printLine(`${path}: ${record.result}`)
+      }
   }
-  // The threads share one iterator, so each takes the next submission as soon as it is free.
-  const queue = submissions.entries()
+  // The threads share one iterator, so each takes the next student as soon as it is free.
+  const queue = students.entries()
   const work = async (client: WorkbenchClient): Promise<void> => {
-    for (const [i, submission] of queue) {
-      results[i] = await checkFile(client, submission, search, gradeProtocol, text => {
+    for (const [i, submissions] of queue) {
+      const rows = await gradeStudent(client, submissions, search, text => {
         if (i === written)
-          showStatus(`[${Object.keys(results).length}/${submissions.length} done] ${text} (${submission.student})`)
+          showStatus(`[${Object.keys(results).length}/${students.length} done] ${text} (${submissions[0]!.student})`)
       })
+      const { submission, grade } = rows.find(({ counts }) => counts)!
+      if (feedback !== undefined)
+        await writeFeedback(
+          feedback,
+          i + 1,
+          submission,
+          grade,
+          await feedbackOn(client, submission, grade, search.options.checks)
+        )
+      results[i] = rows
       writeRows()
     }
   }
@@ -254,6 +260,34 @@ async function checkMany(paths: readonly string[], search: Search, flags: Flags)
   await Promise.all(Array.from({ length: Math.min(MAX_THREADS, availableParallelism()) }, () => withWorkbench(work)))
   process.stdout.off('error', stop)
   await table?.close()
-  printError(describeTotals(results) + (out === undefined ? '' : ` The table is in ${out}.`))
-  return Math.max(...results.map(exitCodeOf))
+  const grades = results.flat().map(({ grade }) => grade)
+  const places = Object.entries({ table: out, feedback }).map(([what, path]) =>
+    path ? ` The ${what} is in ${path}.` : ''
+  )
+  printError(describeTotals(grades) + places.join(''))
+  return Math.max(...grades.map(exitCodeOf))
+}
+
+/** Grades one student's upload. Gradescope needs results even for an upload without a protocol. */
+async function checkForGradescope(
+  paths: readonly string[],
+  search: Search,
+  flags: Flags,
+  out: string
+): Promise<number> {
+  const other = (['json', 'csv', 'out', 'feedback', 'layout'] as const).find(name => flags[name])
+  if (other !== undefined) throw new StartError(`Give either --gradescope or --${other}, not both.`)
+  if (!/\.json$/i.test(out)) throw new StartError(`--gradescope is '${out}'. Give a name that ends in .json.`)
+  const submissions = await findSubmissions(paths, flags.file, 'single').catch((error: unknown): Submission[] => {
+    if (!(error instanceof StartError)) throw error
+    return [{ student: '', platformId: '', passedOver: [], path: paths[0]!, file: error.message }]
+  })
+  return withWorkbench(async client => {
+    const { submission, grade } = (await gradeStudent(client, submissions, search, showStatus)).find(row => row.counts)!
+    const results = gradescopeResults(grade, await feedbackOn(client, submission, grade, search.options.checks))
+    await writeFile(out, `${JSON.stringify(results, null, 2)}\n`).catch(cannotWrite(out))
+    showStatus('')
+    printLine(`Score: ${grade.score} of ${grade.maxScore}. The results are in ${out}.`)
+    return exitCodeOf(grade)
+  })
 }

@@ -2,8 +2,20 @@
 import { shellArgument } from '../../src/bridge/contest'
 import type { CheckProgress, CheckResult, RunTrace } from '../../src/bridge/workbench'
 import { asOneLine } from '../../src/platform/server/output'
+import type { Grade } from '../library/protocolGrade'
 import { allSteps, lastSteps, shorten } from './runLines'
+import { StartError } from './startError'
 import type { Submission } from './submissions'
+
+/** The files passed over that a cell names. A spreadsheet's cell holds only 32,767 characters. */
+const MAX_LISTED_FILES = 20
+
+export const cannotWrite =
+  (path: string) =>
+  (error: unknown): never => {
+    const { code } = error as NodeJS.ErrnoException
+    throw new StartError(`${path} cannot be written (${code}). Check its folder, and close it in other programs.`)
+  }
 
 /** Replaces the last line on a terminal. An empty text clears it. */
 export function showStatus(text: string): void {
@@ -28,8 +40,16 @@ export function replayCommand(path: string, { seed, runs }: CheckResult, options
   return ['npm start -- check', shellArgument(path), `--seed ${seed} --runs ${Math.max(runs, 1)}`, ...options].join(' ')
 }
 
-/** One row of the teacher's table. The keys are the names of its columns. */
-export function gradeRecord({ student, path }: Submission, result: CheckResult) {
+/**
+ * One row of the teacher's table. The keys are the names of its columns.
+ * @param counts false for a student's further rows, which get no score and no id, so that an import ignores them
+ */
+export function gradeRecord({ student, path, platformId, passedOver }: Submission, result: Grade, counts: boolean) {
+  const unlisted = passedOver.length - MAX_LISTED_FILES
+  const files = [
+    ...passedOver.slice(0, MAX_LISTED_FILES),
+    ...(unlisted > 0 ? [`and ${unlisted} more, which --json lists`] : [])
+  ]
   return {
     student: asOneLine(student),
     file: asOneLine(path),
@@ -41,14 +61,26 @@ export function gradeRecord({ student, path }: Submission, result: CheckResult) 
     runs: result.runs,
     seed: result.seed,
     line: result.error?.line ?? null,
-    summary: asOneLine(result.summary)
+    summary: asOneLine(result.summary),
+    score: counts ? result.score : null,
+    id: counts ? asOneLine(platformId) : '',
+    passed_over: asOneLine(files.join(' | ')),
+    review: asOneLine(result.review.join(' '))
   }
 }
 
-export function describeTotals(results: readonly CheckResult[]): string {
+export function describeTotals(results: readonly Grade[]): string {
+  const marked = results.filter(({ review }) => review.length > 0).length
   const violations = results.filter(({ violation }) => violation !== null).length
   const errors = results.filter(result => outcomeOf(result) === 'error').length
-  return `Checked ${results.length}: ${results.length - violations - errors} without a violation, ${violations} with a violation, ${errors} that could not run.`
+  return `Checked ${results.length}: ${results.length - violations - errors} without a violation, ${violations} with a violation, ${errors} that could not run. Scores are out of ${results[0]?.maxScore}.${marked === 0 ? '' : ` ${marked} marked for review.`}`
+}
+
+/** The score if there are stages, and the reasons for review. */
+export function gradeLines({ score, maxScore, stages, review }: Grade): string[] {
+  const each = stages.map(({ name, points, failure }) => `${name} ${failure === null ? points : 0} of ${points}`)
+  const lines = review.map(reason => `Review: ${reason}`)
+  return stages.length > 1 ? [`Score: ${score} of ${maxScore} (${each.join(', ')}).`, ...lines] : lines
 }
 
 /**

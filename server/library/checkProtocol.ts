@@ -1,13 +1,15 @@
 /** Implements the library's `checkProtocol`. */
 import { parseProtocolFile } from '../../src/bridge/protocolFile'
-import type { CheckResult } from '../../src/bridge/workbench'
+import type { CheckProgress } from '../../src/bridge/workbench'
 import { StartError } from '../cli/startError'
 import { withWorkbench } from '../threads/workbenchThread'
+import { gradeOf } from './protocolGrade'
+import type { Grade } from './protocolGrade'
 import { planSearch } from './protocolOptions'
 import type { ProtocolOptions } from './protocolOptions'
 import { searchProtocol, verifyChecks } from './protocolSearch'
 
-export async function checkProtocol(text: unknown, options: unknown): Promise<CheckResult> {
+export async function checkProtocol(text: unknown, options: unknown): Promise<Grade> {
   if (typeof text !== 'string')
     throw new StartError("The protocol must be a string of JavaScript. Read its file with readFile(path, 'utf8').")
   if (typeof options !== 'object' || options === null)
@@ -16,15 +18,19 @@ export async function checkProtocol(text: unknown, options: unknown): Promise<Ch
   const { onProgress } = options as ProtocolOptions
   return withWorkbench(async client => {
     await verifyChecks(client, search)
-    return new Promise<CheckResult>((resolve, reject) => {
+    return new Promise<Grade>((resolve, reject) => {
       // An exception in the caller's function rejects the call instead of ending the process.
-      searchProtocol(client, parseProtocolFile(text), search, progress => {
+      const report = (progress: CheckProgress): void => {
         try {
           onProgress?.(progress)
         } catch (error) {
           reject(error instanceof Error ? error : new Error(String(error)))
         }
-      }).then(resolve, reject)
+      }
+      const file = parseProtocolFile(text)
+      searchProtocol(client, file, search, report)
+        .then(whole => gradeOf(client, file.source, search, whole, report))
+        .then(resolve, reject)
     })
   })
 }

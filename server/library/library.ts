@@ -28,6 +28,7 @@ import type { Testnet, TestnetOptions } from '../testnet/types'
 import { checkNodeOptions } from '../../src/library/nodeOptions'
 import { expandHome } from '../../src/platform/server/homePath'
 import { StartError } from '../cli/startError'
+import type { Grade } from './protocolGrade'
 import type { ProtocolOptions } from './protocolOptions'
 import type { JoinOptions } from '../../src/library/joinOptions'
 import type { RunningLightNode } from '../../src/library/runningLightNode'
@@ -50,6 +51,7 @@ export type {
   Fault,
   FinalHead,
   FinalTransaction,
+  Grade,
   Newcomer,
   NodeWaitOptions,
   Payment,
@@ -222,6 +224,6 @@ export async function newKey(newcomer: Newcomer): Promise<Result<string>> {
  * or the assignment is broken.
  * @param source the text of a protocol file, which runs in a sandbox
  */
-export async function checkProtocol(source: string, options: ProtocolOptions = {}): Promise<CheckResult> {
+export async function checkProtocol(source: string, options: ProtocolOptions = {}): Promise<Grade> {
   return (await import('./checkProtocol')).checkProtocol(source, options)
 }

@@ -3,11 +3,15 @@ import { inspect } from 'node:util'
 import * as v from 'valibot'
 import { assignmentOptions, parseAssignment, readAssignmentLink } from '../../src/bridge/assignment'
 import { exerciseOptions, EXERCISES, findExercise } from '../../src/bridge/exercises'
+import type { Exercise } from '../../src/bridge/exercises'
+import { SINGLE_STAGE } from '../../src/bridge/stages'
+import type { Stage } from '../../src/bridge/stages'
 import { ATTACKS, DEFAULT_RUNS, GOALS, WORKBENCH_LIMITS } from '../../src/bridge/workbench'
 import type { CheckOptions, CheckProgress } from '../../src/bridge/workbench'
 import { parseScenario } from '../../src/bridge/workbenchScenario'
 import { suggestion } from '../../src/sim/cli/argumentErrors'
 import { StartError } from '../cli/startError'
+import { copyFinder } from './copies'
 import { unknownOptions } from './unknownOptions'
 
 /** The steps that a protocol may take outside the browser, on average in each run. */
@@ -46,6 +50,9 @@ export interface ProtocolOptions extends Pick<CheckOptions, 'runs' | 'seed' | 'a
 export interface Search {
   options: CheckOptions & { runs: number; seed: number }
   timeLimit?: number
+  stages: readonly Stage[]
+  /** @returns a sentence if the source is a copy of a bundled protocol */
+  findCopy: (source: string) => string | null
 }
 
 /** An assignment's file has several lines, and a link has one. */
@@ -77,11 +84,14 @@ export async function planSearch(
   }
 
   const options: CheckOptions = {}
+  let stages = SINGLE_STAGE
+  let starter: Exercise | string | undefined
   if (given.exercise !== undefined) {
     const ids = EXERCISES.map(({ id }) => id)
     const id = typeof given.exercise === 'string' ? given.exercise : ''
     const exercise = findExercise(id) ?? refuse('exercise', `Choose one of ${ids.join(', ')}.${suggestion(id, ids)}`)
     Object.assign(options, exerciseOptions(exercise))
+    starter = exercise
   }
   if (given.assignment !== undefined) {
     if (given.exercise !== undefined) throw new StartError('Give either an exercise or an assignment, not both.')
@@ -91,6 +101,8 @@ export async function planSearch(
     const assignment = isLink(text) ? await readAssignmentLink(text) : parseAssignment(text)
     if (!assignment.ok) throw new StartError(`The assignment cannot be used. ${assignment.problem}`)
     Object.assign(options, assignmentOptions(assignment.value))
+    stages = assignment.value.stages ?? stages
+    starter = assignment.value.starter
   }
   if (given.attacks !== undefined) {
     const list: unknown[] = Array.isArray(given.attacks) ? given.attacks : []
@@ -119,5 +131,6 @@ export async function planSearch(
   const stepLimit =
     wholeNumber('stepLimit', 1, Number.MAX_SAFE_INTEGER) ??
     (timeLimit === undefined ? Math.max(MIN_STEP_LIMIT, STEPS_PER_RUN * runs) : undefined)
-  return { options: { ...options, runs, seed: wholeNumber('seed', 0, MAX_SEED) ?? 1, stepLimit }, timeLimit }
+  const seed = wholeNumber('seed', 0, MAX_SEED) ?? 1
+  return { options: { ...options, runs, seed, stepLimit }, timeLimit, stages, findCopy: copyFinder(starter) }
 }

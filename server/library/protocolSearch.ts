@@ -24,7 +24,7 @@ function cpuSeconds(): number {
 export async function searchProtocol(
   client: WorkbenchClient,
   { source, scenario }: Pick<ProtocolFile, 'source' | 'scenario'>,
-  { options: given, timeLimit }: Search,
+  { options: given, timeLimit }: Pick<Search, 'options' | 'timeLimit'>,
   onProgress?: (progress: CheckProgress) => void
 ): Promise<CheckResult> {
   const options = scenario === null ? given : { replay: scenario, ...given }
@@ -61,7 +61,7 @@ export async function searchProtocol(
 }
 
 /** Makes the same search for every submission. A scenario in the file can only turn a pass into a failure. */
-export async function gradeProtocol(...[client, file, search, onProgress]: Parameters<typeof searchProtocol>) {
+export async function searchSubmission(...[client, file, search, onProgress]: Parameters<typeof searchProtocol>) {
   const result = await searchProtocol(client, { ...file, scenario: null }, search, onProgress)
   if (file.scenario === null || result.violation !== null || result.error !== null) return result
   const replay = await searchProtocol(client, file, { ...search, options: { ...search.options, runs: 1 } })

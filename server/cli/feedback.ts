@@ -1,0 +1,92 @@
+/** Writes what a student gets back from `quorumble check`: feedback files, or Gradescope's results.json. */
+import { mkdir, readdir, writeFile } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { formatProtocolFile } from '../../src/bridge/protocolFile'
+import type { WorkbenchClient } from '../../src/bridge/workbenchClient'
+import { asOneLine } from '../../src/platform/server/output'
+import type { Grade } from '../library/protocolGrade'
+import { cannotWrite, reportLines } from './checkOutput'
+import { StartError } from './startError'
+import type { Submission } from './submissions'
+
+/** The characters of a student's name and id in a file name. At four bytes each, they fit the usual 255 bytes. */
+const MAX_NAME_LENGTH = 55
+
+export interface Feedback {
+  /** Explains the first stage that was not reached. It names neither the search's seed nor the reasons for review. */
+  report: string
+  /** The protocol with that stage's counterexample, as a file that the workbench opens. */
+  counterexample: string | null
+}
+
+export async function feedbackOn(
+  client: WorkbenchClient,
+  { path, file }: Submission,
+  grade: Grade,
+  checks: string | undefined
+): Promise<Feedback> {
+  const source = typeof file === 'string' ? '' : file.source
+  const result = grade.stages.find(({ failure }) => failure !== null)?.failure ?? grade
+  const { scenario } = result
+  const trace = scenario && ((await client.trace(source, scenario, checks))?.trace ?? null)
+  // Without settings, the report leaves out the line with the seed.
+  const lines = reportLines(basename(path), source, { ...result, settings: null }, trace, false)
+  return { report: lines.map(asOneLine).join('\n'), counterexample: scenario && formatProtocolFile(source, scenario) }
+}
+
+/** Files from an earlier grading could reach the wrong student, so the folder must be new or empty. */
+export async function createFeedbackFolder(folder: string): Promise<void> {
+  await mkdir(folder, { recursive: true }).catch(cannotWrite(folder))
+  if ((await readdir(folder).catch(cannotWrite(folder))).some(name => !name.startsWith('.')))
+    throw new StartError(`${folder} is not empty. Give --feedback a new folder, or delete this one.`)
+}
+
+/** @param number the student's place in the table, which keeps names apart and avoids those that Windows reserves */
+export async function writeFeedback(
+  folder: string,
+  number: number,
+  { student, platformId }: Submission,
+  { score, maxScore, stages }: Grade,
+  { report, counterexample }: Feedback
+): Promise<void> {
+  const words = `${student} ${student.includes(platformId) ? '' : platformId}`.normalize().match(/[\p{L}\p{M}\p{N}]+/gu)
+  const name = [String(number).padStart(3, '0'), ...(words ?? [])].join('-')
+  const stem = Array.from(name).slice(0, MAX_NAME_LENGTH).join('')
+  const lines = [
+    `${asOneLine(student)}: ${score} of ${maxScore} points`,
+    ...stages.map(({ name, points, failure }) =>
+      asOneLine(`  ${name}: ${failure === null ? `${points} of ${points}` : `0 of ${points}. ${failure.summary}`}`)
+    ),
+    '',
+    report
+  ]
+  const write = (file: string, text: string) =>
+    writeFile(join(folder, file), text).catch(cannotWrite(join(folder, file)))
+  if (counterexample !== null) {
+    await write(`${stem}.js`, counterexample)
+    lines.push('', `To step through the run, open the task in the workbench, choose "Open file" and pick ${stem}.js.`)
+  }
+  await write(`${stem}.txt`, `${lines.join('\n')}\n`)
+}
+
+/** Gradescope cannot attach a file, so the student gets the line that turns their own into the counterexample. */
+export function gradescopeResults({ score, stages, review }: Grade, { report, counterexample }: Feedback): object {
+  const replay = `\n\nTo step through the run, add this line to the end of your file, and choose "Open file" in the workbench:\n${counterexample?.trimEnd().split('\n').at(-1)}`
+  const tests = stages.map(({ name, points, failure }) => ({
+    name,
+    score: failure === null ? points : 0,
+    max_score: points,
+    status: failure === null ? 'passed' : 'failed',
+    output: asOneLine(failure?.summary ?? 'No violation.')
+  }))
+  const forStaff = { name: 'Read this submission', output: review.map(asOneLine).join('\n'), visibility: 'hidden' }
+  return {
+    score,
+    output: report + (counterexample === null ? '' : replay),
+    // Gradescope would otherwise be free to show a student's text as HTML.
+    output_format: 'text',
+    test_output_format: 'text',
+    test_name_format: 'text',
+    tests: review.length === 0 ? tests : [...tests, forStaff]
+  }
+}

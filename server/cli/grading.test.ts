@@ -1,0 +1,138 @@
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { parseAssignment } from '../../src/bridge/assignment'
+import { readBundledProtocols } from '../bundledProtocols'
+import { checkProtocol } from '../library/library'
+import { planSearch } from '../library/protocolOptions'
+import { gradeOf } from '../library/protocolGrade'
+import { runCheckCommand } from './checkCommand'
+import { gradeRecord } from './checkOutput'
+import { writeFeedback } from './feedback'
+
+const example = name => fileURLToPath(new URL(`../../public/assignments/${name}.toml`, import.meta.url))
+const solution = id => readBundledProtocols().get(`exercises/${id}.solution.js`)
+const TASK = `format = 1\ntitle = "T"\nmodel = "crash"\nnodes = 3\ngoal = "value"\nattacks = ["delay", "crash"]\nruns = 30\ntask = "T"\nstarter = "//"\n`
+const STAGED = `${TASK}stages = [{ name = "Calm", points = 2.5, attacks = [] }, { name = "All", points = 5 }]`
+/** It fails only if node 0 crashes. */
+const FRAGILE = `export const model = 'crash', nodes = 3, goal = 'value'
+export const start = node => node.id || node.broadcast({ type: 'v', v: node.nextValue() })
+export const receive = (node, from, { v }) => node.decide(0, v)`
+
+function folderWith(files = {}) {
+  const folder = mkdtempSync(join(tmpdir(), 'quorumble-grading-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  for (const [name, text] of Object.entries<string>(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), text)
+  }
+  return (name = '') => join(folder, name)
+}
+
+async function check(...args: string[]) {
+  const printed = { out: '', err: '' }
+  const spies = [
+    vi.spyOn(console, 'log').mockImplementation(line => (printed.out += `${line}\n`)),
+    vi.spyOn(console, 'error').mockImplementation(line => (printed.err += `${line}\n`))
+  ]
+  const code = await runCheckCommand(args).finally(() => spies.forEach(spy => spy.mockRestore()))
+  return { code, ...printed }
+}
+
+describe('a grade', () => {
+  const PASS = { violation: null, error: null, summary: '', attacks: [], scenario: null, settings: null }
+
+  it('is marked for review with the suspicions of the search, and if the search was not finished', async () => {
+    const whole = { ...PASS, error: { code: 'timeout' }, suspicions: ['It is odd.'] }
+    expect(await gradeOf(null, '', await planSearch({}), whole)).toMatchObject({
+      score: 0,
+      review: ['It is odd.', expect.stringContaining('may be too low')]
+    })
+  })
+
+  it('names only as many files passed over as a cell can hold', () => {
+    const submission = { student: 'A', path: 'a.js', platformId: '7', passedOver: Array(500).fill('b\n.js') }
+    expect(gradeRecord(submission, { ...PASS, review: [] }, true).passed_over).toMatch(/^.{99,300}and 480 more/)
+  })
+
+  it('goes into a file of its own, whatever the student is called', async () => {
+    const at = folderWith()
+    const names = ['../../x', 'CON', 'con', 'a/b', 'a\\b', '', '..', '𠮷'.repeat(300), '𠮷'.repeat(301), '\u202e\0:*']
+    for (const [i, student] of names.entries())
+      await writeFeedback(
+        at(),
+        i + 1,
+        { student, platformId: '' },
+        { stages: [] },
+        { report: '', counterexample: null }
+      )
+    expect(readdirSync(at())).toEqual(names.map(() => expect.stringMatching(/^\d{3}[\p{L}-]*\.txt$/u)))
+  })
+})
+
+describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
+  it('gives all or nothing for an assignment without stages', async () => {
+    expect(await checkProtocol(FRAGILE, { assignment: TASK })).toMatchObject({ score: 0, maxScore: 100 })
+    expect(await checkProtocol(solution('majority'), { assignment: TASK })).toMatchObject({ score: 100 })
+  })
+
+  it.each([
+    ['two-phase-commit', 2],
+    ['reliable-broadcast', 2]
+  ])('gives the starter of %s only its first stage', async (name, score) => {
+    const assignment = readFileSync(example(name), 'utf8')
+    const grade = await checkProtocol(parseAssignment(assignment).value.starter, { assignment, runs: 200 })
+    expect(grade).toMatchObject({ score, maxScore: 10, review: [] })
+  })
+
+  it('gives each student one score, and feedback with a counterexample that replays', async () => {
+    const at = folderWith({
+      't.toml': STAGED,
+      'class/Ada_11_assignsubmission_file/a.js': FRAGILE,
+      'class/Ada_11_assignsubmission_file/b.js': solution('majority'),
+      'class/Bo_12_assignsubmission_file/p.js': FRAGILE,
+      'class/Cy_13_assignsubmission_file/p.pdf': ''
+    })
+    const task = ['--assignment', at('t.toml')]
+    const args = [at('class'), ...task, '--seed', '4711', '--out', at('g.csv'), '--feedback', at('back')]
+    expect((await check(...args)).err).toContain('Scores are out of 7.5. 1 marked for review.')
+    const table = readFileSync(at('g.csv'), 'utf8')
+    expect(table.trim().split('\r\n').slice(1)).toEqual([
+      expect.stringMatching(/^"Ada",.*a\.js.*,,"","",""$/),
+      expect.stringMatching(/^"Ada",.*b\.js.*,7\.5,"\d*","",".*solution of “majority”.*best score counts\."$/),
+      expect.stringMatching(/^"Bo",.*,2\.5,"\d*","",""$/),
+      expect.stringMatching(/^"Cy",.*,0,"\d*","",""$/)
+    ])
+    const files = readdirSync(at('back')).sort()
+    expect(files.join()).toMatch(/^001-Ada.*txt,002-Bo.*js,002-Bo.*txt,003-Cy.*txt$/)
+    const feedback = readFileSync(at(`back/${files[2]}`), 'utf8')
+    expect(feedback).toMatch(/^Bo: 2.5 of 7.5 points\n {2}Calm: 2.5 of 2.5\n {2}All: 0 of 5\. [^]*\np\.js: termination/)
+    expect(feedback).not.toContain('4711')
+    expect((await check(at(`back/${files[1]}`), ...task)).out).toMatch(/still fails[^]*Score: 2.5 of 7.5/)
+
+    expect(await check(...args)).toMatchObject({ code: 2, err: expect.stringContaining('is not empty') })
+    expect(readFileSync(at('g.csv'), 'utf8')).toBe(table)
+  })
+
+  it('writes results for Gradescope, even for an upload without a protocol', async () => {
+    const at = folderWith({ 't.toml': STAGED, 'a/x.js': FRAGILE, 'a/y.js': FRAGILE, 'b/notes.pdf': '' })
+    const results = async name => {
+      await check(at(name), '--assignment', at('t.toml'), '--gradescope', at('results.json'))
+      return JSON.parse(readFileSync(at('results.json'), 'utf8'))
+    }
+    const { output, ...rest } = await results('a')
+    expect(rest).toMatchObject({
+      score: 2.5,
+      output_format: 'text',
+      tests: [{ name: 'Calm', score: 2.5 }, { score: 0, max_score: 5, status: 'failed' }, { visibility: 'hidden' }]
+    })
+    const replayed = await checkProtocol(`${FRAGILE}\n${output.split('\n').at(-1)}`, { assignment: TASK })
+    expect(replayed.replayed).toBe('failed')
+    expect(await results('b')).toMatchObject({ score: 0, output: expect.stringContaining('no .js file') })
+    expect((await check(at('a'), '--gradescope', at('r.js'))).err).toContain('ends in .json')
+    expect(existsSync(at('r.js'))).toBe(false)
+  })
+})

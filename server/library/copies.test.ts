@@ -1,0 +1,52 @@
+import { parse } from 'acorn'
+import { full } from 'acorn-walk'
+import { describe, expect, it } from 'vitest'
+import { solutionCode, starterCode } from '../../src/app/features/lab/workbench/exercises/exerciseCode'
+import { EXERCISES } from '../../src/bridge/exercises'
+import { applyEdits } from '../../src/workbench/module'
+import { readBundledProtocols } from '../bundledProtocols'
+import { copyFinder } from './copies'
+
+const FILES = readBundledProtocols()
+const EXPORTS = /^(?:model|nodes|goal|start|receive|timeout|invariant)$/
+
+/** Renames the variables, replaces the comments, and changes quotes and spacing. */
+function disguised(source: string): string {
+  const comments = []
+  const edits = new Map()
+  const tree = parse(source, { ecmaVersion: 'latest', sourceType: 'module', onComment: comments })
+  const shorthands = new Set()
+  full(tree, node => node.properties?.forEach(({ shorthand, start }) => shorthand && shorthands.add(start)))
+  full(tree, ({ type, name, start, end, value }) => {
+    if (type === 'Identifier' && !EXPORTS.test(name))
+      edits.set(start, [start, end, `${shorthands.has(start) ? `${name}: ` : ''}my_${name}`])
+    if (typeof value === 'string') edits.set(start, [start, end, JSON.stringify(value)])
+  })
+  const all = [...edits.values(), ...comments.map(({ start, end }) => [start, end, '/* Mine. */'])]
+  return applyEdits(source, all).replaceAll('\n', '\n\n\t').replaceAll('const ', 'let ')
+}
+
+describe('a copy', { tags: 'slow' }, () => {
+  it.each(EXERCISES)('of the solution of $id is recognised in disguise, and its starter is not', exercise => {
+    const find = copyFinder(exercise)
+    const name = exercise.id === 'replicate' ? 'reference store.js' : `solution of “${exercise.id}”`
+    expect(find(`${disguised(solutionCode(exercise.id))}\nconst mine = 1`)).toContain(name)
+    const starter = starterCode(exercise)
+    for (const source of [starter, disguised(starter), `${starter}\nfunction mine(node) { node.disk.a ??= [] }`])
+      expect(find(source)).toBeNull()
+  })
+
+  it.each([...FILES].filter(([path]) => !path.includes('/')))('of %s is recognised after edits', (path, text) => {
+    const edited = disguised(`${text.replace('start(node) {', '$& console.log(node.id);')}\nconst unused = [1, 2]`)
+    expect(copyFinder()(edited)).toBe(`It looks like a copy of the bundled reference ${path}.`)
+    expect(copyFinder(text)(edited)).toBeNull()
+  })
+
+  it('of a very short solution is said to be possible by chance', () => {
+    expect(copyFinder(EXERCISES[0])(solutionCode('leader'))).toContain('may be chance')
+  })
+
+  it.each(['', '`${', '/(/', '\0'])('is not seen in %j', source => {
+    expect(copyFinder()(source)).toBeNull()
+  })
+})

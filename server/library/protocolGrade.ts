@@ -1,0 +1,39 @@
+/** Adds the score, and the reasons to read a protocol, to the result of its search. */
+import { scoreStages } from '../../src/bridge/stages'
+import type { Score } from '../../src/bridge/stages'
+import { CHECKS_FAILED } from '../../src/bridge/workbench'
+import type { CheckProgress, CheckResult } from '../../src/bridge/workbench'
+import type { WorkbenchClient } from '../../src/bridge/workbenchClient'
+import type { Search } from './protocolOptions'
+import { searchProtocol } from './protocolSearch'
+
+export interface Grade extends CheckResult, Score {
+  /** Reasons for a teacher to read the protocol, each a sentence. They do not change the score. */
+  review: string[]
+}
+
+/** @param whole the result of the search with every attack */
+export async function gradeOf(
+  client: WorkbenchClient,
+  source: string,
+  search: Search,
+  whole: CheckResult,
+  onProgress?: (progress: CheckProgress) => void
+): Promise<Grade> {
+  const results = [whole]
+  const score = await scoreStages(search.stages, whole, async attacks => {
+    const options = { ...search.options, attacks, replay: undefined }
+    results.push(await searchProtocol(client, { source, scenario: null }, { ...search, options }, onProgress))
+    return results.at(-1)!
+  })
+  const reasons = [search.findCopy(source) ?? [], ...results.map(doubtsAbout)].flat()
+  return { ...whole, ...score, review: [...new Set(reasons)] }
+}
+
+function doubtsAbout({ error, suspicions = [] }: CheckResult): string[] {
+  const isUnfinished =
+    error?.code === 'timeout' ||
+    error?.code === 'unavailable' ||
+    (error?.code === 'invalid' && error.message.startsWith(CHECKS_FAILED))
+  return isUnfinished ? [...suspicions, 'A search could not be finished, so the score may be too low.'] : suspicions
+}
