@@ -47,7 +47,7 @@ const commands = blocks.flatMap(({ language, text }) =>
   language === 'sh'
     ? text
         .split('\n')
-        .map(line => line.replace(/\s+#.*/, ''))
+        .map(line => line.replace(/^#!.*|\s+#.*/, ''))
         .filter(Boolean)
     : []
 )
@@ -126,6 +126,11 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
   'quorumble check submissions --exercise leader --out grades.csv': {
     shortenedBy: '--runs 50',
     expectedOutput: /1 without a violation.* The table is in grades.csv/
+  },
+  'quorumble check submission --assignment source/task.toml --seed 4711 --gradescope results/results.json': {
+    shortenedBy: '--runs 5',
+    exitCode: 1,
+    expectedOutput: /Score: 0 of 10. The results are in results.results.json/
   },
   'node auction.test.mjs': { expectedOutput: /^All copies agree on 5\.\n$/ },
   'node grade.mjs': { expectedOutput: /^No violation in 500 runs/ },
@@ -280,8 +285,10 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
       copyFileSync(join(root, source), join(folder, name))
     const [protocol, grader, ...others] = scripts.filter(({ page }) => page === 'docs/WORKBENCH.md')
     expect(others).toEqual([])
-    mkdirSync(join(folder, 'submissions'))
-    for (const name of ['protocol.js', 'submissions/ada.js']) writeFileSync(join(folder, name), protocol!.text)
+    for (const name of ['submissions', 'submission', 'source', 'results']) mkdirSync(join(folder, name))
+    for (const name of ['protocol.js', 'submissions/ada.js', 'submission/protocol.js'])
+      writeFileSync(join(folder, name), protocol!.text)
+    copyFileSync(join(root, 'public/assignments/two-phase-commit.toml'), join(folder, 'source/task.toml'))
     writeFileSync(join(folder, 'grade.mjs'), grader!.text)
     const [appTest, ...untested] = scripts.filter(({ page }) => page === 'docs/APPS.md')
     expect(untested).toEqual([])
