@@ -43,7 +43,7 @@
         <p><b><bdi>{name}</bdi></b> · {text.points(points)}</p>
         <p class="muted small">
           {text.stageAttacks(attacks?.map(attack => courseText.exercise.attacks[attack]))}
-          {#if failure !== undefined}<b class="mark">{failure === null ? text.reached : text.notReached}</b>{/if}
+          {#if failure !== undefined}<b class="state">{failure === null ? text.reached : text.notReached}</b>{/if}
         </p>
       </li>
     {/each}
@@ -67,14 +67,14 @@
     border-inline-start: 3px solid var(--line);
     overflow-wrap: anywhere;
   }
-  .mark {
+  .state {
     margin-inline-start: var(--gap-2);
     white-space: nowrap;
   }
   .reached {
     border-color: var(--good);
   }
-  .reached .mark {
+  .reached .state {
     color: var(--good);
   }
 </style>
