@@ -25,7 +25,8 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'Every node runs the same code, but `node.id` tells them apart. Let one of them choose for all.',
       "In `start`, let node 0 call `node.broadcast({ type: 'propose', value: node.nextValue() })`. A broadcast also reaches its sender, so every node can decide in `receive`."
     ],
-    closing: 'One leader is enough while nothing fails, but every node now depends on node 0.',
+    closing:
+      'Agreement is easy while nothing fails. But a protocol that waits for one particular node stops when that node crashes.',
     mistake: 'Deciding a constant. The nodes agree, but no client asked for that value, which violates validity.',
     discussion: [
       'Agreement, validity and termination: which protocols satisfy only two of them?',
@@ -42,7 +43,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       "A crashed node sends nothing, so only a timer can detect it. After `node.setTimer('round', 300)`, `timeout` runs in 300 ms, unless you call `node.clearTimer('round')` first.",
       'Divide time into rounds of 300 ms, and let node `round % node.n` lead each. All clocks agree, so the round is `Math.floor(node.now / 300)`. A leader proposes only if it has not yet decided.'
     ],
-    closing: 'Your protocol takes silence as proof of a crash, which holds only while no message is ever late.',
+    closing: 'Here silence can serve as proof of a crash, which holds only while no message is ever late.',
     mistake: 'Leaving the timer running after a decision, so that the next leader proposes a second value.',
     discussion: [
       'The search crashes a node only between two handlers. What if a leader could crash halfway through a broadcast?',
@@ -60,7 +61,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'Any two majorities share a node. So a leader that asks a majority for their last votes hears from at least one voter of every earlier decision. Keep the rounds going after a decision, because the others may need your vote.',
       'At the start of a round, send the leader a report with your last vote, `{ round, value }` or `null`. On the second report, the leader proposes the value of the vote with the highest round, or `node.nextValue()` if neither node has voted.'
     ],
-    closing: 'This is the core of Paxos, and it relies on every node remembering its last vote.',
+    closing: 'Paxos solves this with overlapping majorities, and relies on every node remembering its last vote.',
     mistake:
       'Voting for a late proposal from an earlier round. The node has already reported its last vote to a newer leader, and that report becomes untrue.',
     discussion: [
@@ -80,7 +81,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'A leader that restarts quickly is still the leader of the same round. Store the round in which it last proposed, so that it cannot propose a second value.'
     ],
     closing:
-      'Your protocol now handles crashes, restarts and lost messages, provided that no node tells two peers different things.',
+      'Your protocol survived crashes, restarts and lost messages. So far, no node has told two peers different things.',
     mistake: 'Initialising the disk in `start`, which erases it at every restart.',
     discussion: [
       'Paxos also stores the highest round that a node has joined. Why does this solution not need to?',
@@ -98,7 +99,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'The latest reported vote no longer identifies a decided value, because two votes of one round can differ. Count the reports instead, and use the largest quorum that a silent node cannot block: `node.n - node.f`.',
       'If five nodes voted for a value, at least four of them are honest, and any five reports include three of those. So propose a value that at least three of the five reports name, or a new one if there is none.'
     ],
-    closing: 'Counting reports works, but it took six nodes to tolerate one fault, and four can be enough.',
+    closing: 'This exercise had six nodes to tolerate one fault, but four can be enough.',
     mistake:
       'Keeping the rule that the latest reported vote wins. An honest node may have voted for the twin’s other proposal in the same round.',
     discussion: [
@@ -118,7 +119,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'Report the lock, and let the leader propose the value of the lock with the highest round. You still need to remember whether you have voted in this round.'
     ],
     closing:
-      'These are the prepare and commit phases of PBFT, but your nodes still believe every report and trust the leader to follow them.',
+      'PBFT solves this with its prepare and commit phases. So far, no node has forged a report, and no leader has ignored one.',
     mistake:
       'Locking on a quorum of votes and deciding at once. That node may be the only one to see the quorum, and the next leader need not hear from it.',
     discussion: [
@@ -138,7 +139,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'The leader waits 100 ms for reports, so that it hears every honest node on a stable network, and attaches the latest proved lock to its proposal. Vote only if that lock is proved, is for the proposed value, and is no older than your own. A proposal without a lock suits only a node without one.'
     ],
     closing:
-      'Tendermint and HotStuff protect a decision with locks like these, but they decide a whole sequence of values, and you have decided one.',
+      'Tendermint and HotStuff protect a decision with locks, but they decide a whole sequence of values, and this exercise asked for one.',
     mistake:
       'Checking the attached lock, but not that the proposal is for its value. A valid proof of something else proves nothing.',
     discussion: [
@@ -158,7 +159,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'A voter used to check that the proposal equals the attached lock’s value. It must now check that the proposal extends it, or a Byzantine leader can rewrite earlier slots.'
     ],
     closing:
-      'You have written Byzantine fault-tolerant state machine replication. Blockchains vote on the hash of the latest block instead of the whole log. A log is of use only once clients can rely on it, which the last two exercises are about.',
+      'Agreeing on a log despite lying nodes is Byzantine fault-tolerant state machine replication. Blockchains vote on the hash of the latest block instead of the whole log. A log is of use only once clients can rely on it, which the last two exercises are about.',
     mistake: 'Dropping the comparison with the lock’s value, because a new log never equals the old one.',
     discussion: [
       'What would this protocol need before it could run a real service?',
@@ -176,7 +177,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'Every client has a request 1, so remember the latest `id` for each `client`. A late copy can be older than that, so compare with `>`. A read changes nothing, and is safe to repeat.',
       'A restart can come between a write and its repetition. Keep the ids in `node.disk` too, and take care that `start` does not overwrite them.'
     ],
-    closing: 'Retries and duplicate detection together apply each write once, but only while the one server is up.',
+    closing: 'Each write took effect once, but a single server can answer only while it is up.',
     mistake: 'Keeping the data on disk but the ids in memory, so that a write is applied again after a restart.',
     discussion: [
       'A put gives the same result however often it is applied. Why must its copies be detected too?',
@@ -195,7 +196,7 @@ export const exerciseTexts: Record<ExerciseId, ExerciseText> = {
       'A request can be repeated before its first copy is committed, so both copies reach the log. Detect the second in `apply`, where every node sees the same entries in the same order.'
     ],
     closing:
-      'Your store behaves like a single server, and outlives any one node. Next, read the published protocols under “Write a protocol” in the lab, and break them.',
+      'In these runs, your store behaved like a single server and outlived any one node. Next, read the published protocols under “Write a protocol” in the lab, and break them.',
     mistake: 'Letting the leader answer reads from its own data. A deposed leader believes that it still leads.',
     discussion: [
       'How can a leader answer reads without adding them to the log?',
