@@ -195,7 +195,8 @@ export interface Step {
   /** The lines that it wrote with `console.log`. */
   output: string[]
   /**
-   * The fields of `node.state` and `node.disk` that changed, under names such as `disk.term`. Each
+   * The fields of `node.state` and `node.disk` that changed, under names such as `disk.term`, and
+   * likewise top-level variables (`file.seen`) and properties added to the node (`node.seen`). Each
    * value is one line in JavaScript notation, or null if the field is gone.
    */
   changes: Record<string, string | null>

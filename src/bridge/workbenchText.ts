@@ -6,6 +6,10 @@ const ALTERED_LENGTH = 60
 /** The form of a signature, which may travel under any name. */
 const SIGNATURE = /^"[0-9a-z]{6,10}"$/
 
+/** A character that shows as nothing or as a blank, apart from white space and the parts of an emoji. */
+export const INVISIBLE =
+  /(?![\t\n\r])[\p{Cc}\u2028\u2029\u2800]|(?<![\p{Extended_Pictographic}\p{Emoji_Modifier}]\uFE0F?)\p{Default_Ignorable_Code_Point}/u
+
 /** Writes a time or a duration. From two minutes on, it has two units, such as "3 h 20 min". */
 export function timeOf(ms: number): string {
   if (ms < 1000) return `${ms} ms`

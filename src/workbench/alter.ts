@@ -26,6 +26,45 @@ interface Field {
   holders: Holder[]
 }
 
+/** Starts the name of a field that stands for an entry whose key is data. */
+const ENTRY = '\0'
+/** Finds a key that may be JSON or a proposed value, which spares most messages a slower parser. */
+const DATA_KEY = /(?:[}\]]|"[a-z]\d+)":/
+
+function mapEntries(value: unknown, map: (entry: [string, unknown], index: number) => [string, unknown]): unknown {
+  const isRecord = typeof value === 'object' && value !== null && !Array.isArray(value)
+  return isRecord ? Object.fromEntries(Object.entries(value).map(map)) : value
+}
+
+/** Parses a message, and turns each key that is JSON or a proposed value into a field, so that it can be altered. */
+function unfold(text: string, proposed: Set<string>): unknown {
+  if (!DATA_KEY.test(text)) return JSON.parse(text)
+  return JSON.parse(text, (_, value) =>
+    mapEntries(value, ([name, item], index) => {
+      try {
+        const key = proposed.has(name) ? name : /^[{[]/.test(name) ? unfold(name, proposed) : null
+        return key === null ? [name, item] : [ENTRY + String(index), { key, item }]
+      } catch {
+        return [name, item]
+      }
+    })
+  )
+}
+
+/** Reverses `unfold`. */
+function fold(message: unknown): string {
+  return JSON.stringify(message, (_, value) =>
+    mapEntries(value, ([name, entry]) => {
+      const { key, item } = (name.startsWith(ENTRY) ? (entry ?? {}) : {}) as Holder
+      return key === undefined ? [name, entry] : [typeof key === 'string' ? key : fold(key), item]
+    })
+  )
+}
+
+/** Whether a message has one of the values in a field that can be altered. */
+export const exposes = (text: string, values: Set<string>): boolean =>
+  fieldsOf(unfold(text, values)).some(({ holder, name }) => values.has(holder[name] as string))
+
 function fieldsOf(value: unknown, key = '', depth = 0, outer: Holder[] = []): Field[] {
   if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return []
   const holder = value as Holder
@@ -64,7 +103,7 @@ export class Alterer {
   alter(text: string, variant: number, sent: Sent): string {
     this.#readSent(sent)
     const random = new Random(variant)
-    const message = JSON.parse(text) as { type: string }
+    const message = unfold(text, this.proposed) as { type: string }
     const all = fieldsOf(message)
     const values = all.filter(({ holder, name }) => this.proposed.has(holder[name] as string))
     const evidence = all.filter(({ holder, name }) => typeof holder[name] === 'object')
@@ -78,7 +117,7 @@ export class Alterer {
       field.holder[field.name] = options[random.below(options.length)]
       if (field.holder[field.name] === this.ownValue) this.proposed.add(this.ownValue)
       for (const holder of field.holders.toReversed()) this.#signAgain(holder, field, before)
-      return JSON.stringify(message)
+      return fold(message)
     }
     return text
   }
@@ -88,7 +127,7 @@ export class Alterer {
     const sign = (signer: unknown, data: string): string =>
       this.protocol.sign(this.twins.find(id => id === signer) ?? null, data)
     if (typeof holder.signature === 'string' && 'signer' in holder && 'data' in holder) {
-      holder.signature = sign(holder.signer, JSON.stringify(holder.data))
+      holder.signature = sign(holder.signer, fold(holder.data))
       return
     }
     // A signature may travel without its data, which the receiver then builds from other fields.
@@ -108,7 +147,7 @@ export class Alterer {
     for (; this.#read < sent.length; this.#read++) {
       const { type, text } = sent[this.#read]!
       if (text === sent[this.#read - 1]?.text) continue
-      for (const { holder, name, key } of fieldsOf(JSON.parse(text))) {
+      for (const { holder, name, key } of fieldsOf(unfold(text, this.proposed))) {
         const value = JSON.stringify(holder[name])
         this.#remember(key, value)
         this.#remember(`${type}.${key}`, value)

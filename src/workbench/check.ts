@@ -9,6 +9,7 @@ import type {
   TraceResult
 } from '../bridge/workbench'
 import { failedCheck, fitsProtocol } from '../bridge/workbenchScenario'
+import { loopholesOf } from './loopholes'
 import { invalid, type LoadError } from './module'
 import { loadProtocol, Protocol, type Interpreter } from './protocol'
 import { runScenario, type RunResult } from './run'
@@ -80,12 +81,28 @@ export function check(
   const replayed = isReplayed ? 'passed' : null
   for (let count = 1; count <= runs; count++) {
     protocol.limit = limitOf(options.stepLimit, count, runs)
-    const failing = search.next()
-    if (failing !== null) return report(failing, count, replayed)
+    const { exhaustions } = protocol
+    let failing = search.next()
+    // The interpreter may not have collected the garbage of earlier runs, which is not the protocol's fault.
+    if (failing?.error && protocol.exhaustions > exhaustions) failing = runScenario(protocol, failing.scenario)
+    if (failing !== null && failureOf(failing) !== null) return report(failing, count, replayed)
     onProgress({ phase: 'search', runs: count, of: runs })
   }
+  protocol.limit = null
+  const suspicions = loopholesOf(protocol, attacks, seed)
+  if ('code' in suspicions) return { ...refuse(suspicions), ...common, runs, replayed }
   const summary = `No violation in ${countOf(runs, 'run')}.`
-  return { ...common, violation: null, error: null, summary, runs, faults: [], scenario: null, replayed }
+  return {
+    ...common,
+    violation: null,
+    error: null,
+    summary,
+    runs,
+    faults: [],
+    scenario: null,
+    replayed,
+    ...(suspicions.length > 0 && { suspicions })
+  }
 }
 
 /** A protocol that spends its steps at over twice the allowed pace is stopped early. */
@@ -130,7 +147,7 @@ function describeFailure(
   return {
     violation: violation?.kind ?? null,
     error,
-    summary: violation?.summary ?? describeError(error!, { steps, instances }),
+    summary: (violation?.summary ?? describeError(error!, { steps, instances })) + protocol.source.invisible,
     faults: scenario.faults.map((fault, index) => ({ ...fault, description: faultDescriptions[index]! })),
     scenario
   }

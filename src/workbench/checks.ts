@@ -14,6 +14,7 @@
  * `run` has `now`, and `hasFaults` if a node is Byzantine or any fault has begun.
  */
 import type { Identifier, Node, Program } from 'acorn'
+import type { Decided } from './decisions'
 import { invalid, type LoadError } from './module'
 
 export const CHECK_EXPORTS = ['input', 'invariant', 'validity', 'termination', 'deadline'] as const
@@ -26,7 +27,8 @@ export interface Judgement {
   /** The instances that are down. */
   down: number[]
   hasFaults: boolean
-  value?: string | null
+  /** For validity, the decision. */
+  decided?: Decided
 }
 
 /** Finds a check that would never be called, and would therefore pass every protocol. */
@@ -49,30 +51,109 @@ export function uncalledCheck({ body }: Program, exports: ReadonlyMap<string, st
 /** A check's sentence is cut to this many characters, because it becomes a heading and a cell of a table. */
 const MAX_SENTENCE_LENGTH = 300
 
-/** The part of the guest that calls them. It uses the variables of guest.ts. */
-export const GUEST_CHECKS = `
-  let checks, observer
+/** One in this many reads of a node's state also searches it for code, because searching at each would be slow. */
+const SEARCH_EVERY = 37
 
-  function beginChecks() {
-    observer = undefined
-    checks = evaluateChecks?.()
+/**
+ * The part of the guest that calls them. It uses the variables of guest.ts.
+ *
+ * Release 0.5.0 gave checks the text of a decision, so some compare the number 1 with '1'. A run's
+ * `reading` says whether the checks expect values or texts. While it is unknown, further instances of
+ * them get the texts, and texts that are spelt differently. Only checks that expect texts tell those apart.
+ */
+export const GUEST_CHECKS = `
+  let checks, observer, reading, others, read = [], reads = 0
+
+  function createChecks() {
+    const module = evaluateChecks?.()
     // Math.random() draws from the current instance.
     current = { random: setup.random, counters: {} }
-    const inputs = Array.from({ length: setup.n }, (_, id) => stringify(checks?.input?.(id, () => random(current))))
+    const inputs = Array.from({ length: setup.n }, (_, id) => stringify(module?.input?.(id, () => random(current))))
+    current = null
     for (const instance of instances) instance.input = inputs[instance.id]
+    return module
   }
 
-  function judge({ check, down, hasFaults, value }) {
-    const nodes = instances.flatMap(({ id, isByzantine, node, input, values, decisions }, index) =>
-      isByzantine || (check === 'own' && node === undefined) ? [] :
-      [{ id, isUp: !down.includes(index), state: node?.state ?? {}, disk: node?.disk ?? {}, input: input && parse(input), values, decisions }])
+  function beginChecks() {
+    observer = reading = others = undefined
+    checks = createChecks()
+  }
+
+  // Whether a check that reads these objects may run the protocol's code, other than by calling its own methods.
+  function holdsCode(objects) {
+    const reached = new Set(objects), builtIns = [[], '', new Map(), new Set()].map(Object)
+    if (used.proxy) return true
+    for (const object of reached) {
+      if (Object(object) !== object) continue
+      if (object instanceof Map) Map.prototype.forEach.call(object, item => reached.add(item))
+      if (builtIns.some(each => Object.getPrototypeOf(each) === object) || object === Object.prototype || typeof object === 'function') continue
+      reached.add(Object.getPrototypeOf(object))
+      for (const key of ArrayBuffer.isView(object) ? [] : Reflect.ownKeys(object)) {
+        const { get, value } = Object.getOwnPropertyDescriptor(object, key)
+        if (get || (typeof value === 'function' && key !== 'constructor' && builtIns.some(each => key in each))) return true
+        reached.add(value)
+      }
+    }
+    return false
+  }
+
+  const isToBlame = () => refusal !== null || (read.length > 0 && holdsCode(read))
+
+  // A check that does not ask for a node's state runs none of the protocol's code.
+  function partOf(node, part) {
+    if (node === undefined) return {}
+    const { value, get } = Object.getOwnPropertyDescriptor(node, part) ?? { get: true }
+    const holder = get ? node : value
+    read.push(holder)
+    if (reads++ % ${SEARCH_EVERY} === 0 && !used.state) used.state = holdsCode([holder])
+    return node[part] ?? {}
+  }
+
+  function callCheck(module, { check, down, hasFaults }, value, decisionsOf) {
+    const nodes = []
+    instances.forEach((instance, index) => {
+      const { id, isByzantine, node, input, values } = instance, isUp = !down.includes(index)
+      if (isByzantine || (check === 'own' && node === undefined)) return
+      nodes.push(check === 'own' ?
+        { id, isUp, state: node.state ?? {}, disk: node.disk ?? {}, input: input && parse(input), get values() { return [...values] }, get decisions() { return clone(instance.decisions, new Map()) } } :
+        { id, isUp, get state() { return partOf(node, 'state') }, get disk() { return partOf(node, 'disk') }, input: input && parse(input), values, decisions: decisionsOf(instance) })
+    })
     const run = { now, hasFaults }
-    // The invariant has an instance of the module to itself, in which it can remember earlier steps.
-    const verdict = check === 'own' ? (observer ??= evaluate()).invariant(nodes) :
-      check === 'validity' ? checks.validity(value, nodes, run) : checks[check](nodes, run)
+    const verdict = check === 'own' ? module.invariant(nodes) : check === 'validity' ? module.validity(value, nodes, run) : module[check](nodes, run)
     if (verdict === true || (verdict ?? '') === '') return null
     if (verdict === false) return (check === 'own' || check === 'invariant' ? 'The invariant' : 'The check of ' + check) + ' returned false.'
     if (typeof verdict !== 'string')
       throw new TypeError('A check must return a sentence if it is violated, and otherwise nothing, but it returned ' + (verdict instanceof Promise ? 'a promise' : brief(verdict)) + '.')
     return cut(/[.!?]$/.test(verdict) ? verdict : verdict + '.', ${MAX_SENTENCE_LENGTH})
+  }
+
+  function callAssignment(judgement) {
+    const { value: shown, exact } = judgement.decided ?? {}
+    const value = exact === undefined ? shown : copies.get(exact), text = typeof value === 'string' ? value : shown
+    const withValues = () => callCheck(checks, judgement, value, each => each.decisions)
+    if (reading === undefined || reading === 'values') return withValues()
+    others ??= [createChecks(), createChecks()]
+    const withTexts = () => callCheck(others[0], judgement, text, each => each.texts)
+    if (reading === 'texts') return withTexts()
+    // A check of termination may take a falsy decision for none, because no text was falsy.
+    const respell = (value, text) => typeof value === 'string' || value === null ? text :
+      !value && judgement.check === 'termination' ? NaN : typeof value === 'number' ? text.replace(/^-?/, '$&0') : '?' + text?.slice(1)
+    const withRespelt = () => callCheck(others[1], judgement, respell(value, text), each => each.texts.map((text, slot) => respell(each.decisions[slot], text)))
+    const [ofValues, ofTexts, ofRespelt] = [withValues, withTexts, withRespelt].map(call => {
+      try { const sentence = call(); return { kind: sentence === null, sentence } } catch (error) { return { kind: 'error', error } }
+    })
+    if (ofValues.kind !== ofTexts.kind)
+      reading = ofValues.kind === 'error' || (ofTexts.kind !== 'error' && ofTexts.kind !== ofRespelt.kind) ? 'texts' : 'values'
+    const result = reading === 'texts' || (reading === 'unknown' && ofValues.sentence && ofValues.sentence === ofRespelt.sentence) ? ofTexts : ofValues
+    if (result.kind === 'error') throw result.error
+    return result.sentence
+  }
+
+  function judge(judgement) {
+    read = []
+    // The invariant has an instance of the module to itself, in which it can remember earlier steps.
+    const sentence = judgement.check === 'own' ? callCheck((observer ??= evaluate()), judgement) : callAssignment(judgement)
+    // The protocol's code may have caught it.
+    if (refusal !== null) throw refusal
+    return sentence
   }`

@@ -33,10 +33,21 @@ const isExit = (statement: Statement): boolean =>
     : ['ContinueStatement', 'ThrowStatement'].includes(statement.type) ||
       (statement.type === 'ReturnStatement' && (statement.argument?.type ?? 'Literal') === 'Literal')
 
-/** `probe` names a function that sets the condition to force, and returns the path since its last call. */
-export function instrument(text: string, program: Program): { edits: Edit[]; conditions: Condition[]; probe: string } {
+/**
+ * `probe` names a function that sets the condition to force, and returns the path since its last call.
+ * `variables` names one that returns the top-level variables. `hidesState` is set if the code may keep
+ * state where nothing can read it: in a closure, a generator, a private field or a weak collection.
+ */
+export function instrument(
+  text: string,
+  program: Program
+): { edits: Edit[]; conditions: Condition[]; probe: string; variables: string; hidesState: boolean } {
   const found: { test: Expression; forced: 'true' | 'void 0'; isBranch: boolean; depth: number }[] = []
   const names = new Set<string>()
+  const topLevel = new Set<string>()
+  let hidesState = false
+  const isTopLevel = (ancestors: Node[]): boolean =>
+    !ancestors.some(({ type }) => /Function|Block|For|Switch/.test(type))
   const add = (test: Expression, isTaken: boolean, isBranch: boolean, ancestors: Node[]): void => {
     if (ancestors.length > MAX_DEPTH) return
     // A bracket at the start of a statement would continue the line before it.
@@ -46,6 +57,17 @@ export function instrument(text: string, program: Program): { edits: Edit[]; con
   ancestor(program, {
     Identifier: ({ name }) => void names.add(name),
     Pattern: node => node.type === 'Identifier' && names.add(node.name),
+    VariableDeclaration({ kind, declarations }, _, ancestors) {
+      if (!isTopLevel(ancestors)) return
+      for (const { id, init } of declarations) {
+        hidesState ||=
+          id.type !== 'Identifier' || (init?.type === 'CallExpression' && init.callee.type !== 'MemberExpression')
+        if (id.type === 'Identifier' && (kind !== 'const' || !/Function|Literal/.test(init!.type)))
+          topLevel.add(id.name)
+      }
+    },
+    MemberExpression: ({ property }) => void (hidesState ||= property.type === 'PrivateIdentifier'),
+    YieldExpression: () => void (hidesState = true),
     IfStatement: (node, _, ancestors) => add(node.test, !isExit(node.consequent), true, ancestors),
     ConditionalExpression: (node, _, ancestors) => add(node.test, true, true, ancestors),
     LogicalExpression: (node, _, ancestors) => node.operator !== '&&' && add(node.left, false, false, ancestors)
@@ -53,10 +75,11 @@ export function instrument(text: string, program: Program): { edits: Edit[]; con
   // The protocol must not be able to name these variables, or it would see which node is lying.
   let probe = '$probe'
   while (text.includes(probe) || [...names].some(name => name.startsWith(probe))) probe += '$'
-  const [forcing, path] = [`${probe}Forcing`, `${probe}Path`]
+  const [forcing, path, variables] = [`${probe}Forcing`, `${probe}Path`, `${probe}Variables`]
   const declarations = `let ${forcing} = 0, ${path} = 0; `
 
-  const probeFunction = `\n;function ${probe}(next) { const taken = ${path}; ${path} = 0; ${forcing} = next; return taken }`
+  const probeFunction = `\n;function ${probe}(next) { const taken = ${path}; ${path} = 0; ${forcing} = next; return taken }
+  function ${variables}() { return { ${[...topLevel].join()} } }`
 
   const conditions: Condition[] = []
   const opening: Edit[] = [[0, 0, declarations]]
@@ -70,5 +93,7 @@ export function instrument(text: string, program: Program): { edits: Edit[]; con
     opening.push([test.start, test.start, `(${forcing} === ${number} ? ${forced} : (`])
     closing.push([test.end, test.end, isBranch ? `) && (${path} |= ${1 << (number % PATH_BITS)}))` : '))'])
   }
-  return { edits: [...closing.reverse(), ...opening, [text.length, text.length, probeFunction]], conditions, probe }
+  const edits: Edit[] = [...closing.reverse(), ...opening, [text.length, text.length, probeFunction]]
+  hidesState ||= names.has('WeakMap') || names.has('WeakSet')
+  return { edits, conditions, probe, variables, hidesState }
 }

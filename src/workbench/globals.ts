@@ -1,5 +1,9 @@
 /** The part of the guest that provides what browsers and Node add to the language. It uses the variables of guest.ts. */
 export const GUEST_GLOBALS = `
+  // The sandbox takes this function, and calls it when a script compiles code or asks for Proxy.
+  const used = {}
+  global.noteUse = what => void (current?.node !== undefined && (used[what] = true))
+
   const ignore = () => {}
   global.console = {
     log, debug: log, info: log, warn: log, error: log, trace: log, dirxml: log, group: log, groupCollapsed: log,

@@ -5,6 +5,7 @@
  */
 import { WORKBENCH_LIMITS } from '../bridge/workbench'
 import { GUEST_CHECKS } from './checks'
+import { GUEST_DECISIONS } from './decisions'
 import { GUEST_GLOBALS } from './globals'
 
 /** The requests that the guest answers. Those after `timeout` do not count as steps of a node. */
@@ -12,6 +13,7 @@ export const Request = {
   start: 0,
   receive: 1,
   timeout: 2,
+  /** For the instance 0 the protocol's exports, for 1 the assignment's, and for 2 what loopholes.ts asks about. */
   exports: 3,
   begin: 4,
   inspect: 5,
@@ -57,7 +59,7 @@ export type Action =
   | ['send', to: number, message: { type: string }]
   | ['timer', name: string, ms: number | null]
   | ['value', value: string]
-  | ['decide', slot: number, value: string | null]
+  | ['decide', slot: number, value: string | null, exact?: string]
   | ['log', line: string]
 
 /** The number of `console` lines kept from one handler call, so that a loop cannot fill the trace. */
@@ -73,18 +75,19 @@ export const GUEST = `(global => {
   'use strict'
   const { parse, stringify } = JSON
   const { isInteger } = Number
-  let evaluate, evaluateChecks, setup, instances, signatures, current = null, now = 0, actions = '', count = 0, lines = 0
+  let evaluate, evaluateChecks, setup, instances, signatures, current = null, now = 0, actions = '', count = 0, lines = 0, refusal = null
 
+  // Something that is shown whole has a negative depth.
   function show(value, depth = 0) {
     if (typeof value === 'string') return stringify(value)
     if (typeof value === 'function') return 'function'
     if (typeof value !== 'object' || value === null || value instanceof Error) return String(value)
     if (depth > 6) return '…'
-    const inner = item => show(item, depth + 1)
+    const inner = item => show(item, depth < 0 ? depth : depth + 1)
     const join = (items, format) => {
       let text = ''
       for (const item of items) {
-        if (text.length > ${MAX_SHOWN_LENGTH}) break
+        if (text.length > ${MAX_SHOWN_LENGTH} && depth >= 0) break
         text += (text === '' ? '' : ', ') + format(item)
       }
       return text
@@ -96,6 +99,11 @@ export const GUEST = `(global => {
   }
   const cut = (text, length) => (text.length > length ? text.slice(0, length - 1) + '…' : text)
   const brief = value => cut(show(value), 60)
+
+  // Checks and inspection read a node's state, which can run its getters, proxies and methods.
+  function refuse() {
+    throw (refusal = new TypeError('A node can act only in start, receive or timeout, but this code ran while its state was being read. Move the action into a handler.'))
+  }
 
   function act(fields) {
     if (++count > ${WORKBENCH_LIMITS.actionsPerStep})
@@ -153,33 +161,35 @@ export const GUEST = `(global => {
       ...(instance.input !== undefined && { input: parse(instance.input) }),
       get now() { return now },
       send(to, message) {
+        if (current !== instance) refuse()
         if (!isInteger(to) || to < 0 || to >= receivers)
           throw new RangeError('node.send needs a node id from 0 to ' + (n - 1) + (receivers > n ? ' or a client id up to ' + (receivers - 1) : '') + ' as its first argument, but got ' + brief(to) + '.')
         send(to, message)
       },
-      broadcast: message => send(-1, message),
+      broadcast: message => (current === instance ? send(-1, message) : refuse()),
       setTimer(name, ms) {
+        if (current !== instance) refuse()
         if (typeof ms !== 'number' || !(ms >= 0))
           throw new RangeError('node.setTimer needs a name and a time of 0 ms or more, but the time is ' + brief(ms) + '.')
         act('"timer",' + timerName(name) + ',' + Math.min(1e9, Math.max(1, Math.ceil(ms))))
       },
-      clearTimer: name => act('"timer",' + timerName(name) + ',null'),
+      clearTimer: name => (current === instance ? act('"timer",' + timerName(name) + ',null') : refuse()),
       nextValue() {
+        if (current !== instance) refuse()
         const value = instance.letter + ++instance.count
         instance.values.push(value)
         act('"value","' + value + '"')
         return value
       },
       decide(slot, value) {
+        if (current !== instance) refuse()
         if (!isInteger(slot) || slot < 0 || (goal === 'value' && slot !== 0))
           throw new RangeError('node.decide(slot, value) needs ' + (goal === 'value' ? 'slot 0' : 'a slot of 0 or more') + ', but the slot is ' + brief(slot) + '.')
-        // No value from nextValue() looks like the description of another type, so this fails the validity check.
-        const text = value === null ? null : typeof value === 'string' ? cut(value, 60) : brief(value)
-        act('"decide",' + slot + ',' + stringify(text))
-        instance.decisions[slot] = text
+        decide(instance, slot, value)
       },
-      random: () => random(instance),
+      random: () => (current === instance ? random(instance) : refuse()),
       sign(data) {
+        if (current !== instance) refuse()
         const text = stringify(data)
         if (text === undefined) throw new TypeError('node.sign needs JSON data, but got ' + brief(data) + '.')
         return { signer: id, data: parse(text), signature: signatureOf(instance, id + ' ' + text) }
@@ -197,16 +207,34 @@ export const GUEST = `(global => {
 
   ${GUEST_GLOBALS}
 
-  function inspect({ node }) {
+  // What a node keeps outside its state and disk: in top-level variables, or on the node object.
+  function otherFields({ node, variables }) {
     const fields = {}
+    for (const [part, holder] of [['file.', variables()], ['node.', node]])
+      for (const key of Object.keys(holder).slice(0, 100))
+        if (holder !== node || !['state', 'disk', 'now'].includes(key))
+          try { fields[part + key] = cut(show(holder[key]), ${MAX_SHOWN_LENGTH}) } catch {}
+    return fields
+  }
+
+  function inspect(instance) {
+    const fields = {}, { node, constants } = instance
     for (const part of ['state', 'disk']) {
       const holder = node?.[part]
       if (holder === undefined) continue
       if (holder === null || Object.getPrototypeOf(holder) !== Object.prototype) fields[part] = cut(show(holder), ${MAX_SHOWN_LENGTH})
       else for (const key of Object.keys(holder).slice(0, 100)) fields[part + '.' + key] = cut(show(holder[key]), ${MAX_SHOWN_LENGTH})
     }
+    // The other fields appear once they have changed, which leaves out constants.
+    for (const [name, text] of Object.entries(otherFields(instance)))
+      if (constants[name] !== text) {
+        delete constants[name]
+        fields[name] = text
+      }
     return fields
   }
+
+  ${GUEST_DECISIONS}
 
   ${GUEST_CHECKS}
 
@@ -215,9 +243,11 @@ export const GUEST = `(global => {
       current.node = createNode(current)
       current.counters = Object.create(null)
       // A handler has the module as \`this\`, and the probe would tell it that it is Byzantine.
-      const { probe, ...module } = evaluate()
+      const { probe, variables, ...module } = evaluate()
       current.module = module
       current.probe = probe
+      current.variables = variables
+      if (setup.isRecorded) current.constants = otherFields(current)
     }
     const { module, node, mutation } = current
     current.probe(mutation !== null && now >= mutation.at && now < (mutation.until ?? Infinity) ? mutation.condition : 0)
@@ -234,11 +264,12 @@ export const GUEST = `(global => {
     if (request === ${Request.judge}) return judge(parse(text))
     if (request === ${Request.signature}) return signForAdversary(parse(text))
     if (request === ${Request.exports}) {
+      if (instance === 2) return used
       const describe = value => (typeof value === 'function' ? 'function' : typeof value === 'object' ? brief(value) : value)
       return Object.fromEntries(Object.entries(instance === 0 ? evaluate() : evaluateChecks()).map(([name, value]) => [name, describe(value)]))
     }
     setup = parse(text)
-    instances = setup.instances.map(each => ({ ...each, values: [], decisions: [] }))
+    instances = setup.instances.map(each => ({ ...each, values: [], decisions: [], texts: [] }))
     signatures = new Map()
     beginChecks()
     return null
@@ -251,17 +282,18 @@ export const GUEST = `(global => {
       const request = packed & 7, instance = (packed >> 3) & 31
       actions = ''
       count = lines = 0
-      current = null
+      current = refusal = null
       now = Math.floor(packed / 8192)
       try {
         if (request > ${Request.timeout}) return stringify(answer(request, instance, text))
         current = instances[instance]
+        if (checks !== undefined) copies.clear()
         if (callHandler(request, (packed >> 8) & 31, text) instanceof Promise)
           throw new TypeError('A handler cannot be async. Keep what it waits for in node.state, and continue in receive or timeout.')
         return current.probe(0) + actions
       } catch (error) {
         const [name, message, stack] = error instanceof Error ? [error.name, error.message, error.stack] : ['Uncaught', show(error), '']
-        return '!' + stringify({ name: cut(String(name), 40), message: cut(String(message), 300), stack: cut(String(stack), 2000), actions })
+        return '!' + stringify({ name: cut(String(name), 40), message: cut(String(message), 300), stack: cut(String(stack), 2000), actions, isProtocols: request === ${Request.judge} && isToBlame() })
       }
     }
   }

@@ -1,10 +1,10 @@
 /** Checks agreement, validity and termination as the honest nodes of one run decide. */
 import type { ProtocolSettings, Violation } from '../bridge/workbench'
+import { normalised, quote, quoteBoth, type Decided } from './decisions'
 import { capitalise, listOfNodes } from './words'
 
-interface Decision {
+export interface Decision extends Decided {
   node: number
-  value: string | null
   step: number
 }
 
@@ -16,8 +16,6 @@ interface Log {
   /** The first slot in which it decided a value that termination accepts. */
   firstNew: number
 }
-
-const quote = (value: string | null): string => (value === null ? 'null' : `“${value}”`)
 
 export class Properties {
   /** The values that `nextValue()` has returned. */
@@ -46,25 +44,34 @@ export class Properties {
   }
 
   /** Returns why a value is not valid, or null if it is. A store may decide anything, such as its requests. */
-  invalidity(value: string | null): string | null {
-    const isValid = this.goal === 'store' || (value === null ? this.goal === 'log' : this.proposed.has(value))
+  invalidity({ value, exact }: Decided): string | null {
+    const isValid =
+      this.goal === 'store' || (value === null ? this.goal === 'log' : exact === undefined && this.proposed.has(value))
     return isValid ? null : ', which did not come from nextValue().'
   }
 
   /** Records an honest node's decision. @param invalidity the end of the sentence for a value that is not valid */
-  decide(slot: number, decision: Decision, isStable: boolean, invalidity: string | null): Violation | null {
-    const { node, value, step } = decision
+  decide(slot: number, given: Decision, isStable: boolean, invalidity: string | null): Violation | null {
+    const decision = given.exact === undefined ? given : { ...given, exact: normalised(given.exact) }
+    const { node, step } = decision
+    const value = decision.exact ?? decision.value
     const where = this.goal === 'value' ? '' : ` in slot ${slot}`
     if (invalidity !== null)
-      return { kind: 'validity', summary: `Node ${node} decided ${quote(value)}${where}${invalidity}`, steps: [step] }
+      return {
+        kind: 'validity',
+        summary: `Node ${node} decided ${quote(decision)}${where}${invalidity}`,
+        steps: [step]
+      }
     const first = this.#decisions.get(slot)
     if (first === undefined) this.#decisions.set(slot, decision)
-    else if (first.value !== value)
+    else if (first.exact !== decision.exact || (first.exact ?? first.value) !== value) {
+      const [earlier, later] = quoteBoth(first, decision)
       return {
         kind: 'agreement',
-        summary: `Node ${first.node} decided ${quote(first.value)}${where}, but ${first.node === node ? 'later' : `node ${node}`} decided ${quote(value)}.`,
+        summary: `Node ${first.node} decided ${earlier!}${where}, but ${first.node === node ? 'later' : `node ${node}`} decided ${later!}.`,
         steps: [first.step, step]
       }
+    }
     if (this.goal === 'log' && !isStable && value !== null) this.#decidedWhileUnstable.add(value)
     const log = this.#waiting.get(node)
     if (log === undefined) return null

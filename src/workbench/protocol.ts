@@ -4,7 +4,7 @@ import { CHECK_EXPORTS, uncalledCheck, type CheckName, type Judgement } from './
 import { instrument, type Condition } from './conditions'
 import { GUEST, packRequest, Request, type Action, type RunSetup } from './guest'
 import { applyEdits, invalid, parseModule, withoutExports, type LoadError, type Script } from './module'
-import { withRemedy, withSyntaxRemedy } from './remedies'
+import { invisibleIn, withRemedy, withSyntaxRemedy } from './remedies'
 
 /** Returns the guest's answer, or the reason why the interpreter stopped it. */
 export type GuestCall = (request: number, text: string) => string | LoadError
@@ -36,12 +36,16 @@ export function lineIn(stack: string, file = 'protocol.js'): number | null {
 }
 
 /** Blames the assignment, and not the student, for an error in its checks. */
-const inChecks = ({ message, line }: LoadError): LoadError =>
-  invalid(`${CHECKS_FAILED}${line === null ? '' : ` on line ${line} of the assignment`}: ${message}`)
+export const inChecks = ({ code, message, line }: LoadError): LoadError =>
+  code === 'invalid' && message.startsWith(CHECKS_FAILED)
+    ? invalid(message)
+    : invalid(`${CHECKS_FAILED}${line === null ? '' : ` on line ${line} of the assignment`}: ${message}`)
 
 export class Protocol {
   /** Once `work` exceeds this, every handler fails with `exhausted`. */
   limit: { work: number; exhausted: LoadError } | null = null
+  /** How often the memory has run out. The next run then starts with an empty one. */
+  exhaustions = 0
   readonly #load: () => GuestCall
   readonly #interpreter: Interpreter
   #call: GuestCall | null
@@ -53,6 +57,8 @@ export class Protocol {
     /** The checks that the file and the assignment bring along. */
     readonly checks: { names: ReadonlySet<CheckName>; deadlineMs: number },
     readonly conditions: readonly Condition[],
+    /** `hidesState` is described in conditions.ts, and `invisible` names an invisible character in the code. */
+    readonly source: { hidesState: boolean; invisible: string },
     guest: { interpreter: Interpreter; call: GuestCall; load: () => GuestCall }
   ) {
     this.#call = guest.call
@@ -81,7 +87,22 @@ export class Protocol {
     if (typeof answer !== 'string') return { actions: [], path: 0, error: answer }
     const thrown = thrownIn(answer)
     const actions = JSON.parse(`[${thrown === null ? answer : `0${thrown.actions}`}]`) as Action[]
-    return { path: actions.shift() as unknown as number, actions, error: thrown?.error ?? null }
+    const path = actions.shift() as unknown as number
+    // A getter can show the guest one type, and JSON another.
+    if (
+      actions.some(action => action[0] === 'send' && typeof (action[2] as { type?: unknown } | null)?.type !== 'string')
+    )
+      return {
+        path,
+        actions: [],
+        error: { code: 'exception', message: 'A message loses its type as JSON.', line: null }
+      }
+    return { path, actions, error: thrown?.error ?? null }
+  }
+
+  /** Whether any node so far has compiled code, and whether a check has read state that contains code. */
+  get used(): { code?: boolean; state?: boolean } {
+    return this.#ask<Protocol['used']>(packRequest(Request.exports, 2), null).value ?? {}
   }
 
   /** Returns the fields of an instance's state and disk as text, or null if reading them failed. */
@@ -109,25 +130,39 @@ export class Protocol {
   #ask<Value>(request: number, data: unknown, isInChecks = false): { value: Value | null; error: LoadError | null } {
     const answer = this.#send(request, JSON.stringify(data))
     if (typeof answer !== 'string')
-      return { value: null, error: isInChecks && answer.code === 'endless-loop' ? inChecks(answer) : answer }
-    const error = thrownIn(answer, isInChecks ? 'checks.js' : undefined)?.error
-    if (error === undefined) return { value: JSON.parse(answer) as Value, error: null }
-    return { value: null, error: isInChecks ? inChecks(error) : error }
+      return { value: null, error: isInChecks && answer.code === 'out-of-memory' ? inChecks(NO_MEMORY_LEFT) : answer }
+    const thrown = thrownIn(answer)
+    if (thrown === null) return { value: JSON.parse(answer) as Value, error: null }
+    const isOwn = !isInChecks || thrown.isProtocols || thrown.error.line !== null
+    return { value: null, error: isOwn ? thrown.error : inChecks(thrownIn(answer, 'checks.js')!.error) }
   }
 
   #send(request: number, text: string): string | LoadError {
     if (this.limit !== null && this.work > this.limit.work) return this.limit.exhausted
     const answer = this.#call?.(request, text) ?? OUT_OF_MEMORY
     this.#work += 1 + (text.length + (typeof answer === 'string' ? answer.length : 0)) / CHARACTERS_PER_STEP
-    if (typeof answer !== 'string' && answer.code === 'out-of-memory') this.#call = null
+    if (typeof answer !== 'string' && answer.code === 'out-of-memory') {
+      this.#call = null
+      this.exhaustions++
+    }
     return answer
   }
 }
 
+const NO_MEMORY_LEFT = invalid('They ran out of the memory that they share with the nodes.')
 const OUT_OF_MEMORY: LoadError = { code: 'out-of-memory', message: 'The nodes ran out of memory.', line: null }
 
 /** @param checks the module with an assignment's checks */
 export function loadProtocol(interpreter: Interpreter, source: string, checks?: string): Protocol | LoadError {
+  const result = loadScripts(interpreter, source, checks)
+  if (result instanceof Protocol || result.code === 'syntax') return result
+  return {
+    ...result,
+    message: result.message + invisibleIn(result.message.startsWith(CHECKS_FAILED) ? checks! : source)
+  }
+}
+
+function loadScripts(interpreter: Interpreter, source: string, checks?: string): Protocol | LoadError {
   const script = scriptOf(interpreter, source, 'protocol.js')
   if ('code' in script) return script
   const checksScript = checks === undefined ? null : scriptOf(interpreter, checks, 'checks.js')
@@ -159,14 +194,20 @@ export function loadProtocol(interpreter: Interpreter, source: string, checks?: 
   )
   if (own.values.invariant === 'function') names.add('own')
   const guest = { interpreter, call, load: load as () => GuestCall }
-  return new Protocol(settings, { names, deadlineMs: deadline }, script.conditions, guest)
+  return new Protocol(
+    settings,
+    { names, deadlineMs: deadline },
+    script.conditions,
+    { hidesState: script.hidesState === true, invisible: invisibleIn(source) },
+    guest
+  )
 }
 
 function scriptOf(
   interpreter: Interpreter,
   source: string,
   file: 'protocol.js' | 'checks.js'
-): (Script & { conditions: Condition[] }) | LoadError {
+): (Script & { conditions: Condition[]; hidesState?: boolean }) | LoadError {
   if (source.length > WORKBENCH_LIMITS.sourceLength)
     return invalid(`The file has ${source.length} characters, and the limit is ${WORKBENCH_LIMITS.sourceLength}.`)
   const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
@@ -183,9 +224,9 @@ function scriptOf(
         conditions: []
       }
     )
-  const { edits, conditions, probe } = instrument(text, program)
+  const { edits, conditions, probe, variables, hidesState } = instrument(text, program)
   const body = applyEdits(text, [...edits, ...plain.edits])
-  return { file, body, exports: plain.exports.set('probe', probe), conditions }
+  return { file, body, exports: plain.exports.set('probe', probe).set('variables', variables), conditions, hidesState }
 }
 
 function settingsOf(exported: Record<string, unknown>): ProtocolSettings | LoadError {
@@ -209,11 +250,15 @@ function settingsOf(exported: Record<string, unknown>): ProtocolSettings | LoadE
 }
 
 /** Reads the guest's report of an exception, which includes what the handler had done until then. */
-function thrownIn(answer: string, file?: string): { error: LoadError; actions: string } | null {
+function thrownIn(answer: string, file?: string): { error: LoadError; actions: string; isProtocols: boolean } | null {
   if (!answer.startsWith('!')) return null
-  const { name, message, stack, actions } = JSON.parse(answer.slice(1)) as Record<
+  const { name, message, stack, actions, isProtocols } = JSON.parse(answer.slice(1)) as Record<
     'name' | 'message' | 'stack' | 'actions',
     string
-  >
-  return { error: { code: 'exception', message: withRemedy(name, message), line: lineIn(stack, file) }, actions }
+  > & { isProtocols: boolean }
+  return {
+    error: { code: 'exception', message: withRemedy(name, message), line: lineIn(stack, file) },
+    actions,
+    isProtocols
+  }
 }

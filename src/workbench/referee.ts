@@ -3,7 +3,8 @@ import type { ProtocolError, Scenario, Violation } from '../bridge/workbench'
 import type { CheckName } from './checks'
 import type { Clients } from './clients'
 import { isWait, stableTimeOf } from './network'
-import { Properties } from './properties'
+import type { Decided } from './decisions'
+import { Properties, type Decision } from './properties'
 import type { Protocol } from './protocol'
 import { timeOf } from './words'
 
@@ -40,17 +41,11 @@ export class Referee {
   }
 
   /** Records an honest node's decision. */
-  decide(
-    slot: number,
-    decision: { node: number; value: string | null; step: number },
-    now: number,
-    isStable: boolean
-  ): void {
+  decide(slot: number, decision: Decision, now: number, isStable: boolean): void {
     if (this.hasFailed()) return
-    const { value, step } = decision
     const invalidity = this.protocol.checks.names.has('validity')
-      ? (this.#ask('validity', step, now, value)?.replace(/^/, '. ') ?? null)
-      : this.properties.invalidity(value)
+      ? (this.#ask('validity', decision.step, now, decision)?.replace(/^/, '. ') ?? null)
+      : this.properties.invalidity(decision)
     if (this.error === null) this.violation = this.properties.decide(slot, decision, isStable, invalidity)
   }
 
@@ -96,10 +91,10 @@ export class Referee {
     return this.clients.describeStall(`${within} ${since}`)
   }
 
-  #ask(check: CheckName, step: number, now: number, value?: string | null): string | null {
+  #ask(check: CheckName, step: number, now: number, decided?: Decided): string | null {
     const { twins, faults } = this.scenario
     const hasFaults = twins.length > 0 || faults.some(fault => fault.at <= now && !isWait(fault))
-    const { value: sentence, error } = this.protocol.judge({ check, down: [...this.down], hasFaults, value }, now)
+    const { value: sentence, error } = this.protocol.judge({ check, down: [...this.down], hasFaults, decided }, now)
     if (error === null) return sentence
     const isOwnFault = check === 'own' && (error.code === 'exception' || error.code === 'endless-loop')
     this.error ??= {

@@ -1,4 +1,7 @@
 /** Adds a remedy to the interpreter's messages that do not explain themselves. */
+import { tokenizer } from 'acorn'
+import { WORKBENCH_LIMITS } from '../bridge/workbench'
+import { INVISIBLE } from '../bridge/workbenchText'
 import { MARKDOWN, syntaxErrorOffset, type LoadError } from './module'
 
 /** What to use instead of the globals of browsers and Node, by their names. */
@@ -59,6 +62,26 @@ const TYPESCRIPT = [
   /‸(as|satisfies|implements) |[\w)\]]‸!(?!=)|\b(function|class) \w+‸<|\w<[\w ,|<>[\]‸]+>\(‸?\)/
 ]
 
+function describeInvisible(text: string, offset: number): string {
+  const lines = text.slice(0, offset).split(/\r\n?|\n/)
+  const code = text.codePointAt(offset)!.toString(16).toUpperCase().padStart(4, '0')
+  return `Line ${lines.length} has the invisible character U+${code} in column ${lines.at(-1)!.length + 1}. Delete it, or type the line again.`
+}
+
+/** Returns a space and a sentence about the first invisible character in a name or a string, or else ''. */
+export function invisibleIn(text: string): string {
+  if (text.length > WORKBENCH_LIMITS.sourceLength || !INVISIBLE.test(text)) return ''
+  try {
+    for (const { start, end } of tokenizer(text, { ecmaVersion: 'latest', sourceType: 'module' })) {
+      const index = text.slice(start, end).search(INVISIBLE)
+      if (index >= 0) return ` ${describeInvisible(text, start + index)}`
+    }
+  } catch {
+    // The syntax error has its own remedy.
+  }
+  return ''
+}
+
 export function withSyntaxRemedy(error: LoadError, text: string): LoadError {
   const remedy = syntaxRemedyOf(error, text)
   return remedy === null ? error : { ...error, message: `${error.message} ${remedy}` }
@@ -69,6 +92,7 @@ function syntaxRemedyOf({ message }: LoadError, text: string): string | null {
   if (language !== undefined && !/^export /m.test(text))
     return `This looks like ${language}, but a protocol must be plain JavaScript.`
   const offset = syntaxErrorOffset(text)
+  if (text.slice(offset, offset + 2).search(INVISIBLE) === 0) return describeInvisible(text, offset)
   // Short ends keep the patterns fast on a file that is one long line.
   const before = text.slice(Math.max(0, offset - 200), offset).replace(/^[^]*\n/, '')
   const line = `${before}‸${text.slice(offset, offset + 200).split('\n')[0]}`.replaceAll('\t', ' ')
@@ -77,6 +101,6 @@ function syntaxRemedyOf({ message }: LoadError, text: string): string | null {
   if (/^```/m.test(text)) return MARKDOWN
   // Word processors, chat programs and phone keyboards replace straight quotes, which is hard to see.
   const quote = /[‘’‚“”„]/.exec(line)?.[0]
-  if (quote === undefined || !/unexpected character/i.test(message)) return null
+  if (quote === undefined || !/unexpected character/i.test(message)) return invisibleIn(text).trim() || null
   return `Replace typographic quotes such as ${quote} with straight ones (').`
 }

@@ -8,6 +8,15 @@ import { describeFault } from './words'
 /** The most steps in a trace. Nobody reads more, and each one costs a look at the node's state. */
 const MAX_RECORDED_STEPS = 10_000
 
+const courseOf = ({ steps, messages, violation, error }: RunResult): string =>
+  JSON.stringify([
+    violation,
+    error?.code,
+    error?.step,
+    steps.map(step => step.decisions),
+    messages.map(({ text }) => text)
+  ])
+
 export function recordRun(protocol: Protocol, scenario: Scenario): RunTrace {
   const shown = new Map<number, Record<string, string>>()
   const record = (step: Step, index: number, inspect: () => Record<string, string> | null): void => {
@@ -21,9 +30,12 @@ export function recordRun(protocol: Protocol, scenario: Scenario): RunTrace {
       if (before[name] !== after[name]) step.changes[name] = after[name] ?? null
     shown.set(step.instance, after)
   }
-  const run = runScenario(protocol, scenario, { record })
+  // Reading a node's state and its output can run its code, which must not change the run.
+  const [plain, recorded] = [runScenario(protocol, scenario), runScenario(protocol, scenario, { record })]
+  const run = courseOf(recorded) === courseOf(plain) ? recorded : plain
+  const hasFields = run.steps.some(step => step.event.kind === 'receive' && Object.keys(step.changes).length > 0)
   const { paths: _, ...shared } = run
-  markCauses(run, protocol.settings.nodes)
+  markCauses(run, protocol.settings.nodes, !hasFields || protocol.source.hidesState || protocol.used.code === true)
   const isRecorded = (step: number | null): boolean => step !== null && step < MAX_RECORDED_STEPS
   const steps = run.steps.slice(0, MAX_RECORDED_STEPS)
   return {
@@ -64,8 +76,13 @@ export function describeRun(
  * Marks the steps that happened before the failure in Lamport's sense, except those that had no
  * effect at all. In a run that stalled or did not fail, every step with an effect counts. An
  * invariant is about all honest nodes, and a wrong read about all the operations that contradict it.
+ * @param mayHideState whether a step may have had an effect that the record does not show
  */
-function markCauses({ scenario, steps, messages, operations, violation, error }: RunResult, nodes: number): void {
+function markCauses(
+  { scenario, steps, messages, operations, violation, error }: RunResult,
+  nodes: number,
+  mayHideState: boolean
+): void {
   const targets = new Set(violation?.steps ?? (error?.step == null ? [] : [error.step]))
   const marksAll = targets.size === 0
   const senders = new Set(messages.map(message => message.sentInStep))
@@ -76,6 +93,7 @@ function markCauses({ scenario, steps, messages, operations, violation, error }:
   for (let index = steps.length - 1; index >= 0; index--) {
     const step = steps[index]!
     const hasEffect =
+      mayHideState ||
       step.event.kind !== 'receive' ||
       senders.has(index) ||
       step.decisions.length + step.timers.length + step.output.length + Object.keys(step.changes).length > 0

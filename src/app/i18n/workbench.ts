@@ -46,7 +46,7 @@ export const workbenchText = {
   savedFails: (faults: number) => `Replayed the saved counterexample, with ${plural(faults, 'fault')}.`,
   savedPasses: 'The saved counterexample does not break this code. Attack searches for another.',
   cannotRun: 'The code cannot run.',
-  cannotStart: 'The workbench could not start.',
+  cannotStart: 'The workbench failed, not your code.',
   faultyChecks: { headline: 'The assignment could not judge this code.', detail: 'Show this message to its author.' },
   goToLine: (line: number) => `Go to line ${line}`,
   stale: 'The code has changed since this result. Run or attack it again.',

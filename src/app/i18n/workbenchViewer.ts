@@ -124,5 +124,9 @@ export const viewerText = {
     original: 'As the code made it',
     altered: 'As altered'
   },
-  state: { title: 'State after this step', field: 'Field', empty: 'No node has stored anything yet.' }
+  state: {
+    title: 'State after this step',
+    field: 'Field',
+    empty: 'No node has changed its state, its disk or a top-level variable.'
+  }
 }

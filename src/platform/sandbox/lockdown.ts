@@ -8,11 +8,21 @@
  *
  * `eval` sees only globals, because the variables of conditions.ts would tell a node that it is
  * Byzantine. JSON would silently turn a set or a map in a message into `{}`, so they refuse instead.
+ * The guest's `noteUse` hears of every way to compile code or to make a proxy.
  */
 export const LOCKDOWN = `(() => {
   'use strict'
-  const evaluate = eval
-  globalThis.eval = code => evaluate(code)
+  const { eval: evaluate, noteUse, Proxy } = globalThis
+  delete globalThis.noteUse
+  globalThis.eval = code => (noteUse('code'), evaluate(code))
+  for (const example of [function () {}, function* () {}, async function () {}, async function* () {}]) {
+    const compile = example.constructor, { name, prototype } = compile
+    const value = function (...texts) { return noteUse('code'), Reflect.construct(compile, texts, new.target ?? compile) }
+    Object.defineProperties(value, { name: { value: name }, prototype: { value: prototype } })
+    Object.defineProperty(prototype, 'constructor', { value })
+    if (name === 'Function') globalThis.Function = value
+  }
+  Object.defineProperty(globalThis, 'Proxy', { get: () => (noteUse('proxy'), Proxy) })
   for (const { name, prototype } of [Set, Map])
     Object.defineProperty(prototype, 'toJSON', { writable: true, configurable: true, value() {
       throw new TypeError('JSON data cannot contain a ' + name + '. Convert it to an array with [...' + name.toLowerCase() + '].')
@@ -20,7 +30,7 @@ export const LOCKDOWN = `(() => {
 
   const syntaxOnly = [function* () {}, async function () {}, async function* () {}, [].values(), new Map().values(),
     new Set().values(), ''[Symbol.iterator](), 'a'.matchAll(/a/g), [].values().map(x => x), Iterator.from({ next() {} }), Iterator.concat?.()]
-  const reached = new Set([globalThis, ...syntaxOnly])
+  const reached = new Set([globalThis, Proxy, ...syntaxOnly])
   const prototypes = new Set(Reflect.ownKeys(globalThis).map(name => globalThis[name]?.prototype))
   prototypes.delete(String.prototype)
 

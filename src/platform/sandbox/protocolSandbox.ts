@@ -5,7 +5,7 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core'
 import { SCRIPT_MEMORY_BYTES } from '../../agent/script/view'
 import { moduleFunctionOf, type LoadError } from '../../workbench/module'
-import { lineIn, type Interpreter } from '../../workbench/protocol'
+import { inChecks, lineIn, type Interpreter } from '../../workbench/protocol'
 import { LOCKDOWN } from './lockdown'
 import { loopLineOf } from './loopLine'
 import { FUEL, INTRINSICS, openQuickJs, STACK_BYTES } from './quickjs'
@@ -57,14 +57,19 @@ export async function openProtocolSandbox(onCall?: () => void): Promise<Interpre
         const stack = read('stack')
         const { file, body } = scripts.find(script => lineIn(stack, script.file) !== null) ?? scripts[0]!
         const line = lineIn(stack, file)
+        const blame = (failure: LoadError): LoadError => (file === 'checks.js' ? inChecks(failure) : failure)
         if (isOutOfFuel)
-          return {
+          return blame({
             code: 'endless-loop',
             message: 'The code did not finish. Look near this line for a loop that never ends.',
             line: loopLineOf(body, line)
-          }
+          })
         const name = read('name')
-        return { code: name === 'SyntaxError' ? 'syntax' : 'exception', message: `${name}: ${read('message')}.`, line }
+        return blame({
+          code: name === 'SyntaxError' ? 'syntax' : 'exception',
+          message: `${name}: ${read('message')}.`,
+          line
+        })
       }
 
       const connect = call(context.unwrapResult(context.evalCode(guest, 'guest.js')), context.global)

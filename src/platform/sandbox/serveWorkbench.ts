@@ -9,6 +9,9 @@ const PROGRESS_EVERY_MS = 100
 /** The least time between two heartbeats, far below the silence that the client tolerates. */
 const HEARTBEAT_EVERY_MS = 1000
 
+/** How the engines report a full stack, and WebAssembly a trap. A protocol can cause no other error in the host. */
+const OVERFLOW = /call stack|too much recursion|^RuntimeError/i
+
 function throttled(post: (note: WorkbenchNote) => void, everyMs: number): typeof post {
   let postedAt = 0
   return note => {
@@ -35,10 +38,17 @@ export async function serveWorkbench(post: (note: WorkbenchNote) => void): Promi
             : check(interpreter, job.source, job.options, progress => report({ type: 'progress', progress }))
         post({ type: 'done', result })
       } catch (error) {
-        fail(
-          'exception',
-          `The protocol crashed the interpreter (${reasonOf(error)}). Look for very deep recursion or nesting.`
-        )
+        const reason = reasonOf(error)
+        if (OVERFLOW.test(String(error)))
+          fail(
+            'exception',
+            `The protocol crashed the interpreter (${reason}). Look for very deep recursion or nesting.`
+          )
+        else
+          fail(
+            'unavailable',
+            `Quorumble itself failed (${reason}), which says nothing about the protocol. Try another seed, and report this error.`
+          )
       }
     }
   } catch (error) {

@@ -23,8 +23,16 @@
     searchPanelOpen
   } from '@codemirror/search'
   import { Annotation, Compartment, EditorState, type Text } from '@codemirror/state'
-  import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view'
+  import {
+    drawSelection,
+    EditorView,
+    highlightActiveLine,
+    highlightSpecialChars,
+    keymap,
+    lineNumbers
+  } from '@codemirror/view'
   import { tags } from '@lezer/highlight'
+  import { INVISIBLE } from '../../../../bridge/workbenchText'
   import { codeEditorText } from '../../../i18n/codeEditor'
   import type { EditorProblem } from '../agentEditor.svelte'
   import { memberCompletion, type ObjectHelp } from './memberCompletion'
@@ -115,6 +123,7 @@
       color: 'var(--on-accent)'
     },
     '.cm-panels.cm-panels-bottom': { border: 0 },
+    '.cm-specialChar': { color: 'var(--bad)', backgroundColor: 'var(--bad-soft)' },
     '.cm-searchMatch': { backgroundColor: 'var(--warn-soft)', outline: '1px solid var(--edge)' },
     '.cm-searchMatch-selected': { outline: '2px solid var(--accent)' },
     '.cm-completionDetail': { margin: 0, fontStyle: 'normal' },
@@ -197,6 +206,7 @@
           doc: value,
           extensions: [
             lineNumbers(),
+            highlightSpecialChars({ addSpecialChars: INVISIBLE }),
             lintGutter(),
             historyCompartment.of(history()),
             drawSelection(),

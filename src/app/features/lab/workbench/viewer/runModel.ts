@@ -19,13 +19,16 @@ const ROUND_FIELD = /\.(current)?(term|view|round|epoch|ballot|promised)$/i
 /** Lists each instance's decisions without repetitions, and marks those that show the violation. */
 function decisionsOf({ steps, settings, violation }: RunTrace): Decision[] {
   const shown = violation?.steps.flatMap(step => steps[step]?.decisions ?? []) ?? []
+  // Values that differ only in type, or late, have the same text.
+  const looksAlike = shown.every(a => shown.every(b => a.slot !== b.slot || a.value === b.value))
   const seen = new Set<string>()
   return steps.flatMap(({ instance, decisions }, step) =>
     decisions.flatMap(({ slot, value }, i) => {
       const isWrong =
         violation?.steps.includes(step) === true &&
         (violation.kind === 'agreement'
-          ? shown.some(other => other.slot === slot && other.value !== value) || shown.length === 1
+          ? shown.some(other => other.slot === slot && other.value !== value) ||
+            (looksAlike && i === decisions.length - 1)
           : violation.kind === 'validity' && i === decisions.length - 1)
       const key = JSON.stringify([instance, slot, value])
       if (seen.has(key) && !isWrong) return []
