@@ -352,10 +352,10 @@ class Run {
         return this.#defer(() => this.#queue.push(this.#clocks.after(instance.id, this.#now, ms), timer))
       }
       case 'decide': {
-        const [, slot, value] = action
+        const [, slot, value, exact] = action
         step.decisions.push({ slot, value })
         if (!instance.isByzantine)
-          this.#referee.decide(slot, { node: instance.id, value, step: number }, this.#now, this.#isStable)
+          this.#referee.decide(slot, { node: instance.id, value, exact, step: number }, this.#now, this.#isStable)
       }
     }
   }
