@@ -4,10 +4,12 @@ import type { ProtocolFile } from '../../src/bridge/protocolFile'
 import { UNDATED } from './layouts'
 import type { Student } from './students'
 import {
+  beginsProtocol,
   CODE,
   filesInZip,
   isCodeOrZip,
   isHelper,
+  isSupport,
   isTypeScript,
   isZip,
   PROJECT_FOLDER,
@@ -23,9 +25,8 @@ const MAX_STUDENT_ARCHIVE_BYTES = 256 * 1024 * 1024
 const MAX_STUDENT_ARCHIVES = 5
 
 const USUAL_NAME = /(?:^|\/)protocol\.m?js$/i
-/** Even an unfinished protocol has this. */
-const BEGUN = /\bexport\s+(?:function|const)\s+(?:start|receive|model)\b/
-const VERSION_FOLDER = /^(?:v|version|attempt|draft|old|new|final|backup|starter|solution)[ _-]?\d*(?:\.zip)?$/i
+const VERSION_FOLDER =
+  /^(?:v|version|attempt|lab|part|task|draft|old|new|final|backup|starter|solution)[ _-]?\d*(?:\.zip)?$/i
 
 type OwnFile = Student['files'][number] & { name: string }
 interface Row {
@@ -50,7 +51,7 @@ export async function chooseFiles(student: Student, pattern: string | undefined,
   // An attempt that only adds a report or tests does not replace the protocol.
   for (latest of attempts) {
     files = await withArchivesOpened(all.filter(({ attempt = '' }) => attempt === latest))
-    if (files.some(file => mayHoldCode(file) && !isHelper(file.name))) break
+    if (files.some(file => mayHoldCode(file) && !isSupport(file.name))) break
   }
   const others = all.filter(file => (file.attempt ?? '') !== latest && mayHoldCode(file))
   if (attempts.length > 1 && latest !== attempts[0])
@@ -72,7 +73,9 @@ export async function chooseFiles(student: Student, pattern: string | undefined,
     else if (best.length > rows.length) notes.push(`${best.length} files match ${pattern}. Grading ${rows[0]!.path}.`)
   }
   if (mayBeSection && rows.length > 1)
-    notes.push(`${rows.length} files get a row. If each folder holds several students, give --layout sections.`)
+    notes.push(
+      `${rows.length} files get a row. If it holds several students, give --layout sections, or name the platform.`
+    )
 
   const graded = new Set(rows.map(({ path }) => path))
   const passedOver = [...files.filter(mayHoldCode), ...others].filter(({ path }) => !graded.has(path))
@@ -132,7 +135,7 @@ function rankOf({ name, problem }: OwnFile, file: ProtocolFile | string): number
 function everyProtocol(ranked: Candidate[], mayBeSection: boolean): Candidate[] {
   const settled = new Set(ranked.filter(({ name }) => USUAL_NAME.test(name)).map(folderOf))
   const isUnfinished = (each: Candidate): boolean =>
-    each.rank === 4 && typeof each.file !== 'string' && BEGUN.test(each.file.source) && !settled.has(folderOf(each))
+    each.rank === 4 && beginsProtocol(each.file) && !settled.has(folderOf(each))
   return ranked.filter(
     (each, i) =>
       i === 0 ||

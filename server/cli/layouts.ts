@@ -1,5 +1,5 @@
 /** The ways in which a class's submissions can be arranged, and how learning platforms name them. */
-import { isCodeOrZip } from './submittedFiles'
+import { isCodeOrZip, isSupport } from './submittedFiles'
 
 /**
  * How each platform names a file or folder in its export. Every pattern stops at its first match, because the student
@@ -27,6 +27,10 @@ export const isPlatform = (layout?: Layout): layout is Platform => layout !== un
 export const UNDATED = '?'
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec']
 
+interface Named {
+  name: string
+  isFolder: boolean
+}
 interface PlatformName {
   /** The same for all of a student's files, and different for namesakes. */
   key: string
@@ -60,20 +64,32 @@ function sortableDate(date: string): string {
  * If two explain equally many, the real one is that whose part of each name comes first.
  * @param entries the names in one folder
  */
-export function recognisePlatform(entries: { name: string; isFolder: boolean }[]): Platform | undefined {
+export function recognisePlatform(entries: Named[]): Platform | undefined {
   let best: { platform: Platform; count: number; students: number; ownLengths: number[] } | undefined
   for (const platform of PLATFORM_NAMES) {
     const read = entries.map(({ name }) => readName(platform, name))
     const known = read.filter(each => each !== undefined)
     const students = new Set(known.map(({ key }) => key)).size
-    // `cs_425_1001_ada.js` and `cs_425_1002_ben.js` would be the files of one student called cs.
-    const mayMerge =
-      entries.some(({ isFolder }) => isFolder) || entries.filter(({ name }) => isCodeOrZip(name)).length > 1
-    if (platform === 'canvas' && new Set(known.map(({ name }) => name)).size === 1 && mayMerge) continue
+    if (platform === 'canvas' && onlyResemblesCanvas(entries)) continue
     const ownLengths = read.map(each => each?.file?.length ?? 0)
     const comesFirst = known.length === best?.count && best.ownLengths.every((length, i) => ownLengths[i]! >= length)
     if (known.length > (best?.count ?? 0) || comesFirst) best = { platform, count: known.length, students, ownLengths }
   }
-  // The teacher may have added a few files.
-  return best !== undefined && best.students >= entries.length - best.count ? best.platform : undefined
+  if (best === undefined) return undefined
+  // The teacher may have added a few submissions.
+  const { platform, students } = best
+  const added = entries.filter(({ name, isFolder }) => (isFolder || isCodeOrZip(name)) && !readName(platform, name))
+  return students >= added.length ? platform : undefined
+}
+
+/** To Canvas's pattern, `cs_425_1001_ada.js` and `cs_425_1002_ben.js` are the files of one student called cs. */
+function onlyResemblesCanvas(entries: Named[]): boolean {
+  const known = entries.flatMap(({ name }) => readName('canvas', name) ?? [])
+  const countOf = (part: (each: PlatformName) => string): number => new Set(known.map(part)).size
+  const ids = countOf(({ id }) => id)
+  if (countOf(({ id, name }) => `${id}/${name}`) > ids) return true
+  const protocols = known.filter(({ file = '' }) => isCodeOrZip(file) && !isSupport(file))
+  return (
+    countOf(({ name }) => name.toLowerCase()) === 1 && (protocols.length > ids || entries.some(each => each.isFolder))
+  )
 }

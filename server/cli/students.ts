@@ -4,7 +4,7 @@
  */
 import { isPlatform, readName, recognisePlatform } from './layouts'
 import type { Layout, Platform } from './layouts'
-import { isCodeOrZip, isHelper, isZip, PROJECT_FOLDER } from './submittedFiles'
+import { beginsProtocol, isCodeOrZip, isSupport, isZip, PROJECT_FOLDER, readProtocol } from './submittedFiles'
 import type { SubmittedFile } from './submittedFiles'
 
 /** The size of a platform's list of names. Gradescope's includes the output of its autograder. */
@@ -13,8 +13,6 @@ const MAX_ROSTER_BYTES = 64 * 1024 * 1024
 const GRADESCOPE_ROSTER = 'submission_metadata.yml'
 /** A table of grades from an earlier run, or a file that a platform or a package manager wrote. */
 const NOT_A_SUBMISSION = /\.csv$|^(?:index\.html|package(?:-lock)?\.json|submission_metadata\.yml)$/i
-/** Files that are named after their job, and not after a student. */
-const PROJECT_FILE = /^(?:protocol|index|main|run|utils?|helpers?)\./i
 const EXPORT_NAME = /submissions|export|download|gradebook/i
 
 /** A file with its path below some folder. The last part of a folder's path is empty. */
@@ -82,7 +80,7 @@ export async function findStudents(name: string, files: PlacedFile[], layout?: L
 /** @param isWrapped whether the folder is an archive or the only entry of another, and so may be one student's */
 async function studentsIn(folder: Entry, isWrapped: boolean, stated?: Layout): Promise<Student[]> {
   const entries = entriesOf(folder)
-  const layout = stated ?? recognisePlatform(entries) ?? plainLayoutOf(folder, entries, isWrapped)
+  const layout = stated ?? recognisePlatform(entries) ?? (await plainLayoutOf(folder, entries, isWrapped))
   if (layout === 'single') return [{ ...inPlainFolder(folder), layout }]
   if (isPlatform(layout) && entries.some(({ name }) => readName(layout, name))) {
     const roster = layout === 'gradescope' ? await fileIn(folder, GRADESCOPE_ROSTER)?.read(MAX_ROSTER_BYTES) : undefined
@@ -101,7 +99,7 @@ async function studentsIn(folder: Entry, isWrapped: boolean, stated?: Layout): P
   const areExports = entries.every(entry => (entry.isFolder ? isExport(entry) : !isCodeOrZip(entry.name)))
   const students = []
   for (const entry of entries) {
-    const isTrusted = areExports || layout === 'sections' || EXPORT_NAME.test(entry.name) || isZip(entry.name)
+    const isTrusted = areExports || stated !== undefined || EXPORT_NAME.test(entry.name) || isZip(entry.name)
     if (entry.isFolder && stated !== 'students' && isTrusted && isExport(entry))
       students.push(await studentsIn(entry, true, isPlatform(stated) ? stated : undefined))
     else if (entry.isFolder && layout === 'sections')
@@ -111,15 +109,17 @@ async function studentsIn(folder: Entry, isWrapped: boolean, stated?: Layout): P
   return students.flat()
 }
 
-function plainLayoutOf(folder: Entry, entries: Entry[], isWrapped: boolean): Layout {
-  const prefix = prefixOf(folder)
-  if (prefix !== '' && entries.some(({ name, isFolder }) => isFolder && name.startsWith(prefix))) return 'repositories'
+async function plainLayoutOf(folder: Entry, entries: Entry[], isWrapped: boolean): Promise<Layout> {
+  if (holdsRepositories(folder, entries)) return 'repositories'
   const folders = entries.filter(({ isFolder }) => isFolder).map(({ name }) => name)
-  const code = entries.filter(({ name, isFolder }) => !isFolder && isCodeOrZip(name)).map(({ name }) => name)
-  const personal = code.filter(name => !PROJECT_FILE.test(name) && !isHelper(name))
-  if (personal.length > 1 || !folders.every(name => PROJECT_FOLDER.test(name))) return 'students'
+  if (!folders.every(name => PROJECT_FOLDER.test(name))) return 'students'
+  const code = entries.filter(({ name, isFolder }) => !isFolder && isCodeOrZip(name))
+  // A class may lie beside the teacher's starter project.
+  const personal = code.filter(({ name }) => stemOf(name) !== 'protocol' && !isSupport(name))
+  for (const { name, files } of personal.length > 1 ? personal : [])
+    if (isZip(name) || beginsProtocol(await readProtocol(files[0]!))) return 'students'
   const hasPackage = fileIn(folder, 'package.json') !== undefined
-  const hasProtocol = code.some(name => stemOf(name) === 'protocol')
+  const hasProtocol = code.some(({ name }) => stemOf(name) === 'protocol')
   const mayBeOwn = isWrapped && !EXPORT_NAME.test(folder.name)
   const isProject = mayBeOwn ? hasPackage || hasProtocol || entries.length <= 1 : hasPackage && hasProtocol
   return isProject || folders.includes('src') ? 'single' : 'students'
@@ -129,8 +129,9 @@ function isExport(folder: Entry): boolean {
   const entries = entriesOf(folder)
   const platform = recognisePlatform(entries)
   if (platform === 'gradescope') return fileIn(folder, GRADESCOPE_ROSTER) !== undefined
-  if (platform !== undefined) return new Set(entries.map(({ name }) => readName(platform, name)?.key)).size > 1
-  if (plainLayoutOf(folder, entries, true) === 'repositories') return true
+  if (platform !== undefined)
+    return new Set(entries.flatMap(({ name }) => readName(platform, name)?.key ?? [])).size > 1
+  if (holdsRepositories(folder, entries)) return true
   return entries.length === 1 && isZip(folder.name) && entries[0]!.isFolder && isExport(entries[0]!)
 }
 
@@ -150,6 +151,9 @@ function inSection(section: Entry, entry: Entry): Student {
 
 /** Repositories are cloned into `lab-submissions/lab-login`. */
 const prefixOf = (folder: Entry): string => /^(.+-)submissions(?:\.zip)?$/.exec(folder.name)?.[1] ?? ''
+
+const holdsRepositories = (folder: Entry, entries: Entry[]): boolean =>
+  prefixOf(folder) !== '' && entries.some(({ name, isFolder }) => isFolder && name.startsWith(prefixOf(folder)))
 
 function inRepository(entry: Entry, prefix: string): Student {
   const student = inPlainFolder(entry)

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { collectNotes, folderWith, protocol, rowsIn, saved, zipOf } from '../testing/submissions'
@@ -40,6 +40,7 @@ describe('an export', () => {
       'Canvas',
       {
         'liada_123_4560_raft-1.js': protocol('a'),
+        'liada_123_4562_util.js': 'u',
         'liada_123_4561_report.pdf': '%PDF',
         'wubo_LATE_124_4570_work.zip': zipOf({ 'raft.js': protocol('b') })
       },
@@ -182,12 +183,31 @@ describe('a plain folder', () => {
     expect(await rowsIn([folder], undefined, 'canvas')).toEqual(['cs: a'])
   })
 
+  it('is not taken for Canvas if one id has two names', async () => {
+    const folder = folderWith({ 'hw_1_2001_ada.js': 'a', 'lab_1_2002_bo.js': 'b', 'lab_1_2003_cy.js': 'c' })
+    expect(await rowsIn([folder])).toEqual(['hw_1_2001_ada: a', 'lab_1_2002_bo: b', 'lab_1_2003_cy: c'])
+  })
+
+  it('may hold an export beside a student, if the platform is stated', async () => {
+    const paths = [folderWith({ 'x/a_1_100_p.js': protocol('a'), 'x/b_2_101_p.js': protocol('b'), 'cy/p.js': 'c' })]
+    expect(await rowsIn(paths)).toEqual(['cy: c', 'x: a', 'x: b'])
+    expect(await rowsIn(paths, undefined, 'canvas')).toEqual(['cy: c', 'a: a', 'b: b'])
+  })
+
   it('is one student’s only if it has nothing but a project', async () => {
-    const project = { 'package.json': '{}', 'protocol.js': protocol('p'), 'util.js': 'u', 'test/a.js': '' }
+    const project = {
+      'package.json': '{}',
+      'protocol.js': protocol('p'),
+      'sim.js': 's',
+      'net.js': 'n',
+      'test/a.js': ''
+    }
     expect(await rowsIn([saved(zipOf(project))])).toEqual(['lab: p'])
-    const path = saved(zipOf({ 'package.json': '{}', 'protocol.js': protocol('p'), 'ada.js': 'a', 'bo.js': 'b' }))
+    const path = saved(
+      zipOf({ 'package.json': '{}', 'protocol.js': protocol('p'), 'ada.js': protocol('a'), 'bo.js': 'b' })
+    )
     expect(await rowsIn([path])).toEqual(['ada: a', 'bo: b', 'protocol: p'])
-    expect(await rowsIn([path], undefined, 'single')).toEqual(['lab: p'])
+    expect(await rowsIn([path], undefined, 'single')).toEqual(['lab: a', 'lab: p'])
   })
 
   it.each<[Files, string | undefined]>([
@@ -222,6 +242,13 @@ describe('a plain folder', () => {
     expect(await rowsIn([deep], 'p.js')).toEqual([expect.stringMatching(/^ada: .*limit of 12 levels/), 'bo: b'])
   })
 
+  it.skipIf(process.platform === 'win32')('follows a link, unless it leads to a classmate’s file', async () => {
+    const folder = folderWith({ 'ada/work.txt': 'a', 'mal/README.md': '' })
+    symlinkSync('work.txt', join(folder, 'ada/p.js'))
+    symlinkSync('../ada/p.js', join(folder, 'mal/p.js'))
+    expect(await rowsIn([folder])).toEqual(['ada: a', expect.stringMatching(/^mal: .*link to another submission/)])
+  })
+
   it.runIf(process.platform === 'linux')('may have names that are not UTF-8', async () => {
     const folder = folderWith({ 'ada.js': 'a' })
     const legacy = (path: string): Buffer => Buffer.concat([Buffer.from(`${folder}/`), Buffer.from(path, 'latin1')])
@@ -239,7 +266,8 @@ describe('the latest attempt', () => {
     ['p.js', 'broken', 'broken'],
     ['lab.zip', zipOf({ 'lab/p.js': protocol('late') }), 'late'],
     ['fixed.js', protocol('late'), 'late'],
-    ['report.pdf', '%PDF', 'early']
+    ['report.pdf', '%PDF', 'early'],
+    ['util.js', 'u', 'early']
   ])('counts if it has code, as with %s', async (name, contents, graded) => {
     const folder = folderWith({
       [`${attempt('ada', 1)}_p.js`]: protocol('early'),
@@ -252,7 +280,9 @@ describe('the latest attempt', () => {
       'bo: The submission has no file that matches p.js. It has q.js.'
     ])
     const [ada] = await findSubmissions([folder])
-    expect(ada!.passedOver).toEqual(graded === 'early' ? [] : [expect.stringContaining(`${attempt('ada', 1)}_p.js`)])
+    expect(ada!.passedOver.includes(`${folder.replaceAll('\\', '/')}/${attempt('ada', 1)}_p.js`)).toBe(
+      graded !== 'early'
+    )
   })
 
   it('is not guessed from dates in another language', async () => {

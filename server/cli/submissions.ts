@@ -1,4 +1,5 @@
 /** Finds the submissions that `quorumble check` grades. Every student gets at least one row. */
+import { realpath } from 'node:fs/promises'
 import { resolve, sep } from 'node:path'
 import { compareText, sharedFolder } from '../../src/bridge/contestEntrants'
 import type { ProtocolFile } from '../../src/bridge/protocolFile'
@@ -8,7 +9,16 @@ import { isPlatform, LAYOUT_NAMES } from './layouts'
 import { StartError } from './startError'
 import { findStudents } from './students'
 import type { Student } from './students'
-import { filesInFolder, filesInZip, isCodeOrZip, isFolder, isZip, MAX_ARCHIVE_BYTES, onDisk } from './submittedFiles'
+import {
+  filesInFolder,
+  filesInZip,
+  isCodeOrZip,
+  isFolder,
+  isZip,
+  MAX_ARCHIVE_BYTES,
+  onDisk,
+  unreadable
+} from './submittedFiles'
 import type { SubmittedFile } from './submittedFiles'
 
 export { isTypeScript } from './submittedFiles'
@@ -64,12 +74,24 @@ export async function findSubmissions(
     const hasNamesake = students.some(other => other !== student && other.name === student.name)
     const name = hasNamesake && student.key !== student.name ? `${student.name} (${student.key})` : student.name
     const mayBeSection = layout === undefined && ['students', 'single'].includes(student.layout)
+    await refuseLinksToOthers(student, root)
     const { rows, passedOver, notes } = await chooseFiles(student, pattern, mayBeSection)
     for (const note of notes) printError(`${name}: ${note}`)
     for (const { path, file } of rows)
       submissions.push({ student: name, platformId: student.platformId, passedOver, path, file })
   }
   return submissions
+}
+
+/** A cloned repository can hold a symbolic link to a classmate's protocol. */
+async function refuseLinksToOthers(student: Student, root: string): Promise<void> {
+  for (const file of student.files.filter(({ isLink, isLoose }) => isLink && !isLoose)) {
+    const [target = '', own = '', all = ''] = await Promise.all(
+      [file.path, student.path, root].map(async path => (await realpath(path).catch(() => path)) + sep)
+    )
+    if (target.startsWith(all) && !target.startsWith(own))
+      Object.assign(file, unreadable(file.path, 'The file is a link to another submission. Hand in the file itself.'))
+  }
 }
 
 function describeLayouts(students: Student[]): string {

@@ -31,6 +31,7 @@ export interface SubmittedFile {
   isNamed?: boolean
   /** Whether a name in the path is not Unicode, so that its characters are a guess. */
   hasLegacyName?: boolean
+  isLink?: boolean
   /** Says why this folder or archive was not opened. */
   problem?: string
   /** @returns the contents, or a sentence that says why they cannot be read */
@@ -40,6 +41,11 @@ export interface SubmittedFile {
 export const isZip = (path: string): boolean => /\.zip$/i.test(path)
 export const isCodeOrZip = (path: string): boolean => CODE.test(path) || isZip(path)
 export const isHelper = (path: string): boolean => HELPER.test(path)
+/** Whether the name rules out that a student meant the file as the protocol. */
+export const isSupport = (path: string): boolean => isHelper(path) || /(?:^|\/)(?:utils?|helpers?)\.\w+$/i.test(path)
+/** Recognises even an unfinished protocol. */
+export const beginsProtocol = (file: ProtocolFile | string): boolean =>
+  typeof file !== 'string' && /\bexport\s+(?:function|const)\s+(?:start|receive|model)\b/.test(file.source)
 export const isTypeScript = (path: string): boolean => /\.[cm]?ts(?:\.txt)?$/i.test(path)
 export const isFolder = async (path: string): Promise<boolean> =>
   (await stat(path).catch(() => null))?.isDirectory() ?? false
@@ -92,7 +98,11 @@ export async function filesInFolder(
     const name = entry.name.toString(isUtf8(entry.name) ? 'utf8' : 'latin1')
     if (CLUTTER.test(name)) continue
     const [path, bytes] = [join(folder, name), Buffer.concat([location, Buffer.from(sep), entry.name])]
-    found.push(entry.isDirectory() ? await filesInFolder(path, bytes, depth - 1) : [onDisk(path, bytes)])
+    found.push(
+      entry.isDirectory()
+        ? await filesInFolder(path, bytes, depth - 1)
+        : [{ ...onDisk(path, bytes), isLink: entry.isSymbolicLink() }]
+    )
   }
   return found.flat()
 }
