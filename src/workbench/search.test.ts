@@ -1,6 +1,7 @@
 /** The kinds of bug that the search must find, each as a small change to one of the project's protocols. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
+import { exerciseOptions, findExercise } from '../bridge/exercises'
 import { plantBug, REFERENCE_PROTOCOLS } from '../bridge/referenceProtocols'
 import { ATTACKS, MODEL_ATTACKS } from '../bridge/workbench'
 import { fitsProtocol, parseScenario } from '../bridge/workbenchScenario'
@@ -58,6 +59,77 @@ describe.each([1, 2, 3])('from the seed %i, the search finds', { tags: 'slow', t
     const result = search(source, { seed })
     expect(result.violation).toBe('termination')
     expect(result.faults.some(({ kind, until }) => kind !== 'crash' && until === null)).toBe(true)
+  })
+
+  it('a deposed leader that takes a late reply as proof that it still leads', () => {
+    const readsOnReply = confirms =>
+      edited(
+        'store',
+        [
+          /\/\/ A read goes through the log too.*/,
+          `if (request.op === 'get' && isSettledLeader(node)) {
+             node.state.reads = [...(node.state.reads ?? []), { request, at: node.now, term: node.disk.currentTerm }]
+             return heartbeat(node)
+           }`
+        ],
+        ['entries, leaderCommit })\n}', 'entries, leaderCommit, at: node.now })\n}'],
+        ['entries, leaderCommit }) {', 'entries, leaderCommit, at }) {'],
+        ["'appendReply', success: true, index", '$&, at'],
+        [
+          'function onReply(node, from, { success, index }) {',
+          `function onReply(node, from, { success, index, at }) {
+             const confirmed = (node.state.reads ?? []).filter(read =>
+               from !== node.id && read.term === node.disk.currentTerm && ${confirms})
+             for (const { request } of confirmed) reply(node, request)
+             node.state.reads = node.state.reads?.filter(read => !confirmed.includes(read))`
+        ]
+      )
+    expect(search(readsOnReply('true'), { seed }).violation).toBe('linearizability')
+    expect(search(readsOnReply('at > read.at'), { seed, runs: 200 }).violation).toBeNull()
+  })
+
+  it('a pre-vote that never tells a node with the longer log of the newer term', () => {
+    const withPreVote = answersOlderTerm =>
+      edited(
+        'store',
+        ["node.state.role !== 'leader') startElection(node)", "node.state.role !== 'leader') preVote(node)"],
+        [
+          "if (message.type === 'request') return onRequest(node, message)",
+          `$&
+           if (message.type === 'preVote') {
+             const own = disk.log.at(-1).term
+             const isBehind = message.logTerm === own ? message.index < lastIndex(node) : message.logTerm < own
+             if (message.term < disk.currentTerm) return ${answersOlderTerm} && send(node, from, { type: 'newerTerm' })
+             return isBehind || node.send(from, { type: 'preVoted', term: message.term })
+           }
+           if (message.type === 'preVoted')
+             return state.role === 'asking' && message.term === disk.currentTerm && startElection(node)`
+        ],
+        [
+          'function startElection',
+          `function preVote(node) {
+             node.state.role = 'asking'
+             const last = { index: lastIndex(node), logTerm: node.disk.log.at(-1).term }
+             for (let to = 0; to < node.n; to++) send(node, to, { type: 'preVote', ...last })
+           }
+           $&`
+        ]
+      )
+    expect(search(withPreVote(false), { seed }).violation).toBe('termination')
+    expect(search(withPreVote(true), { seed, runs: 200 }).violation).toBeNull()
+  })
+
+  it('a wrong protocol that sleeps through every run but the first', () => {
+    const source = `${edited('exercises/second-phase.solution').replaceAll('export function ', 'function awake_')}
+      export function start(node) {
+        node.setTimer('wake', /^.1$/.test(node.nextValue()) ? 1 : 27_000)
+      }
+      export function timeout(node, name) {
+        node.state.isAwake ? awake_timeout(node, name) : awake_start(node)
+        node.state.isAwake = true
+      }
+      export const receive = (node, from, message) => node.state.isAwake && awake_receive(node, from, message)`
+    expect(search(source, { ...exerciseOptions(findExercise('lock')), seed }).violation).toBe('agreement')
   })
 
   it('a decision that needs one message to overtake another', () => {

@@ -1,5 +1,5 @@
 /** Chooses the runs of a search: one without faults, one without each node, then new attacks and continuations of earlier ones. */
-import { WORKBENCH_LIMITS, type Attack } from '../bridge/workbench'
+import { WORKBENCH_LIMITS, type Attack, type TracedMessage } from '../bridge/workbench'
 import { Random } from '../sim/engine/random'
 import { hashPair } from './network'
 import type { Protocol } from './protocol'
@@ -102,10 +102,7 @@ export class Search {
     this.#observations.longestTimerMs = steps
       .flatMap(step => step.timers.map(({ ms }) => ms ?? 0))
       .reduce((longest, ms) => Math.max(longest, Math.min(ms, WORKBENCH_LIMITS.terminationMs)), 0)
-    const decided = new Set(steps.flatMap(({ decisions }) => decisions.map(({ value }) => value ?? '')))
-    this.#observations.proposals = [...decided]
-      .slice(0, MAX_TYPES)
-      .flatMap(value => run.messages.find(({ text }) => text.includes(value))?.type ?? [])
+    this.#observations.proposals = proposalTypes(run)
     this.#observeTypes(run)
     return failureOf(run) === null ? null : run
   }
@@ -151,4 +148,19 @@ export class Search {
     const groups = [...this.#openings.values()]
     return drawn < rare + recent && groups.length > 0 ? random.pick(random.pick(groups)) : null
   }
+}
+
+/**
+ * Returns the types of message in which the decided values first appear. A store need not decide, so
+ * there it is the message in which a written value is first sent to several nodes.
+ */
+function proposalTypes({ steps, messages, operations }: RunResult): string[] {
+  const decided = new Set(steps.flatMap(({ decisions }) => decisions.map(({ value }) => value ?? '')))
+  const written = operations.flatMap(({ op, value }) => (op === 'get' ? [] : [value!]))
+  const isBroadcast = ({ type, sentInStep }: TracedMessage, index: number): boolean =>
+    messages[index + 1]?.type === type && messages[index + 1]!.sentInStep === sentInStep
+  const carriers = operations.length === 0 ? messages : messages.filter(isBroadcast)
+  return (operations.length === 0 ? [...decided] : written)
+    .slice(0, MAX_TYPES)
+    .flatMap(value => carriers.find(({ text }) => text.includes(value))?.type ?? [])
 }

@@ -11,7 +11,7 @@ import { drawStyle, type Observations } from './style'
 
 /** The times for which a run may be attacked. Most bugs need little, and short runs are cheaper. */
 const ATTACK_TIMES_MS = [1500, 2000, 2500, 5000]
-/** Deposing several leaders in turn takes longer. */
+/** Deposing several leaders in turn takes longer, and so does waiting for the others to move on without one. */
 const DEPOSING_TIME_MS = 4500
 /** The chance of a fault that no protocol can outwait. Such a run is long, and longer still for a log. */
 const OUTLAST_CHANCE = { value: 50, log: 15, store: 15 }
@@ -50,7 +50,8 @@ export class Attacker {
     const style = drawStyle(plan, observations, false, outlasts || isCalm ? 0 : 10)
     const { firstDecisionAt } = observations
     const startsAt = random.chance(300) ? Math.max(0, firstDecisionAt - style.faultMs) : 0
-    const lengthMs = style.reactions.has('depose') ? DEPOSING_TIME_MS : random.pick(ATTACK_TIMES_MS)
+    const lengthMs =
+      style.reactions.has('depose') || style.reactions.has('strand') ? DEPOSING_TIME_MS : random.pick(ATTACK_TIMES_MS)
     const stopsAt = firstDecisionAt + style.stretch * lengthMs
     if (style.reactions.has('crash') && random.chance(400))
       plan.crash(random.pick(twins.length > 0 ? twins : plan.instances), 0)

@@ -9,7 +9,7 @@ import type { Opening } from './opening'
 import { roundIn, roundKeyOf } from './rounds'
 
 /** Values from `nextValue()` in a scenario with a secret. */
-const VALUE = /\b[a-z]\d{3,4}\b/g
+export const VALUE = /\b[a-z]\d{3,4}\b/g
 /** Longer replies are not compared number by number. They carry logs or certificates. */
 const MAX_COMPARED_LENGTH = 200
 

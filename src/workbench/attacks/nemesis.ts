@@ -6,7 +6,9 @@
  */
 import type { Step } from '../../bridge/workbench'
 import type { Action } from '../guest'
+import { LATENCY_MS } from '../network'
 import type { Nemesis } from '../run'
+import { VALUE } from './features'
 import type { Plan } from './plan'
 import { waveOf } from './rounds'
 import type { Reaction, Style } from './style'
@@ -19,6 +21,8 @@ const DEPOSED_MS = 2000
 const REIGN_MS = 400
 /** A node is down for up to this long: too briefly to miss much, or long enough to miss its own last message. */
 const BRIEF_RESTARTS_MS = [10, 10, 80]
+/** The replies to a stranded node's last messages are sent within this time. */
+const REPLY_MS = LATENCY_MS.max + 1
 /** The most faults that one run gets. More would only slow the shrinking down. */
 const MAX_FAULTS = 60
 /** The chances that a run may give to one kind of fault at one kind of moment. */
@@ -37,10 +41,13 @@ export class RandomNemesis implements Nemesis {
   /** The last type of message that each instance sent. */
   readonly #lastSent = new Map<number, string>()
   readonly #waves = new Set<string>()
+  readonly #wavesWithValue = new Set<string>()
+  readonly #proposed = new Set<string>()
   readonly #decidedSlots = new Set<number>()
   readonly #typesFromTwins = new Set<string>()
   /** The faults that make up the latest partition. */
   #cut: Ongoing[] = []
+  #deposed = 0
   /** The faults on the latest wave of each type. */
   readonly #waveFaults = new Map<string, Ongoing[]>()
 
@@ -69,11 +76,23 @@ export class RandomNemesis implements Nemesis {
         this.#typesFromTwins.add(type)
       }
       if (isActive && !this.#waves.has(wave)) this.#attackWave(type, at)
-      if (isActive && isNode && !this.#waves.has(wave) && this.#reacts('depose', type)) this.#depose(at, instance)
+      if (isNode && this.#leads(wave, action[2]) && isActive && this.#reacts('depose', type)) this.#depose(at, instance)
+      if (isActive && isNode && this.#cut.length === 0 && this.#reacts('strand', type)) this.#strand(at + 1, instance)
       if (isActive && this.#reacts('overtake', type)) this.#overtake(type, at, instance, action[1])
       this.#lastSent.set(instance, type)
       this.#waves.add(wave)
     }
+  }
+
+  /** Whether this message is the one of its wave at which its sender may be deposed. */
+  #leads(wave: string, message: { type: string }): boolean {
+    const { awaitsValue, chances } = this.style
+    if (!awaitsValue || !chances.has(`depose ${message.type}`)) return !this.#waves.has(wave)
+    const known = this.#proposed.size
+    for (const value of JSON.stringify(message).match(VALUE) ?? []) this.#proposed.add(value)
+    if (this.#proposed.size === known || this.#wavesWithValue.has(wave)) return false
+    this.#wavesWithValue.add(wave)
+    return true
   }
 
   #reacts(reaction: Reaction, moment: string): boolean {
@@ -117,11 +136,39 @@ export class RandomNemesis implements Nemesis {
     const from = instances.filter(each => plan.idOf(each) === plan.idOf(instance))
     const others = plan.except(from)
     if (others.length === 0) return
-    const period = () => this.#period(at, style.stretch * DEPOSED_MS)
-    const heard = random.chance(style.isolates) ? [] : [random.pick(others)]
+    const stops = random.chance(style.stopsDeposed)
+    const period = () => {
+      const drawn = this.#period(at, style.stretch * DEPOSED_MS)
+      return stops ? { ...drawn, releaseAt: plan.releaseAt(this.stopsAt) } : drawn
+    }
+    const heard = stops || random.chance(style.isolates) ? [] : [random.pick(others)]
     this.#cut = [plan.add({ kind: 'hold', type: null, from, to: plan.except([...from, ...heard]), ...period() })]
     if (heard.length > 0 || plan.settings.model === 'crash')
       this.#cut.push(plan.add({ kind: 'hold', type: null, from: others, to: from, ...period() }))
+    if (!stops) return
+    // A node that was deposed before it can then come back to a network without its successor.
+    const crashes = this.#deposed++ > 0 && plan.attacks.includes('crash') && plan.crash(instance, at + 1)
+    if (!crashes && plan.attacks.includes('restart')) plan.restart(instance, at + 1, 1)
+  }
+
+  /**
+   * Cuts a node off until the attack ends. The replies to its last messages reach it one by one in the
+   * meantime, when the others have moved on without it.
+   */
+  #strand(at: number, instance: number): void {
+    const { plan, stopsAt: until } = this
+    const others = plan.except([instance])
+    const repliedAt = at + REPLY_MS
+    if (repliedAt >= until) return
+    const cut = { kind: 'hold', type: null, until, releaseAt: plan.releaseAt(until) } as const
+    this.#cut = [
+      plan.add({ ...cut, from: [instance], to: others, at }),
+      plan.add({ ...cut, from: others, to: [instance], at: repliedAt })
+    ]
+    for (const other of others) {
+      const releaseAt = plan.random.between(Math.ceil((2 * repliedAt + until) / 3), until)
+      plan.add({ ...cut, from: [other], to: [instance], at, until: repliedAt, releaseAt })
+    }
   }
 
   /** Holds one message back or loses it, so that later ones arrive before it. */

@@ -12,6 +12,9 @@ const USUAL_WAIT_MS = 1000
 /** Nodes with usual timeouts now and then need this long to recover, for example after split votes. */
 const USUAL_RECOVERY_MS = 4000
 
+/** How often a run cuts one node off and lets its last messages reach it late, by goal. */
+const STRAND_CHANCE = { value: 20, log: 50, store: 130 }
+
 /** What the earlier runs of a search have shown. */
 export interface Observations {
   /** When the protocol first decides on a good network. */
@@ -24,7 +27,7 @@ export interface Observations {
   canAffordLongRun: boolean
   /** The types of message that it sends. */
   types: Set<string>
-  /** Those in which a decided value first appears on a good network. */
+  /** Those in which a value is first proposed on a good network. */
   proposals: string[]
   /** See rounds.ts. */
   roundKey: string
@@ -33,6 +36,7 @@ export interface Observations {
 export type Reaction =
   | 'partition'
   | 'depose'
+  | 'strand'
   | 'link'
   | 'hold'
   | 'overtake'
@@ -59,6 +63,10 @@ export interface Style {
   releasesLate: number
   isolates: number
   waits: number
+  /** The chance that a deposed node also restarts, or crashes permanently. */
+  stopsDeposed: number
+  /** Whether a node is deposed at the first message of its wave that has a new value, instead of the very first. */
+  awaitsValue: boolean
 }
 
 /** @param tries how often to try for at least one reaction */
@@ -80,24 +88,35 @@ export function drawStyle(plan: Plan, observations: Observations, isContinued: b
   const types = [...observations.types]
   // One leader after another is cut off, which other faults would mostly disturb.
   const deposes = canHold && tries > 1 && types.length > 0 && random.chance(settings.goal === 'value' ? 50 : 300)
+  const strands =
+    !deposes &&
+    attacks.includes('delay') &&
+    tries > 1 &&
+    types.length > 0 &&
+    random.chance(STRAND_CHANCE[settings.goal])
+  if (strands) reactions.add('strand')
   for (let count = deposes ? tries - random.below(2) : 0; count < tries && reactions.size === 0; count++)
     for (const [reaction, isAllowed, chance] of offers) if (isAllowed && random.chance(chance)) reactions.add(reaction)
   // A few nodes that decide one value send so little that each message can have a fate of its own.
   const scatters =
-    !deposes && canHold && tries > 1 && random.chance(isCrashModel ? (settings.goal === 'value' ? 400 : 150) : 80)
+    !deposes &&
+    !strands &&
+    canHold &&
+    tries > 1 &&
+    random.chance(isCrashModel ? (settings.goal === 'value' ? 400 : 150) : 80)
   if (scatters) for (const reaction of ['partition', 'link', 'hold'] as const) reactions.delete(reaction)
   if (scatters) reactions.add('overtake')
   if (deposes) reactions.add('depose').delete('partition')
 
-  const isFocused = deposes || (types.length > 0 && random.chance(!isContinued ? 500 : 800))
+  const isFocused = deposes || strands || (types.length > 0 && random.chance(!isContinued ? 500 : 800))
   const chances = new Map<string, number>()
   let typesBeforeLie = null
   for (const reaction of isFocused ? reactions : [])
     if (reaction === 'alter' && isContinued) typesBeforeLie = random.pick([0, 1, 1, 1, 2, 3])
-    else if (reaction === 'depose')
+    else if (reaction === 'depose' || reaction === 'strand')
       chances.set(
-        `depose ${random.pick(proposals.length > 0 && random.chance(850) ? proposals : types)}`,
-        random.pick([500, 1000])
+        `${reaction} ${random.pick(proposals.length > 0 && random.chance(850) ? proposals : types)}`,
+        random.pick(deposes ? [500, 1000] : [100, 300])
       )
     else
       do chances.set(`${reaction} ${random.pick(types)}`, random.pick([700, 1000]))
@@ -126,6 +145,8 @@ export function drawStyle(plan: Plan, observations: Observations, isContinued: b
     isolates: random.pick(
       isCrashModel && deposes ? [0, 300, 1000] : isCrashModel || deposes ? [300, 1000, 1000] : [0, 300, 1000]
     ),
-    waits: random.pick([0, 500])
+    waits: random.pick([0, 500]),
+    stopsDeposed: deposes && isCrashModel ? random.pick([0, 0, 0, 900]) : 0,
+    awaitsValue: deposes && random.chance(300)
   }
 }
