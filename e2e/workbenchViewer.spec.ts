@@ -88,3 +88,17 @@ describe('the viewer of a workbench run', () => {
     expect(await audit(page, 'the run')).toEqual([])
   })
 })
+
+describe('what the code does not show', () => {
+  it('includes top-level variables, and an invisible character', async () => {
+    const source = `export const model = 'crash', nodes = 3, goal = 'value'
+let seen = [] // \u200B\u2060
+export const start = node => node.broadcast({ type: 'offer', value: node.nextValue() })
+export function receive(node, from, { value }) {
+  if (seen.push(value) === node.n) node.decide(0, seen[0])
+}`
+    const page = await open(source, [], [])
+    await viewer(page).getByRole('rowheader', { name: 'file.seen' }).waitFor()
+    await expect.poll(() => page.locator('.cm-specialChar').count()).toBe(2)
+  })
+})
