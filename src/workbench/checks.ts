@@ -97,7 +97,8 @@ export const GUEST_CHECKS = `
     return false
   }
 
-  const isToBlame = () => refusal !== null || (read.length > 0 && holdsCode(read))
+  // What is thrown without a stack can only be told by whether the protocol's code could have run.
+  const isToBlame = stack => refusal !== null || (stack === '' && read.length > 0 && holdsCode(read))
 
   // A check that does not ask for a node's state runs none of the protocol's code.
   function partOf(node, part) {

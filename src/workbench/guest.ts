@@ -293,7 +293,7 @@ export const GUEST = `(global => {
         return current.probe(0) + actions
       } catch (error) {
         const [name, message, stack] = error instanceof Error ? [error.name, error.message, error.stack] : ['Uncaught', show(error), '']
-        return '!' + stringify({ name: cut(String(name), 40), message: cut(String(message), 300), stack: cut(String(stack), 2000), actions, isProtocols: request === ${Request.judge} && isToBlame() })
+        return '!' + stringify({ name: cut(String(name), 40), message: cut(String(message), 300), stack: cut(String(stack), 2000), actions, isProtocols: request === ${Request.judge} && isToBlame(stack) })
       }
     }
   }

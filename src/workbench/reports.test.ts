@@ -2,6 +2,7 @@
  * Reports must be true: of what was decided, of who is to blame, and of what caused a failure.
  * @module-tag slow
  */
+import { readdirSync, readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import { openProtocolSandbox } from '../platform/sandbox/protocolSandbox'
 import { serveWorkbench } from '../platform/sandbox/serveWorkbench'
@@ -122,6 +123,17 @@ it.each([
   expect(suspicions.join()).toMatch(sentence)
 })
 
+it('no reference or solution gets a suspicion', () => {
+  const folder = new URL('../../public/protocols/', import.meta.url)
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  for (const name of names.filter(each => /^\w+\.js$|\.solution\.js$/.test(each))) {
+    const source = readFileSync(new URL(name.replace('\\', '/'), folder), 'utf8')
+    const attacks = source.includes("'byzantine'") ? (['alter'] as const) : []
+    const { summary, suspicions } = check(sandbox, source, { runs: 1, attacks })
+    expect([summary, suspicions], name).toEqual(['No violation in 1 run.', undefined])
+  }
+})
+
 describe('the blame', () => {
   it('for an error of the host is not the protocol’s', async () => {
     const notes = []
@@ -135,6 +147,11 @@ describe('the blame', () => {
   it('for a message whose type changes is the protocol’s', () => {
     const start = "let reads = 0; node.broadcast({ get type() { return reads++ ? null : 'a' } })"
     expect(judge(start, undefined).error.code).toBe('exception')
+  })
+
+  it('for a check’s own mistake is the assignment’s, even after it has run a getter', () => {
+    const checks = 'export const invariant = nodes => nodes[0].state.x && nodes[9].id'
+    expect(judge('node.state = { get x() { return 1 } }', checks).error.message).toMatch(/^The assignment’s checks/)
   })
 
   it('for a check that fills the memory is the assignment’s', () => {
