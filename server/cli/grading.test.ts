@@ -102,12 +102,12 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     const table = readFileSync(at('g.csv'), 'utf8')
     expect(table.trim().split('\r\n').slice(1)).toEqual([
       expect.stringMatching(/^"Ada",.*a\.js.*,,"","",""$/),
-      expect.stringMatching(/^"Ada",.*b\.js.*,7\.5,"\d*","",".*solution of “majority”.*best score counts\."$/),
-      expect.stringMatching(/^"Bo",.*,2\.5,"\d*","",""$/),
-      expect.stringMatching(/^"Cy",.*,0,"\d*","",""$/)
+      expect.stringMatching(/^"Ada",.*b\.js.*,7\.5,"11","",".*solution of “majority”.*best score counts\."$/),
+      expect.stringMatching(/^"Bo",.*,2\.5,"12","",""$/),
+      expect.stringMatching(/^"Cy",.*,0,"13","",""$/)
     ])
     const files = readdirSync(at('back')).sort()
-    expect(files.join()).toMatch(/^001-Ada.*txt,002-Bo.*js,002-Bo.*txt,003-Cy.*txt$/)
+    expect(files).toEqual(['001-Ada-11.txt', '002-Bo-12.js', '002-Bo-12.txt', '003-Cy-13.txt'])
     const feedback = readFileSync(at(`back/${files[2]}`), 'utf8')
     expect(feedback).toMatch(/^Bo: 2.5 of 7.5 points\n {2}Calm: 2.5 of 2.5\n {2}All: 0 of 5\. [^]*\np\.js: termination/)
     expect(feedback).not.toContain('4711')
@@ -131,6 +131,8 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     })
     const replayed = await checkProtocol(`${FRAGILE}\n${output.split('\n').at(-1)}`, { assignment: TASK })
     expect(replayed.replayed).toBe('failed')
+    expect(await results('a/x.js')).toMatchObject({ score: 2.5 })
+    expect(await results('missing.js')).toMatchObject({ score: 0 })
     expect(await results('b')).toMatchObject({ score: 0, output: expect.stringContaining('no .js file') })
     expect((await check(at('a'), '--gradescope', at('r.js'))).err).toContain('ends in .json')
     expect(existsSync(at('r.js'))).toBe(false)
