@@ -173,9 +173,10 @@ function paintFaults(scene: Scene): void {
   })
 }
 
-/** The labels for a fault's bar, longest first. */
+/** The labels for a fault's bar, longest first. A wait holds no message, so it has none. */
 function namesOfFault(run: RunModel, index: number): string[] {
   const fault = run.trace.scenario.faults[index]!
+  if (fault.kind === 'hold' && fault.from.length + fault.to.length === 0) return []
   const isLoss = fault.kind === 'hold' && fault.releaseAt === null
   const kind = viewerText.faultKinds[isLoss ? (run.isMisbehaviour(index) ? 'omit' : 'lose') : fault.kind]
   if (fault.kind === 'crash') return [kind]
