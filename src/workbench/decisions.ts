@@ -3,11 +3,11 @@
  * that fits, it also has an *exact* form, by which it is compared. An assignment's checks get a copy of the value.
  */
 import { head } from '../bridge/workbenchText'
-import { hashPair } from './network'
 
 const TEXT_LENGTH = 60
 /** Only a hash is kept of what follows these characters of an exact form, which bounds a run's memory. */
 const KEPT_LENGTH = 2000
+const FNV_PRIME = 0x01000193
 
 export interface Decided {
   value: string | null
@@ -55,7 +55,7 @@ export function normalised(exact: string): string {
   }
   if (text.length <= KEPT_LENGTH) return text
   let hash = 0
-  for (let i = KEPT_LENGTH; i < text.length; i++) hash = hashPair(hash, text.charCodeAt(i))
+  for (let i = KEPT_LENGTH; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), FNV_PRIME) >>> 0
   return `${text.slice(0, KEPT_LENGTH)}… (checksum ${hash})`
 }
 
