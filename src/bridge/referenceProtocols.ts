@@ -38,7 +38,7 @@ export const REFERENCE_PROTOCOLS: readonly ReferenceProtocol[] = [
         find: 'if (disk.log[onMajority].term === disk.currentTerm) commit(node, onMajority)',
         replace: 'commit(node, onMajority)',
         violation: 'agreement',
-        seed: 15
+        seed: 7
       },
       {
         id: 'vote-not-stored',

@@ -91,7 +91,8 @@ export class Attacker {
         else (silencesTwins ? hideWithTwins : hidesWitnesses ? hideWitnesses : hideStep)(plan, opening, stopsAt)
       }
     }
-    if (goal === 'value' && !isDecision && plan.byzantine.length > 0 && plan.canHold && random.chance(120))
+    const canDesert = plan.byzantine.length > 0 && plan.canHold && observations.types.size > 0
+    if (goal === 'value' && !isDecision && canDesert && random.chance(120))
       desert(plan, opening, [...observations.types])
     else this.#addStandingFaults(plan, at + 1, stopsAt)
     return new RandomNemesis(plan, style, at + 1, stopsAt)
