@@ -347,9 +347,9 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
   )
 
   it.each([
-    ['a.js', 1],
-    ['.', 2]
-  ])('ends quietly and early if nobody reads its output for %s', async (name, code) => {
+    ['a.js', 1, /^$/],
+    ['.', 2, /^Found 2 students[^\n]*\n$/]
+  ])('ends quietly and early if nobody reads its output for %s', async (name, code, printed) => {
     const command = fileURLToPath(new URL('./command.ts', import.meta.url))
     const path = join(await folderWith({ 'a.js': FORGETFUL, 'b.js': SOUND }), name)
     const args = ['check', path, '--attacks', 'restart', '--runs', '1000000']
@@ -357,7 +357,7 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
     onTestFinished(() => void child.kill())
     child.stdout.destroy()
     const [errors] = await Promise.all([child.stderr.toArray(), once(child, 'exit')])
-    expect([errors.join(''), child.exitCode]).toEqual(['', code])
+    expect([errors.join(''), child.exitCode]).toEqual([expect.stringMatching(printed), code])
   })
 })
 
