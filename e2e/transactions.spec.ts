@@ -125,7 +125,7 @@ describe('the fate of a transaction', () => {
       const fate = await pay(light, tabs[0]!, '1.5')
       await fate.getByText('Final in block').waitFor()
       const { height } = (await newest(light, 'transfer'))!
-      expect(await fate.getByRole('link').count()).toBe(0)
+      expect(await fate.getByRole('link').allInnerTexts()).toEqual(['Prove it'])
       expect(await list.getByRole('listitem').allInnerTexts()).toEqual([
         expect.stringMatching(new RegExp(`sends 1\\.5 to [^]*Final in block #${height}\\.`))
       ])

@@ -20,6 +20,7 @@ const COMMANDS_HELP = `Quorumble: consensus you can poke.
   quorumble agent [files]       run an agent without a browser; see quorumble agent --help
   quorumble try [files]         rank agents against the presets in the simulator; see quorumble try --help
   quorumble check <files>       search for faults that break a consensus protocol; see quorumble check --help
+  quorumble verify <file>       check a proof file, such as that of a payment; see quorumble verify --help
   quorumble mine <settings>     run a miner with plots on disk; see quorumble mine --help
   quorumble page <folder>       copy the web page for static hosting; see quorumble page --help
   quorumble sim [options]       run the simulator; see quorumble sim --help
@@ -54,6 +55,12 @@ async function check(): Promise<void> {
   process.exitCode = await (await import('./checkCommand')).runCheckCommand(commandArgs)
 }
 
+async function verify(): Promise<void> {
+  const { output, exitCode } = await (await import('./verifyCommand')).verifyProofFile(commandArgs)
+  console.log(output)
+  process.exitCode = exitCode
+}
+
 async function miner(): Promise<void> {
   const { MINE_HELP, readMineOptions } = await import('./mineCommand')
   const options = readMineOptions(commandArgs)
@@ -82,7 +89,9 @@ async function server(): Promise<void> {
   await run(async (store, options) => (await import('../node/openNode')).openNode(store, options), userFolder())
 }
 
-const COMMANDS = new Map(Object.entries({ agent, check, mine: miner, page, sim: simulator, testnet, try: tryAgents }))
+const COMMANDS = new Map(
+  Object.entries({ agent, check, mine: miner, page, sim: simulator, testnet, try: tryAgents, verify })
+)
 
 surviveClosedPipe()
 await exitOnStartError(COMMANDS.get(command) ?? server)

@@ -6,18 +6,18 @@ import { readFile, stat } from 'node:fs/promises'
 import { decodeTextFile, notUnicodeMessage } from '../../src/bridge/fileText'
 import { StartError } from './startError'
 
-/** Maximum file size. Configurations, scripts and keys are far smaller. */
-const MAX_FILE_BYTES = 1024 * 1024
+/** The default limit on a file's size. Configurations, scripts and keys are far smaller. */
+const SIZE_LIMIT = { mebibytes: 1, of: 'a configuration, script or key' }
 
 /**
  * @returns null if the file does not exist
  * @throws StartError if the file is unreadable, too large or in a legacy encoding
  */
-export async function readOptionalTextFile(file: string): Promise<string | null> {
+export async function readOptionalTextFile(file: string, limit = SIZE_LIMIT): Promise<string | null> {
   try {
-    if ((await stat(file)).size > MAX_FILE_BYTES)
+    if ((await stat(file)).size > limit.mebibytes * 1024 * 1024)
       throw new StartError(
-        `${file} is larger than 1 MiB, which is too large for a configuration, script or key. Check the path.`
+        `${file} is larger than ${limit.mebibytes} MiB, which is too large for ${limit.of}. Check the path.`
       )
     const text = decodeTextFile(await readFile(file))
     if (text === null) throw new StartError(notUnicodeMessage(file))
@@ -31,8 +31,8 @@ export async function readOptionalTextFile(file: string): Promise<string | null>
 }
 
 /** Like `readOptionalTextFile`, but also throws a StartError if the file does not exist. */
-export async function readTextFile(file: string): Promise<string> {
-  const text = await readOptionalTextFile(file)
+export async function readTextFile(file: string, limit = SIZE_LIMIT): Promise<string> {
+  const text = await readOptionalTextFile(file, limit)
   if (text === null) throw new StartError(`${file} cannot be read (ENOENT). Check that the file exists.`)
   return text
 }

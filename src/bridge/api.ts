@@ -383,13 +383,28 @@ export interface NodeApi {
   stop(): Promise<void>
 }
 
+/** What a valid proof proves, in words. */
+export interface ProofStatement {
+  /** A message's text must follow it. */
+  sentence: string
+  /** The agents in the sentence. `name` is null unless the file proves it. */
+  parties: { publicKey: Hex; name: string | null }[]
+  /** Whether the sentence leaves the proved value out, so that the reader needs its fields. */
+  needsFields: boolean
+}
+
+export interface CheckedProof extends ProofReport {
+  /** Null if the proof is invalid. */
+  statement: ProofStatement | null
+}
+
 /** Verifies proof files in a separate worker. It needs no node, server or network. */
 export interface ProofApi {
   /**
    * @returns a failure if the text is not a proof file, otherwise a report, which may reject the
    *   proof
    */
-  check(text: string): Promise<Result<ProofReport>>
+  check(text: string): Promise<Result<CheckedProof>>
 }
 
 /** Faults that the user can inject into the on-screen simulation. Node indexes start at 0. */

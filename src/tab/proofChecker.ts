@@ -2,13 +2,13 @@
  * Implements `ProofApi`, which verifies proof files. It needs only the browser's signature
  * verifier, not a node or a network.
  */
-import type { ProofApi, Result } from '../bridge/api'
-import type { ProofReport } from '../core/proofs/checkProofFile'
+import type { CheckedProof, ProofApi, Result } from '../bridge/api'
 import { checkProof, signatureChecks } from '../core/proofs/checkProofFile'
 import { parseProofFile } from '../core/proofs/proofFile'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { createPrefetch, createSyncVerifier } from '../core/crypto/verifier'
 import type { AsyncFastVerifier } from '../core/crypto/verifier'
+import { proofStatement } from '../node/views/proofStatement'
 
 const PARSE_ERROR_MESSAGES: Record<string, string> = {
   'not-json': 'This is not a proof file because it is not valid JSON. Paste the whole text, including the braces.',
@@ -23,7 +23,7 @@ export class ProofChecker implements ProofApi {
   /** @param fast the platform's fast verifier, or null if it has none */
   constructor(readonly fast: Promise<AsyncFastVerifier | null>) {}
 
-  async check(text: string): Promise<Result<ProofReport>> {
+  async check(text: string): Promise<Result<CheckedProof>> {
     const file = parseProofFile(text)
     if (!file.ok)
       return {
@@ -33,6 +33,7 @@ export class ProofChecker implements ProofApi {
       }
     const options = { cache: this.#cache, fast: await this.fast }
     await createPrefetch(options)(signatureChecks(file.value))
-    return { ok: true, value: checkProof(file.value, createSyncVerifier({ cache: this.#cache, fast: null })) }
+    const report = checkProof(file.value, createSyncVerifier({ cache: this.#cache, fast: null }))
+    return { ok: true, value: { ...report, statement: report.ok ? proofStatement(file.value, report) : null } }
   }
 }

@@ -43,6 +43,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     checkRecord: ['objects', 'server/cli/checkOutput.ts', 'gradeRecord'],
     mine: ['keys', 'server/cli/mineCommand.ts', 'MINE_FLAGS'],
     page: ['keys', 'server/cli/pageCommand.ts', 'PAGE_FLAGS'],
+    verify: ['keys', 'server/cli/verifyCommand.ts', 'VERIFY_FLAGS'],
     testnet: ['keys', 'server/testnet/command.ts', 'TESTNET_FLAGS'],
     try: ['keys', 'server/cli/tryCommand.ts', 'TRY_FLAGS'],
     tryRecord: ['objects', 'src/bridge/contestRanking.ts', 'contestRecords'],

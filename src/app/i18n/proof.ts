@@ -1,6 +1,5 @@
 /** Text for the Proof screen. */
 import type { ProvedValue, StepKind } from '../../core/proofs/checkProofFile'
-import { isolate } from '../../core/text/direction'
 import { plural } from './en'
 
 export type GroupKind = 'value' | 'branch' | 'era' | 'block' | 'ancestor' | 'sets' | 'signatures' | 'link' | 'trust'
@@ -33,8 +32,6 @@ export const proofText = {
   holds: 'This proof is valid',
   broken: 'This proof is invalid',
   tampered: (count: number) => (count === 1 ? 'You changed one byte.' : `You changed ${count} bytes.`),
-  /** @param height The height of the block whose state the proof refers to. */
-  asOf: (what: string, height: number) => `${what} as of final block #${height}.`,
   verdictBad: (step: number, steps: number) =>
     `Verification fails at step ${step} of ${steps}, so the value cannot be trusted.`,
   ownNetwork: 'The proof leads back to the first block (genesis) of your network.',
@@ -42,20 +39,21 @@ export const proofText = {
     `The proof leads back to the first block (genesis) of network ${id}. Check that this is the network you expect.`,
   fromCheckpoint: (height: number) =>
     `The proof starts from block #${height}. It assumes that this block is final, but does not prove it.`,
-  what: {
-    transaction: 'This transaction is in the final chain',
-    message: (key: string, channel: string, height: number) =>
-      `The key ${key} posted this message to the channel ${channel} in final block #${height}:`,
-    head: (height: number) => `Block #${height} is final.`,
-    block: (height: number) => `Block #${height} is in the final chain`,
-    state: (path: string) => `The chain’s state holds the value below at ${path}`
+  noName: 'No name is proved for',
+  namesNote: 'Anyone can choose any name, so compare the keys. Each person’s key is under You › Node.',
+  sharing: {
+    heading: 'Show it to someone',
+    inPage: 'Save the file and send it. They need no account to open it at',
+    inCommand: 'If they do not trust this site, their own copy of Quorumble checks the file offline:',
+    network:
+      'It prints the network’s ID. Anyone can found a network, so they should compare that ID with one from a member whom they trust.',
+    checkpoint: 'It prints the block that the proof starts from. They should confirm it with a member whom they trust.'
   },
   messageNote: 'The proof does not say whether an application accepted the message.',
   value: { proved: 'The proved value', claimed: 'The claimed value' },
   valueSummary: (kind: ProvedValue['kind'], fields: number) =>
     `${plural(fields, 'field')} of ${{ head: 'the block’s header', transaction: 'the transaction', state: 'the chain’s state' }[kind]}`,
   fullHashes: 'Show hashes and keys in full',
-  agentBalance: (name: string | null, amount: string) => `${isolate(name ?? 'This agent')} has a balance of ${amount}`,
   ladder: 'Every step and byte',
   ladderSummary: (steps: number, failed: number | null) =>
     failed === null

@@ -8,6 +8,7 @@ export const outlineText = {
   titles: {
     transaction: 'Merkle proof of the transaction',
     state: 'Merkle proof',
+    names: 'Names',
     header: 'Block',
     votes: 'Votes',
     validators: 'Validators',
@@ -18,6 +19,7 @@ export const outlineText = {
     `Hashing the transaction with ${siblings(hashes)} gives ${root}, the transaction root in block ${block}.`,
   state: (isBlockHash: boolean, hashes: number, root: string) =>
     `Hashing ${isBlockHash ? 'that block’s hash' : 'the value'} with ${siblings(hashes)} gives ${root}, the state root in the block below.`,
+  names: (records: number) => `The same state root covers ${plural(records, 'record')} with a key and its name.`,
   /** @param signed the later block that the validators signed, or null if they signed this one */
   header: (height: number, hash: string, signed: string | null) =>
     `The header of block #${height} hashes to ${hash}, the block’s ID.${signed === null ? '' : ` Block ${signed} builds on it.`}`,

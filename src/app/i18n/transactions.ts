@@ -17,6 +17,7 @@ export const transactionText = {
   final: 'Confirmed.',
   finalIn: 'Final in',
   block: (height: number) => `block #${height}`,
+  prove: 'Prove it',
   waiting: 'Waiting for a block.',
   tentative: (height: number) => `In block #${height}, not final yet.`,
   noQuorum: 'Too few validators are reachable for a quorum.',

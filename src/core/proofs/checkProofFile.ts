@@ -41,7 +41,7 @@ import { depthOf, pairHash, resolvePath } from './merkleBranch'
 import type { Path, PathTarget, CompositeSchema } from './merkleBranch'
 import { decodeHex } from './proofFile'
 import type { FileBlock, FileClaim, FileHeader, ProofFile } from './proofFile'
-import { eraPath, pathInEra, recentRecordPath } from './prove'
+import { AGENTS_PATH, eraPath, pathInEra, recentRecordPath } from './prove'
 import { formatPath, parsePath } from './subject'
 
 /** The kind of check that a step performs. */
@@ -72,7 +72,7 @@ export interface StepInput {
 
 export interface ProofStep {
   kind: StepKind
-  /** The part of the file being checked: `claim`, `era`, `block`, `chain/<i>` or `trust`. */
+  /** The part of the file being checked: `claim`, `era`, `block`, `agents/<i>`, `chain/<i>` or `trust`. */
   section: string
   ok: boolean
   /** The failure code, or null if the step passed. */
@@ -199,6 +199,10 @@ class ProofChecker {
       else if (file.era !== null) this.#checkEraRecord(file.era, file.claim)
       this.#checkClaim('claim', '/claim', State, file.claim, root, `/chain/${last}/header`, 'state root')
     } else if (file.block !== null) this.#checkSameBlock(file.block, last)
+    for (const [i, claim] of (file.agents ?? []).entries()) {
+      const path = formatPath([...AGENTS_PATH, Number.parseInt(claim.path.split('/')[2] ?? '') || 0])
+      this.#checkClaim(`agents/${i}`, `/agents/${i}`, State, claim, root, `/chain/${last}/header`, 'state root', path)
+    }
     for (let i = last; i >= 0; i--) this.#checkStateHeader(i)
     this.#checkTrustRoot()
     const failed = this.steps.findIndex(step => !step.ok)

@@ -22,7 +22,7 @@ import { Genesis, Header, RecentBlocks, State, Transaction, TransactionList, Val
 import { blockHash, networkIdOf } from '../crypto/signing'
 import { hashBranch, MAX_BRANCH_DEPTH, resolvePath } from './merkleBranch'
 import type { Path, CompositeSchema } from './merkleBranch'
-import { MAX_VALUE_BYTES } from './proofSchema'
+import { MAX_REQUESTED_AGENTS, MAX_VALUE_BYTES } from './proofSchema'
 import type { Claim, StateProof } from './proofSchema'
 import { formatPath, parsePath } from './subject'
 
@@ -99,6 +99,8 @@ export interface ProofFile {
    */
   era: FileClaim | null
   block: (FileBlock & { claim: FileClaim }) | null
+  /** Agents' records in the same state, which prove the names of a transaction's parties. */
+  agents?: FileClaim[]
 }
 
 // ----------------------------------------------------------------------------------------- writing
@@ -271,7 +273,7 @@ function readHeader(value: unknown, pointer: string): FileHeader {
 }
 
 function readFile(value: unknown): ProofFile {
-  const { format, version, ...otherFields } =
+  const { format, version, agents, ...otherFields } =
     typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
   if (format !== PROOF_FORMAT) throw new ProofFileError(fail('bad-format', `this is not a ${PROOF_FORMAT} file`))
   if (version !== PROOF_VERSION && version !== PROOF_VERSION_ERA)
@@ -298,7 +300,8 @@ function readFile(value: unknown): ProofFile {
     chain,
     claim: file.claim === null ? null : readClaim(file.claim, '/claim'),
     era: version === PROOF_VERSION ? null : readClaim(file.era, '/era'),
-    block: file.block === null ? null : readClaimedBlock(file.block)
+    block: file.block === null ? null : readClaimedBlock(file.block),
+    ...(agents !== undefined && { agents: readList(agents, '/agents', MAX_REQUESTED_AGENTS, readClaim) })
   }
 }
 

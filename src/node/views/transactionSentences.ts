@@ -28,7 +28,7 @@ interface SentenceContext {
 type Sentence<P> = (context: SentenceContext, payload: P | null) => string
 
 /** Formats an amount in thousandths as a decimal number. */
-function formatAmount(thousandths: bigint): string {
+export function formatAmount(thousandths: bigint): string {
   const fraction = String(thousandths % 1000n)
     .padStart(3, '0')
     .replace(/0+$/, '')

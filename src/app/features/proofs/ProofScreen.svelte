@@ -1,22 +1,23 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
+  import type { CheckedProof } from '../../../bridge/api'
   import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
-  import type { ProofReport } from '../../../core/proofs/checkProofFile'
   import { parsePastedBlock, extractPastedJson } from '../../../core/encoding/pastedText'
   import { useApp } from '../../shell/appContext'
   import { byCheckpointText } from '../../i18n/finalisedBy'
   import { proofText } from '../../i18n/proof'
   import { proofHref, type Route } from '../../shell/routes'
-  import { formatAmount } from '../../ui/formatAmount'
   import { shortHash } from '../../ui/format'
   import { pickedFiles } from '../../ui/pickedFiles'
-  import { claimSentence, flipByte, isAlterable, provedBlock } from './proofSteps'
+  import { namedProof } from './namedProof'
+  import { flipByte, isAlterable, provedBlock } from './proofSteps'
   import { saveFile } from '../../ui/saveFile'
   import CopyButton from '../../ui/CopyButton.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import MessageText from '../transactions/MessageText.svelte'
   import ProofOutline from './ProofOutline.svelte'
+  import ProofSharing from './ProofSharing.svelte'
   import ProofStepList from './ProofStepList.svelte'
   import ProofTerms from './ProofTerms.svelte'
   import ProvedValue from './ProvedValue.svelte'
@@ -40,7 +41,7 @@
 
   /** The original proof file followed by each tampered version, newest last. */
   let versions = $state.raw<string[]>([])
-  let report = $state.raw<ProofReport | null>(null)
+  let report = $state.raw<CheckedProof | null>(null)
   let problem = $state('')
   let busy = $state<'' | 'asking' | 'checking'>('')
   let current = $state(0)
@@ -51,6 +52,7 @@
   let dropping = $state(false)
   let picker = $state<HTMLInputElement>()
   const file = $derived(versions.at(-1) ?? null)
+  const fileName = $derived(`proof-${report?.height ?? 0}.json`)
   const alterationCount = $derived(Math.max(0, versions.length - 1))
   const isOwnNetwork = $derived(session.live && session.view.status?.networkId === report?.network)
 
@@ -103,9 +105,13 @@
   async function requestProof(subject: string) {
     busy = 'asking'
     problem = ''
-    const result = await session.tab.ask(api => api.prove(subject))
+    const prove = (what: string) => session.tab.ask(api => api.prove(what))
+    const result = await prove(subject)
+    const plain = result.ok && subject.startsWith('transaction/') ? await connection.api.check(result.value) : null
+    const keys = plain?.ok ? plain.value.statement?.parties.map(({ publicKey }) => publicKey) : undefined
+    const named = keys && (await namedProof(prove, subject, keys))
     busy = ''
-    if (result.ok) await check([result.value], true)
+    if (result.ok) await check([named ?? result.value], true)
     else problem = result.message
   }
 
@@ -268,12 +274,20 @@
     <p class="stamp" aria-hidden="true">{report.ok ? '✓' : '✗'}</p>
     <div>
       <h2>{report.ok ? proofText.holds : proofText.broken}</h2>
-      {#if report.ok}
-        <p class="claim">{claimSentence(report, formatAmount)}</p>
+      {#if report.statement}
+        {@const { sentence, parties } = report.statement}
+        <p class="claim">{sentence}</p>
         {#if report.proved?.message}
           <MessageText text={report.proved.message.text} />
           <p class="muted small">{proofText.messageNote}</p>
         {/if}
+        {#each parties as { publicKey, name } (publicKey)}
+          <p class="small party">
+            {#if name === null}{proofText.noName}{:else}<bdi translate="no">{name}</bdi>:{/if}
+            <code>{publicKey}</code>
+          </p>
+        {/each}
+        {#if parties.some(({ name }) => name !== null)}<p class="muted small">{proofText.namesNote}</p>{/if}
         {#if finalisedBy !== ''}<p>{finalisedBy}</p>{/if}
         {#if report.steps.some(({ kind }) => kind === 'anchor')}<p>{byCheckpointText.inProof}</p>{/if}
         <p class="muted small">
@@ -291,9 +305,7 @@
     </div>
     <div class="buttons flow">
       <CopyButton text={file} what={proofText.file} label={proofText.copy} />
-      <button class="button" type="button" onclick={() => saveFile(`proof-${report?.height ?? 0}.json`, file)}
-        >{proofText.save}</button
-      >
+      <button class="button" type="button" onclick={() => saveFile(fileName, file)}>{proofText.save}</button>
       <button class="button plain" type="button" onclick={reset}>{proofText.another}</button>
     </div>
   </section>
@@ -342,7 +354,9 @@
         <ProvedValue {report} />
       </DisclosureList>
     </div>
-    <div class="column"><ProofTerms /></div>
+    <div class="column">
+      {#if report.ok}<ProofSharing {report} {fileName} />{/if}<ProofTerms />
+    </div>
   </div>
 {/if}
 
@@ -411,6 +425,10 @@
   }
   .claim {
     font-size: var(--step-1);
+    font-weight: 600;
+  }
+  .claim,
+  .party {
     overflow-wrap: anywhere;
   }
   .bar {

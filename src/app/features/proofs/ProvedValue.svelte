@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { ProofReport } from '../../../core/proofs/checkProofFile'
+  import type { CheckedProof } from '../../../bridge/api'
   import { proofText } from '../../i18n/proof'
   import Disclosure from '../../ui/Disclosure.svelte'
   import { shortHash } from '../../ui/format'
   import { formatAmount } from '../../ui/formatAmount'
-  import { needsFields, provedRows } from './proofSteps'
+  import { provedRows } from './proofSteps'
 
   /** Lists the fields of the value that a proof is about, with hashes shortened until asked for. */
-  let { report }: { report: ProofReport } = $props()
+  let { report }: { report: CheckedProof } = $props()
 
   /** Matches a hash, key or signature. The longest amount has 20 digits, so it never matches. */
   const LONG_HEX = /[0-9a-f]{32,}/g
@@ -15,7 +15,7 @@
   let open = $state(false)
   let showsFullHashes = $state(false)
   const rows = $derived(provedRows(report, formatAmount))
-  const isNeeded = $derived(needsFields(report))
+  const isNeeded = $derived(report.statement?.needsFields)
   $effect(() => {
     if (isNeeded) open = true
   })

@@ -17,7 +17,6 @@ import { CHANNEL_RULES } from '../../../core/state/version'
 import { flipBits, withValueAt } from '../../../core/testing/alteredProof'
 import { addBlock, certificateFor, compose, createNetwork, makeBlock } from '../../../core/testing/network'
 import { proofStages } from './proofStages'
-import { claimSentence } from './proofSteps'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null })
 const network = createNetwork(4, { schemaVersion: CHANNEL_RULES })
@@ -45,7 +44,6 @@ const stagesOf = (file: ProofFile) => proofStages(checkProof(file, verifier))
 
 it('needs no Merkle proof of a value to show that the newest block is final', () => {
   const report = checkProof(fileOf({ kind: 'head' }), verifier)
-  expect(claimSentence(report, String)).toBe('Block #2 is final.')
   expect(proofStages(report).map(({ kind }) => kind)).toEqual(['header', 'votes', 'validators', 'trust'])
 })
 
@@ -74,13 +72,10 @@ it('replaces the claim of the stage that an altered byte breaks with the reason'
 
 const MESSAGE = { kind: 'transaction', block: 1, index: 1 } as const
 
-it('says who posted a message to which channel, and in which block', () => {
+it('reports who posted a message', () => {
   const report = checkProof(fileOf(MESSAGE), verifier)
   const sender = toHex(signers[1]!.publicKey)
   expect(report).toMatchObject({ ok: true, height: 2, proved: { message: { sender, text: 'Hello' } } })
-  expect(claimSentence(report, String)).toBe(
-    `The key ${sender.slice(0, 16)}… posted this message to the channel wall in final block #1:`
-  )
   expect(checkProof(fileOf({ ...MESSAGE, index: 0 }), verifier).proved).not.toHaveProperty('message')
 })
 

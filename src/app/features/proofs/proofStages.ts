@@ -16,6 +16,7 @@ export interface ProofStage {
 function stageOf({ section, kind }: ProofStep, signedSection: string | undefined): StageKind {
   if (section === 'trust') return 'trust'
   if (section === 'block') return 'transaction'
+  if (section.startsWith('agents/')) return 'names'
   if (section === 'claim' || section === 'era') return 'state'
   if (section !== signedSection || kind === 'link' || kind === 'anchor') return 'validators'
   return kind === 'block' || kind === 'descendant' ? 'header' : 'votes'
@@ -29,6 +30,8 @@ function describe(stage: StageKind, steps: readonly ProofStep[], report: ProofRe
       return text.transaction(ofKind('pair').length, root, ofKind('block')[0]?.detail ?? '')
     case 'state':
       return text.state(report.proved?.kind === 'transaction', ofKind('pair').length, root)
+    case 'names':
+      return text.names(ofKind('root').length)
     case 'header':
       return text.header(report.height ?? 0, shortHash(report.hash), ofKind('descendant').at(-1)?.detail ?? null)
     case 'votes':

@@ -2,11 +2,8 @@
  * Prepares a proof for display: groups its steps, formats the proved value and lets the user tamper
  * with the proof file.
  */
-import { printable } from '../../../core/text/printable'
 import type { ProofReport, ProofStep } from '../../../core/proofs/checkProofFile'
-import { proofText } from '../../i18n/proof'
 import type { GroupKind } from '../../i18n/proof'
-import { shortHash } from '../../ui/format'
 
 export interface StepGroup {
   kind: GroupKind
@@ -119,17 +116,6 @@ function decodeName(hex: string): string | null {
 }
 
 /**
- * Returns a sentence with the agent's name and balance if the proof is of an agent record, and null
- * otherwise.
- */
-function agentSentence(report: ProofReport, amount: (thousandths: string) => string): string | null {
-  const { proved } = report
-  if (proved === null || !/^agents\/records\/\d+$/.test(proved.path)) return null
-  const { name, balance } = proved.value as { name: string; balance: string }
-  return proofText.agentBalance(decodeName(name), amount(balance))
-}
-
-/**
  * Returns the height if the proof is of a recent or historical block record, and null otherwise.
  */
 function blockHeight({ proved }: ProofReport): number | null {
@@ -137,23 +123,6 @@ function blockHeight({ proved }: ProofReport): number | null {
     ? (proved.value as { height: number }).height
     : null
 }
-
-/** Says in one sentence what a valid proof shows. A message's text must follow it. */
-export function claimSentence(report: ProofReport, amount: (thousandths: string) => string): string {
-  const { what, asOf } = proofText
-  const height = report.height ?? 0
-  const message = report.proved?.message
-  if (message) return what.message(shortHash(message.sender, 16), printable(message.channel), message.height)
-  if (report.proved?.kind === 'transaction') return asOf(what.transaction, height)
-  if (report.proved?.kind !== 'state') return what.head(height)
-  const block = blockHeight(report)
-  if (block !== null) return asOf(what.block(block), height)
-  return asOf(agentSentence(report, amount) ?? what.state(report.proved.path), height)
-}
-
-/** Whether `claimSentence` leaves the proved value out, so that the user must read its fields. */
-export const needsFields = (report: ProofReport): boolean =>
-  report.proved?.kind === 'state' && blockHeight(report) === null && agentSentence(report, String) === null
 
 /** The hash of a proved transaction's block, or the height of a proved block record. */
 export const provedBlock = (report: ProofReport): string | number | null =>

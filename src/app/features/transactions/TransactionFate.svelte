@@ -2,7 +2,7 @@
   import type { Hex } from '../../../bridge/hex'
   import { transactionText as text } from '../../i18n/transactions'
   import { useApp } from '../../shell/appContext'
-  import { blockHref } from '../../shell/routes'
+  import { blockHref, proofHref } from '../../shell/routes'
   import { isQuorumLost } from '../room/governance'
 
   /**
@@ -45,6 +45,10 @@
         {#if session.full}<a href={blockHref(fate.height)} onclick={() => (overlay.open = null)}
             >{text.block(fate.height)}</a
           >{:else}{text.block(fate.height)}{/if}.
+        {#if isDescribed || isSilent}<a
+            href={proofHref(`transaction/${fate.blockHash}/${fate.index}`)}
+            onclick={() => (overlay.open = null)}>{text.prove}</a
+          >{/if}
       {:else if fate.status === 'dropped'}
         <strong>{text.failed}</strong> {fate.message}
       {:else}

@@ -1,0 +1,24 @@
+<script lang="ts">
+  import type { ProofReport } from '../../../core/proofs/checkProofFile'
+  import { proofText } from '../../i18n/proof'
+
+  /** Says how somebody else checks a proof file, with or without trusting this site. */
+  let { report, fileName }: { report: ProofReport; fileName: string } = $props()
+  const text = proofText.sharing
+  const address = `${location.origin}${location.pathname}#/proof`
+</script>
+
+<section class="card stack" aria-label={text.heading}>
+  <h2>{text.heading}</h2>
+  <p>{text.inPage} <code>{address}</code></p>
+  <p>{text.inCommand}</p>
+  <p><code>quorumble verify {fileName}</code></p>
+  <p class="muted small">{report.checkpoint ? text.checkpoint : text.network}</p>
+</section>
+
+<style>
+  code {
+    overflow-wrap: anywhere;
+    user-select: all;
+  }
+</style>
