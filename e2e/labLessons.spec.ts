@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
 import { audit } from './support/axe'
+import { watchScene } from './support/scene'
 import { useLab, type Controls, type Input } from './support/labControls'
 
 const LESSONS_PER_PART = [3, 5, 5, 5, 4, 3]
@@ -36,6 +37,7 @@ async function answer(controls: Controls, index: number, isRight: boolean): Prom
   const choices = (await question.locator('label').allInnerTexts()).map(choice => choice.trim())
   await controls.press(isRight ? key : choices.find(choice => choice !== key)!, 'radio')
   await controls.press('Run the simulation')
+  if (await question.locator('.scene').count()) await watchScene(page)
   await question.getByText(isRight ? 'You were right.' : `Not quite. The right answer is “${key}”.`).waitFor()
   await question.getByText('Loading').waitFor({ state: 'detached' })
   expect(await question.locator('a.moment').getAttribute('href')).toMatch(/^#\/(lab|proof)/)

@@ -15,7 +15,7 @@ export interface QuestionText {
   expected: string
   reason: string
   /** The label of the link to the moment that shows the answer. */
-  moment: string
+  moment?: string
 }
 
 export interface LessonText {

@@ -27,10 +27,6 @@ export const runNames = {
 }
 
 export const facts = {
-  paymentBlocks: 'The simulation counts Otter’s block as the payment to Bob, and Fern’s as the payment to Carol.',
-  firstArrivals: (bob: number, carol: number) =>
-    `The payment to Bob reached ${plural(bob, 'node')} first, and the payment to Carol reached ${plural(carol, 'node')} first.`,
-  caughtUp: (name: string, at: number) => `${name} had caught up with the other nodes at ${seconds(at)}.`,
   damagedVote: (name: string, arrivedAt: number, quorumAt: number) =>
     `Both votes had reached ${name} at ${seconds(arrivedAt)}, but it had a valid quorum only at ${seconds(quorumAt)}.`,
   progress: (run: string, blocks: number) =>
@@ -81,13 +77,6 @@ export const facts = {
 
 export const figureText = {
   flawedRule: { measurement: 'Measurement', label: 'The same run under the flawed and the sound rule' },
-  payments: {
-    label: 'Who owns the coin on each node',
-    columns: ['Node', 'By first arrival', 'After voting'],
-    owners: { bob: 'Bob', carol: 'Carol' },
-    after: (ms: number) => (ms === 0 ? 'own block' : `after ${ms} ms`),
-    offline: 'switched off'
-  },
   overlap: {
     quorum: (index: number, votes: number) => `Block ${'AB'[index]}: ${plural(votes, 'vote')}`,
     caption: (height: number, onlyA: readonly string[], onlyB: readonly string[], both: readonly string[]) =>

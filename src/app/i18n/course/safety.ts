@@ -10,8 +10,7 @@ export const safetyText = {
       answers: { first: 'Two and three', second: 'One and four', both: 'In both', neither: 'In neither' },
       expected: 'second',
       reason:
-        'More than two thirds of five is four. Three nodes are a majority, but not a quorum, so both sides of that partition wait.',
-      moment: 'See three nodes wait for a fourth vote'
+        'More than two thirds of five is four. Three nodes are a majority, but not a quorum, so both sides of that partition wait.'
     },
     explanation: [
       'During a partition, a node can either answer without knowing what the other side is doing, or wait. If both sides answer, they may contradict each other. If one waits, its users are not served. No protocol avoids this choice, which is the CAP theorem.',
@@ -147,8 +146,7 @@ export const safetyText = {
       },
       expected: 'fork',
       reason:
-        'The quorums do share honest nodes, but the rule lets an honest node vote for two different blocks. A node can vote again while its first vote, still on its way, completes a quorum at another node. The run draws commit votes too, but under this rule every vote is also a commit vote at once, so there is only one phase.',
-      moment: 'See the second block become final'
+        'The quorums do share honest nodes, but the rule lets an honest node vote for two different blocks. A node can vote again while its first vote, still on its way, completes a quorum at another node.'
     },
     explanation: [
       'One phase leaves a dilemma. If a validator may never change its vote, a split vote halts the chain permanently. If it may, the overlap proves nothing. The trouble is that a validator does not know whether its vote has already decided something elsewhere.',

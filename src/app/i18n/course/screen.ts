@@ -1,5 +1,7 @@
 /** Text for the course page and for the parts that every lesson or exercise has. */
 import type { Attack } from '../../../bridge/workbench'
+import type { Chip, Frame } from '../../features/lab/lessons/scenes/story'
+import { seconds } from '../../ui/format'
 import { listed, plural } from '../en'
 
 const duration = (minutes: number) => (minutes < 90 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} hours`)
@@ -85,4 +87,32 @@ export const courseText = {
     misconception: 'Common mistake',
     discussion: 'Discussion'
   }
+}
+
+const describeChip = ({ block, text, seats }: Chip) =>
+  [block && (block.name ?? 'a block'), text, seats && `${seats.voters.length} of ${seats.needed} votes`]
+    .filter(Boolean)
+    .join(' ')
+
+/** Text that every scene has. */
+export const sceneText = {
+  loading: 'Setting the scene …',
+  back: 'Back',
+  next: 'Next',
+  again: 'Play again',
+  verdict: 'Read why',
+  place: (step: number, steps: number) => (step === 0 ? 'Start' : `Step ${step} of ${steps}`),
+  change: 'Now change it.',
+  lab: 'See every message of this run in the lab',
+  title: (height: number, ms: number) => `Block ${height} · ${seconds(ms, 1)}`,
+  clock: (ms: number) => seconds(ms, 1),
+  legend: { block: 'block', vote: 'vote', final: 'commit vote', proof: 'proof', lost: 'lost' },
+  roles: { down: 'off', byzantine: 'Byzantine', slow: 'slow' },
+  final: 'final',
+  commits: 'commits',
+  notFinal: 'waiting',
+  finalChain: 'Final blocks, in their proposers’ colours',
+  list: (names: string[]) => listed(names, 0),
+  describe: ({ creatures }: Frame) =>
+    creatures.map(({ name, role, chips }) => [name, role ?? [], chips.map(describeChip)].flat().join(', ')).join('. ')
 }

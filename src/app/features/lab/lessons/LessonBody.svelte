@@ -21,7 +21,7 @@
   let workerFailure = $state<string | null>(null)
   connection.onFailure(message => (workerFailure = message))
 
-  const { prediction, transfer } = untrack(() => attemptsAt(lesson))
+  const { prediction, transfer, scene } = untrack(() => attemptsAt(lesson))
   const next = $derived(LESSONS[LESSONS.indexOf(entry) + 1])
   const done = loadCourseProgress()
   $effect(() => {
@@ -31,12 +31,13 @@
   function restart() {
     prediction.clear()
     transfer.clear()
+    scene?.clear(connection.api)
     document.querySelector('h1')?.focus()
   }
 </script>
 
-<Question step="prediction" attempt={prediction} api={connection.api} {workerFailure} />
-{#if prediction.outcome !== null}
+<Question step="prediction" attempt={prediction} {scene} api={connection.api} {workerFailure} />
+{#if prediction.outcome !== null && scene?.isWatched !== false}
   <section class="prose stack wide">
     <h2>{text.why}</h2>
     {#each lesson.text.explanation as paragraph (paragraph)}<p>{nonBreaking(paragraph)}</p>{/each}

@@ -5,15 +5,21 @@
   import FigureView from './figures/FigureView.svelte'
   import type { Step } from './lesson'
   import { nonBreaking } from './nonBreaking'
-  import type { Attempt } from './lessonState.svelte'
+  import type { Attempt, SceneState } from './lessonState.svelte'
+  import LessonScene from './scenes/LessonScene.svelte'
 
-  /** One question of a lesson. The student chooses an answer, and a simulation then checks it. */
+  /**
+   * One question of a lesson. The student chooses an answer, and a simulation then checks it. With a
+   * scene, the verdict waits until the student has watched the run.
+   */
   let {
     step,
     attempt,
+    scene,
     api,
     workerFailure
-  }: { step: Step; attempt: Attempt; api: SimApi; workerFailure: string | null } = $props()
+  }: { step: Step; attempt: Attempt; scene?: SceneState | undefined; api: SimApi; workerFailure: string | null } =
+    $props()
   const id = $props.id()
 
   let isRunning = $state(false)
@@ -21,8 +27,10 @@
   let needsAnswer = $state(false)
   let resultHeading = $state<HTMLElement>()
   const { setup, question, answers, reason, moment } = $derived(attempt.text)
-  const { outcome } = $derived(attempt)
-  const failure = $derived(workerFailure ?? runFailure)
+  let sceneView = $state<LessonScene>()
+  const hasRun = $derived(attempt.outcome !== null)
+  const outcome = $derived(scene?.isWatched === false ? null : attempt.outcome)
+  const failure = $derived((scene === undefined ? workerFailure : null) ?? runFailure)
 
   /**
    * Handles the button's click, which the Enter key also causes. A sandboxed frame without
@@ -34,21 +42,34 @@
     if (needsAnswer || isRunning) return
     isRunning = true
     runFailure = null
-    runFailure = await attempt.run(api)
+    if (scene?.isCurrent === false) await scene.load(api, scene.option)
+    if (scene?.isCurrent !== false) runFailure = await attempt.run(api)
     isRunning = false
-    // The button disappears, so the focus moves to the result.
+    if (!hasRun) return
+    if (scene !== undefined) scene.index = 1
+    // The button disappears, so the focus moves on.
     await tick()
+    if (scene === undefined) showResult()
+    else sceneView?.play()
+  }
+
+  function showResult() {
     resultHeading?.focus({ preventScroll: true })
     resultHeading?.parentElement!.scrollIntoView({ block: 'nearest' })
   }
 </script>
 
-<section class="card stack wide" aria-labelledby="{id}-question">
+<section class={['card stack wide', { hasScene: scene }]} aria-labelledby="{id}-question">
   <p class="step small">{text.steps[step]}</p>
+  {#if scene !== undefined}
+    <div class="stage">
+      <LessonScene bind:this={sceneView} {scene} {api} {workerFailure} isLocked={!hasRun} onend={showResult} />
+    </div>
+  {/if}
   <p class="setup">{nonBreaking(setup)}</p>
   <h2 id="{id}-question">{question}</h2>
   <form class="stack wide">
-    <fieldset aria-labelledby="{id}-question" disabled={outcome !== null || isRunning}>
+    <fieldset aria-labelledby="{id}-question" disabled={hasRun || isRunning}>
       {#each Object.entries(answers) as [key, answer] (key)}
         {@const isChosen = attempt.guess === key}
         {@const isTrue = outcome?.answer === key}
@@ -60,7 +81,7 @@
         </label>
       {/each}
     </fieldset>
-    {#if outcome === null}
+    {#if !hasRun}
       <div class="flow">
         <button class="button primary" aria-disabled={isRunning} onclick={run}
           >{isRunning ? text.running : text.run}</button
@@ -83,10 +104,12 @@
           {#each outcome.facts as fact (fact)}<li>{nonBreaking(fact)}</li>{/each}
         </ul>
       {/if}
-      <div class="stack wide">
-        {#each outcome.figures as figure (figure)}<FigureView {figure} />{/each}
-      </div>
-      <p><a class="button moment" href={outcome.href}>{moment} ›</a></p>
+      {#if scene === undefined}
+        <div class="stack wide">
+          {#each outcome.figures ?? [] as figure (figure)}<FigureView {figure} />{/each}
+        </div>
+        <p><a class="button moment" href={outcome.href}>{moment} ›</a></p>
+      {/if}
     </div>
   {/if}
 </section>
@@ -165,7 +188,28 @@
   h3:focus-visible {
     outline: none;
   }
+  .stage {
+    width: 100%;
+    max-width: 27rem;
+    margin-inline: auto;
+  }
+  @media screen and (min-width: 760px) {
+    .hasScene {
+      display: grid;
+      grid-template: repeat(4, auto) 1fr / minmax(0, 1fr) minmax(0, 1fr);
+      column-gap: var(--gap-5);
+    }
+    .result {
+      align-self: start;
+    }
+    .stage {
+      grid-area: 1 / 2 / -1;
+    }
+  }
   @media print {
+    .stage {
+      max-width: none;
+    }
     /* A frame cannot be split across pages, and a question stays with its answers. */
     section {
       display: block;

@@ -32,7 +32,8 @@ export async function simulate(
   return { name, script, trace }
 }
 
-export const momentHref = ({ script }: NamedRun, at: number): string => `#/lab?${formatLabLink({ script, at })}`
+export const momentHref = ({ script }: Pick<NamedRun, 'script'>, at: number): string =>
+  `#/lab?${formatLabLink({ script, at })}`
 
 /** Shows runs side by side, and links to a moment of one of them. */
 export const showRuns = (

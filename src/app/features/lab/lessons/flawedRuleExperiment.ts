@@ -1,6 +1,7 @@
 /**
  * Experiments that run a flawed rule (docs/reference/FLAWED-RULES.md) beside its sound replacement.
  */
+import type { FlawedRuleReport, SimApi } from '../../../../bridge/api'
 import type { LabScript } from '../../../../bridge/lab'
 import { runNames } from '../../../i18n/course/results'
 import { finalBlocks } from '../finalBlocks'
@@ -21,12 +22,32 @@ interface Trial {
 /** Returns the key of the answer that describes a run, or null if none does. */
 export type AnswerReader = (trial: Trial) => string | null
 
+/** A lesson's scene and its questions mostly need the same trial, which can take seconds. */
+const latestTrials = new WeakMap<SimApi, { id: string; report: Promise<FlawedRuleReport> }>()
+
+async function reportOf(api: SimApi, id: string): Promise<FlawedRuleReport> {
+  if (latestTrials.get(api)?.id !== id) latestTrials.set(api, { id, report: runTrial(api, id, null).then(valueOf) })
+  try {
+    return await latestTrials.get(api)!.report
+  } catch (error) {
+    latestTrials.delete(api)
+    throw error
+  }
+}
+
+/** Returns the run of a flawed rule, or of its replacement if `option` is `sound`. */
+export async function trialRun(api: SimApi, id: string, option: string): Promise<Trial & { href: string }> {
+  const [report, side] = [await reportOf(api, id), option === 'sound' ? 'sound' : 'written'] as const
+  const { traces, script } = new TrialPlayback(report)
+  return { script, trace: traces[side], measured: report.measurements[side], href: `#/lab/rule/${id}` }
+}
+
 /** Shows both runs of a trial, but reads the answer only from the run on `side`. */
 const trialOf =
   (side: TrialSide) =>
   (id: string, readAnswer: AnswerReader): Experiment =>
   async api => {
-    const report = valueOf(await runTrial(api, id, null))
+    const report = await reportOf(api, id)
     const { traces, script, at } = new TrialPlayback(report)
     const runs = [
       { name: runNames.flawed, script, trace: traces.written },

@@ -4,6 +4,7 @@ import { messageOf } from '../../../../bridge/errorMessage'
 import type { QuestionText } from '../../../i18n/course/lessonText'
 import { courseText } from '../../../i18n/course/screen'
 import type { Experiment, Lesson, Outcome, Step } from './lesson'
+import type { Scene, Story } from './scenes/story'
 
 export class Attempt {
   guess = $state<string | null>(null)
@@ -36,16 +37,73 @@ export class Attempt {
   }
 }
 
-let latest: { lesson: Lesson; attempts: Record<Step, Attempt> } | null = null
+/** The option of a scene's control, its story, and how far the student has watched. */
+export class SceneState {
+  readonly control: Scene['control']
+  option = $state('')
+  story = $state.raw<Story | null>(null)
+  failure = $state<string | null>(null)
+  /** Whether the story is that of the option. The previous story stays until the next one is ready. */
+  isCurrent = $state(false)
+  /** Whether the student has reached the last step once. */
+  isWatched = $state(false)
+  #index = $state(0)
+  readonly #scene: Scene
+
+  constructor(scene: Scene) {
+    this.#scene = scene
+    this.control = scene.control
+    this.option = this.firstOption
+  }
+
+  get firstOption(): string {
+    return Object.keys(this.control.options)[0]!
+  }
+
+  get index(): number {
+    return this.#index
+  }
+
+  set index(index: number) {
+    this.#index = index
+    if (index + 1 === this.story?.steps.length) this.isWatched = true
+  }
+
+  async load(api: SimApi, option: string): Promise<void> {
+    this.option = option
+    this.isCurrent = false
+    this.failure = null
+    try {
+      const story = await this.#scene.tell(api, option)
+      if (option !== this.option) return
+      this.#index = 0
+      this.story = story
+      this.isCurrent = true
+    } catch (error) {
+      if (option === this.option) this.failure = messageOf(error)
+    }
+  }
+
+  clear(api: SimApi): void {
+    this.isWatched = false
+    this.#index = 0
+    void this.load(api, this.firstOption)
+  }
+}
+
+type Attempts = Record<Step, Attempt> & { scene: SceneState | undefined }
+
+let latest: { lesson: Lesson; attempts: Attempts } | null = null
 
 /**
  * The attempts at the most recently opened lesson outlive its screen, so that a student can follow
  * a link into a run and come back.
  */
-export function attemptsAt(lesson: Lesson): Record<Step, Attempt> {
+export function attemptsAt(lesson: Lesson): Attempts {
   if (latest?.lesson !== lesson) {
     const attempt = (step: Step): Attempt => new Attempt(lesson.text[step], lesson[step])
-    latest = { lesson, attempts: { prediction: attempt('prediction'), transfer: attempt('transfer') } }
+    const scene = lesson.scene && new SceneState(lesson.scene)
+    latest = { lesson, attempts: { prediction: attempt('prediction'), transfer: attempt('transfer'), scene } }
   }
   return latest.attempts
 }

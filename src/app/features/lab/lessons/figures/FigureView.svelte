@@ -1,11 +1,11 @@
 <script lang="ts">
   import { t } from '../../../../i18n'
   import RunComparison from '../../RunComparison.svelte'
+  import StoryPlayer from '../scenes/StoryPlayer.svelte'
   import type { Figure } from './figure'
   import FlawedRuleFigure from './FlawedRuleFigure.svelte'
   import MerkleFigure from './MerkleFigure.svelte'
   import OverlapFigure from './OverlapFigure.svelte'
-  import PaymentsFigure from './PaymentsFigure.svelte'
 
   /** Draws one figure of a lesson. The figures about mining load when they are first needed. */
   let { figure }: { figure: Figure } = $props()
@@ -16,7 +16,7 @@
 {#if figure.kind === 'runs'}
   <RunComparison runs={figure.runs.map(run => ({ ...run, note: '' }))} {at} onseek={time => (at = time)} />
 {:else if figure.kind === 'flawedRule'}<FlawedRuleFigure report={figure.report} />
-{:else if figure.kind === 'payments'}<PaymentsFigure rows={figure.rows} />
+{:else if figure.kind === 'story'}<div class="story stack"><StoryPlayer story={figure.story} /></div>
 {:else if figure.kind === 'overlap'}<OverlapFigure overlap={figure.overlap} />
 {:else if figure.kind === 'merkle'}<MerkleFigure check={figure.check} />
 {:else}
@@ -28,3 +28,11 @@
     <p role="alert">{t.screenFailed}</p>
   {/await}
 {/if}
+
+<style>
+  @media screen {
+    .story {
+      max-width: 27rem;
+    }
+  }
+</style>

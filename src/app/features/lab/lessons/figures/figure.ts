@@ -5,21 +5,12 @@ import type { ChainTrace } from '../../../../../bridge/longestChain'
 import type { DoubleSpendResults, SelfishMiningResults, SybilResults } from '../../attacks/measurements'
 import type { BothRuns } from '../../longestChain/bothRuns'
 import type { Trace } from '../../trace'
+import type { Story } from '../scenes/story'
 
 export interface NamedRun {
   name: string
   script: LabScript
   trace: Trace
-}
-
-export type Payee = 'bob' | 'carol'
-
-/** One node's view of two conflicting payments. */
-export interface PaymentRow {
-  name: string
-  /** The payment that arrived first and its travel time, or null if the node received neither. */
-  first: { payee: Payee; afterMs: number } | null
-  final: Payee | null
 }
 
 /** The validators that sent a commit vote for each of two final blocks at one height. */
@@ -32,7 +23,7 @@ export interface Overlap {
 export type Figure =
   | { kind: 'runs'; runs: readonly NamedRun[]; at: number }
   | { kind: 'flawedRule'; report: FlawedRuleReport }
-  | { kind: 'payments'; rows: readonly PaymentRow[] }
+  | { kind: 'story'; story: Story }
   | { kind: 'overlap'; overlap: Overlap }
   | { kind: 'merkle'; check: MerkleCheck }
   | { kind: 'tree'; trace: ChainTrace; at: number }

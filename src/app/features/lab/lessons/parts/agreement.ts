@@ -1,58 +1,26 @@
 /** The experiments of part 1: what consensus is for. */
 import { agreementText as text } from '../../../../i18n/course/agreement'
 import { facts, runNames } from '../../../../i18n/course/results'
-import type { Trace } from '../../trace'
-import { FERN, MOTH, OTTER, WREN } from '../../scriptedFaults'
+import { FERN, MOTH, WREN } from '../../scriptedFaults'
 import { answerWhere, messageRecords, momentHref, showRuns, simulate } from '../experiments'
 import { flawedRule, hasForked, hasHalted, type AnswerReader } from '../flawedRuleExperiment'
-import type { Payee, PaymentRow } from '../figures/figure'
 import type { Experiment, Part } from '../lesson'
-
-/** The first blocks of these two proposers stand for Alice's two payments. */
-const PAYEES: Readonly<Record<number, Payee>> = { [OTTER]: 'bob', [FERN]: 'carol' }
-
-function paymentRows(trace: Trace): PaymentRow[] {
-  const { final, proposedAt } = trace.heights.get(1)!
-  const arrivals = messageRecords(trace)
-    .filter(({ kind, height, from, fate }) => kind === 'block' && height === 1 && from in PAYEES && fate === 'arrived')
-    .sort((a, b) => a.arriveAt - b.arriveAt)
-  return trace.room.names.map((name, node) => {
-    const first = node in PAYEES ? { from: node, arriveAt: proposedAt } : arrivals.find(({ to }) => to === node)
-    const block = final.get(node)?.block
-    return {
-      name,
-      first: first === undefined ? null : { payee: PAYEES[first.from]!, afterMs: first.arriveAt - proposedAt },
-      final: block === undefined ? null : (PAYEES[trace.blocks[block]!.proposer] ?? null)
-    }
-  })
-}
+import { doubleSpending, lateReplicaStory, twoPayments } from '../scenes/agreement'
 
 const raceOfPayments: Experiment = async api => {
-  const run = await simulate(api, runNames.usual, {}, 3000)
-  const rows = paymentRows(run.trace)
-  const count = (payee: Payee): number => rows.filter(({ first }) => first?.payee === payee).length
-  return {
-    answer: count('bob') > 0 && count('carol') > 0 ? 'disagree' : 'same',
-    facts: [facts.paymentBlocks, facts.firstArrivals(count('bob'), count('carol'))],
-    figures: [{ kind: 'payments', rows }],
-    href: momentHref(run, 2030)
-  }
+  const { round, firstAt } = await twoPayments(api, [])
+  const owners = new Set(round.nodes.map(node => firstAt(node)))
+  return { answer: owners.size > 1 ? 'disagree' : 'same', facts: [] }
 }
 
 const lateReplica: Experiment = async api => {
-  const run = await simulate(
-    api,
-    runNames.usual,
-    { acts: [{ do: 'forget', node: WREN, at: 1000, until: 9000 }] },
-    11_000
-  )
-  const rows = paymentRows(run.trace)
-  const caughtUpAt = run.trace.heights.get(1)!.final.get(WREN)!.at
+  const payments = await twoPayments(api, [{ do: 'forget', node: FERN, at: 1000, until: 9000 }], 11_000)
+  const { round, winner } = payments
   return {
-    answer: rows.every(({ final }) => final !== null && final === rows[0]!.final) ? 'same' : 'disagree',
-    facts: [facts.caughtUp(rows[WREN]!.name, caughtUpAt)],
-    figures: [{ kind: 'payments', rows }],
-    href: momentHref(run, caughtUpAt)
+    answer: round.finalisers(winner).includes(FERN) ? 'same' : 'disagree',
+    facts: [],
+    figures: [{ kind: 'story', story: lateReplicaStory(payments) }],
+    href: momentHref(round, round.settledAt)
   }
 }
 
@@ -91,7 +59,12 @@ const fateOfInvalidBlocks: AnswerReader = ({ trace, measured }) =>
   answerWhere({ fork: hasForked(trace), final: measured['invalid']! > 0, rejected: true })
 
 export const lessons: Part = {
-  'double-spending': { text: text['double-spending'], prediction: raceOfPayments, transfer: lateReplica },
+  'double-spending': {
+    text: text['double-spending'],
+    scene: doubleSpending,
+    prediction: raceOfPayments,
+    transfer: lateReplica
+  },
   'own-block': {
     text: text['own-block'],
     prediction: flawedRule('own-block-only', votesForBestBlock),

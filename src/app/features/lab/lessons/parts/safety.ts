@@ -38,6 +38,7 @@ import {
 } from '../flawedRuleExperiment'
 import type { Figure, NamedRun } from '../figures/figure'
 import type { Experiment, Outcome, Part } from '../lesson'
+import { partitionScene, twoPhasesScene } from '../scenes/safety'
 
 /** A time at which all votes for block 3 that can arrive have arrived. */
 const VOTES_ARRIVED_MS = 6400
@@ -48,8 +49,7 @@ const twoPartitions: Experiment = async api => {
   const [a, b] = [hasProgress(first), hasProgress(second)]
   return {
     answer: answerWhere({ both: a && b, first: a, second: b, neither: true }),
-    facts: [first, second].map(progressFact),
-    ...showRuns([first, second], first, VOTES_ARRIVED_MS)
+    facts: [first, second].map(progressFact)
   }
 }
 
@@ -160,7 +160,7 @@ const worstOfRestarts: AnswerReader = ({ script, trace }) => {
 }
 
 export const lessons: Part = {
-  partition: { text: text.partition, prediction: twoPartitions, transfer: exactlyTwoThirds },
+  partition: { text: text.partition, scene: partitionScene, prediction: twoPartitions, transfer: exactlyTwoThirds },
   'quorum-size': {
     text: text['quorum-size'],
     prediction: flawedRule('received-votes-only', pairsInPartition),
@@ -169,6 +169,7 @@ export const lessons: Part = {
   'quorum-overlap': { text: text['quorum-overlap'], prediction: overlapOfFour, transfer: overlapOfSeven },
   'two-phases': {
     text: text['two-phases'],
+    scene: twoPhasesScene,
     prediction: flawedRule('revote-without-lock', safetyOfOnePhase),
     transfer: soundRule('votes-not-persisted', worstOfRestarts)
   },

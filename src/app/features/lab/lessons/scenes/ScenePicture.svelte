@@ -1,0 +1,208 @@
+<script lang="ts">
+  import { sceneText as text } from '../../../../i18n/course/screen'
+  import Avatar from '../../../../ui/avatars/Avatar.svelte'
+  import { simulatedAvatarAt } from '../../../../ui/avatars/avatars'
+  import { drawing } from '../../diagram/canvas'
+  import { CENTRE, CHAIN_HEIGHT, RING_HEIGHT, WIDTH, paintScene, placeOf } from './paintScene'
+  import type { Story, StoryStep } from './story'
+
+  /** One moment of a story: the creatures with what they know, and the messages between them. */
+  let { story, step, time = step.to }: { story: Story; step: StoryStep; time?: number } = $props()
+
+  /** With more creatures than this, avatars and text are smaller. */
+  const ROOMY = 7
+
+  let shownWidth = $state(0)
+  const frame = $derived(step.frameAt(time))
+  const order = $derived(story.order ?? [...frame.creatures.keys()])
+  const height = $derived(RING_HEIGHT + (frame.chain === undefined ? 0 : CHAIN_HEIGHT))
+  /** A picture that only the printout shows has no width on the screen. */
+  const scale = $derived(shownWidth / WIDTH || 1.5)
+  const kinds = $derived([
+    ...new Set(step.flights.flatMap(({ kind, isLost }) => (isLost ? [kind, 'lost' as const] : kind)))
+  ])
+  const units = (value: number) => `${(100 * value) / WIDTH}cqw`
+</script>
+
+<div
+  class="picture"
+  style:aspect-ratio={WIDTH / height}
+  role="img"
+  aria-label={text.describe(frame)}
+  bind:clientWidth={shownWidth}
+>
+  <canvas
+    {@attach drawing(WIDTH * scale, height * scale, (context, palette) => {
+      context.scale(scale, scale)
+      paintScene(context, palette, frame, step.flights, time, order)
+    })}
+  ></canvas>
+  <p class="notes">
+    <span>{frame.title}</span>
+    {#each kinds as kind (kind)}<span class="key {kind}">{text.legend[kind]}</span>{/each}
+  </p>
+  {#if frame.chain}<p class="notes" style:top={units(RING_HEIGHT - 4)}>{frame.chain.caption}</p>{/if}
+  {#each frame.creatures as { name, face, role, isDown, chips }, node (node)}
+    {@const { x, y } = placeOf(node, order)}
+    <div
+      class={['creature', { above: y < CENTRE.y, small: order.length > ROOMY, isDown }]}
+      style:left={units(x)}
+      style:top={units(y)}
+    >
+      <Avatar
+        known={simulatedAvatarAt(face ?? node)}
+        size="3.2em"
+        eyes={isDown ? 'crossed' : 'open'}
+        gaze={[(CENTRE.x - x) / 120, (CENTRE.y - y) / 90]}
+      />
+      <div class="about">
+        <span
+          ><b>{name}</b>{#if role}<i>{role}</i>{/if}</span
+        >
+        {#each chips as { block, text: words, tone, seats }, i (i)}
+          <span class={['chip', tone, { worded: words }]}>
+            {#if block}<b class="look" style:background={block.colour}>{block.name}</b>{/if}
+            {words}
+            {#each { length: seats ? Math.max(seats.needed, seats.voters.length) : 0 }, seat}
+              {@const voter = seats!.voters[seat]}
+              {#if voter === undefined}<span class="seat"></span>{:else}<Avatar
+                  known={simulatedAvatarAt(voter)}
+                  size="1.05em"
+                />{/if}
+            {/each}
+          </span>
+        {/each}
+      </div>
+    </div>
+  {/each}
+</div>
+
+<style>
+  .picture {
+    container-type: inline-size;
+    position: relative;
+    overflow: hidden;
+    border-radius: var(--radius-small);
+    background: var(--ground);
+  }
+  .picture > * {
+    position: absolute;
+    font-size: 3.7cqw;
+    line-height: 1.2;
+    white-space: nowrap;
+  }
+  canvas {
+    width: 100%;
+    height: 100%;
+  }
+  .notes {
+    display: flex;
+    gap: 0.8em;
+    inset-inline: 0;
+    padding: 0.35em 0.7em;
+    color: var(--muted);
+    font-size: 3.4cqw;
+    font-variant-numeric: tabular-nums;
+  }
+  .notes > :first-child {
+    margin-inline-end: auto;
+  }
+  .key::before {
+    display: inline-block;
+    box-sizing: border-box;
+    width: 0.85em;
+    height: 0.85em;
+    margin-inline-end: 0.3em;
+    border: 1.5px solid;
+    border-radius: 50%;
+    content: '';
+    vertical-align: -0.08em;
+  }
+  .key.block::before {
+    border-radius: 25%;
+  }
+  .key.final::before {
+    background: radial-gradient(currentColor 35%, transparent 40%);
+  }
+  .key.lost::before {
+    border: 0;
+    color: var(--bad);
+    font-weight: 700;
+    content: '✕';
+  }
+  .creature {
+    display: flex;
+    translate: -50% -50%;
+  }
+  .creature.small {
+    font-size: 3.1cqw;
+  }
+  .small > :global(svg) {
+    margin: -0.2em;
+    scale: 0.8;
+  }
+  .isDown > :global(svg) {
+    opacity: 0.45;
+  }
+  .about {
+    position: absolute;
+    top: 100%;
+    left: 50%;
+    display: flex;
+    flex-direction: column;
+    align-items: center;
+    gap: 0.1em;
+    translate: -50%;
+  }
+  .above .about {
+    top: auto;
+    bottom: 100%;
+    flex-direction: column-reverse;
+  }
+  i {
+    margin-inline-start: 0.3em;
+    color: var(--warn);
+    font-size: 0.9em;
+    font-style: normal;
+    font-weight: 600;
+  }
+  .chip {
+    display: flex;
+    align-items: center;
+    gap: 0.12em;
+    height: 1.65em;
+    padding-inline: 0.25em;
+    border: 1px solid var(--line);
+    border-radius: 0.5em;
+    background: var(--card);
+    font-weight: 550;
+  }
+  .chip.good,
+  .chip.bad {
+    border-color: currentColor;
+    box-shadow: 0 0 0 0.5px;
+    color: var(--good);
+  }
+  .chip.bad {
+    color: var(--bad);
+  }
+  .look:not(:last-child),
+  .chip.worded .look {
+    margin-inline-end: 0.15em;
+  }
+  .look {
+    min-width: 1.2em;
+    height: 1.2em;
+    padding-inline: 0.2em;
+    border-radius: 0.28em;
+    box-shadow: inset 0 0 0 1px var(--ink);
+    color: var(--ink);
+    text-align: center;
+  }
+  .seat {
+    width: 1.05em;
+    height: 1.05em;
+    border: 1px dashed var(--edge);
+    border-radius: 50%;
+  }
+</style>

@@ -1,0 +1,90 @@
+/** The scenes of part 1: what consensus is for. */
+import type { SimApi } from '../../../../../bridge/api'
+import type { LabAction } from '../../../../../bridge/lab'
+import { agreementScenes } from '../../../../i18n/course/scenes/agreement'
+import { FERN, MOTH, OTTER, WREN, slow } from '../../scriptedFaults'
+import { momentHref, simulate } from '../experiments'
+import { Round } from './round'
+import type { Chip, Scene, Story } from './story'
+
+const text = agreementScenes['double-spending']
+/** Wren's own colour is too close to Otter's. */
+const CAROL_COLOUR = '#ffc46b'
+
+/** Runs a network in which the first blocks of Otter and Wren stand for Alice's payments to Bob and Carol. */
+export async function twoPayments(api: SimApi, acts: LabAction[], until = 5000) {
+  const run = await simulate(api, '', { acts }, until)
+  const round = new Round(run, 1)
+  const [bob, carol] = [round.blockBy(OTTER), round.blockBy(WREN)]
+  const names = { [bob]: text.bob, [carol]: text.carol }
+  round.options = { names, colours: { [carol]: CAROL_COLOUR } }
+  const blocks = [bob, carol]
+  const arrivals = round.messages({ kind: 'block', block: blocks }).sort((a, b) => a.arriveAt - b.arriveAt)
+  const firstArrivals = arrivals.filter(
+    m => m.to !== OTTER && m.to !== WREN && m === arrivals.find(({ to }) => to === m.to)
+  )
+  const firstAt = (node: number, time = Infinity): number | undefined =>
+    blocks.find(block => round.proposerOf(block) === node) ??
+    firstArrivals.find(({ to, arriveAt }) => to === node && arriveAt <= time)?.block
+  const href = momentHref(run, round.timeline.proposedAt)
+  return { round, blocks, names, firstArrivals, firstAt, winner: round.winners[0]!, href }
+}
+
+export const doubleSpending: Scene = {
+  control: text.control,
+  async tell(api, option) {
+    const acts = option === 'slow' ? [slow(OTTER, 1500, 0, 2100)] : []
+    const { round, blocks, names, firstArrivals, firstAt, winner, href } = await twoPayments(api, acts)
+    const owner = (node: number, time: number): Chip[] => {
+      const block = firstAt(node, time)
+      return [block === undefined ? { text: text.ownedByAlice } : { block: round.look(block), text: text.owns }]
+    }
+    const [forBob, forCarol] = blocks.map(block => round.nodes.filter(node => firstAt(node) === block))
+    const firstSeenAt = firstArrivals.at(-1)!.arriveAt
+    const reached = (block: number): string => round.name(firstArrivals.flatMap(m => (m.block === block ? m.to : [])))
+    const steps = [
+      round.step(text.opening, {
+        send: { kind: 'block', block: blocks, to: MOTH },
+        at: round.timeline.proposedAt + 28,
+        show: owner
+      }),
+      round.step(text.race(blocks.map(block => [names[block]!, reached(block)])), {
+        send: { kind: 'block', where: m => firstArrivals.includes(m) },
+        show: owner
+      }),
+      round.step(text.spentTwice(forBob!.length, forCarol!.length), {
+        at: firstSeenAt,
+        show: (node, time) => owner(node, time).map(chip => ({ ...chip, tone: 'bad' }))
+      }),
+      round.step(text.vote(round.senders({ kind: 'vote', block: winner }).length, names[winner]!), {
+        send: { kind: 'vote', block: winner },
+        show: 'vote',
+        blocks: [winner]
+      }),
+      round.step(text.agreed(round.finalisers(winner).length, names[winner]!), {
+        at: round.settledAt,
+        show: 'finalised'
+      })
+    ]
+    return { steps, href }
+  }
+}
+
+/** Tells how Fern, which was switched off, comes to the same owner. */
+export function lateReplicaStory({
+  round,
+  blocks,
+  names,
+  winner,
+  href
+}: Awaited<ReturnType<typeof twoPayments>>): Story {
+  const others = round.nodes.filter(node => node !== FERN)
+  const agreedAt = Math.max(...others.map(node => round.timeline.final.get(node)!.at))
+  const { at, block } = round.timeline.final.get(FERN)!
+  const steps = [
+    round.step(text.missed, { send: { kind: 'block', block: blocks }, show: 'block', blocks }),
+    round.step(text.agreedWithout(others.length, names[winner]!), { at: agreedAt, show: 'finalised' }),
+    round.step(text.caughtUp(at, names[block]!), { from: agreedAt, at, show: 'finalised' })
+  ]
+  return { steps, href }
+}

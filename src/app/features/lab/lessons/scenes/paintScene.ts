@@ -1,0 +1,148 @@
+/** Places a scene's creatures in a ring, and paints what lies between them with the lab's shapes. */
+import { LAB_MESSAGE_KINDS } from '../../../../../bridge/lab'
+import type { Point } from '../../diagram/layout'
+import type { Palette } from '../../diagram/palette'
+import { bead, cross, FULL_TURN, interpolate, line, zigzag } from '../../diagram/shapes'
+import { BLOCK } from '../../moment'
+import type { BlockLook, Flight, Frame } from './story'
+
+/** A scene is drawn in these units, which are pixels on a phone, and then scaled as a whole. */
+export const [WIDTH, RING_HEIGHT, CHAIN_HEIGHT] = [340, 330, 76]
+export const CENTRE: Point = { x: WIDTH / 2, y: 174 }
+const RADIUS: Point = { x: 112, y: 69 }
+/** A message starts and rests this far from a creature's centre. */
+const CLEARANCE = 34
+/** A partition's line comes at least this close to the centre, as a fraction of the radius. */
+const BEND = 0.4
+
+const angleOf = (position: number, count: number): number => FULL_TURN * (1 / 4 + (position + 0.5) / count)
+
+/** Returns a point of the ring, which is stretched so that its creatures fill the picture. */
+function pointAt(angle: number, count: number, distance = 1): Point {
+  const angles = Array.from({ length: count }, (_, position) => angleOf(position, count))
+  const across = Math.max(...angles.map(Math.cos))
+  const [top, bottom] = count === 2 ? [-1, 1] : [Math.min(...angles.map(Math.sin)), Math.max(...angles.map(Math.sin))]
+  return {
+    x: CENTRE.x + (RADIUS.x * distance * Math.cos(angle)) / across,
+    y: CENTRE.y + (RADIUS.y * (2 * distance * Math.sin(angle) - top - bottom)) / (bottom - top)
+  }
+}
+
+export const placeOf = (node: number, order: readonly number[]): Point =>
+  pointAt(angleOf(order.indexOf(node), order.length), order.length)
+
+type Segment = readonly [Point, Point]
+
+/** Returns the lines that separate the two sides. They pass through a creature that is on neither. */
+function tearOf([left, right]: NonNullable<Frame['sides']>, order: readonly number[]): Segment[] {
+  const count = order.length
+  const positions = [...order.keys()].filter(position => [...left, ...right].includes(order[position]!))
+  const ends = positions.flatMap((position, i) => {
+    const next = positions[i + 1] ?? positions[0]! + count
+    const isBorder = left.includes(order[position]!) !== left.includes(order[next % count]!)
+    return isBorder ? [pointAt(angleOf((position + next) / 2, count), count, 1.3)] : []
+  })
+  const centre = pointAt(0, count, 0)
+  return ends.map((end, i) => {
+    const middle = interpolate(end, ends[i % 2 === 0 ? i + 1 : i - 1]!, 0.5)
+    const distance = Math.hypot((middle.x - centre.x) / RADIUS.x, (middle.y - centre.y) / RADIUS.y)
+    return [end, interpolate(centre, middle, Math.min(1, BEND / distance))]
+  })
+}
+
+/** Returns the fraction of the first segment at which the second crosses it, or Infinity. */
+function crossing([a, b]: Segment, [c, d]: Segment): number {
+  const area = (p: Point, q: Point, r: Point): number => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x)
+  const [before, after] = [area(c, d, a), area(c, d, b)]
+  return before * after <= 0 && area(a, b, c) * area(a, b, d) <= 0 ? before / (before - after) : Infinity
+}
+
+/** Draws a block or a vote. A name of several letters needs a wider block, and does not fit on a vote. */
+function paintBead(
+  context: CanvasRenderingContext2D,
+  at: Point,
+  kind: number,
+  { colour, name = '' }: BlockLook,
+  palette: Palette,
+  size: number
+): void {
+  context.font = `700 ${Math.round(size * 1.35)}px ${palette.font}`
+  if (kind === BLOCK && name.length > 1) {
+    const width = context.measureText(name).width + 8
+    context.beginPath()
+    context.roundRect(at.x - width / 2, at.y - size, width, 2 * size, 4)
+    Object.assign(context, {
+      fillStyle: colour,
+      strokeStyle: palette.isDark ? palette.card : palette.ink,
+      lineWidth: 1.5
+    })
+    context.fill()
+    context.stroke()
+  } else bead(context, at, kind, colour, palette, size)
+  context.fillStyle = palette.ink
+  if (kind === BLOCK || (name.length === 1 && LAB_MESSAGE_KINDS[kind] === 'vote'))
+    context.fillText(name, at.x, at.y + 0.5)
+}
+
+/** Returns where a message starts and where it is now. A lost one stops at the partition, or just short of its receiver. */
+function pathOf(flight: Flight, time: number, order: readonly number[], tear: readonly Segment[]) {
+  const [a, b] = [placeOf(flight.from, order), placeOf(flight.to, order)]
+  const length = Math.hypot(b.x - a.x, b.y - a.y)
+  // Messages keep to the right, so that those in opposite directions do not hide each other.
+  const aside = ({ x, y }: Point): Point => ({ x: x - (4 * (b.y - a.y)) / length, y: y + (4 * (b.x - a.x)) / length })
+  const margin = Math.min(0.4, CLEARANCE / length)
+  const start = aside(interpolate(a, b, margin * 0.7))
+  const end = aside(interpolate(a, b, 1 - margin))
+  const stop = flight.isLost ? Math.min(1, ...tear.map(segment => crossing([start, end], segment) - 9 / length)) : 1
+  const progress = (time - flight.sentAt) / Math.max(1, flight.arriveAt - flight.sentAt)
+  return { start, at: interpolate(start, end, Math.min(progress, stop)), isStuck: flight.isLost && progress >= stop }
+}
+
+function paintChain(
+  context: CanvasRenderingContext2D,
+  { columns, links }: NonNullable<Frame['chain']>,
+  palette: Palette
+) {
+  const pitch = Math.min(30, (WIDTH - 16) / columns)
+  const size = Math.min(8, pitch * 0.4)
+  const at = (column: number, row: number): Point => ({ x: 8 + (column + 0.5) * pitch, y: RING_HEIGHT + 28 + row * 19 })
+  for (const { column, row, parentRow = row } of links)
+    if (column > 0) line(context, at(column - 1, parentRow), at(column, row), palette.edge, 1.3)
+  for (const link of links) {
+    const place = at(link.column, link.row)
+    context.setLineDash(link.state === 'secret' ? [3, 3] : [])
+    if (link.state !== undefined)
+      bead(context, place, BLOCK, palette.card, { ...palette, ink: palette.edge, isDark: false }, size)
+    context.globalAlpha = link.state === undefined ? 1 : 0.45
+    paintBead(context, place, BLOCK, link, palette, size)
+    context.globalAlpha = 1
+    context.setLineDash([])
+    if (link.state === 'dropped') cross(context, { x: place.x + size, y: place.y + size * 0.6 }, palette, 2.5)
+  }
+}
+
+export function paintScene(
+  context: CanvasRenderingContext2D,
+  palette: Palette,
+  { sides, chain }: Frame,
+  flights: readonly Flight[],
+  time: number,
+  order: readonly number[]
+): void {
+  Object.assign(context, { lineCap: 'round', lineJoin: 'round', textAlign: 'center', textBaseline: 'middle' })
+  const tear = sides === null ? [] : tearOf(sides, order)
+  const paths = flights.flatMap(flight =>
+    flight.sentAt <= time ? { flight, ...pathOf(flight, time, order, tear) } : []
+  )
+  context.globalAlpha = 0.55
+  for (const { start, at } of paths) line(context, start, at, palette.edge, 1.2)
+  context.globalAlpha = 1
+  for (const [a, b] of tear) zigzag(context, a, b, palette.text, 4)
+  for (const { flight, at, isStuck } of paths)
+    if (isStuck) cross(context, at, palette)
+    else {
+      const size = flight.kind === 'block' ? 8 : order.length > 5 ? 5.5 : 7
+      paintBead(context, at, LAB_MESSAGE_KINDS.indexOf(flight.kind), flight, palette, size)
+    }
+  if (chain !== undefined) paintChain(context, chain, palette)
+}
