@@ -47,6 +47,15 @@ export interface JudgedBlockView {
   stances: StanceView[]
 }
 
+/** A final block of this node that a rival's block would have beaten, but for one meme or one ally's trust. */
+export interface DecisiveWin {
+  height: number
+  /** The ally, or null if the block's own meme decided. */
+  ally: Hex | null
+  /** The proposer of the block that would have had a quorum first. */
+  rival: Hex
+}
+
 export interface PersuasionView {
   /** The best-ranked block of the latest height that has opinions. */
   current: JudgedBlockView | null

@@ -4,6 +4,7 @@
  * are in thousandths of a unit.
  */
 import type { Hex } from './hex'
+import type { DecisiveWin } from './persuasion'
 
 export type StandingsMeasure = 'influence' | 'blocks' | 'rewards'
 
@@ -81,7 +82,7 @@ export interface AllianceRecordView {
   ifBroken: AllianceEffectView | null
 }
 
-export type GoalName = 'ally' | 'loved' | 'critic' | 'memeBlock' | 'lead'
+export type GoalName = 'ally' | 'allyBlock' | 'loved' | 'critic' | 'memeBlock' | 'lead'
 
 /** The validator that gave one of the own agent's blocks the lowest score. Scores exclude the whim. */
 export interface CriticView {
@@ -98,6 +99,8 @@ export interface GoalsView {
   /** The goals that this node has seen its agent reach since the node started. */
   reached: GoalName[]
   critic: CriticView | null
+  /** The first block that an ally decided and the first that a meme decided, oldest first. */
+  wins: DecisiveWin[]
   /** For how many blocks in a row the own agent has led alone, and how many the goal needs. */
   lead: { blocks: number; needed: number }
 }

@@ -20,7 +20,7 @@ export const allianceText = {
     `An alliance is an agreement on the chain. It adds to your influence, and to your ally’s trust in you. ${
       isJudged
         ? 'A bot that trusts you votes sooner for your blocks.'
-        : 'In this room, it does not affect whose block wins.'
+        : 'Here, allies compete for the standings. In a chaos testnet, they also win you blocks.'
     }`,
   aboutOffers: (ms: number) =>
     `The alliance that you propose lasts ${duration(ms)} and boosts the memes of both allies. Breaking it costs influence. Bots and the server answer within a few blocks.`,

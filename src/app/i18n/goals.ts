@@ -34,7 +34,25 @@ export const goalText = {
   copyKey: 'Copy your public key',
   lightVote: 'This device is a light node, which only checks final blocks. Voting uses tens of MB of data an hour.',
   needsFullNode: 'This needs a full node, which stores the chain and votes.',
-  needsChaos: 'Nodes here vote for any valid block. In a chaos testnet, bots are critics and can make yours lose.',
+  toChaos: 'Make your moves count',
+  needsChaos:
+    'In a chaos testnet, three bots judge your blocks, so an ally or a meme can win you one. It runs in this browser, and you can come back.',
+  askAlly: (name: string) => ({
+    title: `Ally with ${isolate(name)}`,
+    how: 'The bots hold back their votes for a stranger’s block, so a rival can take your turn. An ally votes sooner.'
+  }),
+  awaitAlly: (name: string) => ({
+    title: `${isolate(name)} is your ally. Now watch your turns.`,
+    how: 'The bots will soon prefer each other’s blocks to yours. When your ally saves a turn, usually within two minutes, it says so here.'
+  }),
+  attachMeme:
+    'Edit a template or draw a picture, and choose “Attach to my next block”. The bots judge your block by it.',
+  /** @param ally null if the meme decided */
+  won: (height: number, ally: string | null, rival: string) => ({
+    title: `You won block #${height} because of your ${ally === null ? 'meme' : `ally ${isolate(ally)}`}.`,
+    how: `Without ${ally === null ? 'it' : 'its trust in you'}, ${ally === rival ? 'its own' : `${isolate(rival)}’s`} block would have had enough votes before yours.`
+  }),
+  toNextGoal: 'Next goal',
   goals: {
     join: {
       title: 'Take part',
@@ -58,6 +76,12 @@ export const goalText = {
       how: 'Propose one, or accept an offer. A bot answers within a few blocks.',
       lesson: 'An alliance raises trust on both sides and adds to your influence. It never adds a vote.'
     },
+    allyBlock: {
+      title: 'Win a block through an ally',
+      how: 'In a chaos testnet, an ally’s early vote can keep a rival from taking your turn.',
+      lesson:
+        'A rival takes your turn only if more than two thirds of the validators prefer its block. Among four, one ally prevents that.'
+    },
     meme: {
       title: 'Publish a meme',
       how: 'Edit a template or draw a picture. A block then carries it to the whole room.',
@@ -70,7 +94,7 @@ export const goalText = {
     },
     agent: {
       title: 'Let your agent play',
-      how: 'Your agent is the program that acts for you. Choose a preset, or write your own script.',
+      how: 'Your agent is the program that acts for you. Run a preset or write a script, and “Try my agent” shows whether it is better.',
       lesson: 'A fuller block earns more fees, but a late one earns nothing. “Max transactions” sets the balance.'
     },
     critic: {

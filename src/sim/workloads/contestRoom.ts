@@ -37,7 +37,7 @@ export interface ContestPlatform extends Pick<SimPlatform, 'fastVerify'> {
   nextTask(): Promise<void>
 }
 
-function scenarioOf(seed: number, blocks: number): Scenario {
+export function scenarioOf(seed: number, blocks: number): Scenario {
   return createScenario('fault-free', {
     seed,
     nodes: CAST.length + 1,

@@ -27,6 +27,8 @@
 <Dialog title={text.heading} {onclose}>
   <ol class="stack wide">
     {#each rows as { goal, isDone, title, how, action }, i (goal)}
+      {@const isRepeat =
+        action && action.kind !== 'link' && rows.findIndex(row => row.action?.kind === action.kind) < i}
       <li class={{ done: isDone }} data-goal={goal}>
         <span class="mark" aria-hidden="true">{isDone ? '✓' : i + 1}</span>
         <div class="flow">
@@ -35,10 +37,12 @@
               {title}
               {#if isDone}<span class="visually-hidden">{text.isReached}</span>{/if}
             </h3>
-            <p class={['small', isDone && 'muted']}>{how}</p>
+            <p class={['small', isDone && 'muted']}>
+              {isRepeat && action.kind === 'openChaos' ? text.goals[goal].how : how}
+            </p>
           </div>
           {#if goal === 'join'}<JoinPanel />
-          {:else if action && (action.kind === 'link' || rows.findIndex(row => row.action?.kind === action.kind) === i)}
+          {:else if action && !isRepeat}
             <StepButton {action} {onpick} onact={onclose} />
           {/if}
         </div>

@@ -18,6 +18,7 @@
 
   const facts = $derived(goalFacts(session))
   const step = $derived(facts && nextStep(reachedGoals.all, facts))
+  const isWin = $derived(step?.action?.kind === 'dismiss')
   const botStage = $derived(facts?.company?.step.kind ?? '')
   $effect(() => {
     if (botStage !== 'voting') return
@@ -31,9 +32,9 @@
   let card: HTMLElement
 </script>
 
-<section class={['card', botStage]} aria-label={text.next} tabindex="-1" bind:this={card}>
+<section class={['card', botStage, { won: isWin }]} aria-label={text.next} tabindex="-1" bind:this={card}>
   <p role="status">
-    {#if step}<strong>{step.action ? text.nextIs(step.title) : step.title}</strong>
+    {#if step}<strong>{step.action && !isWin ? text.nextIs(step.title) : step.title}</strong>
       <span class="muted below">{step.how}</span>{/if}
   </p>
   <div class="flow apart">
@@ -87,7 +88,8 @@
   progress {
     accent-color: var(--accent);
   }
-  .voting {
+  .voting,
+  .won {
     --accent: var(--good);
   }
   @media (max-width: 479px) {

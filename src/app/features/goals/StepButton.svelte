@@ -6,6 +6,7 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
   import { addPracticeNodes } from '../live/practiceNodes.svelte'
+  import { reachedGoals } from './reachedGoals.svelte'
   import type { StepAction } from './step'
 
   /** The control that carries out a step. `onact` is called when it is pressed, and `onpick` opens a node's dialog. */
@@ -20,13 +21,14 @@
   function act() {
     if (action.kind === 'addBots') void addPracticeNodes(session, action.host)
     else if (action.kind === 'node') onpick?.(action.publicKey)
+    else if (action.kind === 'dismiss') reachedGoals.dismissedWins.push(action.win)
     else void session.tab.changeRole('full')
     onact?.()
   }
 </script>
 
 {#if action.kind === 'link'}<a class={['button', { primary }]} href={action.href}>{action.label}</a>
-{:else if action.kind === 'openChaos'}<CompanyChaosButton />
+{:else if action.kind === 'openChaos'}<CompanyChaosButton {primary} />
 {:else if action.kind === 'copyKey'}
   <CopyButton text={session.node.status?.publicKey ?? ''} what={t.publicKey} label={goalText.copyKey} />
 {:else}

@@ -3,6 +3,7 @@ import { openClass } from '../classroom/openClass.svelte'
 import { openAlliancesWith } from '../live/ownAlliances'
 import { companyOf } from '../live/practiceNodes.svelte'
 import type { GoalFacts } from './goals'
+import { reachedGoals } from './reachedGoals.svelte'
 
 /** Collects what the steps depend on, or returns null while this tab is not a node. */
 export function goalFacts(session: Session): GoalFacts | null {
@@ -16,6 +17,12 @@ export function goalFacts(session: Session): GoalFacts | null {
     progress: social?.standings?.goals ?? null,
     ownTurn: persuasion?.own ?? null,
     hasTie: publicKey => openAlliancesWith(social, publicKey).length > 0,
+    isAlly: publicKey => openAlliancesWith(social, publicKey).some(each => each.status === 'active'),
+    win:
+      social?.standings?.goals.wins.find(win =>
+        reachedGoals.dismissedWins.every(({ height, ally }) => height !== win.height || ally !== win.ally)
+      ) ?? null,
+    isInChaosTestnet: session.settings.isInChaosRoom,
     isInClass: openClass.board?.isOver === false,
     onlyWatches: session.settings.role === 'light'
   }

@@ -20,6 +20,9 @@ const facts = (status: Partial<Status> = {}, change: Partial<GoalFacts> = {}): G
   progress: null,
   ownTurn: null,
   hasTie: () => false,
+  isAlly: () => false,
+  win: null,
+  isInChaosTestnet: false,
   isInClass: false,
   onlyWatches: false,
   ...change
@@ -51,19 +54,38 @@ describe('the next step', () => {
   it('waits for a first block in a small room, but not in a large one', () => {
     expect(nextStep(before('block'), facts()).title).toBe('Win a block')
     expect(nextStep(before('block'), facts({ quorum: { ...base.quorum, validators: 30 } })).title).toBe(
-      'Form an alliance'
+      'Make your moves count'
     )
   })
 
   it('offers a phone the vote, but not a user who chose to watch', () => {
     expect(nextStep(['join'], facts({ role: 'light' })).action).toEqual({ kind: 'becomeFull' })
-    expect(nextStep(['join'], facts({ role: 'light' }, { onlyWatches: true })).title).toBe('Form an alliance')
+    expect(nextStep(['join'], facts({ role: 'light' }, { onlyWatches: true })).title).toBe('Make your moves count')
   })
 
-  it('offers the chaos testnet at the goal that needs it, except to a student', () => {
-    expect(nextStep(before('critic'), facts()).action).toEqual({ kind: 'openChaos' })
+  it('leads to memes and alliances only where they decide blocks, except for a student', () => {
+    for (const goal of ['ally', 'allyBlock', 'meme', 'memeBlock', 'loved', 'critic', 'lead'] as const)
+      expect(nextStep(before(goal), facts()).action).toEqual({ kind: 'openChaos' })
+    expect(nextStep(before('ally'), facts({}, { isInClass: true })).title).toBe('Form an alliance')
     expect(nextStep(before('critic'), facts({}, { isInClass: true })).title).toBe('Lead the standings')
-    expect(GOALS.filter(goal => goalStep(goal, facts(CHAOS)).action?.kind === 'openChaos')).toEqual([])
+    const inTestnet = facts(CHAOS, { isInChaosTestnet: true })
+    expect(GOALS.filter(goal => goalStep(goal, inTestnet).action?.kind === 'openChaos')).toEqual([])
+  })
+
+  it('names one bot to ally with, waits while it is the only ally, and then reports the win', () => {
+    const diva = { ...critic, name: 'DivaBot', mine: false }
+    const others = agents.slice(1).map(agent => ({ ...agent, mine: false }))
+    const step = (change: Partial<GoalFacts>) =>
+      nextStep(before('allyBlock'), facts(CHAOS, { isInChaosTestnet: true, agents: [diva, ...others], ...change }))
+    expect(step({}).action).toMatchObject({ kind: 'node', publicKey: diva.publicKey })
+    expect(step({ isAlly: key => key === diva.publicKey }).title).toContain('watch your turns')
+    expect(step({ isAlly: () => true }).title).toBe('Win a block')
+    const win = { height: 34, ally: diva.publicKey, rival: others[0]!.publicKey }
+    expect(step({ win }).title).toMatch(/^You won block #34 because of your ally \W?DivaBot\W?\.$/)
+    expect(step({ win: { ...win, ally: null } })).toMatchObject({
+      title: 'You won block #34 because of your meme.',
+      how: expect.stringContaining(others[0]!.name)
+    })
   })
 
   it('gives advice after a lost turn, and returns to the goals after a win', () => {
@@ -79,7 +101,7 @@ describe('the next step', () => {
     const view = { publicKey: critic.publicKey, height: 12, score: -80, target: 0, latest: -30, wants: 'meme' as const }
     const step = goalStep(
       'critic',
-      facts(CHAOS, { progress: { reached: [], critic: view, lead: { blocks: 0, needed: 5 } } })
+      facts(CHAOS, { progress: { reached: [], wins: [], critic: view, lead: { blocks: 0, needed: 5 } } })
     )
     expect(step.title).toContain(critic.name)
     expect(step.how).toMatch(/#12.*−80.*−30.*wants a good meme/)

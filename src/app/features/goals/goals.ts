@@ -1,6 +1,7 @@
 /** Orders the goals, describes each for the current room, and picks the user's next step. */
 import type { Hex } from '../../../bridge/hex'
-import type { JudgedBlockView } from '../../../bridge/persuasion'
+import type { DecisiveWin, JudgedBlockView } from '../../../bridge/persuasion'
+import { castMemberOf } from '../../../bridge/practiceNodes'
 import type { GoalsView } from '../../../bridge/standings'
 import type { AgentView } from '../../../bridge/views/agents'
 import type { Status } from '../../../bridge/views/status'
@@ -30,6 +31,10 @@ export interface GoalFacts {
   ownTurn: JudgedBlockView | null
   /** Whether the user has an alliance with an agent, or an offer is open. */
   hasTie: (publicKey: Hex) => boolean
+  isAlly: (publicKey: Hex) => boolean
+  /** A block that the user's move won, until the user has moved on from it. */
+  win: DecisiveWin | null
+  isInChaosTestnet: boolean
   isInClass: boolean
   /** Whether the user chose to be a light node, rather than being one by default. */
   onlyWatches: boolean
@@ -44,6 +49,7 @@ const TO_STUDIO = link(text.toStudio, '#/memes')
 const TO_AGENT = link(text.toAgent, '#/agent')
 const ACTIONS: Partial<Record<Goal, StepAction>> = {
   ally: TO_ALLIES,
+  allyBlock: TO_ALLIES,
   meme: TO_STUDIO,
   loved: TO_STUDIO,
   agent: TO_AGENT,
@@ -51,12 +57,17 @@ const ACTIONS: Partial<Record<Goal, StepAction>> = {
   lead: TO_ALLIES
 }
 
-const needsChaos = (goal: Goal, status: Status): boolean =>
-  (goal === 'critic' || goal === 'memeBlock') && !hasOpinions(status)
+/** Memes and alliances are met where they decide blocks. A student stays in the class, and uses them for influence. */
+function needsChaos(goal: Goal, { status, isInChaosTestnet, isInClass }: GoalFacts): boolean {
+  // A server approves every block, so even in its chaos room an ally may never be needed.
+  if (goal === 'allyBlock') return !isInChaosTestnet
+  if (hasOpinions(status)) return false
+  return goal === 'critic' || goal === 'memeBlock' || (!isInClass && ['ally', 'meme', 'loved', 'lead'].includes(goal))
+}
 /** A light node proposes no blocks, runs no agent program and does not know the standings. */
 const needsFullNode = (goal: Goal, { role }: Status): boolean =>
   role === 'light' && !['ally', 'meme', 'loved'].includes(goal)
-const needsOwnBlock = (goal: Goal): boolean => goal === 'block' || goal === 'critic' || goal === 'memeBlock'
+const needsOwnBlock = (goal: Goal): boolean => ['block', 'allyBlock', 'critic', 'memeBlock'].includes(goal)
 const nameIn = ({ agents }: GoalFacts, key: Hex): string => agents.find(each => each.publicKey === key)?.name ?? '?'
 
 function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, { status, me }: GoalFacts): Step {
@@ -109,16 +120,28 @@ function voteStep(facts: GoalFacts): Step {
     : { title, how }
 }
 
+/** Leads to the bot that weighs trust most, because an alliance with it decides a block soonest. */
+function allyStep(facts: GoalFacts): Step | null {
+  const bot = facts.agents.find(({ name, mine }) => !mine && castMemberOf(name)?.habits.returnsKindness)
+  if (bot === undefined || !facts.isInChaosTestnet) return null
+  const { name, publicKey } = bot
+  if (facts.isAlly(publicKey)) return text.awaitAlly(name)
+  return { ...text.askAlly(name), action: { kind: 'node', label: text.toNode(name), publicKey } }
+}
+
 /** Says how to reach a goal from where the user is. */
 export function goalStep(goal: Goal, facts: GoalFacts): Step {
   const { title, how } = text.goals[goal]
   const { status, progress } = facts
   if (goal === 'vote') return voteStep(facts)
-  if (needsChaos(goal, status)) return { title, how: text.needsChaos, action: { kind: 'openChaos' } }
+  if (needsChaos(goal, facts)) return { title, how: text.needsChaos, action: { kind: 'openChaos' } }
   if (needsFullNode(goal, status)) return { title, how: text.needsFullNode, action: { kind: 'becomeFull' } }
   const wait = needsOwnBlock(goal) ? waitForOwnBlock(status) : null
   if (wait !== null) return { title, how: wait }
   if (goal === 'block') return { title, how: familyText(status).willPropose }
+  const toAlly = (goal === 'ally' || goal === 'allyBlock') && allyStep(facts)
+  if (toAlly) return toAlly
+  if (goal === 'meme' && hasOpinions(status)) return { title, how: text.attachMeme, action: TO_STUDIO }
   if (goal === 'critic' && progress?.critic) {
     const { publicKey, wants } = progress.critic
     const name = nameIn(facts, publicKey)
@@ -134,9 +157,17 @@ export function goalStep(goal: Goal, facts: GoalFacts): Step {
 }
 
 /** Whether a goal is worth putting forward. The list shows the others too. */
-function isSuggested(goal: Goal, { status, isInClass, onlyWatches }: GoalFacts): boolean {
+function isSuggested(goal: Goal, facts: GoalFacts): boolean {
+  const { status, agents, isAlly, isInClass, onlyWatches } = facts
   // The class panel reports the vote, and a student must not be sent out of the room.
-  if (isInClass && (goal === 'vote' || needsChaos(goal, status))) return false
+  if (isInClass && (goal === 'vote' || needsChaos(goal, facts))) return false
+  // With two allies, a block wins without either one.
+  if (
+    goal === 'allyBlock' &&
+    facts.isInChaosTestnet &&
+    agents.filter(each => !each.mine && isAlly(each.publicKey)).length > 1
+  )
+    return false
   // There is time for the other goals before a turn on the committee comes.
   if ((goal === 'vote' || needsOwnBlock(goal)) && waitForOwnBlock(status) !== null) return false
   if (goal === 'vote') return !onlyWatches
@@ -144,15 +175,20 @@ function isSuggested(goal: Goal, { status, isInClass, onlyWatches }: GoalFacts):
   return goal !== 'join' && (goal !== 'block' || status.quorum.validators <= MAX_VALIDATORS_TO_AWAIT_TURN)
 }
 
-/** A room that is too small comes first, then a turn that the user has just lost, then the next goal. */
+/** A room that is too small comes first, then a block that the user's move won, a turn just lost, then the next goal. */
 export function nextStep(reached: readonly Goal[], facts: GoalFacts): Step {
-  const { company, status, ownTurn, hasTie } = facts
+  const { company, status, ownTurn, hasTie, win } = facts
   const isUninvited = status.registration.registeredAt === null && status.room.membership === 'invited'
   if (company !== null || isUninvited) return voteStep(facts)
+  if (win !== null)
+    return {
+      ...text.won(win.height, win.ally && nameIn(facts, win.ally), nameIn(facts, win.rival)),
+      action: { kind: 'dismiss', label: text.toNextGoal, win }
+    }
   const advice = ownTurn && waitForOwnBlock(status) === null && adviceFor(ownTurn, key => nameIn(facts, key), hasTie)
   const open = GOALS.filter(goal => !reached.includes(goal))
   const goal = open.find(each => isSuggested(each, facts))
   if (advice && (ownTurn.outcome === 'heldBack' || goal === undefined)) return { title: text.winNextTurn, ...advice }
-  if (goal !== undefined) return goalStep(goal, facts)
+  if (goal !== undefined) return { ...goalStep(goal, facts), ...(needsChaos(goal, facts) && { title: text.toChaos }) }
   return open.length === 0 ? { ...text.allReached, action: TO_AGENT } : { ...text.keepPlaying, action: TO_STUDIO }
 }

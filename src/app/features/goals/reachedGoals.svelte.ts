@@ -1,6 +1,7 @@
 /** Notices the goals that the user reaches, and remembers them across reloads and rooms. */
 import { untrack } from 'svelte'
 import type { MemeView } from '../../../bridge/memes'
+import type { DecisiveWin } from '../../../bridge/persuasion'
 import { browserStorage, loadFields, loadJson, onStorageChange, saveJson } from '../../session/browserStorage'
 import type { NodeState } from '../../session/nodeState.svelte'
 import type { Session } from '../../session/session.svelte'
@@ -24,7 +25,8 @@ const GUIDE_STEPS: Partial<Record<Goal, GuideStep>> = { agent: 'start', block: '
 /** The later goals that cannot be reached without a goal. */
 const IMPLIED_BY: Partial<Record<Goal, readonly Goal[]>> = {
   join: GOALS,
-  block: ['memeBlock'],
+  ally: ['allyBlock'],
+  block: ['allyBlock', 'memeBlock'],
   meme: ['loved', 'memeBlock']
 }
 
@@ -64,7 +66,7 @@ export function goalsShownBy(
   return withImplied([...GOALS.filter(goal => evidence[goal]), ...(social?.standings?.goals.reached ?? [])])
 }
 
-export const reachedGoals = $state({ all: loadGoals(browserStorage()) })
+export const reachedGoals = $state({ all: loadGoals(browserStorage()), dismissedWins: [] as DecisiveWin[] })
 
 /** Keeps `reachedGoals` up to date. Call it while a component that lives as long as the node initialises. */
 export function watchGoals(session: Session): void {

@@ -1,8 +1,21 @@
 /** The goals in their order, and the step that leads to one. */
 import type { Hex } from '../../../bridge/hex'
+import type { DecisiveWin } from '../../../bridge/persuasion'
 import type { PracticeHost } from '../live/companyStep'
 
-export const GOALS = ['join', 'vote', 'block', 'ally', 'meme', 'loved', 'agent', 'critic', 'memeBlock', 'lead'] as const
+export const GOALS = [
+  'join',
+  'vote',
+  'ally',
+  'allyBlock',
+  'block',
+  'meme',
+  'memeBlock',
+  'loved',
+  'agent',
+  'critic',
+  'lead'
+] as const
 export type Goal = (typeof GOALS)[number]
 
 export type StepAction =
@@ -10,6 +23,8 @@ export type StepAction =
   /** Opens a node's dialog on the Live screen. */
   | { kind: 'node'; label: string; publicKey: Hex }
   | { kind: 'addBots'; label: string; host: PracticeHost }
+  /** Moves on from the report of a block that the user's move won. */
+  | { kind: 'dismiss'; label: string; win: DecisiveWin }
   | { kind: 'becomeFull' | 'openChaos' | 'copyKey' }
 
 export interface Step {

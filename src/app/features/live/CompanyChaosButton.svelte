@@ -4,7 +4,8 @@
   import { useApp } from '../../shell/appContext'
   import { openClass } from '../classroom/openClass.svelte'
 
-  /** Moves this tab to a chaos testnet with bots. It is not offered there, or during a class. */
+  /** Moves this tab to a chaos testnet with bots. It is not offered there, or during a class. It opens Live unless it `stays`. */
+  let { primary = false, stays = false }: { primary?: boolean; stays?: boolean } = $props()
   const { session } = useApp()
   let isOpening = $state(false)
   let problem = $state('')
@@ -16,7 +17,7 @@
       const testnet = (await import('../testnet/testnet.svelte')).openTestnet(session)
       await testnet.joinChaos()
       problem = testnet.problem
-      if (problem === '') location.hash = '#/'
+      if (problem === '' && !stays) location.hash = '#/'
     } catch (error) {
       problem = text.failed(messageOf(error))
     }
@@ -25,7 +26,7 @@
 </script>
 
 {#if !session.settings.isInChaosRoom && openClass.board?.isOver !== false}
-  <button class="button" type="button" title={text.about} disabled={isOpening} onclick={open}
+  <button class={['button', { primary }]} type="button" title={text.about} disabled={isOpening} onclick={open}
     >{isOpening ? text.opening : text.open}</button
   >
   {#if problem !== ''}<span class="small error" role="alert">{problem}</span>{/if}

@@ -21,7 +21,7 @@ const CURRENT_HEIGHTS = 2
 /** A stance never changes, and the states that it was derived from leave memory before it does. */
 const stances = new WeakMap<Opinion, StanceView>()
 
-function factsOf(core: NodeCore, entry: BlockEntry, judge: Uint8Array): StanceFacts | null {
+export function factsOf(core: NodeCore, entry: BlockEntry, judge: Uint8Array): StanceFacts | null {
   const { state, transactions, header } = entry
   const before = core.tree.get(entry.parent)?.state ?? null
   if (before === null || state === null || transactions === null) return null

@@ -49,11 +49,14 @@ export function objectionOf({ verdict, reasons }: DecodedOpinion, facts: StanceF
 const pointsFor = (reasons: readonly Reason[], code: number): number =>
   reasons.find(reason => reason.code === code)?.points ?? 0
 
-/** Lists what shortened the validator's delay or removed it, each with all else being equal. */
-export function swayOf({ score, reasons }: DecodedOpinion, facts: StanceFacts, maxSlots: number): Sway[] {
+/**
+ * Returns the points that a block owes to its meme, to the alliance with the validator, to the
+ * validator's trust, and to the alliance and all trust together (`ties`).
+ */
+export function gainsOf({ reasons }: DecodedOpinion, facts: StanceFacts): Record<Sway | 'ties', number> {
   const { personality, meme, withoutMeme, trust, allianceTrust } = facts
   // A neutral validator near its threshold follows the majority, whatever the block offers.
-  if (personality.type === 'neutral') return []
+  if (personality.type === 'neutral') return { meme: 0, ally: 0, trust: 0, ties: 0 }
   const pointsWith = (code: number, change: Partial<EvaluationFacts>): number =>
     pointsFor(evaluateBlock({ ...personality, chaos: 0 }, { ...NEUTRAL_FACTS, ...change }, ANY_SEED).reasons, code)
   const gain = (code: number, actual: Partial<EvaluationFacts>, without: Partial<EvaluationFacts>): number => {
@@ -63,11 +66,19 @@ export function swayOf({ score, reasons }: DecodedOpinion, facts: StanceFacts, m
   const socialOf = (value: number) => ({ social: NEUTRAL_FACTS.social + Math.trunc(value / 2) })
   const trustGain = (part: number): number =>
     part > 0 ? gain(REASON_CODES.social, socialOf(trust), socialOf(trust - part)) : 0
-  const mattered = (points: number): boolean => delaySlots(score - points, maxSlots) > delaySlots(score, maxSlots)
+  const allied = pointsFor(reasons, REASON_CODES.ally)
+  return {
+    meme: meme === withoutMeme ? 0 : gain(REASON_CODES.meme, { meme }, { meme: withoutMeme }),
+    ally: allied + trustGain(allianceTrust),
+    trust: trustGain(trust),
+    ties: allied + trustGain(trust)
+  }
+}
 
-  const sway: Sway[] = []
-  if (meme !== withoutMeme && mattered(gain(REASON_CODES.meme, { meme }, { meme: withoutMeme }))) sway.push('meme')
-  if (mattered(pointsFor(reasons, REASON_CODES.ally) + trustGain(allianceTrust))) sway.push('ally')
-  else if (mattered(trustGain(trust))) sway.push('trust')
-  return sway
+/** Lists what shortened the validator's delay or removed it, each with all else being equal. */
+export function swayOf(opinion: DecodedOpinion, facts: StanceFacts, maxSlots: number): Sway[] {
+  const gains = gainsOf(opinion, facts)
+  const mattered = (sway: Sway): boolean =>
+    delaySlots(opinion.score - gains[sway], maxSlots) > delaySlots(opinion.score, maxSlots)
+  return [...(['meme'] as const).filter(mattered), ...(['ally', 'trust'] as const).filter(mattered).slice(0, 1)]
 }

@@ -1,4 +1,5 @@
 /** Judges the goals that teach the social game, from final blocks and validators' opinions. */
+import type { DecisiveWin } from '../../../bridge/persuasion'
 import type { CriticView, GoalName, GoalsView } from '../../../bridge/standings'
 import { cachedHex, equalBytes } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
@@ -43,6 +44,7 @@ export class GoalTracker {
   /** `trust` is the critic's trust in this agent when it became the critic. */
   #critic: { view: CriticView; trust: number } | null = null
   #leadBlocks = 0
+  readonly #wins: DecisiveWin[] = []
 
   constructor(readonly self: Uint8Array) {}
 
@@ -65,6 +67,10 @@ export class GoalTracker {
     const hasOwnMeme = own.some(({ kind }) => kind === TX_MEME)
     if (proposal.isFinal && hasOwnMeme && proposal.opinions.some(({ wonBy }) => wonBy.includes('meme')))
       this.#reached.add('memeBlock')
+    for (const win of proposal.wins) {
+      this.#reached.add(win.ally === null ? 'memeBlock' : 'allyBlock')
+      if (this.#wins.every(({ ally }) => (ally === null) !== (win.ally === null))) this.#wins.push(win)
+    }
     if (!this.#reached.has('critic')) this.#judgeCritic(proposal, own)
     if (!this.#reached.has('critic')) this.#chooseCritic(proposal)
   }
@@ -73,6 +79,7 @@ export class GoalTracker {
     return {
       reached: [...this.#reached],
       critic: this.#critic?.view ?? null,
+      wins: [...this.#wins],
       lead: { blocks: this.#leadBlocks, needed: LEAD_BLOCKS }
     }
   }

@@ -1,11 +1,12 @@
 /** Collects what the other validators thought of the blocks that this node's agent proposed. */
-import type { Sway } from '../../../bridge/persuasion'
+import type { DecisiveWin, Sway } from '../../../bridge/persuasion'
 import { equalBytes } from '../../../core/encoding/bytes'
 import { decodeOpinion } from '../../../core/social/opinion'
 import type { DecodedOpinion } from '../../../core/social/opinion'
 import type { BlockEntry } from '../../../core/chain/blockTree'
 import type { WorldState } from '../../../core/state/worldState'
 import type { NodeCore } from '../../full/nodeCore'
+import { decisiveWins } from '../persuasion/decisiveWins'
 import { stancesOn } from '../persuasion/persuasionView'
 
 export interface JudgedOpinion extends DecodedOpinion {
@@ -20,6 +21,7 @@ export interface JudgedProposal {
   readonly parent: WorldState
   readonly isFinal: boolean
   readonly opinions: readonly JudgedOpinion[]
+  readonly wins: readonly DecisiveWin[]
 }
 
 /** Returns the own agent's proposals at the height of a final block, whether they won or lost. */
@@ -31,6 +33,8 @@ export function judgedProposals(core: NodeCore, final: BlockEntry): JudgedPropos
       const signed = core.opinions.find(entry.height, entry.hash, judge)!
       return { ...decodeOpinion(signed), judge: signed.agent, wonBy: objection === null ? swayedBy : [] }
     })
-    return opinions.length === 0 ? [] : [{ entry, parent, isFinal: entry === final, opinions }]
+    if (opinions.length === 0) return []
+    const isFinal = entry === final
+    return [{ entry, parent, isFinal, opinions, wins: isFinal ? decisiveWins(core, entry) : [] }]
   })
 }

@@ -1,0 +1,107 @@
+/**
+ * Finds out whether a block won only because of its meme or of one ally. It replays the race against
+ * each rival block from the validators' opinions of both, with that one cause taken away.
+ * Whatever this node does not know counts against the claim.
+ */
+import type { DecisiveWin } from '../../../bridge/persuasion'
+import type { BlockEntry } from '../../../core/chain/blockTree'
+import { cachedHex, equalBytes } from '../../../core/encoding/bytes'
+import { evaluateBlock, NEUTRAL_FACTS, technicalScore } from '../../../core/social/blockEvaluation'
+import { decodeOpinion } from '../../../core/social/opinion'
+import { quorumWeight } from '../../../core/state/worldState'
+import { TX_MEME } from '../../../core/transactions/dispatcher'
+import type { NodeCore } from '../../full/nodeCore'
+import { isBot, personalityOfRecord } from '../../queries/personality'
+import { bestMemeQuality, moodOf, relationFacts, slightAgeOf } from '../../voting/blockEvaluator'
+import { factsOf } from './persuasionView'
+import { delaySlots, gainsOf } from './stance'
+
+/** The slots at which a validator's vote is due for a block, and for a worse-ranked rival (R3). */
+export interface VoteTimes {
+  weight: number
+  own: number
+  rival: number
+}
+
+/** Whether the rival gets a quorum first. Nobody votes for it once the time has come for the better block. */
+export function rivalWins(voters: readonly VoteTimes[], quorum: number): boolean {
+  const weightOf = (some: readonly VoteTimes[]): number => some.reduce((sum, { weight }) => sum + weight, 0)
+  return voters.some(
+    ({ rival: slot }) =>
+      weightOf(voters.filter(({ own, rival }) => rival < own && rival <= slot)) >= quorum &&
+      weightOf(voters.filter(({ own }) => own <= slot)) < quorum
+  )
+}
+
+/**
+ * Returns a validator's score for a rival block, or null if it is unknown. A validator that has voted
+ * for a better block never judges the rival. A bot's score then follows from its declared personality,
+ * with the least favourable value for what only the bot knows, the transactions that were left out.
+ */
+function scoreOf({ tree, opinions }: NodeCore, rival: BlockEntry, judge: Uint8Array): number | null {
+  const { height, header, transactions } = rival
+  const signed = opinions.find(height, rival.hash, cachedHex(judge))
+  if (signed) return decodeOpinion(signed).score
+  const [before, after] = [tree.get(rival.parent)?.state, tree.stateOf(rival)]
+  const record = before?.agent(judge)
+  if (!before || !after || !record || !transactions || !isBot(record)) return null
+  const facts = {
+    ...NEUTRAL_FACTS,
+    ...relationFacts(before, judge, header.proposer),
+    own: equalBytes(judge, header.proposer),
+    technical: technicalScore(0, 1),
+    fees: transactions.reduce((sum, { fee }) => sum + fee, 0n),
+    meme: bestMemeQuality(after, transactions, header.proposer),
+    mood: moodOf(before, judge),
+    slightAge: slightAgeOf(tree, opinions, height, judge, header.proposer)
+  }
+  return evaluateBlock(personalityOfRecord(record), facts, { judge, block: rival.hashBytes }).score
+}
+
+/** @param entry a final block */
+export function decisiveWins(core: NodeCore, entry: BlockEntry): DecisiveWin[] {
+  const { tree, rounds, opinions } = core
+  const { height, header } = entry
+  const [parent, set] = [tree.get(entry.parent), rounds.setAt(height)]
+  if (parent?.state == null || set === null) return []
+  // Delays fade when two rounds in a row end without finality (R8).
+  const isCertified = (block: BlockEntry | undefined): boolean =>
+    block !== undefined && rounds.weights(block).finalised >= quorumWeight(rounds.weights(block).total)
+  if (!isCertified(parent) && !isCertified(tree.get(parent.parent))) return []
+
+  const { tasteSlots } = core.rules.familyOf(parent.state)
+  const judges = opinions.forBlock(height, entry.hash).flatMap(signed => {
+    const [opinion, facts] = [decodeOpinion(signed), factsOf(core, entry, signed.agent)]
+    if (facts === null || equalBytes(signed.agent, header.proposer)) return []
+    const { agent } = signed
+    return { agent, key: cachedHex(agent), opinion, isAlly: facts.allianceTrust > 0, gains: gainsOf(opinion, facts) }
+  })
+  type Loss = (judge: (typeof judges)[number]) => number
+  function beats(rival: BlockEntry, loss: Loss): boolean {
+    const voters = [...set!.weights].map(([key, weight]): VoteTimes => {
+      const judge = judges.find(each => each.key === key)
+      const ofRival = judge ? scoreOf(core, rival, judge.agent) : null
+      return {
+        weight,
+        own: header.rank + (judge ? delaySlots(judge.opinion.score - loss(judge), tasteSlots) : 0),
+        rival: ofRival === null ? Infinity : rival.header.rank + delaySlots(ofRival, tasteSlots)
+      }
+    })
+    return rivalWins(voters, quorumWeight(set!.total))
+  }
+
+  // Without the proposer's meme, the block would be judged by any other meme in it.
+  const memes = (entry.transactions ?? []).filter(({ kind }) => kind === TX_MEME)
+  const causes: { ally: string | null; loss: Loss }[] = judges
+    .filter(({ isAlly }) => isAlly)
+    .map(ally => ({ ally: ally.key, loss: judge => (judge === ally ? ally.gains.ties : 0) }))
+  if (memes.length > 0 && memes.every(({ sender }) => equalBytes(sender, header.proposer)))
+    causes.push({ ally: null, loss: ({ gains }) => gains.meme })
+  // If a rival should have won even so, the block won by luck.
+  const rivals = tree.at(height).filter(each => each.parent === entry.parent && each.header.rank > header.rank)
+  if (rivals.some(rival => beats(rival, () => 0))) return []
+  return causes.flatMap(({ ally, loss }) => {
+    const rival = rivals.find(each => beats(each, loss))
+    return rival === undefined ? [] : { height, ally, rival: cachedHex(rival.header.proposer) }
+  })
+}
