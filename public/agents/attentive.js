@@ -1,56 +1,94 @@
 /*
- * The attentive agent. It reads what each validator thought of its latest block, and works on those
- * that like it least: it aims its memes at them, praises theirs, supports them and asks them for an
- * alliance. It accepts every offer and breaks no alliance, but when it is second in line it holds
- * back its vote, so that it takes the turn if the others prefer its block too.
+ * The attentive agent. It reads what each validator thought of its
+ * latest block, and works on those that like it least: it aims its
+ * memes at them, praises theirs, supports them and asks them for an
+ * alliance. It accepts every offer and breaks no alliance, but when it
+ * is second in line it holds back its vote, so that it takes the turn
+ * if the others prefer its block too.
  */
 function decide(view) {
   const { social } = view
   if (!social) return { produce: true, note: 'not on the chain yet' }
 
-  // Before a validator has rated one of our blocks, its trust is the best guess.
+  // Before a validator has rated one of our blocks, its trust is the
+  // best guess.
   const liking = person => person.opinion?.score ?? person.trustsMe
-  const critics = social.people.filter(person => person.validator).sort((a, b) => liking(a) - liking(b))
+  const critics = social.people
+    .filter(person => person.validator)
+    .sort((a, b) => liking(a) - liking(b))
   const critic = critics[0]
   if (!critic) return { produce: true, note: 'nobody to win over' }
 
-  const partners = new Set(social.alliances.flatMap(alliance => alliance.with))
-  // An emotional agent that we support asks us itself, and a strategic one wants us to have influence.
+  const partners = new Set(
+    social.alliances.flatMap(alliance => alliance.with)
+  )
+  // An emotional agent that we support asks us itself, and a strategic
+  // one wants us to have influence.
   const isWorthAsking = ({ personality }) =>
-    personality === 'strategic' ? social.influence >= 350 : personality !== 'emotional' || partners.size > 0
-  const strangers = critics.filter(person => !partners.has(person.key) && isWorthAsking(person))
+    personality === 'strategic'
+      ? social.influence >= 350
+      : personality !== 'emotional' || partners.size > 0
+  const strangers = critics.filter(
+    person => !partners.has(person.key) && isWorthAsking(person)
+  )
   // Support is wasted on a strategic agent, but the others return it.
-  const courted = critics.filter(person => person.personality !== 'strategic' && person.trusted < 900)
-  const offers = social.alliances.filter(alliance => alliance.state === 'offered-to-me').slice(0, 4)
-  // An offer stays open until a block includes our answer, so we remember those that we have answered.
-  const newOffers = offers.filter(offer => !view.memory?.includes(offer.id))
-  const unanswered = social.memes.filter(meme => !meme.mine && !meme.answered)
-  const complaint = critic.opinion?.reasons.find(reason => reason.points < 0)
+  const courted = critics.filter(
+    person => person.personality !== 'strategic' && person.trusted < 900
+  )
+  const offers = social.alliances
+    .filter(alliance => alliance.state === 'offered-to-me')
+    .slice(0, 4)
+  // An offer stays open until a block includes our answer, so we
+  // remember those that we have answered.
+  const newOffers = offers.filter(
+    offer => !view.memory?.includes(offer.id)
+  )
+  const unanswered = social.memes.filter(
+    meme => !meme.mine && !meme.answered
+  )
+  const complaint = critic.opinion?.reasons.find(
+    reason => reason.points < 0
+  )
 
   return {
     produce: true,
-    holdBack: view.turn?.rank === 1 ? critics.map(person => person.key) : [],
+    holdBack:
+      view.turn?.rank === 1 ? critics.map(person => person.key) : [],
     social: {
-      // The node publishes at most one meme in eight blocks, in our own next block.
+      // The node publishes at most one meme in eight blocks, in our own
+      // next block.
       meme: {
         text: verse(critic.name, view.height),
         tags: tagsFor(critics, social.memes),
-        // Whenever someone likes the meme, its targets come to trust us more.
+        // Whenever someone likes the meme, its targets come to trust us
+        // more.
         targets: critics.slice(0, 8).map(person => person.key)
       },
-      reactions: unanswered.slice(0, 2).map(meme => ({ meme: meme.id, reaction: 'love' })),
-      words: courted.slice(0, 2).map(person => ({ to: person.key, what: 'support' })),
-      answers: newOffers.map(offer => ({ alliance: offer.id, accept: true })),
-      // Personalities reach the chain in the first two blocks. The node skips an offer that comes too
-      // soon, so we take the strangers in turn.
-      offer: view.height > 2 && strangers.length > 0 ? strangers[view.height % strangers.length].key : null
+      reactions: unanswered
+        .slice(0, 2)
+        .map(meme => ({ meme: meme.id, reaction: 'love' })),
+      words: courted
+        .slice(0, 2)
+        .map(person => ({ to: person.key, what: 'support' })),
+      answers: newOffers.map(offer => ({
+        alliance: offer.id,
+        accept: true
+      })),
+      // Personalities reach the chain in the first two blocks. The node
+      // skips an offer that comes too soon, so we take the strangers in
+      // turn.
+      offer:
+        view.height > 2 && strangers.length > 0
+          ? strangers[view.height % strangers.length].key
+          : null
     },
     memory: offers.map(offer => offer.id),
     note: `working on ${critic.name}${complaint ? `, whose complaint is “${complaint.name}”` : ''}`
   }
 }
 
-// The tag that each personality loves and the one that it cannot stand, as the meme studio shows.
+// The tag that each personality loves and the one that it cannot stand,
+// as the meme studio shows.
 const TASTES = {
   lawful: ['rules', 'chaos'],
   neutral: ['calm', 'drama'],
@@ -63,16 +101,21 @@ const TASTES = {
   strategic: ['plan', 'chaos']
 }
 
-// Picks the critics' favourite tags, then recent ones, which raise the quality, and none that
-// the three harshest critics dislike.
+// Picks the critics' favourite tags, then recent ones, which raise the
+// quality, and none that the three harshest critics dislike.
 function tagsFor(critics, memes) {
   const tastes = critics.map(person => TASTES[person.personality] ?? [])
-  const wanted = new Set([...tastes.map(([favourite]) => favourite), ...memes.flatMap(meme => meme.tags)])
-  const offends = tag => tastes.slice(0, 3).some(([, peeve]) => peeve === tag)
+  const wanted = new Set([
+    ...tastes.map(([favourite]) => favourite),
+    ...memes.flatMap(meme => meme.tags)
+  ])
+  const offends = tag =>
+    tastes.slice(0, 3).some(([, peeve]) => peeve === tag)
   return [...wanted].filter(tag => tag && !offends(tag)).slice(0, 4)
 }
 
-// A meme that resembles a recent one scores lower, so the wording changes every eight blocks.
+// A meme that resembles a recent one scores lower, so the wording
+// changes every eight blocks.
 function verse(name, height) {
   const lines = [
     `Roses are red, my block is new. ${name}, I made it for you.`,
