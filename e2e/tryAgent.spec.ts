@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { openDisclosure } from './support/disclosure'
-import { openPage } from './support/page'
+import { openPage, showScreen } from './support/page'
 import { scaleTimeout } from './support/wait'
 import { withoutServer } from './support/withoutServer'
 
@@ -13,7 +13,7 @@ const ROOMS_MS = 60_000
 const visit = withoutServer()
 const file = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
 
-it('ranks a scripted draft, keeps the results when stopped, and names the line of a broken file', () =>
+it('ranks a scripted draft, goes on behind another screen, keeps the results when stopped, and names the line of a broken file', () =>
   visit('try my agent', async ({ url, context, pages }) => {
     const page = await openPage(context, `${url}#/agent`)
     pages.push(page)
@@ -30,6 +30,9 @@ it('ranks a scripted draft, keeps the results when stopped, and names the line o
     await page.getByRole('button', { name: 'The attentive agent' }).click()
     await editor.getByText('custom, with a script').waitFor()
     await card.getByRole('button', { name: 'Try my agent' }).click()
+    await showScreen(page, '#/learn')
+    await card.waitFor({ state: 'detached' })
+    await showScreen(page, '#/agent')
     await stopEarly()
     const names = await rows.allInnerTexts()
     const placeOf = (name: string) => names.findIndex(each => each.includes(name))

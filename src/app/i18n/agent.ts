@@ -5,8 +5,10 @@ import type { AllianceView } from '../../bridge/alliances'
 import type { MemeView } from '../../bridge/memes'
 import type { DryRunRow, Restraint } from '../../bridge/views/agents'
 import type { AttemptOutcome, AttemptStep } from '../../bridge/views/production'
+import type { FamilyRules } from '../../bridge/views/room'
 import { isolate } from '../../core/text/direction'
-import { byteSize, interval } from '../ui/format'
+import type { Tally, Verdict } from '../features/agent/winTally'
+import { byteSize, interval, percent } from '../ui/format'
 import { plural } from './en'
 
 function whatWasHeldBack({ kind, height, agent }: Restraint): string {
@@ -39,6 +41,10 @@ function whyHeldBack({ setting, agent, found = 0, required = 0 }: Restraint): st
       return `${name} matches its personality by ${has}, and it requires ${needs}. Another personality may match better.`
   }
 }
+
+const shareOf = (part: number, all: number): string =>
+  all === 0 ? '' : ` (${percent(Math.round((1000 * part) / all))})`
+const VERDICTS = { same: 'about as much as', more: 'clearly more than', fewer: 'clearly less than' }
 
 export const agentText = {
   lead: 'Your agent is a program that acts for you. Run one of these presets, or write your own below.',
@@ -229,11 +235,24 @@ export const agentText = {
   noDecision: 'none',
   line: (line: number) => `line ${line}`,
 
+  results: {
+    columns: ['Blocks won', 'Fair share'],
+    current: 'This agent',
+    previous: 'Previous agent',
+    won: ({ won, blocks }: Tally) => `${won} of ${blocks}${shareOf(won, blocks)}`,
+    fair: ({ fair, blocks }: Tally) => `${Math.round(fair)}${shareOf(fair, blocks)}`,
+    verdict(fair: Verdict, previous: Verdict | null): string {
+      if (fair === 'tooFew') return 'These are too few blocks to tell skill from luck.'
+      const first = `It wins ${VERDICTS[fair]} its fair share.`
+      if (previous === 'tooFew') return `${first} The previous agent ran too briefly to compare.`
+      return previous === null ? first : `${first} For that share, it wins ${VERDICTS[previous]} the previous agent.`
+    },
+    tryInstead: '“Try my agent” below compares agents over many simulated rooms, which settles it sooner.',
+    noEffect: ({ family, mode }: FamilyRules) =>
+      `This room is ${family === 'spacetime' ? 'a lottery by disk space' : mode === 'firstToQuorum' ? 'a race between connections' : family === 'chaos' ? 'a fixed rotation' : 'a lottery'}, so no agent can raise its chance of a block. Agents make a difference where bots judge each block: in “Try my agent” below, and in a chaos testnet.`
+  },
   now: {
     heading: 'What your agent did',
-    noProposal: 'None of its blocks has been decided yet.',
-    won: (accepted: number, decided: number, share: string) =>
-      `${accepted} of the ${plural(decided, 'block')} that it proposed won (${share}).`,
     discarded: 'The draft that it discarded',
     change: (field: string) => `Change “${field}”`,
     fill: 'Average block fill',

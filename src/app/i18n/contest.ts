@@ -34,6 +34,8 @@ export const contestText = {
   progress: 'Rooms played',
   running: (played: number, all: number) =>
     played === 0 ? 'Playing the first room.' : `Results from ${played} of ${all} rooms so far.`,
+  goesOn: 'It goes on if you open another screen.',
+  earlier: 'Your other agent',
   stopped: (played: number, all: number) => `Stopped after ${played} of ${all} rooms.`,
   finished: 'The ranking is ready.',
   failed: (reason: string) => `The simulator failed (${reason}). Check your connection and try again.`,
@@ -44,8 +46,9 @@ export const contestText = {
   goTo: (part: 'toml' | 'script', line: number | null) =>
     line === null ? `Open the ${part === 'toml' ? 'configuration' : 'script'}` : `Go to line ${line}`,
   place: (rank: number, all: number) => `Your agent is number ${rank} of ${all}`,
-  versus: (rival: Entrant, blocks: Difference, influence: Difference) =>
-    `Compared with the ${rival.kind === 'idle' ? 'idle agent, which only proposes and votes' : nameOf(rival)}, it ${blocksLead(blocks)} and has ${influenceLead(influence)}.`,
+  /** @param rival an entrant, or the agent that the user runs in the room or ran before it */
+  versus: (rival: Entrant | 'current' | 'previous', blocks: Difference, influence: Difference) =>
+    `Compared with ${typeof rival === 'string' ? `your ${rival} agent` : `the ${rival.kind === 'idle' ? 'idle agent, which only proposes and votes' : nameOf(rival)}`}, it ${blocksLead(blocks)} and has ${influenceLead(influence)}.`,
   ranking: 'Ranking',
   agent: 'Agent',
   measure: { blocksWon: 'Blocks won', influence: 'Influence' },

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
+  import { watchAgentResults } from '../features/agent/agentResults.svelte'
   import StudentPanel from '../features/classroom/StudentPanel.svelte'
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { watchServerLink } from '../features/connection/watchServerLink'
@@ -23,6 +24,7 @@
   recallExtraNodesWhenPaused(session)
   quietenBotsInClass(session)
   watchGoals(session)
+  watchAgentResults(session)
 </script>
 
 <!-- During an experiment, the class panel explains the effects instead of the banner. -->

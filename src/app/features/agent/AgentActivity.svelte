@@ -1,9 +1,9 @@
 <script lang="ts">
   import { agentText } from '../../i18n/agent'
   import { useApp } from '../../shell/appContext'
-  import { percent } from '../../ui/format'
   import MemeImage from '../memes/MemeImage.svelte'
   import { waitForOwnBlock } from '../room/committeeTurn'
+  import AgentComparison from './AgentComparison.svelte'
   import AgentMemes from './AgentMemes.svelte'
   import AgentOffers from './AgentOffers.svelte'
   import ScriptUsage from './ScriptUsage.svelte'
@@ -19,15 +19,11 @@
 </script>
 
 {#if run !== null}
-  {@const { accepted, lost, failed, acceptanceMilli } = run.metrics}
+  {@const wait = waitForOwnBlock(session.node.status)}
   <section class="card stack wide" aria-label={text.heading}>
     <h2>{text.heading}</h2>
-    <p>
-      {acceptanceMilli === null
-        ? text.noProposal
-        : text.won(accepted, accepted + lost + failed, percent(acceptanceMilli))}
-      {waitForOwnBlock(session.node.status)}
-    </p>
+    <AgentComparison />
+    {#if wait !== null}<p>{wait}</p>{/if}
     {#if hasOwnProgram}<AgentMemes hasScript={run.script !== null} /><AgentOffers />{/if}
     {#each run.social?.restraints ?? [] as restraint (restraint.kind)}
       <div class="caution small">

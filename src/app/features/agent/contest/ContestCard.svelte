@@ -20,6 +20,7 @@
   import CopyButton from '../../../ui/CopyButton.svelte'
   import { pickedFiles } from '../../../ui/pickedFiles'
   import { saveFile } from '../../../ui/saveFile'
+  import { agentResults } from '../agentResults.svelte'
   import ContestChart from './ContestChart.svelte'
   import ContestVerdict from './ContestVerdict.svelte'
   import { contestRun as run, isSameProgram } from './contestRun.svelte'
@@ -61,8 +62,6 @@
     )
   )
 
-  $effect(() => () => run.stop())
-
   async function start(all: readonly Entrant[]) {
     refusal = ''
     await run.start(session.backend.openSim(), all, { ...DEFAULT_CONTEST, seeds })
@@ -71,12 +70,19 @@
 
   const rivals = () => [...[...presets].map(([name, toml]) => presetEntrant(name, toml)), IDLE_ENTRANT]
 
+  /** The agent that the draft would replace in the room, or has replaced. */
+  const earlier = $derived(
+    [agentResults.current, agentResults.previous].find(each => each && !isSameProgram(each.program, draft))?.program
+  )
+
   /** A draft that is an unchanged preset takes that preset's place. */
   function tryDraft() {
     const program = { toml: draft.toml, script: draft.script }
     const twin = rivals().find(rival => rival.kind === 'preset' && isSameProgram(rival.program, program))
     const files = twin ? {} : { toml: 'agent.toml', ...(program.script !== null && { script: 'agent.js' }) }
     const others = rivals().filter(({ name }) => name !== twin?.name)
+    if (earlier && !others.some(rival => isSameProgram(rival.program, earlier)))
+      others.push({ kind: 'file', name: text.earlier, program: earlier })
     void start([{ kind: 'own', name: twin?.name ?? 'agent', program, files }, ...others])
   }
 
@@ -111,7 +117,7 @@
   {#if isRunning}
     {@const share = contestProgress(run.results, run.settings.seeds)}
     <Bar {share} role="progressbar" aria-label={text.progress} aria-valuenow={Math.round(100 * share)} />
-    <p class="muted small">{text.running(playedSeeds, run.settings.seeds)}</p>
+    <p class="muted small">{text.running(playedSeeds, run.settings.seeds)} {text.goesOn}</p>
   {:else if run.failure !== null}
     <p class="error" role="alert">{text.failed(run.failure)}</p>
   {:else if run.status === 'stopped'}
@@ -134,7 +140,7 @@
   {/each}
 
   {#if standings.length > 0}
-    {#if !isRunning}<ContestVerdict {standings} />{/if}
+    <ContestVerdict {standings} {earlier} />
     <ContestChart {standings} />
     {#if !isRunning}
       <div class="replay small">

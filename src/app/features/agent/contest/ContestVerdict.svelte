@@ -1,20 +1,31 @@
 <script lang="ts">
+  import type { AgentProgram } from '../../../../agent/config/config'
   import { differenceOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '../../../../bridge/contestRanking'
   import { contestText as text } from '../../../i18n/contest'
+  import { agentResults } from '../agentResults.svelte'
+  import { isSameProgram } from './contestRun.svelte'
 
-  /** Says in words how the user's agent compares with the best other preset and with doing nothing. */
-  let { standings }: { standings: readonly Standing[] } = $props()
+  /** Says in words how the user's agent compares with their earlier one, with the best other preset and with doing nothing. */
+  let { standings, earlier }: { standings: readonly Standing[]; earlier: AgentProgram | undefined } = $props()
   const ofKind = (kind: string) => standings.find(({ entrant }) => entrant.kind === kind)
   const own = $derived(ofKind('own'))
-  const rivals = $derived([ofKind('preset'), ofKind('idle')].filter(rival => rival !== undefined))
+  const before = $derived(
+    standings.find(each => each !== own && earlier && isSameProgram(each.entrant.program, earlier))
+  )
+  const role = $derived(earlier === agentResults.current?.program ? 'current' : 'previous')
+  const rivals = $derived([...new Set([before, ofKind('preset'), ofKind('idle')])].filter(rival => rival !== undefined))
 </script>
 
 {#if own !== undefined && own.scores.length >= MIN_SEEDS_FOR_MARGIN}
   <div class="verdict stack">
     <h3>{text.place(own.rank, standings.length)}</h3>
-    {#each rivals as rival (rival.entrant.kind)}
+    {#each rivals as rival (rival)}
       <p class="small">
-        {text.versus(rival.entrant, differenceOf(own, rival, 'blocksWon'), differenceOf(own, rival, 'influence'))}
+        {text.versus(
+          rival === before ? role : rival.entrant,
+          differenceOf(own, rival, 'blocksWon'),
+          differenceOf(own, rival, 'influence')
+        )}
       </p>
     {/each}
   </div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { CONFIG_KEYS, configKeyPath, type ConfigKey, type Effect } from '../../../../agent/config/schema'
   import { agentText } from '../../../i18n/agent'
   import type { AgentEditor } from '../agentEditor.svelte'
@@ -18,8 +19,14 @@
       keys[0]!.effect
     )
   }
-  /** The name is chosen when the user takes part, and no setting can change it afterwards. */
-  const keysOf = (table: ConfigKey['table']) => CONFIG_KEYS.filter(key => key.table === table && key.key !== 'name')
+  /**
+   * The name is chosen when the user takes part, and no setting can change it afterwards. Relays are for
+   * operators, so the form shows them only if the TOML has any, as a shared agent's may.
+   */
+  const hasRelays = untrack(() => editor.config.peers.length > 0)
+  const isShown = ({ key }: ConfigKey) =>
+    key !== 'name' && (key !== 'peers' || hasRelays || editor.config.peers.length > 0)
+  const keysOf = (table: ConfigKey['table']) => CONFIG_KEYS.filter(key => key.table === table && isShown(key))
 </script>
 
 {#if !editor.isValid}<p class="notice" role="status">{agentText.editor.broken}</p>{/if}

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import { agentText } from '../../i18n/agent'
+  import { useApp } from '../../shell/appContext'
+  import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
+  import { hasOpinions } from '../live/turnSummary'
+  import { agentResults } from './agentResults.svelte'
+  import { compareTally } from './winTally'
+
+  /** Compares the running agent with the previous one and the fair share, and says whether an agent can matter here. */
+  const { session } = useApp()
+  const text = agentText.results
+  const { current, previous } = $derived(agentResults)
+  const rows = $derived([
+    { name: text.current, tally: current },
+    { name: text.previous, tally: previous }
+  ])
+</script>
+
+{#if current !== null}
+  <table class="small">
+    <thead
+      ><tr
+        ><td></td>{#each text.columns as column (column)}<th scope="col">{column}</th>{/each}</tr
+      ></thead
+    >
+    <tbody>
+      {#each rows as { name, tally } (name)}
+        {#if tally !== null}
+          <tr><th scope="row">{name}</th><td>{text.won(tally)}</td><td>{text.fair(tally)}</td></tr>
+        {/if}
+      {/each}
+    </tbody>
+  </table>
+  <p>{text.verdict(compareTally(current), previous && compareTally(current, previous))}</p>
+{/if}
+{#if hasOpinions(session.node.status)}<p class="small muted">{text.tryInstead}</p>
+{:else}
+  <p class="small">{text.noEffect(session.node.rules)}</p>
+  <p class="flow"><CompanyChaosButton stays /></p>
+{/if}
+
+<style>
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-variant-numeric: tabular-nums;
+  }
+  th,
+  td {
+    padding: var(--gap-1) var(--gap-2) var(--gap-1) 0;
+    border-bottom: 1px solid var(--line);
+    text-align: start;
+  }
+</style>
