@@ -127,7 +127,7 @@ describe('the embedded view', () => {
     await newContext()
     const page = await openPage(context, `${server.url}/embed.html#/lab/levels`)
     const tabs = page.getByRole('navigation', { name: 'Lab' })
-    const level = page.locator('a[href="#/lab/level/1"]').first()
+    const level = page.locator('a[href="#/lab/level/fourth-vote"]').first()
     await level.click()
     await page.locator('a[href="#/learn"]').first().click()
     await level.waitFor()

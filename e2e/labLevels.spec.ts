@@ -10,7 +10,7 @@ import type { Controls, NodeName } from './support/labControls'
 
 /** The most steps that a level needs to reach the moment of its solution. */
 const MAX_STEPS = 60
-/** The number of levels in each chapter. */
+/** The number of levels that one test plays by touch. */
 const CHAPTER_LENGTH = 5
 
 type Move = (controls: Controls) => Promise<unknown>
@@ -65,7 +65,10 @@ const stepUntil =
       await controls.step(direction)
   }
 
-/** One entry for each level, in order. */
+/** The levels in the order of the course, each as the number in its released address. */
+const ADDRESSES = [1, 6, 8, 3, 4, 12, 15, 10, 20, 2, 13, 9, 17, 16, 7, 19, 5, 11, 14, 18]
+
+/** One entry for each level, in the order of the released addresses. */
 const PLAYS: readonly Play[] = [
   {
     wrong: [press('Check this moment')],
@@ -203,7 +206,7 @@ const diagramTop = (page: Page) =>
 
 async function playLevel(controls: Controls, number: number, predictsWrongly: boolean): Promise<void> {
   const { page } = controls
-  const { predictions, prepare, wrong, reason, right, result } = PLAYS[number - 1]!
+  const { predictions, prepare, wrong, reason, right, result } = PLAYS[ADDRESSES[number - 1]! - 1]!
   await waitForLevel(page, number)
   if (predictions !== undefined) await controls.press(predictions[predictsWrongly ? 0 : 1])
   expect((await failure(page).count()) + (await explanation(page).count()), `level ${number} at its start`).toBe(0)
@@ -220,6 +223,9 @@ async function playLevel(controls: Controls, number: number, predictsWrongly: bo
   await explanation(page).getByRole('heading', { name: result }).waitFor()
   const text = await explanation(page).innerText()
   expect(text).toContain('✓ Solved')
+  const [stage, panel] = [(await page.locator('.stage').boundingBox())!, (await explanation(page).boundingBox())!]
+  if (panel.x === 0)
+    expect.soft(stage.y + stage.height, `the panel of level ${number}`).toBeLessThanOrEqual(panel.y + 1)
   if (predictions !== undefined)
     expect(text).toContain(predictsWrongly ? `The answer is “${predictions[1]}”.` : 'Correct.')
   expect(await auditView(page, `level ${number}`)).toEqual([])
@@ -238,7 +244,7 @@ describe('the lab’s levels', () => {
 
   it.each([1, 6, 11, 16])('reject wrong answers and accept right ones by touch, from level %i', first =>
     report(`levels from ${first} by touch`, async () => {
-      const controls = await visit(`#/lab/level/${first}`, 'by touch')
+      const controls = await visit(`#/lab/level/${ADDRESSES[first - 1]}`, 'by touch')
       const { page } = controls
       await playLevels(controls, first, first + CHAPTER_LENGTH - 1)
       await controls.press('Close')
@@ -248,12 +254,13 @@ describe('the lab’s levels', () => {
   )
 
   it.each([
-    [1, 3],
-    [11, 12],
-    [19, 20]
+    [1, 1],
+    [4, 6],
+    [9, 10],
+    [16, 18]
   ])('reject wrong answers and accept right ones by keyboard, from level %i to %i', (first, last) =>
     report(`levels from ${first} by keyboard`, async () => {
-      await playLevels(await visit(`#/lab/level/${first}`, 'by keyboard'), first, last)
+      await playLevels(await visit(`#/lab/level/${ADDRESSES[first - 1]}`, 'by keyboard'), first, last)
     })
   )
 
@@ -274,7 +281,7 @@ describe('the lab’s levels', () => {
     report('a hidden fault', async () => {
       const controls = await visit('#/lab/level/13', 'by keyboard')
       const { page } = controls
-      await waitForLevel(page, 13)
+      await waitForLevel(page, 11)
       // The other nodes have just obtained the evidence.
       await stepUntil('back', time => time <= 4143)(controls)
       await controls.choose('Quartz')
@@ -296,12 +303,12 @@ describe('the lab’s levels', () => {
     report('a shown solution', async () => {
       const controls = await visit('#/lab/level/5', 'by keyboard')
       const { page } = controls
-      await waitForLevel(page, 5)
+      await waitForLevel(page, 17)
       await controls.press('Hint')
       await controls.press('Show a solution')
       await explanation(page).getByText('A solution').waitFor()
       await page.reload()
-      await waitForLevel(page, 5)
+      await waitForLevel(page, 17)
       await page.getByRole('button', { name: 'Hint' }).waitFor()
       expect(await page.evaluate(() => localStorage.getItem('quorumble.levels'))).toBeNull()
     }))

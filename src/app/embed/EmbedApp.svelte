@@ -2,6 +2,7 @@
   import { tick } from 'svelte'
   import { LOAD_FAILURE_EVENT } from '../../bridge/client'
   import { webAssemblyProblem } from '../../bridge/webAssembly'
+  import BackToLesson from '../features/lab/lessons/BackToLesson.svelte'
   import { t } from '../i18n'
   import { frameText as text } from '../i18n/embed'
   import type { Session } from '../session/session.svelte'
@@ -93,6 +94,7 @@
     </div>
   {/if}
   {#if !isLab}
+    <BackToLesson />
     <h1 tabindex="-1">{text.ownTab.heading}</h1>
     <p>{text.ownTab.text}</p>
     <div class="actions">

@@ -6,7 +6,7 @@
   import type { Route } from '../../shell/routes'
   import Workspace from './Workspace.svelte'
   import AvatarProvider from './AvatarProvider.svelte'
-  import { LEVELS } from './levels/levels'
+  import BackToLesson from './lessons/BackToLesson.svelte'
   import { parseLabPath } from './labRoutes'
   import RoomReplay from './roomReplay/RoomReplay.svelte'
 
@@ -45,6 +45,7 @@
   {/await}
 {/snippet}
 
+{#if !['lesson', 'lessons', 'levels'].includes(page.show)}<BackToLesson />{/if}
 <AvatarProvider faces={parseLabLink(query)?.cast?.places}>
   {#if page.show === 'workbench'}
     {@render lazy(import('./workbench/WorkbenchScreen.svelte'), { id: page.id, bugId: page.bugId })}
@@ -72,7 +73,7 @@
       {:else if page.show === 'rule'}
         {@render lazy(import('./flawedRules/FlawedRuleWorkspace.svelte'), { id: page.id, seed: page.seed })}
       {:else}
-        {@const level = page.show === 'level' ? LEVELS[page.number - 1]! : null}
+        {@const level = page.show === 'level' ? page.level : null}
         <Workspace {query} {level} opensEditor={page.show === 'proposer-rule'} />
       {/if}
     {/key}

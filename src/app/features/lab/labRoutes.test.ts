@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { FLAWED_RULES } from '../../../sim/flawedRules/index'
 import { labText } from '../../i18n/lab'
 import { parseLabPath } from './labRoutes'
+import { LESSONS } from './lessons/outline'
+import { LEVELS, levelHref } from './levels/levels'
 
 describe('lab routes', () => {
   it.each([
@@ -24,7 +26,6 @@ describe('lab routes', () => {
     ['assignment', { show: 'assignment', packed: null }],
     ['assignment/a-B_1', { show: 'assignment', packed: 'a-B_1' }],
     ['exercise/majority', { show: 'exercise', id: 'majority' }],
-    ['level/20', { show: 'level', number: 20 }],
     ['lesson/12', { show: 'lesson', slug: 'validity' }],
     ['lesson/two-phases', { show: 'lesson', slug: 'two-phases' }],
     ['lesson/13', { show: 'lessons' }],
@@ -34,6 +35,20 @@ describe('lab routes', () => {
     ['levels/3', { show: 'run' }],
     ['level/7/x', { show: 'run' }]
   ])('parses the URL path “%s” into a lab page', (path, page) => expect(parseLabPath(path)).toEqual(page))
+
+  it('opens the same level at every released address', () => {
+    const released = `fourthVote lastToKnow costlyLoss freeLoss inTime oneMove fewestOut oneHalf stolenTurn twoTruths
+      repair sentTwice liar slowLink fewBack fewMessages noWaiting slowWins biggerRoom twoFinals`.split(/\s+/)
+    for (const [i, name] of released.entries())
+      expect(parseLabPath(`level/${i + 1}`)).toMatchObject({ level: { name } })
+  })
+
+  it('numbers the levels in the order of the course, and opens each at its own address', () => {
+    const onMap = LESSONS.flatMap(({ slug }) => LEVELS.filter(({ lesson }) => lesson === slug))
+    expect(onMap.map(({ number }) => number)).toEqual(Array.from({ length: 20 }, (_, i) => i + 1))
+    for (const level of LEVELS)
+      expect(parseLabPath(levelHref(level).replace('#/lab/', ''))).toEqual({ show: 'level', level })
+  })
 
   it('has a named route for every flawed rule in the simulator', () => {
     expect(Object.keys(labText.written.names).toSorted()).toEqual(FLAWED_RULES.map(({ id }) => id).toSorted())

@@ -4,14 +4,14 @@
  */
 import { labText } from '../../i18n/lab'
 import { findLesson, type LessonSlug } from './lessons/outline'
-import { LEVELS } from './levels/levels'
+import { findLevel, type Level } from './levels/levels'
 
 const PLAIN_PAGES = ['levels', 'lessons', 'rules', 'room', 'proposer-rule'] as const
 type PlainPage = (typeof PLAIN_PAGES)[number]
 
 export type LabPage =
   | { show: 'run' | PlainPage }
-  | { show: 'level'; number: number }
+  | { show: 'level'; level: Level }
   | { show: 'lesson'; slug: LessonSlug }
   | { show: 'chain'; withBft: boolean }
   | { show: 'double-spend' | 'selfish-mining' }
@@ -23,7 +23,7 @@ export type LabPage =
   | { show: 'assignment'; packed: string | null }
 
 /**
- * @param path for example `level/7`, `rule/leader-only`, or `rule/leader-only/19` for a specific
+ * @param path for example `level/one-move`, `rule/leader-only`, or `rule/leader-only/19` for a specific
  *   seed. An unknown lesson shows the list of lessons, and any other unknown path the default run.
  */
 export function parseLabPath(path: string): LabPage {
@@ -44,6 +44,6 @@ export function parseLabPath(path: string): LabPage {
     const slug = more.length === 0 ? findLesson(id) : null
     return slug === null ? { show: 'lessons' } : { show, slug }
   }
-  const number = /^\d{1,2}$/.test(id) && more.length === 0 ? Number(id) : 0
-  return show === 'level' && number >= 1 && number <= LEVELS.length ? { show, number } : { show: 'run' }
+  const level = more.length === 0 ? findLevel(id) : undefined
+  return show === 'level' && level !== undefined ? { show, level } : { show: 'run' }
 }

@@ -45,6 +45,13 @@ export interface Moment {
   partition: readonly number[] | null
 }
 
+/**
+ * Whether the diagram counts a node's commit votes. It keeps showing the quorum of votes until
+ * another node's commit arrives, or the full ring would never be seen.
+ */
+export const countsCommits = ({ isNotarised, finalVotes }: NodeSnapshot, node: number): boolean =>
+  isNotarised && finalVotes.some(voter => voter !== node)
+
 export const isActiveAt = ({ at, until }: { at: number; until: number | null }, time: number): boolean =>
   at <= time && (until === null || time < until)
 

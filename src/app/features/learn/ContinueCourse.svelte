@@ -1,14 +1,15 @@
 <script lang="ts">
   import { outlineText as text } from '../../i18n/course/outline'
-  import { loadCourseProgress, nextEntry } from '../lab/lessons/courseProgress'
+  import { latestLesson, loadCourseProgress, nextEntry } from '../lab/lessons/courseProgress'
 
-  /** A link to the first lesson or exercise that is not done, or to the course page if all are. */
+  /** A link to the next lesson or exercise, or to the course page if all are done. */
   let { primary = false }: { primary?: boolean } = $props()
 
   const done = loadCourseProgress()
   const next = nextEntry(done)
+  const isNew = done.size === 0 && latestLesson() === undefined
 </script>
 
 <a class={['button', { primary }]} href={next?.href ?? '#/learn'}
-  >{next === null ? text.review : done.size === 0 ? text.start : text.resume(next.label, next.title)}</a
+  >{next === null ? text.review : isNew ? text.start : text.resume(next.label, next.title)}</a
 >

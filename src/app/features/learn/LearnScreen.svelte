@@ -2,6 +2,7 @@
   import { t } from '../../i18n'
   import { learnText } from '../../i18n/learn'
   import type { Route } from '../../shell/routes'
+  import BackToLesson from '../lab/lessons/BackToLesson.svelte'
 
   /** The Learn section: the course, the four pages of the reference, and the page for teachers. */
   let { route }: { route: Extract<Route, { screen: 'learn' }> } = $props()
@@ -21,6 +22,7 @@
 {#if route.screen === 'learn'}
   <div class="learn stack far">
     {#if page !== 'course' && page !== 'teach'}
+      <BackToLesson />
       <header class="flow apart">
         <h1 tabindex="-1">{learnText.pages[page]}</h1>
         <nav class="flow" aria-labelledby="learn-more">

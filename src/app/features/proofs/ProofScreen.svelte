@@ -15,6 +15,7 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
+  import BackToLesson from '../lab/lessons/BackToLesson.svelte'
   import MessageText from '../transactions/MessageText.svelte'
   import ProofOutline from './ProofOutline.svelte'
   import ProofSharing from './ProofSharing.svelte'
@@ -206,6 +207,7 @@
   }}
 />
 
+<BackToLesson />
 <h1 tabindex="-1">{proofText.heading}</h1>
 {#if report === null || file === null}
   <p class="lead">{proofText.intro}</p>

@@ -10,7 +10,7 @@
   import PartitionSides from './PartitionSides.svelte'
   import SpeechBubble from './SpeechBubble.svelte'
   import { layoutOf, COMPACT_NODE_COUNT, CROWDED_NODE_COUNT, type Point } from './layout'
-  import { messageNameOf, type NodeSnapshot } from '../moment'
+  import { countsCommits, messageNameOf, type NodeSnapshot } from '../moment'
   import { paint, messagePosition } from './painter'
   import type { Palette } from './palette'
   import type { Narration } from '../narration'
@@ -144,13 +144,14 @@
     playback.chosen = near === undefined ? null : { message: messageNameOf(trace, near.index) }
   }
 
-  function observedStatusOf(node: number, { isDown, isFinal, isNotarised, votes, finalVotes }: NodeSnapshot): string {
+  function observedStatusOf(node: number, nodeState: NodeSnapshot): string {
+    const { isDown, isFinal, votes, finalVotes } = nodeState
     const { nodeStatus: text } = labText.recorded
     if (isDown) return text.away
     if (node === observer)
       return isFinal
         ? labText.nodeStatus.final
-        : isNotarised
+        : countsCommits(nodeState, node)
           ? text.finals(finalVotes.length)
           : votes.length > 0
             ? text.votes(votes.length)
@@ -163,7 +164,7 @@
     if (nodeState.isDown) return labText.nodeStatus.out
     if (moment.timeline === null) return ''
     if (nodeState.isFinal) return labText.nodeStatus.final
-    return nodeState.isNotarised
+    return countsCommits(nodeState, node)
       ? labText.nodeStatus.finals(nodeState.finalVotes.length)
       : labText.nodeStatus.votes(nodeState.mostVotes.length)
   }

@@ -3,7 +3,7 @@
  * events are drawn on one side of the ring, and an outline of future events on the other. The nodes
  * themselves are HTML buttons placed over the canvas.
  */
-import { BLOCK } from '../moment'
+import { countsCommits, BLOCK } from '../moment'
 import { paintLanes } from './lanePainter'
 import { COMPACT_NODE_COUNT, CROWDED_NODE_COUNT, dividerOf, pointOf, type Point } from './layout'
 import { isSampled, travelledFraction, type Scene } from './scene'
@@ -172,17 +172,12 @@ function paintHalo(
       )
     return
   }
-  const counted = nodeState.isNotarised ? nodeState.finalVotes : nodeState.mostVotes
+  const isCommitting = countsCommits(nodeState, node)
+  const counted = isCommitting ? nodeState.finalVotes : nodeState.mostVotes
   if (avatars.length >= CROWDED_NODE_COUNT) {
     ring(radius, palette.edge, 1)
     if (counted.length > 0)
-      ring(
-        radius,
-        nodeState.isNotarised ? palette.good : palette.accent,
-        3,
-        0,
-        (counted.length / avatars.length) * FULL_TURN
-      )
+      ring(radius, isCommitting ? palette.good : palette.accent, 3, 0, (counted.length / avatars.length) * FULL_TURN)
     return
   }
   context.lineCap = 'butt'
@@ -192,7 +187,7 @@ function paintHalo(
     const [begin, end] = [voter * step + gap, (voter + 1) * step - gap]
     if (!counted.includes(voter)) return ring(radius, palette.edge, 1.3, begin, end)
     if (!palette.isDark) ring(radius, palette.ink, 7.5, begin - 0.03, end + 0.03)
-    ring(radius, nodeState.isNotarised ? palette.good : fill, 5, begin, end)
+    ring(radius, isCommitting ? palette.good : fill, 5, begin, end)
   })
   context.lineCap = 'round'
 }

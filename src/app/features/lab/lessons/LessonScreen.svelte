@@ -5,6 +5,8 @@
   import { outlineText } from '../../../i18n/course/outline'
   import { embedText } from '../../../i18n/embed'
   import EmbedButton from '../embedding/EmbedButton.svelte'
+  import { leaveLesson } from './BackToLesson.svelte'
+  import { saveLatestLesson } from './courseProgress'
   import LessonBody from './LessonBody.svelte'
   import { loadLesson } from './loadLesson'
   import { lessonEntry, type LessonSlug } from './outline'
@@ -15,6 +17,12 @@
   const entry = untrack(() => lessonEntry(slug))
   const frame = useFrame()
   let isPrintBlocked = $state(false)
+  saveLatestLesson(entry)
+
+  function noteLink({ target }: MouseEvent) {
+    const href = (target as Element).closest('article a')?.getAttribute('href') ?? ''
+    leaveLesson(/^#\/(lab(?!\/lesson)|proof|learn\/)/.test(href) ? entry : null)
+  }
 
   /** A sandboxed frame without `allow-modals` ignores `print`, and reports no error. */
   function printLesson() {
@@ -23,6 +31,8 @@
     print()
   }
 </script>
+
+<svelte:document onclickcapture={noteLink} />
 
 <article class="stack far">
   <header class="flow apart">
@@ -51,6 +61,15 @@
     width: 100%;
     max-width: 58rem;
     margin-inline: auto;
+  }
+  /* Print and Embed are for teachers, and must not compete with the lesson's own buttons. */
+  .actions > :global(button) {
+    padding-inline: var(--gap-2);
+    border-color: transparent;
+    background: none;
+    color: var(--muted);
+    font-weight: 400;
+    text-decoration: underline;
   }
   /* On a phone, the lesson comes before the buttons. */
   @media screen and (max-width: 599px) {

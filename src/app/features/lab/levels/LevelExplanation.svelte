@@ -5,6 +5,7 @@
   import { levelText } from '../../../i18n/levels'
   import { glossaryHref } from '../../learn/learnLinks'
   import { lessonEntry, lessonHref } from '../lessons/outline'
+  import { isPhone } from '../phoneLayout'
   import type { Success } from './checks/attempt'
   import type { LevelRun } from './levelRun.svelte'
   import { LEVELS, levelHref } from './levels'
@@ -26,12 +27,17 @@
   const originalRun = $derived(
     level.task === 'rules' ? `#/lab?${formatLabLink({ script: level.script, at: level.at })}` : null
   )
+
+  /** On a phone the panel covers the bottom of the screen, so the diagram moves above it. */
+  function uncoverDiagram() {
+    if (isPhone.current) document.querySelector('.stage')?.scrollIntoView({ block: 'end' })
+  }
 </script>
 
 {#if isFolded}
   <button class="button unfold" type="button" onclick={() => (isFolded = false)}>{levelText.explain}</button>
 {:else}
-  <section class="level-panel" aria-labelledby="level-result">
+  <section class="level-panel" aria-labelledby="level-result" {@attach uncoverDiagram}>
     <div class="flow apart">
       <p class={['eyebrow', !run.isRevealed && 'solved']}>{run.isRevealed ? levelText.solution : levelText.solved}</p>
       <button class="button plain icon" type="button" onclick={() => (isFolded = true)} aria-label={t.close}>✕</button>

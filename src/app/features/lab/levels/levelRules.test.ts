@@ -12,7 +12,7 @@ const viaLink = (script: LabScript): LabScript => parseLabLink(formatLabLink({ s
 
 describe('the list of levels', () => {
   it('has twenty levels, each with its own title', () => {
-    expect(LEVELS.map(({ name }) => name)).toEqual(Object.keys(levelText.levels))
+    expect(LEVELS.map(({ name }) => name).toSorted()).toEqual(Object.keys(levelText.levels).toSorted())
     expect(new Set(LEVELS.map(({ name }) => levelText.levels[name].title)).size).toBe(20)
   })
 

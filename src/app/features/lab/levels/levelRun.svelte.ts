@@ -1,4 +1,5 @@
 /** One attempt at a level: the user's prediction, moves and answer, and the verdict on them. */
+import { untrack } from 'svelte'
 import type { LabScript } from '../../../../bridge/lab'
 import { levelText } from '../../../i18n/levels'
 import { endFault, slowdownAt } from '../faults'
@@ -39,8 +40,10 @@ export class LevelRun {
   ) {
     const progress = loadSolvedLevels()
     $effect(() => {
-      // The explanation takes the place of the selection's panel.
-      if (this.isSolved) lab.chosen = null
+      if (!this.isSolved) return
+      // The explanation takes the place of the selection's panel, and the diagram shows what it describes.
+      lab.chosen = null
+      untrack(() => this.show(this.success!.at))
     })
     $effect(() => {
       if (this.isSolved && !this.isRevealed) progress.add(level.name, this.moves)

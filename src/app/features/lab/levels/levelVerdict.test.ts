@@ -7,7 +7,7 @@ import { FAMILIES } from '../../../../core/families/registry'
 import { LabRunManager } from '../../../../sim/lab/labRunManager'
 import { levelText } from '../../../i18n/levels'
 import type { LevelName } from '../../../i18n/levels'
-import { ARRIVED, messageNameOf } from '../moment'
+import { ARRIVED, countsCommits, messageNameOf, momentAt } from '../moment'
 import { Trace } from '../trace'
 import { finalBlockAt, finalBlocks } from '../finalBlocks'
 import { FERN, MOTH, OTTER, QUARTZ, WREN, crash, equivocate, firstNodes, partition } from '../scriptedFaults'
@@ -84,7 +84,7 @@ const votesForThirdBlock = (trace: Trace) =>
     .map(index => ({ index, message: messageNameOf(trace, index) }))
     .filter(({ message: { kind, height, nth } }) => kind === 'vote' && height === 3 && nth === 0)
 
-describe('level 13', () => {
+describe('liar', () => {
   const { attempt, run } = player('liar', 9000)
 
   it('accepts only the node that equivocates, and does not name it after a wrong answer', async () => {
@@ -132,7 +132,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     }
   )
 
-  it('level 1 accepts only the times at which exactly one node has a quorum', async () => {
+  it('fourthVote accepts only the times at which exactly one node has a quorum', async () => {
     const { attempt } = player('fourthVote')
     const times = Array.from({ length: 400 }, (_, i) => 5950 + i)
     expect(await accepted([0, ...times], at => attempt({}, { at }))).toEqual([6149, 6150, 6151])
@@ -143,12 +143,35 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(await attempt({}, { at: 6152 })).toMatchObject(rejection(/2 nodes already/))
   })
 
-  it('level 2 accepts only the last node to finalise', async () => {
+  it('fourthVote shows a quorum of votes at every time that it accepts', async () => {
+    const { attempt, run } = player('fourthVote', THIRD_BLOCK_DONE_MS)
+    const times = Array.from({ length: 300 }, (_, i) => 6000 + i)
+    const solving = await accepted(times, at => attempt({}, { at }))
+    expect(solving).toContain(6149)
+    for (const at of solving) {
+      const fern = momentAt(await run(), levelNamed('fourthVote').script, at).nodeStates[FERN]!
+      expect(countsCommits(fern, FERN)).toBe(false)
+      expect(fern.mostVotes.length).toBeGreaterThanOrEqual(4)
+    }
+  })
+
+  it.each<LevelName>(['oneHalf', 'repair', 'sentTwice', 'slowLink', 'fewBack', 'fewMessages', 'biggerRoom'])(
+    '%s shows a final block when it is solved',
+    async name => {
+      const { attempt, run } = player(name)
+      const { script, solution } = levelNamed(name)
+      const { at } = (await attempt(solution.script, solution.answer))!
+      const { nodeStates } = momentAt(await run(solution.script), { ...script, ...solution.script }, at!)
+      expect(nodeStates.some(({ isFinal }) => isFinal)).toBe(true)
+    }
+  )
+
+  it('lastToKnow accepts only the last node to finalise', async () => {
     const { attempt } = player('lastToKnow')
     expect(await accepted(NODES, node => attempt({}, { node }))).toEqual([OTTER])
   })
 
-  it('level 3 accepts the loss of any vote between running nodes, and of no other message', async () => {
+  it('costlyLoss accepts the loss of any vote between running nodes, and of no other message', async () => {
     const { add, run } = player('costlyLoss', THIRD_BLOCK_DONE_MS)
     const votes = votesForThirdBlock(await run()).map(({ message }) => message)
     expect(await accepted(votes, message => add({ do: 'lose', message }))).toEqual(
@@ -161,7 +184,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
       expect(await drop(change)).toMatchObject(rejection(/must be a vote for block #3/))
   })
 
-  it('level 4 accepts only the loss of a vote that arrives after its receiver has a quorum', async () => {
+  it('freeLoss accepts only the loss of a vote that arrives after its receiver has a quorum', async () => {
     const { add, run } = player('freeLoss', THIRD_BLOCK_DONE_MS)
     const trace = await run()
     const votes = votesForThirdBlock(trace)
@@ -176,13 +199,13 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
       )
   })
 
-  it('level 5 accepts a restart only if it leaves time to vote', async () => {
+  it('inTime accepts a restart only if it leaves time to vote', async () => {
     const { endFaults } = player('inTime', THIRD_BLOCK_DONE_MS)
     const times = [6003, 6500, 7900, 8100, levelNamed('inTime').at]
     expect(await accepted(times, at => endFaults([0], at))).toEqual([6003, 6500, 7900])
   })
 
-  it('level 6 accepts a lasting partition of two and three, on whose sides nothing becomes final', async () => {
+  it('oneMove accepts a lasting partition of two and three, on whose sides nothing becomes final', async () => {
     const { add, run } = player('oneMove')
     const halting = [
       partition([MOTH, FERN], BEFORE_THIRD_MS),
@@ -203,7 +226,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(predicted('oneMove')).toBe('Neither side')
   })
 
-  it('level 7 accepts exactly two crashes, as predicted', async () => {
+  it('fewestOut accepts exactly two crashes, as predicted', async () => {
     const { add } = player('fewestOut')
     expect(await accepted([1, 2, 3, 5], count => add(...firstNodes(count).map(crashBeforeThird)))).toEqual([2])
     expect(await add(crashBeforeThird(MOTH))).toMatchObject(rejection(/chain continues/))
@@ -211,7 +234,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(predicted('fewestOut')).toBe('Two')
   })
 
-  it('level 8 accepts only a side of four, as predicted', async () => {
+  it('oneHalf accepts only a side of four, as predicted', async () => {
     const { add } = player('oneHalf')
     expect(await accepted([1, 2, 3, 4], count => add(partition(firstNodes(count), BEFORE_THIRD_MS)))).toEqual([1, 4])
     // At these times, some of the commit votes for block 3 have already crossed.
@@ -220,14 +243,14 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(predicted('oneHalf')).toBe('Four')
   })
 
-  it('level 9 accepts the isolation of only the first-ranked proposer', async () => {
+  it('stolenTurn accepts the isolation of only the first-ranked proposer', async () => {
     const { add } = player('stolenTurn')
     expect(await accepted(NODES, node => add(partition([node], 7900)))).toEqual([FERN])
     expect(await add(partition([MOTH, FERN], 7900))).toMatchObject(rejection(/no longer becomes final/))
     expect(await add(crashBeforeThird(FERN))).toMatchObject(rejection(/may not crash/))
   })
 
-  it('level 10 accepts only the equivocator that is ranked first for block 3, and only in time', async () => {
+  it('twoTruths accepts only the equivocator that is ranked first for block 3, and only in time', async () => {
     const { add } = player('twoTruths')
     expect(await accepted(NODES, node => add(equivocate(node, BEFORE_THIRD_MS)))).toEqual([QUARTZ])
     expect(await add(equivocate(FERN, BEFORE_THIRD_MS))).toMatchObject(rejection(/better-ranked/))
@@ -237,13 +260,13 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     )
   })
 
-  it('level 11 needs both repairs', async () => {
+  it('repair needs both repairs', async () => {
     const { endFaults } = player('repair')
     expect(await endFaults([0])).toMatchObject(rejection(/Otter is still down/))
     expect(await endFaults([1])).toMatchObject(rejection(/still partitioned/))
   })
 
-  it('level 12 accepts a copy of only the lost vote', async () => {
+  it('sentTwice accepts a copy of only the lost vote', async () => {
     const { add, run } = player('sentTwice', THIRD_BLOCK_DONE_MS)
     const trace = await run()
     const votes = votesForThirdBlock(trace)
@@ -252,7 +275,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(await accepted(votes, ({ message }) => add({ do: 'twice', message }))).toEqual(lost)
   })
 
-  it('level 14 rejects every other node, and its start shows which node is slow', async () => {
+  it('slowLink rejects every other node, and its start shows which node is slow', async () => {
     const { attempt, run, endFaults } = player('slowLink')
     for (const node of [MOTH, FERN, QUARTZ])
       expect(await attempt({}, { node })).toMatchObject(rejection(/is not slow. .* took \d{2,3} ms/))
@@ -262,7 +285,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(inbox.filter(({ tookMs }) => tookMs > 600).map(({ from }) => from)).toEqual([OTTER])
   })
 
-  it('level 15 accepts exactly two restarts, as predicted', async () => {
+  it('fewBack accepts exactly two restarts, as predicted', async () => {
     const { endFaults, run } = player('fewBack')
     const choices = [[0], [1], [2], [0, 1], [0, 2], [1, 2], [0, 1, 2]]
     expect(await accepted(choices, endFaults)).toEqual(choices.filter(({ length }) => length === 2))
@@ -271,7 +294,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(predicted('fewBack')).toBe('Two')
   })
 
-  it('level 16 rejects the rules under which all nodes propose, as predicted', async () => {
+  it('fewMessages rejects the rules under which all nodes propose, as predicted', async () => {
     const { attempt, run } = player('fewMessages')
     const solving = await accepted(RULES, attempt)
     expect(RULES.filter(rules => !solving.includes(rules)).map(({ mode }) => mode)).toEqual([
@@ -284,7 +307,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(predicted('fewMessages')).toBe('All nodes propose at the same time')
   })
 
-  it('level 17 accepts only the rules that leave a crashed node out of the draw', async () => {
+  it('noWaiting accepts only the rules that leave a crashed node out of the draw', async () => {
     const { attempt, run } = player('noWaiting')
     expect(await accepted(RULES, attempt)).toEqual(RULES.filter(({ family }) => family === 'vision'))
     for (const rules of RULES.filter(({ family, mode }) => family !== 'vision' && mode !== 'firstToQuorum')) {
@@ -296,13 +319,13 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     }
   })
 
-  it('level 17 opens while the nodes wait for Fern', async () => {
+  it('noWaiting opens while the nodes wait for Fern', async () => {
     const { rank, finalAt, waitMs, proposedAt } = finalBlockAt(await player('noWaiting').run(), 8)!
     expect(rank).toBe(1)
     expect(levelNamed('noWaiting').at).toSatisfy((at: number) => finalAt - waitMs < at && at < proposedAt)
   })
 
-  it.each([1, 2, 3, 4])('level 17’s solution also works with seed %i, which draws Fern first early on', async seed => {
+  it.each([1, 2, 3, 4])('noWaiting’s solution also works with seed %i, which draws Fern first early on', async seed => {
     const level = levelNamed('noWaiting')
     const script = { ...level.script, ...level.solution.script, seed }
     const until = level.at + level.checkedMs
@@ -311,14 +334,14 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(DESIGN_CHECKS.noWaiting({ script, trace, baseline: trace, answer: {}, until }).isSolved).toBe(true)
   })
 
-  it('level 18 accepts only taking turns, and the race gives Otter no block', async () => {
+  it('slowWins accepts only taking turns, and the race gives Otter no block', async () => {
     const { attempt, run } = player('slowWins')
     expect(await accepted(RULES, attempt)).toEqual([{ family: 'chaos', mode: 'rotation' }])
     expect(await attempt({ mode: 'lowestHash' })).toMatchObject(rejection(/luck: \w+ proposed none of blocks #1 to #5/))
     expect(finalBlocks(await run()).map(({ proposer }) => proposer)).not.toContain(OTTER)
   })
 
-  it('level 19 accepts exactly seven nodes, as predicted', async () => {
+  it('biggerRoom accepts exactly seven nodes, as predicted', async () => {
     const { attempt } = player('biggerRoom')
     expect(await accepted([5, 6, 7, 8, 9], nodes => attempt({ nodes }))).toEqual([7])
     expect(await attempt({ nodes: 6 })).toMatchObject(rejection(/quorum is 5 votes, and only 4/))
@@ -326,7 +349,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(predicted('biggerRoom')).toBe('Seven nodes')
   })
 
-  it('level 20 accepts any two equivocators, so no choice of nodes is unlucky', async () => {
+  it('twoFinals accepts any two equivocators, so no choice of nodes is unlucky', async () => {
     const nodes = firstNodes(4)
     const pairs = nodes.flatMap(a => nodes.slice(a + 1).map(b => [a, b]))
     const attack = (pair: number[]) =>
@@ -337,7 +360,7 @@ describe('the verdicts on levels', { tags: 'slow' }, () => {
     expect(await accepted(pairs, attack)).toEqual(pairs)
   })
 
-  it('level 20 needs two equivocators and a partition between the honest nodes', async () => {
+  it('twoFinals needs two equivocators and a partition between the honest nodes', async () => {
     const { add } = player('twoFinals')
     const two = [equivocate(OTTER, 4500), equivocate(WREN, 4500)]
     expect(await add(partition([MOTH, FERN], 4500))).toMatchObject(rejection(/no node votes for conflicting/))

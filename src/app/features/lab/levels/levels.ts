@@ -2,7 +2,7 @@
 import type { LabAction, LabMessageId, LabScript } from '../../../../bridge/lab'
 import type { TermId } from '../../../i18n/glossary'
 import type { LevelName } from '../../../i18n/levels'
-import type { LessonSlug } from '../lessons/outline'
+import { LESSONS, type LessonSlug } from '../lessons/outline'
 import { Progress } from '../progress.svelte'
 import { FERN, MOTH, OTTER, QUARTZ, WREN, crash, equivocate, partition, slow } from '../scriptedFaults'
 import type { Answer } from './checks/attempt'
@@ -11,6 +11,7 @@ type Chapter = 'look' | 'break' | 'repair' | 'design'
 type FaultKind = LabAction['do']
 
 export interface Level {
+  /** The level's place on the course map. */
   number: number
   name: LevelName
   script: LabScript
@@ -58,6 +59,7 @@ const vote = (from: number, to: number): LabMessageId => ({ kind: 'vote', height
 const drop = (from: number, to: number): LabAction => ({ do: 'lose', message: vote(from, to) })
 const faults = (...acts: LabAction[]) => ({ script: { acts } })
 
+/** Released links such as `#/lab/level/7` count the levels in this order, so it must not change. */
 const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
   look: {
     fourthVote: {
@@ -65,7 +67,7 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
       task: 'time',
       solution: { answer: { at: 6149 } },
       terms: ['quorum', 'notarisation'],
-      lesson: 'quorum-size'
+      lesson: 'own-block'
     },
     lastToKnow: {
       at: 6200,
@@ -81,7 +83,7 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
       maxMoves: 1,
       solution: faults(crash(WREN), drop(MOTH, FERN)),
       terms: ['quorum', 'timeout'],
-      lesson: 'fault-threshold'
+      lesson: 'quorum-size'
     },
     freeLoss: {
       at: 6110,
@@ -241,17 +243,25 @@ const LEVEL_SPECS: Record<Chapter, Partial<Record<LevelName, LevelSpec>>> = {
   }
 }
 
-export const LEVELS: readonly Level[] = Object.values(LEVEL_SPECS)
-  .flatMap(specs => Object.entries(specs))
-  .map(([name, spec], i) => ({
-    ...DEFAULTS,
-    ...spec,
-    number: i + 1,
-    name: name as LevelName,
-    script: { ...ROOM, ...spec.script }
-  }))
+const SPECS = Object.values(LEVEL_SPECS).flatMap(specs => Object.entries(specs))
 
-export const levelHref = ({ number }: Level): string => `#/lab/level/${number}`
+export const LEVELS: readonly Level[] = LESSONS.flatMap(({ slug }) =>
+  SPECS.filter(([, { lesson }]) => lesson === slug)
+).map(([name, spec], i) => ({
+  ...DEFAULTS,
+  ...spec,
+  number: i + 1,
+  name: name as LevelName,
+  script: { ...ROOM, ...spec.script }
+}))
+
+const slugOf = ({ name }: Level): string => name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)
+
+export const levelHref = (level: Level): string => `#/lab/level/${slugOf(level)}`
+
+/** @param id the last part of a level's address: its slug, or one of the released numbers */
+export const findLevel = (id: string): Level | undefined =>
+  LEVELS.find(level => (/^\d{1,2}$/.test(id) ? level.name === SPECS[Number(id) - 1]?.[0] : slugOf(level) === id))
 
 /** The browser storage key for the solved levels. */
 const LEVELS_KEY = 'quorumble.levels'

@@ -51,7 +51,7 @@ export const DESIGN_CHECKS = {
     return solved(
       text.fewerMessages(messages, costPerBlock(baseline, until).messages),
       text.fewerMessagesWhy(rulesOf(trace), trace.nodes),
-      example.proposedAt
+      example.finalAt
     )
   },
 

@@ -97,6 +97,8 @@ export const REPAIR_CHECKS = {
     const repairedAt = lastRepairAt(script)
     const next = finalBlocks(trace).find(({ finalAt }) => finalAt > repairedAt)
     if (next === undefined) return unsolved(verdictText.nothingFinal)
-    return solved(text.resumed(next.height, next.finalAt), text.resumedWhy(quorum, trace.nodes), next.finalAt)
+    // When the delayed block becomes final, the diagram is already counting the votes for a later one.
+    const shown = finalBlocks(trace).find(({ proposedAt }) => proposedAt > repairedAt) ?? next
+    return solved(text.resumed(next.height, next.finalAt), text.resumedWhy(quorum, trace.nodes), shown.finalAt)
   }
 } satisfies Record<string, LevelCheck>
