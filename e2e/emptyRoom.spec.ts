@@ -119,6 +119,7 @@ it('resumes by itself after the server is interrupted or killed, and offers only
       await addPracticeNodes(page, 'Add bots and vote')
       await keepsVoting(page)
       await restart('SIGINT', [])
+      await card(page).getByText('Your bots left when the server restarted').waitFor()
       await addPracticeNodes(page, 'Add bots and vote')
       await keepsVoting(page)
       // The flag must not stop the server from recalling the nodes that hold half of the votes.

@@ -68,7 +68,8 @@ describe('a newcomer', () => {
 
   it('joins the room under a name of their choice', () =>
     report('take part', async () => {
-      await page.getByLabel('Your name').fill(' ')
+      await page.getByLabel('Your name').click()
+      await page.keyboard.type(' ')
       await page.getByRole('button', { name: 'Take part' }).click()
       await page.getByRole('alert').getByText('Type a name with at least one letter').waitFor()
       await page.getByLabel('Your name').fill(ownName)
@@ -81,6 +82,7 @@ describe('a newcomer', () => {
     report('why', async () => {
       const sentence = page.getByRole('region', { name: 'Latest block' })
       await sentence.getByText(/won block/).waitFor()
+      expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('H1')
       await sentence.getByRole('button', { name: 'Why?' }).click()
       const answer = page.getByRole('dialog', { name: /^Why did .+ block win\?$/ })
       await answer.getByText('The block is therefore final.').waitFor()

@@ -74,7 +74,7 @@ export const en = {
     restarting: 'Reconnecting to the room',
     failed: 'Not joined',
     removed: 'Removed from the class',
-    peers: (n: number) => plural(n, 'peer'),
+    peers: (n: number) => `linked to ${plural(n, 'node')}`,
     height: (h: number) => `#${h}`,
     heightLabel: 'height',
     final: (h: number) => `final #${h}`,
@@ -95,13 +95,13 @@ export const en = {
     play: 'Play',
     joinNote: 'Join a room, a small blockchain network. Your tab becomes one of its computers, called nodes.',
     name: 'Your name',
-    nameIsFixed: '(permanent)',
+    nameIsFixed: '(stays with your account)',
     ways: {
       label: 'More to do',
-      learn: 'Learn how consensus works.',
-      teach: { title: 'Teach a class', about: 'Your students’ phones vote, and you cause the faults.' },
+      learn: 'New to consensus?',
+      teach: { title: 'Teach a class', about: 'Your students’ phones vote, and you try to stop them.' },
       write: { title: 'Write a protocol', about: 'Code Raft or your own, and watch it being attacked.' },
-      test: { title: 'Run a testnet', about: 'Real nodes in this browser, with rules that you choose.' },
+      test: { title: 'Run a testnet', about: 'A private network in this browser, with your rules.' },
       split: { title: 'Split a network', about: 'Crash nodes or cut links in a simulation, then rewind.' }
     },
     invite: 'Invite',
@@ -150,7 +150,7 @@ export const en = {
     heldBack: (loser: string | null, winner: string | null, height: number) =>
       `Voters held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
   },
-  picker: { family: 'Family', mode: 'Mode', called: (name: string) => `called ${name}` },
+  picker: { family: 'Family', mode: 'Mode', called: (name: string) => `Code name: ${name}` },
 
   story: {
     checkpoint: (name: string) =>

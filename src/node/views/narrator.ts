@@ -202,7 +202,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'reorg':
       return {
         kind: 'reorg',
-        text: `A fork after #${event.ancestorHeight} was resolved and ${event.depth === 1 ? 'one block was' : `${event.depth} blocks were`} replaced. Final blocks are unaffected.`,
+        text: `Rival blocks followed #${event.ancestorHeight}, and ${event.depth === 1 ? 'one that lost was' : `${event.depth} that lost were`} replaced. Final blocks are unaffected.`,
         height: event.height,
         hash: event.hash
       }

@@ -80,7 +80,9 @@ function companyStepOf({ host, step }: NonNullable<GoalFacts['company']>, { stat
     case 'offer':
       return {
         title,
-        how: `${problem} ${role === 'light' ? companyText.dataUse : companyText.pitch}`,
+        how: step.haveBotsLeft
+          ? companyText.botsLeft
+          : `${problem} ${role === 'light' ? companyText.dataUse : companyText.pitch}`,
         action: { kind: 'addBots', label: validator ? companyText.add : companyText.addAndVote, host }
       }
     case 'invite': {

@@ -50,6 +50,12 @@
         Math.min(SLIDE_MS, SLIDE_INTERVAL_FRACTION * intervalMs)
       )
   }
+  let strip = $state<HTMLElement>()
+  // The strip takes the focus from a card that is about to leave it.
+  $effect.pre(() => {
+    const focused = strip?.querySelector<HTMLElement>('a:focus')?.dataset.height
+    if (decided.every(({ height }) => String(height) !== focused) && focused) strip!.focus({ preventScroll: true })
+  })
   const isMine = (proposer: string) => outlineMine && view.me?.publicKey === proposer
   /**
    * The component that shows a block's meme, loaded once for all cards. If each card awaited the
@@ -64,7 +70,7 @@
 
 <!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section class="strip" aria-label={t.now.strip} tabindex="0">
+<section class="strip" aria-label={t.now.strip} tabindex="0" bind:this={strip}>
   <ol {@attach slide(decided[0]?.height ?? 0)}>
     {#each decided as block, i (block.height)}
       {@const status = displayStatus(block, view.rankings.get(block.height)?.candidates)}
@@ -73,6 +79,7 @@
           class="block block-frame"
           href={blockHref(block.hash)}
           data-status={status}
+          data-height={block.height}
           data-mine={isMine(block.proposer)}
         >
           <span class="picture">

@@ -31,11 +31,20 @@
 </section>
 
 <style>
+  /* The button has its own column, so that it stays in place when the sentence changes. */
   section {
+    display: grid;
+    grid-template-columns: minmax(0, var(--sentence, 21em)) auto;
+    place-items: center start;
     overflow-wrap: anywhere;
   }
-  h1 {
-    display: inline;
+  section:has(strong) {
+    --sentence: 12em;
+  }
+  @media (max-width: 959px) {
+    section:has(strong) {
+      grid-template: 3lh auto / minmax(0, 1fr);
+    }
   }
   section :global(button) {
     font-size: max(0.875rem, 0.7em);

@@ -53,6 +53,14 @@
     if (session.settings.guided) session.settings.change({ guided: false })
   }
 
+  // Joining removes the form, which had the focus.
+  let hadForm = false
+  $effect(() => {
+    if (session.live && hadForm && document.activeElement === document.body)
+      document.querySelector('h1')?.focus({ preventScroll: true })
+    hadForm = !session.live && (hadForm || session.tab.phase === 'simulation')
+  })
+
   let loaded = $state.raw<Awaited<ReturnType<typeof LAZY_COMPONENTS.liveParts>>>()
   const Live = $derived(session.live ? loaded : undefined)
   $effect(() => {

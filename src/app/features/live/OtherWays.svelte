@@ -3,7 +3,7 @@
   import { LAZY_COMPONENTS } from '../../shell/lazyComponents'
   import { TAB_HREFS } from '../../shell/sections'
 
-  /** The front page's ways into the rest of the page, for a visitor who has not come to play. */
+  /** The front page's ways into the rest of the page, for a visitor who has not come to play. A student's come first. */
   const text = t.now.ways
   /** Each icon is an SVG path on a 24 × 24 grid. */
   const WAYS = [
@@ -15,17 +15,17 @@
 </script>
 
 <section aria-label={text.label}>
+  <div class="more card stack">
+    <h2>{text.learn}</h2>
+    {#await LAZY_COMPONENTS.continueCourse() then { default: ContinueCourse }}<ContinueCourse />{/await}
+    {#await LAZY_COMPONENTS.classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
+  </div>
   {#each WAYS as { title, about, href, icon } (href)}
-    <a class="card" {href}>
+    <a {href}>
       <svg viewBox="0 0 24 24" width="44" height="44" aria-hidden="true"><path d={icon} /></svg>
       <strong>{title}</strong> <span class="muted">{about}</span>
     </a>
   {/each}
-  <div class="more card stack">
-    <p>{text.learn}</p>
-    {#await LAZY_COMPONENTS.continueCourse() then { default: ContinueCourse }}<ContinueCourse />{/await}
-    {#await LAZY_COMPONENTS.classCodeForm() then { default: ClassCodeForm }}<ClassCodeForm />{/await}
-  </div>
 </section>
 
 <style>
@@ -43,8 +43,8 @@
     overflow-wrap: anywhere;
     text-decoration: none;
   }
-  a:hover {
-    border-color: var(--accent);
+  a:hover strong {
+    text-decoration: underline;
   }
   svg {
     display: none;
@@ -65,6 +65,7 @@
     grid-column: 1 / -1;
     align-content: start;
     min-height: 6.875rem;
+    border-color: var(--accent);
   }
   @media (min-width: 720px) {
     section {
@@ -73,8 +74,8 @@
   }
   @media (min-width: 1180px) {
     section {
-      grid-template: repeat(4, 1fr) auto / minmax(0, 1fr);
-      gap: var(--gap-3);
+      grid-template-columns: minmax(0, 1fr);
+      align-content: start;
     }
     a {
       grid-template-columns: auto minmax(0, 1fr);
@@ -85,9 +86,6 @@
     }
     svg {
       display: block;
-    }
-    strong {
-      font-size: var(--step-1);
     }
   }
 </style>

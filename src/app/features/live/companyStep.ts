@@ -6,7 +6,8 @@ import type { Status } from '../../../bridge/views/status'
 export type PracticeHost = 'server' | 'tab'
 
 export type CompanyStep =
-  | { kind: 'offer' }
+  /** `haveBotsLeft` is set if the server ran practice nodes for this user before. */
+  | { kind: 'offer'; haveBotsLeft?: boolean }
   /** Replaces the offer if the server runs no practice nodes. The room lacks `missing` members. */
   | { kind: 'invite'; missing: number }
   | { kind: 'joining'; members: number }

@@ -4,7 +4,7 @@ import { practiceNodeName, type PracticeNodesView } from '../../../bridge/practi
 import type { Status } from '../../../bridge/views/status'
 import { companyText } from '../../i18n/company'
 import { liveText } from '../../i18n/live'
-import { browserStorage, loadFields, saveJson } from '../../session/browserStorage'
+import { browserStorage, loadFields, saveFields } from '../../session/browserStorage'
 import { declaredServer } from '../../session/declaredServer'
 import { ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
 import type { Session } from '../../session/session.svelte'
@@ -14,7 +14,7 @@ import { companyStep, countMembers, practiceHost, type CompanyStep, type Practic
 
 /**
  * Records the browser-only room that has practice nodes, their number and, once they have started,
- * their stored identities (`places`).
+ * their stored identities (`places`). `serverRoom` is the last room whose server ran them on request.
  */
 const STORAGE_KEY = 'quorumble.practice'
 /** The longest wait for the server's answer, which needs no work before it is sent. */
@@ -48,6 +48,8 @@ export function companyOf(session: Session): { status: Status; host: PracticeHos
   )
   if (step?.kind === 'offer' && host === 'server' && session.tab.server?.practiceNodes !== true)
     return { status, host, step: { kind: 'invite', missing: status.registration.membersNeeded - countMembers(agents) } }
+  if (step?.kind === 'offer' && loadFields(browserStorage(), STORAGE_KEY).serverRoom === status.networkId)
+    step.haveBotsLeft = true
   return step && { status, host, step }
 }
 
@@ -61,9 +63,10 @@ export async function addPracticeNodes(session: Session, host: PracticeHost): Pr
   )
   Object.assign(practiceRequest, { networkId, height, failure: null })
   let failure = host === 'server' ? await askServer() : null
+  if (failure === null && host === 'server') saveFields(browserStorage(), STORAGE_KEY, { serverRoom: networkId })
   if (failure === null && role === 'light') await session.tab.changeRole('full')
   if (host === 'tab') {
-    saveJson(browserStorage(), STORAGE_KEY, { networkId, count })
+    saveFields(browserStorage(), STORAGE_KEY, { networkId, count, places: [] })
     failure = await startInTab(session, count)
   }
   if (failure !== null) Object.assign(practiceRequest, { height: null, failure })
@@ -107,7 +110,7 @@ async function startInTab({ tab, backend }: Session, count: number, places: stri
 }
 
 function savePlaces(networkId: unknown, places: string[]): void {
-  saveJson(browserStorage(), STORAGE_KEY, { networkId, count: places.length, places })
+  saveFields(browserStorage(), STORAGE_KEY, { networkId, count: places.length, places })
 }
 
 function loadSaved(): { networkId: unknown; count: number; places: string[] } {

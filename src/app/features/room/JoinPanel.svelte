@@ -7,7 +7,7 @@
   import { onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
   import { openClass } from '../classroom/openClass.svelte'
-  import { chosenName, joinUnderChosenName, nameToJoinUnder } from './chosenName.svelte'
+  import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte'
   import ServerWait from './ServerWait.svelte'
 
   /**
@@ -66,6 +66,7 @@
             {id}
             autocomplete="nickname"
             enterkeyhint="go"
+            onclick={selectSuggestion}
             note={onChainNote(chosenName.typed)}
             bind:value={chosenName.typed}
             bind:rejection={chosenName.rejection}>{@render buttons()}</NameInput

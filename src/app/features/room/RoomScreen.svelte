@@ -3,7 +3,7 @@
   import { joinText } from '../../i18n/joinRoom'
   import { useApp } from '../../shell/appContext'
   import { roomHref, type Route } from '../../shell/routes'
-  import { chosenName, joinUnderChosenName, nameToJoinUnder } from './chosenName.svelte'
+  import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte'
   import { shortHash } from '../../ui/format'
   import JoinPanel from './JoinPanel.svelte'
   import { onChainNote } from '../../ui/nameFeedback'
@@ -64,6 +64,7 @@
             autocomplete="nickname"
             enterkeyhint="go"
             note={onChainNote(chosenName.typed) || joinText.nameNote}
+            onclick={selectSuggestion}
             bind:value={chosenName.typed}
             bind:rejection={chosenName.rejection}
           />

@@ -6,7 +6,13 @@ import type { Room } from '../../session/settings.svelte'
 import { nameProblem } from '../../ui/nameFeedback'
 import { suggestName } from './suggestName'
 
-export const chosenName = $state({ typed: suggestName(crypto.getRandomValues(new Uint32Array(1))[0]!), rejection: '' })
+const suggestion = suggestName(crypto.getRandomValues(new Uint32Array(1))[0]!)
+export const chosenName = $state({ typed: suggestion, rejection: '' })
+
+/** Selects the suggested name, so that typing replaces it. A tap would undo a selection made on focus. */
+export function selectSuggestion({ currentTarget: field }: { currentTarget: HTMLInputElement }): void {
+  if (field.value === suggestion) field.select()
+}
 
 /** Returns the name for the chain, or null if the typed one is invalid. An existing agent keeps its name. */
 export const nameToJoinUnder = ({ settings }: Session): string | null => settings.name ?? onChainName(chosenName.typed)
