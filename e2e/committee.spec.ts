@@ -53,7 +53,8 @@ describe('a room with more members than seats', () => {
         new MutationObserver(() => {
           const labels = [...document.querySelectorAll('main [aria-label]')].map(({ ariaLabel }) => ariaLabel)
           const text = [document.body.innerText, ...labels].join('\n')
-          for (const [line] of text.matchAll(/^.*(offline|missing|paused|no peers|fewer than).*$/gm)) seen.add(line)
+          for (const [line] of text.matchAll(/^.*(offline|missing|paused|no peers|no other node|fewer than).*$/gm))
+            seen.add(line)
         }).observe(document.body, {
           subtree: true,
           childList: true,

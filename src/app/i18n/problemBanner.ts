@@ -25,8 +25,8 @@ export const conditionText = {
   fetched: 'State download progress',
   cut: (n: number) =>
     `You cut yourself off from ${plural(n, 'node')}. Your blocks stay tentative (not final) until enough validators vote for them.`,
-  alone: 'Your node has no peers, so no other node receives your blocks.',
-  aloneLight: 'This device has no peers, so it receives no new blocks.',
+  alone: 'Your node is alone, so no other node receives your blocks.',
+  aloneLight: 'This device reaches no other node, so it receives no new blocks.',
   stateMismatch: (height: number) =>
     `This tab’s state (balances and other data) at block #${height} differs from what the validators signed. The cause is corrupted memory or a bug. Do not rely on what this tab shows. Reload to download the state again.`,
   storageDenied:
