@@ -174,6 +174,8 @@ export interface MemeView {
    * `virality` either.
    */
   quality: MemeQuality | null
+  /** What the meme adds to its creator's influence, before an alliance's bonus and the limit. Absent on a light node. */
+  fame?: number
   influence: number
   /** The meme's current virality score. `quality.virality` is the score at publication. */
   virality: number

@@ -4,6 +4,8 @@ import { isolate } from '../../core/text/direction'
 export const accountText = {
   notYet: 'Take part to get a name and a balance of play money, which you can send to others.',
   units: (amount: string) => `${amount} ${amount === '1' ? 'unit' : 'units'}`,
+  namesake: (name: string, tag: string) =>
+    `Someone else here has your name, so you appear as ${isolate(name)} (${tag}). Those are the first digits of your key.`,
   noBalance: 'You get a balance once a block has recorded your registration.',
   rewards: 'Units are play money. Blocks pay rewards, so your balance can rise without a transfer.',
   noRewards: 'Units are play money. Blocks pay their rewards to full nodes, and this tab is a light node.',

@@ -11,7 +11,7 @@ function qualityInWords({ quality, creativity, relevance, virality }: MemeQualit
   const gains: [points: number, advice: string][] = [
     [
       0.4 * (1000 - relevance),
-      `It has ${trending === 0 ? 'no trending tag' : plural(trending, 'trending tag')}. Each one adds 100, up to four.`
+      `To score higher, add ${trending === 0 ? '' : 'more '}tags from “Trending”. Each adds 100, up to four.`
     ],
     [0.3 * (1000 - creativity), 'It resembles a recent meme. Different words and a new layout score higher.'],
     [0.3 * (600 - virality), 'A scene scores higher than text, and a drawing highest.']
@@ -90,7 +90,7 @@ export const memeText = {
       relevance:
         'The relevance score rises by 250 points for each tag that this meme shares with recent memes or dramatic events in the room. Relevance makes up 40% of the quality score.',
       virality:
-        'The virality score starts at 300 for text, 400 for ASCII art, 500 for a scene and 600 for a drawing, and grows with reactions. It makes up 30% of the quality score.'
+        'The virality score is 300 for text, 400 for ASCII art, 500 for a scene and 600 for a drawing. It makes up 30% of the quality score.'
     },
     same: 'A meme is stored as drawing instructions, from which every node calculates the same score.',
     locked: 'The teacher has turned off publishing for now. Your draft is saved.',
@@ -115,8 +115,13 @@ export const memeText = {
     attachHint: 'An attached meme stays on this device until your turn to propose, and is published in that block.',
     attachWaits: 'An attached meme waits for your own block.',
     seeIt: 'See it',
-    published: 'An identical meme is already on the chain.',
+    published: 'This meme is published. Change it to publish another.',
     checking: 'Computing…'
+  },
+  earnings: {
+    worth: (fame: number, isMine: boolean) => `Worth ${fame} influence to ${isMine ? 'you' : 'its creator'},`,
+    because: (quality: number) => `for a quality of ${quality}.`,
+    note: 'An alliance can add a bonus. Influence from memes stops at 300, and halves every 32 blocks.'
   },
   picture: {
     lead: 'Use your own picture as the background. The chain stores only drawing instructions, so a meme with your own picture can be saved as a PNG but not published.',
@@ -154,9 +159,6 @@ export const memeText = {
     block: (height: number) => `block #${height}`,
     proofOf: 'this meme',
     notFinal: 'not final yet',
-    quality: 'Quality',
-    influence: 'Influence',
-    virality: 'Virality',
     react: 'React',
     reactions: { love: 'Love', like: 'Like', neutral: 'Neutral', dislike: 'Dislike' },
     reactionCount: (name: string, n: number) => `${name}: ${n}`,

@@ -29,6 +29,8 @@ export const nodeText = {
         .join('; ') || 'Your peers, and how this node reaches them',
     storage: (blocks: number, usedBytes: number | null) =>
       `${plural(blocks, 'block')}${usedBytes === null ? '' : `, ${byteSize(usedBytes)} used`}; export or import a node`,
+    lightStorage: (blocks: number) =>
+      `Adds no blocks${blocks > 0 ? `; keeps ${blocks} from its time as a full node` : ''}`,
     diagnostics: 'Identifiers, counters and the log',
     end: 'Stop this node, or delete its key and chain'
   },

@@ -2,14 +2,17 @@
   import { t } from '../i18n'
   import { useApp } from '../shell/appContext'
   import Avatar from './avatars/Avatar.svelte'
+  import { namesakeTag } from './namesakeTag'
 
   let { publicKey, name, mine = false }: { publicKey: string; name: string; mine?: boolean } = $props()
   const { session } = useApp()
+  const tag = $derived(namesakeTag(session.view, publicKey))
 </script>
 
 <span class="agent">
   <Avatar {publicKey} />
   <span class="name" translate="no" dir="auto">{name}</span>
+  {#if tag}<span class="muted" translate="no">({tag})</span>{/if}
   {#if mine}<span class="tag you">{t.you}</span>
   {:else if session.view.isBot(publicKey)}<span class="tag">{t.now.kind.practice}</span>{/if}
 </span>

@@ -49,7 +49,15 @@ export interface Limitation {
   remedy: string
 }
 
+/** The uncompressed size of the distinct messages that a node has received since it caught up, and over how long. */
+export interface TrafficView {
+  bytes: number
+  ms: number
+}
+
 export interface NodeInfoView {
+  /** Null until the node has kept up for long enough to measure. */
+  traffic?: TrafficView | null
   missing: Limitation[]
   /** The multiaddrs at which this node can be reached. */
   addresses: string[]

@@ -201,6 +201,10 @@ export function decayedFame(fame: number, at: number, height: number): number {
     : Math.floor((fame * FAME_DECAY_FACTORS[age % FAME_HALF_LIFE_BLOCKS]!) / 65536 / 2 ** halvings)
 }
 
+/** Returns the fame that a meme adds, before the limit. `boost` is an alliance's bonus in permille. */
+export const fameGain = (quality: number, boost = 0): number =>
+  Math.floor((quality * (1000 + boost)) / (1000 * FAME_DIVISOR))
+
 /**
  * Returns the creator's fame after it publishes a meme of this quality.
  * @param boost the bonus from an alliance, in permille
@@ -211,7 +215,7 @@ export function fameAfter(
   boost: number,
   height: number
 ): { fame: number; fameAt: number } {
-  const gain = Math.floor((quality * (1000 + boost)) / (1000 * FAME_DIVISOR))
+  const gain = fameGain(quality, boost)
   return { fame: Math.min(MAX_FAME, decayedFame(creator.fame, creator.fameAt, height) + gain), fameAt: height }
 }
 

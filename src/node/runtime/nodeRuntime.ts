@@ -428,14 +428,15 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const now = this.#roomNow
     const { states } = core.tree
     const peers = this.links.view(this.timers.now(), core.peers, publicKey => registeredName(core, publicKey))
+    const status = this.status()
     return {
-      status: this.status(),
+      status,
       chain: chainView(core),
       round: roundView(core),
       agents: agentsView(core, onlineAgents(core, peers, now, this.#isRelay)),
       peers,
       storage: this.storeWriter.view({ states: states.size, hits: states.hits, misses: states.misses }),
-      info: this.info({ validation: this.#auditor.view(), light: null }),
+      info: this.info(status, { validation: this.#auditor.view(), light: null }),
       mining: this.mining(),
       social: this.#socialWatched ? (this.#social?.view() ?? null) : null,
       persuasion: this.#socialWatched ? persuasionView(core) : null,

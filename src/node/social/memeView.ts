@@ -8,7 +8,7 @@ import type { AgentRecord, MemeRecord, Transaction } from '../../core/schema'
 import { dramaName, recentDrama } from '../../core/state/drama'
 import { influenceAt, memeAt, memeId, memePosition, recentMemes, scoreMeme } from '../../core/state/memes'
 import { TX_MEME } from '../../core/transactions/dispatcher'
-import { trustIn } from '../../core/state/trust'
+import { fameGain, trustIn } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 import { isAutomatic } from '../../agent/social/memeGeneratorMark'
 import { reactionTo } from '../../agent/memeReaction'
@@ -127,6 +127,7 @@ export function memeView(core: NodeCore, record: MemeRecord, published: Publishe
     references: record.references.map(toHex),
     referredBy: referrersOf(state, record.id),
     quality: { creativity, relevance, virality, quality },
+    fame: fameGain(quality),
     influence,
     virality: currentVirality,
     reactions: counts,

@@ -13,7 +13,7 @@ import type { AuditChange, AuditStep, AuditSubject, BlockAudit } from '../../bri
 import type { Result as ApiResult } from '../../bridge/api'
 import type { NodeCore } from '../full/nodeCore'
 import { describeTransaction } from './transactionSentences'
-import { nameOf } from '../queries/agentName'
+import { distinctNameOf, nameOf } from '../queries/agentName'
 import type { FoundBlock } from '../queries/findBlock'
 import { abbreviate } from '../../core/text/graphemes'
 
@@ -43,7 +43,7 @@ export function blockAudit(core: NodeCore, { block }: FoundBlock): ApiResult<Blo
             ? null
             : {
                 id: toHex(transactionId(transaction)),
-                text: describeTransaction(transaction, key => nameOf(core, key), core.genesis.epochLength)
+                text: describeTransaction(transaction, key => distinctNameOf(core, key), core.genesis.epochLength)
               },
         changes: changes.map(change => changeView(core, after, change))
       }))

@@ -21,19 +21,26 @@ import { memeIdOf } from '../social/socialSentences'
 import { signingSet, validatorVotes } from './blockVotes'
 import { blockView, candidatesOn, rulesAfter } from './nodeViews'
 import { finalChain } from '../queries/findBlock'
-import { nameOf } from '../queries/agentName'
+import { distinctNameOf, nameOf } from '../queries/agentName'
 import { transactionContent } from './transactionContent'
 import { describeTransaction } from './transactionSentences'
 import type { FoundBlock } from '../queries/findBlock'
 
 export const transactionView = (core: NodeCore, transaction: Transaction): TransactionView =>
-  namedTransactionView(transaction, core.networkId, core.genesis, key => nameOf(core, key))
+  namedTransactionView(
+    transaction,
+    core.networkId,
+    core.genesis,
+    key => nameOf(core, key),
+    key => distinctNameOf(core, key)
+  )
 
 export function namedTransactionView(
   transaction: Transaction,
   networkId: Uint8Array,
   { epochLength }: Pick<Genesis, 'epochLength'>,
-  nameOfKey: (publicKey: Uint8Array) => string
+  nameOfKey: (publicKey: Uint8Array) => string,
+  nameInText: (publicKey: Uint8Array) => string
 ): TransactionView {
   return {
     id: toHex(transactionId(transaction)),
@@ -42,7 +49,7 @@ export function namedTransactionView(
     senderName: nameOfKey(transaction.sender),
     nonce: transaction.nonce,
     fee: String(transaction.fee),
-    text: describeTransaction(transaction, nameOfKey, epochLength),
+    text: describeTransaction(transaction, nameInText, epochLength),
     meme: memeIdOf(transaction),
     signature: toHex(transaction.signature)
   }

@@ -20,6 +20,7 @@ import { FAMILY_VIEWS, modeName, roomOf } from './nodeViews'
 import type { NodeEnvironment } from './nodeViews'
 import { reasonOf } from './eligibilityReasons'
 import type { VerifiedBlock } from '../light/headerChain'
+import { distinctName } from '../queries/agentName'
 import type { LightCore } from '../light/lightCore'
 import type { LookupResult } from '../light/messages'
 
@@ -43,6 +44,13 @@ function recordOf(core: LightCore, publicKey: Uint8Array): AgentRecord | null {
 export function lightNameOf(core: LightCore, publicKey: Uint8Array): string {
   const record = recordOf(core, publicKey)
   return (record === null ? null : nameFromBytes(record.name)) ?? `agent ${toHex(agentIdOf(publicKey)).slice(0, 6)}`
+}
+
+/** The name for a sentence, told apart from those of the namesakes that this node knows. */
+export function distinctLightNameOf(core: LightCore, publicKey: Uint8Array): string {
+  const { records } = core.agents
+  const roster = { count: records.length, records: () => records }
+  return distinctName(core, roster, recordOf(core, publicKey), lightNameOf(core, publicKey))
 }
 
 function reasonFor(core: LightCore, peers: number): Pick<Status, 'reason' | 'reasonCode'> {

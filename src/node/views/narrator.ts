@@ -13,7 +13,7 @@ import { hasLightMark } from '../../core/transactions/lightMark'
 import { EventFeed } from './eventFeed'
 import type { FeedEntry } from './eventFeed'
 import { MembershipDigest, SeatWatch } from './membershipNews'
-import { nameOf } from '../queries/agentName'
+import { distinctNameOf } from '../queries/agentName'
 import { stancesOn } from '../social/persuasion/persuasionView'
 import { holdoutsOf, ownSkipOn } from '../queries/setbacks'
 import { joinNames, socialFeedEntry } from './socialEvents'
@@ -27,7 +27,7 @@ const MAX_NAMED_VALIDATORS = 3
 
 type FinalEvent = Extract<CoreEvent, { kind: 'final' }>
 
-const nameInSentence = (core: NodeCore, publicKey: Uint8Array): string => isolate(nameOf(core, publicKey))
+const nameInSentence = (core: NodeCore, publicKey: Uint8Array): string => isolate(distinctNameOf(core, publicKey))
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
 
@@ -81,11 +81,11 @@ function isPartOfLightRegistration(core: NodeCore, event: CoreEvent): boolean {
 
 function socialLookup(core: NodeCore, audience: Audience): SocialLookup {
   const state = core.tree.final.state!
-  const viewer = { self: core.publicKey, nameOf: (key: Uint8Array) => nameOf(core, key) }
+  const viewer = { self: core.publicKey, nameOf: (key: Uint8Array) => distinctNameOf(core, key) }
   return {
     reader: audience === 'owner' ? toHex(core.publicKey) : null,
     isByAgent: transaction => core.journal.isByAgent(transaction),
-    nameOf: key => nameOf(core, fromHex(key)!),
+    nameOf: key => distinctNameOf(core, fromHex(key)!),
     remarkOn: reaction => reactionRemark(state, reaction),
     creatorOf(id) {
       const position = memePosition(state, fromHex(id)!)

@@ -9,6 +9,7 @@
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import { formatBalance } from '../../ui/formatAmount'
+  import { namesakeTag } from '../../ui/namesakeTag'
   import ProofLink from '../proofs/ProofLink.svelte'
   import { describeTurn } from '../room/committeeTurn'
   import NodeNeeded from '../room/NodeNeeded.svelte'
@@ -22,6 +23,7 @@
   const { session } = useApp()
   const { status, me } = $derived(session.node)
   const turn = $derived(status && describeTurn(status))
+  const tag = $derived(me && namesakeTag(session.node, me.publicKey))
   let isRenaming = $state(false)
 </script>
 
@@ -47,6 +49,7 @@
               </p>{/if}
           </div>
         </div>
+        {#if me && tag}<p>{text.namesake(me.name, tag)}</p>{/if}
         <p class="muted small">{!me ? text.noBalance : session.full ? text.rewards : text.noRewards}</p>
         {#if turn}<p class="muted small">{committeeText.onlySeatsPropose} {turn.sentence} {turn.advice}</p>{/if}
         <p class="muted small">{text.keyNote} <a href="#/node">{text.saveKey}</a></p>

@@ -6,6 +6,7 @@
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
   import { isReturning } from '../why/isVoting'
+  import DataUse from './DataUse.svelte'
 
   /**
    * Lets the user choose how this tab takes part: as a full or a light node, and as an active, absent
@@ -37,6 +38,7 @@
   needsAttention={isOut}
 >
   <p>{isLight ? roleText.lightText : roleText.fullText}</p>
+  {#if session.live}<DataUse />{/if}
   <p>
     <button class="button" type="button" onclick={() => session.tab.changeRole(isLight ? 'full' : 'light')}
       >{isLight ? roleText.become : roleText.becomeLight}</button

@@ -32,6 +32,8 @@ function readTransaction(networkId: Uint8Array, bytes: Uint8Array): LazyMessage<
 
 export class InboundVerifier {
   readonly verdicts: NodeInfoView['verdicts'] = { accept: 0, ignore: 0, reject: 0, reasons: {} }
+  /** The total size of the peers' messages since start-up. */
+  bytesReceived = 0
   readonly #ingress: Ingress
   readonly #transactions: TransactionQueue
 
@@ -47,6 +49,7 @@ export class InboundVerifier {
   /** @param from null for a sender in this process, to which no rate limit applies */
   gossip(from: PeerId | null, topic: Topic, bytes: Uint8Array): Promise<Verified<MessageOf<GossipName>> | Rejection> {
     const now = this.clock.now()
+    if (from !== null) this.bytesReceived += bytes.length
     if (topic !== 'tx' || !isOrdinaryTransaction(bytes))
       return this.#admit(this.#ingress.openGossip(from, topic, bytes, messageId(bytes), now))
     const message = readTransaction(this.context.networkId, bytes)
@@ -54,10 +57,12 @@ export class InboundVerifier {
   }
 
   feed(from: PeerId, feed: Feed, bytes: Uint8Array): Promise<Verified<MessageOf<FeedName>> | Rejection> {
+    this.bytesReceived += bytes.length
     return this.#admit(this.#ingress.openFeed(from, feed, bytes, this.clock.now()))
   }
 
   request(from: PeerId, bytes: Uint8Array): Promise<Verified<MessageOf<RequestName>> | Rejection> {
+    this.bytesReceived += bytes.length
     return this.#admit(this.#ingress.openRequest(from, bytes, this.clock.now()))
   }
 
@@ -66,6 +71,7 @@ export class InboundVerifier {
     requestName: RequestName,
     bytes: Uint8Array
   ): Promise<Result<Verified<MessageOf<ReplyName>>>> {
+    this.bytesReceived += bytes.length
     const message = await this.#admit(this.#ingress.openReply(requestName, bytes))
     if (isRejection(message)) return fail('bad-reply', message.code)
     return message.kind === 'helloReply' && !isKeyOf(from, message.value.publicKey)

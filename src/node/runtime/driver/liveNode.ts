@@ -41,6 +41,7 @@ import { InboundVerifier } from './inboundVerifier'
 import { PeerLinks } from './peerLinks'
 import { Ticker } from './ticker'
 import { PeerRequests } from './peerRequests'
+import { TrafficMeter } from './trafficMeter'
 import { Timers } from './timers'
 
 /** The maximum number of peer requests that the node answers concurrently. */
@@ -110,6 +111,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   protected readonly userCalls = new PendingCalls(MAX_USER_CALLS)
   /** Requests from peers that this node has not answered yet. */
   protected readonly answers = new PendingCalls(MAX_PENDING_ANSWERS)
+  readonly #traffic = new TrafficMeter()
   readonly #deliveries = new DeliveryCounter()
   readonly #journalWriter: JournalWriter
   readonly #ticker: Ticker
@@ -374,7 +376,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     return { ...status, connection, reason: isExplained ? connection.message : status.reason }
   }
 
-  protected info(own: Pick<NodeInfoView, 'validation' | 'light'>): NodeInfoView {
+  protected info({ isCurrent }: Status, own: Pick<NodeInfoView, 'validation' | 'light'>): NodeInfoView {
     const { missing = [], network, signatures } = this.options
     const { verdicts } = this.inbound
     return {
@@ -385,6 +387,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
       worstGapMs: this.#ticker.worstGapMs,
       signatures: signatures?.() ?? ZERO_SIGNATURE_COUNTS,
       knownRules: RULES_VERSION,
+      traffic: this.#traffic.read(this.inbound.bytesReceived, this.timers.now(), isCurrent),
       ...own
     }
   }

@@ -58,7 +58,15 @@ import { parseIntent } from '../../intents/intents'
 import { formatForkFile } from '../../light/forkFile'
 import { LightCore } from '../../light/lightCore'
 import { LightSocial } from '../../views/lightSocial'
-import { finalHeadOf, lightAccount, lightAgents, lightChain, lightNameOf, lightStatus } from '../../views/lightViews'
+import {
+  finalHeadOf,
+  lightAccount,
+  distinctLightNameOf,
+  lightAgents,
+  lightChain,
+  lightNameOf,
+  lightStatus
+} from '../../views/lightViews'
 import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
 import { toSharedCheckpoint } from '../../views/sharedCheckpoint'
 import { FinalHeadLog } from './finalHeadLog'
@@ -181,7 +189,13 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       core.account.journal,
       entry => ownStatus(entry, () => 'sent'),
       transaction =>
-        namedTransactionView(transaction, core.network.networkId, core.genesis, key => lightNameOf(core, key))
+        namedTransactionView(
+          transaction,
+          core.network.networkId,
+          core.genesis,
+          key => lightNameOf(core, key),
+          key => distinctLightNameOf(core, key)
+        )
     )
   }
 
@@ -306,8 +320,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       core.agents.get(publicKey) === null ? null : lightNameOf(core, fromHex(publicKey)!)
     )
     const [firstHeadMs, newestHeadMs] = [this.#firstHeadMs, this.#newestHeadMs]
+    const status = this.status()
     return {
-      status: this.status(),
+      status,
       chain: lightChain(core),
       round: null,
       agents: lightAgents(core, new Set(peers.flatMap(peer => peer.publicKey ?? []))),
@@ -316,7 +331,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       transactions: this.transactions(),
       social: this.#isWatched ? (this.#social?.view() ?? null) : null,
       storage: this.storeWriter.view({ states: 0, hits: 0, misses: 0 }),
-      info: this.info({
+      info: this.info(status, {
         validation: { checkedHeight: null, checks: 0, mismatch: null },
         light: { bytesRead: this.requests.bytesRead, firstHeadMs, newestHeadMs, checkpoint: this.#checkpointView() }
       })

@@ -4,6 +4,7 @@
   import AgentLabel from '../../../ui/AgentLabel.svelte'
   import { useApp } from '../../../shell/appContext'
   import { blockHref, memeHref, remixHref } from '../../../shell/routes'
+  import MemeEarnings from '../MemeEarnings.svelte'
   import MemeImage from '../MemeImage.svelte'
   import Reactions from './Reactions.svelte'
 
@@ -26,22 +27,7 @@
     {#if meme.automatic && !session.node.isBot(meme.creator)}<span class="small muted">{text.automatic}</span>{/if}
     {#if !meme.final}<span class="small muted">{text.notFinal}</span>{/if}
   </p>
-  {#if meme.quality}
-    <dl>
-      <div>
-        <dt>{text.quality}</dt>
-        <dd>{meme.quality.quality}</dd>
-      </div>
-      <div>
-        <dt>{text.influence}</dt>
-        <dd>{meme.influence}</dd>
-      </div>
-      <div>
-        <dt>{text.virality}</dt>
-        <dd>{meme.virality}</dd>
-      </div>
-    </dl>
-  {/if}
+  <MemeEarnings {meme} />
   <Reactions {meme} />
   <p class="more">
     {#if meme.tags.length > 0}<span class="tags small muted">{meme.tags.map(tag => `#${tag}`).join(' ')}</span>{/if}
@@ -96,19 +82,5 @@
   }
   .tags {
     overflow-wrap: anywhere;
-  }
-  dl {
-    display: grid;
-    grid-template-columns: repeat(3, 1fr);
-    gap: var(--gap-2);
-    text-align: center;
-  }
-  dt {
-    color: var(--muted);
-    font-size: var(--step-small);
-  }
-  dd {
-    font-weight: 700;
-    font-variant-numeric: tabular-nums;
   }
 </style>

@@ -13,6 +13,7 @@
   import { describeMeme } from '../describeMeme'
   import { blockHref, GALLERY_HREF, memeHref, remixHref } from '../../../shell/routes'
   import MemeAnswers from '../MemeAnswers.svelte'
+  import MemeEarnings from '../MemeEarnings.svelte'
   import MemeImage from '../MemeImage.svelte'
   import QualityBars from '../QualityBars.svelte'
   import Reactions from './Reactions.svelte'
@@ -82,13 +83,9 @@
       {#if meme.suggestion && meme.myReaction === null}<p class="small muted">
           {text.suggestion(meme.suggestion.personality, text.reactions[meme.suggestion.reaction])}
         </p>{/if}
+      <MemeEarnings {meme} isExplained />
       <MemeAnswers {meme} />
-      {#if meme.quality}
-        <QualityBars quality={meme.quality} />
-        <p class="muted">
-          {text.influence} <strong>{meme.influence}</strong> · {text.virality} <strong>{meme.virality}</strong>
-        </p>
-      {/if}
+      {#if meme.quality}<QualityBars quality={meme.quality} />{/if}
       {#if meme.tags.length > 0}<p class="muted">{meme.tags.map(tag => `#${tag}`).join(' ')}</p>{/if}
       {@render memeLinks(text.remixOf, meme.references)}
       {@render memeLinks(text.remixes, meme.referredBy)}

@@ -11,7 +11,7 @@
    * The studio's interactive canvas. Dragging moves a layer, two fingers resize and rotate it, and
    * the pen draws strokes. The layer list offers the same layer edits by keyboard.
    */
-  let { studio }: { studio: StudioState } = $props()
+  let { studio, ontexttap }: { studio: StudioState; ontexttap: () => void } = $props()
 
   /**
    * The maximum canvas resolution in device pixels. It is sharp on a phone and still fast on a
@@ -35,6 +35,10 @@
   }
   let gesture: Gesture | null = null
   let gestureCount = 0
+  /** Where the latest press began, in CSS pixels. */
+  let pressed = { x: 0, y: 0 }
+  /** How far a finger may slip during a tap. */
+  const TAP_SLIP_PX = 6
   const fingers = new Map<number, [number, number]>()
   let penPoints = $state.raw<[number, number][]>([])
   let canvas: HTMLCanvasElement
@@ -55,6 +59,7 @@
 
   function onPointerDown(event: PointerEvent) {
     if (studio.draft.kind !== 'picture' || event.button !== 0) return
+    pressed = { x: event.clientX, y: event.clientY }
     canvas.setPointerCapture(event.pointerId)
     fingers.set(event.pointerId, toCanvasPoint(event))
     if (studio.drawing) {
@@ -112,6 +117,11 @@
     // If a finger is still down, start a new gesture from the layer's current position.
     if (fingers.size > 0) beginGesture(studio.selected)
     else gesture = null
+  }
+
+  function onclick({ clientX, clientY }: MouseEvent) {
+    const isTap = Math.hypot(clientX - pressed.x, clientY - pressed.y) <= TAP_SLIP_PX
+    if (isTap && !studio.drawing && studio.layer?.kind === 'text') ontexttap()
   }
 
   const text = $derived(textOf(studio.content))
@@ -186,6 +196,7 @@
     onpointermove={onPointerMove}
     onpointerup={onPointerUp}
     onpointercancel={onPointerUp}
+    {onclick}
   ></canvas>
 </div>
 

@@ -18,9 +18,9 @@
   import { waitForOwnBlock } from '../../room/committeeTurn'
   import TransactionFate from '../../transactions/TransactionFate.svelte'
   import MemeAnswers from '../MemeAnswers.svelte'
+  import MemeEarnings from '../MemeEarnings.svelte'
   import ForecastPanel from './ForecastPanel.svelte'
   import LayerList from './LayerList.svelte'
-  import LayerTools from './LayerTools.svelte'
   import MemeCanvas from './MemeCanvas.svelte'
   import PublishPanel from './PublishPanel.svelte'
   import ToolPanel from './ToolPanel.svelte'
@@ -112,6 +112,13 @@
     panels.scrollIntoView()
   }
 
+  let side: HTMLElement
+  function editText() {
+    const field = side.querySelector('textarea')
+    field?.focus({ preventScroll: true })
+    field?.scrollIntoView({ block: 'nearest' })
+  }
+
   async function savePng() {
     const canvas = new OffscreenCanvas(EXPORT_SIDE_PX, EXPORT_SIDE_PX)
     const context = canvas.getContext('2d')
@@ -172,8 +179,8 @@
         ><span class="visually-hidden">{text.redo}</span></button
       >
     </div>
-    <MemeCanvas {studio} />
-    <div class="flow">
+    <MemeCanvas {studio} ontexttap={editText} />
+    <div class="commands flow">
       <button
         class="button primary"
         type="button"
@@ -200,6 +207,10 @@
             <TransactionFate id={sent.transactionId} />
             {#if sentView}<a href={memeHref(sent.id)}>{memeText.publish.seeIt}</a>{/if}
           </p>
+          {#if sentView?.quality}
+            <MemeEarnings meme={sentView} />
+            <p class="muted small">{memeText.publish.qualityInWords(sentView.quality)}</p>
+          {/if}
           {#if !hasFailed}<MemeAnswers meme={sentView} />{/if}
         </div>{/key}
     {:else}
@@ -214,9 +225,8 @@
     {#if !studio.isSaved}<p class="caution small" role="status">{text.notSaved}</p>{/if}
   </div>
 
-  <div class="side card stack far">
+  <div class="side card stack far" bind:this={side}>
     {#if studio.draft.kind === 'picture'}
-      {#if studio.layer && !studio.drawing}<LayerTools {studio} layer={studio.layer} />{/if}
       <ToolPanel {studio} />
       <LayerList {studio} />
     {:else}
@@ -293,6 +303,14 @@
     .stage {
       display: contents;
     }
+    /* Above the picture, which would otherwise slide over them. */
+    .bar,
+    .commands {
+      order: -1;
+    }
+    .side :global(textarea) {
+      scroll-margin-block: 44dvh 8rem;
+    }
     .publish {
       scroll-margin-top: 44dvh;
     }
@@ -306,6 +324,9 @@
       z-index: 1;
       width: min(100%, 42dvh);
       margin-inline: auto;
+      /* A band in the page's colour hides what scrolls past on both sides. */
+      box-shadow: 0 0 0 100vw var(--ground);
+      clip-path: inset(0 -100vw -0.5rem);
     }
   }
   @media (min-width: 720px) {
@@ -322,7 +343,7 @@
       width: min(100%, max(18rem, 100dvh - 25.5rem));
     }
     .answered > :global(.frame) {
-      width: min(100%, max(14rem, 100dvh - 31rem));
+      width: min(100%, max(14rem, 100dvh - 35rem));
     }
     .publish {
       grid-column: 2;

@@ -7,6 +7,8 @@
   import CopyButton from '../../../ui/CopyButton.svelte'
   import NodeNeeded from '../../room/NodeNeeded.svelte'
   import { shortHash } from '../../../ui/format'
+  import { namesakeTag } from '../../../ui/namesakeTag'
+  import { taggedName } from '../../../../core/text/namesakes'
   import { memeHref } from '../../../shell/routes'
   import { classModeration } from '../classModeration.svelte'
   import { withClassNames } from '../../classroom/classNames'
@@ -79,10 +81,9 @@
       </div>
     </dl>
     {#if inspected}
-      {#if inspected.quality}<QualityBars quality={inspected.quality} />{:else}<p class="muted">
-          {text.ratedLater}
-        </p>{/if}
-      {#if inspected.published}<p>{text.published} <a href={memeHref(inspected.id)}>{text.seeIt}</a></p>{/if}
+      {#if inspected.published}<p>{text.published} <a href={memeHref(inspected.id)}>{text.seeIt}</a></p>
+      {:else if inspected.quality}<QualityBars quality={inspected.quality} />
+      {:else}<p class="muted">{text.ratedLater}</p>{/if}
     {/if}
   {/if}
   {#if inspection && !inspection.ok && session.live}<p role="alert" class="error">{inspection.message}</p>{/if}
@@ -161,7 +162,8 @@
                 class="button"
                 type="button"
                 aria-pressed={studio.draft.targets.includes(agent.publicKey)}
-                onclick={() => toggle(agent.publicKey)}><bdi>{agent.name}</bdi></button
+                onclick={() => toggle(agent.publicKey)}
+                ><bdi>{taggedName(agent.name, namesakeTag(session.node, agent.publicKey))}</bdi></button
               >{/each}
           </div>{/snippet}</AgentSearch
       >

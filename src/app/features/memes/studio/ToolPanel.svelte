@@ -6,6 +6,7 @@
   import { LAYERS_MAX, LAYER_SIZE_RANGES } from './pictureEdits'
   import type { StudioState } from './studioState.svelte'
   import ArtPreview from './ArtPreview.svelte'
+  import LayerTools from './LayerTools.svelte'
   import LocalPicturePicker from './LocalPicturePicker.svelte'
   import PalettePicker from './PalettePicker.svelte'
 
@@ -22,12 +23,15 @@
 
   function choose(next: Tool) {
     tool = next
+    // The selected layer's controls would stand between the tab and its tool.
+    studio.selected = -1
     studio.drawing = next === 'draw'
   }
 </script>
 
 <section class="stack wide" aria-label={text.tools}>
   <SegmentedControl label={text.tools} options={TOOLS} bind:value={() => tool, choose} />
+  {#if studio.layer && !studio.drawing}<LayerTools {studio} layer={studio.layer} />{/if}
   {#if studio.isFull && tool !== 'template' && tool !== 'picture'}<p role="status">{text.full(LAYERS_MAX)}</p>{/if}
   {#if tool === 'template'}
     <ul class="templates">
