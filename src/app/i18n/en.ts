@@ -2,7 +2,6 @@
  * The English text of the app shell and the Live screen, and helpers shared by all text files.
  * Messages that contain a value are functions. A translation must have the type `Messages`.
  */
-import type { Transport } from '../../bridge/views/network'
 import type { StartStep } from '../session/node/tabNode.svelte'
 import { duration } from '../ui/format'
 import { ANY_FAMILY, FAMILIES } from './families'
@@ -225,16 +224,7 @@ export const en = {
   screenFailed: 'This part of the page could not be loaded.',
   fileFailed: (file: string, status: number) => `Could not load ${file} (HTTP ${status}).`,
   publicKey: 'Public key',
-  inLine: 'Proposer ranking',
-  transport: {
-    webrtc: ['direct', 'A direct browser-to-browser connection over WebRTC. It keeps working if the server stops.'],
-    tab: ['tab', 'A connection to another node in this browser, which needs no network.'],
-    websocket: ['server', 'A WebSocket connection to a server that also runs a node.'],
-    relayed: [
-      'relayed',
-      'A connection through a relay, a server that forwards encrypted data. The connection ends if the relay stops.'
-    ]
-  } satisfies Record<Transport, [string, string]>
+  inLine: 'Proposer ranking'
 }
 
 export type Messages = typeof en

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
+  import { transportText } from '../../i18n/transport'
   import { liveText } from '../../i18n/live'
   import { useApp } from '../../shell/appContext'
   import { isCutOff } from '../../shell/nodeCondition'
@@ -62,7 +63,7 @@
       </div>{/if}
     {#if node.transport}<div>
         <dt>{t.now.column.link}</dt>
-        <dd>{t.transport[node.transport][0]}: {t.transport[node.transport][1]}</dd>
+        <dd>{transportText[node.transport][0]}: {transportText[node.transport][1]}</dd>
       </div>{/if}
     <div>
       <dt>{t.publicKey}</dt>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
+  import { transportText } from '../../i18n/transport'
   import { stateText, type RingNode } from './ringLayout'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AgentSearch from '../../ui/AgentSearch.svelte'
@@ -16,7 +17,7 @@
   const MAX_ROWS = 48
   const stateOf = (node: RingNode) =>
     node.online && !node.cut && !node.validator && !node.standing ? t.now.state.observer : stateText(node)
-  const linkOf = (node: RingNode) => (node.transport ? t.transport[node.transport][0] : '')
+  const linkOf = (node: RingNode) => (node.transport ? transportText[node.transport][0] : '')
   const height = (value: number | null) => (value === null ? '' : `#${value}`)
 </script>
 

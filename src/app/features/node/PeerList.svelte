@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PeerView } from '../../../bridge/views/network'
-  import { t } from '../../i18n'
+  import { transportText } from '../../i18n/transport'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'
   import { duration, shortHash } from '../../ui/format'
@@ -50,7 +50,7 @@
               what={proofLinkText.agent(peer.name)}
             />{/if}</td
         >
-        <td>{t.transport[peer.transport][0]}</td>
+        <td>{transportText[peer.transport][0]}</td>
         <td>{peer.finalHeight === null ? '' : `#${peer.finalHeight}`}</td>
         <td>{duration(peer.sinceS * 1000)}</td>
         <td
@@ -67,8 +67,8 @@
   </Table>
   <dl class="small">
     {#each usedTransports as transport (transport)}<div>
-        <dt>{t.transport[transport][0]}</dt>
-        <dd class="muted">{t.transport[transport][1]}</dd>
+        <dt>{transportText[transport][0]}</dt>
+        <dd class="muted">{transportText[transport][1]}</dd>
       </div>{/each}
   </dl>
   <div class="actions">

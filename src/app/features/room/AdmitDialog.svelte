@@ -1,6 +1,7 @@
 <script lang="ts">
   import { cleanPastedHex } from '../../../core/encoding/pastedText'
   import { t } from '../../i18n'
+  import { transportText } from '../../i18n/transport'
   import { roomText } from '../../i18n/roomRules'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
@@ -65,7 +66,7 @@
         <select id="guest" bind:value={pickedKey}>
           <option value="" disabled>{roomText.admit.choose}</option>
           {#each guests as guest (guest.peerId)}<option value={guest.publicKey}
-              >{roomText.admit.peer(shortHash(guest.publicKey!), t.transport[guest.transport][0])}</option
+              >{roomText.admit.peer(shortHash(guest.publicKey!), transportText[guest.transport][0])}</option
             >{/each}
           <option value={OTHER}>{roomText.admit.other}</option>
         </select>
