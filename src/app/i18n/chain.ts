@@ -128,3 +128,25 @@ export const blockText = {
   arrival: (ms: number) => (ms === 0 ? 'arrived first' : `${(ms / 1000).toFixed(2)} s later`),
   children: 'Built on by'
 }
+
+const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
+export const winText = {
+  checkpoint: (name: string) =>
+    `${isolate(name)}’s block was declared final by the room’s authority (its creator), in a recovery checkpoint.`,
+  soleVoter: (name: string) => `${isolate(name)}’s block received the vote of the room’s only validator.`,
+  unknown: (name: string) => `${isolate(name)}’s block received more than two thirds of the votes.`,
+  outvoted: (name: string | null, others: string) =>
+    `${name === null ? 'Your' : `${isolate(name)}’s`} block won the vote, although ${others} ranked higher.`,
+  heldBack: (name: string | null, others: string) =>
+    `${name === null ? 'You' : isolate(name)} took over: voters held back, so ${others} lost the turn.`,
+  skipped: {
+    interval: (name: string) => `${isolate(name)} won: your agent’s block interval made it skip its turn.`,
+    script: (name: string) => `${isolate(name)} won: your agent’s script made it skip its turn.`
+  },
+  disqualified: (name: string | null, others: string) =>
+    `${name === null ? 'You' : isolate(name)} won because ${others} ranked higher but signed two different blocks.`,
+  tentative: (name: string | null) =>
+    `${name === null ? 'Your' : `${isolate(name)}’s`} block needs more votes to become final.`,
+  andYou: (story: string, rank: number) =>
+    `${story.replace(/\.$/, '')}; you were ranked ${NTH[rank] ?? `number ${rank + 1}`}.`
+}

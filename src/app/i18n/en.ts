@@ -8,7 +8,6 @@ import { ANY_FAMILY, FAMILIES } from './families'
 import { isolate } from '../../core/text/direction'
 
 export const plural = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`
-const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
 /** Joins names into a list: `Moth`, `Moth and Fern`, or `Moth, Fern and 3 more`. */
 export function listed(names: string[], more: number): string {
   const items = [...names.map(name => isolate(name)), ...(more > 0 ? [`${more} more`] : [])]
@@ -150,27 +149,6 @@ export const en = {
       `Voters held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
   },
   picker: { family: 'Family', mode: 'Mode', called: (name: string) => `Code name: ${name}` },
-
-  story: {
-    checkpoint: (name: string) =>
-      `${isolate(name)}’s block was declared final by the room’s authority (its creator), in a recovery checkpoint.`,
-    soleVoter: (name: string) => `${isolate(name)}’s block received the vote of the room’s only validator.`,
-    unknown: (name: string) => `${isolate(name)}’s block received more than two thirds of the votes.`,
-    outvoted: (name: string | null, others: string) =>
-      `${name === null ? 'Your' : `${isolate(name)}’s`} block won the vote, although ${others} ranked higher.`,
-    heldBack: (name: string | null, others: string) =>
-      `${name === null ? 'You' : isolate(name)} took over: voters held back, so ${others} lost the turn.`,
-    skipped: {
-      interval: (name: string) => `${isolate(name)} won: your agent’s block interval made it skip its turn.`,
-      script: (name: string) => `${isolate(name)} won: your agent’s script made it skip its turn.`
-    },
-    disqualified: (name: string | null, others: string) =>
-      `${name === null ? 'You' : isolate(name)} won because ${others} ranked higher but signed two different blocks.`,
-    tentative: (name: string | null) =>
-      `${name === null ? 'Your' : `${isolate(name)}’s`} block needs more votes to become final.`,
-    andYou: (story: string, rank: number) =>
-      `${story.replace(/\.$/, '')}; you were ranked ${NTH[rank] ?? `number ${rank + 1}`}.`
-  },
   outcome: {
     won: 'won',
     waiting: 'not chosen',

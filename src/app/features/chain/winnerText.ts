@@ -5,6 +5,7 @@
 import type { Candidate } from '../../../bridge/views/chain'
 import type { FamilyRules } from '../../../bridge/views/room'
 import { t } from '../../i18n'
+import { winText } from '../../i18n/chain'
 import { familyText } from '../../ui/familyText'
 import { winnerStory, type Winner } from './winnerStory'
 
@@ -18,10 +19,10 @@ const MAX_SKIPPED_NAMES = 2
  *   not in the simulation
  */
 export function winnerText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
-  if (block.checkpointHeight !== undefined) return t.story.checkpoint(block.proposerName)
+  if (block.checkpointHeight !== undefined) return winText.checkpoint(block.proposerName)
   const story = winnerStory(candidates, block)
   if (story.kind === 'unknown')
-    return (block.totalWeight === 1 ? t.story.soleVoter : t.story.unknown)(story.proposerName)
+    return (block.totalWeight === 1 ? winText.soleVoter : winText.unknown)(story.proposerName)
   const { first, only, fallback, places } = familyText(rules, candidates)
   const { name } = story.winner
   const mine = live && story.winner.mine
@@ -32,14 +33,14 @@ export function winnerText(candidates: readonly Candidate[], block: Winner, rule
       return t.listed(named, skipped.length - named.length)
     }
     const ownSetback = live && places ? story.skipped.find(c => c.mine)?.setback : undefined
-    if (ownSetback === 'interval' || ownSetback === 'script') return t.story.skipped[ownSetback](name)
+    if (ownSetback === 'interval' || ownSetback === 'script') return winText.skipped[ownSetback](name)
     const heldBack = story.skipped.filter(c => c.setback === 'opinions' && !c.disqualified)
-    if (heldBack.length > 0) return t.story.heldBack(mine ? null : name, namesOf(heldBack))
+    if (heldBack.length > 0) return winText.heldBack(mine ? null : name, namesOf(heldBack))
     // A block that this node holds did not go missing: it came late, or validators delayed their votes.
     const outvoted = story.skipped.filter(c => c.hash !== null && !c.disqualified)
     const disqualified = story.skipped.filter(c => c.disqualified)
-    if (places && outvoted.length > 0) return t.story.outvoted(mine ? null : name, namesOf(outvoted))
-    if (places && disqualified.length > 0) return t.story.disqualified(mine ? null : name, namesOf(disqualified))
+    if (places && outvoted.length > 0) return winText.outvoted(mine ? null : name, namesOf(outvoted))
+    if (places && disqualified.length > 0) return winText.disqualified(mine ? null : name, namesOf(disqualified))
     return fallback(name, mine, namesOf(story.skipped))
   }
   const text = first(name, mine, block.height)
@@ -47,5 +48,5 @@ export function winnerText(candidates: readonly Candidate[], block: Winner, rule
     live && places
       ? story.ranking.findIndex(c => c.mine && c.proposer !== story.winner.proposer && c.hash !== null)
       : -1
-  return ownRank < 0 ? text : t.story.andYou(text, ownRank)
+  return ownRank < 0 ? text : winText.andYou(text, ownRank)
 }
