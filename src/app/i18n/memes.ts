@@ -11,7 +11,7 @@ function qualityInWords({ quality, creativity, relevance, virality }: MemeQualit
   const gains: [points: number, advice: string][] = [
     [
       0.4 * (1000 - relevance),
-      `To score higher, add ${trending === 0 ? '' : 'more '}tags from “Trending”. Each adds 100, up to four.`
+      `To score higher, add ${trending === 0 ? '' : 'more '}trending tags, which others have just used. Each adds 100, up to four.`
     ],
     [0.3 * (1000 - creativity), 'It resembles a recent meme. Different words and a new layout score higher.'],
     [0.3 * (600 - virality), 'A scene scores higher than text, and a drawing highest.']

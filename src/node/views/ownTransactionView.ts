@@ -74,6 +74,9 @@ export function ownStatus(entry: JournalEntry, progressOf: (transaction: Transac
   return { id, status: 'pending', tentative, ...(message !== null && { message }) }
 }
 
+/** What stands for the name of an agent whose record the node lacks. */
+const UNKNOWN_NAME = /\bagent [\da-f]{6}\b/
+
 /** Lists a journal's entries. The views of finished ones are derived only once. */
 export class OwnTransactionList {
   readonly #finished = new WeakMap<JournalEntry, OwnTransaction>()
@@ -92,7 +95,8 @@ export class OwnTransactionList {
   #describe(entry: JournalEntry): OwnTransaction {
     const { transaction, submittedAt, byAgent } = entry
     const view = { ...this.statusOf(entry), transaction: this.viewOf(transaction), submittedAt, byAgent }
-    if (entry.outcome !== null) this.#finished.set(entry, view)
+    // A light node that has just started has yet to learn the names.
+    if (entry.outcome !== null && !UNKNOWN_NAME.test(view.transaction.text)) this.#finished.set(entry, view)
     return view
   }
 }

@@ -305,7 +305,8 @@
     }
     /* Above the picture, which would otherwise slide over them. */
     .bar,
-    .commands {
+    .commands,
+    .error {
       order: -1;
     }
     .side :global(textarea) {

@@ -112,6 +112,7 @@
     justify-items: start;
   }
   section > input,
+  section > :global(.stack),
   ul {
     width: 100%;
   }
