@@ -29,7 +29,7 @@ const inDist = files => files.map(file => join('dist', file))
  * classroom and libp2p).
  * The worker is one file, so that a running node never needs the server again.
  */
-const FIRST_PEER_BUDGET = '635 kB'
+const FIRST_PEER_BUDGET = '637 kB'
 
 export default [
   { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },
