@@ -14,8 +14,7 @@ export const livenessText = {
       },
       expected: 'backup',
       reason:
-        'Every node knows the order of the backups and how long each turn lasts. When Moth’s turn passes without a block, the first backup proposes, and the others vote for its block.',
-      moment: 'See the backup take over'
+        'Every node knows the order of the backups and how long each turn lasts. When Moth’s turn passes without a block, the first backup proposes, and the others vote for its block.'
     },
     explanation: [
       'A leader makes agreement easy, because there is only one block to vote for. It is also a single point of failure, so a protocol with a leader needs a timeout and a rule for replacing it. The replacement is called a view change.',
@@ -63,8 +62,7 @@ export const livenessText = {
       },
       expected: 'equal',
       reason:
-        'The other blocks are already there, but the nodes know that a better ticket exists, and its block might still be on its way. They wait for the same timeout in both protocols.',
-      moment: 'See the nodes wait although they have blocks'
+        'The other blocks are already there, but the nodes know that a better ticket exists, and its block might still be on its way. They wait for the same timeout in both protocols.'
     },
     explanation: [
       'Validators must vote for the same block, so they need a common preference. If that preference is known in advance, the node that it points to is in effect a leader, and the others must give it time. Sending the spare blocks early saves about one message delay, which is small beside the timeout.',
@@ -109,8 +107,7 @@ export const livenessText = {
       },
       expected: 'oneFault',
       reason:
-        'Three honest nodes are a quorum, whatever the fourth does. Two are not. The quorum is sized for Byzantine faults, and it does not shrink when the faults happen to be crashes.',
-      moment: 'See two nodes wait for a third vote'
+        'Three honest nodes are a quorum, whatever the fourth does. Two are not. The quorum is sized for Byzantine faults, and it does not shrink when the faults happen to be crashes.'
     },
     explanation: [
       'Suppose that up to f of n nodes are faulty. They may never answer, so liveness allows a quorum of at most n − f. Two such quorums overlap in n − 2f nodes. The faulty nodes may instead answer and lie, so safety needs that overlap to be larger than f. Together: n − 2f > f, or n ≥ 3f + 1.',
@@ -158,8 +155,7 @@ export const livenessText = {
       },
       expected: 'arrival',
       reason:
-        'The vote is missing and the timeout expires in both runs. Until a message from Fern arrives, the others receive the same blocks and votes at the same times, so they cannot tell the runs apart.',
-      moment: 'See the first delayed message arrive'
+        'The vote is missing and the timeout expires in both runs. Until a message from Fern arrives, the others receive the same blocks and votes at the same times, so they cannot tell the runs apart.'
     },
     explanation: [
       'If every message arrives within a known time, the network is synchronous, and silence proves a fault. If delays have no bound, it is asynchronous, and no wait is long enough. Fischer, Lynch and Paterson (FLP) proved that in an asynchronous network no deterministic protocol can guarantee both agreement and a decision, if even one node may crash. The decision must depend on the nodes’ inputs, which rules out always deciding the same value.',
@@ -207,8 +203,7 @@ export const livenessText = {
       },
       expected: 'halts',
       reason:
-        'Two validators will not vote for the best block, and the other two will not vote for a worse one. Neither block reaches three votes, and no rule makes either pair give in.',
-      moment: 'See the deadlock'
+        'Two validators will not vote for the best block, and the other two will not vote for a worse one. Neither block reaches three votes, and no rule makes either pair give in.'
     },
     explanation: [
       'A quorum of more than two thirds gives any third of the validators a veto. They need not lie to use it; they only have to wait. Liveness therefore depends on what honest validators are obliged to do, and not only on what they are forbidden to do.',
@@ -227,7 +222,7 @@ export const livenessText = {
       expected: 'outvoted',
       reason:
         'A worse block can get only the two critics’ votes, which are no quorum. When their limit runs out, they must vote for the best block. Their opinion costs time, but no longer decides anything.',
-      moment: 'Return to the deadlock, and switch to the sound rule'
+      moment: 'Open the deadlock in the lab, and switch to the sound rule'
     },
     inPractice:
       'A third of the voting power can halt a Tendermint chain, and can censor a transaction by refusing every block that contains it. Ethereum responds to a long loss of finality with an inactivity leak, which drains the stake of validators that do not vote until the rest hold two thirds again.',

@@ -14,8 +14,7 @@ export const proposersText = {
       },
       expected: 'chance',
       reason:
-        'Dividing by seven instead of eight gives an unrelated remainder, so the node rejects the others’ blocks and falls behind.',
-      moment: 'See the two nodes fall behind'
+        'Dividing by seven instead of eight gives an unrelated remainder, so the node rejects the others’ blocks and falls behind.'
     },
     explanation: [
       'Leader election is itself an agreement problem. The way out is to compute the leader only from data that the nodes have already agreed on. Both inputs must come from the chain: the list of candidates, and the random number, which is called a random beacon.',
@@ -59,8 +58,7 @@ export const proposersText = {
       answers: { fair: 'One time in ten, like the others', half: 'About half of the time', always: 'Nearly always' },
       expected: 'always',
       reason:
-        'It holds a thousand lottery tickets against the others’ nine. The smallest of those 1,009 is its own about 99 times in 100.',
-      moment: 'See the same node keep winning'
+        'It holds a thousand lottery tickets against the others’ nine. The smallest of those 1,009 is its own about 99 times in 100.'
     },
     explanation: [
       'A lottery is fair only if each participant gets one attempt. Retrying in private for a better result is called grinding, and the other nodes cannot detect it in any single block.',
@@ -100,12 +98,11 @@ export const proposersText = {
       answers: { ticket: 'Smallest ticket', arrival: 'Order of arrival', neither: 'Under neither' },
       expected: 'arrival',
       reason:
-        'Otter’s block arrives last, so it loses the race. It wins only when the race stalls and the nodes fall back on tickets. The lottery does not care, because validators wait up to 1.2 s for the best ticket, and 0.4 s is well within that.',
-      moment: 'See Otter’s block arrive last'
+        'Otter’s block arrives last, so it loses the race. It wins only when the race stalls and the nodes fall back on tickets. The lottery does not care, because validators wait up to 1.2 s for the best ticket, and 0.4 s is well within that.'
     },
     explanation: [
       'Proposers earn rewards and choose which transactions get in, so it matters who wins. A race rewards the best connection, and pushes participants into the same data centres. A lottery ignores speed, up to a point.',
-      'In this run the race is not even faster. Every node sees its own block first, so the first votes never agree, and the nodes must wait and vote again.'
+      'Here the race is not even faster. Every node sees its own block first, so the first votes never agree, and the nodes must wait and vote again.'
     ],
     terms: ['fairness', 'ticket', 'timeout'],
     transfer: {
@@ -189,8 +186,7 @@ export const proposersText = {
       },
       expected: 'cheat',
       reason:
-        'After it has seen the challenge, that node invents a thousand values, picks the best and computes a fingerprint to match. Its proof is correct, but about data that did not exist a moment earlier.',
-      moment: 'See the node without a disk win'
+        'After it has seen the challenge, that node invents a thousand values, picks the best and computes a fingerprint to match. Its proof is correct, but about data that did not exist a moment earlier.'
     },
     explanation: [
       'A proof is worth only as much as the statement that it proves. The data must be fixed before the challenge is known. Here, its fingerprint is registered on the chain in advance, as a commitment. The sound rule also derives every value from its owner’s key, so that values cannot be invented or shared.',

@@ -111,7 +111,7 @@ export const sceneText = {
   final: 'final',
   commits: 'commits',
   notFinal: 'waiting',
-  finalChain: 'Final blocks, in their proposers’ colours',
+  finalChain: (name: string) => `Final blocks, with ${name}’s in colour`,
   list: (names: string[]) => listed(names, 0),
   describe: ({ creatures }: Frame) =>
     creatures.map(({ name, role, chips }) => [name, role ?? [], chips.map(describeChip)].flat().join(', ')).join('. ')

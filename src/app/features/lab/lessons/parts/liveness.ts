@@ -18,6 +18,7 @@ import {
 import { flawedRule, hasHalted, soundRule, type AnswerReader } from '../flawedRuleExperiment'
 import type { NamedRun } from '../figures/figure'
 import type { Experiment, Part } from '../lesson'
+import { faultThreshold, leaderFailure, leaderOrLottery, slowOrDeadScene, vetoScene } from '../scenes/liveness'
 
 /** The rules under which a leader proposes, and backups follow one slot after another. */
 const WITH_BACKUPS = { mode: 'leader' }
@@ -28,11 +29,10 @@ const firstByBackup = ({ trace }: NamedRun): FinalBlock | undefined =>
 
 const crashedLeader: Experiment = async api => {
   const run = await simulate(api, runNames.crashedNode, { ...WITH_BACKUPS, acts: [crash(MOTH)] })
-  const { proposer, height, waitMs, proposedAt, rank } = firstByBackup(run)!
+  const { proposer, height, waitMs, rank } = firstByBackup(run)!
   return {
     answer: answerWhere({ backup: rank === 1 }),
-    facts: [facts.backup(run.trace.room.names[proposer]!, height, waitMs)],
-    ...showRuns([run], run, proposedAt)
+    facts: [facts.backup(run.trace.room.names[proposer]!, height, waitMs)]
   }
 }
 
@@ -62,8 +62,7 @@ const leaderOrAll: Experiment = async api => {
       all: b.waitMs < a.waitMs * FAR_SHORTER,
       equal: true
     }),
-    facts: [facts.wait(leader.name, a.height, a.waitMs), facts.wait(all.name, b.height, b.waitMs)],
-    ...showRuns([leader, all], all, b.proposedAt + 600)
+    facts: [facts.wait(leader.name, a.height, a.waitMs), facts.wait(all.name, b.height, b.waitMs)]
   }
 }
 
@@ -87,8 +86,7 @@ const kindsOfFault: Experiment = async api => {
   const [a, b, c] = [hasProgress(one), hasProgress(byzantine), hasProgress(two)]
   return {
     answer: answerWhere({ all: a && b && c, oneFault: a && b, crashes: a && c, crashOnly: a }),
-    facts: runs.map(progressFact),
-    ...showRuns(runs, two, 8000)
+    facts: runs.map(progressFact)
   }
 }
 
@@ -118,8 +116,7 @@ const slowOrDead: Experiment = async api => {
   const { from, arriveAt } = ifAlive[same]!
   return {
     answer: answerWhere({ arrival: from === FERN }),
-    facts: [facts.indistinguishable(same, arriveAt, alive.trace.room.names[from]!)],
-    ...showRuns([dead, alive], alive, arriveAt)
+    facts: [facts.indistinguishable(same, arriveAt, alive.trace.room.names[from]!)]
   }
 }
 
@@ -147,12 +144,28 @@ const turnOfDislikedProposer: AnswerReader = ({ trace }) => {
 }
 
 export const lessons: Part = {
-  'leader-failure': { text: text['leader-failure'], prediction: crashedLeader, transfer: slowLeader },
-  'leader-or-lottery': { text: text['leader-or-lottery'], prediction: leaderOrAll, transfer: messageGrowth },
-  'fault-threshold': { text: text['fault-threshold'], prediction: kindsOfFault, transfer: sizeForTwoFaults },
-  'slow-or-dead': { text: text['slow-or-dead'], prediction: slowOrDead, transfer: slowNetwork },
+  'leader-failure': {
+    text: text['leader-failure'],
+    scene: leaderFailure,
+    prediction: crashedLeader,
+    transfer: slowLeader
+  },
+  'leader-or-lottery': {
+    text: text['leader-or-lottery'],
+    scene: leaderOrLottery,
+    prediction: leaderOrAll,
+    transfer: messageGrowth
+  },
+  'fault-threshold': {
+    text: text['fault-threshold'],
+    scene: faultThreshold,
+    prediction: kindsOfFault,
+    transfer: sizeForTwoFaults
+  },
+  'slow-or-dead': { text: text['slow-or-dead'], scene: slowOrDeadScene, prediction: slowOrDead, transfer: slowNetwork },
   veto: {
     text: text.veto,
+    scene: vetoScene,
     prediction: flawedRule('veto-for-ever', turnOfDislikedProposer),
     transfer: soundRule('veto-for-ever', turnOfDislikedProposer)
   }

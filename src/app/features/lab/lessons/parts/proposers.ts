@@ -7,10 +7,11 @@ import { finalBlockAt, finalBlocks } from '../../finalBlocks'
 import { GRINDER, LAST_OF_FOUR } from '../../flawedRules/flaws'
 import { FERN, MOTH, OTTER, firstNodes, partition, slow } from '../../scriptedFaults'
 import type { Trace } from '../../trace'
-import { answerNear, answerWhere, messageRecords, showRuns, simulate, valueOf } from '../experiments'
+import { answerNear, answerWhere, showRuns, simulate, valueOf } from '../experiments'
 import { flawedRule, hasForked, hasHalted, shareOf, soundRule, type AnswerReader } from '../flawedRuleExperiment'
 import type { NamedRun } from '../figures/figure'
 import type { Experiment, Part } from '../lesson'
+import { SHARE_RUN_MS, fairness, grinding, proofOfSpace, sameLeader } from '../scenes/proposers'
 
 /** Returns the proposers of block 3 by the rank that each of them claimed. */
 function ranking({ trace }: NamedRun): string[] {
@@ -28,9 +29,6 @@ const rankingInPartition: Experiment = async api => {
   }
 }
 
-/** The virtual length of a run that measures a node's share, which is about twenty blocks. */
-const SHARE_RUN_MS = 43_500
-
 const blocksOfOtter = ({ trace }: NamedRun): number =>
   finalBlocks(trace).filter(({ proposer }) => proposer === OTTER).length
 const shareFact = (run: NamedRun): string =>
@@ -41,11 +39,9 @@ const lotteryOrRace: Experiment = async api => {
   const lottery = await simulate(api, runNames.smallestTicket, { acts }, SHARE_RUN_MS)
   const race = await simulate(api, runNames.orderOfArrival, { acts, mode: 'firstToQuorum' }, SHARE_RUN_MS)
   const [byTicket, byArrival] = [blocksOfOtter(lottery), blocksOfOtter(race)]
-  const arrivals = messageRecords(race.trace).filter(({ kind, from }) => kind === 'block' && from === OTTER)
   return {
     answer: answerWhere({ arrival: 2 * byArrival < byTicket, ticket: 2 * byTicket < byArrival, neither: true }),
-    facts: [lottery, race].map(shareFact),
-    ...showRuns([lottery, race], race, Math.min(...arrivals.map(({ arriveAt }) => arriveAt)))
+    facts: [lottery, race].map(shareFact)
   }
 }
 
@@ -100,18 +96,21 @@ const fateOfChain: AnswerReader = ({ trace }) =>
 export const lessons: Part = {
   'same-leader': {
     text: text['same-leader'],
+    scene: sameLeader,
     prediction: flawedRule('local-pool', agreementOnLeader),
     transfer: rankingInPartition
   },
   grinding: {
     text: text.grinding,
+    scene: grinding,
     prediction: flawedRule('lowest-block-hash', winsOfGrinder),
     transfer: soundRule('challenge-is-block-hash', winsAfterFirst)
   },
-  fairness: { text: text.fairness, prediction: lotteryOrRace, transfer: beyondTheTimeout },
+  fairness: { text: text.fairness, scene: fairness, prediction: lotteryOrRace, transfer: beyondTheTimeout },
   sybil: { text: text.sybil, prediction: manyIdentities('byIdentity'), transfer: manyIdentities('byHashPower') },
   'proof-of-space': {
     text: text['proof-of-space'],
+    scene: proofOfSpace,
     prediction: flawedRule('plot-not-bound', winsWithoutDisk),
     transfer: soundRule('challenge-only-from-blocks', fateOfChain)
   }

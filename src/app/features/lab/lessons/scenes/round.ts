@@ -43,11 +43,11 @@ export interface RoundOptions {
   roles?: Readonly<Record<number, string>>
   /** The number of seats, if the rule does not use the room's quorum. */
   quorum?: number
-  /** Draws this many final blocks below the creatures, each in its proposer's colour. */
-  chain?: number
+  /** Draws the first final blocks below the creatures, with those `of` one proposer in its colour. */
+  chain?: { columns: number; of: number }
 }
 
-/** The colour of a second block by one proposer. */
+/** The colour of a second block by one proposer, and of the chain's other blocks. */
 const TWIN_COLOUR = '#fffefb'
 const MAX_CHIPS = 2
 
@@ -142,6 +142,14 @@ export class Round {
     }
   }
 
+  /** A step in which these blocks travel to the nodes. */
+  blockStep = (sentence: string, ...blocks: number[]): StoryStep =>
+    this.step(sentence, { send: { kind: 'block', block: blocks }, show: 'block', blocks })
+
+  /** A step in which the votes for these blocks fill their seats. */
+  voteStep = (sentence: string, ...blocks: number[]): StoryStep =>
+    this.step(sentence, { send: { kind: 'vote', block: blocks }, show: 'vote', blocks })
+
   /** Returns what a node holds. A step's own `show` function can use this for some of its nodes. */
   chips(node: number, time: number, { show, blocks = this.timeline.blocks }: StepOptions): Chip[] {
     if (typeof show !== 'string') return show?.(node, time) ?? []
@@ -176,7 +184,7 @@ export class Round {
 
   #frameAt(time: number, options: StepOptions): Frame {
     const { script, trace, nodes } = this
-    const { roles, chain: columns } = this.options
+    const { roles, chain } = this.options
     const split = partitionAt(script, time)
     const side = (isLeft: boolean): number[] =>
       nodes.filter(
@@ -192,10 +200,15 @@ export class Round {
       creatures,
       sides: split && ([side(true), side(false)] as const)
     }
-    if (columns === undefined) return frame
+    if (chain === undefined) return frame
+    const { columns, of } = chain
     const links = finalBlocks(trace, { until: time })
       .slice(0, columns)
-      .map(({ proposer }, column) => ({ column, row: 0, colour: simulatedAvatarAt(proposer).fill }))
-    return { ...frame, title: text.clock(time), chain: { caption: text.finalChain, columns, links } }
+      .map(({ proposer }, column) => ({
+        column,
+        row: 0,
+        colour: proposer === of ? simulatedAvatarAt(of).fill : TWIN_COLOUR
+      }))
+    return { ...frame, title: text.clock(time), chain: { caption: text.finalChain(this.name(of)), columns, links } }
   }
 }
