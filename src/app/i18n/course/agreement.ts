@@ -57,12 +57,11 @@ export const agreementText = {
       question: 'How many votes does the best-ranked block get?',
       answers: { one: 'One', two: 'Two', all: 'All four' },
       expected: 'one',
-      reason: 'Only its own proposer votes for it. One vote is fewer than three, so no block ever becomes final.',
-      moment: 'See the lone vote'
+      reason: 'Only its own proposer votes for it. One vote is fewer than three, so no block ever becomes final.'
     },
     explanation: [
       'Nodes that vote are called validators, and the number of votes that decides is a quorum. A quorum can form only if validators vote for blocks that others have built. They can do so without trusting the proposer, because each validator checks the block itself.',
-      'A consensus protocol must keep two promises. Safety: nodes never finalise conflicting blocks. Liveness: new blocks keep becoming final. The cautious rule is perfectly safe, because it never decides anything. Either promise is easy to keep alone, and the rest of this course is about keeping both.'
+      'A consensus protocol must keep two promises. Safety: nodes never finalise conflicting blocks. Liveness: new blocks keep becoming final. The cautious rule is perfectly safe, because it never decides anything, and that makes it useless. Either promise is easy to keep alone, and the rest of this course is about keeping both. It often compares a flawed rule with a sound rule, one that keeps both promises.'
     ],
     terms: ['validator', 'proposer', 'quorum', 'finality', 'safety', 'liveness'],
     transfer: {
@@ -106,8 +105,7 @@ export const agreementText = {
       },
       expected: 'final',
       reason:
-        'All nodes agree, and blocks keep becoming final. Voting only makes nodes choose the same block. It does not make that block a correct one.',
-      moment: 'See the invalid block become final'
+        'All nodes agree, and blocks keep becoming final. Voting only makes nodes choose the same block. It does not make that block a correct one.'
     },
     explanation: [
       'Agreement is not enough, so consensus has a third requirement, validity. Fixed rules decide which blocks are allowed: signatures must be correct, and no account may spend more than it has. Every node applies these rules itself, and gets the same result.',

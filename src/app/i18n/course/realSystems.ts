@@ -10,8 +10,7 @@ export const realSystemsText = {
       answers: { all: '1,023, one for each other account', root: 'About 32', logarithm: '10' },
       expected: 'logarithm',
       reason:
-        'Each level of the tree has half as many hashes as the one below, and 1,024 halves ten times. The phone computes one hash per level itself, and needs only its neighbour.',
-      moment: 'See a real proof of an account'
+        'Each level of the tree has half as many hashes as the one below, and 1,024 halves ten times. The phone computes one hash per level itself, and needs only its neighbour.'
     },
     explanation: [
       'This structure is a Merkle tree, and the neighbouring hashes are a Merkle proof. Its size grows with the logarithm of the number of accounts: a million accounts need twenty hashes. Quorumble’s own tree always has room for a million accounts and holds other data too, so its proofs have 25 hashes even in a small network.',
@@ -59,8 +58,7 @@ export const realSystemsText = {
       },
       expected: 'fork',
       reason:
-        'To the server, the five seem to have left. In fact they are a quorum of seven and never stopped. The server declares its own side’s blocks final and appoints a new validator set, whose quorums need not overlap with the five.',
-      moment: 'See the server finalise a conflicting block'
+        'To the server, the five seem to have left. In fact they are a quorum of seven and never stopped. The server declares its own side’s blocks final and appoints a new validator set, whose quorums need not overlap with the five.'
     },
     explanation: [
       'Quorum intersection holds within one validator set. Changing the set, or reconfiguration, must therefore be a decision of the old set: it finalises a block that names its successors, and stops. A timeout is no substitute, because it cannot tell validators that have left from validators that are cut off.',
@@ -105,8 +103,7 @@ export const realSystemsText = {
       answers: { one: '100 ms', two: '200 ms', three: '300 ms', five: '500 ms, 100 for each node' },
       expected: 'three',
       reason:
-        'Three messages follow one another: the proposal, the first vote and the commit vote. All nodes send at the same time, so the number of nodes does not add steps.',
-      moment: 'Step through the three delays'
+        'Three messages follow one another: the proposal, the first vote and the commit vote. All nodes send at the same time, so the number of nodes does not add steps.'
     },
     explanation: [
       'You have just measured the shape of PBFT, whose three steps are pre-prepare, prepare and commit, and of Tendermint, whose steps are propose, prevote and precommit. Quorumble follows a third member of this family, Internet Computer Consensus. They differ mainly in how they replace a leader. HotStuff takes more steps in order to send fewer messages.',

@@ -76,19 +76,5 @@ export const facts = {
 }
 
 export const figureText = {
-  flawedRule: { measurement: 'Measurement', label: 'The same run under the flawed and the sound rule' },
-  overlap: {
-    quorum: (index: number, votes: number) => `Block ${'AB'[index]}: ${plural(votes, 'vote')}`,
-    caption: (height: number, onlyA: readonly string[], onlyB: readonly string[], both: readonly string[]) =>
-      `The commit votes for the two final blocks at height ${height}. ${list(onlyA)} signed only A, and ${list(onlyB)} only B. ${list(both)}, the Byzantine nodes, signed both.`
-  },
-  merkle: {
-    label: 'The phone’s check, from Alice’s account up to the root',
-    columns: ['Accounts', 'Server sends', 'Phone computes'],
-    claim: (balance: number) => `“Alice has ${count(balance)}”`,
-    accounts: count,
-    matches: (root: string) => `The result equals the known root, ${root}. The phone accepts the balance.`,
-    differs: (root: string) => `The known root is ${root}. The phone rejects the balance.`,
-    note: 'In each row, the phone hashes its previous result together with what the server sends, and so covers twice as many accounts. The hashes are real SHA-256 hashes, shortened to eight digits.'
-  }
+  flawedRule: { measurement: 'Measurement', label: 'The same run under the flawed and the sound rule' }
 }

@@ -57,12 +57,11 @@ export const safetyText = {
       },
       expected: 'fork',
       reason:
-        'Each pair receives two votes, and both agree. Two out of two is more than two thirds, so both pairs finalise, and the chain forks although every node is honest.',
-      moment: 'See two blocks become final at one height'
+        'Each pair receives two votes, and both agree. Two out of two is more than two thirds, so both pairs finalise, and the chain forks although every node is honest.'
     },
     explanation: [
       'A quorum protects safety only because two separate groups cannot both have one. That requires a fixed total, so the quorum must be counted out of all validators, including those that do not answer.',
-      'The failure in this run is known as split brain. Reconnecting does not repair it, because each side has already told its users that its blocks are final.'
+      'The fork between the two pairs is known as split brain. Reconnecting does not repair it, because each side has already told its users that its blocks are final.'
     ],
     terms: ['quorum', 'fork', 'safety'],
     transfer: {
@@ -102,8 +101,7 @@ export const safetyText = {
       answers: { both: 'In both', second: 'Only with two Byzantine nodes', neither: 'In neither' },
       expected: 'second',
       reason:
-        'Two groups of three among four nodes have at least two members in common, and those two must vote for both blocks. One Byzantine node is not enough for that. Two are.',
-      moment: 'See the second block become final'
+        'Two groups of three among four nodes have at least two members in common, and those two must vote for both blocks. One Byzantine node is not enough for that. Two are.'
     },
     explanation: [
       'Two quorums of q among n validators overlap in at least 2q − n validators. If q is more than two thirds of n, the overlap is more than one third. As long as fewer than a third are Byzantine, the overlap contains an honest validator, and an honest validator never commits to two different blocks at one height.',
@@ -200,8 +198,7 @@ export const safetyText = {
       },
       expected: 'culprit',
       reason:
-        'Only Quartz can produce Quartz’s signature, and an honest node never signs both messages. A node that holds the two can convince any other, including one that was not there.',
-      moment: 'See the evidence appear'
+        'Only Quartz can produce Quartz’s signature, and an honest node never signs both messages. A node that holds the two can convince any other, including one that was not there.'
     },
     explanation: [
       'Signing two conflicting messages is called equivocation. It is the basic attack on safety, and it leaves evidence. If validators have paid a deposit, the protocol can confiscate it as soon as the evidence is in a block. That penalty is called slashing.',

@@ -25,5 +25,36 @@ export const agreementScenes = {
     agreedWithout: (nodes: number, payee: string) => `The other ${nodes} nodes agree on the block that pays ${payee}.`,
     caughtUp: (at: number, payee: string) =>
       `Fern restarts and downloads the agreed blocks, so at ${seconds(at, 1)} its ledger also says ${payee}.`
+  },
+  'own-block': {
+    control: {
+      label: 'A node votes for the best block',
+      options: { written: 'If it built it', sound: 'Whoever built it' }
+    },
+    opening: (quorum: number) =>
+      `Four nodes each propose a block, a lottery ranks them from 1 to 4, and ${quorum} votes for the same block make it final.`,
+    best: (proposer: string) => `${proposer}’s block is ranked first, and it reaches every node.`,
+    loneVote: (voter: string, quorum: number) =>
+      `Only ${voter} votes for it, because the others did not build it, so no node gets the ${quorum} votes that it needs.`,
+    votes: (votes: number) => `Each node checks the block for itself, and all ${votes} vote for this same block.`,
+    halted: (at: number) =>
+      `After ${seconds(at, 0)}, no two nodes have finalised different blocks, which is safety, but nothing is final at all, so there is no liveness.`,
+    agreed: (more: number) =>
+      `All nodes finalise the same block, which is safety, and ${more} more blocks follow it, which is liveness.`
+  },
+  validity: {
+    control: {
+      label: 'Before they vote, the nodes',
+      options: { written: 'Trust the block', sound: 'Check the block' }
+    },
+    inflated: '×1000',
+    opening: 'Wren proposes a block in which it pays itself a thousand times the usual reward.',
+    best: 'The lottery ranks Wren’s block first, and it reaches every node.',
+    trusted: 'No node checks the balances that the block claims, so all four vote for it.',
+    invalidFinal: 'The block becomes final on all four nodes, so they agree perfectly that Wren keeps the money.',
+    checked: 'The others check the block against fixed rules and discard it, so it gets no vote but Wren’s.',
+    validVotes: (proposer: string) =>
+      `They vote for ${proposer}’s valid block instead, and check the votes too: only one with a correct signature counts.`,
+    validFinal: (proposer: string) => `${proposer}’s block becomes final on all four nodes, and Wren’s on none.`
   }
 }

@@ -35,5 +35,45 @@ export const safetyScenes = {
       `The chain grows on top of ${block}, and at block ${height} every node votes only once and so sends a commit vote.`,
     agreed: (block: string, nodes: number) =>
       `That makes ${block} final too, on all ${nodes} nodes, and its rival on none.`
+  },
+  'quorum-size': {
+    control: {
+      label: 'A quorum is counted out of',
+      options: { written: 'Votes that arrived', sound: 'All validators' }
+    },
+    opening: 'Four honest nodes are split into two pairs that cannot communicate.',
+    silence: (pair: string) =>
+      `${pair} vote for block A and hear nothing from the other two, exactly as if those had crashed.`,
+    running: (pair: string) => `But ${pair} are running, hear the same silence, and vote for block B.`,
+    fork: 'Each pair has 2 of the 2 votes that arrived, so both A and B become final: the chain has forked.',
+    waiting: (quorum: number) =>
+      `Neither pair has ${quorum} of all 4 votes, and no timeout can tell a crash from a partition, so both keep waiting.`,
+    reconnected: (block: string) => `Only after they reconnect does ${block} get a quorum, and all four finalise it.`
+  },
+  'quorum-overlap': {
+    control: { label: 'Byzantine nodes', options: { one: 'One', two: 'Two' } },
+    voted: 'voted',
+    opening: (byzantine: string, quorum: number, nodes: number) =>
+      `A partition splits the honest nodes, ${byzantine} can reach both sides, and ${quorum} of the ${nodes} votes are a quorum.`,
+    count: (node: string, block: string, voters: string, isQuorum: boolean) =>
+      `${node} counts votes for block ${block} from ${voters}, which is ${isQuorum ? 'a' : 'no'} quorum.`,
+    overlap: (quorum: number, nodes: number, both: string, count: number) =>
+      `Two quorums must share ${quorum} + ${quorum} − ${nodes} = ${2 * quorum - nodes} nodes, ${count < 2 * quorum - nodes ? 'but only' : 'and'} ${both} voted for both blocks.`,
+    safe: (block: string) => `A second quorum would need an honest node to vote twice, so only ${block} becomes final.`,
+    fork: 'The Byzantine nodes fill the whole overlap, so one honest node finalises A and another B.'
+  },
+  accountability: {
+    control: { label: 'Quartz', options: { two: 'Signs two blocks', cut: 'Loses its connection' } },
+    signed: 'by Quartz',
+    cheated: 'proved to cheat',
+    opening: 'Quartz signs two different blocks, A and B, for the same place in the chain.',
+    sent: (a: string, b: string) => `It sends A to ${a}, and B to ${b}.`,
+    votes: (witness: string) => `It also signs a commit vote for each block, and both of those reach ${witness}.`,
+    proof: (witness: string) =>
+      `Only Quartz can make its signature, and no honest node signs both, so ${witness} can show the pair to anyone as proof.`,
+    honest: 'This time Quartz is honest and signs one block, but its connection has failed.',
+    lost: 'Its block reaches no other node.',
+    silence: 'Its vote is lost too, so the others notice only silence, which does not tell them why.',
+    noProof: 'They finalise another block without Quartz, and hold no signed message that proves anything against it.'
   }
 }

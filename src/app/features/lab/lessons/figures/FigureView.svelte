@@ -4,8 +4,6 @@
   import StoryPlayer from '../scenes/StoryPlayer.svelte'
   import type { Figure } from './figure'
   import FlawedRuleFigure from './FlawedRuleFigure.svelte'
-  import MerkleFigure from './MerkleFigure.svelte'
-  import OverlapFigure from './OverlapFigure.svelte'
 
   /** Draws one figure of a lesson. The figures about mining load when they are first needed. */
   let { figure }: { figure: Figure } = $props()
@@ -17,8 +15,6 @@
   <RunComparison runs={figure.runs.map(run => ({ ...run, note: '' }))} {at} onseek={time => (at = time)} />
 {:else if figure.kind === 'flawedRule'}<FlawedRuleFigure report={figure.report} />
 {:else if figure.kind === 'story'}<div class="story stack"><StoryPlayer story={figure.story} /></div>
-{:else if figure.kind === 'overlap'}<OverlapFigure overlap={figure.overlap} />
-{:else if figure.kind === 'merkle'}<MerkleFigure check={figure.check} />
 {:else}
   {#await import('./MiningFigure.svelte')}
     <p class="muted">{t.loadingScreen}</p>

@@ -1,5 +1,5 @@
 /** The data behind each kind of figure that a lesson can show. */
-import type { FlawedRuleReport, MerkleCheck } from '../../../../../bridge/api'
+import type { FlawedRuleReport } from '../../../../../bridge/api'
 import type { LabScript } from '../../../../../bridge/lab'
 import type { ChainTrace } from '../../../../../bridge/longestChain'
 import type { DoubleSpendResults, SelfishMiningResults, SybilResults } from '../../attacks/measurements'
@@ -13,19 +13,10 @@ export interface NamedRun {
   trace: Trace
 }
 
-/** The validators that sent a commit vote for each of two final blocks at one height. */
-export interface Overlap {
-  height: number
-  names: readonly string[]
-  voters: readonly (readonly number[])[]
-}
-
 export type Figure =
   | { kind: 'runs'; runs: readonly NamedRun[]; at: number }
   | { kind: 'flawedRule'; report: FlawedRuleReport }
   | { kind: 'story'; story: Story }
-  | { kind: 'overlap'; overlap: Overlap }
-  | { kind: 'merkle'; check: MerkleCheck }
   | { kind: 'tree'; trace: ChainTrace; at: number }
   | { kind: 'bothProtocols'; runs: BothRuns; at: number }
   | { kind: 'doubleSpend'; results: DoubleSpendResults; confirmations: number }

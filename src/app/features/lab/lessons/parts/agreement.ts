@@ -5,7 +5,7 @@ import { FERN, MOTH, WREN } from '../../scriptedFaults'
 import { answerWhere, messageRecords, momentHref, showRuns, simulate } from '../experiments'
 import { flawedRule, hasForked, hasHalted, type AnswerReader } from '../flawedRuleExperiment'
 import type { Experiment, Part } from '../lesson'
-import { doubleSpending, lateReplicaStory, twoPayments } from '../scenes/agreement'
+import { doubleSpending, lateReplicaStory, ownBlockScene, twoPayments, validityScene } from '../scenes/agreement'
 
 const raceOfPayments: Experiment = async api => {
   const { round, firstAt } = await twoPayments(api, [])
@@ -67,11 +67,13 @@ export const lessons: Part = {
   },
   'own-block': {
     text: text['own-block'],
+    scene: ownBlockScene,
     prediction: flawedRule('own-block-only', votesForBestBlock),
     transfer: flawedRule('tally-all-hashes', brokenPromise)
   },
   validity: {
     text: text.validity,
+    scene: validityScene,
     prediction: flawedRule('personality-approves-invalid', fateOfInvalidBlocks),
     transfer: damagedVote
   }

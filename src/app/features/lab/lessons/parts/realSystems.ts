@@ -7,8 +7,7 @@ import { answerWhere, finalSinceFault, forkTime, hasProgress, showRuns, simulate
 import { flawedRule, hasForked, sidesFinalising, type AnswerReader } from '../flawedRuleExperiment'
 import type { NamedRun } from '../figures/figure'
 import type { Experiment, Part } from '../lesson'
-
-const PROOFS_HREF = '#/proof/example'
+import { forcedRecoveryScene, lightClientsScene, merkleStory, messageDelaysScene } from '../scenes/realSystems'
 
 const proofSize: Experiment = async api => {
   const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 25 })
@@ -16,14 +15,13 @@ const proofSize: Experiment = async api => {
   const { accounts, computed, genuine } = check.steps.at(-1)!
   return {
     answer: answerWhere({ logarithm: 2 ** hashes === accounts && computed === genuine }),
-    facts: [facts.proofSize(accounts, hashes)],
-    figures: [{ kind: 'merkle', check }],
-    href: PROOFS_HREF
+    facts: [facts.proofSize(accounts, hashes)]
   }
 }
 
 const forgedBalance: Experiment = async api => {
   const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 2500 })
+  const story = merkleStory(check)
   const different = check.steps.filter(({ computed, genuine }) => computed !== genuine).length
   return {
     answer: answerWhere({
@@ -32,8 +30,8 @@ const forgedBalance: Experiment = async api => {
       rejected: different === check.steps.length
     }),
     facts: [facts.forgedProof(different, check.steps.length)],
-    figures: [{ kind: 'merkle', check }],
-    href: PROOFS_HREF
+    figures: [{ kind: 'story', story }],
+    href: story.href
   }
 }
 
@@ -77,8 +75,7 @@ const messageDelays: Experiment = async api => {
   const delays = Math.round((meanLatencyMs(slower) - meanLatencyMs(usual)) / extraMs)
   return {
     answer: answerWhere({ one: delays === 1, two: delays === 2, three: delays === 3, five: delays === 5 }),
-    facts: [usual, slower].map(run => facts.latency(run.name, meanLatencyMs(run))),
-    ...showRuns([usual, slower], slower, 6003)
+    facts: [usual, slower].map(run => facts.latency(run.name, meanLatencyMs(run)))
   }
 }
 
@@ -103,11 +100,22 @@ const sidesAfterRestart: AnswerReader = trial => {
 }
 
 export const lessons: Part = {
-  'light-clients': { text: text['light-clients'], prediction: proofSize, transfer: forgedBalance },
+  'light-clients': {
+    text: text['light-clients'],
+    scene: lightClientsScene,
+    prediction: proofSize,
+    transfer: forgedBalance
+  },
   'forced-recovery': {
     text: text['forced-recovery'],
+    scene: forcedRecoveryScene,
     prediction: flawedRule('forced-restart', sidesAfterRestart),
     transfer: waitingItOut
   },
-  'real-protocols': { text: text['real-protocols'], prediction: messageDelays, transfer: tentativeChain }
+  'real-protocols': {
+    text: text['real-protocols'],
+    scene: messageDelaysScene,
+    prediction: messageDelays,
+    transfer: tentativeChain
+  }
 }

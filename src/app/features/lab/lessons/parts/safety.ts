@@ -1,33 +1,10 @@
 /** The experiments of part 2: safety. */
-import type { SimApi } from '../../../../../bridge/api'
 import { facts, runNames } from '../../../../i18n/course/results'
 import { safetyText as text } from '../../../../i18n/course/safety'
 import { finalBlocks } from '../../finalBlocks'
 import { outageAt } from '../../moment'
-import type { Trace } from '../../trace'
-import {
-  FAULT_MS,
-  FERN,
-  MOTH,
-  OTTER,
-  QUARTZ,
-  WREN,
-  crash,
-  equivocate,
-  firstNodes,
-  partition
-} from '../../scriptedFaults'
-import {
-  answerWhere,
-  finalSinceFault,
-  forkTime,
-  hasProgress,
-  messageRecords,
-  momentHref,
-  progressFact,
-  showRuns,
-  simulate
-} from '../experiments'
+import { FAULT_MS, FERN, MOTH, OTTER, QUARTZ, WREN, crash, partition } from '../../scriptedFaults'
+import { answerWhere, finalSinceFault, forkTime, hasProgress, progressFact, showRuns, simulate } from '../experiments'
 import {
   flawedRule,
   hasForked,
@@ -36,9 +13,17 @@ import {
   soundRule,
   type AnswerReader
 } from '../flawedRuleExperiment'
-import type { Figure, NamedRun } from '../figures/figure'
-import type { Experiment, Outcome, Part } from '../lesson'
-import { partitionScene, twoPhasesScene } from '../scenes/safety'
+import type { NamedRun } from '../figures/figure'
+import type { Experiment, Part } from '../lesson'
+import {
+  accountabilityScene,
+  attack,
+  overlapStory,
+  partitionScene,
+  quorumOverlapScene,
+  quorumSizeScene,
+  twoPhasesScene
+} from '../scenes/safety'
 
 /** A time at which all votes for block 3 that can arrive have arrived. */
 const VOTES_ARRIVED_MS = 6400
@@ -79,54 +64,24 @@ const reallyCrashed: Experiment = async api => {
   }
 }
 
-/** Draws who sent the commit votes of the first two conflicting final blocks, if there are any. */
-function overlapFigures(trace: Trace): Figure[] {
-  const commitVotes = messageRecords(trace).filter(({ kind }) => kind === 'final')
-  const votersFor = (block: number) => [
-    ...new Set(commitVotes.filter(vote => vote.block === block).map(({ from }) => from))
-  ]
-  for (const { height, final } of trace.timelines) {
-    const blocks = [...new Set([...final.values()].map(({ block }) => block))]
-    if (blocks.length > 1)
-      return [{ kind: 'overlap', overlap: { height, names: trace.room.names, voters: blocks.map(votersFor) } }]
-  }
-  return []
-}
-
-/**
- * Splits the honest nodes while the last `byzantine` nodes equivocate and reach both sides. With these
- * seeds, the two sides prefer different blocks at the first height of the partition, and can finalise
- * them before the next height begins.
- */
-function attack(api: SimApi, nodes: number, byzantine: number, left: number): Promise<NamedRun> {
-  const acts = [
-    ...firstNodes(nodes)
-      .slice(-byzantine)
-      .map(node => equivocate(node)),
-    partition(firstNodes(left))
-  ]
-  return simulate(api, runNames.byzantine(byzantine, nodes), { seed: nodes === 4 ? 4 : 48, nodes, acts }, 13_500)
-}
-
-const reportAttacks = (weaker: NamedRun, stronger: NamedRun): Omit<Outcome, 'answer'> => ({
-  facts: [weaker, stronger].map(run => facts.fork(run.name, forkTime(run))),
-  figures: overlapFigures(stronger.trace),
-  href: momentHref(stronger, forkTime(stronger) ?? FAULT_MS)
-})
+const forkFact = (run: NamedRun): string => facts.fork(run.name, forkTime(run))
 
 const overlapOfFour: Experiment = async api => {
-  const [one, two] = [await attack(api, 4, 1, 1), await attack(api, 4, 2, 1)]
+  const [one, two] = [await attack(api, 4, 1), await attack(api, 4, 2)]
   return {
     answer: answerWhere({ both: forkTime(one) !== null, second: forkTime(two) !== null, neither: true }),
-    ...reportAttacks(one, two)
+    facts: [one, two].map(forkFact)
   }
 }
 
 const overlapOfSeven: Experiment = async api => {
-  const [two, three] = [await attack(api, 7, 2, 2), await attack(api, 7, 3, 2)]
+  const [two, three] = [await attack(api, 7, 2), await attack(api, 7, 3)]
+  const story = overlapStory(three)
   return {
     answer: answerWhere({ two: forkTime(two) !== null, three: forkTime(three) !== null, more: true }),
-    ...reportAttacks(two, three)
+    facts: [two, three].map(forkFact),
+    figures: [{ kind: 'story', story }],
+    href: story.href
   }
 }
 
@@ -163,15 +118,26 @@ export const lessons: Part = {
   partition: { text: text.partition, scene: partitionScene, prediction: twoPartitions, transfer: exactlyTwoThirds },
   'quorum-size': {
     text: text['quorum-size'],
+    scene: quorumSizeScene,
     prediction: flawedRule('received-votes-only', pairsInPartition),
     transfer: reallyCrashed
   },
-  'quorum-overlap': { text: text['quorum-overlap'], prediction: overlapOfFour, transfer: overlapOfSeven },
+  'quorum-overlap': {
+    text: text['quorum-overlap'],
+    scene: quorumOverlapScene,
+    prediction: overlapOfFour,
+    transfer: overlapOfSeven
+  },
   'two-phases': {
     text: text['two-phases'],
     scene: twoPhasesScene,
     prediction: flawedRule('revote-without-lock', safetyOfOnePhase),
     transfer: soundRule('votes-not-persisted', worstOfRestarts)
   },
-  accountability: { text: text.accountability, prediction: misbehaviour('two'), transfer: misbehaviour('quiet') }
+  accountability: {
+    text: text.accountability,
+    scene: accountabilityScene,
+    prediction: misbehaviour('two'),
+    transfer: misbehaviour('quiet')
+  }
 }

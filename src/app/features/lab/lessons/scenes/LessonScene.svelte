@@ -51,7 +51,7 @@
         />
         {#if !scene.isCurrent && failure === null}<progress aria-label={courseText.running}></progress>{/if}
       </div>
-      <p class="small"><a class="moment" href={scene.story.href}>{text.lab}</a></p>
+      <p class="small"><a class="moment" href={scene.story.href}>{scene.story.hrefLabel ?? text.lab}</a></p>
     </div>
   {/if}
 </div>

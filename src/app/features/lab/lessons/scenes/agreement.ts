@@ -2,8 +2,10 @@
 import type { SimApi } from '../../../../../bridge/api'
 import type { LabAction } from '../../../../../bridge/lab'
 import { agreementScenes } from '../../../../i18n/course/scenes/agreement'
+import { finalBlocks } from '../../finalBlocks'
 import { FERN, MOTH, OTTER, WREN, slow } from '../../scriptedFaults'
 import { momentHref, simulate } from '../experiments'
+import { trialRun } from '../flawedRuleExperiment'
 import { Round } from './round'
 import type { Chip, Scene, Story } from './story'
 
@@ -87,4 +89,64 @@ export function lateReplicaStory({
     round.step(text.caughtUp(at, names[block]!), { from: agreedAt, at, show: 'finalised' })
   ]
   return { steps, href }
+}
+
+export const ownBlockScene: Scene = {
+  control: agreementScenes['own-block'].control,
+  async tell(api, option) {
+    const say = agreementScenes['own-block']
+    const run = await trialRun(api, 'own-block-only', option)
+    const round = new Round(run, 1)
+    const { ranking, quorum } = round
+    round.options = { names: Object.fromEntries(ranking.map((block, rank) => [block, String(rank + 1)])) }
+    const block = ranking[0]!
+    const voters = round.senders({ kind: 'vote', block })
+    const finals = finalBlocks(run.trace).length
+    const steps = [
+      round.step(say.opening(quorum), {
+        at: round.timeline.proposedAt,
+        show: node => [{ block: round.look(round.blockBy(node)) }]
+      }),
+      round.step(say.best(round.name(round.proposerOf(block))), {
+        send: { kind: 'block', block },
+        show: 'block',
+        blocks: [block]
+      }),
+      round.step(voters.length < quorum ? say.loneVote(round.name(voters), quorum) : say.votes(voters.length), {
+        send: { kind: 'vote', block },
+        show: 'vote'
+      }),
+      round.step(finals === 0 ? say.halted(run.trace.until) : say.agreed(finals - 1), {
+        at: run.trace.until,
+        show: 'finalised'
+      })
+    ]
+    return { steps, href: run.href }
+  }
+}
+
+export const validityScene: Scene = {
+  control: agreementScenes.validity.control,
+  async tell(api, option) {
+    const say = agreementScenes.validity
+    const run = await trialRun(api, 'personality-approves-invalid', option)
+    const { height, madeAt } = run.trace.blocks.find(({ proposer, rank }) => proposer === WREN && rank === 0)!
+    const round = new Round(run, height)
+    const [block, winner] = [round.blockBy(WREN), round.winners[0]!]
+    round.options = { names: { [block]: say.inflated } }
+    const votesFor = (each: number) => ({ send: { kind: 'vote', block: each }, show: 'vote', blocks: [each] }) as const
+    const [end, proposer] = [{ at: round.settledAt, show: 'finalised' } as const, round.name(round.proposerOf(winner))]
+    const steps = [
+      round.step(say.opening, { at: madeAt, show: 'block', blocks: [block] }),
+      round.step(say.best, { send: { kind: 'block', block }, show: 'block', blocks: [block] }),
+      ...(winner === block
+        ? [round.step(say.trusted, votesFor(block)), round.step(say.invalidFinal, end)]
+        : [
+            round.step(say.checked, votesFor(block)),
+            round.step(say.validVotes(proposer), votesFor(winner)),
+            round.step(say.validFinal(proposer), end)
+          ])
+    ]
+    return { steps, href: run.href }
+  }
 }

@@ -107,7 +107,7 @@ function paintChain(
   const size = Math.min(8, pitch * 0.4)
   const at = (column: number, row: number): Point => ({ x: 8 + (column + 0.5) * pitch, y: RING_HEIGHT + 28 + row * 19 })
   for (const { column, row, parentRow = row } of links)
-    if (column > 0) line(context, at(column - 1, parentRow), at(column, row), palette.edge, 1.3)
+    if (column > 0 && parentRow !== null) line(context, at(column - 1, parentRow), at(column, row), palette.edge, 1.3)
   for (const link of links) {
     const place = at(link.column, link.row)
     context.setLineDash(link.state === 'secret' ? [3, 3] : [])

@@ -1,6 +1,8 @@
 /** @module-tag slow */
-import { expect } from 'vitest'
-import { checkScene } from './testing/checkScene'
+import { expect, it } from 'vitest'
+import { QUARTZ } from '../../scriptedFaults'
+import { loadLesson } from '../loadLesson'
+import { api, checkScene, checkStory, votingRun } from './testing/checkScene'
 
 const sidesOf = ({ script: { acts, nodes } }) =>
   [true, false].map(isLeft => [...Array(nodes).keys()].filter(node => acts[0].left.includes(node) === isLeft))
@@ -112,5 +114,126 @@ checkScene('two-phases', [
   [
     /makes (\w) final too, on all 4 nodes/,
     (run, letter) => expect(run.finalisers(1, lettered(run, letter))).toHaveLength(4)
+  ]
+])
+
+/** The first height of the partition between the pairs. */
+const PAIRS_HEIGHT = 10
+const pairsBlock = (run, from) => run.sent({ kind: 'vote', height: PAIRS_HEIGHT, from })[0].block
+
+checkScene('quorum-size', [
+  [
+    /^Four honest nodes are split into two pairs/,
+    run => {
+      expect(run.script.acts).toMatchObject([{ do: 'split', left: [0, 1] }])
+      expect([run.trace.nodes, run.at > run.script.acts[0].at]).toEqual([4, true])
+    }
+  ],
+  [
+    /^(?:But )?(\w+ and \w+) .*vote for block [AB]/,
+    (run, names) => {
+      const pair = run.nodes(names)
+      for (const node of pair) expect(run.heldBy(node, { kind: 'vote', height: PAIRS_HEIGHT })).toEqual(pair)
+      expect(run.senders({ kind: 'vote', block: pairsBlock(run, pair[0]) })).toEqual(pair)
+    }
+  ],
+  [
+    /both A and B become final/,
+    run =>
+      expect([0, 2].map(node => run.finalisers(PAIRS_HEIGHT, pairsBlock(run, node)).join())).toEqual(['0,1', '2,3'])
+  ],
+  [
+    /^Neither pair has (\d) of all 4/,
+    (run, quorum) => expect([run.trace.room.quorum, run.finalisers(PAIRS_HEIGHT)]).toEqual([+quorum, []])
+  ],
+  [
+    /^Only after they reconnect does A/,
+    run => {
+      expect(run.finalisers(PAIRS_HEIGHT, pairsBlock(run, 0))).toHaveLength(4)
+      for (const { at } of run.trace.heights.get(PAIRS_HEIGHT).notarised.values())
+        expect(at).toBeGreaterThan(run.script.acts[0].until)
+    }
+  ]
+])
+
+const liars = run => run.script.acts.flatMap(act => (act.do === 'lie' ? act.node : []))
+const honest = (run, nodes) => nodes.filter(node => !liars(run).includes(node))
+/** A and B are the blocks for which honest nodes vote, in that order. */
+const rival = (run, letter) =>
+  [...new Set(run.sent({ kind: 'vote', height: 3 }).flatMap(m => (liars(run).includes(m.from) ? [] : m.block)))][
+    'AB'.indexOf(letter)
+  ]
+
+const overlapClaims = [
+  [
+    /honest nodes, (.+) can reach both sides, and (\d) of the (\d)/,
+    (run, names, quorum, nodes) =>
+      expect([liars(run), run.trace.room.quorum, run.trace.nodes]).toEqual([run.nodes(names), +quorum, +nodes])
+  ],
+  [
+    /^(\w+) counts votes for block (\w) from (.+), which is (a|no) quorum/,
+    (run, name, letter, names, article) => {
+      const voters = run.heldBy(run.nodes(name)[0], { kind: 'vote', block: rival(run, letter) })
+      expect([voters, voters.length >= run.trace.room.quorum]).toEqual([run.nodes(names), article === 'a'])
+    }
+  ],
+  [
+    /= (\d) nodes, (but only|and) (.+) voted for both/,
+    (run, shared, word, names) => {
+      const [a, b] = [...'AB'].map(letter => run.senders({ kind: 'vote', block: rival(run, letter) }))
+      const both = a.filter(node => b.includes(node))
+      expect([both, both.length >= shared, +shared]).toEqual([
+        run.nodes(names),
+        word === 'and',
+        2 * run.trace.room.quorum - run.trace.nodes
+      ])
+    }
+  ],
+  [
+    /so only (\w) becomes final/,
+    (run, letter) => expect(run.finalisers(3, rival(run, letter))).toHaveLength(run.trace.nodes)
+  ],
+  [
+    /one honest node finalises A and another B/,
+    run => {
+      for (const letter of 'AB') expect(honest(run, run.finalisers(3, rival(run, letter)))).not.toEqual([])
+    }
+  ]
+]
+
+checkScene('quorum-overlap', overlapClaims)
+
+it('says only what happens with three Byzantine nodes of seven', async () => {
+  const [{ story }] = (await (await loadLesson('quorum-overlap')).transfer(api)).figures
+  await checkStory(story, await votingRun(story), overlapClaims)
+})
+
+const byQuartz = run => run.trace.heights.get(3).blocks.filter(block => run.trace.blocks[block].proposer === QUARTZ)
+const expectUnheard = (run, kind) =>
+  expect([...new Set(run.sent({ kind, height: 3, from: QUARTZ }).map(({ fate }) => fate))]).toEqual(['cut'])
+
+checkScene('accountability', [
+  [/^Quartz signs two different blocks/, run => expect(byQuartz(run)).toHaveLength(2)],
+  [
+    /^It sends A to (.+), and B to (.+)/,
+    (run, ...names) =>
+      expect(byQuartz(run).map(block => run.sent({ kind: 'block', block }).map(({ to }) => to))).toEqual(
+        names.map(run.nodes)
+      )
+  ],
+  [
+    /(?:both of those reach|no honest node signs both, so) (\w+)/,
+    (run, name) => {
+      for (const block of byQuartz(run))
+        expect(run.heldBy(run.nodes(name)[0], { kind: 'final', block })).toContain(QUARTZ)
+      expect([...run.trace.convicted]).toEqual([[QUARTZ, run.at]])
+    }
+  ],
+  [/Quartz is honest and signs one block/, run => expect([liars(run), byQuartz(run).length]).toEqual([[], 1])],
+  [/^Its block reaches no other/, run => expectUnheard(run, 'block')],
+  [/^Its vote is lost too/, run => expectUnheard(run, 'vote')],
+  [
+    /without Quartz, and hold no signed/,
+    run => expect([run.finalisers(3), run.trace.convicted.size]).toEqual([[0, 1, 2, 3], 0])
   ]
 ])

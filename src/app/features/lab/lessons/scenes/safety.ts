@@ -1,11 +1,15 @@
 /** The scenes of part 2: safety. */
+import type { SimApi } from '../../../../../bridge/api'
+import { runNames } from '../../../../i18n/course/results'
 import { safetyScenes } from '../../../../i18n/course/scenes/safety'
 import { finalBlocks, inOrder } from '../../finalBlocks'
-import { firstNodes, partition } from '../../scriptedFaults'
-import { momentHref, simulate } from '../experiments'
+import { QUARTZ, equivocate, firstNodes, partition } from '../../scriptedFaults'
+import { forkTime, momentHref, simulate } from '../experiments'
+import type { NamedRun } from '../figures/figure'
 import { trialRun } from '../flawedRuleExperiment'
+import { rivals } from './rivals'
 import { Round } from './round'
-import type { Scene, StoryStep } from './story'
+import type { Chip, Scene, Story, StoryStep } from './story'
 
 /** The first height that is proposed after a fault has begun at its usual time. */
 const FAULTY_HEIGHT = 3
@@ -49,6 +53,88 @@ export const partitionScene: Scene = {
     ]
     return { steps, href: momentHref(run, steps[2]!.to) }
   }
+}
+
+export const quorumSizeScene: Scene = {
+  control: safetyScenes['quorum-size'].control,
+  async tell(api, option) {
+    const text = safetyScenes['quorum-size']
+    const run = await trialRun(api, 'received-votes-only', option)
+    const { round, sides, split } = rivals(run)
+    const isFork = round.winners.length > 1
+    if (isFork) round.options.quorum = split.left.length
+    const votes = sides.map(({ nodes, block }, i) =>
+      round.step((i === 0 ? text.silence : text.running)(round.name(nodes)), {
+        send: { kind: 'vote', block, where: ({ nth }) => nth === 0 },
+        show: 'vote'
+      })
+    )
+    const finalised = (sentence: string, at = round.settledAt) => round.step(sentence, { at, show: 'finalised' })
+    const ending = isFork
+      ? [finalised(text.fork)]
+      : [
+          finalised(text.waiting(round.quorum), split.until! - 1),
+          finalised(text.reconnected(round.look(round.winners[0]!).name!))
+        ]
+    return { steps: [round.step(text.opening, { at: round.timeline.proposedAt }), ...votes, ...ending], href: run.href }
+  }
+}
+
+/**
+ * Splits the honest nodes while the last `byzantine` nodes equivocate and reach both sides. With these
+ * seeds, the two sides prefer different blocks at the first height of the partition, and can finalise
+ * them before the next height begins.
+ */
+export function attack(api: SimApi, nodes: 4 | 7, byzantine: number): Promise<NamedRun> {
+  const liars = firstNodes(nodes).slice(-byzantine)
+  const acts = [...liars.map(node => equivocate(node)), partition(firstNodes(nodes === 4 ? 1 : 2))]
+  return simulate(api, runNames.byzantine(byzantine, nodes), { seed: nodes === 4 ? 4 : 48, nodes, acts }, 13_500)
+}
+
+export function overlapStory(run: NamedRun): Story {
+  const text = safetyScenes['quorum-overlap']
+  const { round, sides, byzantine } = rivals(run)
+  const { quorum, nodes, timeline } = round
+  const counters = sides.map(side => inOrder(timeline.notarised).find(({ node }) => side.nodes.includes(node))!.node)
+  const counts = sides.map(({ block, sentAt }, i) => {
+    const [to, shown] = [counters[i]!, counters.slice(0, i + 1)]
+    const step = round.step('', {
+      send: { kind: 'vote', block, to, from: [...sides[i]!.nodes, ...byzantine] },
+      nodes: shown,
+      show: (node, time) => round.chips(node, time, { show: 'vote', blocks: [sides[shown.indexOf(node)]!.block] })
+    })
+    // A node's own vote can be the last that it counts.
+    step.to = Math.max(step.to, sentAt)
+    const voters = round.received('vote', block, to, step.to).sort()
+    return {
+      ...step,
+      sentence: text.count(round.name(to), round.look(block).name!, round.name(voters), voters.length >= quorum)
+    }
+  })
+  const voted = (node: number, time: number): Chip[] =>
+    sides
+      .filter(({ block }) => round.received('vote', block, node, time).includes(node))
+      .map(({ block }, _, all) => ({
+        block: round.look(block),
+        text: text.voted,
+        ...(all.length > 1 && { tone: 'bad' })
+      }))
+  const [countedAt, forkAt] = [counts[1]!.to, forkTime(run)]
+  const both = nodes.filter(node => voted(node, countedAt).length > 1)
+  const end = { at: forkAt ?? round.settledAt, show: 'finalised', nodes: sides.flatMap(side => side.nodes) } as const
+  const steps = [
+    round.step(text.opening(round.name(byzantine), quorum, nodes.length), { at: timeline.proposedAt }),
+    ...counts,
+    round.step(text.overlap(quorum, nodes.length, round.name(both), both.length), { at: countedAt, show: voted }),
+    round.step(forkAt === null ? text.safe(round.look(round.winners[0]!).name!) : text.fork, end)
+  ]
+  const order = [...sides[0]!.nodes, ...byzantine.slice(0, 1), ...sides[1]!.nodes, ...byzantine.slice(1)]
+  return { steps, order, href: momentHref(run, end.at) }
+}
+
+export const quorumOverlapScene: Scene = {
+  control: safetyScenes['quorum-overlap'].control,
+  tell: async (api, option) => overlapStory(await attack(api, 4, option === 'one' ? 1 : 2))
 }
 
 export const twoPhasesScene: Scene = {
@@ -111,5 +197,58 @@ export const twoPhasesScene: Scene = {
       round.step(text.agreed(letter(winner), round.finalisers(winner).length), end)
     ]
     return { steps, href: run.href }
+  }
+}
+
+export const accountabilityScene: Scene = {
+  control: safetyScenes.accountability.control,
+  async tell(api, option) {
+    const text = safetyScenes.accountability
+    const run = await simulate(api, '', { acts: [option === 'two' ? equivocate(QUARTZ) : partition([QUARTZ])] }, 9500)
+    const round = new Round(run, FAULTY_HEIGHT)
+    const blocks = round.timeline.blocks.filter(block => round.proposerOf(block) === QUARTZ)
+    round.options = { names: Object.fromEntries(blocks.map((block, i) => [block, 'AB'[i]!])) }
+    const signed = { at: round.timeline.proposedAt, show: 'block', blocks } as const
+    const sent = { send: { kind: 'block', block: blocks }, show: 'block', blocks } as const
+    const at = run.trace.convicted.get(QUARTZ)
+    if (at === undefined) {
+      const steps = [
+        round.step(text.honest, signed),
+        round.step(text.lost, sent),
+        round.step(text.silence, {
+          send: { kind: 'vote', block: blocks, where: ({ nth }) => nth === 0 },
+          show: 'vote',
+          blocks
+        }),
+        round.step(text.noProof, { at: round.settledAt, show: 'finalised' })
+      ]
+      return { steps, href: momentHref(run, round.settledAt) }
+    }
+    const held = (node: number, time: number): Chip[] =>
+      blocks.flatMap(block =>
+        round.received('final', block, node, time).includes(QUARTZ)
+          ? { block: round.look(block), text: text.signed }
+          : []
+      )
+    const witness = round.nodes.find(node => node !== QUARTZ && held(node, at).length > 1)!
+    const [a, b] = blocks.map(block => round.name(round.messages({ kind: 'block', block }).map(({ to }) => to)))
+    const steps = [
+      round.step(text.opening, signed),
+      round.step(text.sent(a!, b!), sent),
+      round.step(text.votes(round.name(witness)), {
+        send: { kind: 'final', block: blocks, from: QUARTZ, to: witness },
+        show: held,
+        nodes: [witness]
+      }),
+      round.step(text.proof(round.name(witness)), {
+        at,
+        show: node =>
+          node === QUARTZ
+            ? [{ text: text.cheated, tone: 'bad' }]
+            : held(node, at).map(chip => ({ ...chip, tone: 'bad' })),
+        nodes: [witness, QUARTZ]
+      })
+    ]
+    return { steps, href: momentHref(run, at) }
   }
 }

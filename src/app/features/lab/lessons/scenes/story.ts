@@ -42,8 +42,8 @@ export interface Creature {
 export interface ChainLink extends BlockLook {
   column: number
   row: number
-  /** The row of its parent, which is in the previous column. The default is its own row. */
-  parentRow?: number
+  /** The row of its parent, which is in the previous column. The default is its own row, and null means none. */
+  parentRow?: number | null
   state?: 'dropped' | 'secret'
 }
 
@@ -72,6 +72,8 @@ export interface Story {
   order?: readonly number[]
   /** Opens the same run in the lab. */
   href: string
+  /** The link's text, if it leads elsewhere. */
+  hrefLabel?: string
 }
 
 export interface Scene {
