@@ -11,7 +11,8 @@ export const livenessScenes = {
     control: { label: 'The leader', options: { crashed: 'Has crashed', slow: 'Is 0.6 s slow' } },
     opening: (height: number, hasCrashed: boolean) =>
       `Block ${height} is due, and the lottery has chosen Moth as its leader, but Moth ${hasCrashed ? 'has crashed' : 'is slow'}.`,
-    silence: (ms: number) => `The others cannot see why, but only that no block has arrived after ${time(ms)}.`,
+    silence: (ms: number) =>
+      `The others cannot see the cause, and know only that no block has arrived after ${time(ms)}.`,
     backup: (name: string) => `That is the timeout, so ${name}, the first backup, proposes a block instead.`,
     inTime: (ms: number) =>
       `Moth’s block arrives after ${time(ms)}, which is before the timeout, so no backup proposes.`,

@@ -5,7 +5,7 @@ export const proposersScenes = {
   wins: (blocks: number) => `${blocks} won`,
   rank: (place: number) => `rank ${place}`,
   share: (name: string, wins: number, blocks: number, nodes: number) =>
-    `${name} wins ${wins === 0 ? 'none' : wins} of the first ${blocks} blocks, where an equal share would be about ${Math.round(blocks / nodes)}.`,
+    `${name} wins ${wins === 0 ? 'none' : wins} of these ${blocks} blocks, where an equal share would be about ${Math.round(blocks / nodes)}.`,
   'same-leader': {
     control: { label: 'The list of names comes from', options: { written: 'A node’s own links', sound: 'The chain' } },
     names: (names: number) => `${names} names`,
@@ -16,11 +16,12 @@ export const proposersScenes = {
     draw: (nodes: number, name: string) =>
       `With the same number and the same list, ${nodes} nodes draw ${name} as the leader, and ${name} proposes a block.`,
     reject: (names: string) =>
-      `${names} draw from shorter lists and get a different leader, so they reject that block.`,
+      `${names} draw from shorter lists, which gives them an unrelated leader, so they reject that block.`,
     accept: (nodes: number) =>
       `All ${nodes} vote for it, because the draw needs no messages, but only blocks that they all have.`,
     behind: (blocks: number, names: string) => `The others have soon finalised ${blocks} blocks, and ${names} none.`,
-    together: (blocks: number) => `All nodes have soon finalised the same ${blocks} blocks, whichever links are down.`
+    together: (blocks: number) =>
+      `All nodes have soon finalised the same ${blocks} blocks, because they always draw the same leader.`
   },
   grinding: {
     control: { label: 'The lottery compares', options: { written: 'Hashes of blocks', sound: 'Tickets' } },

@@ -161,7 +161,8 @@ checkScene('slow-or-dead', [
   ],
   [
     /^Only at (\S+)\ss does a delayed block/,
-    (run, time) => expect(fromFern(run).map(m => [m.kind, inSeconds(m.arriveAt)])).toEqual([['block', time]])
+    (run, time) =>
+      expect(fromFern(run).map(m => [m.kind, inSeconds(m.arriveAt)])).toEqual(Array(4).fill(['block', time]))
   ],
   [/^At (\S+)\ss nothing has come/, (run, time) => expect([inSeconds(run.at), fromFern(run)]).toEqual([time, []])]
 ])

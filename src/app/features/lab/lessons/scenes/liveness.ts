@@ -12,13 +12,14 @@ const { roles, waited } = livenessScenes
 /** The first height that is proposed after a fault has begun at its usual time. */
 const FAULTY_HEIGHT = 3
 
-/** Shows a stopwatch beside each node that is waiting for a block of `absent`. */
-function waitStep(round: Round, absent: number, at: number, say: (ms: number) => string): StoryStep {
+/** Shows a stopwatch beside each node that is waiting for a block of `absent`, and any spare block that it holds. */
+function waitStep(round: Round, absent: number, at: number, say: (ms: number) => string, spare?: number): StoryStep {
   const from = dueAt(round.trace, round.timeline)
   return round.step(say(at - from), {
     from,
     at,
-    show: (node, time) => (node === absent ? [] : [{ text: waited(time - from) }])
+    show: (node, time) =>
+      node === absent ? [] : [{ text: waited(time - from), ...(spare !== undefined && { block: round.look(spare) }) }]
   })
 }
 
@@ -56,11 +57,10 @@ export const leaderOrLottery: Scene = {
     const round = new Round(run, height, { roles: { [first]: roles.first } })
     const [winner, others] = [round.blockBy(proposer), round.nodes.length - 1]
     const proposals = round.step(text.propose(round.ranking.length, others), {
-      send: { kind: 'block' },
-      show: 'block',
-      blocks: round.ranking
+      send: { kind: 'block' }
     })
-    const wait = waitStep(round, FERN, firstVoteAt(round, winner), ms => text.wait(ms, mode !== 'leader'))
+    const spare = mode === 'leader' ? undefined : winner
+    const wait = waitStep(round, FERN, firstVoteAt(round, winner), ms => text.wait(ms, spare !== undefined), spare)
     const steps = [
       round.step(text.opening(round.name(first), height, hasCrashed), { at: wait.from }),
       ...(!hasCrashed ? [proposals] : mode === 'leader' ? [wait, proposals] : [proposals, wait]),
@@ -115,7 +115,7 @@ export const slowOrDeadScene: Scene = {
     const [round, turn] = [new Round(run, FAULTY_HEIGHT), new Round(run, FAULTY_HEIGHT + 1)]
     const nodes = round.nodes.filter(node => node !== FERN)
     const late = round.messages({ kind: 'block', from: FERN })
-    const firstAt = Math.min(run.trace.until, ...late.map(({ arriveAt }) => arriveAt))
+    const endAt = late.length > 0 ? Math.max(...late.map(({ arriveAt }) => arriveAt)) : run.trace.until
     const { proposer, timeline } = finalBlockAt(run.trace, turn.height)!
     const steps = [
       round.step(text.opening(hasCrashed), { at: round.timeline.proposedAt }),
@@ -129,14 +129,14 @@ export const slowOrDeadScene: Scene = {
         at: Math.max(...nodes.map(node => timeline.final.get(node)!.at)),
         show: 'finalised'
       }),
-      round.step((late.length > 0 ? text.alive : text.unknown)(firstAt), {
+      round.step((late.length > 0 ? text.alive : text.unknown)(endAt), {
         send: { kind: 'block', from: FERN },
-        at: firstAt,
+        at: endAt,
         show: (node, time) => [{ text: text.verdict(late.some(m => m.to === node && m.arriveAt <= time)) }],
         nodes
       })
     ]
-    return { steps, href: momentHref(run, firstAt) }
+    return { steps, href: momentHref(run, endAt) }
   }
 }
 

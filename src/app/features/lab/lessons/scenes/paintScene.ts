@@ -10,6 +10,8 @@ import type { BlockLook, Flight, Frame } from './story'
 export const [WIDTH, RING_HEIGHT, CHAIN_HEIGHT] = [340, 330, 76]
 export const CENTRE: Point = { x: WIDTH / 2, y: 174 }
 const RADIUS: Point = { x: 112, y: 69 }
+/** More creatures than `CROWD` need a wider ring, which leaves room for only one short chip each. */
+const [CROWD, CROWD_RADIUS] = [8, { x: 140, y: 102 }]
 /** A message starts and rests this far from a creature's centre. */
 const CLEARANCE = 34
 /** A partition's line comes at least this close to the centre, as a fraction of the radius. */
@@ -20,11 +22,12 @@ const angleOf = (position: number, count: number): number => FULL_TURN * (1 / 4 
 /** Returns a point of the ring, which is stretched so that its creatures fill the picture. */
 function pointAt(angle: number, count: number, distance = 1): Point {
   const angles = Array.from({ length: count }, (_, position) => angleOf(position, count))
+  const radius = count > CROWD ? CROWD_RADIUS : RADIUS
   const across = Math.max(...angles.map(Math.cos))
   const [top, bottom] = count === 2 ? [-1, 1] : [Math.min(...angles.map(Math.sin)), Math.max(...angles.map(Math.sin))]
   return {
-    x: CENTRE.x + (RADIUS.x * distance * Math.cos(angle)) / across,
-    y: CENTRE.y + (RADIUS.y * (2 * distance * Math.sin(angle) - top - bottom)) / (bottom - top)
+    x: CENTRE.x + (radius.x * distance * Math.cos(angle)) / across,
+    y: CENTRE.y + (radius.y * (2 * distance * Math.sin(angle) - top - bottom)) / (bottom - top)
   }
 }
 

@@ -9,10 +9,10 @@ const votersFor = (run, name, height) => run.senders({ kind: 'vote', block: bloc
 const finalCounts = run =>
   run.trace.room.names.map((_, node) => run.trace.timelines.filter(t => run.finalisers(t.height).includes(node)).length)
 
-const share = [
-  /^(\w+) wins (\w+) of the first (\d+) blocks, where an equal share would be about (\d+)/,
+const shareFrom = height => [
+  /^(\w+) wins (\w+) of these (\d+) blocks, where an equal share would be about (\d+)/,
   (run, name, wins, blocks, equal) => {
-    const proposers = run.trace.timelines.slice(0, +blocks).map(({ final }) => {
+    const proposers = run.trace.timelines.slice(height - 1, height - 1 + Number(blocks)).map(({ final }) => {
       const [{ block, at }] = final.values()
       expect(at).toBeLessThanOrEqual(run.at)
       return run.trace.blocks[block].proposer
@@ -64,7 +64,7 @@ checkScene('grinding', [
       expect([[best.proposer], run.finalisers(1, blockOf(run, name)).length]).toEqual([run.nodes(name), 10])
     }
   ],
-  share
+  shareFrom(1)
 ])
 
 checkScene('fairness', [
@@ -92,7 +92,7 @@ checkScene('fairness', [
     /so they vote for Otter’s block/,
     run => expect(run.sent({ kind: 'vote' }).map(({ block }) => block)).toEqual(Array(20).fill(blockOf(run, 'Otter')))
   ],
-  share
+  shareFrom(1)
 ])
 
 checkScene('proof-of-space', [
@@ -122,5 +122,5 @@ checkScene('proof-of-space', [
       expect([rank, ((sentAt - madeAt) / 1000).toFixed(1), votersFor(run, name, 2).length]).toEqual([1, time, 3])
     }
   ],
-  share
+  shareFrom(2)
 ])

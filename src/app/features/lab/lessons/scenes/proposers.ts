@@ -14,7 +14,7 @@ export const SHARE_RUN_MS = 43_500
 /** Plays on until the chain below the creatures is full, and counts the blocks that each node wins. */
 function shareStep(round: Round): StoryStep {
   const { columns, of } = round.options.chain!
-  const blocks = finalBlocks(round.trace).slice(0, columns)
+  const blocks = finalBlocks(round.trace).slice(round.height - 1, round.height - 1 + columns)
   const wins = (node: number, time = Infinity) => blocks.filter(b => b.proposer === node && b.finalAt <= time).length
   return round.step(proposersScenes.share(round.name(of), wins(of), blocks.length, round.nodes.length), {
     from: round.settledAt,
@@ -104,6 +104,12 @@ export const fairness: Scene = {
     const [winner, own, start] = [round.winners[0]!, round.blockBy(OTTER), round.timeline.proposedAt]
     const arrivals = round.messages({ kind: 'block', to: MOTH, where: ({ from }) => from !== OTTER })
     const awaited = round.blockStep('', own)
+    const outvoted = round.step(text.tooLate(round.name(round.proposerOf(winner))), {
+      send: { kind: 'vote', block: [winner, own], to: MOTH },
+      show: 'vote',
+      blocks: [winner, own],
+      nodes: [MOTH]
+    })
     const steps = [
       round.step(text.opening, { at: start, show: 'block' }),
       round.step(text.race, {
@@ -118,7 +124,7 @@ export const fairness: Scene = {
       }),
       ...(winner === own
         ? [{ ...awaited, sentence: text.awaited(awaited.to - start) }, round.voteStep(text.inTime, own)]
-        : [round.voteStep(text.tooLate(round.name(round.proposerOf(winner))), winner, own)]),
+        : [outvoted]),
       shareStep(round)
     ]
     return { steps, href: momentHref(run, awaited.to) }

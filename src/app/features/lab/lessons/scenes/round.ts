@@ -43,7 +43,7 @@ export interface RoundOptions {
   roles?: Readonly<Record<number, string>>
   /** The number of seats, if the rule does not use the room's quorum. */
   quorum?: number
-  /** Draws the first final blocks below the creatures, with those `of` one proposer in its colour. */
+  /** Draws the final blocks from this height on, with those `of` one proposer in its colour. */
   chain?: { columns: number; of: number }
 }
 
@@ -203,12 +203,13 @@ export class Round {
     if (chain === undefined) return frame
     const { columns, of } = chain
     const links = finalBlocks(trace, { until: time })
-      .slice(0, columns)
+      .slice(this.height - 1, this.height - 1 + columns)
       .map(({ proposer }, column) => ({
         column,
         row: 0,
         colour: proposer === of ? simulatedAvatarAt(of).fill : TWIN_COLOUR
       }))
-    return { ...frame, title: text.clock(time), chain: { caption: text.finalChain(this.name(of)), columns, links } }
+    const caption = links.length > 0 ? text.finalChain(this.name(of)) : ''
+    return { ...frame, title: text.clock(time), chain: { caption, columns, links } }
   }
 }
