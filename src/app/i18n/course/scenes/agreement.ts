@@ -54,7 +54,7 @@ export const agreementScenes = {
     invalidFinal: 'The block becomes final on all four nodes, so they agree perfectly that Wren keeps the money.',
     checked: 'The others check the block against fixed rules and discard it, so it gets no vote but Wren’s.',
     validVotes: (proposer: string) =>
-      `They vote for ${proposer}’s valid block instead, and check the votes too: only one with a correct signature counts.`,
+      `They vote for ${proposer}’s valid block instead, and check the votes too: a vote counts only if its signature is correct.`,
     validFinal: (proposer: string) => `${proposer}’s block becomes final on all four nodes, and Wren’s on none.`
   }
 }

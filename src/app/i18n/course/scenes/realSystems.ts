@@ -20,7 +20,7 @@ export const realSystemsScenes = {
     neighbour:
       'The server sends the hash of the neighbouring account, and the phone hashes the two together, which covers 2 accounts.',
     climb: (hashes: number, accounts: number) =>
-      `Each result goes into the next hash and covers twice as many accounts, so ${hashes} hashes from the server cover all ${count(accounts)}.`,
+      `Each result goes into the next hash and covers twice as many accounts, so the server sends just ${hashes} hashes for all ${count(accounts)}.`,
     accepted: 'The last result equals the root that the phone already knew, so it accepts the balance.',
     rejected: (wrong: number) =>
       `All ${wrong} results differ from the true ones, so the last is not the root, and the phone rejects the balance.`

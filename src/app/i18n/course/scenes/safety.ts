@@ -65,10 +65,10 @@ export const safetyScenes = {
   accountability: {
     control: { label: 'Quartz', options: { two: 'Signs two blocks', cut: 'Loses its connection' } },
     signed: 'by Quartz',
-    cheated: 'proved to cheat',
+    cheated: 'caught',
     opening: 'Quartz signs two different blocks, A and B, for the same place in the chain.',
     sent: (a: string, b: string) => `It sends A to ${a}, and B to ${b}.`,
-    votes: (witness: string) => `It also signs a commit vote for each block, and both of those reach ${witness}.`,
+    votes: (witness: string) => `Meanwhile it signs a commit vote for each block, and both of those reach ${witness}.`,
     proof: (witness: string) =>
       `Only Quartz can make its signature, and no honest node signs both, so ${witness} can show the pair to anyone as proof.`,
     honest: 'This time Quartz is honest and signs one block, but its connection has failed.',

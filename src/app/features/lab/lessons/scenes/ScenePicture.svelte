@@ -45,7 +45,7 @@
   {#each frame.creatures as { name, face, role, isDown, chips }, node (node)}
     {@const { x, y } = placeOf(node, order)}
     <div
-      class={['creature', { above: y < CENTRE.y, small: order.length > ROOMY, isDown }]}
+      class={['creature', { above: y < CENTRE.y - 1, small: order.length > ROOMY, isDown }]}
       style:left={units(x)}
       style:top={units(y)}
     >

@@ -27,7 +27,7 @@ const proofClaims = [
     ({ path }) => expect(path[1]).toMatchObject({ accounts: 2, sibling: expect.any(String) })
   ],
   [
-    /so (\d+) hashes from the server cover all ([\d,]+)/,
+    /sends just (\d+) hashes for all ([\d,]+)/,
     ({ path, top }, hashes, accounts) =>
       expect([path.filter(({ sibling }) => sibling !== null).length, top.accounts]).toEqual([+hashes, number(accounts)])
   ],

@@ -25,7 +25,7 @@ export function merkleStory({ claimedBalance, steps: path }: MerkleCheck): Story
       if (sibling === null) return [link]
       const neighbour = {
         column: column - 1,
-        row: 2,
+        row: 1.5,
         parentRow: null,
         colour: HASH_COLOURS.sent,
         name: sibling.slice(0, 2)
@@ -90,12 +90,13 @@ export const forcedRecoveryScene: Scene = {
     const steps = [
       round.step(text.opening(round.quorum), { at: round.timeline.proposedAt }),
       round.step(text.five, {
-        send: { kind: 'final', block: five, where: ({ fate }) => fate === 'arrived' },
+        send: { kind: 'final', block: five, from: sides[0]!.nodes, to: OTTER },
+        at: Math.max(...sides[0]!.nodes.map(node => round.timeline.final.get(node)!.at)),
         show: 'finalised'
       }),
       round.step(text.two(round.senders({ kind: 'vote', block: two }).length), {
         send: { kind: 'vote', block: two, where: ({ from, to }) => from === MOTH || to === MOTH },
-        show: (node, time) => round.chips(node, time, { show: split.left.includes(node) ? 'vote' : 'finalised' })
+        show: (node, time) => round.chips(node, time, { show: node === MOTH ? 'vote' : 'finalised' })
       }),
       round.step(round.winners.length > 1 ? text.fork : text.waiting(missed), {
         at: run.trace.until,

@@ -156,7 +156,8 @@ export class Round {
     if (show === 'finalised') {
       const final = this.timeline.final.get(node)
       if (final === undefined || final.at > time) return [{ text: text.notFinal }]
-      return [{ block: this.look(final.block), text: text.final, tone: this.winners.length > 1 ? 'bad' : 'good' }]
+      const isFork = this.finalisers(undefined, time).length > this.finalisers(final.block, time).length
+      return [{ block: this.look(final.block), text: text.final, tone: isFork ? 'bad' : 'good' }]
     }
     const held = blocks
       .map(block => ({ block: this.look(block), voters: this.received(show, block, node, time) }))

@@ -191,7 +191,10 @@ const overlapClaims = [
   ],
   [
     /so only (\w) becomes final/,
-    (run, letter) => expect(run.finalisers(3, rival(run, letter))).toHaveLength(run.trace.nodes)
+    (run, letter) =>
+      expect(new Set([...run.trace.heights.get(3).final.values()].map(({ block }) => block))).toEqual(
+        new Set([rival(run, letter)])
+      )
   ],
   [
     /one honest node finalises A and another B/,

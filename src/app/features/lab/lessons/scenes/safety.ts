@@ -121,14 +121,16 @@ export function overlapStory(run: NamedRun): Story {
       }))
   const [countedAt, forkAt] = [counts[1]!.to, forkTime(run)]
   const both = nodes.filter(node => voted(node, countedAt).length > 1)
-  const end = { at: forkAt ?? round.settledAt, show: 'finalised', nodes: sides.flatMap(side => side.nodes) } as const
+  const decidedAt = Math.max(...sides[1]!.nodes.map(node => timeline.final.get(node)!.at))
+  const end = { at: forkAt ?? decidedAt, show: 'finalised', nodes: sides.flatMap(side => side.nodes) } as const
   const steps = [
     round.step(text.opening(round.name(byzantine), quorum, nodes.length), { at: timeline.proposedAt }),
     ...counts,
     round.step(text.overlap(quorum, nodes.length, round.name(both), both.length), { at: countedAt, show: voted }),
     round.step(forkAt === null ? text.safe(round.look(round.winners[0]!).name!) : text.fork, end)
   ]
-  const order = [...sides[0]!.nodes, ...byzantine.slice(0, 1), ...sides[1]!.nodes, ...byzantine.slice(1)]
+  const half = Math.ceil(byzantine.length / 2)
+  const order = [...sides[0]!.nodes, ...byzantine.slice(0, half), ...sides[1]!.nodes, ...byzantine.slice(half)]
   return { steps, order, href: momentHref(run, end.at) }
 }
 
