@@ -50,8 +50,8 @@ export const selfishMiningChartText = {
 
 export const sybilChartText = {
   title: (others: number) => `One participant’s share of the blocks, against ${others} others`,
-  summary: (identities: number, byIdentity: number, byHashPower: number | null) =>
-    `Chart of the share of blocks by identities. With ${identities} identities it measures ${rate(byIdentity)} if every identity has the same chance${byHashPower === null ? '' : `, and ${rate(byHashPower)} if chances follow hash power`}.`,
+  summary: (identities: number, byIdentity: number, byHashPower: number) =>
+    `Chart of the share of blocks by identities. With ${identities} identities it measures ${rate(byIdentity)} if every identity has the same chance, and ${rate(byHashPower)} if chances follow hash power.`,
   axis: 'Identities of that participant',
   byIdentity: 'Measured: one chance per identity',
   byHashPower: 'Measured: chances follow hash power',

@@ -14,8 +14,7 @@ export const longestChainText = {
       },
       expected: 'sometimes',
       reason:
-        'Sometimes a miner finds a block while another block for the same height is still on its way. Both are valid. A later block makes one branch longer, and the miners on the other branch switch.',
-      moment: 'See a miner switch branches'
+        'Sometimes a miner finds a block while another block for the same height is still on its way. Both are valid. A later block makes one branch longer, and the miners on the other branch switch.'
     },
     explanation: [
       'This is longest-chain consensus, also called Nakamoto consensus. Its fork-choice rule takes the place of voting: a miner supports a block by building on it. No miner needs to know who the others are, or how many.',
@@ -58,7 +57,7 @@ export const longestChainText = {
   'longest-chain-partition': {
     prediction: {
       setup:
-        'Five nodes split into two and three for twenty seconds, and then reconnect. The same partition is simulated under BFT voting and under longest chain. You know that BFT finalises nothing during this partition.',
+        'Five nodes split into two and three for twenty seconds, and then reconnect. You know that BFT voting finalises nothing during this partition. This time, the nodes are miners.',
       question: 'What does longest chain do?',
       answers: {
         drops: 'Both sides continue, and one side’s blocks are dropped afterwards',
@@ -67,11 +66,10 @@ export const longestChainText = {
       },
       expected: 'drops',
       reason:
-        'A miner needs no other node in order to make a block, so both sides grow. When they reconnect, the longer chain wins. The other side’s blocks are undone, however many confirmations they had.',
-      moment: 'See the reconnection under both protocols'
+        'A miner needs no other node in order to make a block, so both sides grow. When they reconnect, the longer chain wins. The other side’s blocks are undone, however many confirmations they had.'
     },
     explanation: [
-      'These are the two choices of the CAP theorem, side by side. BFT keeps safety and suspends liveness. Longest chain stays available and gives up safety: it told the users on one side that their payments were confirmed, and then withdrew that.',
+      'These are the two choices of the CAP theorem. BFT keeps safety and suspends liveness. Longest chain stays available and gives up safety: it told the users on one side that their payments were confirmed, and then withdrew that.',
       'The difference comes from counting. BFT knows how many validators exist, so it notices when too many are missing. Longest chain cannot tell a partition from miners that have quit, and it must keep going when miners quit.'
     ],
     terms: ['partition', 'cap-theorem', 'reorganisation', 'confirmation-depth'],
@@ -116,12 +114,11 @@ export const longestChainText = {
       },
       expected: 'sixth',
       reason:
-        'The honest miners are faster only on average. Over a handful of blocks, a 30 % miner is often lucky enough to keep up.',
-      moment: 'Step through an attack that succeeds'
+        'The honest miners are faster only on average. Over a handful of blocks, a 30 % miner is often lucky enough to keep up.'
     },
     explanation: [
       'The race is a random walk that drifts against the attacker. Each further confirmation cuts its chance by roughly a constant factor, so the risk falls exponentially but never reaches zero. This is probabilistic finality: the recipient chooses how much risk to accept.',
-      'The chart compares the measurement with two formulas. Section 11 of the Bitcoin paper assumes that the honest blocks take exactly their average time, which is an approximation. Rosenfeld’s formula allows for their randomness too.'
+      'Two formulas predict the risk, and the next question’s chart shows both. Section 11 of the Bitcoin paper assumes that the honest blocks take exactly their average time, which is an approximation. Rosenfeld’s formula allows for their randomness too.'
     ],
     terms: ['double-spend', 'hash-power', 'confirmation-depth', 'probabilistic-finality', 'majority-attack'],
     transfer: {
@@ -159,13 +156,12 @@ export const longestChainText = {
   'selfish-mining': {
     prediction: {
       setup:
-        'Each block on the chain earns a reward. A selfish miner with 40 % of the hash power keeps its blocks secret, and publishes them only when the honest chain is about to catch up. When the two branches are equally long, the honest miners stay on their own branch (the chart calls this γ = 0).',
+        'Each block on the chain earns a reward. A selfish miner with 40 % of the hash power keeps its blocks secret, and publishes them only when the honest chain is about to catch up. When the two branches are equally long, the honest miners stay on their own branch.',
       question: 'What share of the chain’s blocks does the selfish miner get?',
       answers: { less: 'Less than 40 %', same: 'About 40 %', more: 'Clearly more than 40 %' },
       expected: 'more',
       reason:
-        'It does not find blocks any faster. But while it has a secret lead, the honest miners work on a branch that it can replace. They lose more blocks than it does.',
-      moment: 'Step through a selfish miner’s run'
+        'It does not find blocks any faster. But while it has a secret lead, the honest miners work on a branch that it can replace. They lose more blocks than it does.'
     },
     explanation: [
       'Eyal and Sirer described this strategy in 2013. Hiding a block is a gamble: if the honest miners draw level, the secret block may be lost. The strategy breaks no validity rule, and it shows that following the protocol is not always the most profitable choice, even for a minority.',
@@ -174,7 +170,7 @@ export const longestChainText = {
     terms: ['selfish-mining', 'stale-block', 'fairness'],
     transfer: {
       setup:
-        'The chart shows that a miner with 20 % loses by this strategy. But this one is so well connected that, whenever the branches are equally long, every honest miner receives its block first and builds on it (γ = 100 %).',
+        'A miner with 20 % loses by this strategy if the honest miners stay on their own branch in a tie. But this one is so well connected that, whenever the branches are equally long, every honest miner receives its block first and builds on it (the chart will call this γ = 100 %).',
       question: 'What share of the chain’s blocks does it get?',
       answers: { less: 'Still less than 20 %', same: 'Exactly its 20 %', more: 'More than 20 %' },
       expected: 'more',

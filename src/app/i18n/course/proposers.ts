@@ -141,8 +141,7 @@ export const proposersText = {
       answers: { fifth: 'A fifth, as one of five people', half: 'About half', most: 'About four fifths' },
       expected: 'most',
       reason:
-        'The network sees twenty keys and cannot see the people behind them. Sixteen of the twenty belong to one person.',
-      moment: 'Watch twenty equal miners: all but the four whose names end in 2 are one person'
+        'The network sees twenty keys and cannot see the people behind them. Sixteen of the twenty belong to one person.'
     },
     explanation: [
       'This is a Sybil attack. It defeats safety, liveness and fairness, because “fewer than a third of the nodes” means nothing if nodes are free.',

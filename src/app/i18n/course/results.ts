@@ -58,7 +58,7 @@ export const facts = {
   stale: (intervalMs: number, stale: number, mined: number) =>
     `With a block every ${intervalMs / 1000} s, ${count(stale)} of ${count(mined)} blocks became stale (${percent(stale / mined)}).`,
   sides: (two: number, three: number, dropped: number, confirmations: number) =>
-    `Under longest chain, the two nodes mined ${plural(two, 'block')} during the partition and the three mined ${three}. Afterwards ${dropped} of these were dropped, one of them with ${plural(confirmations, 'confirmation')}.`,
+    `The two nodes mined ${plural(two, 'block')} during the partition and the three mined ${three}. Afterwards ${dropped} of these were dropped, one of them with ${plural(confirmations, 'confirmation')}.`,
   doubleSpend: (hits: number, total: number, theory: number) =>
     `${count(hits)} of ${count(total)} attempts succeeded (${percent(hits / total)}). The exact formula gives ${percent(theory)}.`,
   selfish: (rate: number, blocks: number, theory: number) =>

@@ -90,7 +90,7 @@ export const courseText = {
 }
 
 const describeChip = ({ block, text, seats }: Chip) =>
-  [block && (block.name ?? 'a block'), text, seats && `${seats.voters.length} of ${seats.needed} votes`]
+  [block && (block.name ?? 'a block'), text, seats?.needed && `${seats.voters.length} of ${seats.needed} votes`]
     .filter(Boolean)
     .join(' ')
 

@@ -3,14 +3,8 @@
   import type { SybilResults } from './measurements'
   import RateChart from './RateChart.svelte'
 
-  /**
-   * One participant's share of the blocks by its number of identities. `withHashPower` adds the
-   * lottery in which chances follow hash power.
-   */
-  let { results, withHashPower }: { results: SybilResults; withHashPower: boolean } = $props()
-
-  /** Each list below ends with the entry for hash power. */
-  const shown = <T,>(entries: T[]): T[] => (withHashPower ? entries : entries.slice(0, -1))
+  /** One participant's share of the blocks by its number of identities, under both lotteries. */
+  let { results }: { results: SybilResults } = $props()
 
   const { rate, interval } = attackText
   const { points, others, percent } = $derived(results)
@@ -20,14 +14,14 @@
 
 <RateChart
   title={text.title(others)}
-  summary={text.summary(last.identities, last.byIdentity.rate, withHashPower ? last.byHashPower.rate : null)}
+  summary={text.summary(last.identities, last.byIdentity.rate, last.byHashPower.rate)}
   xLabel={text.axis}
   xTicks={points.map(({ identities }) => identities)}
-  curves={shown([
+  curves={[
     { label: text.identityShare, stroke: 'solid', points: counts.map(x => [x, x / (x + others)]) },
     { label: text.hashPowerShare, stroke: 'dashed', points: counts.map(x => [x, percent / 100]) }
-  ])}
-  measured={shown([
+  ]}
+  measured={[
     {
       label: text.byIdentity,
       shape: 'circle',
@@ -38,13 +32,11 @@
       shape: 'square',
       points: points.map(point => ({ x: point.identities, estimate: point.byHashPower }))
     }
+  ]}
+  columns={text.columns}
+  rows={points.map(({ identities, byIdentity, byHashPower }) => [
+    String(identities),
+    `${rate(byIdentity.rate)} (${interval(byIdentity)})`,
+    `${rate(byHashPower.rate)} (${interval(byHashPower)})`
   ])}
-  columns={shown(text.columns)}
-  rows={points.map(({ identities, byIdentity, byHashPower }) =>
-    shown([
-      String(identities),
-      `${rate(byIdentity.rate)} (${interval(byIdentity)})`,
-      `${rate(byHashPower.rate)} (${interval(byHashPower)})`
-    ])
-  )}
 />

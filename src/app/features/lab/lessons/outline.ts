@@ -32,7 +32,7 @@ const PARTS: Record<PartName, Partial<Record<LessonSlug, number>>> = {
   safety: { partition: 9, 'quorum-size': 9, 'quorum-overlap': 9, 'two-phases': 12, accountability: 9 },
   liveness: { 'leader-failure': 9, 'leader-or-lottery': 9, 'fault-threshold': 10, 'slow-or-dead': 10, veto: 9 },
   proposers: { 'same-leader': 9, grinding: 9, fairness: 9, sybil: 9, 'proof-of-space': 9 },
-  longestChain: { forks: 10, 'longest-chain-partition': 9, confirmations: 10, 'selfish-mining': 9 },
+  longestChain: { forks: 10, 'longest-chain-partition': 9, confirmations: 10, 'selfish-mining': 10 },
   realSystems: { 'light-clients': 10, 'forced-recovery': 10, 'real-protocols': 10 }
 }
 

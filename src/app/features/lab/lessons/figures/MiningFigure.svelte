@@ -2,7 +2,6 @@
   import DoubleSpendChart from '../../attacks/DoubleSpendChart.svelte'
   import SelfishMiningChart from '../../attacks/SelfishMiningChart.svelte'
   import SybilChart from '../../attacks/SybilChart.svelte'
-  import BothFigure from '../../longestChain/BothFigure.svelte'
   import ChainFigure from '../../longestChain/ChainFigure.svelte'
   import type { Figure } from './figure'
 
@@ -11,10 +10,9 @@
 </script>
 
 {#if figure.kind === 'tree'}<ChainFigure trace={figure.trace} bind:at />
-{:else if figure.kind === 'bothProtocols'}<BothFigure runs={figure.runs} bind:at />
 {:else if figure.kind === 'doubleSpend'}<DoubleSpendChart
     results={figure.results}
     confirmations={figure.confirmations}
   />
 {:else if figure.kind === 'selfishMining'}<SelfishMiningChart results={figure.results} percent={figure.percent} />
-{:else if figure.kind === 'sybil'}<SybilChart results={figure.results} withHashPower={figure.withHashPower} />{/if}
+{:else if figure.kind === 'sybil'}<SybilChart results={figure.results} />{/if}

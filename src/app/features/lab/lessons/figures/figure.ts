@@ -3,7 +3,6 @@ import type { FlawedRuleReport } from '../../../../../bridge/api'
 import type { LabScript } from '../../../../../bridge/lab'
 import type { ChainTrace } from '../../../../../bridge/longestChain'
 import type { DoubleSpendResults, SelfishMiningResults, SybilResults } from '../../attacks/measurements'
-import type { BothRuns } from '../../longestChain/bothRuns'
 import type { Trace } from '../../trace'
 import type { Story } from '../scenes/story'
 
@@ -18,7 +17,6 @@ export type Figure =
   | { kind: 'flawedRule'; report: FlawedRuleReport }
   | { kind: 'story'; story: Story }
   | { kind: 'tree'; trace: ChainTrace; at: number }
-  | { kind: 'bothProtocols'; runs: BothRuns; at: number }
   | { kind: 'doubleSpend'; results: DoubleSpendResults; confirmations: number }
   | { kind: 'selfishMining'; results: SelfishMiningResults; percent: number }
-  | { kind: 'sybil'; results: SybilResults; withHashPower: boolean }
+  | { kind: 'sybil'; results: SybilResults }

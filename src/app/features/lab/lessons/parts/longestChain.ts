@@ -1,58 +1,43 @@
 /** The experiments of part 5: longest-chain consensus. */
 import type { SimApi } from '../../../../../bridge/api'
-import { chainHorizonMs } from '../../../../../bridge/longestChain'
-import type { ChainScript, ChainTrace } from '../../../../../bridge/longestChain'
+import { chainHorizonMs, type ChainTrace } from '../../../../../bridge/longestChain'
 import type { Attack } from '../../../../../bridge/longestChainAttacks'
 import { longestChainText as text } from '../../../../i18n/course/longestChain'
 import { facts } from '../../../../i18n/course/results'
 import { doubleSpendHref, parseSelfishMiningLink, selfishMiningHref } from '../../attacks/attackLinks'
+import { proportionOf, shareOf, sumOf, type Estimate } from '../../attacks/estimates'
 import { measureDoubleSpend, measureSelfishMining } from '../../attacks/measurements'
-import { bothHorizonMs, simulateBoth } from '../../longestChain/bothRuns'
+import { exactSuccess, selfishShare } from '../../attacks/theory'
+import { bothHorizonMs } from '../../longestChain/bothRuns'
 import { chainHref } from '../../longestChain/chainRuns'
 import { chainStats, partitionStats, reorganisations } from '../../longestChain/chainStats'
-import { FAULT_MS, FERN, MOTH, partition } from '../../scriptedFaults'
 import { answerWhere, valueOf } from '../experiments'
-import type { Experiment, Outcome, Part } from '../lesson'
+import type { Experiment, Part } from '../lesson'
+import { PARTITIONED, SPLIT, forksScene, mineHonestly, splitMinersScene } from '../scenes/longestChain'
+import { confirmationsScene, repeatAttack, selfishScene } from '../scenes/miningAttacks'
 
 /** The mean block intervals that the lesson on forks compares, in ms. */
 const [FAST_MS, SLOW_MS] = [500, 5000]
-/** The number of block intervals over which a share of stale blocks is measured. */
-const MEASURED_INTERVALS = 600
-/** A seed with which even the long interval has a fork among its first blocks. */
-const EARLY_FORK_SEED = 16
-
-const honestMiners = (pace: number): ChainScript => ({ seed: 7, nodes: 5, pace, acts: [] })
-const mine = async (api: SimApi, script: ChainScript, until = chainHorizonMs(script)): Promise<ChainTrace> =>
-  valueOf(await api.runLongestChain(script, until))
-
-function showFirstReorganisation(trace: ChainTrace): Pick<Outcome, 'figures' | 'href'> {
-  const { at } = reorganisations(trace)[0]!
-  return { figures: [{ kind: 'tree', trace, at }], href: chainHref(trace.script, at) }
-}
+/** A run in which even the long interval has a fork among its first blocks. */
+const EARLY_FORK = { seed: 16, nodes: 5, pace: SLOW_MS, acts: [] }
 
 const naturalForks: Experiment = async api => {
-  const trace = await mine(api, honestMiners(FAST_MS))
-  const { stale, mined, reorganisations: switches } = chainStats(trace)
-  return {
-    answer: switches > 0 ? 'sometimes' : 'never',
-    facts: [facts.stale(FAST_MS, stale, mined)],
-    ...showFirstReorganisation(trace)
-  }
+  const { stale, mined, reorganisations: switches } = chainStats(await mineHonestly(api, FAST_MS))
+  return { answer: switches > 0 ? 'sometimes' : 'never', facts: [facts.stale(FAST_MS, stale, mined)] }
 }
 
 const longerInterval: Experiment = async api => {
-  const measure = async (pace: number) => chainStats(await mine(api, honestMiners(pace), pace * MEASURED_INTERVALS))
-  const [fast, slow] = [await measure(FAST_MS), await measure(SLOW_MS)]
+  const [fast, slow] = [chainStats(await mineHonestly(api, FAST_MS)), chainStats(await mineHonestly(api, SLOW_MS))]
   const ratio = slow.stale / slow.mined / (fast.stale / fast.mined)
+  const trace = valueOf(await api.runLongestChain(EARLY_FORK, chainHorizonMs(EARLY_FORK)))
+  const { at } = reorganisations(trace)[0]!
   return {
     answer: answerWhere({ none: ratio === 0, tenth: ratio < 0.2, same: ratio > 0.7 }),
     facts: [facts.stale(FAST_MS, fast.stale, fast.mined), facts.stale(SLOW_MS, slow.stale, slow.mined)],
-    ...showFirstReorganisation(await mine(api, { ...honestMiners(SLOW_MS), seed: EARLY_FORK_SEED }))
+    figures: [{ kind: 'tree', trace, at }],
+    href: chainHref(EARLY_FORK, at)
   }
 }
-
-const SPLIT = partition([MOTH, FERN], FAULT_MS, FAULT_MS + 20_000)
-const PARTITIONED: ChainScript = { seed: 28, nodes: 5, acts: [SPLIT] }
 
 /** Returns the nodes that abandoned the longest branch, and when the last of them did. */
 function deepestReorganisation(trace: ChainTrace): { nodes: number[]; at: number } {
@@ -65,22 +50,18 @@ function sidesFact(trace: ChainTrace): string {
   return facts.sides(left, right, dropped, lostConfirmations)
 }
 
-const bothProtocols: Experiment = async api => {
-  const runs = await simulateBoth(api, PARTITIONED)
-  if (typeof runs === 'string') throw new Error(runs)
-  const { chain } = runs
-  const { left, right, dropped } = partitionStats(chain, SPLIT)
+const evenMiners: Experiment = async api => {
+  const trace = valueOf(await api.runLongestChain(PARTITIONED, bothHorizonMs(PARTITIONED)))
+  const { left, right, dropped } = partitionStats(trace, SPLIT)
   return {
     answer: answerWhere({ halts: left === 0 || right === 0, drops: dropped > 0, merges: true }),
-    facts: [sidesFact(chain)],
-    figures: [{ kind: 'bothProtocols', runs, at: chain.until }],
-    href: chainHref(PARTITIONED, deepestReorganisation(chain).at, 'both')
+    facts: [sidesFact(trace)]
   }
 }
 
 const powerfulMinority: Experiment = async api => {
   const script = { ...PARTITIONED, power: [38, 38, 8, 8, 8] }
-  const trace = await mine(api, script, bothHorizonMs(script))
+  const trace = valueOf(await api.runLongestChain(script, bothHorizonMs(script)))
   const { nodes, at } = deepestReorganisation(trace)
   return {
     answer: nodes.some(node => SPLIT.left.includes(node)) ? 'three' : 'two',
@@ -90,23 +71,31 @@ const powerfulMinority: Experiment = async api => {
   }
 }
 
-const doubleSpend =
-  (
-    percent: number,
-    confirmations: number,
-    runs: number,
-    answers: (rate: number) => Record<string, boolean>
-  ): Experiment =>
-  async api => {
-    const results = valueOf(await measureDoubleSpend(api, { percent }, { runs }))
-    const { measured, exact, successes } = results.points[confirmations]!
-    return {
-      answer: answerWhere(answers(measured.rate)),
-      facts: [facts.doubleSpend(measured.hits, measured.total, exact)],
-      figures: [{ kind: 'doubleSpend', results, confirmations }],
-      href: doubleSpendHref({ percent, confirmations, run: successes[0]! })
-    }
+const minorityAttack: Experiment = async api => {
+  const attempts = await repeatAttack(api, { kind: 'doubleSpend', percent: 30, confirmations: 6 })
+  const { rate, hits, total } = proportionOf(sumOf(attempts))
+  return {
+    answer: answerWhere({
+      never: rate === 0,
+      rarely: rate < 0.01,
+      sixth: Math.abs(rate - 1 / 6) < 0.04,
+      most: rate > 0.5
+    }),
+    facts: [facts.doubleSpend(hits, total, exactSuccess(0.3, 6))]
   }
+}
+
+const majorityAttack: Experiment = async api => {
+  const [percent, confirmations] = [55, 10]
+  const results = valueOf(await measureDoubleSpend(api, { percent }, { runs: 200 }))
+  const { measured, exact, successes } = results.points[confirmations]!
+  return {
+    answer: answerWhere({ rarely: measured.rate < 0.1, half: measured.rate < 0.7, always: measured.rate > 0.98 }),
+    facts: [facts.doubleSpend(measured.hits, measured.total, exact)],
+    figures: [{ kind: 'doubleSpend', results, confirmations }],
+    href: doubleSpendHref({ percent, confirmations, run: successes[0]! })
+  }
+}
 
 /** The number of short runs among which a typical one is chosen. */
 const SAMPLE_RUNS = 10
@@ -122,36 +111,39 @@ async function typicalRun(api: SimApi, attack: Attack, rate: number): Promise<nu
   return 1 + distances.indexOf(Math.min(...distances))
 }
 
-const selfishMining =
-  (percent: number, gammaPercent: number): Experiment =>
-  async api => {
-    const results = valueOf(await measureSelfishMining(api, { gammaPercent }, { runs: 90 }))
-    const { measured, theory } = results.points.find(point => point.percent === percent)!
-    const run = await typicalRun(api, { kind: 'selfishMining', percent, gammaPercent }, measured.rate)
-    return {
-      answer: answerWhere({ less: measured.high < percent / 100, more: measured.low > percent / 100, same: true }),
-      facts: [facts.selfish(measured.rate, measured.total, theory)],
-      figures: [{ kind: 'selfishMining', results, percent }],
-      href: selfishMiningHref({ percent, gammaPercent, run })
-    }
+const selfishOutcome = (percent: number, gammaPercent: number, { rate, total, low, high }: Estimate) => ({
+  answer: answerWhere({ less: high < percent / 100, more: low > percent / 100, same: true }),
+  facts: [facts.selfish(rate, total, selfishShare(percent / 100, gammaPercent / 100))]
+})
+
+const losingTies: Experiment = async api =>
+  selfishOutcome(40, 0, shareOf(await repeatAttack(api, { kind: 'selfishMining', percent: 40, gammaPercent: 0 })))
+
+const winningTies: Experiment = async api => {
+  const [percent, gammaPercent] = [20, 100]
+  const results = valueOf(await measureSelfishMining(api, { gammaPercent }, { runs: 90 }))
+  const { measured } = results.points.find(point => point.percent === percent)!
+  const run = await typicalRun(api, { kind: 'selfishMining', percent, gammaPercent }, measured.rate)
+  return {
+    ...selfishOutcome(percent, gammaPercent, measured),
+    figures: [{ kind: 'selfishMining', results, percent }],
+    href: selfishMiningHref({ percent, gammaPercent, run })
   }
+}
 
 export const lessons: Part = {
-  forks: { text: text.forks, prediction: naturalForks, transfer: longerInterval },
+  forks: { text: text.forks, scene: forksScene, prediction: naturalForks, transfer: longerInterval },
   'longest-chain-partition': {
     text: text['longest-chain-partition'],
-    prediction: bothProtocols,
+    scene: splitMinersScene,
+    prediction: evenMiners,
     transfer: powerfulMinority
   },
   confirmations: {
     text: text.confirmations,
-    prediction: doubleSpend(30, 6, 500, rate => ({
-      never: rate === 0,
-      rarely: rate < 0.01,
-      sixth: Math.abs(rate - 1 / 6) < 0.04,
-      most: rate > 0.5
-    })),
-    transfer: doubleSpend(55, 10, 200, rate => ({ rarely: rate < 0.1, half: rate < 0.7, always: rate > 0.98 }))
+    scene: confirmationsScene,
+    prediction: minorityAttack,
+    transfer: majorityAttack
   },
-  'selfish-mining': { text: text['selfish-mining'], prediction: selfishMining(40, 0), transfer: selfishMining(20, 100) }
+  'selfish-mining': { text: text['selfish-mining'], scene: selfishScene, prediction: losingTies, transfer: winningTies }
 }

@@ -1,6 +1,8 @@
 /** The experiments of part 4: who proposes. */
+import type { Tally } from '../../../../../bridge/longestChainAttacks'
 import { proposersText as text } from '../../../../i18n/course/proposers'
 import { facts, runNames } from '../../../../i18n/course/results'
+import { sumOf } from '../../attacks/estimates'
 import { measureSybil } from '../../attacks/measurements'
 import { chainHref } from '../../longestChain/chainRuns'
 import { finalBlockAt, finalBlocks } from '../../finalBlocks'
@@ -11,6 +13,7 @@ import { answerNear, answerWhere, showRuns, simulate, valueOf } from '../experim
 import { flawedRule, hasForked, hasHalted, shareOf, soundRule, type AnswerReader } from '../flawedRuleExperiment'
 import type { NamedRun } from '../figures/figure'
 import type { Experiment, Part } from '../lesson'
+import { repeatAttack, sybilScene } from '../scenes/miningAttacks'
 import { SHARE_RUN_MS, fairness, grinding, proofOfSpace, sameLeader } from '../scenes/proposers'
 
 /** Returns the proposers of block 3 by the rank that each of them claimed. */
@@ -59,20 +62,24 @@ const beyondTheTimeout: Experiment = async api => {
 /** The linked run shows about fifty blocks, so that the attacker's share is close to its mean. */
 const SYBIL_RUN_MS = 100_000
 
-const manyIdentities =
-  (lottery: 'byIdentity' | 'byHashPower'): Experiment =>
-  async api => {
-    const results = valueOf(await measureSybil(api))
-    const { identities, [lottery]: share } = results.points.at(-1)!
-    const othersPower = lottery === 'byIdentity' ? 1 : identities
-    const power = firstNodes(identities + results.others).map(node => (node < identities ? 1 : othersPower))
-    return {
-      answer: answerNear(share.rate, { fifth: 1 / 5, half: 1 / 2, most: 4 / 5 }),
-      facts: [facts.identities(identities, share.rate, share.total)],
-      figures: [{ kind: 'sybil', results, withHashPower: lottery === 'byHashPower' }],
-      href: chainHref({ seed: 7, nodes: power.length, power, acts: [] }, SYBIL_RUN_MS)
-    }
+const sybilOutcome = (identities: number, { hits, total }: Tally) => ({
+  answer: answerNear(hits / total, { fifth: 1 / 5, half: 1 / 2, most: 4 / 5 }),
+  facts: [facts.identities(identities, hits / total, total)]
+})
+
+const chancePerKey: Experiment = async api =>
+  sybilOutcome(16, sumOf(await repeatAttack(api, { kind: 'sybil', identities: 16, chances: 'identity' })))
+
+const chanceByPower: Experiment = async api => {
+  const results = valueOf(await measureSybil(api))
+  const { identities, byHashPower } = results.points.at(-1)!
+  const power = firstNodes(identities + results.others).map(node => (node < identities ? 1 : identities))
+  return {
+    ...sybilOutcome(identities, byHashPower),
+    figures: [{ kind: 'sybil', results }],
+    href: chainHref({ seed: 7, nodes: power.length, power, acts: [] }, SYBIL_RUN_MS)
   }
+}
 
 const agreementOnLeader: AnswerReader = ({ trace: { nodes }, measured }) =>
   answerNear(measured['agree']! / 100, { always: 1, mostly: 1 - 1 / nodes, chance: 1 / nodes })
@@ -107,7 +114,7 @@ export const lessons: Part = {
     transfer: soundRule('challenge-is-block-hash', winsAfterFirst)
   },
   fairness: { text: text.fairness, scene: fairness, prediction: lotteryOrRace, transfer: beyondTheTimeout },
-  sybil: { text: text.sybil, prediction: manyIdentities('byIdentity'), transfer: manyIdentities('byHashPower') },
+  sybil: { text: text.sybil, scene: sybilScene, prediction: chancePerKey, transfer: chanceByPower },
   'proof-of-space': {
     text: text['proof-of-space'],
     scene: proofOfSpace,

@@ -3,7 +3,7 @@
   import Avatar from '../../../../ui/avatars/Avatar.svelte'
   import { simulatedAvatarAt } from '../../../../ui/avatars/avatars'
   import { drawing } from '../../diagram/canvas'
-  import { CENTRE, CHAIN_HEIGHT, RING_HEIGHT, WIDTH, paintScene, placeOf } from './paintScene'
+  import { CENTRE, WIDTH, layoutOf, paintScene, placeOf } from './paintScene'
   import type { Story, StoryStep } from './story'
 
   /** One moment of a story: the creatures with what they know, and the messages between them. */
@@ -15,7 +15,7 @@
   let shownWidth = $state(0)
   const frame = $derived(step.frameAt(time))
   const order = $derived(story.order ?? [...frame.creatures.keys()])
-  const height = $derived(RING_HEIGHT + (frame.chain === undefined ? 0 : CHAIN_HEIGHT))
+  const { height, chainTop } = $derived(layoutOf(frame))
   /** A picture that only the printout shows has no width on the screen. */
   const scale = $derived(shownWidth / WIDTH || 1.5)
   const kinds = $derived([
@@ -41,7 +41,7 @@
     <span>{frame.title}</span>
     {#each kinds as kind (kind)}<span class="key {kind}">{text.legend[kind]}</span>{/each}
   </p>
-  {#if frame.chain}<p class="notes" style:top={units(RING_HEIGHT - 4)}>{frame.chain.caption}</p>{/if}
+  {#if frame.chain}<p class="notes" style:top={units(chainTop)}>{frame.chain.caption}</p>{/if}
   {#each frame.creatures as { name, face, role, isDown, chips }, node (node)}
     {@const { x, y } = placeOf(node, order)}
     <div

@@ -7,7 +7,8 @@ import { BLOCK } from '../../moment'
 import type { BlockLook, Flight, Frame } from './story'
 
 /** A scene is drawn in these units, which are pixels on a phone, and then scaled as a whole. */
-export const [WIDTH, RING_HEIGHT, CHAIN_HEIGHT] = [340, 330, 76]
+export const WIDTH = 340
+const [RING_HEIGHT, CHAIN_HEIGHT, PAIR_HEIGHT] = [330, 80, 270]
 export const CENTRE: Point = { x: WIDTH / 2, y: 174 }
 const RADIUS: Point = { x: 112, y: 69 }
 /** More creatures than `CROWD` need a wider ring, which leaves room for only one short chip each. */
@@ -101,24 +102,38 @@ function pathOf(flight: Flight, time: number, order: readonly number[], tear: re
   return { start, at: interpolate(start, end, Math.min(progress, stop)), isStuck: flight.isLost && progress >= stop }
 }
 
-function paintChain(
-  context: CanvasRenderingContext2D,
-  { columns, links }: NonNullable<Frame['chain']>,
-  palette: Palette
-) {
-  const pitch = Math.min(30, (WIDTH - 16) / columns)
-  const size = Math.min(8, pitch * 0.4)
-  const at = (column: number, row: number): Point => ({ x: 8 + (column + 0.5) * pitch, y: RING_HEIGHT + 28 + row * 19 })
+/** A chain lies below the ring, except that two creatures leave room for it above them. */
+export function layoutOf({ chain, creatures }: Frame): { height: number; chainTop: number; rowGap: number } {
+  if (chain !== undefined && creatures.length === 2) return { height: PAIR_HEIGHT, chainTop: 22, rowGap: 42 }
+  return { height: RING_HEIGHT + (chain === undefined ? 0 : CHAIN_HEIGHT), chainTop: RING_HEIGHT - 4, rowGap: 0 }
+}
+
+function paintChain(context: CanvasRenderingContext2D, frame: Frame, palette: Palette): void {
+  const { columns, links } = frame.chain!
+  const { chainTop, rowGap } = layoutOf(frame)
+  const pitch = Math.min(40, (WIDTH - 16) / columns)
+  const size = Math.min(10, pitch * 0.38)
+  const at = (column: number, row: number): Point => ({
+    x: 8 + (column + 0.5) * pitch,
+    y: chainTop + 36 + rowGap / 4 + row * Math.max(rowGap, 2 * size + 8)
+  })
   for (const { column, row, parentRow = row } of links)
     if (column > 0 && parentRow !== null) line(context, at(column - 1, parentRow), at(column, row), palette.edge, 1.3)
+  // A block that does not count is pale, so its outline and name need the colour of text.
+  const pale = { ...palette, ink: palette.text, isDark: false }
   for (const link of links) {
     const place = at(link.column, link.row)
-    context.setLineDash(link.state === 'secret' ? [3, 3] : [])
-    if (link.state !== undefined)
-      bead(context, place, BLOCK, palette.card, { ...palette, ink: palette.edge, isDark: false }, size)
-    context.globalAlpha = link.state === undefined ? 1 : 0.45
-    paintBead(context, place, BLOCK, link, palette, size)
-    context.globalAlpha = 1
+    const look = size < 5 ? { colour: link.colour } : link
+    context.setLineDash(link.state === 'secret' ? [2, 4] : [])
+    if (link.state === undefined) paintBead(context, place, BLOCK, look, palette, size)
+    else {
+      bead(context, place, BLOCK, palette.card, { ...pale, ink: palette.card }, size)
+      context.globalAlpha = 0.35
+      bead(context, place, BLOCK, link.colour, { ...pale, ink: palette.card }, size)
+      context.globalAlpha = link.state === 'secret' ? 1 : 0.6
+      paintBead(context, place, BLOCK, { ...look, colour: 'transparent' }, pale, size)
+      context.globalAlpha = 1
+    }
     context.setLineDash([])
     if (link.state === 'dropped') cross(context, { x: place.x + size, y: place.y + size * 0.6 }, palette, 2.5)
   }
@@ -127,11 +142,12 @@ function paintChain(
 export function paintScene(
   context: CanvasRenderingContext2D,
   palette: Palette,
-  { sides, chain }: Frame,
+  frame: Frame,
   flights: readonly Flight[],
   time: number,
   order: readonly number[]
 ): void {
+  const { sides, chain } = frame
   Object.assign(context, { lineCap: 'round', lineJoin: 'round', textAlign: 'center', textBaseline: 'middle' })
   const tear = sides === null ? [] : tearOf(sides, order)
   const paths = flights.flatMap(flight =>
@@ -147,5 +163,5 @@ export function paintScene(
       const size = flight.kind === 'block' ? 8 : order.length > 5 ? 5.5 : 7
       paintBead(context, at, LAB_MESSAGE_KINDS.indexOf(flight.kind), flight, palette, size)
     }
-  if (chain !== undefined) paintChain(context, chain, palette)
+  if (chain !== undefined) paintChain(context, frame, palette)
 }

@@ -38,7 +38,7 @@ export interface Creature {
   chips: readonly Chip[]
 }
 
-/** A block in the chain below the creatures. Row 0 is the main chain, and two more rows fit. */
+/** A block in the chain beside the creatures. Two rows fit, or three if there are 30 columns. */
 export interface ChainLink extends BlockLook {
   column: number
   row: number

@@ -1,0 +1,106 @@
+/** The sentences of the scenes that use the longest-chain model. */
+import type { Tally } from '../../../../bridge/longestChainAttacks'
+import { plural } from '../../en'
+
+const share = (rate: number) => `${Math.round(100 * rate)}\u00A0%`
+const count = (value: number) => value.toLocaleString('en-GB')
+
+export const miningText = {
+  tree: 'Blocks in their miners’ colours',
+  race: 'The two branches (dashed blocks are secret)',
+  blocks: (blocks: number) => plural(blocks, 'block'),
+  share,
+  shareOf: (isAttacker: boolean, { hits, total }: Tally) => [
+    { text: `${share(isAttacker ? hits / total : 1 - hits / total)} of blocks` }
+  ],
+  minutes: (ms: number) => `${Math.round(ms / 60_000)} min`,
+  racers: (percent: number) => [
+    { name: 'Attacker', role: share(percent / 100) },
+    { name: 'Honest', role: share(1 - percent / 100) }
+  ]
+}
+
+export const longestChainScenes = {
+  forks: {
+    control: { label: 'Average time between blocks', options: { usual: '0.5 s', faster: '0.2 s', slower: '1 s' } },
+    stretch: '30 heights of this run (✕ is stale)',
+    opening: 'Five honest miners each search for a block to put on top of the longest chain that they know.',
+    found: (miner: string) => `${miner} finds block A and sends it to the others, which takes a moment.`,
+    rival: (miner: string, ms: number) =>
+      `${ms} ms later, before A has reached it, ${miner} finds a rival block B, and each miner keeps the one that it saw first.`,
+    longer: (miner: string, parent: string) => `${miner} finds C on top of ${parent}, which makes that branch longer.`,
+    undone: (miners: string, block: string) =>
+      `The longer branch wins, so ${miners} must undo ${block}, which is now stale.`,
+    rate: (ms: number, stale: number, mined: number) =>
+      `A fork needs a second block while the first is still travelling, and with one every ${ms / 1000} s, ${share(stale / mined)} of ${mined} blocks become stale.`
+  },
+  partition: {
+    control: {
+      label: 'Computing power of Moth and Fern',
+      options: { equal: '40 %', weak: '10 %', strong: '60 %' }
+    },
+    opening: (power: number) =>
+      `The network has just split into two miners with ${share(power)} of the computing power, and three with the rest.`,
+    alone: (miner: string) => `${miner} finds a block, which needs no votes, so its side accepts it without the other.`,
+    grown: (two: number, three: number) =>
+      `Each side’s chain grows with its computing power, by ${plural(two, 'block')} for the two miners and ${three} for the three.`,
+    repaired: (miners: string) =>
+      `The network is repaired, and ${miners} hear of a chain that is longer than their own.`,
+    dropped: (blocks: number, confirmations: number) =>
+      `Only length counts, so they switch and drop ${plural(blocks, 'block')} that had up to ${plural(confirmations, 'confirmation')}.`
+  }
+}
+
+export const attackScenes = {
+  confirmations: {
+    control: { label: 'The attacker’s hash power', options: { usual: '30 %', weak: '10 %', strong: '45 %' } },
+    confirmed: (blocks: number) => plural(blocks, 'confirmation'),
+    givesUp: 'gives up',
+    hasCoin: 'has the coin',
+    wins: (wins: number, attempts: number) => `wins ${wins} of ${attempts}`,
+    opening: (percent: number) =>
+      `An attacker with ${share(percent / 100)} of the hash power has mined a secret block S, which pays a coin back to itself.`,
+    paid: 'It pays a merchant with the same coin, and the honest miners put that payment in block P.',
+    delivered: (confirmations: number, secret: number) =>
+      `The merchant delivers when P has ${confirmations} confirmations, and by then the secret branch has ${plural(secret, 'block')}.`,
+    gaveUp: (secret: number, honest: number) =>
+      `The attacker is ${honest - secret} blocks behind with little hope of catching up, so it gives up and the payment stands.`,
+    ahead: (secret: number, honest: number) =>
+      `The attacker keeps mining for as long as it takes, gets ahead by ${secret} blocks to ${honest}, and publishes its branch.`,
+    undone: 'The honest miners switch to the longer branch, so P is undone and the attacker has both goods and coin.',
+    rate: (percent: number, { hits, total }: Tally) =>
+      `With ${share(percent / 100)} it is the slower side on average and needs luck to get ahead, which it has in ${hits} of ${total} attempts.`
+  },
+  selfish: {
+    control: { label: 'The attacker’s hash power', options: { usual: '40 %', weak: '25 %' } },
+    rewards: (blocks: number) => plural(blocks, 'reward'),
+    secret: (blocks: number) => `${blocks} secret`,
+    opening: (percent: number) =>
+      `A selfish attacker has ${share(percent / 100)} of the hash power, and each block that stays on the chain earns a reward.`,
+    hidden: (blocks: number) =>
+      `It finds ${blocks} blocks and keeps them secret, so the honest miners go on building on an old block.`,
+    overrode: (blocks: number) =>
+      `When they find one, it publishes its ${blocks}, and the longer branch makes their block stale.`,
+    lostTie:
+      'Its only risk is a tie: with one secret block it just draws level, the honest miners extend their own, and its block is lost.',
+    total: (own: number, all: number, { hits, total }: Tally) =>
+      `By the end of this run it has found ${own} of ${all} blocks, and earned ${hits} of the ${total} rewards.`,
+    rate: (percent: number, { hits, total }: Tally) =>
+      `Over ${count(total)} blocks its ${share(percent / 100)} of the power earns ${share(hits / total)} of the rewards, so ${hits / total > percent / 100 ? 'wasting honest blocks outweighs the lost ties' : 'the lost ties cost more than it gains'}.`
+  },
+  sybil: {
+    control: {
+      label: 'Quartz’s keys, and what the lottery counts',
+      options: { many: '16 keys', few: '4 keys', byPower: '4 keys, by power' }
+    },
+    chain: 'Blocks in the colours of the people behind them',
+    keys: (keys: number) => plural(keys, 'key'),
+    opening: (keys: number) =>
+      `Five people have one computer each, but Quartz has created ${keys} keys, each of which looks like a separate node.`,
+    first: (key: string) => `The key called ${key} wins a block, and the others cannot tell that it belongs to Quartz.`,
+    count: (byPower: boolean, keys: number, own: number, all: number) =>
+      `${byPower ? 'Chances now follow computing power, which Quartz’s keys must share' : `Each of the ${keys} keys has the same chance`}, and Quartz gets ${own} of the first ${all} blocks.`,
+    rate: (byPower: boolean, { hits, total }: Tally) =>
+      `Over ${count(total)} blocks one person gets ${share(hits / total)}, because the lottery counts ${byPower ? 'computers, and more keys add none' : 'keys, which are free, and not computers'}.`
+  }
+}
