@@ -54,7 +54,7 @@ export const safetyScenes = {
     control: { label: 'Byzantine nodes', options: { one: 'One', two: 'Two' } },
     voted: 'voted',
     opening: (byzantine: string, quorum: number, nodes: number) =>
-      `A partition splits the honest nodes, ${byzantine} can reach both sides, and ${quorum} of the ${nodes} votes are a quorum.`,
+      `A partition splits the honest nodes, but ${byzantine} can reach both sides, and ${quorum} of the ${nodes} votes are a quorum.`,
     count: (node: string, block: string, voters: string, isQuorum: boolean) =>
       `${node} counts votes for block ${block} from ${voters}, which is ${isQuorum ? 'a' : 'no'} quorum.`,
     overlap: (quorum: number, nodes: number, both: string, count: number) =>

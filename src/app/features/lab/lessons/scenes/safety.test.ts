@@ -166,7 +166,7 @@ const rival = (run, letter) =>
 
 const overlapClaims = [
   [
-    /honest nodes, (.+) can reach both sides, and (\d) of the (\d)/,
+    /honest nodes, but (.+) can reach both sides, and (\d) of the (\d)/,
     (run, names, quorum, nodes) =>
       expect([liars(run), run.trace.room.quorum, run.trace.nodes]).toEqual([run.nodes(names), +quorum, +nodes])
   ],

@@ -129,8 +129,8 @@ export function overlapStory(run: NamedRun): Story {
     round.step(text.overlap(quorum, nodes.length, round.name(both), both.length), { at: countedAt, show: voted }),
     round.step(forkAt === null ? text.safe(round.look(round.winners[0]!).name!) : text.fork, end)
   ]
-  const half = Math.ceil(byzantine.length / 2)
-  const order = [...sides[0]!.nodes, ...byzantine.slice(0, half), ...sides[1]!.nodes, ...byzantine.slice(half)]
+  // The partition's line passes through the Byzantine nodes.
+  const order = [byzantine.slice(2), sides[0]!.nodes, byzantine[0]!, sides[1]!.nodes, byzantine.slice(1, 2)].flat()
   return { steps, order, href: momentHref(run, end.at) }
 }
 
