@@ -7,6 +7,7 @@ import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { consoleOf, openPage } from './support/page'
 import { startServer, type RunningServer } from './support/server'
 import { startStaticServer, type StaticServer } from './support/staticServer'
+import { watchScene } from './support/scene'
 
 const DENY_STORAGE = `for (const name of ['localStorage', 'sessionStorage', 'indexedDB', 'caches'])
   Object.defineProperty(window, name, { get() { throw new DOMException('Access is denied.', 'SecurityError') } })`
@@ -67,6 +68,7 @@ describe('the embedded view', () => {
 
     await frame.getByRole('radio').first().check()
     await run.click()
+    await watchScene(frame)
     await frame.locator('a[href^="#/lab?"]').first().click()
     await frame.getByRole('button', { name: 'Play', exact: true }).waitFor()
     expect(await frame.getByRole('link', { name: 'Open in a new tab' }).getAttribute('href')).toContain(
@@ -105,6 +107,7 @@ describe('the embedded view', () => {
     const frame = page.frameLocator('iframe')
     await frame.getByRole('radio').first().check()
     await frame.getByRole('button', { name: 'Run the simulation' }).click()
+    await watchScene(frame)
     await frame.getByRole('radio', { name: /^Every hash/ }).check()
     await page.keyboard.press('Enter')
     await frame.getByRole('heading', { name: 'Sources' }).waitFor()

@@ -37,7 +37,7 @@ async function answer(controls: Controls, index: number, isRight: boolean): Prom
   const choices = (await question.locator('label').allInnerTexts()).map(choice => choice.trim())
   await controls.press(isRight ? key : choices.find(choice => choice !== key)!, 'radio')
   await controls.press('Run the simulation')
-  if (await question.locator('.scene').count()) await watchScene(page)
+  if (index === 0) await watchScene(page, () => controls.press('Next'))
   await question.getByText(isRight ? 'You were right.' : `Not quite. The right answer is “${key}”.`).waitFor()
   await question.getByText('Loading').waitFor({ state: 'detached' })
   expect(await question.locator('a.moment').getAttribute('href')).toMatch(/^#\/(lab|proof)/)
@@ -46,7 +46,7 @@ async function answer(controls: Controls, index: number, isRight: boolean): Prom
 describe('the course', () => {
   const { visit, report } = useLab()
 
-  it('opens every lesson from the list, and fits its first question on a phone', () =>
+  it('opens every lesson from the list, and fits its scene on a phone', () =>
     report('every lesson', async () => {
       const controls = await visit('#/learn', 'by touch')
       const { page } = controls
@@ -54,7 +54,7 @@ describe('the course', () => {
       expect(await page.locator('main li a[href^="#/lab/lesson/"]').count()).toBe(LABELS.length)
       for (const label of LABELS) {
         await controls.press(new RegExp(`^${label} `), 'link')
-        await questionAt(page, 0).waitFor()
+        await page.locator('.scene').getByRole('img').waitFor()
         expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), label).toBe(true)
         await controls.press('All lessons', 'link')
       }
@@ -79,11 +79,59 @@ describe('the course', () => {
     })
   )
 
+  it('keeps the picture, its sentence and Next on a phone’s screen, and hides the verdict until the last step', () =>
+    report('scene on a phone', async () => {
+      const controls = await visit('#/lab/lesson/partition', 'by touch')
+      const { page } = controls
+      await page.setViewportSize({ width: 390, height: 664 })
+      await page.emulateMedia({ reducedMotion: 'no-preference' })
+      const picture = page.locator('figure.screen').getByRole('img')
+      await picture.waitFor()
+      expect(await page.getByRole('button', { name: 'Next' }).count()).toBe(0)
+      await controls.press('In both', 'radio')
+      await controls.press('Run the simulation')
+      await watchScene(page, async () => {
+        const next = page.getByRole('button', { name: 'Next' })
+        const [top, bottom] = [(await picture.boundingBox())!, (await next.boundingBox())!]
+        const bar = (await page.getByRole('link', { name: 'Testnet' }).boundingBox())!
+        expect([top.y >= 0, bottom.y + bottom.height <= bar.y]).toEqual([true, true])
+        expect(await page.getByText('Not quite.').count()).toBe(0)
+        await next.tap()
+      })
+      await page.getByText('Not quite.').waitFor()
+      expect(await picture.getAttribute('aria-label')).not.toContain('final')
+
+      await controls.press('One and four', 'radio')
+      await page.getByText('split into 1 and 4').first().waitFor()
+      await watchScene(page)
+      expect((await picture.getAttribute('aria-label'))!.match(/final/g)).toHaveLength(4)
+    }))
+
+  it('steps with the arrow keys, and prints every step but only after the prediction', () =>
+    report('scene in print', async () => {
+      const controls = await visit('#/lab/lesson/double-spending', 'by keyboard')
+      const { page } = controls
+      const printedPictures = async () => {
+        await page.emulateMedia({ media: 'print' })
+        const count = await page.locator('.scene').getByRole('img').count()
+        await page.emulateMedia({ media: 'screen' })
+        return count
+      }
+      await page.locator('.scene').getByRole('img').waitFor()
+      expect(await printedPictures()).toBe(1)
+      await controls.press('The same person on all five nodes', 'radio')
+      await controls.press('Run the simulation')
+      await page.getByText('Step 1 of 4').waitFor()
+      for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key)
+      await page.getByText('Step 2 of 4').waitFor()
+      expect(await printedPictures()).toBe(5)
+    }))
+
   it('leads from the lesson on light clients to a real proof, without a node', () =>
     report('lesson proof', async () => {
       const controls = await visit('#/lab/lesson/light-clients', 'by touch')
       await answer(controls, 0, true)
-      await controls.press(/^See a real proof/, 'link')
+      await controls.page.locator('.scene a.moment').tap()
       await controls.page.locator('.verdict.good').waitFor()
     }))
 
@@ -93,7 +141,7 @@ describe('the course', () => {
       const { page } = controls
       await page.getByRole('heading', { name: 'A network partition' }).waitFor()
       await answer(controls, 0, false)
-      await controls.press(/^See three nodes wait/, 'link')
+      await controls.press(/^See every message of this run/, 'link')
       await page.getByRole('slider', { name: 'Time' }).waitFor()
       await page.getByRole('button', { name: 'Reconnect' }).waitFor()
       await page.goBack()

@@ -6,6 +6,7 @@ import { openPage, showScreen } from './support/page'
 import { startServer } from './support/server'
 import { startStaticServer } from './support/staticServer'
 import { waitFor } from './support/wait'
+import { watchScene } from './support/scene'
 
 /** Enough for the worker to store the whole build on a busy machine. */
 const STORE_MS = 60_000
@@ -24,6 +25,7 @@ async function runLesson(page: Page): Promise<void> {
   await showScreen(page, '#/lab/lesson/1')
   await page.getByRole('radio').first().check()
   await page.getByRole('button', { name: 'Run the simulation' }).click()
+  await watchScene(page)
   await page.locator('a[href^="#/lab?"]').first().waitFor()
 }
 

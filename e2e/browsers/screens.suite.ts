@@ -43,10 +43,11 @@ const SCREENS: Screen[] = [
     name: 'lesson',
     async reach(tab) {
       await tab.show('#/lab/lesson/quorum-overlap')
+      await tab.waitForElement('.scene canvas')
       await tab.click(/^In both/)
       await tab.click(/^Run the simulation/)
     },
-    ready: 'main a.moment'
+    ready: '.scene .steps'
   },
   { name: 'longest-chain', reach: '#/lab/longest-chain', ready: 'main input[type=range]' },
   { name: 'both-protocols', reach: '#/lab/longest-chain/both', ready: 'main input[type=range]' },

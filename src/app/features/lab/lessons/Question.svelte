@@ -190,7 +190,8 @@
   }
   .stage {
     width: 100%;
-    max-width: 27rem;
+    /* In a low window or frame, the picture shrinks so that its sentence and buttons stay in view. */
+    max-width: clamp(17rem, 100dvh - 15rem, 27rem);
     margin-inline: auto;
   }
   @media screen and (min-width: 760px) {
