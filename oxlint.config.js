@@ -229,7 +229,12 @@ export default {
     {
       // Tests are not in any TypeScript project. Floating promises are still reported in them, but
       // untyped values are allowed.
-      files: ['**/*.test.ts', 'src/platform/contract/**', 'src/{platform/sandbox,workbench}/testing/**', 'e2e/**'],
+      files: [
+        '**/*.test.ts',
+        'src/platform/contract/**',
+        'src/{platform/sandbox,workbench,app/features/lab/lessons/scenes}/testing/**',
+        'e2e/**'
+      ],
       rules: {
         'typescript/no-unnecessary-condition': 'off',
         'typescript/no-unnecessary-type-assertion': 'off',
@@ -238,6 +243,7 @@ export default {
         'typescript/no-unsafe-call': 'off',
         'typescript/no-unsafe-member-access': 'off',
         'typescript/no-unsafe-return': 'off',
+        'typescript/restrict-plus-operands': ['error', { allowAny: true }],
         'typescript/require-array-sort-compare': 'off',
         'typescript/unbound-method': 'off'
       }

@@ -3,6 +3,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { openPage } from './support/page'
+import { watchScene } from './support/scene'
 import { startStaticServer } from './support/staticServer'
 
 async function openLearn() {
@@ -36,6 +37,7 @@ it('leads back from a lesson’s link, and continues the lesson that was begun',
   await follow('Start the course')
   await page.getByRole('radio').first().check()
   await page.getByRole('button', { name: /^Run/ }).click()
+  await watchScene(page)
   await page.locator('article a[href^="#/learn/glossary"]').first().click()
   await follow('Back to lesson 1.1')
   await page.locator('article a[href^="#/lab"]:not([href*="/lesson/"])').first().click()

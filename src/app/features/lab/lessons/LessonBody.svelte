@@ -31,13 +31,13 @@
   function restart() {
     prediction.clear()
     transfer.clear()
-    scene?.clear(connection.api)
+    scene.clear(connection.api)
     document.querySelector('h1')?.focus()
   }
 </script>
 
 <Question step="prediction" attempt={prediction} {scene} api={connection.api} {workerFailure} />
-{#if prediction.outcome !== null && scene?.isWatched !== false}
+{#if prediction.outcome !== null && scene.isWatched}
   <section class="prose stack wide">
     <h2>{text.why}</h2>
     {#each lesson.text.explanation as paragraph (paragraph)}<p>{nonBreaking(paragraph)}</p>{/each}

@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { SOURCES } from '../../../i18n/course/sources'
 import { GLOSSARY } from '../../../i18n/glossary'
@@ -44,6 +45,15 @@ describe('the course', () => {
     expect(Object.fromEntries(LESSONS.map(({ slug, minutes }) => [slug, minutes]))).toEqual(
       Object.fromEntries(estimates)
     )
+  })
+
+  it('has a test of every lesson’s scene', () => {
+    const folder = 'src/app/features/lab/lessons/scenes/'
+    const tests = readdirSync(folder).flatMap(name =>
+      name.endsWith('.test.ts') ? readFileSync(folder + name, 'utf8') : []
+    )
+    const checked = [...tests.join().matchAll(/checkScene\(\s*'([\w-]+)'/g)].map(([, slug]) => slug)
+    expect(new Set(checked)).toEqual(new Set(LESSONS.map(({ slug }) => slug)))
   })
 
   it('introduces every term of the glossary in a lesson', () => {

@@ -23,7 +23,7 @@ export type Experiment = (api: SimApi) => Promise<Outcome>
 
 export interface Lesson extends Record<Step, Experiment> {
   text: LessonText
-  scene?: Scene
+  scene: Scene
 }
 
 export type Part = Partial<Record<LessonSlug, Lesson>>

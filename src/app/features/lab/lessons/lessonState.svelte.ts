@@ -91,7 +91,7 @@ export class SceneState {
   }
 }
 
-type Attempts = Record<Step, Attempt> & { scene: SceneState | undefined }
+type Attempts = Record<Step, Attempt> & { scene: SceneState }
 
 let latest: { lesson: Lesson; attempts: Attempts } | null = null
 
@@ -102,7 +102,7 @@ let latest: { lesson: Lesson; attempts: Attempts } | null = null
 export function attemptsAt(lesson: Lesson): Attempts {
   if (latest?.lesson !== lesson) {
     const attempt = (step: Step): Attempt => new Attempt(lesson.text[step], lesson[step])
-    const scene = lesson.scene && new SceneState(lesson.scene)
+    const scene = new SceneState(lesson.scene)
     latest = { lesson, attempts: { prediction: attempt('prediction'), transfer: attempt('transfer'), scene } }
   }
   return latest.attempts

@@ -1,6 +1,6 @@
 /**
- * Runs the experiment of every question once and checks its verdict. Then follows its link as the lab
- * does, and checks that the moment on screen shows what the link's text and the question's reason say.
+ * Runs the experiment of every question once and checks its verdict. Then follows a second question's link as
+ * the lab does, and checks that the moment on screen shows what the link's text and the question's reason say.
  * @module-tag slow
  */
 import { afterAll, describe, expect, it } from 'vitest'
@@ -22,7 +22,6 @@ import { finalBlockAt, finalBlocks, inOrder } from '../finalBlocks'
 import { TrialPlayback, runTrial, type TrialSide } from '../flawedRules/trialPlayback.svelte'
 import { parseLabPath } from '../labRoutes'
 import { Lab } from '../labState.svelte'
-import { bftStats } from '../longestChain/bothRuns'
 import { ChainLab } from '../longestChain/chainLab.svelte'
 import { chainStats, partitionStats, partitionsOf, powerShares, reorganisations } from '../longestChain/chainStats'
 import type { NodeSnapshot } from '../moment'
@@ -237,249 +236,109 @@ async function checkExampleProof(href: string, file: string) {
   return valueOf(await new ProofChecker(Promise.resolve(null)).check(file))
 }
 
-const CLAIMS: Record<LessonSlug, Record<Step, Claim>> = {
-  'double-spending': {
-    prediction: inRun(({ inFlight, proposals }) => {
-      expect(proposals).toHaveLength(5)
-      const payments = inFlight
-        .filter(({ kind, from }) => kind === 'block' && (from === OTTER || from === FERN))
-        .toSorted((a, b) => a.arriveAt - b.arriveAt)
-      expect(payments).toHaveLength(8)
-      const firsts = [MOTH, WREN, QUARTZ].map(node => payments.find(({ to }) => to === node)!.from)
-      expect(new Set(firsts).size).toBe(2)
-    }),
-    transfer: inRun(({ trace, at, topOf }) => {
-      const { final } = trace.heights.get(1)!
-      expect(final.get(FERN)).toEqual({ at, block: final.get(MOTH)!.block })
-      expect(topOf(FERN)).toBe(topOf(MOTH))
-    })
+const CLAIMS: Record<LessonSlug, Claim> = {
+  'double-spending': inRun(({ trace, at, topOf }) => {
+    const { final } = trace.heights.get(1)!
+    expect(final.get(FERN)).toEqual({ at, block: final.get(MOTH)!.block })
+    expect(topOf(FERN)).toBe(topOf(MOTH))
+  }),
+  'own-block': inTrial(scene => {
+    expectFork(scene)
+    expect(Math.max(...scene.voteCounts)).toBeLessThan(scene.trace.room.quorum)
+  }),
+  validity: inRun(({ states, nodesWhere, trace, height, inFlight }) => {
+    expect(states[MOTH]!.votes).toEqual([MOTH, OTTER])
+    expect(nodesWhere(({ isNotarised }) => isNotarised)).toEqual([FERN, OTTER])
+    expect(inFlight).toEqual([])
+    const { final } = trace.heights.get(height)!
+    expect(final.get(MOTH)!.block).toBe(final.get(FERN)!.block)
+  }),
+  partition: inRun(scene => {
+    expect(scene.partition).toEqual([MOTH, FERN])
+    expectOneVoteShort(scene, firstNodes(6).slice(2))
+  }),
+  'quorum-size': inRun(scene => {
+    expectOneVoteShort(scene, [MOTH, OTTER, QUARTZ])
+    expect([scene.partition, haltOf(scene.trace, scene.at)?.height]).toEqual([null, scene.height])
+  }),
+  'quorum-overlap': byzantineFork(3),
+  'two-phases': inTrial(scene => {
+    const { trace, at, height, script } = scene
+    expect(forkOf(trace)).toEqual({ at, height })
+    const restarted = [...new Set(script.acts.flatMap(act => (act.do === 'off' ? act.node : [])))]
+    const voters = trace.heights.get(height)!.blocks.map(block => votersFor(scene, block))
+    for (const node of restarted) expect(voters.filter(each => each.includes(node))).toHaveLength(2)
+    expect(restarted).toHaveLength(2)
+  }),
+  accountability: inRun(({ trace, states, final, height }) => {
+    expect(final.at(-1)).toMatchObject({ height })
+    expect(final.at(-1)!.proposedAt).toBeGreaterThan(FAULT_MS)
+    for (const state of states.slice(0, QUARTZ)) expect(state).toMatchObject({ isFinal: true, votes: firstNodes(4) })
+    expect(trace.convicted.size).toBe(0)
+  }),
+  'leader-failure': inRun(({ trace, at, height, inFlight, proposals }) => {
+    expect(proposals).toMatchObject([{ proposer: MOTH, rank: 0 }, { rank: 1 }])
+    expect(inFlight.filter(({ kind, from }) => kind === 'block' && from === MOTH)).toHaveLength(4)
+    expect(finalBlockAt(trace, height)).toMatchObject({ rank: 1, finalAt: at, conflictAt: null })
+  }),
+  'leader-or-lottery': inRun(({ trace, height, messages, inFlight }) => {
+    expect(trace.nodes).toBe(10)
+    const isVote = (message: Scene['messages'][number]) => message.kind === 'vote' && message.height === height
+    expect(messages.filter(isVote)).toHaveLength(90)
+    expect(new Set(inFlight.filter(isVote).map(({ from }) => from)).size).toBeGreaterThan(5)
+  }),
+  'fault-threshold': inRun(({ trace, nodesWhere, proposals }) => {
+    expect([trace.nodes, nodesWhere(({ isDown }) => isDown).length]).toEqual([7, 2])
+    expect(nodesWhere(({ isFinal }) => isFinal)).toHaveLength(5)
+    expect(proposals[0]!.madeAt).toBeGreaterThan(FAULT_MS)
+  }),
+  'slow-or-dead': inRun(({ inFlight, nodesWhere }) => {
+    const votes = inFlight.filter(({ kind }) => kind === 'vote')
+    expect(votes.length).toBeGreaterThan(10)
+    expect(Math.min(...votes.map(({ sentAt, arriveAt }) => arriveAt - sentAt))).toBeGreaterThan(1500)
+    expect(nodesWhere(({ isNotarised }) => isNotarised)).toEqual([])
+  }),
+  veto: inTrial((scene, { traces }) => {
+    const { height } = scene
+    expectHalt(scene, height)
+    const { proposer, rank, waitMs } = finalBlockAt(traces.sound, height)!
+    expect([proposer, rank]).toEqual([WREN, 0])
+    expect(waitMs).toBeGreaterThan(traces.sound.room.intervalMs)
+  }),
+  'same-leader': inRun(({ partition, height, proposals }) => {
+    expect([partition, height]).toEqual([[MOTH, FERN], 3])
+    expect(proposals.map(({ proposer }) => proposer).toSorted()).toEqual(firstNodes(5))
+    expect(proposals.map(({ rank }) => rank).toSorted()).toEqual(firstNodes(5))
+  }),
+  grinding: inTrial(scene => expectStreak(scene, MOTH)),
+  fairness: inRun(({ proposals, final, at, height, inFlight }) => {
+    expect(proposals.find(({ rank }) => rank === 0)!.proposer).toBe(OTTER)
+    expect(final.at(-1)).toMatchObject({ height, rank: 1, finalAt: at })
+    expect(inFlight.filter(({ kind, from }) => kind === 'block' && from === OTTER)).toHaveLength(4)
+  }),
+  sybil: sybilShare(1 / 5),
+  'proof-of-space': inTrial(scene => {
+    expectHalt(scene, scene.height + 1)
+    expect([scene.trace.heights.has(scene.height + 1), scene.script.acts]).toEqual([false, []])
+  }),
+  forks: naturalFork(5000),
+  'longest-chain-partition': inChain(lab => expectGivingWay(lab, [OTTER, WREN, QUARTZ])),
+  confirmations: doubleSpend(55, 10),
+  'selfish-mining': selfishMining(20, 100),
+  async 'light-clients'(href) {
+    expect((await checkExampleProof(href, flipByte(exampleProof, '/claim/value', 40))).ok).toBe(false)
   },
-  'own-block': {
-    prediction: inTrial(scene => {
-      expectHalt(scene, 1)
-      const { proposer } = scene.proposals.find(({ rank }) => rank === 0)!
-      expect(scene.states.map(({ mostVotes }) => mostVotes)).toEqual(scene.states.map(() => [proposer]))
-    }),
-    transfer: inTrial(scene => {
-      expectFork(scene)
-      expect(Math.max(...scene.voteCounts)).toBeLessThan(scene.trace.room.quorum)
-    })
-  },
-  validity: {
-    prediction: inTrial(({ finalised, proposerOf, height, at }, { report }) => {
-      expect(report.violation).toContain(`height ${height}: the reference execution rejects`)
-      const { node, block, at: finalAt } = finalised.at(-1)!
-      expect([proposerOf(block), finalAt]).toEqual([WREN, at])
-      expect(node).not.toBe(WREN)
-    }),
-    transfer: inRun(({ states, nodesWhere, trace, height, inFlight }) => {
-      expect(states[MOTH]!.votes).toEqual([MOTH, OTTER])
-      expect(nodesWhere(({ isNotarised }) => isNotarised)).toEqual([FERN, OTTER])
-      expect(inFlight).toEqual([])
-      const { final } = trace.heights.get(height)!
-      expect(final.get(MOTH)!.block).toBe(final.get(FERN)!.block)
-    })
-  },
-  partition: {
-    prediction: inRun(scene => {
-      expect(scene.partition).toEqual([MOTH, FERN])
-      expectOneVoteShort(scene, [OTTER, WREN, QUARTZ])
-    }),
-    transfer: inRun(scene => {
-      expect(scene.partition).toEqual([MOTH, FERN])
-      expectOneVoteShort(scene, firstNodes(6).slice(2))
-    })
-  },
-  'quorum-size': {
-    prediction: inTrial(scene => {
-      expectFork(scene)
-      expect([scene.partition, scene.voteCounts]).toEqual([
-        [MOTH, FERN],
-        [2, 2, 2, 2]
-      ])
-    }),
-    transfer: inRun(scene => {
-      expectOneVoteShort(scene, [MOTH, OTTER, QUARTZ])
-      expect([scene.partition, haltOf(scene.trace, scene.at)?.height]).toEqual([null, scene.height])
-    })
-  },
-  'quorum-overlap': { prediction: byzantineFork(2), transfer: byzantineFork(3) },
-  'two-phases': {
-    prediction: inTrial(scene => {
-      expectFork(scene)
-      const voters = [...new Set(scene.finalised.map(({ block }) => block))].map(block => votersFor(scene, block))
-      expect(Math.min(...voters.map(({ length }) => length))).toBeGreaterThanOrEqual(scene.trace.room.quorum)
-    }),
-    // The trial stops as the second block becomes final, so only the checker has recorded it.
-    transfer: inTrial(scene => {
-      const { trace, at, height, script } = scene
-      expect(forkOf(trace)).toEqual({ at, height })
-      const restarted = [...new Set(script.acts.flatMap(act => (act.do === 'off' ? act.node : [])))]
-      const voters = trace.heights.get(height)!.blocks.map(block => votersFor(scene, block))
-      for (const node of restarted) expect(voters.filter(each => each.includes(node))).toHaveLength(2)
-      expect(restarted).toHaveLength(2)
-    })
-  },
-  accountability: {
-    prediction: inRun(({ trace, at, states, proposerOf }) => {
-      expect([...trace.convicted]).toEqual([[QUARTZ, at]])
-      expect(trace.heights.get(3)!.blocks.filter(block => proposerOf(block) === QUARTZ)).toHaveLength(2)
-      expect(states[QUARTZ]!.blocks).toHaveLength(2)
-    }),
-    transfer: inRun(({ trace, states, final, height }) => {
-      expect(final.at(-1)).toMatchObject({ height })
-      expect(final.at(-1)!.proposedAt).toBeGreaterThan(FAULT_MS)
-      for (const state of states.slice(0, QUARTZ)) expect(state).toMatchObject({ isFinal: true, votes: firstNodes(4) })
-      expect(trace.convicted.size).toBe(0)
-    })
-  },
-  'leader-failure': {
-    prediction: inRun(({ trace, at, height, proposals, nodesWhere }) => {
-      expect(nodesWhere(({ isDown }) => isDown)).toEqual([MOTH])
-      expect(proposals).toMatchObject([{ rank: 1, madeAt: at }])
-      expect(finalBlockAt(trace, height)!.proposer).toBe(proposals[0]!.proposer)
-    }),
-    transfer: inRun(({ trace, at, height, inFlight, proposals }) => {
-      expect(proposals).toMatchObject([{ proposer: MOTH, rank: 0 }, { rank: 1 }])
-      expect(inFlight.filter(({ kind, from }) => kind === 'block' && from === MOTH)).toHaveLength(4)
-      expect(finalBlockAt(trace, height)).toMatchObject({ rank: 1, finalAt: at, conflictAt: null })
-    })
-  },
-  'leader-or-lottery': {
-    prediction: inRun(({ states, proposals, voteCounts }) => {
-      expect(proposals.map(({ rank }) => rank).toSorted()).toEqual([1, 2, 3])
-      expect(states.map(({ blocks }) => blocks.length)).toEqual([3, 0, 3, 3])
-      expect(voteCounts).toEqual([0, 0, 0, 0])
-    }),
-    transfer: inRun(({ trace, height, messages, inFlight }) => {
-      expect(trace.nodes).toBe(10)
-      const isVote = (message: Scene['messages'][number]) => message.kind === 'vote' && message.height === height
-      expect(messages.filter(isVote)).toHaveLength(90)
-      expect(new Set(inFlight.filter(isVote).map(({ from }) => from)).size).toBeGreaterThan(5)
-    })
-  },
-  'fault-threshold': {
-    prediction: inRun(scene => expectOneVoteShort(scene, [MOTH, OTTER])),
-    transfer: inRun(({ trace, nodesWhere, proposals }) => {
-      expect([trace.nodes, nodesWhere(({ isDown }) => isDown).length]).toEqual([7, 2])
-      expect(nodesWhere(({ isFinal }) => isFinal)).toHaveLength(5)
-      expect(proposals[0]!.madeAt).toBeGreaterThan(FAULT_MS)
-    })
-  },
-  'slow-or-dead': {
-    prediction: inRun(({ messages, arriving, at }) => {
-      const delayed = messages.filter(({ from, sentAt }) => from === FERN && sentAt >= FAULT_MS)
-      expect(Math.min(...delayed.map(({ arriveAt }) => arriveAt))).toBe(at)
-      expect(arriving.map(({ from }) => from)).toContain(FERN)
-    }),
-    transfer: inRun(({ inFlight, nodesWhere }) => {
-      const votes = inFlight.filter(({ kind }) => kind === 'vote')
-      expect(votes.length).toBeGreaterThan(10)
-      expect(Math.min(...votes.map(({ sentAt, arriveAt }) => arriveAt - sentAt))).toBeGreaterThan(1500)
-      expect(nodesWhere(({ isNotarised }) => isNotarised)).toEqual([])
-    })
-  },
-  veto: {
-    prediction: inTrial(scene => {
-      expectHalt(scene, scene.height)
-      const { trace, height } = scene
-      const blocks = trace.heights.get(height)!.blocks.toSorted((a, b) => trace.blocks[a]!.rank - trace.blocks[b]!.rank)
-      const [best, ...worse] = blocks.map(block => votersFor(scene, block))
-      expect(best).toEqual([OTTER, WREN])
-      expect([...new Set(worse.flat())]).toEqual([MOTH, FERN])
-    }),
-    transfer: inTrial((scene, { traces }) => {
-      const { height } = scene
-      expectHalt(scene, height)
-      const { proposer, rank, waitMs } = finalBlockAt(traces.sound, height)!
-      expect([proposer, rank]).toEqual([WREN, 0])
-      expect(waitMs).toBeGreaterThan(traces.sound.room.intervalMs)
-    })
-  },
-  'same-leader': {
-    prediction: inTrial(({ nodesWhere, topOf, height }) => {
-      const behind = nodesWhere(({ isFinal }) => !isFinal)
-      expect(behind).toHaveLength(2)
-      for (const node of behind) expect(height - topOf(node)).toBeGreaterThanOrEqual(5)
-    }),
-    transfer: inRun(({ partition, height, proposals }) => {
-      expect([partition, height]).toEqual([[MOTH, FERN], 3])
-      expect(proposals.map(({ proposer }) => proposer).toSorted()).toEqual(firstNodes(5))
-      expect(proposals.map(({ rank }) => rank).toSorted()).toEqual(firstNodes(5))
-    })
-  },
-  grinding: {
-    prediction: inTrial(scene => expectStreak(scene, MOTH)),
-    transfer: inTrial(scene => expectStreak(scene, MOTH))
-  },
-  fairness: {
-    prediction: inRun(({ trace, height, arriving, states, proposerOf }) => {
-      const { to } = arriving.find(({ kind, from }) => kind === 'block' && from === OTTER)!
-      expect(states[to]!.blocks.map(proposerOf).toSorted()).toEqual(firstNodes(5))
-      expect(finalBlockAt(trace, height)!.proposer).not.toBe(OTTER)
-    }),
-    transfer: inRun(({ proposals, final, at, height, inFlight }) => {
-      expect(proposals.find(({ rank }) => rank === 0)!.proposer).toBe(OTTER)
-      expect(final.at(-1)).toMatchObject({ height, rank: 1, finalAt: at })
-      expect(inFlight.filter(({ kind, from }) => kind === 'block' && from === OTTER)).toHaveLength(4)
-    })
-  },
-  sybil: { prediction: sybilShare(4 / 5), transfer: sybilShare(1 / 5) },
-  'proof-of-space': {
-    prediction: inTrial(scene => expectStreak(scene, WREN)),
-    transfer: inTrial(scene => {
-      expectHalt(scene, scene.height + 1)
-      expect([scene.trace.heights.has(scene.height + 1), scene.script.acts]).toEqual([false, []])
-    })
-  },
-  forks: { prediction: naturalFork(500), transfer: naturalFork(5000) },
-  'longest-chain-partition': {
-    prediction: inChain(lab => {
-      expectGivingWay(lab, [MOTH, FERN])
-      const [{ at, until }] = partitionsOf(lab.trace!.script)
-      expect(bftStats(lab.runs!.both!, until!)).toEqual(bftStats(lab.runs!.both!, at))
-    }),
-    transfer: inChain(lab => expectGivingWay(lab, [OTTER, WREN, QUARTZ]))
-  },
-  confirmations: { prediction: doubleSpend(30, 6), transfer: doubleSpend(55, 10) },
-  'selfish-mining': { prediction: selfishMining(40, 0), transfer: selfishMining(20, 100) },
-  'light-clients': {
-    async prediction(href) {
-      const { ok, proved, steps } = await checkExampleProof(href, exampleProof)
-      expect([ok, proved!.path]).toEqual([true, expect.stringMatching(/^agents\/records\//)])
-      expect(steps.filter(({ kind, section }) => kind === 'pair' && section === 'claim')).toHaveLength(25)
-    },
-    async transfer(href) {
-      expect((await checkExampleProof(href, flipByte(exampleProof, '/claim/value', 40))).ok).toBe(false)
-    }
-  },
-  'forced-recovery': {
-    prediction: inTrial(scene => {
-      expectFork(scene)
-      expect(scene.finalised.at(-1)).toMatchObject({ node: MOTH, at: scene.at })
-      expect([scene.partition, scene.finalised.length]).toEqual([[MOTH, FERN], 6])
-    }),
-    transfer: inRun(({ trace, at, partition, topOf, final }) => {
-      expect([partition, trace.broken]).toEqual([null, null])
-      expect([topOf(MOTH), topOf(FERN)]).toEqual([topOf(OTTER), topOf(OTTER)])
-      const missed = final.find(({ finalAt }) => finalAt > FAULT_MS)!
-      expect(missed.lastFinalAt).toBe(at)
-    })
-  },
-  'real-protocols': {
-    prediction: inRun(({ trace, at, height, messages, proposals }) => {
-      expect(proposals.map(({ madeAt }) => madeAt)).toEqual(firstNodes(5).map(() => at))
-      const { finalAt } = finalBlockAt(trace, height)!
-      const steps = messages.filter(message => message.height === height && message.sentAt < finalAt)
-      expect([...new Set(steps.map(({ kind }) => kind))]).toEqual(['block', 'vote', 'final'])
-      expect(Math.min(...steps.map(({ sentAt, arriveAt }) => arriveAt - sentAt))).toBeGreaterThan(100)
-    }),
-    transfer: inRun(({ trace, at, final }) => {
-      const tentative = trace.timelines.filter(({ proposedAt }) => proposedAt > FAULT_MS && proposedAt <= at)
-      expect(tentative.length).toBeGreaterThanOrEqual(4)
-      expect(final.at(-1)!.finalAt).toBeLessThan(FAULT_MS)
-    })
-  }
+  'forced-recovery': inRun(({ trace, at, partition, topOf, final }) => {
+    expect([partition, trace.broken]).toEqual([null, null])
+    expect([topOf(MOTH), topOf(FERN)]).toEqual([topOf(OTTER), topOf(OTTER)])
+    const missed = final.find(({ finalAt }) => finalAt > FAULT_MS)!
+    expect(missed.lastFinalAt).toBe(at)
+  }),
+  'real-protocols': inRun(({ trace, at, final }) => {
+    const tentative = trace.timelines.filter(({ proposedAt }) => proposedAt > FAULT_MS && proposedAt <= at)
+    expect(tentative.length).toBeGreaterThanOrEqual(4)
+    expect(final.at(-1)!.finalAt).toBeLessThan(FAULT_MS)
+  })
 }
 
 type Controls = Partial<Record<LessonSlug, Partial<Record<Step, string>>>>
@@ -527,7 +386,7 @@ describe.each(QUESTIONS)('the lesson %s, in its %s question,', (slug, step) => {
 
   it.runIf(step === 'transfer')('links to a moment that shows the answer', async () => {
     expect.hasAssertions()
-    await CLAIMS[slug][step]((await runOnce()).href)
+    await CLAIMS[slug]((await runOnce()).href)
   })
 
   it('accepts only the answer that the run shows', async () => {

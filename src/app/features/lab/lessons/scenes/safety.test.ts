@@ -68,7 +68,7 @@ checkScene('two-phases', [
   ],
   [
     /^Each node votes for its own block/,
-    run => expect([...'ABCD'].map(each => votersFor(run, each))).toEqual([[0], [1], [2], [3]])
+    run => expect(['A', 'B', 'C', 'D'].map(each => votersFor(run, each))).toEqual([[0], [1], [2], [3]])
   ],
   [
     /^(?:Time runs out, so (.+) vote|(.+) cannot know that and vote) again.*, for (\w), \w+ (\w+) counts a quorum/,
@@ -180,7 +180,7 @@ const overlapClaims = [
   [
     /= (\d) nodes, (but only|and) (.+) voted for both/,
     (run, shared, word, names) => {
-      const [a, b] = [...'AB'].map(letter => run.senders({ kind: 'vote', block: rival(run, letter) }))
+      const [a, b] = ['A', 'B'].map(letter => run.senders({ kind: 'vote', block: rival(run, letter) }))
       const both = a.filter(node => b.includes(node))
       expect([both, both.length >= shared, +shared]).toEqual([
         run.nodes(names),
