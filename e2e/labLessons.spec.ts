@@ -121,10 +121,10 @@ describe('the course', () => {
       expect(await printedPictures()).toBe(1)
       await controls.press('The same person on all five nodes', 'radio')
       await controls.press('Run the simulation')
-      await page.getByText('Step 1 of 4').waitFor()
+      await page.getByText('Step 1 of 5').waitFor()
       for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key)
-      await page.getByText('Step 2 of 4').waitFor()
-      expect(await printedPictures()).toBe(5)
+      await page.getByText('Step 2 of 5').waitFor()
+      expect(await printedPictures()).toBe(6)
     }))
 
   it('leads from the lesson on light clients to a real proof, without a node', () =>

@@ -9,16 +9,19 @@ export const agreementScenes = {
     carol: 'Carol',
     owns: 'owns it',
     ownedByAlice: 'Alice owns it',
-    opening:
-      'Alice pays one coin twice, to Bob through Otter and to Carol through Wren, and both payments race to Moth and the rest.',
+    opening: (isSlow: boolean) =>
+      `Alice pays one coin twice, to Bob through Otter and to Carol through Wren, and both payments race to the other nodes${isSlow ? ', Otter’s slowly' : ''}.`,
     race: (arrivals: readonly (readonly [payee: string, nodes: string])[]) =>
       `The payment ${arrivals
         .flatMap(([payee, nodes]) => (nodes === '' ? [] : `to ${payee} reaches ${nodes} first`))
         .join(', but the one ')}.`,
     spentTwice: (bob: number, carol: number) =>
       `If the first to arrive counted, Bob would own the coin on ${plural(bob, 'node')} and Carol on ${carol}: Alice would have spent it twice.`,
-    vote: (votes: number, payee: string) =>
-      `So instead a shared lottery ranks the blocks, and ${votes} nodes vote for the best one that arrives in time, which pays ${payee}.`,
+    rank: (place: number) => `is rank ${place}`,
+    lottery: (bob: number, carol: number) =>
+      `So instead a lottery, which every node can compute, ranks the blocks: Bob’s is number ${bob}, and Carol’s number ${carol}.`,
+    vote: (votes: number, payee: string, isLate: boolean) =>
+      `${isLate ? 'Bob’s block misses a deadline, so ' : 'All '}${votes} nodes vote for ${payee}’s, and each collects the votes beside its name until it has 4.`,
     agreed: (nodes: number, payee: string) =>
       `That block becomes final, which means permanent, and all ${nodes} ledgers say that ${payee} owns the coin.`,
     missed: 'Fern is switched off, so neither payment reaches it.',

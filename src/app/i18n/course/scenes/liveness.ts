@@ -16,7 +16,7 @@ export const livenessScenes = {
     backup: (name: string) => `That is the timeout, so ${name}, the first backup, proposes a block instead.`,
     inTime: (ms: number) =>
       `Moth’s block arrives after ${time(ms)}, which is before the timeout, so no backup proposes.`,
-    quorum: (name: string, quorum: number) => `${name}’s block gets a quorum of ${quorum} votes.`,
+    quorum: (name: string, quorum: number) => `${name}’s block gets a quorum, which is at least ${quorum} votes.`,
     final: (name: string) => `${name}’s block becomes final, so no block that arrives later can replace it.`
   },
   'leader-or-lottery': {

@@ -66,10 +66,10 @@ export const attackScenes = {
     gaveUp: (secret: number, honest: number) =>
       `The attacker is ${honest - secret} blocks behind with little hope of catching up, so it gives up and the payment stands.`,
     ahead: (secret: number, honest: number) =>
-      `The attacker keeps mining for as long as it takes, gets ahead by ${secret} blocks to ${honest}, and publishes its branch.`,
+      `The attacker keeps mining while it has any real chance, gets ahead by ${secret} blocks to ${honest}, and publishes its branch.`,
     undone: 'The honest miners switch to the longer branch, so P is undone and the attacker has both goods and coin.',
     rate: (percent: number, { hits, total }: Tally) =>
-      `With ${share(percent / 100)} it is the slower side on average and needs luck to get ahead, which it has in ${hits} of ${total} attempts.`
+      `With ${share(percent / 100)} it is the slower side and needs luck, though it must lead only once: it succeeds in ${hits} of ${total} attempts.`
   },
   selfish: {
     control: { label: 'The attacker’s hash power', options: { usual: '40 %', weak: '25 %' } },

@@ -27,13 +27,13 @@ export const proposersScenes = {
     control: { label: 'The lottery compares', options: { written: 'Hashes of blocks', sound: 'Tickets' } },
     tries: (isGrinder: boolean) => (isGrinder ? '1,000 tries' : '1 try'),
     opening: (nodes: number, isSound: boolean) =>
-      `Moth builds 1,000 versions of its block, and the other ${nodes} nodes one each${isSound ? ', but now a ticket depends only on a node’s key and the beacon' : ''}.`,
+      `Moth builds 1,000 versions of its block, and the other ${nodes} nodes one each${isSound ? ', but now ranks come from a shared random number, the beacon' : ''}.`,
     hashes:
       'Every version has a different hash, shown here as a number, and Moth proposes only the one with the smallest.',
     tickets: (place: number) =>
-      `The beacon comes from a VRF, a function with only one valid output, so no version changes Moth’s rank of ${place}, or the next draw.`,
+      `Each beacon is a VRF of the last: one valid output, whatever the block holds, so no version changes Moth’s rank of ${place} or the next draw.`,
     winner: (name: string, isSound: boolean) =>
-      `${name} has the smallest ${isSound ? 'ticket' : 'hash'}, so its block becomes final.`
+      `${name} has the ${isSound ? 'best rank' : 'smallest hash'}, so its block becomes final.`
   },
   fairness: {
     control: {

@@ -20,21 +20,24 @@ export const safetyScenes = {
   },
   'two-phases': {
     control: { label: 'Phases of voting', options: { written: 'One phase', sound: 'Two phases' } },
-    opening: (quorum: number) => `Four honest nodes have each proposed a block, and ${quorum} votes are a quorum.`,
-    splitVote: (quorum: number) => `Each node votes for its own block, so no block gets ${quorum} votes.`,
+    opening: (quorum: number, isSound: boolean) =>
+      `Four honest nodes have each proposed a block, and ${quorum} votes are a quorum${isSound ? ', but now finality takes a second phase, of commit votes' : ''}.`,
+    splitVote: (quorum: number) =>
+      `Each node votes for its own block, which it saw first, so no block gets ${quorum} votes.`,
     firstQuorum: (voters: string, block: string, node: string) =>
-      `Time runs out, so ${voters} vote again, for ${block}, and ${node} counts a quorum and finalises ${block}.`,
+      `Time runs out, so ${voters} vote again, for ${block}, and with the proposer’s earlier vote ${node} counts a quorum and finalises ${block}.`,
     secondQuorum: (voters: string, block: string, node: string) =>
-      `${voters} cannot know that and vote again too, for ${block}, so ${node} counts a quorum and finalises ${block}.`,
+      `Before those votes arrive, ${voters} vote again too, for ${block}, so ${node} counts a quorum and finalises ${block}.`,
     fork: (first: string, second: string, both: string) =>
       `${first} and ${second} are both final, because ${both} were allowed to count towards both.`,
     notarised: (blocks: readonly string[]) =>
       `Time runs out and they vote again, so ${blocks.join(' and ')} both get a quorum, but that makes neither final.`,
-    noCommit: 'Finality needs a quorum of commit votes, and a node that remembers voting for two blocks sends none.',
+    noCommit:
+      'A commit vote is a promise to support no other block, so a node that remembers voting for two blocks sends none.',
     laterBlock: (height: number, block: string) =>
-      `The chain grows on top of ${block}, and at block ${height} every node votes only once and so sends a commit vote.`,
+      `The next blocks happen to be built on top of ${block}, and at block ${height} every node votes only once and so sends a commit vote.`,
     agreed: (block: string, nodes: number) =>
-      `That makes ${block} final too, on all ${nodes} nodes, and its rival on none.`
+      `A final block settles those under it, which makes ${block} final too, on all ${nodes} nodes, and its rival on none.`
   },
   'quorum-size': {
     control: {
@@ -58,9 +61,9 @@ export const safetyScenes = {
     count: (node: string, block: string, voters: string, isQuorum: boolean) =>
       `${node} counts votes for block ${block} from ${voters}, which is ${isQuorum ? 'a' : 'no'} quorum.`,
     overlap: (quorum: number, nodes: number, both: string, count: number) =>
-      `Two quorums must share ${quorum} + ${quorum} − ${nodes} = ${2 * quorum - nodes} nodes, ${count < 2 * quorum - nodes ? 'but only' : 'and'} ${both} voted for both blocks.`,
+      `Any two groups of ${quorum} out of ${nodes} share ${quorum} + ${quorum} − ${nodes} = ${2 * quorum - nodes} nodes, ${count < 2 * quorum - nodes ? 'but only' : 'and'} ${both} voted for both blocks.`,
     safe: (block: string) => `A second quorum would need an honest node to vote twice, so only ${block} becomes final.`,
-    fork: 'The Byzantine nodes fill the whole overlap, so one honest node finalises A and another B.'
+    fork: 'The Byzantine nodes fill the whole overlap, so one honest node finalises A, and another finalises B.'
   },
   accountability: {
     control: { label: 'Quartz', options: { two: 'Signs two blocks', cut: 'Loses its connection' } },

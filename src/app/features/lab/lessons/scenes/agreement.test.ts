@@ -37,8 +37,17 @@ checkScene('double-spending', [
       expect(['Bob', 'Carol'].map(payee => 1 + reachedFirst(run, payee).length)).toEqual([+bob, +carol])
   ],
   [
-    /(\d) nodes vote for the best one that arrives in time, which pays (\w+)/,
-    (run, votes, payee) => {
+    /Bob’s is number (\d), and Carol’s number (\d)/,
+    (run, ...places) =>
+      expect(['Bob', 'Carol'].map(payee => run.trace.blocks[payment(run, payee)].rank + 1)).toEqual(places.map(Number))
+  ],
+  [
+    /^(All|Bob’s block misses a deadline, so) (\d) nodes vote for (\w+)’s, .* until it has 4/,
+    (run, start, votes, payee) => {
+      expect([run.trace.room.quorum, start === 'All']).toEqual([
+        4,
+        run.heldBy(FERN, { block: payment(run, 'Bob') }).length > 0
+      ])
       expect(run.senders({ kind: 'vote', block: payment(run, payee) })).toHaveLength(+votes)
       const [{ sentAt, block }] = run.sent({ kind: 'vote', from: FERN })
       const inTime = run.sent({ kind: 'block', to: FERN }).filter(({ arriveAt }) => arriveAt <= sentAt)

@@ -2,6 +2,7 @@
 import type { SimApi } from '../../../../../bridge/api'
 import type { LabAction } from '../../../../../bridge/lab'
 import { agreementScenes } from '../../../../i18n/course/scenes/agreement'
+import { sceneText } from '../../../../i18n/course/screen'
 import { finalBlocks } from '../../finalBlocks'
 import { FERN, MOTH, OTTER, WREN, slow } from '../../scriptedFaults'
 import { momentHref, simulate } from '../experiments'
@@ -35,8 +36,11 @@ export async function twoPayments(api: SimApi, acts: LabAction[], until = 5000) 
 export const doubleSpending: Scene = {
   control: text.control,
   async tell(api, option) {
-    const acts = option === 'slow' ? [slow(OTTER, 1500, 0, 2100)] : []
+    const isSlow = option === 'slow'
+    const acts = isSlow ? [slow(OTTER, 1500, 0, 2100)] : []
     const { round, blocks, names, firstArrivals, firstAt, winner, href } = await twoPayments(api, acts)
+    if (isSlow) round.options.roles = { [OTTER]: sceneText.roles.slow }
+    const rankOf = (block: number): number => round.ranking.indexOf(block) + 1
     const owner = (node: number, time: number): Chip[] => {
       const block = firstAt(node, time)
       return [block === undefined ? { text: text.ownedByAlice } : { block: round.look(block), text: text.owns }]
@@ -45,7 +49,7 @@ export const doubleSpending: Scene = {
     const firstSeenAt = firstArrivals.at(-1)!.arriveAt
     const reached = (block: number): string => round.name(firstArrivals.flatMap(m => (m.block === block ? m.to : [])))
     const steps = [
-      round.step(text.opening, {
+      round.step(text.opening(isSlow), {
         send: { kind: 'block', block: blocks, to: MOTH },
         at: round.timeline.proposedAt + 28,
         show: owner
@@ -58,7 +62,14 @@ export const doubleSpending: Scene = {
         at: firstSeenAt,
         show: (node, time) => owner(node, time).map(chip => ({ ...chip, tone: 'bad' }))
       }),
-      round.step(text.vote(round.senders({ kind: 'vote', block: winner }).length, names[winner]!), {
+      round.step(text.lottery(rankOf(blocks[0]!), rankOf(blocks[1]!)), {
+        at: firstSeenAt,
+        show: node =>
+          blocks.flatMap(block =>
+            round.proposerOf(block) === node ? { block: round.look(block), text: text.rank(rankOf(block)) } : []
+          )
+      }),
+      round.step(text.vote(round.senders({ kind: 'vote', block: winner }).length, names[winner]!, rankOf(winner) > 1), {
         send: { kind: 'vote', block: winner },
         show: 'vote',
         blocks: [winner]

@@ -46,7 +46,7 @@ checkScene('leader-failure', [
     }
   ],
   [
-    /^(\w+)’s block gets a quorum of (\d)/,
+    /^(\w+)’s block gets a quorum, which is at least (\d)/,
     (run, name, quorum) => {
       expect(run.trace.room.quorum).toBe(+quorum)
       expect(run.heldBy(FERN, { kind: 'vote', block: blockOf(run, name) }).length).toBeGreaterThanOrEqual(+quorum)

@@ -58,7 +58,7 @@ checkScene('grinding', [
   ],
   [/Moth’s rank of (\d+)/, (run, place) => expect(run.trace.blocks[blockOf(run, 'Moth')].rank + 1).toBe(+place)],
   [
-    /^(\w+) has the smallest (hash|ticket), so/,
+    /^(\w+) has the (?:smallest|best) (hash|rank), so/,
     (run, name, kind) => {
       const best = kind === 'hash' ? smallestHash(run) : blocksAt(run, 1).find(({ rank }) => rank === 0)
       expect([[best.proposer], run.finalisers(1, blockOf(run, name)).length]).toEqual([run.nodes(name), 10])

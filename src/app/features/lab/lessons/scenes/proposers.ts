@@ -82,7 +82,7 @@ export const grinding: Scene = {
         show: node => [{ text: text.tries(node === GRINDER), ...(node === GRINDER && { tone: 'bad' }) }]
       }),
       round.step(isSound ? text.tickets(round.ranking.indexOf(round.blockBy(GRINDER)) + 1) : text.hashes, {
-        send: { kind: 'block', from: GRINDER },
+        send: { kind: 'block', block: winner },
         show: isSound ? placesIn(round, round.ranking) : placesIn(round, byHash, block => String(hash(block)))
       }),
       round.step(text.winner(round.name(round.proposerOf(winner)), isSound), {

@@ -71,7 +71,7 @@ checkScene('two-phases', [
     run => expect(['A', 'B', 'C', 'D'].map(each => votersFor(run, each))).toEqual([[0], [1], [2], [3]])
   ],
   [
-    /^(?:Time runs out, so (.+) vote|(.+) cannot know that and vote) again.*, for (\w), \w+ (\w+) counts a quorum/,
+    /^(?:Time runs out, so (.+) vote|Before those votes arrive, (.+) vote) again.*, for (\w), .* (\w+) counts a quorum/,
     (run, first, second, letter, name) => {
       const [block, [node]] = [lettered(run, letter), run.nodes(name)]
       expect(votersFor(run, letter).filter(voter => voter !== 'ABCD'.indexOf(letter))).toEqual(
@@ -197,7 +197,7 @@ const overlapClaims = [
       )
   ],
   [
-    /one honest node finalises A and another B/,
+    /one honest node finalises A, and another finalises B/,
     run => {
       for (const letter of 'AB') expect(honest(run, run.finalisers(3, rival(run, letter)))).not.toEqual([])
     }

@@ -152,7 +152,7 @@ export const twoPhasesScene: Scene = {
       send: { kind: 'vote', where: ({ from, block }) => block === round.blockBy(from) },
       show: own
     })
-    const opening = round.step(text.opening(round.quorum), {
+    const opening = round.step(text.opening(round.quorum, option === 'sound'), {
       at: firstVotes.from,
       show: node => [{ block: round.look(round.blockBy(node)) }]
     })
@@ -189,6 +189,7 @@ export const twoPhasesScene: Scene = {
     })
     const { finalAt } = finalBlocks(run.trace)[0]!
     const later = new Round(run, finalBlocks(run.trace, { until: finalAt }).at(-1)!.height)
+    later.options = { names: { [later.winners[0]!]: String(later.height) } }
     const winner = round.winners[0]!
     const steps = [
       opening,
