@@ -54,7 +54,7 @@ export const safetyScenes = {
     reconnected: (block: string) => `Only after they reconnect does ${block} get a quorum, and all four finalise it.`
   },
   'quorum-overlap': {
-    control: { label: 'Byzantine nodes', options: { one: 'One', two: 'Two' } },
+    control: { label: 'Byzantine nodes', options: { one: 'One of four', two: 'Two of four' } },
     voted: 'voted',
     opening: (byzantine: string, quorum: number, nodes: number) =>
       `A partition splits the honest nodes, but ${byzantine} can reach both sides, and ${quorum} of the ${nodes} votes are a quorum.`,
