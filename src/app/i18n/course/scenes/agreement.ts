@@ -21,7 +21,7 @@ export const agreementScenes = {
     lottery: (bob: number, carol: number) =>
       `So instead a lottery, which every node can compute, ranks the blocks: Bob’s is number ${bob}, and Carol’s number ${carol}.`,
     vote: (votes: number, payee: string, isLate: boolean) =>
-      `${isLate ? 'Bob’s block misses a deadline, so ' : 'All '}${votes} nodes vote for ${payee}’s, and each collects the votes beside its name until it has 4.`,
+      `${isLate ? 'Bob’s block misses a deadline, so ' : 'All '}${votes} nodes vote for ${payee}’s, and each collects the votes beside its name, where 4 are enough.`,
     agreed: (nodes: number, payee: string) =>
       `That block becomes final, which means permanent, and all ${nodes} ledgers say that ${payee} owns the coin.`,
     missed: 'Fern is switched off, so neither payment reaches it.',

@@ -42,7 +42,7 @@ checkScene('double-spending', [
       expect(['Bob', 'Carol'].map(payee => run.trace.blocks[payment(run, payee)].rank + 1)).toEqual(places.map(Number))
   ],
   [
-    /^(All|Bob’s block misses a deadline, so) (\d) nodes vote for (\w+)’s, .* until it has 4/,
+    /^(All|Bob’s block misses a deadline, so) (\d) nodes vote for (\w+)’s, .* where 4 are enough/,
     (run, start, votes, payee) => {
       expect([run.trace.room.quorum, start === 'All']).toEqual([
         4,
