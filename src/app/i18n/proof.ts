@@ -21,6 +21,7 @@ export const proofText = {
     'Blocks of any age can be proved. For a very old block, you must be able to reach a node that still stores it, such as an archive node (which keeps every block).',
   noNode: 'When this tab is a node, you can press “see proof” beside a value to open its proof here.',
   asking: 'Requesting the proof…',
+  waiting: 'Waiting for the proof, which exists shortly after the block is final. It will appear here by itself.',
   checking: 'Checking…',
   tooLong: 'This input is too large to be a proof file.',
   failed: 'There is no proof to show',

@@ -9,6 +9,7 @@
   import { proofHref, type Route } from '../../shell/routes'
   import { shortHash } from '../../ui/format'
   import { pickedFiles } from '../../ui/pickedFiles'
+  import { awaitProof } from './awaitProof'
   import { namedProof } from './namedProof'
   import { flipByte, isAlterable, provedBlock } from './proofSteps'
   import { saveFile } from '../../ui/saveFile'
@@ -44,7 +45,7 @@
   let versions = $state.raw<string[]>([])
   let report = $state.raw<CheckedProof | null>(null)
   let problem = $state('')
-  let busy = $state<'' | 'asking' | 'checking'>('')
+  let busy = $state<'' | 'asking' | 'waiting' | 'checking'>('')
   let current = $state(0)
   let areStepsOpen = $state(false)
   let pasted = $state('')
@@ -104,13 +105,20 @@
   }
 
   async function requestProof(subject: string) {
+    const checkId = ++latestCheckId
     busy = 'asking'
     problem = ''
     const prove = (what: string) => session.tab.ask(api => api.prove(what))
-    const result = await prove(subject)
+    const keepWaiting = () => {
+      if (checkId === latestCheckId) busy = 'waiting'
+      return checkId === latestCheckId
+    }
+    const result = await awaitProof(() => prove(subject), keepWaiting)
+    if (checkId !== latestCheckId) return
     const plain = result.ok && subject.startsWith('transaction/') ? await connection.api.check(result.value) : null
     const keys = plain?.ok ? plain.value.statement?.parties.map(({ publicKey }) => publicKey) : undefined
     const named = keys && (await namedProof(prove, subject, keys))
+    if (checkId !== latestCheckId) return
     busy = ''
     if (result.ok) await check([named ?? result.value], true)
     else problem = result.message
@@ -142,8 +150,13 @@
 
   const undo = () => void check(versions.slice(0, -1), true)
 
-  function reset() {
+  function cancel() {
     latestCheckId++
+    busy = ''
+  }
+
+  function reset() {
+    cancel()
     versions = []
     report = null
     problem = ''
@@ -190,6 +203,9 @@
     // The route has no subject while the user is navigating to another screen.
     if (subject === EXAMPLE) void openExample()
     else if (typeof subject === 'string' && session.live) void requestProof(subject)
+    else return
+    // A dropped file clears the route, and its check must go on.
+    return () => untrack(() => busy !== 'checking' && cancel())
   })
 </script>
 
@@ -211,7 +227,7 @@
 <h1 tabindex="-1">{proofText.heading}</h1>
 {#if report === null || file === null}
   <p class="lead">{proofText.intro}</p>
-  {#if busy !== ''}<p class="card" role="status">{busy === 'asking' ? proofText.asking : proofText.checking}</p>{/if}
+  {#if busy !== ''}<p class="card" role="status">{proofText[busy]}</p>{/if}
   {#if problem !== ''}
     <div class="card problem stack" role="alert">
       <h2>{proofText.failed}</h2>
@@ -253,7 +269,7 @@
         <textarea id="proof-text" rows="4" spellcheck="false" bind:value={pasted} placeholder={proofText.pasteHint}
         ></textarea>
         <div class="buttons flow">
-          <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy !== ''}
+          <button class="button primary" type="submit" disabled={pasted.trim() === '' || busy === 'checking'}
             >{proofText.check}</button
           >
           <button class="button" type="button" onclick={() => picker?.click()}>{proofText.open}</button>
