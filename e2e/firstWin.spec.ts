@@ -37,6 +37,9 @@ it('leads a newcomer to a block that their ally won, and then compares their age
     )
     expect(isOwn).toBe(true)
     expect(await audit(page, 'a decisive win')).toEqual([])
+    await card.getByRole('link', { name: 'See the block' }).click()
+    await page.locator('.story', { hasText: sentence }).waitFor()
+    await showScreen(page, '#/')
     await card.getByRole('button', { name: 'Next goal' }).click()
     await card.getByRole('link', { name: 'Make a meme' }).waitFor()
 

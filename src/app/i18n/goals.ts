@@ -50,8 +50,9 @@ export const goalText = {
   /** @param ally null if the meme decided */
   won: (height: number, ally: string | null, rival: string) => ({
     title: `You won block #${height} because of your ${ally === null ? 'meme' : `ally ${isolate(ally)}`}.`,
-    how: `Without ${ally === null ? 'it' : 'its trust in you'}, ${ally === rival ? 'its own' : `${isolate(rival)}’s`} block would have had enough votes before yours.`
+    how: `${ally === null ? 'The meme got you votes' : `${isolate(ally)} trusts you, so it voted for you`} sooner. Otherwise ${ally === rival ? 'its own' : `${isolate(rival)}’s`} block would have won.`
   }),
+  toBlock: 'See the block',
   toNextGoal: 'Next goal',
   goals: {
     join: {

@@ -12,6 +12,7 @@
   import { transactionText } from '../../i18n/transactions'
   import { statusText } from './blockStatusText'
   import { blockStepOf } from './blockKeys'
+  import { decisiveText } from './decisiveText'
   import { voteSummary } from './voteSummary'
   import { winnerText } from './winnerText'
   import AgentLabel from '../../ui/AgentLabel.svelte'
@@ -126,6 +127,7 @@
               rules,
               session.live
             )}{:else if isTimedOut(block, status)}{blockText.timedOut}{/if}
+          {decisiveText(session.view, block)}
           <WhyButton about={{ about: 'block', hash: block.hash }} />
         </p>{/if}
     {:else if response && !response.ok}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { goalText as text } from '../../i18n/goals'
   import { useApp } from '../../shell/appContext'
+  import { blockHref } from '../../shell/routes'
   import { practiceRequest } from '../live/practiceNodes.svelte'
   import { goalFacts } from './goalFacts'
   import { nextStep } from './goals'
@@ -35,7 +36,10 @@
 <section class={['card', botStage, { won: isWin }]} aria-label={text.next} tabindex="-1" bind:this={card}>
   <p role="status">
     {#if step}<strong>{step.action && !isWin ? text.nextIs(step.title) : step.title}</strong>
-      <span class="muted below">{step.how}</span>{/if}
+      <span class="muted below"
+        >{step.how}
+        {#if step.action?.kind === 'dismiss'}<a href={blockHref(step.action.win.height)}>{text.toBlock}</a>{/if}</span
+      >{/if}
   </p>
   <div class="flow apart">
     {#if step?.action}

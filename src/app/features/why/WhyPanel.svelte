@@ -5,6 +5,7 @@
   import { blockHref } from '../../shell/routes'
   import Dialog from '../../ui/Dialog.svelte'
   import NoBreakText from '../../ui/NoBreakText.svelte'
+  import { decisiveText } from '../chain/decisiveText'
   import { goalFacts } from '../goals/goalFacts'
   import { goalStep } from '../goals/goals'
   import StepButton from '../goals/StepButton.svelte'
@@ -56,7 +57,7 @@
 
 {#if answer !== null}
   <Dialog title={answer.question} aside={answer.steps.length > 0} {onclose}>
-    <p class="sentence"><NoBreakText text={answer.sentence} /></p>
+    <p class="sentence"><NoBreakText text={answer.sentence} /> {detail && decisiveText(session.view, detail)}</p>
     {#if answer.steps.length > 0}<ol>
         {#each answer.steps as step, i (i)}<WhyStep {step} {detail} />{/each}
       </ol>{/if}
