@@ -79,7 +79,8 @@ describe('outcomes in sentences', () => {
       await maya.getByRole('textbox', { name: 'Text', exact: true }).fill('A quorum of one')
       expect(await top()).toBe(before)
       await maya.getByRole('button', { name: 'Publish' }).click()
-      await maya.getByText(/^Worth \d+ influence to you/).waitFor()
+      await maya.getByText(/^Worth \d+ fame to you/).waitFor()
+      await maya.locator('.stage').getByText('reactions can take away more').waitFor()
       await maya.getByText('This meme is published. Change it to publish another.').waitFor()
     }))
 

@@ -91,7 +91,8 @@ export const goalText = {
     loved: {
       title: 'Get a meme loved',
       how: 'Each personality has a favourite tag and format. The studio predicts the reactions before you publish.',
-      lesson: 'A meme brings fame, which halves every 32 blocks. Love also brings trust, which lasts much longer.'
+      lesson:
+        'A meme brings fame, which halves every 32 blocks. Love brings lasting trust, but a new admirer can lower your average, and so your influence.'
     },
     agent: {
       title: 'Let your agent play',
@@ -111,7 +112,7 @@ export const goalText = {
     },
     lead: {
       title: 'Lead the standings',
-      how: 'Have the most influence in a room of three or more. Allies and fresh memes add to it.',
+      how: 'Have the most influence in a room of three or more. Allies and fresh memes can add to it.',
       lesson:
         'Influence multiplies reputation, alliances and trust, and adds fame. Even the leader’s vote weighs no more than before.'
     }

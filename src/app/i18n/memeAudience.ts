@@ -56,7 +56,7 @@ export const audienceText = {
   inChaos:
     'The votes are for the block of your next turn, so attach the meme rather than publish it. A percentage allows for the validator’s whim. Fees, moods and trust can still change, and a person’s node may use another personality than the chain lists.',
   elsewhere:
-    'In this room, a meme earns you influence, and reactions change how much others trust you. It does not affect votes or who wins a block. Only the chaos family lets opinions delay votes.',
+    'In this room, a meme earns you fame, and reactions change how much others trust you. It does not affect votes or who wins a block. Only the chaos family lets opinions delay votes.',
 
   apply: 'Apply',
   change(change: MemeChange): string {

@@ -119,9 +119,10 @@ export const memeText = {
     checking: 'Computing…'
   },
   earnings: {
-    worth: (fame: number, isMine: boolean) => `Worth ${fame} influence to ${isMine ? 'you' : 'its creator'},`,
+    worth: (fame: number, isMine: boolean) => `Worth ${fame} fame to ${isMine ? 'you' : 'its creator'},`,
     because: (quality: number) => `for a quality of ${quality}.`,
-    note: 'An alliance can add a bonus. Influence from memes stops at 300, and halves every 32 blocks.'
+    risk: 'A meme’s fame adds to influence, but reactions can take away more: trust counts as an average, which even a like or a love can lower.',
+    note: 'An alliance can add a bonus. Fame stops at 300, and halves every 32 blocks.'
   },
   picture: {
     lead: 'Use your own picture as the background. The chain stores only drawing instructions, so a meme with your own picture can be saved as a PNG but not published.',

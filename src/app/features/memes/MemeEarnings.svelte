@@ -12,5 +12,5 @@
     <strong>{text.worth(meme.fame, meme.mine)}</strong>
     {text.because(meme.quality.quality)}
   </p>
-  {#if isExplained}<p class="muted small">{text.note}</p>{/if}
+  {#if isExplained}<p class="muted small">{text.risk} {text.note}</p>{/if}
 {/if}

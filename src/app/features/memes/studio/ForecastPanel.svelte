@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { MemeChange, MemeInspection } from '../../../../bridge/memes'
   import { audienceText as text } from '../../../i18n/memeAudience'
+  import { memeText } from '../../../i18n/memes'
   import { useApp } from '../../../shell/appContext'
   import CompanyChaosButton from '../../live/CompanyChaosButton.svelte'
   import CompanyOffer from '../../live/CompanyOffer.svelte'
@@ -40,6 +41,7 @@
         {/if}
       </p>
     {/if}
+    <p class="small muted">{memeText.earnings.risk}</p>
     <ul>
       {#each audience as { publicKey, name, reaction, remark, taste, vote } (publicKey)}
         {@const noVerdict = session.node.servers.has(publicKey) ? text.server : text.person}

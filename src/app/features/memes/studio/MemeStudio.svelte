@@ -208,7 +208,7 @@
             {#if sentView}<a href={memeHref(sent.id)}>{memeText.publish.seeIt}</a>{/if}
           </p>
           {#if sentView?.quality}
-            <MemeEarnings meme={sentView} />
+            <MemeEarnings meme={sentView} isExplained />
             <p class="muted small">{memeText.publish.qualityInWords(sentView.quality)}</p>
           {/if}
           {#if !hasFailed}<MemeAnswers meme={sentView} />{/if}
