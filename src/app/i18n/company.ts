@@ -34,6 +34,7 @@ export const companyText = {
 
 export const chaosRoomText = {
   about: 'A testnet in this browser with bots whose opinions can cost you a block. You can return at any time.',
+  separate: 'There you have a separate account and agent. The ones here are kept for your return.',
   open: 'Open a chaos testnet',
   opening: 'Opening…',
   failed: (reason: string) => `The chaos testnet could not be opened (${reason}). Reload the page and try again.`

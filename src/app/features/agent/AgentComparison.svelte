@@ -36,7 +36,7 @@
 {#if hasOpinions(session.node.status)}<p class="small muted">{text.tryInstead}</p>
 {:else}
   <p class="small">{text.noEffect(session.node.rules)}</p>
-  <p class="flow"><CompanyChaosButton stays /></p>
+  <p class="flow"><CompanyChaosButton stays isExplained /></p>
 {/if}
 
 <style>

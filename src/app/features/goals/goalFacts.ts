@@ -23,6 +23,7 @@ export function goalFacts(session: Session): GoalFacts | null {
         reachedGoals.dismissedWins.every(({ height, ally }) => height !== win.height || ally !== win.ally)
       ) ?? null,
     isInChaosTestnet: session.settings.isInChaosRoom,
+    hasPlayedChaos: reachedGoals.all.some(goal => ['allyBlock', 'memeBlock', 'critic'].includes(goal)),
     isInClass: openClass.board?.isOver === false,
     onlyWatches: session.settings.role === 'light'
   }

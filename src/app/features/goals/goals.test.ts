@@ -23,6 +23,7 @@ const facts = (status: Partial<Status> = {}, change: Partial<GoalFacts> = {}): G
   isAlly: () => false,
   win: null,
   isInChaosTestnet: false,
+  hasPlayedChaos: false,
   isInClass: false,
   onlyWatches: false,
   ...change
@@ -70,6 +71,15 @@ describe('the next step', () => {
     expect(nextStep(before('critic'), facts({}, { isInClass: true })).title).toBe('Lead the standings')
     const inTestnet = facts(CHAOS, { isInChaosTestnet: true })
     expect(GOALS.filter(goal => goalStep(goal, inTestnet).action?.kind === 'openChaos')).toEqual([])
+  })
+
+  it('says that the testnet has its own account, and does not send a user back who has played there', () => {
+    expect(nextStep(before('ally'), facts()).how).toContain('its own account and agent')
+    const back = facts({}, { hasPlayedChaos: true })
+    for (const goal of GOALS) expect(nextStep(before(goal), back).action?.kind).not.toBe('openChaos')
+    const allButCritic = GOALS.filter(goal => goal !== 'critic')
+    expect(nextStep(allButCritic, back).title).toBe('Keep playing')
+    expect(goalStep('critic', back).action).toEqual({ kind: 'openChaos' })
   })
 
   it('names one bot to ally with, waits while it is the only ally, and then reports the win', () => {

@@ -35,6 +35,8 @@ export interface GoalFacts {
   /** A block that the user's move won, until the user has moved on from it. */
   win: DecisiveWin | null
   isInChaosTestnet: boolean
+  /** Whether the user has reached a goal that only the chaos family offers. */
+  hasPlayedChaos: boolean
   isInClass: boolean
   /** Whether the user chose to be a light node, rather than being one by default. */
   onlyWatches: boolean
@@ -57,12 +59,13 @@ const ACTIONS: Partial<Record<Goal, StepAction>> = {
   lead: TO_ALLIES
 }
 
-/** Memes and alliances are met where they decide blocks. A student stays in the class, and uses them for influence. */
-function needsChaos(goal: Goal, { status, isInChaosTestnet, isInClass }: GoalFacts): boolean {
+/** Memes and alliances are first met where they decide blocks. Afterwards, and in a class, they are used for influence. */
+function needsChaos(goal: Goal, { status, isInChaosTestnet, isInClass, hasPlayedChaos }: GoalFacts): boolean {
   // A server approves every block, so even in its chaos room an ally may never be needed.
   if (goal === 'allyBlock') return !isInChaosTestnet
   if (hasOpinions(status)) return false
-  return goal === 'critic' || goal === 'memeBlock' || (!isInClass && ['ally', 'meme', 'loved', 'lead'].includes(goal))
+  if (goal === 'critic' || goal === 'memeBlock') return true
+  return !isInClass && !hasPlayedChaos && ['ally', 'meme', 'loved', 'lead'].includes(goal)
 }
 /** A light node proposes no blocks, runs no agent program and does not know the standings. */
 const needsFullNode = (goal: Goal, { role }: Status): boolean =>
@@ -163,6 +166,8 @@ function isSuggested(goal: Goal, facts: GoalFacts): boolean {
   const { status, agents, isAlly, isInClass, onlyWatches } = facts
   // The class panel reports the vote, and a student must not be sent out of the room.
   if (isInClass && (goal === 'vote' || needsChaos(goal, facts))) return false
+  // A user who has come back from the testnet is not sent there again.
+  if (facts.hasPlayedChaos && needsChaos(goal, facts)) return false
   // With two allies, a block wins without either one.
   if (
     goal === 'allyBlock' &&

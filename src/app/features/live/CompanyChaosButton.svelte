@@ -5,7 +5,11 @@
   import { openClass } from '../classroom/openClass.svelte'
 
   /** Moves this tab to a chaos testnet with bots. It is not offered there, or during a class. It opens Live unless it `stays`. */
-  let { primary = false, stays = false }: { primary?: boolean; stays?: boolean } = $props()
+  let {
+    primary = false,
+    stays = false,
+    isExplained = false
+  }: { primary?: boolean; stays?: boolean; isExplained?: boolean } = $props()
   const { session } = useApp()
   let isOpening = $state(false)
   let problem = $state('')
@@ -29,5 +33,6 @@
   <button class={['button', { primary }]} type="button" title={text.about} disabled={isOpening} onclick={open}
     >{isOpening ? text.opening : text.open}</button
   >
+  {#if isExplained}<span class="small muted">{text.separate}</span>{/if}
   {#if problem !== ''}<span class="small error" role="alert">{problem}</span>{/if}
 {/if}

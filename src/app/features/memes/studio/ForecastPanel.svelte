@@ -64,7 +64,7 @@
       <CompanyOffer />
     {/if}
     <p class="small muted">{delaysVotes ? text.inChaos : text.elsewhere}</p>
-    {#if !delaysVotes && hasBots}<p class="flow"><CompanyChaosButton /></p>{/if}
+    {#if !delaysVotes && hasBots}<p class="flow"><CompanyChaosButton isExplained /></p>{/if}
   {/if}
 </section>
 
