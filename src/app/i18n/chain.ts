@@ -90,12 +90,14 @@ export const blockText = {
   opinions: 'Opinions on this block',
   likes: 'likes it',
   dislikes: 'does not like it',
+  outweighed: 'outweighed',
   opinionsNote:
     'An opinion shows whether a validator likes a block, but cannot make a valid block invalid. A validator that dislikes a block can only delay its vote, which may let another block win.',
   reasons: {
     technical: ['it includes the pending transactions', 'it leaves pending transactions out'],
-    social: ['it involves agents they like', 'it has little to do with this validator'],
+    social: ['enough trust in the proposer', 'too little trust in the proposer'],
     meme: ['its meme is good', 'its meme is weak'],
+    noMeme: ['it needs no meme', 'it has no meme'],
     fees: ['it pays high fees', 'its fees are too low'],
     drama: ['it is eventful', 'it is uneventful'],
     whim: ['a whim', 'a whim'],
@@ -107,8 +109,8 @@ export const blockText = {
     record: ['its proposer is reliable', 'its proposer has missed turns'],
     mood: ['a good mood', 'a bad mood'],
     slight: ['its proposer was kind to this validator', 'its proposer disliked this validator’s block'],
-    ally: ['they are allies', 'they are allies'],
-    rival: ['they are rivals', 'they are rivals'],
+    ally: ['the proposer is an ally', 'the proposer is an ally'],
+    rival: ['the proposer is a rival', 'the proposer is a rival'],
     own: ['it is their own block', 'it is their own block']
   } as Record<string, readonly [good: string, bad: string]>,
   noCandidates: 'Your node did not see which blocks competed at this height.',

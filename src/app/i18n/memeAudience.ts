@@ -14,7 +14,7 @@ const FORMATS: Record<MemeFormatName, string> = {
 }
 const OBJECTIONS: Partial<Record<ReasonName, string>> = {
   social: 'too little trust in you',
-  meme: 'wants a good meme',
+  meme: 'wants a meme',
   fees: 'wants fees',
   drama: 'wants drama',
   record: 'your record is short or patchy',
@@ -45,12 +45,14 @@ export const audienceText = {
     `Likes #${tag} and ${FORMATS[format]}, not #${peeveTag} or ${FORMATS[peeveFormat]}.`,
   withMeme: 'With meme',
   withoutMeme: 'Without',
-  vote({ chance, delayMs, objection }: VoteForecast): string {
+  vote({ chance, delayMs, objection }: VoteForecast, hasMeme: boolean): string {
     if (chance === 1000) return 'Votes at once'
     const odds = (permille: number): string => `${Math.min(99, Math.round(permille / 10))}%`
     if (chance >= 500) return `Probably votes at once (${odds(chance)})`
     const delay = `back ${interval(delayMs)}`
-    const why = objection === null ? undefined : OBJECTIONS[objection]
+    // A reaction follows the bot's taste, but its vote follows the meme's quality.
+    const why =
+      objection === 'meme' && hasMeme ? 'its vote goes by quality, not taste' : objection && OBJECTIONS[objection]
     return `${chance === 0 ? `Holds ${delay}` : `Probably holds ${delay} (${odds(1000 - chance)})`}${why ? `: ${why}` : ''}`
   },
   inChaos:

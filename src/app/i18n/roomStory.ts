@@ -20,6 +20,7 @@ export const storyText = {
       trusting: 'It trusts you.'
     },
     liked: (height: number) => `It liked your block #${height}.`,
+    tooLittleTrust: 'a quick vote took more trust than it had in you then',
     heldBack: (height: number, why: string) => `It held back its vote for your block #${height}: ${why}.`
   }
 }

@@ -13,6 +13,7 @@
   import { statusText } from './blockStatusText'
   import { blockStepOf } from './blockKeys'
   import { decisiveText } from './decisiveText'
+  import { opinionText } from './opinionText'
   import { voteSummary } from './voteSummary'
   import { winnerText } from './winnerText'
   import AgentLabel from '../../ui/AgentLabel.svelte'
@@ -150,16 +151,13 @@
             <section class="card" aria-labelledby="opinions">
               <h2 id="opinions">{blockText.opinions}</h2>
               <ul class="stack">
-                {#each block.opinions as { judge: evaluator, name, verdict, reasons } (evaluator)}
-                  {@const reasonTexts = reasons.flatMap(
-                    ({ name: reason, points }) => blockText.reasons[reason]?.[points < 0 ? 1 : 0] ?? []
-                  )}
+                {#each block.opinions as opinion (opinion.judge)}
                   <li>
-                    <AgentLabel publicKey={evaluator} {name} />
-                    <strong>{verdict === 'approve' ? blockText.likes : blockText.dislikes}</strong>{reasonTexts.length >
-                    0
-                      ? `: ${reasonTexts.join(', ')}`
-                      : ''}
+                    <AgentLabel publicKey={opinion.judge} name={opinion.name} />
+                    <strong>{opinion.verdict === 'approve' ? blockText.likes : blockText.dislikes}</strong>{opinionText(
+                      opinion,
+                      block
+                    )}
                   </li>
                 {/each}
               </ul>

@@ -42,7 +42,12 @@
       <strong>{text.feelings[FEELINGS.find(([least]) => trust >= least)![1]]}</strong>
       {#if own && objection !== undefined}{objection === null
           ? text.liked(own.height)
-          : text.heldBack(own.height, persuasionText.objection(objection))}{/if}
+          : text.heldBack(
+              own.height,
+              objection === 'lowTrust' || objection === 'distrust'
+                ? text.tooLittleTrust
+                : persuasionText.objection(objection)
+            )}{/if}
     </dd>
   {/if}
 </dl>

@@ -51,7 +51,7 @@
             <dl class="small">
               {#each ['withMeme', 'withoutMeme'] as const as which (which)}
                 <dt class="muted">{text[which]}</dt>
-                <dd class={{ approves: vote[which].chance >= 500 }}>{text.vote(vote[which])}</dd>
+                <dd class={{ approves: vote[which].chance >= 500 }}>{text.vote(vote[which], which === 'withMeme')}</dd>
               {/each}
             </dl>
           {/if}

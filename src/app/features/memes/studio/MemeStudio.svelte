@@ -15,6 +15,7 @@
   import { loadFontFor, textOf } from '../font'
   import { paintMeme } from '../memePainter'
   import { StudioState } from './studioState.svelte'
+  import { hasOpinions } from '../../live/turnSummary'
   import { waitForOwnBlock } from '../../room/committeeTurn'
   import TransactionFate from '../../transactions/TransactionFate.svelte'
   import MemeAnswers from '../MemeAnswers.svelte'
@@ -140,6 +141,7 @@
     else studio.undo()
   }
   const wait = $derived(session.full ? waitForOwnBlock(session.node.status) : null)
+  const prefersAttach = $derived(session.full && wait === null && hasOpinions(session.node.status))
   const hasFailed = $derived(session.tab.transactionStatus(sent?.transactionId ?? null)?.status === 'dropped')
 </script>
 
@@ -182,7 +184,7 @@
     <MemeCanvas {studio} ontexttap={editText} />
     <div class="commands flow">
       <button
-        class="button primary"
+        class={['button', { primary: !prefersAttach }]}
         type="button"
         onclick={() => publish(false)}
         disabled={!session.live || sending || studio.backdrop !== null || (inspection !== null && !inspection.ok)}
@@ -190,7 +192,7 @@
       >
       {#if session.full || !session.live}
         <button
-          class="button"
+          class={['button', { primary: prefersAttach }]}
           type="button"
           onclick={() => publish(true)}
           title={memeText.publish.attachHint}
