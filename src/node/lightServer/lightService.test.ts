@@ -9,6 +9,7 @@ import { buildProofFile } from '../../core/proofs/proofFile'
 import { openProof } from '../../core/proofs/verifyProof'
 import type { Genesis } from '../../core/schema'
 import { signerAt } from '../../core/testing/network'
+import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 import type { NodeCore } from '../full/nodeCore'
 import { TestCluster } from '../testing/testCluster'
@@ -25,14 +26,14 @@ function createCluster(founders: number, guests: string[], parameters: Partial<G
  * Syncs a light client from genesis against one full node.
  * @returns the trusted state it reaches and the headers that lead there
  */
-function syncFromGenesis(core: NodeCore) {
+function syncFromGenesis(core: NodeCore, start = genesisTrust(core.genesis)) {
   const network = lightNetwork(core.genesis)
-  const sync = new HeaderSync(network, genesisTrust(core.genesis))
+  const sync = new HeaderSync(network, start)
   for (let query = sync.nextQuery; query !== null; query = sync.nextQuery) {
     const taken = sync.handlePath(core.light.stateHeader(query))
     if (!taken.ok) throw new Error(`${taken.code}: ${taken.detail}`)
   }
-  let trusted = genesisTrust(core.genesis)
+  let trusted = start
   for (const step of sync.outcome.steps) {
     const next = verifyStateHeader(network, trusted, step, verifier)
     if (!next.ok) throw new Error(next.code)
@@ -113,6 +114,23 @@ describe('state headers served by a full node', () => {
     expect(['not-linked', 'different-set']).toContain(
       (verifyStateHeader(network, before, { ...steps[checkpointStep]!, anchor: [] }, verifier) as { code: string }).code
     )
+  })
+
+  it('lead past a recovery whose block ended an epoch and was the last before a restart', () => {
+    const parameters = { minCommittee: 1, heartbeatTtl: 100_000, epochLength: 2, authority: signerAt(0).publicKey }
+    const cluster = createCluster(4, [], parameters)
+    cluster.run(11_000)
+    const before = syncFromGenesis(cluster.cores[0]!).trusted
+    for (const validator of [1, 2, 3]) cluster.kill(validator)
+    cluster.run(20_000)
+    cluster.submit(0, { kind: 'reanchor' })
+    const hasRecovered = () => cluster.cores[0]!.tree.final.state!.currentSet.weights.size === 1
+    for (let waited = 0; !hasRecovered() && waited < 60_000; waited += 100) cluster.run(100)
+    const { height: recoveredAt, transactions } = cluster.cores[0]!.tree.final
+    expect([recoveredAt % 2, transactions!.map(({ kind }) => kind)]).toEqual([0, [TX_CHECKPOINT]])
+    cluster.open(0, cluster.stores[0]!.load())
+    cluster.run(20_000)
+    expect(syncFromGenesis(cluster.cores[0]!, before).trusted.height).toBeGreaterThan(recoveredAt)
   })
 })
 

@@ -69,10 +69,7 @@ export class StateHeaderIndex {
   note(finals: readonly BlockEntry[], certificate: Certificate | null): StoredStateHeader[] {
     const last = finals.at(-1)
     if (last === undefined) return []
-    const authority = this.#network.authority
-    for (const { transactions } of finals)
-      this.#checkpoint =
-        transactions?.find(({ kind }) => kind === TX_CHECKPOINT && authority !== null) ?? this.#checkpoint
+    for (const entry of finals) this.#noteCheckpoint(entry)
     const previous = this.#previous
     this.#previous = last
     if (certificate === null) return []
@@ -101,6 +98,13 @@ export class StateHeaderIndex {
       if (linkStateHeader(this.#base(), inspected.value).ok || this.#linksToGenesis(inspected.value))
         this.#append(inspected.value, true)
     }
+    // A block that ends an epoch gets no header of its own, so the next header must carry its checkpoint.
+    if (this.#previous.height > this.#base().height) this.#noteCheckpoint(this.#previous)
+  }
+
+  #noteCheckpoint({ transactions }: BlockEntry): void {
+    if (this.#network.authority !== null)
+      this.#checkpoint = transactions?.find(({ kind }) => kind === TX_CHECKPOINT) ?? this.#checkpoint
   }
 
   /**
