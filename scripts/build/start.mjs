@@ -11,9 +11,9 @@ import { ensureInstalled } from './setup.mjs'
 import { root } from './runCommand.mjs'
 import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../../server/cli/stopSignals.mjs'
 
-const SUBCOMMANDS = ['agent', 'check', 'mine', 'page', 'sim', 'testnet', 'try']
+const SUBCOMMANDS = ['agent', 'check', 'mine', 'page', 'sim', 'testnet', 'try', 'verify']
 /** The subcommands that use nothing of the built page. */
-const WITHOUT_PAGE = ['agent', 'check', 'mine', 'sim']
+const WITHOUT_PAGE = ['agent', 'check', 'mine', 'sim', 'verify']
 
 await ensureInstalled()
 

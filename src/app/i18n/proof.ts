@@ -35,9 +35,15 @@ export const proofText = {
   tampered: (count: number) => (count === 1 ? 'You changed one byte.' : `You changed ${count} bytes.`),
   verdictBad: (step: number, steps: number) =>
     `Verification fails at step ${step} of ${steps}, so the value cannot be trusted.`,
-  ownNetwork: 'The proof leads back to the first block (genesis) of your network.',
-  otherNetwork: (id: string) =>
-    `The proof leads back to the first block (genesis) of network ${id}. Check that this is the network you expect.`,
+  origin: {
+    own: 'It is from the room that you are in.',
+    server: 'It is from this site’s room.',
+    testnet: 'It is only from your testnet. This browser runs the validators, so it will convince nobody else.',
+    other: 'But it is from another network than this site’s room. Anyone can found one and prove anything in it.',
+    unknown: 'This page cannot tell whose network it is from. Compare the ID below with one that you trust.',
+    unproved: 'This page cannot tell which network it is from, because it does not lead back to the first block.'
+  },
+  network: (id: string) => `The proof leads back to the first block (genesis) of the network with the ID ${id}`,
   fromCheckpoint: (height: number) =>
     `The proof starts from block #${height}. It assumes that this block is final, but does not prove it.`,
   noName: 'No name is proved for',
@@ -45,7 +51,8 @@ export const proofText = {
   sharing: {
     heading: 'Show it to someone',
     inPage: 'Save the file and send it. They need no account to open it at',
-    inCommand: 'If they do not trust this site, their own copy of Quorumble checks the file offline:',
+    inCommand:
+      'If they do not trust this site, any other Quorumble site checks the file at #/proof. Or they can put it in a copy of Quorumble’s source code and run this there, with Node.js:',
     network:
       'It prints the network’s ID. Anyone can found a network, so they should compare that ID with one from a member whom they trust.',
     checkpoint: 'It prints the block that the proof starts from. They should confirm it with a member whom they trust.'

@@ -31,7 +31,7 @@ export const outlineText = {
   directLinks: {
     'known-set': 'The starting point lists exactly these validators for this height.',
     third:
-      'The signers hold at least a third of the weight in a set that the starting point lists, so at least one of them is honest.',
+      'The signers hold at least a third of the weight in a set that the starting point lists, so one is honest unless a third of that set cheats.',
     anchor: 'The network’s authority appointed these validators.'
   } as Record<string, string>,
   genesis: (network: string) =>

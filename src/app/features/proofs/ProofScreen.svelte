@@ -3,6 +3,8 @@
   import type { CheckedProof } from '../../../bridge/api'
   import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
   import { parsePastedBlock, extractPastedJson } from '../../../core/encoding/pastedText'
+  import { createBootstrap } from '../../session/bootstrap'
+  import { declaredServer } from '../../session/declaredServer'
   import { useApp } from '../../shell/appContext'
   import { byCheckpointText } from '../../i18n/finalisedBy'
   import { proofText } from '../../i18n/proof'
@@ -11,6 +13,7 @@
   import { pickedFiles } from '../../ui/pickedFiles'
   import { awaitProof } from './awaitProof'
   import { namedProof } from './namedProof'
+  import { proofOrigin } from './proofOrigin'
   import { flipByte, isAlterable, provedBlock } from './proofSteps'
   import { saveFile } from '../../ui/saveFile'
   import CopyButton from '../../ui/CopyButton.svelte'
@@ -56,7 +59,10 @@
   const file = $derived(versions.at(-1) ?? null)
   const fileName = $derived(`proof-${report?.height ?? 0}.json`)
   const alterationCount = $derived(Math.max(0, versions.length - 1))
-  const isOwnNetwork = $derived(session.live && session.view.status?.networkId === report?.network)
+  const own = $derived(session.live ? (session.view.status?.networkId ?? null) : null)
+  let serverNetwork = $state<string | null>(null)
+  const site = declaredServer()
+  if (site.kind !== 'unknown') void createBootstrap(site, false)().then(({ networkId }) => (serverNetwork = networkId))
 
   /**
    * A note on how the block was finalised. A proof shows that a block is final, but only a node of
@@ -65,7 +71,7 @@
   let finalisedBy = $state('')
   $effect(() => {
     finalisedBy = ''
-    const proved = isOwnNetwork && report?.ok ? provedBlock(report) : null
+    const proved = report?.ok && report.network === own ? provedBlock(report) : null
     if (proved === null) return
     let isCurrent = true
     void untrack(() => session.block(proved)).then(found => {
@@ -114,7 +120,6 @@
       return checkId === latestCheckId
     }
     const result = await awaitProof(() => prove(subject), keepWaiting)
-    if (checkId !== latestCheckId) return
     const plain = result.ok && subject.startsWith('transaction/') ? await connection.api.check(result.value) : null
     const keys = plain?.ok ? plain.value.statement?.parties.map(({ publicKey }) => publicKey) : undefined
     const named = keys && (await namedProof(prove, subject, keys))
@@ -294,7 +299,9 @@
       <h2>{report.ok ? proofText.holds : proofText.broken}</h2>
       {#if report.statement}
         {@const { sentence, parties } = report.statement}
+        {@const origin = proofOrigin(report, { own, server: serverNetwork, isInTestnet: session.settings.isInTestnet })}
         <p class="claim">{sentence}</p>
+        <p class={origin === 'own' || origin === 'server' ? 'small' : 'caution'}><b>{proofText.origin[origin]}</b></p>
         {#if report.proved?.message}
           <MessageText text={report.proved.message.text} />
           <p class="muted small">{proofText.messageNote}</p>
@@ -311,9 +318,7 @@
         <p class="muted small">
           {report.checkpoint
             ? proofText.fromCheckpoint(report.checkpoint.height)
-            : isOwnNetwork
-              ? proofText.ownNetwork
-              : proofText.otherNetwork(shortHash(report.network, 12))}
+            : proofText.network(shortHash(report.network, 12))}
         </p>
       {:else}
         <p>{proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length)}</p>
