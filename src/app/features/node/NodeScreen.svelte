@@ -21,6 +21,8 @@
   /** The Node screen, which leads with the node's health and its key. */
   const { session } = useApp()
   let importing = $state(false)
+  /** A testnet is meant to have no server. */
+  const isFault = ({ what }: { what: string }) => what !== 'Server' || !session.settings.isInTestnet
 </script>
 
 <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.node}</h1>
@@ -28,7 +30,7 @@
   <div class="cards spaced main">
     <HealthCard /><KeyCard />
     <WarningsCard title={storageText.warning} warnings={session.node.storage?.problems ?? []} />
-    <WarningsCard title={nodeText.sections.missing} warnings={session.node.info?.missing ?? []} />
+    <WarningsCard title={nodeText.sections.missing} warnings={session.node.info?.missing.filter(isFault) ?? []} />
   </div>
   <DisclosureList>
     <MembershipCard /><ConnectionsCard /><StorageCard />{#if session.full}<PlotsCard />{/if}
