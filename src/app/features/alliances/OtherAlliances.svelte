@@ -6,17 +6,18 @@
   import Disclosure from '../../ui/Disclosure.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
   import AllianceList from './AllianceList.svelte'
+  import { alliancesOfOthers } from './allyRows'
 
   /** Lists other agents' alliances, the user's earlier ones, and the incidents that the chain records. */
   let { alliances, drama }: { alliances: AllianceView[]; drama: DramaView[] } = $props()
   const text = allianceText.others
 
   const ownEnded = $derived(alliances.filter(({ mine }) => mine))
-  const ofOthers = $derived(alliances.filter(({ mine }) => !mine))
+  const { ofOthers, active } = $derived(alliancesOfOthers(alliances))
   const incidents = $derived(drama.filter(({ kind }) => !kind.startsWith('alliance-')))
 </script>
 
-<Disclosure id="alliances" title={text.heading} summary={text.summary(ofOthers.length, ownEnded.length)}>
+<Disclosure id="alliances" title={text.heading} summary={text.summary(active, ownEnded.length)}>
   {#if ownEnded.length > 0}<h3>{text.ownEnded}</h3>
     <AllianceList alliances={ownEnded} />{/if}
   <h3>{text.ofOthers}</h3>

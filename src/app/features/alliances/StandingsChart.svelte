@@ -156,7 +156,7 @@
             {/each}
             {#if measure === 'influence'}
               <td
-                >{text.parts(parts)}<ProofLink
+                >{text.parts(parts)}<br /><ProofLink
                   subject={`agent/${publicKey}`}
                   what={text.proofOf(nameOf(publicKey))}
                 /></td

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { AllianceStatus, AllianceView } from '../../../bridge/alliances'
-import { nextAllyRows } from './allyRows'
+import { nextAllyRows, alliancesOfOthers } from './allyRows'
 import type { AllyRow } from './allyRows'
 import { DEFAULT_ALLIANCE_TERMS } from './offers'
 
@@ -78,4 +78,12 @@ it.each([
   ]
   const crossed = next(next([], [], 'ab'), pair('offered', 'offered'), 'b')
   expect(outline(next(crossed, pair(theirs, ours), 'b'))).toEqual(['a active', 'b to ask'])
+})
+
+it('counts only the active alliances of others, and does not list their lapsed offers', () => {
+  const statuses = ['active', 'lapsed', 'offered', 'broken']
+  const all = [{ status: 'active', mine: true }, ...statuses.map(status => ({ status, mine: false }))]
+  const { ofOthers, active } = alliancesOfOthers(all as never)
+  expect(ofOthers.map(({ status }) => status)).toEqual(['active', 'offered', 'broken'])
+  expect(active).toBe(1)
 })

@@ -60,3 +60,9 @@ export function nextAllyRows(
   }
   return rows.filter(({ alliance, candidate }) => alliance !== null || candidate !== null)
 }
+
+/** An offer that lapsed was never an alliance, and its agents may be allied through another. */
+export function alliancesOfOthers(alliances: readonly AllianceView[]) {
+  const ofOthers = alliances.filter(({ mine, status }) => !mine && status !== 'lapsed')
+  return { ofOthers, active: ofOthers.filter(({ status }) => status === 'active').length }
+}
