@@ -55,7 +55,7 @@ export const memeText = {
     notSaved: 'This browser cannot save your draft. Publish it or save it as a picture before you close the page.',
     layers: 'Layers',
     layersHint:
-      'Arrow keys move the selected layer, + and − resize it, [ and ] rotate it, Alt+↑ and Alt+↓ reorder it, and Delete removes it. Hold Shift for steps ten times as large.',
+      'With a keyboard, arrow keys move the selected layer, + and − resize it, [ and ] rotate it, Alt+↑ and Alt+↓ reorder it, and Delete removes it. Hold Shift for steps ten times as large.',
     noLayers: 'The canvas is empty. Add some text or a sticker.',
     full: (n: number) => `A meme can have at most ${n} layers. Remove one to add another.`,
     text: 'Text',

@@ -90,7 +90,7 @@
           class={{ done: i < stepIndex, active: i === stepIndex }}
           aria-current={i === stepIndex ? 'step' : undefined}
         >
-          <span class="mark" aria-hidden="true">{i < stepIndex ? '✓' : i + 1}</span>
+          <span class="mark" aria-hidden="true">{i < stepIndex ? '✓' : ''}</span>
           <span
             >{t.start.steps[step]}{#if i < stepIndex}<span class="visually-hidden">: {t.start.done}</span>{/if}
             {#if i === stepIndex && step === 'node' && lastEvent}<span class="muted small below">{lastEvent}</span>{/if}

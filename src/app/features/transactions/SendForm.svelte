@@ -50,7 +50,7 @@
         <legend>{text.to}</legend>
         <AgentSearch {agents} limit={MAX_AGENTS_LISTED} chosen={[chosen]}
           >{#snippet children(found)}
-            <div class="recipients actions">
+            <div class="recipients actions" style:margin-top="var(--gap-2)">
               {#each [...found.toSorted( (a, b) => a.name.localeCompare(b.name) ), { publicKey: OTHER, name: text.other }] as { publicKey, name } (publicKey)}
                 <label class="button">
                   <input type="radio" name={id} value={publicKey} bind:group={chosen} />
@@ -74,9 +74,8 @@
 
 <style>
   /* A large room scrolls. The height cuts a row in half, which shows that there is more. */
-  .recipients {
+  .recipients:has(:nth-child(9)) {
     max-height: 11.5rem;
-    margin-top: var(--gap-2);
     overflow-y: auto;
   }
   .button {

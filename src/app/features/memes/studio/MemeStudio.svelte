@@ -216,7 +216,7 @@
           {#if !hasFailed}<MemeAnswers meme={sentView} />{/if}
         </div>{/key}
     {:else}
-      <p class="muted small">{memeText.publish.forGood}</p>
+      <p class="for-good muted small">{memeText.publish.forGood}</p>
       {#if inspection?.ok && inspection.value.forecast}
         <button class="button to-forecast" type="button" onclick={showForecast}>{audienceText.toForecast}</button>
       {/if}
@@ -308,6 +308,7 @@
     /* Above the picture, which would otherwise slide over them. */
     .bar,
     .commands,
+    .for-good,
     .error {
       order: -1;
     }
