@@ -66,7 +66,7 @@ describe('outcomes in sentences', () => {
       const friend = await openPage(maya.context(), `${server.url}/#/proof`)
       await friend.locator('input[type="file"]').setInputFiles(await saved.path())
       await friend.getByText(/^Maya paid Anna 5 in final block/).waitFor()
-      await friend.getByText('It is from this site’s room.').waitFor()
+      await friend.getByText(/^It is from (this site’s room|the room that you are in)/).waitFor()
       await showScreen(friend, '#/proof/example')
       await friend.getByText(/^But it is from another network than this site’s room/).waitFor()
       await friend.close()

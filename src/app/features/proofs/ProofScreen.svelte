@@ -112,6 +112,7 @@
 
   async function requestProof(subject: string) {
     const checkId = ++latestCheckId
+    report = null
     busy = 'asking'
     problem = ''
     const prove = (what: string) => session.tab.ask(api => api.prove(what))
