@@ -51,8 +51,7 @@ export const audienceText = {
     if (chance >= 500) return `Probably votes at once (${odds(chance)})`
     const delay = `back ${interval(delayMs)}`
     // A reaction follows the bot's taste, but its vote follows the meme's quality.
-    const why =
-      objection === 'meme' && hasMeme ? 'its vote goes by quality, not taste' : objection && OBJECTIONS[objection]
+    const why = objection === 'meme' && hasMeme ? 'its vote needs higher quality' : objection && OBJECTIONS[objection]
     return `${chance === 0 ? `Holds ${delay}` : `Probably holds ${delay} (${odds(1000 - chance)})`}${why ? `: ${why}` : ''}`
   },
   inChaos:

@@ -36,15 +36,13 @@
 <section class={['card', botStage, { won: isWin }]} aria-label={text.next} tabindex="-1" bind:this={card}>
   <p role="status">
     {#if step}<strong>{step.action && !isWin ? text.nextIs(step.title) : step.title}</strong>
-      <span class="muted below"
-        >{step.how}
-        {#if step.action?.kind === 'dismiss'}<a href={blockHref(step.action.win.height)}>{text.toBlock}</a>{/if}</span
-      >{/if}
+      <span class="muted below">{step.how}</span>{/if}
   </p>
   <div class="flow apart">
     {#if step?.action}
       <!-- The button may disappear, so the card keeps the keyboard's position. -->
       <StepButton action={step.action} primary {onpick} onact={() => card.focus({ preventScroll: true })} />
+      {#if step.action.kind === 'dismiss'}<a href={blockHref(step.action.win.height)}>{text.toBlock}</a>{/if}
     {:else if BOT_STAGES.includes(botStage)}
       <progress value={BOT_STAGES.indexOf(botStage)} max={BOT_STAGES.length - 1} aria-label={text.towardsVoting}
       ></progress>
@@ -77,6 +75,7 @@
   strong {
     font-size: var(--step-1);
   }
+  a,
   .muted,
   .link {
     font-size: 0.875rem;
