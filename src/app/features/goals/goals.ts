@@ -65,7 +65,8 @@ function needsChaos(goal: Goal, { status, isInChaosTestnet, isInClass, hasPlayed
   if (goal === 'allyBlock') return !isInChaosTestnet
   if (hasOpinions(status)) return false
   if (goal === 'critic' || goal === 'memeBlock') return true
-  return !isInClass && !hasPlayedChaos && ['ally', 'meme', 'loved', 'lead'].includes(goal)
+  // A follower waits for a seat in a large room, which it would miss in a testnet.
+  return !isInClass && !status.isFollowing && !hasPlayedChaos && ['ally', 'meme', 'loved', 'lead'].includes(goal)
 }
 /** A light node proposes no blocks, runs no agent program and does not know the standings. */
 const needsFullNode = (goal: Goal, { role }: Status): boolean =>

@@ -64,7 +64,7 @@ describe('a room of 300 members and 1,000 light nodes', () => {
 
   it('gives the wait in minutes, and suggests something to do meanwhile', () => {
     expect(voteText(follower, null, agents)).toContain('about 24 minutes')
-    const facts = { status: follower, me: null, agents, company: null, progress: null, ownTurn: null }
+    const facts = { status: follower, me: null, agents, company: null, progress: null, ownTurn: null, win: null }
     expect(nextStep(['join'], { ...facts, hasTie: () => false, isInClass: false, onlyWatches: false }).title).toBe(
       'Form an alliance'
     )
