@@ -4,6 +4,7 @@
  */
 import { head } from '../bridge/workbenchText'
 
+/** The most characters of a decided value that a report shows. */
 const TEXT_LENGTH = 60
 /** Only a hash is kept of what follows these characters of an exact form, which bounds a run's memory. */
 const KEPT_LENGTH = 2000

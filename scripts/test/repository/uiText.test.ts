@@ -14,7 +14,7 @@ describe('UI text', () => {
   it('is defined only in the text catalogue, src/app/i18n', () => {
     const files = readdirSync(app, { recursive: true, encoding: 'utf8' })
       .map(path => path.replaceAll(sep, '/'))
-      .filter(path => /\.(ts|svelte)$/.test(path) && !/^(i18n|testing)\/|\.test\./.test(path))
+      .filter(path => /\.(ts|svelte)$/.test(path) && !/^i18n\/|(^|\/)testing\/|\.test\./.test(path))
       .filter(path => !DATA_FILES.includes(path))
     const found = files.flatMap(path => {
       const find = path.endsWith('.svelte') ? textInComponent : textInScript

@@ -51,6 +51,7 @@ export const proofText = {
   sharing: {
     heading: 'Show it to someone',
     inPage: 'Save the file and send it. They need no account to open it at',
+    command: (file: string) => `npm start -- verify ${file}`,
     inCommand:
       'If they do not trust this site, any other Quorumble site checks the file at #/proof. Or they can put it in a copy of Quorumble’s source code and run this there, with Node.js:',
     network:

@@ -9,6 +9,7 @@ export interface Tally {
 }
 export type Verdict = 'tooFew' | 'same' | 'more' | 'fewer'
 
+/** The tally of an agent that has not yet competed for a block. */
 export const NO_BLOCKS: Tally = { blocks: 0, won: 0, fair: 0, variance: 0 }
 /** The smallest fair share, in blocks, that is compared. Below it, the normal approximation is poor. */
 const MIN_FAIR_BLOCKS = 10

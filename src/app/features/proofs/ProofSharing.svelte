@@ -12,7 +12,7 @@
   <h2>{text.heading}</h2>
   <p>{text.inPage} <code>{address}</code></p>
   <p>{text.inCommand}</p>
-  <p><code>npm start -- verify {fileName}</code></p>
+  <p><code>{text.command(fileName)}</code></p>
   <p class="muted small">{report.checkpoint ? text.checkpoint : text.network}</p>
 </section>
 

@@ -15,6 +15,7 @@
     onend
   }: { story: Story; index?: number; isLocked?: boolean; onend?: (() => void) | undefined } = $props()
 
+  /** How long the messages of one step take to play. */
   const STEP_MS = 1800
 
   let next = $state<HTMLElement>()
