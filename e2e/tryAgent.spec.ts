@@ -13,7 +13,7 @@ const ROOMS_MS = 60_000
 const visit = withoutServer()
 const file = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
 
-it('ranks a scripted draft, goes on behind another screen, keeps the results when stopped, and names the line of a broken file', () =>
+it('ranks a scripted draft, continues behind another screen, keeps the results when stopped, and names the line of a broken file', () =>
   visit('try my agent', async ({ url, context, pages }) => {
     const page = await openPage(context, `${url}#/agent`)
     pages.push(page)

@@ -34,7 +34,7 @@ export const contestText = {
   progress: 'Rooms played',
   running: (played: number, all: number) =>
     played === 0 ? 'Playing the first room.' : `Results from ${played} of ${all} rooms so far.`,
-  goesOn: 'It goes on if you open another screen.',
+  continues: 'It continues if you open another screen.',
   earlier: 'Your other agent',
   stopped: (played: number, all: number) => `Stopped after ${played} of ${all} rooms.`,
   finished: 'The ranking is ready.',

@@ -2,7 +2,7 @@
   import type { ProofReport } from '../../../core/proofs/checkProofFile'
   import { proofText } from '../../i18n/proof'
 
-  /** Says how somebody else checks a proof file, with or without trusting this site. */
+  /** Says how another person checks a proof file, with or without trusting this site. */
   let { report, fileName }: { report: ProofReport; fileName: string } = $props()
   const text = proofText.sharing
   const address = `${location.origin}${location.pathname}#/proof`

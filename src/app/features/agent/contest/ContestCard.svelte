@@ -117,7 +117,7 @@
   {#if isRunning}
     {@const share = contestProgress(run.results, run.settings.seeds)}
     <Bar {share} role="progressbar" aria-label={text.progress} aria-valuenow={Math.round(100 * share)} />
-    <p class="muted small">{text.running(playedSeeds, run.settings.seeds)} {text.goesOn}</p>
+    <p class="muted small">{text.running(playedSeeds, run.settings.seeds)} {text.continues}</p>
   {:else if run.failure !== null}
     <p class="error" role="alert">{text.failed(run.failure)}</p>
   {:else if run.status === 'stopped'}

@@ -67,5 +67,5 @@ export class ContestRun {
   }
 }
 
-/** The page's contest. It goes on while the user is on another screen. */
+/** The page's contest. It continues while the user is on another screen. */
 export const contestRun = new ContestRun()

@@ -32,7 +32,7 @@ export const agreementScenes = {
   'own-block': {
     control: {
       label: 'A node votes for the best block',
-      options: { written: 'If it built it', sound: 'Whoever built it' }
+      options: { written: 'Only its own', sound: 'From any proposer' }
     },
     opening: (quorum: number) =>
       `Four nodes each propose a block, a lottery ranks them from 1 to 4, and ${quorum} votes for the same block make it final.`,
