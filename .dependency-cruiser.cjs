@@ -133,7 +133,8 @@ const PLATFORM_FOLDERS = [
   '.',
   'crypto',
   'network',
-  'libp2p',
+  // The workarounds are set apart for upgrades, and share the adapter's limits and formats.
+  'libp2p(/workarounds)?',
   'sandbox',
   'sandbox/testing',
   'offline',

@@ -2,10 +2,10 @@
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import { noise } from '@libp2p/noise'
 import type { Libp2pOptions } from 'libp2p'
-import { withContiguousSends } from './contiguousSends'
+import { withContiguousSends } from './workarounds/contiguousSends'
 import { DIAL_TIMEOUT_MS } from './limits'
-import { createMuxerFactory } from './muxer'
-import { withUntracedDecoding } from './untracedDecoding'
+import { createMuxerFactory } from './workarounds/muxer'
+import { withUntracedDecoding } from './workarounds/untracedDecoding'
 
 export interface ConnectionInit {
   /** The agent's 32-byte Ed25519 secret key, so that the peer id identifies the agent. */

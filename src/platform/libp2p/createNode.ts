@@ -8,7 +8,7 @@ import type { Libp2pOptions } from 'libp2p'
 import { connectionOptions } from './connectionOptions'
 import type { ConnectionInit } from './connectionOptions'
 import { createGossipsub } from './gossip'
-import { GossipGate } from './gossipGate'
+import { GossipGate } from './workarounds/gossipGate'
 import { Penalties } from './penalties'
 
 /** The libp2p services that `Libp2pNetwork` accesses by name. */

@@ -10,13 +10,13 @@ import type { Delivery, Feed, Network, NetworkHandlers, NetworkInfo, PeerId, Pee
 import { connectionOptions } from './connectionOptions'
 import { FeedClient } from './feedClient'
 import { SCORE_THRESHOLDS } from './gossip'
-import { withHttpPaths } from './httpPath'
+import { withHttpPaths } from './workarounds/httpPath'
 import { MAX_GOSSIP_BYTES, MAX_RELAYS, SLEEP_GAP_MS, UPKEEP_INTERVAL_MS } from './limits'
 import { Penalties } from './penalties'
 import { RelayManager } from './relayManager'
 import type { Reservations } from './relayManager'
 import { RequestProtocol } from './requests'
-import { closingOnAbort } from './webSocketAbort'
+import { closingOnAbort } from './workarounds/webSocketAbort'
 
 export interface FollowerInit {
   /** The 32-byte Ed25519 secret key of the peer id. Servers do not require it to be the agent's. */

@@ -1,7 +1,7 @@
 import type { Connection, IdentifyResult } from '@libp2p/interface'
 import type { PeerId, PeerLink } from '../../node/ports'
 import type { ConnectionTable } from './connectionTable'
-import { EstablishedLinks } from './establishedLinks'
+import { EstablishedLinks } from './workarounds/establishedLinks'
 import type { FeedClient } from './feedClient'
 import type { FeedServer } from './feedServer'
 import { asError } from './frames'

@@ -3,7 +3,7 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 import type { LinkTransport } from '../../node/ports'
 import { compareTransports } from '../network/transports'
 import { Backoff } from './backoff'
-import { withoutHttpPath } from './httpPath'
+import { withoutHttpPath } from './workarounds/httpPath'
 import { asError } from './frames'
 import {
   DIAL_JITTER_MS,

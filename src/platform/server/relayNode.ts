@@ -6,7 +6,7 @@ import type { Connection, Libp2p, PeerId } from '@libp2p/interface'
 import type { Network } from '../../node/ports'
 import { createNode } from '../libp2p/createNode'
 import type { IceServer } from '../libp2p/iceServerExchange'
-import { withHttpPaths } from '../libp2p/httpPath'
+import { withHttpPaths } from '../libp2p/workarounds/httpPath'
 import { Libp2pNetwork } from '../libp2p/libp2pNetwork'
 import { transportOf } from '../libp2p/linkManager'
 import {
@@ -16,7 +16,7 @@ import {
   MAX_TABS_PER_RELAY,
   RESERVATION_TTL_MS
 } from '../libp2p/limits'
-import { createRelayClient } from '../libp2p/tabNode'
+import { createRelayClient } from '../libp2p/workarounds/relayClient'
 import { findFreePort } from './freePort'
 import { isOwnAddress } from './ownAddress'
 import { SharedPort } from './sharedPort'

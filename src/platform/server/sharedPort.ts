@@ -10,7 +10,7 @@ import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import type { WebSocket } from 'ws'
-import { ABNORMAL_CLOSURE, closingOnAbort } from '../libp2p/webSocketAbort'
+import { ABNORMAL_CLOSURE, closingOnAbort } from '../libp2p/workarounds/webSocketAbort'
 
 export interface WebSocketUpgrade {
   request: IncomingMessage

@@ -1,9 +1,9 @@
 /** Lets gossipsub use compressed streams as if they were its own. */
 import type { Connection, Stream } from '@libp2p/interface'
-import { asError } from './frames'
+import { asError } from '../frames'
 import type { GossipBatcher } from './gossipBatcher'
-import { GossipDecompressor } from './gossipCodec'
-import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from './protocols'
+import { GossipDecompressor } from '../gossipCodec'
+import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from '../protocols'
 
 /** Opens a batched gossip stream, which is compressed unless the peer runs an earlier release. */
 export async function openGossipStream(

@@ -1,7 +1,7 @@
 /** Vitest fails the run on an uncaught exception, which is how yamux reports these writes. */
 import { once } from 'node:events'
 import { expect, it } from 'vitest'
-import { connectStream, STREAM_PROTOCOL } from '../contract/harness/connectedStream'
+import { connectStream, STREAM_PROTOCOL } from '../../contract/harness/connectedStream'
 import { MIN_WINDOW_UPDATE_BYTES } from './windowUpdates'
 
 it('rejects a new stream on a connection that has just closed', async () => {

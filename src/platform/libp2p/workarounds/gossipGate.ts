@@ -2,8 +2,8 @@ import type { Connection, Stream, Topology } from '@libp2p/interface'
 import type { GossipSub, GossipSubComponents } from '@libp2p/gossipsub'
 import { decompressed, openGossipStream } from './compressedGossip'
 import { GossipBatcher } from './gossipBatcher'
-import { GOSSIP_ATTACH_INTERVAL_MS } from './limits'
-import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from './protocols'
+import { GOSSIP_ATTACH_INTERVAL_MS } from '../limits'
+import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from '../protocols'
 
 type Registrar = GossipSubComponents['registrar']
 

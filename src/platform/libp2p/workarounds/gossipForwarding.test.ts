@@ -2,13 +2,13 @@
 import { randomBytes } from 'node:crypto'
 import { TopicValidatorResult } from '@libp2p/gossipsub'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
-import { startBareNode } from '../contract/harness/connectedStream'
-import { MIN_SHARING_STREAMS } from './batchEncoder'
-import type { NodeParts } from './createNode'
-import { GossipCompressor } from './gossipCodec'
+import { scaledTimeout } from '../../../../scripts/test/timeouts.mjs'
+import { startBareNode } from '../../contract/harness/connectedStream'
+import { MIN_SHARING_STREAMS } from '../batchEncoder'
+import type { NodeParts } from '../createNode'
+import { GossipCompressor } from '../gossipCodec'
 import { forwardToAll } from './gossipForwarding'
-import { COMPRESSED_GOSSIP_PROTOCOL, topicName } from './protocols'
+import { COMPRESSED_GOSSIP_PROTOCOL, topicName } from '../protocols'
 
 const TOPIC = topicName('test', 'vote')
 const eventually = () => ({ timeout: scaledTimeout(20_000), interval: 20 })

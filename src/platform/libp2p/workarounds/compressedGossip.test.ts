@@ -2,10 +2,10 @@
 import { randomBytes } from 'node:crypto'
 import { webSockets } from '@libp2p/websockets'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import '../server/polyfills'
-import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
-import { createNode } from './createNode'
-import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL, topicName } from './protocols'
+import '../../server/polyfills'
+import { scaledTimeout } from '../../../../scripts/test/timeouts.mjs'
+import { createNode } from '../createNode'
+import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL, topicName } from '../protocols'
 
 const NETWORK_ID = 'compression'
 const TOPIC = topicName(NETWORK_ID, 'vote')

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import type { Stream } from '@libp2p/interface'
 import { expect, it, vi } from 'vitest'
-import { connectStream } from '../contract/harness/connectedStream'
+import { connectStream } from '../../contract/harness/connectedStream'
 import { flushWrites, MAX_COALESCED_BYTES } from './coalescedWrites'
 
 async function readAll(stream: Stream): Promise<number[]> {

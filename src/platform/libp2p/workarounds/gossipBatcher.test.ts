@@ -1,7 +1,7 @@
 import type { Stream } from '@libp2p/interface'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { GossipBatcher } from './gossipBatcher'
-import { GOSSIP_BATCH_MS, MAX_GOSSIP_BATCH_MS } from './limits'
+import { GOSSIP_BATCH_MS, MAX_GOSSIP_BATCH_MS } from '../limits'
 
 describe('GossipBatcher', () => {
   let sent: number[][]
