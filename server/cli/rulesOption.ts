@@ -1,11 +1,5 @@
 /** The `--rules` option, with which an operator creates a room that nodes of earlier releases can join. */
-import {
-  COMMITTEE_RULES,
-  HIGHEST_UPGRADE,
-  LEAVING_RULES,
-  RULES_VERSION,
-  STATE_VERSION
-} from '../../src/core/state/version'
+import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '../../src/core/state/version'
 import { StartError } from './startError'
 
 /** Each release that introduced rules, with the newest rules that it supports. */
@@ -47,8 +41,9 @@ export function rejectOptionsThatRulesLack({ rules, carriesOn, committeeSize, re
     throw new StartError(
       `--no-carry-on chooses rules ${STATE_VERSION}, but --rules is ${rules}. Leave out one of the two options.`
     )
-  if (committeeSize !== null && rules < COMMITTEE_RULES) throw needs('--committee', COMMITTEE_RULES)
-  if ((recovery ?? 'none') !== 'none' && rules < LEAVING_RULES) throw needs(`--recovery ${recovery}`, LEAVING_RULES)
+  if (committeeSize !== null && !featuresOf(rules).committee) throw needs('--committee', FIRST_VERSION.committee)
+  if ((recovery ?? 'none') !== 'none' && !featuresOf(rules).recovery)
+    throw needs(`--recovery ${recovery}`, FIRST_VERSION.recovery)
 }
 
 /** Tells the operator who can join a room with these rules, and what the room lacks. */
@@ -56,8 +51,8 @@ export function rulesNotice(rules: number): string {
   const first = RELEASES.find(each => each.rules >= rules)?.release
   return [
     `The room uses rules ${rules}, which ${first === undefined ? 'no earlier release supports' : `releases from ${first} on support`}.`,
-    rules < COMMITTEE_RULES && 'It has no committee, so members do not take turns to vote.',
-    rules < LEAVING_RULES && 'It does not continue automatically when validators leave.',
+    !featuresOf(rules).committee && 'It has no committee, so members do not take turns to vote.',
+    !featuresOf(rules).recovery && 'It does not continue automatically when validators leave.',
     rules < HIGHEST_UPGRADE &&
       `Give --rules ${rules} at every start, or the server upgrades it to rules ${HIGHEST_UPGRADE}.`
   ]

@@ -13,7 +13,7 @@ import type { ProofFile } from '../../src/core/proofs/proofFile'
 import { prove } from '../../src/core/proofs/prove'
 import type { Subject } from '../../src/core/proofs/subject'
 import { VOTE_FINALISE } from '../../src/core/schema'
-import { CHANNEL_RULES } from '../../src/core/state/version'
+import { FIRST_VERSION } from '../../src/core/state/version'
 import { flipBits } from '../../src/core/testing/alteredProof'
 import { addBlock, certificateFor, compose, createNetwork, makeBlock } from '../../src/core/testing/network'
 import { TX_LEAVE, TX_POST } from '../../src/core/transactions/dispatcher'
@@ -22,7 +22,7 @@ import { verifyProofFile } from './verifyCommand'
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-verify-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const network = createNetwork(5, { schemaVersion: CHANNEL_RULES })
+const network = createNetwork(5, { schemaVersion: FIRST_VERSION.channels })
 const { networkId, signers, tree } = network
 const keys = signers.map(({ publicKey }) => publicKey)
 const signed = (by: number, kind: number, payload: Uint8Array) =>

@@ -22,7 +22,7 @@ import {
 import type { Founder, NetworkOptions } from '../../src/core/chain/genesis'
 import type { ChainConfig, Genesis } from '../../src/core/schema'
 import { TIERS } from '../../src/core/state/stake'
-import { COMMITTEE_RULES, LEAVING_RULES, RULES_VERSION, STATE_VERSION } from '../../src/core/state/version'
+import { featuresOf, RULES_VERSION, STATE_VERSION } from '../../src/core/state/version'
 import { CONFLICT_STRATEGIES } from '../../src/node/base/conflictStrategies'
 import { foundersPlot } from '../../src/node/production/foundersPlot'
 import { StartError } from '../cli/startError'
@@ -92,7 +92,7 @@ export function firstGenesis(
   const { authority, carriesOn, rules, committeeSize, conflicts = 'majority', leakAfter, membership } = options
   const schemaVersion = rules ?? (carriesOn ? RULES_VERSION : STATE_VERSION)
   const ruleParameters = {
-    ...(schemaVersion >= LEAVING_RULES ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS),
+    ...(featuresOf(schemaVersion).recovery ? RECOVERABLE_PARAMETERS : LEGACY_PARAMETERS),
     schemaVersion
   }
   const recoveryRules =
@@ -112,7 +112,7 @@ export function firstGenesis(
       conflictStrategy: CONFLICT_STRATEGIES[conflicts],
       ...recoveryRules,
       ...ruleParameters,
-      ...(schemaVersion >= COMMITTEE_RULES && committeeSize !== null && { committeeSize })
+      ...(featuresOf(schemaVersion).committee && committeeSize !== null && { committeeSize })
     })
   )
   if (!checked.ok) throw new StartError(`The network cannot be created with these options: ${checked.detail}.`)

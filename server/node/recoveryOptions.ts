@@ -2,7 +2,7 @@
 import type { RoomRules } from '../../src/bridge/views/room'
 import { recoveryModeOf } from '../../src/core/consensus/recoveryMode'
 import type { Genesis } from '../../src/core/schema'
-import { LEAVING_RULES } from '../../src/core/state/version'
+import { FIRST_VERSION } from '../../src/core/state/version'
 import { StartError } from '../cli/startError'
 import type { ServerOptions } from '../cli/options'
 
@@ -11,7 +11,7 @@ import type { ServerOptions } from '../cli/options'
  *   allows
  */
 export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions, 'recovery'>): void {
-  const allowed = recoveryModeOf(genesis, LEAVING_RULES, recovery)
+  const allowed = recoveryModeOf(genesis, FIRST_VERSION.recovery, recovery)
   if (recovery === undefined || recovery === allowed) return
   const cause = allowed === 'none' ? 'it has no authority' : 'only open rooms may use crash-safe recovery'
   throw new StartError(

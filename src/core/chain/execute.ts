@@ -355,7 +355,7 @@ function selectTransactions(
     const sender = cachedHex(transaction.sender)
     const leave = leaves.get(sender)
     if (transaction === leave) return
-    const isNonVoter = context.state.knowsCommittee && isLightRegistration(transaction)
+    const isNonVoter = context.state.features.markedRegistration && isLightRegistration(transaction)
     const group = kind === TX_REGISTER && leave !== undefined && !isNonVoter ? [transaction, leave] : [transaction]
     if (!fits(...group)) {
       skipped.full += group.length

@@ -15,7 +15,7 @@ import type { ChainConfig, Plot } from '../schema'
 import { selectCommittee, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, MEMBERSHIPS } from '../consensus/validatorSet'
 import { networkIdOf } from '../crypto/signing'
 import { newAgent } from '../state/agentRecord'
-import { COMMITTEE_RULES, RULES_VERSION, SHARE_RULES, STATE_VERSION } from '../state/version'
+import { featuresOf, FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '../state/version'
 import { linkInKeyOrder } from '../state/orderedList'
 import { WorldState } from '../state/worldState'
 import type { StateIndex, StateView } from '../state/worldState'
@@ -122,7 +122,7 @@ export function createGenesis(options: NetworkOptions): Genesis {
   // attacker could otherwise combine the grants of many keys into one deposit.
   const grant = parameters.membership === MEMBERSHIP_STAKE ? { registrationGrant: 0n } : {}
   const chosen = { ...DEFAULT_PARAMETERS, ...grant, ...parameters }
-  const isBounded = chosen.schemaVersion >= COMMITTEE_RULES && chosen.leakAfter === 0
+  const isBounded = featuresOf(chosen.schemaVersion).committee && chosen.leakAfter === 0
   return {
     ...chosen,
     committeeSize:
@@ -199,7 +199,7 @@ function checkLeak(genesis: Genesis): string | null {
 
 function checkCommittee({ committeeSize, leakAfter, minCommittee, schemaVersion }: Genesis): string | null {
   if (committeeSize === 0) return null
-  if (schemaVersion < COMMITTEE_RULES) return `a bounded committee needs rules version ${COMMITTEE_RULES}`
+  if (!featuresOf(schemaVersion).committee) return `a bounded committee needs rules version ${FIRST_VERSION.committee}`
   // A leak takes its set from tentative blocks, which the members without a seat do not see.
   if (leakAfter > 0) return 'a room can have a bounded committee or a leak, but not both'
   return committeeSize < minCommittee || committeeSize > MAX_VALIDATORS
@@ -265,7 +265,7 @@ function makeGenesisState(genesis: Genesis, index: StateIndex): WorldState {
   // values, as all later heights do.
   value.blocks.chain.previousSeed = taggedHash('seed', seed)
   value.blocks.config.active = genesis.config
-  const space = genesis.schemaVersion < SHARE_RULES ? value.agents.plots : { proved: null }
+  const space = featuresOf(genesis.schemaVersion).shares ? { proved: null } : value.agents.plots
   const founders =
     genesis.committeeSize === 0 ? value.agents.records : value.agents.records.slice(0, genesis.committeeSize)
   const validators = [...selectCommittee(founders, space, 0, genesis)]

@@ -10,6 +10,7 @@ import { fail } from '../result'
 import type { Failure } from '../result'
 import { Transaction } from '../schema'
 import { transactionId } from '../crypto/signing'
+import type { Features } from '../state/version'
 import { isImmediateLeave, isLightRegistration } from '../transactions/lightRegistration'
 
 interface MempoolEntry {
@@ -95,12 +96,12 @@ export class Mempool {
    * @param members Returns the public keys (hex) of the senders for which mempool space is
    *   reserved. The mempool calls it only when it may have to evict transactions. It must return
    *   the same set object until the members change, and a new one afterwards.
-   * @param pairsRegistrations Whether a light node's registration needs a leave, as it does before rules 8.
+   * @param features Without `markedRegistration`, a light node's registration stays only together with its leave.
    */
   constructor(
     readonly limits: MempoolLimits = { transactions: MAX_MEMPOOL_TRANSACTIONS, perSender: MAX_MEMPOOL_PER_SENDER },
     members: () => ReadonlySet<string> = () => NO_MEMBERS,
-    readonly pairsRegistrations = true
+    readonly features: Pick<Features, 'markedRegistration'> = { markedRegistration: false }
   ) {
     this.#capacity = limits.transactions
     this.#members = members
@@ -187,7 +188,8 @@ export class Mempool {
 
   /** A registration goes with its leave, or it could make a light node a validator. */
   #evict({ id, sender, transaction }: MempoolEntry): void {
-    const registration = this.pairsRegistrations && isImmediateLeave(transaction) ? this.#entryAt(sender, 0) : undefined
+    const registration =
+      !this.features.markedRegistration && isImmediateLeave(transaction) ? this.#entryAt(sender, 0) : undefined
     if (registration !== undefined) this.remove(registration.id)
     this.remove(id)
   }
@@ -246,7 +248,8 @@ export class Mempool {
    */
   prune(isDead: (transaction: Transaction) => boolean): void {
     for (const entry of [...this.#byId.values()])
-      if (isDead(entry.transaction) || (this.pairsRegistrations && this.#lacksLeave(entry))) this.remove(entry.id)
+      if (isDead(entry.transaction) || (!this.features.markedRegistration && this.#lacksLeave(entry)))
+        this.remove(entry.id)
   }
 
   #lacksLeave({ sender, transaction }: MempoolEntry): boolean {

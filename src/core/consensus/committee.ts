@@ -12,7 +12,7 @@ import type { Seating } from '../state/seating'
 import type { StateReader, WorldState } from '../state/worldState'
 import { hasLightMark } from '../transactions/lightMark'
 import { keyOf, Seats, SeatsOfRules8 } from './seats'
-import { answerBlocks, awayLifetime, holdsPlaces, readyBlocks, rotationPeriod, waitingLifetime } from './seatTiming'
+import { answerBlocks, awayLifetime, readyBlocks, rotationPeriod, waitingLifetime } from './seatTiming'
 import { agentsWithWeight, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, selectCommittee } from './validatorSet'
 
 /**
@@ -35,7 +35,7 @@ export function memberPredicate(state: StateReader, height: number, genesis: Gen
  * because its heartbeat would make it a waiting member again.
  */
 export function awayPredicate(state: StateReader, height: number, genesis: Genesis): (agent: AgentRecord) => boolean {
-  if (!holdsPlaces(genesis) || seatingOf(state) === null) return () => false
+  if (!state.features.fairQueue || seatingOf(state) === null) return () => false
   return agent => {
     const age = height - agent.lastHeartbeat
     if (age > awayLifetime(genesis)) return false
@@ -89,7 +89,7 @@ export function heartbeatLifetime(
   if (isOnCommittee(state, publicKey)) return shortest
   // With three heartbeats per lifetime, a member that has been called is ready at every election.
   if (calledKeys(seatingOf(state)!).has(cachedHex(publicKey)))
-    return Math.min(shortest, holdsPlaces(genesis) ? 3 * (readyBlocks(genesis) - 1) : shortest)
+    return Math.min(shortest, state.features.fairQueue ? 3 * (readyBlocks(genesis) - 1) : shortest)
   return isListed(state, publicKey) ? waitingLifetime(genesis) : shortest
 }
 
@@ -108,16 +108,15 @@ export function elect(state: StateReader, members: readonly AgentRecord[], heigh
   const last = state.decidedSets().sets.at(-1)!
   const present = members.filter(state.presencePredicate(height, genesis.heartbeatTtl))
   const select = (agents: readonly AgentRecord[]): readonly ValidatorEntry[] => {
-    const set = selectCommittee(agents, spaceOf(state), height, genesis, state.knowsLeaving ? last : null)
+    const set = selectCommittee(agents, spaceOf(state), height, genesis, state.features.guardedExpiry ? last : null)
     return set.length > 0 ? set : last
   }
   if (genesis.committeeSize === 0 || members.length <= genesis.committeeSize)
     return { set: select(present), seating: null }
   const [isAway, memberKeys] = [awayPredicate(state, height, genesis), new Set(members.map(keyOf))]
-  const away = holdsPlaces(genesis)
-    ? expectedAgents(state).filter(each => isAway(each) && !memberKeys.has(keyOf(each)))
-    : []
-  const seats = new (holdsPlaces(genesis) ? Seats : SeatsOfRules8)(state, { members, present, away }, height, genesis)
+  const { fairQueue } = state.features
+  const away = fairQueue ? expectedAgents(state).filter(each => isAway(each) && !memberKeys.has(keyOf(each))) : []
+  const seats = new (fairQueue ? Seats : SeatsOfRules8)(state, { members, present, away }, height, genesis)
   const hadVacancy = seats.vacancies > 0
   seats.callStandby()
   if (hadVacancy) seats.fill()

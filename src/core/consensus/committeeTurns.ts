@@ -7,10 +7,11 @@ import type { Genesis } from '../schema'
 import { STANDBY_MEMBERS } from '../limits'
 import { callsOf, seatingOf } from '../state/seating'
 import type { Seating } from '../state/seating'
+import { featuresOf } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import { weighMembers } from './committee'
 import { restOfLap } from './seatQueue'
-import { answerBlocks, holdsPlaces, rotationPeriod } from './seatTiming'
+import { answerBlocks, rotationPeriod } from './seatTiming'
 import { lastVoteHeight } from './validatorSet'
 
 /**
@@ -48,7 +49,8 @@ export function committeeTurns(state: WorldState, genesis: Genesis): Turns | nul
  */
 export function awakeFrom(height: number, genesis: Genesis): number {
   const electedAt = height - 1 - genesis.lookahead * genesis.epochLength
-  return electedAt - (holdsPlaces(genesis) ? answerBlocks(genesis) : STANDBY_MEMBERS * rotationPeriod(genesis))
+  const { fairQueue } = featuresOf(genesis.schemaVersion)
+  return electedAt - (fairQueue ? answerBlocks(genesis) : STANDBY_MEMBERS * rotationPeriod(genesis))
 }
 
 function predict(state: WorldState, seating: Seating, genesis: Genesis): Turns {
@@ -66,7 +68,7 @@ function predict(state: WorldState, seating: Seating, genesis: Genesis): Turns {
   const waiting = unseated.filter(({ weight }) => weight >= needed).map(({ agent }) => agent)
   const waitingKeys = new Set(waiting.map(({ publicKey }) => cachedHex(publicKey)))
   const lap = restOfLap(waiting, seating.lap, genesis).map(({ agent }) => agent)
-  const hasSeatForAll = holdsPlaces(genesis) && waiting.length <= seating.vacancies
+  const hasSeatForAll = state.features.fairQueue && waiting.length <= seating.vacancies
   const queue = new Set(
     [...callsOf(seating), ...(hasSeatForAll ? waiting : lap)]
       .map(({ publicKey }) => cachedHex(publicKey))

@@ -4,7 +4,7 @@ import type { BlockEntry } from '../chain/blockTree'
 import type { Signer } from '../crypto/ed25519'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
 import type { Genesis, Header, Vote } from '../schema'
-import { LONE_RULES, RULES_VERSION } from '../state/version'
+import { FIRST_VERSION, RULES_VERSION } from '../state/version'
 import { addBlock, certificateFor, createNetwork, makeBlock, signerAt, TEST_TIME, voteFor } from '../testing/network'
 import type { TestNetwork } from '../testing/network'
 import { GOODBYE } from './abstention'
@@ -186,7 +186,7 @@ describe('a sole validator (R3)', () => {
   })
 
   it('under older rule versions, a sole validator waits one slot for each better-ranked proposer', () => {
-    const { node, last } = alone(LONE_RULES - 1)
+    const { node, last } = alone(FIRST_VERSION.shortLoneWait - 1)
     node.advance(START + 7 * SLOT - 1)
     expect(node.storedVotes()).toEqual([])
     node.advance(START + 7 * SLOT)

@@ -38,6 +38,7 @@ import type { Family, RoundClock, Turn } from '../families/family'
 import { assert } from '../result'
 import { VOTE_NOTARISE } from '../schema'
 import type { Certificate, Header, Transaction, ValidatorEntry } from '../schema'
+import type { Features } from '../state/version'
 import type { ValidatorSet } from '../state/worldState'
 import type { ConsensusAction } from './consensusAction'
 import { stepToRow } from './fallbackMessages'
@@ -167,12 +168,8 @@ export class RankedRounds extends KnownRounds {
     return this.#familyOn(this.notarisedAt(this.#round - 1)[0] ?? this.tree.final)
   }
 
-  /**
-   * Whether the network is on rules version 4 or later. A validator then votes only on branches
-   * that contain the pending recovery checkpoint (R15), and proposes only once per round (R16).
-   */
-  get #hasLeavingRules(): boolean {
-    return this.tree.final.state!.knowsLeaving
+  get #features(): Features {
+    return this.tree.final.state!.features
   }
 
   get slotMs(): number {
@@ -222,7 +219,7 @@ export class RankedRounds extends KnownRounds {
     if (entry.height > this.tree.final.height) {
       // A node that is catching up may have missed earlier recovery checkpoints. It may therefore
       // have counted votes against validator sets that those checkpoints replaced.
-      if (this.#hasLeavingRules)
+      if (this.#features.recovery)
         for (const record of this.records.open()) if (record.height <= entry.height) record.forgetVotes()
       this.#makeFinal(entry, null)
     }
@@ -408,13 +405,9 @@ export class RankedRounds extends KnownRounds {
     return (this.setAt(height)?.weights.size ?? 0) > SMALL_ROOM_VALIDATORS
   }
 
-  /**
-   * Whether the room is large and has rules 8 or later. Few nodes then propose, repeats back off,
-   * and a node sends only what its peers cannot know otherwise.
-   */
+  /** Whether the room is large, and its rules have `lessTraffic`. */
   get savesTraffic(): boolean {
-    const { state, height } = this.tree.final
-    return state!.knowsCommittee && this.isLargeRoom(height + 1)
+    return this.#features.lessTraffic && this.isLargeRoom(this.tree.final.height + 1)
   }
 
   /**
@@ -486,7 +479,7 @@ export class RankedRounds extends KnownRounds {
   #soloDeadline(parent: BlockEntry, { start, slotMs }: RoundClock): number {
     const height = parent.height + 1
     const isAlone = this.isValidator(height) && this.setAt(height)?.weights.size === 1
-    return isAlone && parent.state!.limitsLoneWait ? start + MAX_SOLO_WAIT_SLOTS * slotMs : Infinity
+    return isAlone && parent.state!.features.shortLoneWait ? start + MAX_SOLO_WAIT_SLOTS * slotMs : Infinity
   }
 
   /** Returns the number of slots by which this node delays its vote for a block (R8). */
@@ -607,7 +600,7 @@ export class RankedRounds extends KnownRounds {
   #hasProposed({ proposedOn }: RoundRecord, parent: BlockEntry): boolean {
     if (proposedOn.has(parent.hash)) return true
     return (
-      this.#hasLeavingRules &&
+      this.#features.oneBlockPerRound &&
       [...proposedOn].some(hash => {
         const other = this.tree.get(hash)
         return other !== undefined && this.isNotarised(other)
@@ -916,7 +909,7 @@ export class RankedRounds extends KnownRounds {
    * A validator votes only for such blocks (R15).
    */
   protected followsCheckpoint(entry: BlockEntry): boolean {
-    return !this.#hasLeavingRules || this.pendingCheckpoint.isOnBranch(() => this.tree.path(this.tree.final, entry))
+    return !this.#features.recovery || this.pendingCheckpoint.isOnBranch(() => this.tree.path(this.tree.final, entry))
   }
 
   /**

@@ -4,7 +4,7 @@
  */
 import { isZeroKey } from '../chain/genesis'
 import type { Genesis } from '../schema'
-import { LEAVING_RULES } from '../state/version'
+import { featuresOf } from '../state/version'
 import { MEMBERSHIP_OPEN } from './validatorSet'
 
 /** The recovery modes, from the strictest to the most permissive. */
@@ -25,7 +25,7 @@ export function recoveryModeOf(
   rulesVersion: number,
   limit: RecoveryMode = 'crash-safe'
 ): RecoveryMode {
-  if (isZeroKey(authority) || rulesVersion < LEAVING_RULES) return 'none'
+  if (isZeroKey(authority) || !featuresOf(rulesVersion).recovery) return 'none'
   return limit === 'crash-safe' && membership !== MEMBERSHIP_OPEN ? 'proven' : limit
 }
 

@@ -10,7 +10,7 @@ import { compareBytes, concat, u32le } from '../encoding/bytes'
 import { SETTLING_BLOCKS } from '../limits'
 import type { AgentRecord, Genesis } from '../schema'
 import type { Lap } from '../state/seating'
-import { holdsPlaces } from './seatTiming'
+import { featuresOf } from '../state/version'
 import { MEMBERSHIP_OPEN } from './validatorSet'
 
 const [SHUFFLED, LATE] = [Uint8Array.of(0), Uint8Array.of(1)]
@@ -37,7 +37,7 @@ function placeOf(agent: AgentRecord, lap: Lap): Uint8Array {
  * appends the keys that registered during the lap, so a steady stream of them never lets it end.
  */
 export function restOfLap(waiting: readonly AgentRecord[], lap: Lap, genesis: Genesis): Queued[] {
-  const admitsLate = genesis.membership === MEMBERSHIP_OPEN && !holdsPlaces(genesis)
+  const admitsLate = genesis.membership === MEMBERSHIP_OPEN && !featuresOf(genesis.schemaVersion).fairQueue
   return waiting
     .filter(agent => admitsLate || !isLate(agent, lap))
     .map(agent => ({ agent, place: placeOf(agent, lap) }))

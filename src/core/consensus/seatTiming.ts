@@ -1,10 +1,7 @@
 /** The durations of R20, in blocks. A room with a committee never upgrades, so its genesis decides them. */
 import { AWAY_LIFETIMES, ROTATION_BLOCKS, WAITING_LIFETIMES } from '../limits'
 import type { Genesis } from '../schema'
-import { QUEUE_RULES } from '../state/version'
-
-/** Whether the room has the queue of rules 9, in which a member that is away keeps its place. */
-export const holdsPlaces = ({ schemaVersion }: Pick<Genesis, 'schemaVersion'>): boolean => schemaVersion >= QUEUE_RULES
+import { featuresOf } from '../state/version'
 
 /** Returns the number of blocks between two changes of a seat, which is a whole number of epochs. */
 export const rotationPeriod = ({ epochLength }: Pick<Genesis, 'epochLength'>): number =>
@@ -18,7 +15,9 @@ export const answerBlocks = ({ heartbeatTtl }: Genesis): number => Math.ceil(hea
  * one rotation, so only the next two members can be seated after losing touch with the room.
  */
 export const readyBlocks = (genesis: Genesis): number =>
-  holdsPlaces(genesis) ? Math.min(answerBlocks(genesis), rotationPeriod(genesis)) : answerBlocks(genesis)
+  featuresOf(genesis.schemaVersion).fairQueue
+    ? Math.min(answerBlocks(genesis), rotationPeriod(genesis))
+    : answerBlocks(genesis)
 
 /** The heartbeat lifetime of a member that waits in the queue. */
 export const waitingLifetime = ({ heartbeatTtl }: Genesis): number => WAITING_LIFETIMES * heartbeatTtl

@@ -110,7 +110,9 @@ interface LastResort {
  * in registration order, so that choosing a key cannot improve an agent's position.
  */
 function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
-  return parent.knowsAttendance ? lastResortByRegistryIndex(parent, ranked) : lastResortByFullScan(parent, ranked)
+  return parent.features.attendanceList
+    ? lastResortByRegistryIndex(parent, ranked)
+    : lastResortByFullScan(parent, ranked)
 }
 
 /**
@@ -178,7 +180,7 @@ export function createRankLookup(parent: WorldState, ranked: readonly RankedProp
   // The highest rank from which a search for an agent's next rank may start. With n agents, that
   // next rank is at most 4n ranks later, so the result stays within MAX_RANK.
   const maxStartRank =
-    MAX_RANK - 4 * (parent.agentCount + (parent.knowsAttendance ? parent.currentSet.weights.size : 0))
+    MAX_RANK - 4 * (parent.agentCount + (parent.features.attendanceList ? parent.currentSet.weights.size : 0))
   return (publicKey, minRank = 0) => {
     const min = Math.max(0, Math.min(minRank, maxStartRank) - from)
     const position = rankIn(ranked, publicKey)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Header } from '../schema'
-import { PACE_RULES } from '../state/version'
+import { featuresOf, FIRST_VERSION } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import { createNetwork, TEST_TIME } from '../testing/network'
 import { checkGridTimestamp, firstGridTimestamp, gridTimestamp } from './grid'
@@ -9,7 +9,10 @@ import { checkGridTimestamp, firstGridTimestamp, gridTimestamp } from './grid'
 const SLOT_MS = 1200
 const DAY_MS = 86_400_000
 const networks = new Map(
-  [PACE_RULES - 1, PACE_RULES].map(schemaVersion => [schemaVersion, createNetwork(1, { schemaVersion })])
+  [FIRST_VERSION.promptPace - 1, FIRST_VERSION.promptPace].map(schemaVersion => [
+    schemaVersion,
+    createNetwork(1, { schemaVersion })
+  ])
 )
 
 /** @param scheduledMs the block interval of a scheduled change whose epoch has not started yet */
@@ -29,22 +32,26 @@ const nextDaily = (hours: number, version: number) =>
 
 describe('firstGridTimestamp (R10)', () => {
   it('schedules the next block at the next interval boundary if its parent is between boundaries, but older rules (before version 5) wait at least a full interval', () => {
-    expect([14, 23.9, 24, 24.1].map(hours => nextDaily(hours, PACE_RULES))).toEqual([1, 1, 2, 2])
-    expect([14, 23.9, 24, 24.1].map(hours => nextDaily(hours, PACE_RULES - 1))).toEqual([2, 2, 2, 3])
+    expect([14, 23.9, 24, 24.1].map(hours => nextDaily(hours, FIRST_VERSION.promptPace))).toEqual([1, 1, 2, 2])
+    expect([14, 23.9, 24, 24.1].map(hours => nextDaily(hours, FIRST_VERSION.promptPace - 1))).toEqual([2, 2, 2, 3])
   })
 
   it('schedules a block at least one slot after its parent', () => {
     const midnight = day(24)
-    expect(firstGridTimestamp(0, DAY_MS, stateAt(midnight - SLOT_MS, PACE_RULES))).toBe(midnight)
-    expect(firstGridTimestamp(0, DAY_MS, stateAt(midnight - SLOT_MS + 1, PACE_RULES))).toBe(midnight + DAY_MS)
+    expect(firstGridTimestamp(0, DAY_MS, stateAt(midnight - SLOT_MS, FIRST_VERSION.promptPace))).toBe(midnight)
+    expect(firstGridTimestamp(0, DAY_MS, stateAt(midnight - SLOT_MS + 1, FIRST_VERSION.promptPace))).toBe(
+      midnight + DAY_MS
+    )
   })
 
   it('applies a scheduled block interval immediately if it is shorter than the current one, but not if it is longer', () => {
     const after = (scheduledMs: number, version: number) =>
       firstGridTimestamp(0, DAY_MS, stateAt(day(24), version, scheduledMs)) - day(24)
-    expect(after(2000, PACE_RULES)).toBe(2000)
-    expect(after(2000, PACE_RULES - 1)).toBe(DAY_MS)
-    expect(firstGridTimestamp(TEST_TIME, 2000, stateAt(TEST_TIME + 4000, PACE_RULES, DAY_MS))).toBe(TEST_TIME + 6000)
+    expect(after(2000, FIRST_VERSION.promptPace)).toBe(2000)
+    expect(after(2000, FIRST_VERSION.promptPace - 1)).toBe(DAY_MS)
+    expect(firstGridTimestamp(TEST_TIME, 2000, stateAt(TEST_TIME + 4000, FIRST_VERSION.promptPace, DAY_MS))).toBe(
+      TEST_TIME + 6000
+    )
   })
 
   const moment = fc.record({
@@ -61,7 +68,7 @@ describe('firstGridTimestamp (R10)', () => {
         const accepts = (timestamp: number) =>
           checkGridTimestamp(TEST_TIME, intervalMs, parent, { timestamp } as Header) === null
         const first = firstGridTimestamp(TEST_TIME, intervalMs, parent)
-        const periodMs = version >= PACE_RULES ? Math.min(intervalMs, scheduledMs ?? intervalMs) : intervalMs
+        const periodMs = featuresOf(version).promptPace ? Math.min(intervalMs, scheduledMs ?? intervalMs) : intervalMs
         expect(first).toBeGreaterThan(parentAt)
         expect(
           gridTimestamp(TEST_TIME, intervalMs, parent, first),

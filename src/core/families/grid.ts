@@ -22,7 +22,7 @@ export function gridFloor(origin: number, intervalMs: number, time: number): num
  * depend on the interval.
  */
 function effectivePeriodMs(parent: WorldState, intervalMs: number): number {
-  const scheduled = parent.changesPacePromptly ? parent.scheduled : null
+  const scheduled = parent.features.promptPace ? parent.scheduled : null
   return Math.min(intervalMs, scheduled?.config.blockIntervalMs ?? intervalMs)
 }
 
@@ -33,7 +33,7 @@ function effectivePeriodMs(parent: WorldState, intervalMs: number): number {
  * child then takes the next grid point.
  */
 function minGapMs(parent: WorldState, periodMs: number): number {
-  return parent.changesPacePromptly ? Math.min(periodMs, parent.config.slotMs) : periodMs
+  return parent.features.promptPace ? Math.min(periodMs, parent.config.slotMs) : periodMs
 }
 
 /**

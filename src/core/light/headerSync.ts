@@ -67,7 +67,7 @@ export class HeaderSync {
     const above = this.#trusted.height
     const nearest = this.#pivots.at(-1)
     if (nearest === undefined) return { above, height: MAX_HEIGHT }
-    const walksBack = this.#network.knowsCommittee && above === 0 && this.#pivots.length <= MAX_STEPS_BACK
+    const walksBack = this.#network.features.headerPaths && above === 0 && this.#pivots.length <= MAX_STEPS_BACK
     const { height } = nearest.state
     return { above, height: walksBack ? height - 1 : above + Math.floor((height - above) / 2) }
   }
@@ -119,7 +119,7 @@ export class HeaderSync {
     if (state.height <= this.#trusted.height) return fail('useless-answer', `height ${state.height} was not requested`)
     if (nearest !== undefined && state.height >= nearest.state.height)
       return fail('unlinked', 'the peer has no intermediate header')
-    if (this.#pivots.push(inspected.value) > MAX_PIVOTS + (this.#network.knowsCommittee ? MAX_STEPS_BACK : 0))
+    if (this.#pivots.push(inspected.value) > MAX_PIVOTS + (this.#network.features.headerPaths ? MAX_STEPS_BACK : 0))
       return fail('useless-answer', 'too many headers that do not link')
     return this.#advance()
   }

@@ -25,7 +25,8 @@ import type { Certificate, Genesis, Header, Transaction, ValidatorEntry } from '
 import { blockHash, networkIdOf } from '../crypto/signing'
 import { inspectTransaction, TX_CHECKPOINT } from '../transactions/dispatcher'
 import { ByteVectorType, ContainerType, getNode, ListCompositeType } from '../encoding/ssz'
-import { COMMITTEE_RULES } from '../state/version'
+import { featuresOf } from '../state/version'
+import type { Features } from '../state/version'
 import { StateIndex, validatorSet } from '../state/worldState'
 import type { ValidatorSet, WorldState } from '../state/worldState'
 import { packSets, unpackSets } from './schema'
@@ -40,8 +41,8 @@ export interface LightNetwork {
   epochLength: number
   /** The key whose recovery checkpoints may replace validator sets, or null if there is none. */
   authority: Uint8Array | null
-  /** Whether the room has rules 8 or later, under which its set may change every few blocks for ever. */
-  knowsCommittee: boolean
+  /** What the rules of the genesis have. The room may have upgraded since, up to `HIGHEST_UPGRADE`. */
+  features: Features
 }
 
 export function lightNetwork(genesis: Genesis): LightNetwork {
@@ -50,7 +51,7 @@ export function lightNetwork(genesis: Genesis): LightNetwork {
     networkId: networkIdOf(genesis),
     epochLength,
     authority: isZeroKey(authority) ? null : authority,
-    knowsCommittee: genesis.schemaVersion >= COMMITTEE_RULES
+    features: featuresOf(genesis.schemaVersion)
   }
 }
 

@@ -7,7 +7,7 @@ import { rootFromPath } from '../encoding/merkle'
 import { PlotPayload } from '../schema'
 import { signTransaction } from '../crypto/signing'
 import { checkTransaction, TX_PLOT } from '../transactions/dispatcher'
-import { PAGE_RULES, RULES_VERSION, SHARE_RULES } from '../state/version'
+import { FIRST_VERSION, RULES_VERSION } from '../state/version'
 import type { WorldState } from '../state/worldState'
 import { clockOn, makeBlock, signerAt } from '../testing/network'
 import { decodeSpaceClaim, SpaceClaim } from '../families/spacetime/claim'
@@ -160,15 +160,15 @@ describe('a network that requires plots made of pages', () => {
         checkTransaction({ state: tree.final.state.edit(), height: 1, genesis, networkId }, transaction)?.code ?? 'ok'
       )
     }
-    expect(codeOf(PAGE_RULES, PAGE_FUNCTION)).toBe('ok')
-    expect(codeOf(PAGE_RULES, PAGE_FUNCTION, 4), 'a plot smaller than one page').toBe('bad-plot')
-    expect(codeOf(PAGE_RULES, LEAF_FUNCTION)).toBe('bad-plot')
-    expect(codeOf(PAGE_RULES - 1, LEAF_FUNCTION)).toBe('ok')
-    expect(codeOf(PAGE_RULES - 1, PAGE_FUNCTION)).toBe('bad-plot')
+    expect(codeOf(FIRST_VERSION.pagedPlots, PAGE_FUNCTION)).toBe('ok')
+    expect(codeOf(FIRST_VERSION.pagedPlots, PAGE_FUNCTION, 4), 'a plot smaller than one page').toBe('bad-plot')
+    expect(codeOf(FIRST_VERSION.pagedPlots, LEAF_FUNCTION)).toBe('bad-plot')
+    expect(codeOf(FIRST_VERSION.pagedPlots - 1, LEAF_FUNCTION)).toBe('ok')
+    expect(codeOf(FIRST_VERSION.pagedPlots - 1, PAGE_FUNCTION)).toBe('bad-plot')
     // The maximum plot size is 64 MiB under the older rules, and 512 MiB under the rules that count
     // only proved disk space.
     const sizes = [21, 22, 24, 25].map(power =>
-      [PAGE_RULES, SHARE_RULES].map(rules => codeOf(rules, PAGE_FUNCTION, 2 ** power))
+      [FIRST_VERSION.pagedPlots, FIRST_VERSION.shares].map(rules => codeOf(rules, PAGE_FUNCTION, 2 ** power))
     )
     expect(sizes).toEqual([
       ['ok', 'ok'],

@@ -4,7 +4,7 @@ import { AGENT_ACTIVE } from '../schema'
 import { compose } from '../testing/network'
 import { Room } from '../testing/room'
 import { expectedAgents } from './attendance'
-import { ATTENDANCE_RULES } from './version'
+import { FIRST_VERSION } from './version'
 import { makeWitness } from './witness'
 
 const REMAINING_AGENTS = 4
@@ -16,7 +16,7 @@ const REMAINING_AGENTS = 4
 function afterLeaving(
   founders: number,
   config: Room['network']['genesis']['config'],
-  schemaVersion = ATTENDANCE_RULES
+  schemaVersion = FIRST_VERSION.attendanceList
 ) {
   const room = new Room(founders, { schemaVersion, config, epochLength: 2, lookahead: 2 })
   for (let who = REMAINING_AGENTS; who < founders; who++)
@@ -47,6 +47,8 @@ describe.each(
 
 it("includes every registered agent in a block's witness if the rules version predates the list of present agents", () => {
   const { defaultConfig } = FAMILIES[1]!
-  const [few, many] = [8, 128].map(founders => afterLeaving(founders, defaultConfig(0), ATTENDANCE_RULES - 1).nodes)
+  const [few, many] = [8, 128].map(
+    founders => afterLeaving(founders, defaultConfig(0), FIRST_VERSION.attendanceList - 1).nodes
+  )
   expect(many! - few!).toBeGreaterThan(120)
 })

@@ -45,7 +45,7 @@ function listedPositions(state: StateReader): number[] | null {
  * the state has no bitmap, in which case any agent may be present.
  */
 function expectedPositions(state: StateReader): readonly number[] | null {
-  const positions = state.knowsAttendance ? listedPositions(state) : null
+  const positions = state.features.attendanceList ? listedPositions(state) : null
   if (positions === null || state.presenceChanged.size === 0) return positions
   return [...new Set([...positions, ...state.presenceChanged])].sort((a, b) => a - b)
 }
@@ -93,7 +93,7 @@ export function settleAttendance(
   isPresent: (agent: AgentRecord) => boolean,
   endsEpoch: boolean
 ): void {
-  if (!edit.knowsAttendance) return
+  if (!edit.features.attendanceList) return
   const positions = expectedPositions(edit)
   if (positions !== null && !endsEpoch) {
     if (edit.presenceChanged.size > 0) write(edit, positions)

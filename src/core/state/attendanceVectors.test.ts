@@ -7,7 +7,7 @@ import { Transaction } from '../schema'
 import { compose } from '../testing/network'
 import { Room } from '../testing/room'
 import { expectedAgents } from './attendance'
-import { ATTENDANCE_RULES } from './version'
+import { FIRST_VERSION } from './version'
 
 /**
  * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
@@ -35,7 +35,7 @@ interface Vectors {
 
 function vectorsFor({ name, defaultConfig }: (typeof FAMILIES)[number]): Vectors {
   const room = new Room(FOUNDERS, {
-    schemaVersion: ATTENDANCE_RULES,
+    schemaVersion: FIRST_VERSION.attendanceList,
     config: defaultConfig(0),
     epochLength: 2,
     lookahead: 2

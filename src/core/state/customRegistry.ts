@@ -12,7 +12,6 @@ import type { CustomContext, CustomKind } from './customKind'
 import { writeCustomRecord, readCustomRecord } from './customRecords'
 import { lease } from './lease'
 import { poll } from './poll'
-import { CUSTOM_LIMIT_RULES } from './version'
 import type { StateEdit, StateReader } from './worldState'
 
 /** All custom kinds. Their numbers are part of the protocol. */
@@ -45,10 +44,9 @@ export function checkCustom(
   if (reason !== null) return reason
   const next = encode(kind.memory, kind.step(memory, action.value, context))
   // Only decoding checks the schema's limits, and every later reader relies on them.
-  const fits =
-    state.rulesVersion >= CUSTOM_LIMIT_RULES
-      ? decode(kind.memory, next, MAX_CUSTOM_BYTES).ok
-      : next.length <= MAX_CUSTOM_BYTES
+  const fits = state.features.customListLimits
+    ? decode(kind.memory, next, MAX_CUSTOM_BYTES).ok
+    : next.length <= MAX_CUSTOM_BYTES
   return fits ? null : 'the storage of this custom kind is full'
 }
 

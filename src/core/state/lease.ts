@@ -8,6 +8,7 @@ import type { ValueOf } from '../encoding/ssz'
 import { isValidText } from '../encoding/text'
 import { AgentPosition } from '../schema'
 import type { CustomKind } from './customKind'
+import { FIRST_VERSION } from './version'
 
 /** The most leases in a room. With the longest names, they fit in `MAX_CUSTOM_BYTES`. */
 export const MAX_LEASES = 64
@@ -28,7 +29,7 @@ const Memory = new ContainerType({ leases: new ListCompositeType(Lease, MAX_LEAS
 export const lease: CustomKind<ValueOf<typeof Memory>, ValueOf<typeof Action>> = {
   number: 4,
   name: 'lease',
-  rules: 8,
+  rules: FIRST_VERSION.leases,
   memory: Memory,
   action: Action,
   initial: { leases: [] },

@@ -5,9 +5,9 @@ import { Room, TERMS } from '../testing/room'
 import { sharesPayloadOf, sharesTransactionOf } from '../testing/shares'
 import { ALLIANCE_PURPOSES } from './alliances'
 import { rewardWeightsOf } from './miningPool'
-import { PAGE_RULES, SHARE_RULES } from './version'
+import { FIRST_VERSION } from './version'
 
-const RULES = { schemaVersion: SHARE_RULES, minCommittee: 1, heartbeatTtl: 1000 }
+const RULES = { schemaVersion: FIRST_VERSION.shares, minCommittee: 1, heartbeatTtl: 1000 }
 const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
 
 describe('mining pool', () => {
@@ -71,9 +71,9 @@ describe('mining pool', () => {
       const room = new Room(2, { schemaVersion })
       return room.rejectionCode(room.alliance(0, [0, 1], { purpose, terms: { ...TERMS, rewardShare } }))
     }
-    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 1000, SHARE_RULES)).toBeNull()
-    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 1001, SHARE_RULES)).toBe('bad-alliance')
-    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 501, PAGE_RULES)).toBe('bad-alliance')
-    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE + 1, 501, SHARE_RULES)).toBe('bad-alliance')
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 1000, FIRST_VERSION.shares)).toBeNull()
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 1001, FIRST_VERSION.shares)).toBe('bad-alliance')
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE, 501, FIRST_VERSION.pagedPlots)).toBe('bad-alliance')
+    expect(rejectionOf(BLOCK_PRODUCTION_PURPOSE + 1, 501, FIRST_VERSION.shares)).toBe('bad-alliance')
   })
 })

@@ -9,6 +9,7 @@ import { equalBytes } from '../encoding/bytes'
 import type { AllianceOffer } from '../schema'
 import { ALLIANCE_PURPOSES } from './alliances'
 import { ledgerOf } from './provedSpace'
+import type { Features } from './version'
 import type { StateReader } from './worldState'
 
 /**
@@ -17,12 +18,9 @@ import type { StateReader } from './worldState'
  */
 const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
 
-/**
- * Whether the alliance is a mining pool, which divides rewards by proved disk space.
- * @param acceptsShares whether the current rules let agents prove disk space with shares
- */
-export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, acceptsShares: boolean): boolean =>
-  acceptsShares && purpose === BLOCK_PRODUCTION_PURPOSE
+/** Whether the alliance is a mining pool, which divides rewards by proved disk space. */
+export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, features: Pick<Features, 'miningPools'>): boolean =>
+  features.miningPools && purpose === BLOCK_PRODUCTION_PURPOSE
 
 export interface RewardWeight {
   readonly member: Uint8Array
@@ -39,7 +37,7 @@ export function rewardWeightsOf(
   offer: Pick<AllianceOffer, 'purpose' | 'members'>,
   proposer: Uint8Array
 ): RewardWeight[] {
-  if (isPool(offer, state.acceptsShares)) {
+  if (isPool(offer, state.features)) {
     const space = new Map(ledgerOf(state).provers.map(prover => [prover.agent, prover.space]))
     const weights = offer.members.map(member => ({
       member,

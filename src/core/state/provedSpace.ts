@@ -101,7 +101,7 @@ export function provedPages(state: StateReader): ReadonlyMap<string, number> | n
 
 /** Returns the disk space of the agents, for rooms in which disk space determines voting weight. */
 export function spaceOf(state: StateReader): Space {
-  if (!state.acceptsShares) return state.plots()
+  if (!state.features.shares) return state.plots()
   const ledger = ledgerOf(state)
   return { proved: ledger.decides === 0 ? null : pagesByPublicKey(state, ledger) }
 }
@@ -173,7 +173,7 @@ export function recordShares(
  * agent has submitted a proof.
  */
 export function settleSpace(edit: StateEdit, height: number): void {
-  if (edit.acceptsShares && readCustomRecord(edit, LEDGER_NUMBER) !== null)
+  if (edit.features.shares && readCustomRecord(edit, LEDGER_NUMBER) !== null)
     write(edit, ledgerAfterBlock(ledgerOf(edit), height))
 }
 

@@ -9,7 +9,6 @@ import type { ValueOf } from '../encoding/ssz'
 import { MAX_HELD_CALLS, MAX_STANDBY } from '../limits'
 import { memo } from '../memo'
 import { cachedRecordReader, readCustomRecord, writeCustomRecord } from './customRecords'
-import { QUEUE_RULES } from './version'
 import { WorldState } from './worldState'
 import type { StateEdit, StateReader } from './worldState'
 
@@ -56,14 +55,14 @@ const readOfRules8 = cachedRecordReader(RECORD_NUMBER, bytes => ({
   seating: bytes.length === 0 ? null : { ...decodeTrusted(SeatingOfRules8, bytes), held: [] }
 }))
 const read = (state: StateReader): { seating: Seating | null } | null =>
-  state.rulesVersion >= QUEUE_RULES ? readCurrent(state) : readOfRules8(state)
+  state.features.fairQueue ? readCurrent(state) : readOfRules8(state)
 
 /** A node asks about its newest states on almost every input, and each look-up in the tree allocates. */
 const readCommitted = memo((state: WorldState) => read(state) ?? { seating: null })
 
 /** Returns null unless the room is crowded. */
 export function seatingOf(state: StateReader): Seating | null {
-  if (!state.knowsCommittee) return null
+  if (!state.features.committee) return null
   return (state instanceof WorldState ? readCommitted(state) : read(state))?.seating ?? null
 }
 
@@ -83,8 +82,8 @@ export const calledKeys = memo(
 export const guestsOf = ({ standby, guests }: Seating): Seating['standby'] => standby.slice(0, guests)
 
 export function writeSeating(edit: StateEdit, seating: Seating | null): void {
-  if (!edit.knowsCommittee) return
-  const schema = edit.rulesVersion >= QUEUE_RULES ? Seating : SeatingOfRules8
+  if (!edit.features.committee) return
+  const schema = edit.features.fairQueue ? Seating : SeatingOfRules8
   if (seating !== null) writeCustomRecord(edit, RECORD_NUMBER, encode(schema, seating))
   else if (readCustomRecord(edit, RECORD_NUMBER)?.length) writeCustomRecord(edit, RECORD_NUMBER, new Uint8Array(0))
 }

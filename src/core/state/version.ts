@@ -1,59 +1,77 @@
-/** The oldest supported rules version. All later versions use the same state encoding. */
+/** The oldest supported rules version, with R1 to R12. All later versions use the same state encoding. */
 export const STATE_VERSION = 3
 /**
- * The latest version of the state transition rules. A network starts with the version in its
- * genesis and upgrades by transaction. Every block is therefore validated by the rules under which
- * it was built. Each version adds:
- * - 3: the basic consensus rules, R1 to R12.
- * - 4: recovery after validators leave, R13 to R17.
- * - 5: plots made of pages, and faster changes of the block interval.
- * - 6: voting weight by proved disk space.
- * - 7: the list of agents that may be present (the attendance list).
- * - 8: a bounded committee (R20), a light node's registration in one transaction, and leases.
- * - 9: a queue for seats that new keys cannot hold up, and in which absent members keep their place;
- *   channels (R21).
+ * The latest version of the rules. A network starts with the version in its genesis and upgrades by
+ * transaction. Every block is therefore validated by the rules under which it was built.
  */
 export const RULES_VERSION = 9
 /**
  * The newest version to which an older room upgrades. Version 8 needs a committee size in the
- * genesis, and staying below it lets tabs of earlier releases remain in their rooms.
+ * genesis, and staying below it lets tabs of earlier releases remain in their rooms. For a feature
+ * of a later version, the genesis and every state of a room therefore give the same answer.
  */
 export const HIGHEST_UPGRADE = 7
-/** The first rules version in which validators can leave without halting the room (R13 to R17). */
-export const LEAVING_RULES = 4
-/**
- * The first rules version in which new proof-of-space plots are made of pages of eight leaves. Such
- * leaves are cheaper to store than to compute, and a challenge selects one leaf per page.
- */
-export const PAGE_RULES = 5
-/**
- * The first rules version in which a change of the block interval takes effect without needless
- * delay (R10).
- */
-export const PACE_RULES = 5
-/**
- * The first rules version that limits how long a sole validator waits for blocks from better-ranked
- * proposers that have left (R3).
- */
-export const LONE_RULES = 5
-/**
- * The first rules version in which plot owners regularly submit small proofs of their disk space
- * (shares). Where disk space determines voting weight, only the proved amount then counts.
- */
-export const SHARE_RULES = 6
-/**
- * The first rules version in which the state lists the agents that may be present, so that a block
- * need not read the others (see attendance.ts).
- */
-export const ATTENDANCE_RULES = 7
-/** The first rules version in which a room can limit how many members vote at once (R20). */
-export const COMMITTEE_RULES = 8
-/** The first rules version that rejects a custom action if it would overfill a list in the kind's memory. */
-export const CUSTOM_LIMIT_RULES = 8
-/**
- * The first rules version in which a member that is away keeps its place in the queue for seats, and
- * neither new keys nor members without weight delay the others (R20).
- */
-export const QUEUE_RULES = 9
-/** The first rules version that has channels (R21). */
-export const CHANNEL_RULES = 9
+
+/** Everything in which the versions of the rules differ: each feature, with the first version that has it. */
+export const FIRST_VERSION = {
+  /** Validators abstain when they leave, and the authority replaces them with a checkpoint (R13 to R15). */
+  recovery: 4,
+  /** A proposer that has built on a notarised parent builds no other block at that height (R16). */
+  oneBlockPerRound: 4,
+  /** A censored heartbeat cannot remove a validator, and the last set stays while too few are present (R17). */
+  guardedExpiry: 4,
+  /** A leak needs a majority of the weight that has not left, instead of a third of all weight. */
+  majorityLeak: 4,
+  /** A node aligns its clock with those of the validators. */
+  sharedClock: 4,
+
+  /** New plots are made of pages of eight leaves, of which a challenge selects one. */
+  pagedPlots: 5,
+  /** A shorter block interval applies once it is scheduled, and the next block need not wait a whole one (R10). */
+  promptPace: 5,
+  /** A sole validator waits at most two slots for better-ranked proposers (R3). */
+  shortLoneWait: 5,
+
+  /** Plot owners regularly submit small proofs of their space (shares), and only proved space gives weight. */
+  shares: 6,
+  /** An alliance for block production divides its rewards by proved space. */
+  miningPools: 6,
+  /** A plot may exceed `MAX_PLOT_LEAVES`, and eight times as many of an owner's leaves count for proposing. */
+  largePlots: 6,
+
+  /** The state lists the agents that may be present, so that a block need not read the others (attendance.ts). */
+  attendanceList: 7,
+
+  /** The genesis may limit how many members vote at once (R20). */
+  committee: 8,
+  /** A light node registers as a non-voter in one marked transaction, with no leave after it. */
+  markedRegistration: 8,
+  /** In a large room few nodes propose, repeats back off, and a node sends only what its peers lack. */
+  lessTraffic: 8,
+  /** A full node retains only the state headers that a light node cannot skip. */
+  thinnedHeaders: 8,
+  /** A light node gets a whole path of headers in one reply, or steps back to one that links to the genesis. */
+  headerPaths: 8,
+  /** Every full node proves single agents, so a light node never asks for the whole registry. */
+  agentProofs: 8,
+  /** A custom action is rejected if it would overfill a list in its kind's memory. */
+  customListLimits: 8,
+  /** The custom kind `lease`. */
+  leases: 8,
+
+  /** A member that is away keeps its place in the queue for seats, which no new or weightless key delays (R20). */
+  fairQueue: 9,
+  /** Agents post messages to channels (R21). */
+  channels: 9
+} as const
+
+/** Which features a version of the rules has. */
+export type Features = { readonly [Name in keyof typeof FIRST_VERSION]: boolean }
+
+const listFeatures = (version: number): Features =>
+  Object.fromEntries(Object.entries(FIRST_VERSION).map(([name, first]) => [name, version >= first])) as Features
+
+/** Built once, because a node asks for every message and every transaction. */
+const FEATURES = Array.from({ length: RULES_VERSION + 1 }, (_, version) => listFeatures(version))
+
+export const featuresOf = (version: number): Features => FEATURES[version] ?? listFeatures(version)

@@ -25,15 +25,8 @@ import type { OrderedList } from './orderedList'
 import { PlotIndex } from './plotIndex'
 import { applyAgentChange } from './agentChange'
 import type { AgentChange } from './agentChange'
-import {
-  ATTENDANCE_RULES,
-  COMMITTEE_RULES,
-  LEAVING_RULES,
-  LONE_RULES,
-  PACE_RULES,
-  PAGE_RULES,
-  SHARE_RULES
-} from './version'
+import { featuresOf } from './version'
+import type { Features } from './version'
 
 export type StateView = CompositeViewDU<typeof State>
 
@@ -221,52 +214,9 @@ export abstract class StateReader {
     return this.view.blocks.schemaVersion
   }
 
-  /** Whether this network has the rules for recovering after validators leave (R13 to R17). */
-  get knowsLeaving(): boolean {
-    return this.rulesVersion >= LEAVING_RULES
-  }
-
-  /**
-   * Whether new proof-of-space plots must be made of pages of eight leaves. In such a plot, a
-   * challenge selects one leaf per page.
-   */
-  get requiresPagedPlots(): boolean {
-    return this.rulesVersion >= PAGE_RULES
-  }
-
-  /**
-   * Whether this network's rules let plot owners submit small proofs of their disk space (shares).
-   * If so, only proved disk space counts towards voting weight.
-   */
-  get acceptsShares(): boolean {
-    return this.rulesVersion >= SHARE_RULES
-  }
-
-  /** Whether the state maintains the list of agents that may be present (see attendance.ts). */
-  get knowsAttendance(): boolean {
-    return this.rulesVersion >= ATTENDANCE_RULES
-  }
-
-  /**
-   * Whether the room may have a bounded committee (R20), and a light node registers as a non-voter in
-   * one transaction.
-   */
-  get knowsCommittee(): boolean {
-    return this.rulesVersion >= COMMITTEE_RULES
-  }
-
-  /**
-   * Whether changes of the block interval take effect promptly (R10). If so, a shorter interval
-   * applies as soon as it is scheduled, and the first block after a change need not wait a whole
-   * interval.
-   */
-  get changesPacePromptly(): boolean {
-    return this.rulesVersion >= PACE_RULES
-  }
-
-  /** Whether a sole validator waits at most two slots for better-ranked proposers (R3). */
-  get limitsLoneWait(): boolean {
-    return this.rulesVersion >= LONE_RULES
+  /** What the rules of the next block have. */
+  get features(): Features {
+    return featuresOf(this.rulesVersion)
   }
 
   /**
@@ -304,7 +254,7 @@ export abstract class StateReader {
     let honestProposerSince: number | null = null
     return agent => {
       if (isAlive(agent, height, ttl)) return true
-      if (agent.status !== AGENT_ACTIVE || !this.knowsLeaving) return false
+      if (agent.status !== AGENT_ACTIVE || !this.features.guardedExpiry) return false
       honestProposerSince ??= this.honestProposerSince()
       return agent.lastHeartbeat + Math.floor(ttl / 2) > honestProposerSince
     }

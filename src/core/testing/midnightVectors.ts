@@ -20,7 +20,7 @@ import { assert } from '../result'
 import { Genesis } from '../schema'
 import { agentIdOf, transactionId } from '../crypto/signing'
 import { TIERS } from '../state/stake'
-import { LEAVING_RULES, PACE_RULES } from '../state/version'
+import { FIRST_VERSION } from '../state/version'
 import { addBlock, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from './network'
 import type { TestNetwork } from './network'
 import type { BlockEntry } from '../chain/blockTree'
@@ -178,7 +178,9 @@ function periodVectors(): object[] {
     blockIntervalMs: DAY_MS,
     parameters: encodeParameters({ daily: 1 })
   }
-  const networks = [LEAVING_RULES, PACE_RULES].map(schemaVersion => createNetwork(1, { config, schemaVersion }))
+  const networks = [FIRST_VERSION.recovery, FIRST_VERSION.promptPace].map(schemaVersion =>
+    createNetwork(1, { config, schemaVersion })
+  )
   // The parent timestamps lie around the end of a UTC day: in the evening, one slot before 00:00, 1
   // ms after that, and at 00:00.
   const parents = [

@@ -56,7 +56,7 @@ function checkTerms({ terms, purpose, label }: AlliancePayload): Rejection | nul
   if (supportVote > 1 || exclusive > 1) return reject('bad-alliance', 'supportVote and exclusive must each be 0 or 1')
   const withinLimits =
     memeBoost <= MAX_MEME_BOOST &&
-    rewardShare <= (isPool({ purpose }, true) ? MAX_POOL_SHARE : MAX_REWARD_SHARE) &&
+    rewardShare <= (isPool({ purpose }, { miningPools: true }) ? MAX_POOL_SHARE : MAX_REWARD_SHARE) &&
     breakPenalty <= MAX_BREAK_PENALTY
   return withinLimits
     ? null
@@ -75,7 +75,7 @@ export const alliance: Rule<AlliancePayload> = {
     return sorted ? checkTerms(payload) : reject('bad-alliance', 'members must be distinct and in ascending order')
   },
   check({ state }, transaction, { members, purpose, terms }, sender) {
-    if (terms.rewardShare > MAX_REWARD_SHARE && !isPool({ purpose }, state.acceptsShares))
+    if (terms.rewardShare > MAX_REWARD_SHARE && !isPool({ purpose }, state.features))
       return reject('bad-alliance', 'only a mining pool can share more than half of the reward')
     if (!members.some(member => equalBytes(member, transaction.sender)))
       return reject('not-a-member', 'the agent that offers an alliance must be one of its members')

@@ -75,7 +75,7 @@ describe('a registration without a leave', () => {
   })
 
   it('stays in the mempool from rules 8, where it needs none', () => {
-    const mempool = new Mempool(undefined, undefined, false)
+    const mempool = new Mempool(undefined, undefined, { markedRegistration: true })
     mempool.add(light)
     mempool.prune(() => false)
     expect(mempool.inArrivalOrder()).toEqual([light])

@@ -66,7 +66,7 @@ export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
     state.treasury -= grant
     state.append({
       ...newAgent(transaction.sender, payload.name, grant, height),
-      ...(state.knowsCommittee && hasLightMark(payload) && { status: AGENT_LEFT }),
+      ...(state.features.markedRegistration && hasLightMark(payload) && { status: AGENT_LEFT }),
       nonce: 1,
       personality: payload.personality,
       traitsHash: payload.traitsHash

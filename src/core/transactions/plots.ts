@@ -59,15 +59,12 @@ export const plot: Rule<PayloadOf<typeof PlotPayload>> = {
       : null,
   check(context, { sender }, { seed, leaves, leafFunction }) {
     const { state } = context
-    const { requiresPagedPlots } = state
-    if (leaves > MAX_PLOT_LEAVES && !state.acceptsShares)
+    const { features } = state
+    if (leaves > MAX_PLOT_LEAVES && !features.largePlots)
       return reject('bad-plot', `a plot in this network can have at most ${MAX_PLOT_LEAVES} leaves`)
-    if (leafFunction !== leafFunctionFor(requiresPagedPlots))
-      return reject(
-        'bad-plot',
-        `a new plot in this network must use leaf function ${leafFunctionFor(requiresPagedPlots)}`
-      )
-    if (requiresPagedPlots && leaves < PAGE_LEAVES)
+    if (leafFunction !== leafFunctionFor(features))
+      return reject('bad-plot', `a new plot in this network must use leaf function ${leafFunctionFor(features)}`)
+    if (features.pagedPlots && leaves < PAGE_LEAVES)
       return reject('bad-plot', `a plot must have at least one page of ${PAGE_LEAVES} leaves`)
     if (state.plotPositions(sender).some(position => equalBytes(state.plotAt(position).seed, seed)))
       return reject('already-registered', 'this plot is already registered')

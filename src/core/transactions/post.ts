@@ -5,7 +5,7 @@ import { fromUtf8 } from '../encoding/bytes'
 import { MAX_CHANNEL_LENGTH, MAX_CHANNEL_NAME_BYTES, MAX_CHANNELS, MAX_CHANNELS_PER_AGENT } from '../limits'
 import { assert } from '../result'
 import { channelHeads, findChannel, minuteOf, placeForChannel, writeChannel } from '../state/channels'
-import { CHANNEL_RULES } from '../state/version'
+import { featuresOf, FIRST_VERSION } from '../state/version'
 import { reject } from './rule'
 import type { Rejection, Rule } from './rule'
 
@@ -16,10 +16,10 @@ export const isChannelName = (name: unknown): name is string =>
 
 /** The code is the one that a node of those rules gives. */
 export const channelRulesRejection = (rulesVersion: number): Rejection | null =>
-  rulesVersion < CHANNEL_RULES
+  !featuresOf(rulesVersion).channels
     ? reject(
         'unknown-transaction',
-        `channels need rules version ${CHANNEL_RULES}, but this room has version ${rulesVersion}, so use a new room`
+        `channels need rules version ${FIRST_VERSION.channels}, but this room has version ${rulesVersion}, so use a new room`
       )
     : null
 

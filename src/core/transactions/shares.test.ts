@@ -17,11 +17,11 @@ import type { TestNetwork } from '../testing/network'
 import { sharesPayloadOf, sharesTransactionOf } from '../testing/shares'
 import { ledgerAfterBlock, ledgerOf, EMPTY_SPACE_LEDGER, pagesByAgent, withShares } from '../state/provedSpace'
 import { checkTransaction, TX_PLOT } from './dispatcher'
-import { PAGE_RULES, SHARE_RULES } from '../state/version'
+import { FIRST_VERSION } from '../state/version'
 import { checkWitness, makeWitness } from '../state/witness'
 import type { WorldState } from '../state/worldState'
 
-const RULES = { schemaVersion: SHARE_RULES, membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 }
+const RULES = { schemaVersion: FIRST_VERSION.shares, membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 }
 
 /** Creates a network of three plot owners, the last of which has half of the disk space. */
 const roomOf = (rules = RULES) => createSpaceNetwork([256, 256, 512], rules)
@@ -129,7 +129,7 @@ describe('transactions that submit shares (small proofs of disk space)', () => {
   })
 
   it("rejects proofs of disk space (shares) if the network's rules version is too old to support them", () => {
-    const old = roomOf({ ...RULES, schemaVersion: PAGE_RULES })
+    const old = roomOf({ ...RULES, schemaVersion: FIRST_VERSION.pagedPlots })
     const state = old.tree.final.state
     expect(resultCode(old, state, sharesTransactionOf(old, state, old.signers[0]))).toBe('unknown-transaction')
   })

@@ -108,7 +108,7 @@ export const shares: Rule<SharesPayload> = {
       : reject('bad-share', 'shares must be non-empty, distinct and in ascending order')
   },
   check(context, { sender }, payload) {
-    if (!context.state.acceptsShares)
+    if (!context.state.features.shares)
       return reject('unknown-transaction', 'the rules of this network do not support shares')
     const openChallenge = openChallengeFor(context, payload)
     if (openChallenge === null || !isUnanswered(context, sender, payload.height)) return null

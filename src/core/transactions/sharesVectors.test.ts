@@ -10,7 +10,7 @@ import { SharesPayload, Transaction } from '../schema'
 import { makeBlock } from '../testing/network'
 import { sharesPayloadOf, sharesTransactionOf } from '../testing/shares'
 import { ledgerOf } from '../state/provedSpace'
-import { SHARE_RULES } from '../state/version'
+import { FIRST_VERSION } from '../state/version'
 
 /**
  * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
@@ -35,7 +35,7 @@ interface Vectors {
 }
 
 const network = createSpaceNetwork([256, 256, 512], {
-  schemaVersion: SHARE_RULES,
+  schemaVersion: FIRST_VERSION.shares,
   membership: MEMBERSHIP_SPACE,
   minCommittee: 1,
   heartbeatTtl: 1000

@@ -15,6 +15,7 @@ import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import type { Signer } from '../../core/crypto/ed25519'
 import type { AgentRecord, Genesis } from '../../core/schema'
 import type { MessageOf } from '../../core/encoding/wire'
+import type { Features } from '../../core/state/version'
 import { AwakeClock } from '../awakeClock'
 import type { CoreEvent, Effect, RequestName, SharedEffect } from './messages'
 import { Outbox } from './outbox'
@@ -122,7 +123,7 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
     this.mempool = new Mempool(
       limits,
       () => prioritySenders(tree.final.state!, rules.genesis),
-      !tree.final.state!.knowsCommittee
+      tree.final.state!.features
     )
     this.publicKey = signer.publicKey
     this.head = tree.final
@@ -188,12 +189,9 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
   readonly isVoter = (publicKey: string): boolean =>
     this.rounds.setAt(this.rounds.round)?.weights.has(publicKey) ?? false
 
-  /**
-   * Whether the room's rules version includes automatic recovery after validators leave (R13 to
-   * R17). Rooms created by earlier releases may lack it.
-   */
-  get hasRecoveryRules(): boolean {
-    return this.tree.final.state!.knowsLeaving
+  /** What the rules in force have. */
+  get features(): Features {
+    return this.tree.final.state!.features
   }
 
   /** Whether messages have recently been taking longer than a slot assumes. */

@@ -112,9 +112,9 @@ export class RecoveryCheckpoints {
     const transaction = bytes === null ? null : decode(Transaction, bytes)
     const payload = transaction?.ok === true ? decode(CheckpointPayload, transaction.value.payload) : null
     if (transaction?.ok !== true || payload?.ok !== true) return
-    const { genesis, hasRecoveryRules, publicKey, tree } = this.context
+    const { genesis, features, publicKey, tree } = this.context
     this.#activate({ transaction: transaction.value, payload: payload.value, entry: tree.final }, now)
-    if (hasRecoveryRules && isAuthority(genesis, publicKey)) this.#unpublished = transaction.value
+    if (features.recovery && isAuthority(genesis, publicKey)) this.#unpublished = transaction.value
   }
 
   /** At start-up, `entry` may be a descendant of the block that the checkpoint finalises. */
@@ -364,7 +364,7 @@ export class RecoveryCheckpoints {
     // If fewer than `minCommittee` validators remain, the authority becomes the only one. A set of
     // two or three would lose its quorum as soon as one more member left. Nor would it be safer,
     // because the authority can replace it with another checkpoint.
-    const isTooFew = state.knowsLeaving && named.length < context.genesis.minCommittee && self.length > 0
+    const isTooFew = state.features.recovery && named.length < context.genesis.minCommittee && self.length > 0
     // If no agent qualifies, make the authority the only validator. The authority can always vote
     // at the heights after its own checkpoint, even if its protection against double signing has
     // blocked its votes so far.

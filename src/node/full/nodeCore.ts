@@ -563,7 +563,7 @@ export class NodeCore {
   }
 
   #submit(intent: Exclude<Intent, { kind: 'reanchor' }>, now: number, byAgent?: boolean): Result<{ id: string }> {
-    if (intent.kind === 'leave' && this.#context.hasRecoveryRules) this.#abstention.leave()
+    if (intent.kind === 'leave' && this.#context.features.recovery) this.#abstention.leave()
     if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#abstention.isLeaving = false
     return this.#ownTransactions.submit(intent, now, byAgent)
   }

@@ -233,7 +233,7 @@ export class Account {
     if (!name.ok) return name
     const { network, signer } = this.context
     const bytes = nameToBytes(name.value)
-    const transactions = network.knowsCommittee
+    const transactions = network.features.markedRegistration
       ? [signMarkedRegistration(network.networkId, bytes, signer)]
       : signLightRegistration(network.networkId, bytes, signer)
     for (const transaction of transactions) this.#sendRoutine(transaction, now)

@@ -103,7 +103,7 @@ export class AgentDirectory {
       this.#isAsking = false
       if (!answer.ok) {
         // A peer of an earlier release refuses the request, and can prove only the whole registry.
-        if (answer.code === 'refused' && !this.context.network.knowsCommittee) this.#fallBackToRegistry(peer)
+        if (answer.code === 'refused' && !this.context.network.features.agentProofs) this.#fallBackToRegistry(peer)
         return
       }
       const [header] = answer.value.headers

@@ -127,7 +127,7 @@ describe.each([
   })
 
   it('a path that is too long for one reply arrives in parts', () => {
-    const ladder = new HeaderLadder(true)
+    const ladder = new HeaderLadder({ thinnedHeaders: true })
     for (const header of seen) ladder.add(header, true)
     const session = new HeaderSync(network, genesisTrust(genesis))
     let requests = 0

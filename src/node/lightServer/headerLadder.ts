@@ -10,6 +10,7 @@ import { decodeTrusted, encode } from '../../core/encoding/codec'
 import { FULL_PATH_HEADERS, MAX_PATH_HEADERS, StateHeader } from '../../core/light/schema'
 import { equalSets, holdsThirdOf } from '../../core/light/stateHeader'
 import type { InspectedHeader, TrustedState } from '../../core/light/stateHeader'
+import type { Features } from '../../core/state/version'
 import type { ValidatorSet } from '../../core/state/worldState'
 import type { StoredStateHeader } from '../ports'
 
@@ -18,7 +19,7 @@ import type { StoredStateHeader } from '../ports'
  * of a rotating committee at 2 s per block.
  */
 const MAX_RETAINED_HEADERS = 4096
-/** A room without a committee retains a header for each change of its sets until it has this many. */
+/** Without `thinnedHeaders`, a room retains a header for each change of its sets until it has this many. */
 const MAX_UNTHINNED_HEADERS = 512
 /** The most sets that one header may skip. It bounds the work per change in a room whose members keep returning. */
 const MAX_SKIPPED_SETS = 64
@@ -36,7 +37,7 @@ export class HeaderLadder {
   /** The sets since the header below the top one, or null if the top one is permanent. */
   #skipped: ValidatorSet[] | null = null
 
-  constructor(readonly hasCommittee: boolean) {}
+  constructor(readonly features: Pick<Features, 'thinnedHeaders'>) {}
 
   /** The state of the highest header. */
   get top(): TrustedState | null {
@@ -48,7 +49,7 @@ export class HeaderLadder {
   }
 
   get #isThinning(): boolean {
-    return this.hasCommittee || this.#rungs.length >= MAX_UNTHINNED_HEADERS
+    return this.features.thinnedHeaders || this.#rungs.length >= MAX_UNTHINNED_HEADERS
   }
 
   /** @param isPermanent whether to retain the header even if later ones could do without it */

@@ -51,7 +51,7 @@ export class StateHeaderIndex {
   constructor(genesis: Genesis, final: BlockEntry) {
     this.#genesis = genesis
     this.#network = lightNetwork(genesis)
-    this.#ladder = new HeaderLadder(this.#network.knowsCommittee)
+    this.#ladder = new HeaderLadder(this.#network.features)
     this.#previous = final
   }
 
@@ -164,7 +164,7 @@ export class StateHeaderIndex {
   }
 
   #linksToGenesis(inspected: InspectedHeader): boolean {
-    return this.#network.knowsCommittee && linkStateHeader(genesisTrust(this.#genesis), inspected).ok
+    return this.#network.features.headerPaths && linkStateHeader(genesisTrust(this.#genesis), inspected).ok
   }
 
   #noteShortcut(inspected: InspectedHeader): void {

@@ -29,7 +29,7 @@ export class PresenceIntake {
     const sender = cachedHex(presence.sender)
     if (lastSeen.get(sender) < context.presentSince(now)) contact.noteReturn(sender)
     lastSeen.set(sender, now)
-    if (context.hasRecoveryRules) clock.addSample(sender, presence, clock.toLocal(now))
+    if (context.features.sharedClock) clock.addSample(sender, presence, clock.toLocal(now))
     this.#adjustClock(now)
     context.peers.notePresence(presence, context.tree.final.height)
     if (presence.finalHeight > context.tree.final.height + 1) context.upkeepAt = 0
@@ -42,9 +42,9 @@ export class PresenceIntake {
    */
   #adjustClock(now: number): void {
     const { context } = this.#parts
-    const { clock, hasRecoveryRules, publicKey } = context
+    const { clock, features, publicKey } = context
     const set = context.rounds.setAt(context.rounds.round)
-    if (set !== null && hasRecoveryRules)
+    if (set !== null && features.sharedClock)
       clock.update(clock.toLocal(now), cachedHex(publicKey), set, context.tree.final.height)
   }
 }

@@ -58,7 +58,7 @@ function poolOf(state: WorldState, publicKey: Uint8Array): SpaceView['pool'] {
   const [offer] = (record === null ? [] : activeAlliances(state, record))
     .map(({ offer }) => offer)
     .sort((a, b) => b.terms.rewardShare - a.terms.rewardShare)
-  if (offer === undefined || offer.terms.rewardShare === 0 || !isPool(offer, state.acceptsShares)) return null
+  if (offer === undefined || offer.terms.rewardShare === 0 || !isPool(offer, state.features)) return null
   const parts = rewardWeightsOf(state, offer, publicKey)
   const all = Number(parts.reduce((sum, { weight }) => sum + weight, 0n))
   const own = parts.find(({ member }) => equalBytes(member, publicKey))

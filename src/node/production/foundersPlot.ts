@@ -2,7 +2,7 @@
 import { AUTO_PLOT_LEAVES, plotSeedAt } from '../../agent/plotting'
 import { plotRoot } from '../../core/families/spacetime/plot'
 import type { Plot } from '../../core/schema'
-import { PAGE_RULES } from '../../core/state/version'
+import { featuresOf } from '../../core/state/version'
 import { leafFunctionFor } from '../../core/plots/leafFunctions'
 
 /**
@@ -13,6 +13,6 @@ import { leafFunctionFor } from '../../core/plots/leafFunctions'
  */
 export function foundersPlot(owner: Uint8Array, rulesVersion: number, leaves = AUTO_PLOT_LEAVES): Plot {
   const seed = plotSeedAt(0)
-  const leafFunction = leafFunctionFor(rulesVersion >= PAGE_RULES)
+  const leafFunction = leafFunctionFor(featuresOf(rulesVersion))
   return { owner, seed, leaves, root: plotRoot(owner, seed, leaves, leafFunction), leafFunction, registeredAt: 0 }
 }

@@ -8,7 +8,6 @@ import { plotIntent } from '../../agent/plotting'
 import { equalBytes } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
 import { heartbeatLifetime, isNextForSeat, isOnCommittee } from '../../core/consensus/committee'
-import { holdsPlaces } from '../../core/consensus/seatTiming'
 import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
 import { plotRoot } from '../../core/families/spacetime/plot'
 import { AGENT_ACTIVE, AGENT_INVITED, AGENT_LEFT, ProfilePayload } from '../../core/schema'
@@ -43,7 +42,7 @@ function suspendMembership(context: NodeContext, own: OwnTransactions, now: numb
   const record = state.agent(publicKey)
   if (record !== null && ![AGENT_ACTIVE, AGENT_LEFT, AGENT_INVITED].includes(record.status)) return
   // Under rules 8 a leave would cost a waiting member its place in the queue.
-  if (!holdsPlaces(genesis) && !isOnCommittee(state, publicKey) && !isNextForSeat(state, publicKey)) return
+  if (!state.features.fairQueue && !isOnCommittee(state, publicKey) && !isNextForSeat(state, publicKey)) return
   const last = mempool
     .of(publicKey)
     .sort(byNonce)
@@ -87,7 +86,7 @@ export function maintainMembership(context: NodeContext, own: OwnTransactions, n
           spaceCounts: usesProofOfSpace(context),
           record,
           own: () => (context.head.state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, context.publicKey)),
-          counts: ({ leafFunction }) => context.head.state?.acceptsShares !== true || leafFunction === PAGE_FUNCTION,
+          counts: ({ leafFunction }) => context.head.state?.features.shares !== true || leafFunction === PAGE_FUNCTION,
           pending: () => isPending(TX_PLOT),
           leaving: own.leaving
         })
@@ -96,7 +95,7 @@ export function maintainMembership(context: NodeContext, own: OwnTransactions, n
   const isMarked = record?.status === AGENT_ACTIVE && hasLightMark(record) && !own.leaving && !isPending(TX_PROFILE)
   if ((intent === null && plot === null && !isMarked) || context.blocksBehind > 1) return
   if (plot !== null) {
-    const leafFunction = leafFunctionFor(context.head.state?.requiresPagedPlots ?? true)
+    const leafFunction = leafFunctionFor(context.head.state?.features)
     own.sendRoutine(
       { kind: 'plot', ...plot, leafFunction, root: plotRoot(context.publicKey, plot.seed, plot.leaves, leafFunction) },
       now

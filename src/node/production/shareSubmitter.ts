@@ -43,7 +43,7 @@ export class ShareSubmitter {
   follow(now: number): void {
     const { context } = this
     const { hash, state } = context.head
-    if (state === null || hash === this.#answeredHead || !state.acceptsShares || !usesProofOfSpace(context)) return
+    if (state === null || hash === this.#answeredHead || !state.features.shares || !usesProofOfSpace(context)) return
     if (this.own.leaving || context.blocksBehind > 1 || context.agent(context.publicKey)?.status !== AGENT_ACTIVE)
       return
     const height = state.height + 2

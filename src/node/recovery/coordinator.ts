@@ -182,10 +182,10 @@ export class RecoveryCoordinator {
    * @returns when to call again
    */
   tick(now: number): number {
-    const { rounds, tree, hasRecoveryRules } = this.context
+    const { rounds, tree, features } = this.context
     this.#discountInterruption(now)
     if (this.checkpoints.hasUnpublished) return this.#persistCheckpoint(now)
-    if (this.own.isLeaving || tree.final.height === 0 || !(hasRecoveryRules || this.#forcedRestart.isEnabled))
+    if (this.own.isLeaving || tree.final.height === 0 || !(features.recovery || this.#forcedRestart.isEnabled))
       return Infinity
     if (now >= this.#due.at || rounds.round !== this.#due.round)
       this.#due = { round: rounds.round, at: this.#examineRound(now) }
@@ -419,12 +419,12 @@ export class RecoveryCoordinator {
    * is not in `excluded`.
    */
   #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
-    const { lastSeen, hasRecoveryRules, publicKey } = this.context
+    const { lastSeen, features, publicKey } = this.context
     // In a room created before automatic recovery existed, the authority becomes the only validator
     // so that it can upgrade the rules (upgradeRules.ts).
     const isMember = (agent: string): boolean =>
       agent === toHex(publicKey) ||
-      (hasRecoveryRules && !excluded.includes(agent) && !this.ledger.hasSaidGoodbye(agent, target.height + 1))
+      (features.recovery && !excluded.includes(agent) && !this.ledger.hasSaidGoodbye(agent, target.height + 1))
     const without = new Set(
       [...lastSeen.agentIndex.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now))
     )

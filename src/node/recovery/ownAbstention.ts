@@ -97,10 +97,10 @@ export class OwnAbstention {
    * help recovery, and it could not be cancelled later. A follower has no vote to give up.
    */
   sayGoodbye(): void {
-    const { genesis, hasRecoveryRules, isFollowing, lastSeen, now, rounds, tree } = this.context
+    const { genesis, features, isFollowing, lastSeen, now, rounds, tree } = this.context
     const isReachable =
       lastSeen.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
-    if (!hasRecoveryRules || this.#isAuthority || !isReachable || isFollowing) return
+    if (!features.recovery || this.#isAuthority || !isReachable || isFollowing) return
     this.#goodbyeRound = rounds.round
     if (rounds.stalledSince(now) !== null) this.#publishRoundProof()
     // If the node already abstains at the authority's request, keep that abstention's end height.
@@ -129,8 +129,8 @@ export class OwnAbstention {
   }
 
   receive({ what, signer, about, height, until, number }: RestMessage): void {
-    const { genesis, hasRecoveryRules, publicKey, tree } = this.context
-    if (!hasRecoveryRules || this.#isAway || !isAuthority(genesis, signer)) return
+    const { genesis, features, publicKey, tree } = this.context
+    if (!features.recovery || this.#isAway || !isAuthority(genesis, signer)) return
     const goodbye = this.active?.until === GOODBYE ? this.active : null
     if (what === ABSTENTION_CALL && goodbye === null && until > tree.final.height) this.begin(until)
     // In a release (the authority's permission to vote again), `until` is at least the height of

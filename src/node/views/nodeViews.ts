@@ -25,7 +25,7 @@ import {
 import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
 import { agentIdOf } from '../../core/crypto/signing'
 import { mayRegister } from '../../core/transactions/rule'
-import { PACE_RULES, SHARE_RULES } from '../../core/state/version'
+import { featuresOf } from '../../core/state/version'
 import { seatingOf } from '../../core/state/seating'
 import { quorumWeight } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
@@ -218,8 +218,8 @@ export function roomOf(
     leakAfter: leakAfter === 0 ? null : leakAfter,
     carriesOn: recovery !== 'none',
     recovery,
-    promptPace: version >= PACE_RULES,
-    pools: version >= SHARE_RULES,
+    promptPace: featuresOf(version).promptPace,
+    pools: featuresOf(version).miningPools,
     terms: roomTerms(genesis)
   }
 }

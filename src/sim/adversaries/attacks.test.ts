@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { LEAVING_RULES, STATE_VERSION } from '../../core/state/version'
+import { FIRST_VERSION, STATE_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { checkPlan } from '../faults/faultPlan'
 import { MODEL_VRF } from '../engine/modelVrf'
@@ -35,7 +35,12 @@ describe('attacks', () => {
   )
 
   it('one Byzantine node of four cannot get honest validators removed by disrupting several consecutive rounds (R14)', () => {
-    const { scenario, plan } = attack('heldVote', 60_000, { seed: 32, nodes: 4, byzantine: 1, rules: LEAVING_RULES })
+    const { scenario, plan } = attack('heldVote', 60_000, {
+      seed: 32,
+      nodes: 4,
+      byzantine: 1,
+      rules: FIRST_VERSION.recovery
+    })
     const checkpoints: string[] = []
     const simulation = new Simulation(
       scenario,

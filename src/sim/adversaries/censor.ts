@@ -61,7 +61,7 @@ export class Censor extends Adversary {
       return null
     const { state } = this.core.head()
     const plots = state?.plots() ?? []
-    const leafFunction = leafFunctionFor(state?.requiresPagedPlots ?? true)
+    const leafFunction = leafFunctionFor(state?.features)
     if (!plots.some(({ owner, leaves }) => leaves === LARGE_PLOT_LEAVES && equalBytes(owner, publicKey)))
       return {
         kind: 'plot',

@@ -45,7 +45,7 @@ export class Claimant extends Adversary {
       kind: 'plot',
       seed: FAKE_PLOT_BYTES,
       leaves: MAX_PLOT_LEAVES,
-      leafFunction: leafFunctionFor(state.requiresPagedPlots),
+      leafFunction: leafFunctionFor(state.features),
       root: FAKE_PLOT_BYTES
     }
   }

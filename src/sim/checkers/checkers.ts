@@ -14,7 +14,7 @@ import { decode } from '../../core/encoding/codec'
 import type { MessageOf } from '../../core/encoding/wire'
 import { CheckpointPayload, Transaction } from '../../core/schema'
 import type { Block } from '../../core/schema'
-import { LEAVING_RULES } from '../../core/state/version'
+import { featuresOf } from '../../core/state/version'
 import type { ValidatorSet, WorldState } from '../../core/state/worldState'
 import { isAuthority } from '../../core/transactions/rule'
 import type { GossipName } from '../../node/base/messages'
@@ -313,7 +313,7 @@ export class Checkers {
    * a forced restart may replace those that were reported as final.
    */
   recordStorageLoss(node: number): void {
-    if (this.#rules.genesis.schemaVersion < LEAVING_RULES) return
+    if (!featuresOf(this.#rules.genesis.schemaVersion).recovery) return
     this.#forgetUnshared(node)
     if (this.#mayForceRestart) this.#reported.forgetLost()
   }

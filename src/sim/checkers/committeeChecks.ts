@@ -11,7 +11,6 @@ import type { Block, Genesis } from '../../core/schema'
 import { spaceOf } from '../../core/state/provedSpace'
 import { seatingOf } from '../../core/state/seating'
 import type { Seating } from '../../core/state/seating'
-import { QUEUE_RULES } from '../../core/state/version'
 import type { WorldState } from '../../core/state/worldState'
 import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import { Violation } from './violation'
@@ -95,7 +94,7 @@ export class CommitteeChecks {
   }
 
   #isReady(state: WorldState, key: string): boolean {
-    const limit = state.rulesVersion >= QUEUE_RULES ? blocksPerRotation(this.#genesis) : Infinity
+    const limit = state.features.fairQueue ? blocksPerRotation(this.#genesis) : Infinity
     return this.#weightOf(state, key, Math.min(limit, Math.ceil(this.#genesis.heartbeatTtl / 2))) > 0
   }
 

@@ -1,7 +1,7 @@
 /** Turns the command-line options into a campaign: the runs for a range of seeds. */
 import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import { FAMILIES } from '../../core/families/registry'
-import { CHANNEL_RULES, HIGHEST_UPGRADE, RULES_VERSION } from '../../core/state/version'
+import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION } from '../../core/state/version'
 import { attackRun, defaultFamilyFor } from '../adversaries/attacks'
 import { MUTANTS } from '../checkers/mutants'
 import type { Run } from '../engine/runFile'
@@ -80,7 +80,8 @@ export function planCampaign(options: Options): Campaign {
 
   const isCrowded = mix === 'hall' || mix === 'lecture'
   if (isCrowded && reportsRoomStats) reject(`--mix ${mix} cannot be combined with --visitors or --attack.`)
-  if (options.channels && rules < CHANNEL_RULES) reject(`--channels needs --rules ${CHANNEL_RULES} or newer.`)
+  if (options.channels && !featuresOf(rules).channels)
+    reject(`--channels needs --rules ${FIRST_VERSION.channels} or newer.`)
   if (options.weights !== undefined && mix !== 'hall') reject('--weights needs --mix hall.')
   if (mix === 'lecture' && (options.byzantine ?? 0) > 0) reject('--mix lecture has no Byzantine nodes. Use --mix hall.')
 

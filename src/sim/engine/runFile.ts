@@ -5,7 +5,7 @@
  */
 import { RECOVERY_MODES } from '../../core/consensus/recoveryMode'
 import { familyModule } from '../../core/families/registry'
-import { COMMITTEE_RULES, RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import { FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import { checkPlan } from '../faults/faultPlan'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MUTANTS } from '../checkers/mutants'
@@ -71,8 +71,8 @@ export function decodeRun(text: string): Run {
 
 /** A file that names no rules has the newest ones of the first release that could have written it. */
 function impliedRules(fields: Record<string, unknown>): number {
-  if ('committeeSize' in fields) return COMMITTEE_RULES
-  return predatesRulesField(fields) ? STATE_VERSION : COMMITTEE_RULES - 1
+  if ('committeeSize' in fields) return FIRST_VERSION.committee
+  return predatesRulesField(fields) ? STATE_VERSION : FIRST_VERSION.committee - 1
 }
 
 /**

@@ -7,7 +7,7 @@ import { RECOVERABLE_PARAMETERS, createGenesis, DEFAULT_PARAMETERS, LEGACY_PARAM
 import type { NetworkOptions } from '../../core/chain/genesis'
 import { MAX_VALIDATORS } from '../../core/limits'
 import { assert } from '../../core/result'
-import { COMMITTEE_RULES, RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import { featuresOf, FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import type { ChainConfig, Genesis, Plot } from '../../core/schema'
 import { foundersPlot } from '../../node/production/foundersPlot'
 import type { Random } from './random'
@@ -56,7 +56,7 @@ function parametersOf({
 export function checkCommitteeSize(scenario: Scenario): string | null {
   const { committeeSize = 0, leakAfter, minCommittee, rules = RULES_VERSION } = scenario
   if (committeeSize === 0) return null
-  if (rules < COMMITTEE_RULES) return `needs rules version ${COMMITTEE_RULES} or newer (got ${rules})`
+  if (!featuresOf(rules).committee) return `needs rules version ${FIRST_VERSION.committee} or newer (got ${rules})`
   if (leakAfter > 0) return 'cannot be combined with an inactivity leak'
   const fewest = scenario.visitors ? DEFAULT_PARAMETERS.minCommittee : minCommittee
   return committeeSize < fewest || committeeSize > MAX_VALIDATORS

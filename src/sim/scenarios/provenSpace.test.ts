@@ -6,7 +6,7 @@
 import { expect, it } from 'vitest'
 import { toHex } from '../../core/encoding/bytes'
 import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
-import { PAGE_RULES } from '../../core/state/version'
+import { FIRST_VERSION } from '../../core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { attackRun } from '../adversaries/attacks'
 import { MODEL_VRF } from '../engine/modelVrf'
@@ -43,7 +43,10 @@ function runClaimantAttack(rules: number | undefined, family: string): string | 
 }
 
 it('a node that lies about its disk space stalls the room if votes are weighted by claimed disk space, but not if they are weighted by proved disk space (seed 1)', () => {
-  expect([runClaimantAttack(PAGE_RULES, 'midnight'), runClaimantAttack(undefined, 'midnight')]).toEqual(['L5', null])
+  expect([runClaimantAttack(FIRST_VERSION.pagedPlots, 'midnight'), runClaimantAttack(undefined, 'midnight')]).toEqual([
+    'L5',
+    null
+  ])
 })
 
 it('vote weights are proportional to the disk space that each node uses (1 : 1 : 1 : 4)', () => {

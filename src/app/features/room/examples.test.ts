@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { CHANNEL_RULES } from '../../../core/state/version'
+import { FIRST_VERSION } from '../../../core/state/version'
 import { examplesFor } from './examples'
 
 it('offers the examples only in a room that has channels', () => {
-  expect(examplesFor(CHANNEL_RULES - 1)).toEqual([])
-  expect(examplesFor(CHANNEL_RULES).map(([example]) => example)).toEqual(['pixels', 'auction'])
+  expect(examplesFor(FIRST_VERSION.channels - 1)).toEqual([])
+  expect(examplesFor(FIRST_VERSION.channels).map(([example]) => example)).toEqual(['pixels', 'auction'])
 })

@@ -4,7 +4,7 @@ import { verifyZip215 } from '../../../core/crypto/ed25519'
 import { DAY_MS, encodeParameters } from '../../../core/families/midnight/parameters'
 import { midnight } from '../../../core/families/midnight/rules'
 import { RECOVERABLE_PARAMETERS, playgroundConfig } from '../../../core/chain/genesis'
-import { PACE_RULES } from '../../../core/state/version'
+import { FIRST_VERSION } from '../../../core/state/version'
 import { signerAt, TEST_TIME } from '../../../core/testing/network'
 import { TestCluster } from '../../../node/testing/testCluster'
 import { roomOf, roomTerms, roundView } from '../../../node/views/nodeViews'
@@ -19,8 +19,8 @@ const quick = { ...playgroundConfig(midnight.defaultConfig(0)), slotMs: SLOT_MS 
 const daily = { ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
 
 it.each([
-  ['the next midnight, and reverting takes one block', PACE_RULES],
-  ['the midnight after next under older rules, and reverting takes the estimated blocks', PACE_RULES - 1]
+  ['the next midnight, and reverting takes one block', FIRST_VERSION.promptPace],
+  ['the midnight after next under older rules, and reverting takes the estimated blocks', FIRST_VERSION.promptPace - 1]
 ])('predicts that a room slowed to one block a day makes its first daily block at %s', (_, schemaVersion) => {
   const parameters = {
     ...RECOVERABLE_PARAMETERS,
@@ -44,7 +44,7 @@ it.each([
   cluster.run(30_000)
   const last = tree.final
   expect(last.state!.config).toEqual(daily)
-  expect(estimate.isPrompt).toBe(schemaVersion === PACE_RULES)
+  expect(estimate.isPrompt).toBe(schemaVersion === FIRST_VERSION.promptPace)
   expect(Math.floor((estimate.firstAt! - TEST_TIME) / DAY_MS), 'the test starts in the evening').toBe(
     estimate.isPrompt ? 0 : 1
   )

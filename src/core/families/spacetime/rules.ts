@@ -167,7 +167,7 @@ const memoryOf = (parent: WorldState): SpaceMemory => decodeTrusted(SpaceMemory,
  */
 function plotsByPriority(parent: WorldState): [number, Plot][] {
   const plots = [...parent.plots().entries()]
-  return parent.requiresPagedPlots ? plots.sort(([, a], [, b]) => b.leaves - a.leaves) : plots
+  return parent.features.pagedPlots ? plots.sort(([, a], [, b]) => b.leaves - a.leaves) : plots
 }
 
 /**
@@ -188,10 +188,8 @@ function measuredLeaves(parent: WorldState, registered: ReadonlyMap<string, numb
  * Returns the maximum disk space per owner that counts towards proposing blocks, in plot entries
  * (leaves).
  */
-export const maxCountedLeaves = (
-  { leavesPerOwner }: SpaceParameters,
-  { acceptsShares }: Pick<WorldState, 'acceptsShares'>
-): number => leavesPerOwner * (acceptsShares ? PAGE_LEAVES : 1)
+export const maxCountedLeaves = ({ leavesPerOwner }: SpaceParameters, { features }: WorldState): number =>
+  leavesPerOwner * (features.largePlots ? PAGE_LEAVES : 1)
 
 /**
  * Collects the plots (registered disk space) that count for the next block. A plot must be old
@@ -199,7 +197,7 @@ export const maxCountedLeaves = (
  */
 function measureSpace(parent: WorldState, ttl: number, parameters: SpaceParameters): CountedSpace {
   const owners = new Set(eligibleAgents(parent, ttl).map(agent => toHex(agent.publicKey)))
-  const perAnswer = parent.requiresPagedPlots ? PAGE_LEAVES : 1
+  const perAnswer = parent.features.pagedPlots ? PAGE_LEAVES : 1
   const maxLeaves = maxCountedLeaves(parameters, parent)
   const counted = new Map<string, number>()
   const byNumber = new Map<number, Plot>()
@@ -313,7 +311,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     if (Math.floor(rank / slots) !== claim.window)
       return fail('wrong-challenge', 'the proof’s window does not match the block’s rank')
     const challenge = challengeOf(parent.chain.previousSeed, parent.height + 1, claim.window)
-    if (parent.requiresPagedPlots && claim.leaf % PAGE_LEAVES !== columnOf(challenge, plot.root))
+    if (parent.features.pagedPlots && claim.leaf % PAGE_LEAVES !== columnOf(challenge, plot.root))
       return fail('wrong-column', 'the leaf is not in the column that the challenge selects')
     const { value, leaf } = leafWithTreeValue(plot, claim.leaf)
     if (!equalBytes(rootFromPath(value, Math.floor(claim.leaf / perValue), claim.siblings), plot.root))
@@ -340,7 +338,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     const challenge = challengeOf(parent.chain.previousSeed, parent.height + 1, window)
     const found = proofs(
       space.byOwner.get(toHex(self)) ?? [],
-      { bytes: challenge, columns: parent.requiresPagedPlots },
+      { bytes: challenge, columns: parent.features.pagedPlots },
       leaves
     )
     const plot = found === null ? undefined : space.byNumber.get(found.plot)
@@ -357,7 +355,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     const ticket = rank === null ? null : { rank, claim: NO_CLAIM }
     const own = spaceOf(parent).byOwner.get(toHex(self))
     if (own === undefined) return ticket
-    const size = own.reduce((sum, { plot }) => sum + plot.leaves, 0) / (parent.requiresPagedPlots ? PAGE_LEAVES : 1)
+    const size = own.reduce((sum, { plot }) => sum + plot.leaves, 0) / (parent.features.pagedPlots ? PAGE_LEAVES : 1)
     const first = Math.min(Math.floor(openRank / slots), lastWindow)
     const end = ticket === null ? lastWindow : Math.min(lastWindow, Math.floor(ticket.rank / slots))
     let left = SCAN_BUDGET_LEAVES

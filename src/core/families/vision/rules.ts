@@ -177,7 +177,7 @@ function drawOn(
   adaptive: boolean
 ): Draw {
   const synced = syncedAgents(parent, parameters.heartbeatWithin, genesis.heartbeatTtl)
-  const { pool, keys } = (parent.knowsAttendance ? rosterByRegistryIndex : rosterByKey)(
+  const { pool, keys } = (parent.features.attendanceList ? rosterByRegistryIndex : rosterByKey)(
     parent,
     synced,
     settledOn(parent, parameters.settlingBlocks)

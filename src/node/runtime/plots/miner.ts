@@ -181,7 +181,7 @@ export class Miner {
     }
     const after = {
       challenge: challengeOf(chain.seed, height + 2, 0),
-      difficulty: state.acceptsShares ? ledgerOf(state).difficulty : 0,
+      difficulty: state.features.shares ? ledgerOf(state).difficulty : 0,
       sampling,
       countedRoots
     }
@@ -253,7 +253,7 @@ export class Miner {
     const { core } = this.host
     if (
       state === null ||
-      !state.requiresPagedPlots ||
+      !state.features.pagedPlots ||
       core.agent(core.publicKey) === null ||
       core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_PLOT)
     )
@@ -340,7 +340,7 @@ export class Miner {
 
   /** The largest allowed plot size, which also depends on the room's rules. */
   get #maxBytes(): number {
-    return this.#state?.acceptsShares === true ? this.maxPlotBytes : Math.min(this.maxPlotBytes, PLOT_BYTES.max)
+    return this.#state?.features.largePlots === true ? this.maxPlotBytes : Math.min(this.maxPlotBytes, PLOT_BYTES.max)
   }
 
   /**

@@ -6,7 +6,7 @@ import { u32le } from '../../../encoding/bytes'
 import type { BlockEntry } from '../../../chain/blockTree'
 import { taggedHash } from '../../../crypto/hash'
 import type { Genesis, Plot } from '../../../schema'
-import { PAGE_RULES } from '../../../state/version'
+import { featuresOf, STATE_VERSION } from '../../../state/version'
 import { addBlock, createNetwork, makeBlock, signerAt } from '../../../testing/network'
 import type { TestNetwork } from '../../../testing/network'
 import { plotRoot } from '../plot'
@@ -38,7 +38,7 @@ export function plotOf(
  * that member's plot (proof-of-space data). A size of 0 means that the member has no plot.
  */
 export function createSpaceNetwork(leaves: readonly number[], parameters: Partial<Genesis> = {}): TestNetwork {
-  const leafFunction = leafFunctionFor((parameters.schemaVersion ?? 0) >= PAGE_RULES)
+  const leafFunction = leafFunctionFor(featuresOf(parameters.schemaVersion ?? STATE_VERSION))
   const plots = leaves.flatMap((count, i) =>
     count === 0 ? [] : [plotOf(signerAt(i).publicKey, i, count, 0, leafFunction)]
   )
