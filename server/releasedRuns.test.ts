@@ -54,23 +54,17 @@ describe('a server recording from release 9e61ab7', { tags: 'slow' }, () => {
     )
   })
 
+  // Which steps differ depends on today's timers. The final block's hash covers the whole chain below it.
   it.each([
-    [
-      'midnight',
-      '#184, 0507e351a61908adae7114bf8996b13dddf2e248ddd0de89c8ce74cf03abe440',
-      '6 of the steps, first in step 406 (requests to peers, log events)'
-    ],
-    // The last four blocks become final through a reply whose request now has another id. Later, the node
-    // fills a nonce gap at another moment, so its tentative blocks differ.
-    [
-      'midnight-without-quorum',
-      '#124, c70c47a9e5d1a37bac07cd5238be818403ce121bf54eb39424d02ac47b58a54a',
-      '1350 of the steps, first in step 181 (requests to peers, replies to peers, gossip, log events, database writes, stored votes, verdicts on gossip)'
-    ]
-  ])('(%s) reaches the recorded final block, and names what differs', async (name, final, steps) => {
-    expect(await replay(await folderWithKey(name), recording(name))).toContain(
-      `Final block ${final}, as in the recording. Effects differ in ${steps}.`
-    )
+    ['midnight', '#184, 0507e351a61908adae7114bf8996b13dddf2e248ddd0de89c8ce74cf03abe440'],
+    // The last four blocks become final through a reply whose request now has another id.
+    ['midnight-without-quorum', '#124, c70c47a9e5d1a37bac07cd5238be818403ce121bf54eb39424d02ac47b58a54a']
+  ])('(%s) replays every step, reaches the recorded final block, and says why effects differ', async (name, final) => {
+    const text = recording(name)
+    const steps = parseLines(text).filter(step => step.input).length
+    const summary = await replay(await folderWithKey(name), text)
+    expect(summary).toContain(`${steps} steps replayed. Final block ${final}, as in the recording.`)
+    expect(summary).toContain('An earlier release made the recording')
   })
 
   it('fails with both final blocks if it lacks the input that finalised the last one', async () => {
@@ -123,12 +117,12 @@ describe('a server recording from release 9675733', () => {
     expect(await replayVision(contents)).toMatch(summary)
   })
 
-  it('names the step in which a recorded effect was altered', async () => {
+  it('names the step in which the recorded effects were altered, and their kinds', async () => {
     const steps = parseLines(text)
     const changed = steps.findIndex(step => step.effects?.length > 2)
-    steps[changed].effects[0] = '0'.repeat(16)
+    steps[changed].effects.fill('0'.repeat(16))
     expect(await replayVision(jsonLines(steps))).toContain(
-      `${FINAL}, as in the recording. Effects differ in 1 of the steps, first in step ${changed} `
+      `${FINAL}, as in the recording. Effects differ in 1 of the steps, first in step ${changed} (log events, gossip).`
     )
   })
 
