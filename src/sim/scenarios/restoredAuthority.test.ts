@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { ABSTENTION_CALL } from '../../core/schema'
 import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
 import { TX_UPGRADE } from '../../core/transactions/dispatcher'
+import { RecoveryCoordinator } from '../../node/recovery/coordinator'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import { DATA_LOSSES, forgetCheckpoint, passUntil, roomWithBackup, votingRoom } from '../testing/recoverySchedules'
 
@@ -144,73 +145,118 @@ describe('a forced restart by a restored authority that was the only validator',
   })
 })
 
+/** Counts itself as present and as abstaining at heights that its watermark has closed. */
+class IgnoresWatermark extends RecoveryCoordinator {
+  constructor(...parameters) {
+    super(...parameters)
+    this.context.noteRefusedVote = () => undefined
+    const onStored = this.own.onStored.bind(this.own)
+    this.own.onStored = (row, outcome) => onStored(row, outcome && { ok: true })
+  }
+}
+
+/** After the loss of its database, recovers nothing while a validator that may hold a checkpoint is missing. */
+class WaitsForEveryone extends RecoveryCoordinator {
+  tick(now) {
+    const { context } = this
+    const validators = [...(context.rounds.setAt(context.rounds.round)?.weights.keys() ?? [])]
+    const isWaiting = context.closedUpTo > 0 && !validators.every(each => context.isPresent(each, now - 5000))
+    return isWaiting ? now + 250 : super.tick(now)
+  }
+}
+
+/**
+ * Tests that a script passes, and that it fails with a deliberate bug. The second test notices when
+ * a changed timer keeps the script from reaching its situation.
+ */
+function itGuardsAgainst(coordinator, failure, title, script) {
+  const mutant = { name: coordinator.name, breaks: '', finds: [], coordinator }
+  it(title, () => script(null))
+  it(`${title} (fails with ${mutant.name})`, () => expect(() => script(mutant)).toThrow(failure))
+}
+
 describe.each([7, RULES_VERSION])('under rules %i', rules => {
-  it('a restored authority that is cut off does not checkpoint a height that the others have passed', () => {
-    const room = roomWithBackup({ rules })
-    room.sim.crash(0, null, 'kept')
-    room.sim.nodes[0].store.wipe(true)
-    // The authority may not propose at its old height, so node 4 supplies a block to checkpoint.
-    const partition = room.sim.partition([0, 4])
-    room.join([0, 4])
-    expect(room.core(0).presence(room.sim.now).validators).toBe(1)
-    const restored = room.height(0)
-    expect(room.height(1)).toBeGreaterThan(restored)
-    room.pass(40)
-    expect([room.height(0), room.checkpoints]).toEqual([restored, []])
-    room.sim.heal(partition)
-    room.pass(15)
-    for (const node of range(0, 4)) expect(room.growth(node, 4)).toBeGreaterThan(0)
-  })
+  itGuardsAgainst(
+    IgnoresWatermark,
+    /^S[13]:/,
+    'a restored authority that is cut off does not checkpoint a height that the others have passed',
+    mutant => {
+      const room = roomWithBackup({ rules, mutant })
+      room.sim.crash(0, null, 'kept')
+      room.sim.nodes[0].store.wipe(true)
+      // The authority may not propose at its old height, so node 4 supplies a block to checkpoint.
+      const partition = room.sim.partition([0, 4])
+      room.join([0, 4])
+      expect(room.core(0).presence(room.sim.now).validators).toBe(1)
+      const restored = room.height(0)
+      expect(room.height(1)).toBeGreaterThan(restored)
+      room.pass(40)
+      expect([room.height(0), room.checkpoints]).toEqual([restored, []])
+      room.sim.heal(partition)
+      room.pass(15)
+      for (const node of range(0, 4)) expect(room.growth(node, 4)).toBeGreaterThan(0)
+    }
+  )
 
-  it('a restored sole validator whose requests go unanswered signs no checkpoint, and the others resume with it', () => {
-    let isWithheld = false
-    const untouched = { changed: null, isSilenced: false, isDouble: false, isLost: false, lateMs: 0, sent() {} }
-    const room = defaultRoom(3, { rules }, [], {
-      randomFor: () => room.sim.network.random,
-      withholds: () => isWithheld,
-      intercept: () => ({ ...untouched, random: room.sim.network.random })
-    })
-    room.join([1, 2])
-    room.pass(10)
-    room.sim.crash(0, 500, 'kept')
-    room.pass(20)
-    room.sim.crash(0, null, 'kept')
-    room.sim.nodes[0].store.wipe(true)
-    isWithheld = true
-    room.join([0])
-    room.pass(1)
-    expect(room.growth(1, 39)).toBe(0)
-    expect(room.height(0)).toBeLessThan(room.height(1))
-    isWithheld = false
-    room.pass(20)
-    expect(room.checkpoints).toEqual([])
-    for (const node of range(0, 2)) expect(room.growth(node, 6)).toBeGreaterThan(0)
-  })
+  itGuardsAgainst(
+    IgnoresWatermark,
+    /^(S[13]|checkpoints):/,
+    'a restored sole validator whose requests go unanswered signs no checkpoint, and the others resume with it',
+    mutant => {
+      let isWithheld = false
+      const untouched = { changed: null, isSilenced: false, isDouble: false, isLost: false, lateMs: 0, sent() {} }
+      const room = defaultRoom(3, { rules, mutant }, [], {
+        randomFor: () => room.sim.network.random,
+        withholds: () => isWithheld,
+        intercept: () => ({ ...untouched, random: room.sim.network.random })
+      })
+      room.join([1, 2])
+      room.pass(10)
+      room.sim.crash(0, 500, 'kept')
+      room.pass(20)
+      room.sim.crash(0, null, 'kept')
+      room.sim.nodes[0].store.wipe(true)
+      isWithheld = true
+      room.join([0])
+      room.pass(1)
+      expect(room.growth(1, 39)).toBe(0)
+      expect(room.height(0)).toBeLessThan(room.height(1))
+      isWithheld = false
+      room.pass(20)
+      expect(room.checkpoints, 'checkpoints').toEqual([])
+      for (const node of range(0, 2)) expect(room.growth(node, 6)).toBeGreaterThan(0)
+    }
+  )
 
-  it('an authority that has lost a checkpoint signs no other while the nodes that hold it are cut off', () => {
-    const room = votingRoom(6, { rules })
-    for (const node of [4, 5]) room.sim.crash(node, null, 'kept')
-    room.pass(20)
-    const [checkpoint] = room.checkpoints
-    expect(room.height(1)).toBeGreaterThan(checkpoint)
-    // Nodes 0, 4 and 5 are half of the old set, so their abstentions would allow another checkpoint.
-    const partition = room.sim.partition([1, 2, 3])
-    room.sim.crash(0, null, 'kept')
-    room.sim.nodes[0].store.wipe(false)
-    room.join([0, 4, 5])
-    room.pass(30)
-    expect(room.checkpoints).toEqual([checkpoint])
-    expect(room.height(0)).toBe(room.height(4))
-    expect(room.height(0)).toBeLessThan(checkpoint)
-    room.sim.heal(partition)
-    room.pass(15)
-    for (const node of range(0, 5)) expect(room.growth(node, 4)).toBeGreaterThan(0)
-  })
+  itGuardsAgainst(
+    IgnoresWatermark,
+    /^S[13]:/,
+    'an authority that has lost a checkpoint signs no other while the nodes that hold it are cut off',
+    mutant => {
+      const room = votingRoom(6, { rules, mutant })
+      for (const node of [4, 5]) room.sim.crash(node, null, 'kept')
+      room.pass(20)
+      const [checkpoint] = room.checkpoints
+      expect(room.height(1)).toBeGreaterThan(checkpoint)
+      // Nodes 0, 4 and 5 are half of the old set, so their abstentions would allow another checkpoint.
+      const partition = room.sim.partition([1, 2, 3])
+      room.sim.crash(0, null, 'kept')
+      room.sim.nodes[0].store.wipe(false)
+      room.join([0, 4, 5])
+      room.pass(30)
+      expect(room.checkpoints).toEqual([checkpoint])
+      expect(room.height(0)).toBe(room.height(4))
+      expect(room.height(0)).toBeLessThan(checkpoint)
+      room.sim.heal(partition)
+      room.pass(15)
+      for (const node of range(0, 5)) expect(room.growth(node, 4)).toBeGreaterThan(0)
+    }
+  )
 })
 
 describe('an authority that loses its database while half of the validators are missing', () => {
-  function loseDatabase(secondsIntoStall) {
-    const room = votingRoom(4)
+  function loseDatabase(secondsIntoStall, mutant) {
+    const room = votingRoom(4, { mutant })
     // The next round has not begun yet.
     room.pass(1)
     for (const node of [2, 3]) room.sim.crash(node, null, 'kept')
@@ -221,23 +267,34 @@ describe('an authority that loses its database while half of the validators are 
     return { room, hasVoted: room.core(1).rounds.round <= room.sim.nodes[0].store.closedUpTo() }
   }
 
-  it('recovers the room without them if it has signed nothing in the stalled round', () => {
-    const { room, hasVoted } = loseDatabase(0)
-    expect(hasVoted).toBe(false)
-    room.pass(20)
-    expect(room.checkpoints).toHaveLength(1)
-    expect(room.growth(1, 4)).toBeGreaterThan(0)
-  })
+  itGuardsAgainst(
+    WaitsForEveryone,
+    /^checkpoints:/,
+    'recovers the room without them if it has signed nothing in the stalled round',
+    mutant => {
+      const { room, hasVoted } = loseDatabase(0, mutant)
+      expect(hasVoted).toBe(false)
+      room.pass(20)
+      expect(room.checkpoints, 'checkpoints').toHaveLength(1)
+      expect(room.growth(1, 4)).toBeGreaterThan(0)
+    }
+  )
 
-  it.each([
-    ['they return', room => room.join([2, 3])],
-    ['the operator forces a restart', room => room.sim.submit(0, { kind: 'reanchor' })]
-  ])('waits if it has voted in the stalled round, until %s', (_, endWait) => {
-    const { room, hasVoted } = loseDatabase(3)
-    expect(hasVoted).toBe(true)
-    expect(room.growth(1, 60)).toBe(0)
-    endWait(room)
-    room.pass(20)
-    for (const node of [0, 1]) expect(room.growth(node, 4)).toBeGreaterThan(0)
-  })
+  for (const [ending, endWait] of Object.entries({
+    'they return': room => room.join([2, 3]),
+    'the operator forces a restart': room => room.sim.submit(0, { kind: 'reanchor' })
+  }))
+    itGuardsAgainst(
+      IgnoresWatermark,
+      /^new final blocks:/,
+      `waits if it has voted in the stalled round, until ${ending}`,
+      mutant => {
+        const { room, hasVoted } = loseDatabase(3, mutant)
+        expect(hasVoted).toBe(true)
+        expect(room.growth(1, 60), 'new final blocks').toBe(0)
+        endWait(room)
+        room.pass(20)
+        for (const node of [0, 1]) expect(room.growth(node, 4)).toBeGreaterThan(0)
+      }
+    )
 })
