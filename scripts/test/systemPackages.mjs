@@ -11,6 +11,12 @@ import { delimiter, join } from 'node:path'
  */
 const UNWANTED_SERVICES = { coturn: 'coturn', 'nginx-light': 'nginx' }
 
+/** The longest total wait for apt's locks. A new machine holds them for minutes while it updates itself. */
+const MAX_LOCK_WAIT_SECONDS = 300
+/** The pause between two attempts to get a lock. */
+const LOCK_POLL_SECONDS = 5
+let waitedSeconds = 0
+
 /**
  * @param {string[]} commands
  * @returns {string | undefined} the path of the first one on the PATH
@@ -40,11 +46,29 @@ export function rootPrefix() {
   return spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : null
 }
 
-/** @param {string[]} command @returns {boolean} whether it succeeded */
+/**
+ * Runs the command again while apt reports a busy lock. `DPkg::Lock::Timeout` would not cover the
+ * lock of `apt-get update`, and Playwright's installer calls apt-get itself.
+ * @param {string[]} command
+ * @returns {boolean} whether it succeeded
+ */
 export function runInstaller([file = '', ...args]) {
   console.log(`  $ ${file} ${args.join(' ')}`)
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-  return spawnSync(file, args, { stdio: ['ignore', 'inherit', 'inherit'], env }).status === 0
+  // apt translates its messages, and has one exit code for all errors.
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' }
+  for (let isFirst = true; ; isFirst = false) {
+    const { status, stderr } = spawnSync(file, args, { stdio: ['ignore', 'inherit', 'pipe'], encoding: 'utf8', env })
+    const busy = status === 0 ? undefined : /Could not get lock .*/.exec(stderr)?.[0]
+    if (busy === undefined || waitedSeconds >= MAX_LOCK_WAIT_SECONDS) {
+      if (stderr) process.stderr.write(stderr)
+      if (busy)
+        console.error(`apt is still busy after ${waitedSeconds} s. Let the other program finish, and try again.`)
+      return status === 0
+    }
+    if (isFirst) console.log(`  Waiting up to ${MAX_LOCK_WAIT_SECONDS - waitedSeconds} s for apt: ${busy}`)
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOCK_POLL_SECONDS * 1000)
+    waitedSeconds += LOCK_POLL_SECONDS
+  }
 }
 
 /**

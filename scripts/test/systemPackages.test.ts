@@ -9,8 +9,11 @@ const MODULE = new URL('./systemPackages.mjs', import.meta.url).href
 const isDebian = existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))
 const INSTALL = 'apt-get install -y --no-install-recommends coturn'
 
-/** @param exitCodes the programs on the PATH, with the exit code of each */
-function commandsOfInstallCoturn(exitCodes: Record<string, number>): string[] {
+/**
+ * Calls the module in a process whose pauses take no time.
+ * @param programs the programs on the PATH, each with its exit code or its shell script
+ */
+function run(call: string, programs: Record<string, number | string>) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-packages-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const log = join(folder, 'log')
@@ -18,10 +21,13 @@ function commandsOfInstallCoturn(exitCodes: Record<string, number>): string[] {
     writeFileSync(join(folder, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 })
   writeFileSync(log, '')
   addProgram('sudo', 'shift; "$@"')
-  for (const [name, code] of Object.entries(exitCodes)) addProgram(name, `echo ${name} "$@" >>"${log}"; exit ${code}`)
-  const script = `import('${MODULE}').then(({ installCoturn }) => installCoturn())`
-  expect(spawnSync(process.execPath, ['-e', script], { env: { PATH: folder } }).status).toBe(0)
-  return readFileSync(log, 'utf8').split('\n').filter(Boolean)
+  for (const [name, body] of Object.entries(programs))
+    addProgram(name, `echo ${name} "$@" >>"${log}"; ${typeof body === 'number' ? `exit ${body}` : body}`)
+  const script = `Atomics.wait = () => 'timed-out'; import('${MODULE}').then(packages => packages.${call})`
+  const options = { cwd: folder, env: { PATH: folder, LC_ALL: 'de_DE.UTF-8' }, encoding: 'utf8' } as const
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['-e', script], options)
+  expect(status, stderr).toBe(0)
+  return { commands: readFileSync(log, 'utf8').split('\n').filter(Boolean), stdout, stderr }
 }
 
 describe.runIf(isDebian)('installCoturn', () => {
@@ -39,5 +45,37 @@ describe.runIf(isDebian)('installCoturn', () => {
     ],
     ['succeeds although apt fails', { 'apt-get': 1 }, ['apt-get update']],
     ['leaves an existing installation alone', { 'apt-get': 0, systemctl: 0, turnserver: 0 }, []]
-  ])('%s', (_, programs, commands) => expect(commandsOfInstallCoturn(programs)).toEqual(commands))
+  ])('%s', (_, programs, commands) => expect(run('installCoturn()', programs).commands).toEqual(commands))
+})
+
+describe.runIf(isDebian)('while another program holds a lock of apt', () => {
+  const BUSY = 'Could not get lock /var/lib/apt/lists/lock. It is held by process 321 (unattended-upgr)'
+  const REFUSE = `if [ "$LC_ALL" = C ]; then echo 'E: ${BUSY}'; else echo 'E: Sperre belegt'; fi >&2; exit 100`
+  /** Refuses each subcommand once. */
+  const BUSY_ONCE = `[ -e "$1" ] && exit 0; : >"$1"; ${REFUSE}`
+
+  it('waits for the package lists and for dpkg, in any language, and says so', () => {
+    const { commands, stdout, stderr } = run('installCoturn()', { 'apt-get': BUSY_ONCE })
+    expect(commands).toEqual(['apt-get update', 'apt-get update', INSTALL, INSTALL])
+    expect(stdout).toContain(`Waiting up to 300 s for apt: ${BUSY}`)
+    expect(stderr).not.toContain(BUSY)
+  })
+
+  it('waits for an installer that calls apt-get itself, as Playwright does', () => {
+    const { commands } = run("runInstaller(['playwright'])", { playwright: 'apt-get update', 'apt-get': BUSY_ONCE })
+    expect(commands.filter(command => command === 'apt-get update')).toHaveLength(2)
+  })
+
+  it('gives up after the stated time, with the cause and a remedy', () => {
+    const { commands, stdout, stderr } = run('installCoturn()', { 'apt-get': REFUSE })
+    expect(commands).not.toContain(INSTALL)
+    expect(stdout.match(/Waiting/g)).toHaveLength(1)
+    expect(stderr).toContain(`${BUSY}\napt is still busy after 300 s. Let the other program finish, and try again.`)
+  })
+
+  it('shows any other error at once', () => {
+    const { commands, stderr } = run('installCoturn()', { 'apt-get': 'echo E: No space >&2; exit 100' })
+    expect(commands).toEqual(['apt-get update'])
+    expect(stderr).toContain('E: No space')
+  })
 })
