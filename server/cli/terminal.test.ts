@@ -47,6 +47,12 @@ describe('banner', () => {
     expect(text).toContain(qrCode(URL, wide))
     expect(text).not.toMatch(/npm run build|--host/)
   })
+  it.each([6000, 6666, 10_080])('warns that browsers refuse port %i', port => {
+    expect(bannerAt({ url: `http://192.168.1.20:${port}/` })).toMatch(new RegExp(`refuse .* ${port}\\. .* --port 8080`))
+  })
+  it.each([URL, 'http://[::1]:600/', 'https://class.example/'])('does not warn of the port of %s', url => {
+    expect(bannerAt({ url })).not.toContain('refuse')
+  })
   it('gives a terminal the teacher’s address on loopback first, and then for another device', () => {
     expect(banner(init, wide).match(/\S+teacher=\S+/g)).toEqual(
       [LOCAL, URL].map(url => `${url}#/class/teacher=${init.secret}`)

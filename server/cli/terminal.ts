@@ -1,6 +1,7 @@
 /** Formats the start-up banner, changes of address and their QR codes for the terminal. */
 import { encodeQR } from 'qr'
 import type { Advertised, AdvertisedAddress } from '../address/advertisedAddress'
+import { refusedPortWarnings } from '../address/refusedPort'
 import { teacherUrl } from '../classroom/teacherSecret'
 
 /**
@@ -56,7 +57,7 @@ const NPM_OPTIONS = 'Options follow two dashes, as in: npm start -- --host 0.0.0
 export function banner(init: BannerInit, terminal: Terminal): string {
   const { current, otherUrls, teacherUrls } = init.address
   const [teacher, otherDevice] = teacherUrls.map(url => teacherUrl(url, init.secret))
-  const warnings = warningsAbout(current)
+  const warnings = [...refusedPortWarnings(current.url), ...warningsAbout(current)]
   const lines = [
     `Quorumble is running at ${current.url}`,
     ...otherUrls.map((url, index) => `${(index === 0 ? 'It also listens at' : '').padEnd(23)} ${url}`),

@@ -1,6 +1,7 @@
 /** `quorumble testnet`: runs `startTestnet` until the process is asked to stop. */
 import { RULES_VERSION } from '../../src/core/state/version'
 import { printError } from '../../src/platform/server/output'
+import { refusedPortWarnings } from '../address/refusedPort'
 import { formatFlags, HELP_FLAG, readFlags } from '../cli/flags'
 import type { FlagTable } from '../cli/flags'
 import { LOG_FLAG } from '../cli/nodeLog'
@@ -99,6 +100,7 @@ export async function runTestnetCommand(args: readonly string[]): Promise<void> 
   console.log(json ? JSON.stringify(summary) : formatSummary(summary, options.data))
   const warning = exposureWarning(options.host!)
   if (warning !== null) printError(warning)
+  for (const refusal of refusedPortWarnings(net.url)) printError(refusal)
 }
 
 /** The library's messages name its own options, or the server's variables, instead of these flags. */
