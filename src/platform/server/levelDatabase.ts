@@ -36,7 +36,7 @@ async function loadLevel(): Promise<typeof ClassicLevel> {
   }
 }
 
-/** Whether a database could not be opened because it is open elsewhere. */
+/** Whether a database's lock was refused. LevelDB does not say whether it is open elsewhere or cannot be locked. */
 export function isLocked(error: unknown): boolean {
   const { code, cause } = Object(error) as { code?: string; cause?: { code?: string } }
   return code === 'LEVEL_LOCKED' || cause?.code === 'LEVEL_LOCKED'
@@ -45,7 +45,7 @@ export function isLocked(error: unknown): boolean {
 export const inUseError = (directory: string): StoreError =>
   new StoreError(
     'denied',
-    `${directory} is in use by another process. Stop that process, or choose another directory with --data.`
+    `${directory} is in use by another process. Stop that process. If there is none, the directory may be on a network drive without locks, or you may lack permission: choose another with --data.`
   )
 
 /**
