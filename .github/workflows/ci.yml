@@ -49,11 +49,11 @@ jobs:
       # A test that lacks one of these fails instead of skipping.
       QUORUMBLE_REQUIRE: ${{ matrix.privileged && 'all' || 'coturn,promtool' }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - uses: ./.github/actions/prepare-container
       - run: ${{ matrix.run }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: test-results-${{ strategy.job-index }}
           path: test-results/
@@ -75,8 +75,8 @@ jobs:
       # Outside the checkout, so that the package cannot find the development dependencies.
       PROJECT: ../a project
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
           cache: npm

@@ -27,11 +27,11 @@ jobs:
     env:
       QUORUMBLE_REQUIRE: all
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - uses: ./.github/actions/prepare-container
       - run: npm run test:all
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: test-results-node-${{ matrix.node }}
           path: test-results/
@@ -55,8 +55,8 @@ jobs:
           - name: reference protocols
             run: npm run bench -- --only workbench --seed ${{ github.run_number }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
         with:
           node-version: '24'
           cache: npm
