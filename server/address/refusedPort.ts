@@ -5,7 +5,7 @@ const REFUSED_PORTS = `1 7 9 11 13 15 17 19 20 21 22 23 25 37 42 43 53 69 77 79 
 
 /** Such a port is not an error, because a proxy or another kind of client can still use it. */
 export function refusedPortWarnings(url: string): string[] {
-  const { port } = new URL(url)
+  const port = URL.canParse(url) ? new URL(url).port : ''
   if (!REFUSED_PORTS.split(/\s+/).includes(port)) return []
   return [`Browsers and Node's fetch refuse to connect to port ${port}. Use another, for example --port 8080.`]
 }

@@ -50,7 +50,7 @@ describe('banner', () => {
   it.each([6000, 6666, 10_080])('warns that browsers refuse port %i', port => {
     expect(bannerAt({ url: `http://192.168.1.20:${port}/` })).toMatch(new RegExp(`refuse .* ${port}\\. .* --port 8080`))
   })
-  it.each([URL, 'http://[::1]:600/', 'https://class.example/'])('does not warn of the port of %s', url => {
+  it.each([URL, 'http://[fe80::1%eth0]:80/', 'https://class.example/'])('does not warn of the port of %s', url => {
     expect(bannerAt({ url })).not.toContain('refuse')
   })
   it('gives a terminal the teacher’s address on loopback first, and then for another device', () => {
