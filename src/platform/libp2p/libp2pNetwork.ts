@@ -27,7 +27,6 @@ import {
   GOSSIP_DRAIN_TICKS,
   MAX_FOLLOWERS,
   MAX_GOSSIP_BYTES,
-  PRESENCE_BATCH_MS,
   SLEEP_GAP_MS,
   UPKEEP_INTERVAL_MS
 } from './limits'
@@ -96,7 +95,6 @@ export class Libp2pNetwork implements Network {
   readonly #stopped = new AbortController()
   readonly #nonce = crypto.getRandomValues(new Uint8Array(NONCE_BYTES))
   #published = 0
-  #presenceBatch: Promise<void> | null = null
   #timer: ReturnType<typeof setInterval> | undefined
   #cut: ReadonlySet<PeerId> = new Set()
   #handlers: NetworkHandlers | null = null
@@ -238,7 +236,10 @@ export class Libp2pNetwork implements Network {
   }
 
   broadcast(feed: Feed, encode: () => Uint8Array): void {
-    if (this.#init.directory) this.#followers.broadcast(feed, encode)
+    if (!this.#init.directory) return
+    // A block has become final, and the votes that prove it to the others are waiting in a batch.
+    if (feed === 'blocks') this.#parts.gate.flushSoon()
+    this.#followers.broadcast(feed, encode)
   }
 
   async request(peer: PeerId, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
@@ -349,23 +350,12 @@ export class Libp2pNetwork implements Network {
     const shouldForward = this.#router.shouldForward(from, topic)
     const verdict = await this.#handlers!.onGossip(from, topic, message.data.slice(NONCE_BYTES))
     if (verdict === 'accept' && this.#init.directory) {
-      if (topic === 'presence') await this.#nextPresenceBatch()
       forwardToAll(this.#parts.libp2p.services.pubsub, from, message)
       // Gossipsub would forward an accepted message again.
       return TopicValidatorResult.Ignore
     }
     const isRedundant = verdict === 'accept' && !(await shouldForward)
     return VERDICTS[isRedundant ? 'ignore' : verdict]
-  }
-
-  /** Resolves for all waiting messages at once, so that they are forwarded in one write. */
-  #nextPresenceBatch(): Promise<void> {
-    return (this.#presenceBatch ??= new Promise(resolve =>
-      setTimeout(() => {
-        this.#presenceBatch = null
-        resolve()
-      }, PRESENCE_BATCH_MS)
-    ))
   }
 
   #listen(): void {

@@ -26,18 +26,14 @@ export const MAX_GOSSIP_BACKLOG_BYTES = 8 * 1024 * 1024
 export const GOSSIP_BATCH_MS = 30
 /**
  * A server writes each batch to every tab, so its window grows by this much per peer. Its own votes
- * flush the batch, so the longer window delays only the last of a block's three phases.
+ * and each final block flush the batch, so the longer window does not delay a round.
  */
 export const GOSSIP_BATCH_MS_PER_PEER = 4
-/** The longest batching window, which rooms of 25 nodes reach. */
-export const MAX_GOSSIP_BATCH_MS = 100
 /**
- * How long a server collects presence messages before it forwards them. They arrive at all times,
- * and the packet around a single one is larger than the message. The delay makes the sender's clock
- * appear late, so together with the batching window it stays within the 300 ms that `RoomClock`
- * tolerates.
+ * The longest batching window, which rooms of 25 nodes reach. It makes the clock in a presence message
+ * appear late, so it must stay well below the 300 ms that `RoomClock` attributes to the network.
  */
-export const PRESENCE_BATCH_MS = 200
+export const MAX_GOSSIP_BATCH_MS = 100
 /**
  * How long a tab waits for gossip from its server during a round before it forwards messages itself.
  * It is half of the default slot, so that a silent server costs no proposer its turn.
