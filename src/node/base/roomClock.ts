@@ -25,6 +25,11 @@ import { AgentIndex } from './agentIndex'
 /** Offsets up to this size are not corrected, because network latency could explain them. */
 const TOLERANCE_MS = 300
 /**
+ * A node returns to its own clock when the median is this close to it. A passing delay would otherwise
+ * leave it just beyond the tolerance, and it would propose that much too late from then on.
+ */
+const RETURN_MS = TOLERANCE_MS / 2
+/**
  * How long the lowest-latency sample of a peer's clock stays in use before a sample with higher
  * latency may replace it.
  */
@@ -222,7 +227,8 @@ export class RoomClock {
     this.#hasSeenQuorum = isQuorum
     if (isQuorum && areNear) this.#agreedWeights = weights
     const median = areNear ? this.#ahead : medianOf(offsets)
-    if (!this.#isNear(median)) this.#ahead = Math.abs(median) > TOLERANCE_MS ? median : 0
+    if (Math.abs(median) <= RETURN_MS) this.#ahead = 0
+    else if (!this.#isNear(median)) this.#ahead = Math.abs(median) > TOLERANCE_MS ? median : 0
   }
 }
 
