@@ -210,6 +210,9 @@ export class Libp2pNetwork implements Network {
     const linked = [...new Set(this.#list.ownConnections().map(({ remotePeer }) => remotePeer.toString()))]
     if (this.#feeds.isFollowing)
       return Promise.resolve(server === null ? { sent: [], failed: linked } : { sent: [server], failed: [] })
+    // Gossipsub would encode, hash and cache the message even for no peer, which is the usual case in a testnet.
+    if (this.#init.directory && this.#connections.all().length === 0)
+      return Promise.resolve({ sent: [], failed: linked })
     return this.#gossip(topic, bytes).then(
       ({ recipients }) => {
         this.#parts.gate.flushSoon()
