@@ -15,9 +15,7 @@ export const answerBlocks = ({ heartbeatTtl }: Genesis): number => Math.ceil(hea
  * one rotation, so only the next two members can be seated after losing touch with the room.
  */
 export const readyBlocks = (genesis: Genesis): number =>
-  featuresOf(genesis.schemaVersion).fairQueue
-    ? Math.min(answerBlocks(genesis), rotationPeriod(genesis))
-    : answerBlocks(genesis)
+  Math.min(answerBlocks(genesis), featuresOf(genesis.schemaVersion).fairQueue ? rotationPeriod(genesis) : Infinity)
 
 /** The heartbeat lifetime of a member that waits in the queue. */
 export const waitingLifetime = ({ heartbeatTtl }: Genesis): number => WAITING_LIFETIMES * heartbeatTtl

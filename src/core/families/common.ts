@@ -110,9 +110,7 @@ interface LastResort {
  * in registration order, so that choosing a key cannot improve an agent's position.
  */
 function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): LastResort {
-  return parent.features.attendanceList
-    ? lastResortByRegistryIndex(parent, ranked)
-    : lastResortByFullScan(parent, ranked)
+  return (parent.features.attendanceList ? lastResortByRegistryIndex : lastResortByFullScan)(parent, ranked)
 }
 
 /**

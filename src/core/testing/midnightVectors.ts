@@ -178,9 +178,8 @@ function periodVectors(): object[] {
     blockIntervalMs: DAY_MS,
     parameters: encodeParameters({ daily: 1 })
   }
-  const networks = [FIRST_VERSION.recovery, FIRST_VERSION.promptPace].map(schemaVersion =>
-    createNetwork(1, { config, schemaVersion })
-  )
+  const versions = [FIRST_VERSION.recovery, FIRST_VERSION.promptPace]
+  const networks = versions.map(schemaVersion => createNetwork(1, { config, schemaVersion }))
   // The parent timestamps lie around the end of a UTC day: in the evening, one slot before 00:00, 1
   // ms after that, and at 00:00.
   const parents = [

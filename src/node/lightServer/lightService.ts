@@ -9,7 +9,6 @@ import type { MessageOf } from '../../core/encoding/wire'
 import { MAX_HEIGHT } from '../../core/light/schema'
 import type { StateHeader } from '../../core/light/schema'
 import { proveAgents } from '../../core/proofs/agentRecords'
-import { featuresOf } from '../../core/state/version'
 import type { Certificate } from '../../core/schema'
 import type { NodeContext } from '../base/nodeContext'
 import type { StoredStateHeader } from '../ports'
@@ -66,8 +65,7 @@ export class LightService {
   /** Returns the state headers that answer a light node's query, as `StateHeaderReply` describes. */
   stateHeader(query: HeaderQuery): StateHeader[] {
     this.provableState()
-    if (query.height === MAX_HEIGHT && featuresOf(this.#context.genesis.schemaVersion).headerPaths)
-      return this.headers.path(query.above)
+    if (query.height === MAX_HEIGHT && this.#context.features.headerPaths) return this.headers.path(query.above)
     // Prefer a checkpoint header at exactly this height, because a light node may be starting from
     // it.
     const found = (query.height > query.above && this.checkpoints.at(query.height)) || this.headers.find(query)

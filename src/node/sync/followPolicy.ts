@@ -4,7 +4,7 @@
  * Gossip costs every participant work for every other, so it is for those that vote or propose. A
  * newcomer cannot tell from the genesis whether it arrives alone or with 300 others. It therefore
  * follows until the current chain shows that there is room for it. So does a phone that wakes in a
- * hall, where hundreds may be waking with it.
+ * hall, where hundreds may be waking with it. This file finds the facts, and followState.ts has the transitions.
  */
 import { isNextForSeat, isOnCommittee, memberPredicate } from '../../core/consensus/committee'
 import { forbidsVoteAt } from '../../core/consensus/abstention'
@@ -23,6 +23,8 @@ import { isAuthority } from '../../core/transactions/rule'
 import type { NodeContext } from '../base/nodeContext'
 import type { PeerContact } from '../network/peerContact'
 import type { PeerId } from '../ports'
+import { firstState, isInGossip, nextState } from './followState'
+import type { FollowState } from './followState'
 
 /** A node stays in gossip for this many final blocks after its last duty, to answer peers that lag. */
 const LINGER_BLOCKS = 2
@@ -37,28 +39,24 @@ const ADMISSION_SLOTS = 5
 const STALE_INTERVALS = 8
 
 export class FollowPolicy {
-  /** Whether the node asks for the feed. It still takes part in gossip where no server offers one. */
-  wantsFeed = false
   /** The servers that send this node their feed. */
   servers: readonly PeerId[] = []
   readonly #mayFollow: boolean
-  /** The final height at which this node last had a duty. */
-  #dutyAt = -Infinity
-  /** A newcomer's wait for its registration, and the peer that it has asked at the end of it. */
+  #state: FollowState = 'gossiping'
+  /** For `waking`: the server that this node has asked for its height. */
+  #askedForHeight: PeerId | null = null
+  /** For `joining`: the end of the wait, and the peer that is then asked. Only entering gossip resets it. */
   #admission: { until: number; asked: PeerId | null } | null = null
+  /** For `lingering`: the final height at which this node last had a duty in gossip. */
+  #dutyAt = -Infinity
   /** When `decide` last ran. */
   #decidedAt: number
-  /** Set from waking until a server has told this node its height. */
-  #waking: { asked: PeerId | null } | null = null
-  /** Counts the full nodes that have been in the room lately, all of which may return at once. */
-  readonly #regularsOf = memo(
-    (state: WorldState): number =>
-      state
-        .agents()
-        .filter(
-          agent => agent.lastHeartbeat + awayLifetime(this.context.genesis) >= state.height && !hasLightMark(agent)
-        ).length
-  )
+  /** Whether more full nodes than seats have been in the room lately, all of which may return at once. */
+  readonly #isHall = memo((state: WorldState): boolean => {
+    const since = state.height - awayLifetime(this.context.genesis)
+    const regulars = state.agents().filter(agent => agent.lastHeartbeat >= since && !hasLightMark(agent))
+    return regulars.length > this.context.genesis.committeeSize
+  })
   /** The keys (hex) of a state's members. */
   readonly #membersOf = memo((state: WorldState): ReadonlySet<string> => {
     const members = expectedAgents(state).filter(memberPredicate(state, state.height, this.context.genesis))
@@ -74,21 +72,28 @@ export class FollowPolicy {
     this.#decidedAt = context.tree.final.header.timestamp
   }
 
+  get wantsFeed(): boolean {
+    return !isInGossip(this.#state)
+  }
+
   /** Call this once the node's checkpoint and abstention have been restored. */
   start(): void {
-    this.#noteSleep(this.context.now)
-    this.wantsFeed = this.#mayFollow && (this.#waking !== null || !this.#hasDuty())
-    this.#updateMode()
+    if (this.#mayFollow)
+      this.#state = firstState({ hasSlept: this.#noteSleep(this.context.now), hasDuty: this.#hasDuty() })
+    this.#updateIsFollowing()
   }
 
   /** Call this after the peer book has taken the same links. */
   takeLinks(servers: readonly PeerId[]): void {
     this.servers = servers
-    this.#updateMode()
+    this.#updateIsFollowing()
   }
 
-  /** A member of a crowded room is still a follower while it waits for its server to return. */
-  #updateMode(): void {
+  /**
+   * The state is what the node asks for, and `isFollowing` is what its network has made of that. A
+   * member of a crowded room is still a follower while it waits for its server to return.
+   */
+  #updateIsFollowing(): void {
     const { context } = this
     const isFollowing =
       this.servers.length > 0 || (this.wantsFeed && context.peers.size === 0 && this.#isFull(context.tree.final.state!))
@@ -104,51 +109,53 @@ export class FollowPolicy {
    */
   decide(now: number): number {
     if (!this.#mayFollow) return Infinity
-    this.#noteSleep(now)
-    if (this.wantsFeed ? this.#shouldJoin(now) : this.#shouldLeave()) {
-      this.wantsFeed = !this.wantsFeed
+    const { context, wantsFeed: wantedFeed } = this
+    const { height } = context.tree.final
+    const [hasSlept, hasDuty] = [this.#noteSleep(now), this.#hasDuty()]
+    this.#state = nextState(this.#state, {
+      hasSlept,
+      hasDuty,
+      hadDutyLately: height <= this.#dutyAt + LINGER_BLOCKS,
+      isLagging: () => context.blocksBehind > MAX_LAG_BLOCKS,
+      isCurrent: () => this.#isCurrent(),
+      hasRoom: () => this.#hasRoom(),
+      mayBeSeatedWithoutServer: () => this.#mayBeSeatedWithoutServer(),
+      knowsHeight: () => this.#knowsHeight(),
+      awaitsAdmission: () => this.#isApplying() && !this.#hasWaitedForAdmission(now)
+    })
+    if (hasDuty && !wantedFeed && !hasSlept) this.#dutyAt = height
+    if (this.wantsFeed !== wantedFeed) {
       this.#admission = null
-      this.context.effect({ type: 'follow', feed: this.wantsFeed ? 'blocks' : null })
-      this.#updateMode()
+      context.effect({ type: 'follow', feed: this.wantsFeed ? 'blocks' : null })
+      this.#updateIsFollowing()
     }
     const until = this.#admission?.until ?? 0
     return until > now ? until : Infinity
   }
 
-  #noteSleep(now: number): void {
+  /** Returns whether this node has slept in a hall since the last call. It must then ask for the height again. */
+  #noteSleep(now: number): boolean {
     const { rounds, tree } = this.context
+    const state = tree.final.state!
     const hasSlept =
-      now - this.#decidedAt > STALE_INTERVALS * Math.max(rounds.intervalMs, tree.final.state!.config.slotMs)
+      now - this.#decidedAt > STALE_INTERVALS * Math.max(rounds.intervalMs, state.config.slotMs) && this.#isHall(state)
     this.#decidedAt = now
-    if (hasSlept && this.#mayFollow && this.#isHall(tree.final.state!)) this.#waking = { asked: null }
+    if (hasSlept) this.#askedForHeight = null
+    return hasSlept
   }
 
-  /** Asks a server for its height if this node has slept since it last heard one. */
+  /** Asks a server for its height, and returns whether it has answered. */
   #knowsHeight(): boolean {
-    const { context } = this
-    const waking = this.#waking
-    if (waking === null) return true
     if (this.servers.length === 0) return false
-    waking.asked ??= this.#greet()
-    if (context.inFlight('helloRequest', waking.asked!)) return false
-    this.#waking = context.peers.isAvailable(waking.asked!) ? null : { asked: null }
-    return this.#waking === null
+    const server = (this.#askedForHeight ??= this.#greet()!)
+    if (this.context.inFlight('helloRequest', server)) return false
+    this.#askedForHeight = null
+    return this.context.peers.isAvailable(server)
   }
 
-  #shouldJoin(now: number): boolean {
-    const { context } = this
-    if (!this.#knowsHeight()) return false
-    if (this.#hasDuty()) return context.blocksBehind <= MAX_LAG_BLOCKS
-    if (!this.#hasRoom() || !this.#isCurrent()) return false
-    const isApplying = !this.#isMember(context.tree.final.state!) && context.mempool.of(context.publicKey).length > 0
-    return !isApplying || this.#hasWaitedForAdmission(now)
-  }
-
-  #shouldLeave(): boolean {
-    const { height } = this.context.tree.final
-    if (this.#waking !== null) return true
-    if (this.#hasDuty()) this.#dutyAt = height
-    return height > this.#dutyAt + LINGER_BLOCKS && !this.#hasRoom() && !this.#mayBeSeatedWithoutServer()
+  #isApplying(): boolean {
+    const { mempool, publicKey, tree } = this.context
+    return !this.#isMember(tree.final.state!) && mempool.of(publicKey).length > 0
   }
 
   /** While the authority is silent there may be no feed, on which this node could hear of a new seat. */
@@ -179,10 +186,6 @@ export class FollowPolicy {
         ? state.sets.some(({ weights }) => weights.has(cachedHex(publicKey)))
         : isOnCommittee(state, publicKey) || isNextForSeat(state, publicKey)
     )
-  }
-
-  #isHall(state: WorldState): boolean {
-    return this.#regularsOf(state) > this.context.genesis.committeeSize
   }
 
   #isMember(state: WorldState): boolean {

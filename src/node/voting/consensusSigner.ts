@@ -82,9 +82,8 @@ export class ConsensusSigner {
     const at = { height: parent.height + 1, tip: parent.hash, rank: turn.rank }
     const { candidates, limits } = this.production.select(at, context.mempool, context.publicKey, now)
     const checkpoint = this.checkpoints.toIncludeAfter(parent)
-    const ready = state.features.markedRegistration
-      ? candidates
-      : withoutLoneLightRegistrations(candidates, context.peers.all())
+    const { markedRegistration } = state.features
+    const ready = markedRegistration ? candidates : withoutLoneLightRegistrations(candidates, context.peers.all())
     const inOrder = prioritiseDuties(ready, state, context.genesis, limits)
     const waiting = checkpoint === null ? inOrder : [checkpoint, ...inOrder]
     const built = buildBlock(context.rules, state, parent.hashBytes, context.signer, turn, timestamp, waiting, limits)
