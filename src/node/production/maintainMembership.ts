@@ -37,7 +37,7 @@ export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds'
 
 /** Sends a leave for an agent that has stepped aside, unless its pending transactions already end in one. */
 function suspendMembership(context: NodeContext, own: OwnTransactions, now: number): void {
-  const { genesis, mempool, publicKey, tip } = context
+  const { mempool, publicKey, tip } = context
   const state = tip.state!
   const record = state.agent(publicKey)
   if (record !== null && ![AGENT_ACTIVE, AGENT_LEFT, AGENT_INVITED].includes(record.status)) return
