@@ -45,7 +45,7 @@ const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
 const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
 /** The protocol workbench and the data that it exchanges. */
-const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench(Scenario|Text)?[.]ts$']
+const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench(Faults|Scenario|Text)?[.]ts$']
 /** The reader of a teacher's assignment, which the page and the command share. */
 const ASSIGNMENT = '^src/bridge/assignment[.]ts$'
 /** The types that the page and the node share: display data, transaction requests and replies. */

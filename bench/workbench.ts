@@ -6,10 +6,10 @@
  */
 import { readFileSync } from 'node:fs'
 import { plantBug, REFERENCE_PROTOCOLS } from '../src/bridge/referenceProtocols'
-import { DEFAULT_RUNS } from '../src/bridge/workbench'
-import type { PlantedBug } from '../src/bridge/workbench'
+import { DEFAULT_RUNS, type PlantedBug } from '../src/bridge/workbench'
 import { nativeInterpreter } from '../src/platform/sandbox/testing/nativeInterpreter'
 import { check } from '../src/workbench/check'
+import { median } from './measure'
 import type { Report, Row } from './report'
 
 /** The runs of each unchanged protocol, ten times as many as a search makes by default. */
@@ -63,10 +63,4 @@ function measureBug(source: string, bug: PlantedBug): Row {
   if (found.length > 0) figures.push(`${Math.min(...faults)} to ${Math.max(...faults)} faults after shrinking`)
   if (otherFailures > 0) figures.push(`${otherFailures} failed in another way`)
   return { what: `  ${bug.id}`, absolute: figures.join(', '), ratio: `${found.length} of ${SEEDS} seeds` }
-}
-
-function median(values: number[]): number {
-  const sorted = [...values].sort((a, b) => a - b)
-  const middle = (sorted.length - 1) / 2
-  return (sorted[Math.floor(middle)]! + sorted[Math.ceil(middle)]!) / 2
 }

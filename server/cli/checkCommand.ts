@@ -7,9 +7,10 @@ import { toCsv, toCsvLine } from '../../src/bridge/csv'
 import { EXERCISES } from '../../src/bridge/exercises'
 import { printableJson } from '../../src/bridge/printableJson'
 import { formatProtocolFile, parseProtocolFile } from '../../src/bridge/protocolFile'
-import { ATTACKS, DEFAULT_RUNS } from '../../src/bridge/workbench'
+import { ATTACKS, BEYOND_MODEL, DEFAULT_RUNS } from '../../src/bridge/workbench'
 import type { CheckResult, Scenario } from '../../src/bridge/workbench'
 import type { WorkbenchClient } from '../../src/bridge/workbenchClient'
+import { listOf } from '../../src/bridge/workbenchText'
 import { expandHome } from '../../src/platform/server/homePath'
 import { printError, printLine } from '../../src/platform/server/output'
 import { isLink, MIN_STEP_LIMIT, planSearch, STEPS_PER_RUN } from '../library/protocolOptions'
@@ -49,7 +50,7 @@ const CHECK_FLAGS = {
   attacks: {
     value: '<list>',
     repeatable: true,
-    help: `some of ${ATTACKS.join(', ')}, separated by commas (default: those of the protocol's model, which never include duplicate and drift)`
+    help: `some of ${ATTACKS.join(', ')}, separated by commas (default: those of the protocol's model, which never include ${listOf(BEYOND_MODEL)})`
   },
   exercise: {
     value: '<id>',

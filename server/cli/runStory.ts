@@ -1,5 +1,6 @@
 /** Chooses the few steps of a failed workbench run that tell how it went wrong, without knowing the protocol. */
 import type { RunTrace, Step, TracedMessage } from '../../src/bridge/workbench'
+import { descriptorOf } from '../../src/bridge/workbenchFaults'
 import { isScalar, type Change } from './stateChanges'
 
 /** The steps in a story, which take about two lines each. A stall has fewer, because its report has further sections. */
@@ -143,17 +144,13 @@ function reasonsOf(steps: ReadStep[], trace: RunTrace): Map<string, number>[] {
   const values = disputedValues(trace).map(value => new RegExp(`${value}(?!\\d)`, 'g'))
   const unseenValues = new Set(values)
   const unseenFaults = new Set(scenario.faults.keys())
-  for (const { index, instance, at, event, received, sent, changed, decisions, remark, isCause, kind } of steps) {
+  for (const step of steps) {
+    const { index, instance, at, event, received, sent, changed, decisions, remark, isCause, kind } = step
     if (event.kind === 'crash' || event.kind === 'restart') give(index, `fault ${index}`, WEIGHTS.fault)
     for (const each of unseenFaults) {
       const fault = scenario.faults[each]!
-      const isInside = at >= fault.at && at < (fault.until ?? Infinity) && sent.length > 0
-      const isTouched =
-        fault.kind === 'mutate'
-          ? isInside && fault.from.includes(instance)
-          : fault.kind === 'drift'
-            ? at >= fault.at && event.kind === 'timeout' && fault.node === instances[instance]!.id
-            : sent.some(message => message.fault === each)
+      const shows = descriptorOf(fault).showsIn?.(fault, step, instances[instance]!.id, sent.length > 0)
+      const isTouched = shows === undefined ? sent.some(message => message.fault === each) : shows && at >= fault.at
       if (isTouched && unseenFaults.delete(each)) give(index, `fault ${index}`, WEIGHTS.fault)
     }
     if (instances[instance]!.isClient) continue

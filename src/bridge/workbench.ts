@@ -45,6 +45,10 @@ export const MODEL_ATTACKS: Record<FaultModel, readonly Attack[]> = {
   crash: ['delay', 'loss', 'crash', 'restart'],
   byzantine: ['delay', 'crash', 'twins', 'alter']
 }
+export const BEYOND_MODEL = ATTACKS.filter(attack => !Object.values(MODEL_ATTACKS).flat().includes(attack))
+
+/** The least and the greatest latency of a message on a good network. */
+export const LATENCY_MS = { min: 5, max: 45 }
 
 export const WORKBENCH_LIMITS = {
   /** Characters in a protocol file. The longest reference protocol has about a tenth of this. */
@@ -105,6 +109,10 @@ export type Fault =
   | (Period & { kind: 'drift'; node: number; percent: number })
   /** Byzantine instances run the code with the `index`th condition on `line` forced, as conditions.ts describes. */
   | (Behaviour & { kind: 'mutate'; line: number; index: number })
+export type FaultOf<Kind extends Fault['kind']> = Extract<Fault, { kind: Kind }>
+
+/** A wait touches no message, and only keeps the network from counting as stable until its time. */
+export const isWait = (fault: Fault): boolean => fault.kind === 'hold' && fault.from.length + fault.to.length === 0
 
 /** Determines a run completely. The network is stable once every fault has ended, or has begun if it has no end. */
 export interface Scenario {

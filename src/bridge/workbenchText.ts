@@ -1,5 +1,5 @@
-/** Writes the times, values and operations of a workbench run, alike in the engine, the command and the page. */
-import type { Operation, TracedMessage } from './workbench'
+/** Writes the times, values, operations and faults of a workbench run, alike in the engine, the command and the page. */
+import type { Fault, Operation, RunTrace, TracedMessage } from './workbench'
 
 /** The characters of an altered field's old and new value that fit into a sentence. */
 const ALTERED_LENGTH = 60
@@ -61,3 +61,41 @@ function differences(old: unknown, next: unknown, path: string): string[] {
 
 export const head = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length)}…` : text
+
+export const listOf = (items: string[]): string =>
+  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)!}`
+
+export const listOfNodes = (labels: string[], noun = 'node'): string =>
+  `${noun}${labels.length === 1 ? '' : 's'} ${listOf(labels)}`
+
+export type Phrases = ReturnType<typeof phrasesOf>
+
+/** The parts of a sentence about a fault. `affected` are the messages that it held, dropped, altered or copied. */
+export function phrasesOf(
+  fault: Fault,
+  instances: RunTrace['instances'],
+  affected: TracedMessage[],
+  conditions: readonly { line: number; index: number; text: string; effect: string }[]
+) {
+  const name = (indices: number[]): string =>
+    ['node', 'client']
+      .flatMap(noun => {
+        const labels = indices.flatMap(index => instances[index]!.name.split(`${noun} `).slice(1))
+        return labels.length === 0 ? [] : [listOfNodes(labels, noun)]
+      })
+      .join(' and ')
+  const [start, end] = [timeOf(fault.at), fault.until === null ? null : timeOf(fault.until)]
+  const isBrief = start === end || fault.until === fault.at + 1
+  const when = isBrief ? `At ${start}` : end === null ? `From ${start} on` : `From ${start} to ${end}`
+  const does = (who: number[], verb: string): string =>
+    `${when}, Byzantine ${name(who)} ${verb}${who.length === 1 ? 's' : ''}`
+  const { from, to, type } = 'to' in fault ? fault : { from: [], to: [], type: null }
+  const isEveryone = (ends: number[], opposite: number[]): boolean =>
+    ends.length > 2 && instances.every((_, each) => ends.includes(each) || opposite.join() === String(each))
+  const senders = isEveryone(from, to) ? '' : ` from ${name(from)}`
+  const receivers = isEveryone(to, from) ? '' : ` to ${name(to)}`
+  const quoted = type === null ? '' : `“${type}” `
+  const [messages, are] =
+    affected.length === 1 && end !== null ? [`one ${quoted}message`, 'is'] : [`${quoted || 'all '}messages`, 'are']
+  return { when, isBrief, name, does, messages, senders, receivers, are, instances, affected, conditions }
+}

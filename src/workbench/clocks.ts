@@ -1,8 +1,8 @@
 /** The nodes' own clocks, which differ from the run's time only under `drift`. */
-import type { Fault } from '../bridge/workbench'
+import type { Fault, FaultOf } from '../bridge/workbench'
 
 export class Clocks {
-  readonly #drifts: Extract<Fault, { kind: 'drift' }>[]
+  readonly #drifts: FaultOf<'drift'>[]
 
   constructor(faults: readonly Fault[]) {
     this.#drifts = faults.filter(fault => fault.kind === 'drift')

@@ -54,7 +54,10 @@ export interface RunSetup {
   }[]
 }
 
-/** The guest answers a handler call with its path (see conditions.ts) and these. A receiver of -1 means every node. */
+/** The receiver that stands for every node. */
+export const BROADCAST = -1
+
+/** The guest answers a handler call with its path (see conditions.ts) and these. */
 export type Action =
   | ['send', to: number, message: { type: string }]
   | ['timer', name: string, ms: number | null]
@@ -166,7 +169,7 @@ export const GUEST = `(global => {
           throw new RangeError('node.send needs a node id from 0 to ' + (n - 1) + (receivers > n ? ' or a client id up to ' + (receivers - 1) : '') + ' as its first argument, but got ' + brief(to) + '.')
         send(to, message)
       },
-      broadcast: message => (current === instance ? send(-1, message) : refuse()),
+      broadcast: message => (current === instance ? send(${BROADCAST}, message) : refuse()),
       setTimer(name, ms) {
         if (current !== instance) refuse()
         if (typeof ms !== 'number' || !(ms >= 0))

@@ -1,9 +1,7 @@
 /** Decides what becomes of each message under a scenario's faults. */
-import type { Fault, Scenario, TracedMessage } from '../bridge/workbench'
+import { LATENCY_MS, type Fault, type Scenario, type TracedMessage } from '../bridge/workbench'
 import type { Alterer } from './alter'
 
-/** The least and the greatest latency of a message on a good network. */
-export const LATENCY_MS = { min: 5, max: 45 }
 /**
  * One seed in this many draws a latency for each message. The others keep one latency per link and
  * message type, so that removing a fault disturbs less of the run and counterexamples shrink further.
@@ -26,20 +24,12 @@ function endOf(fault: Fault): number {
 /** The time at which the last fault has ended and released its messages. One without an end counts from its start. */
 export const stableTimeOf = (faults: readonly Fault[]): number => Math.max(0, ...faults.map(endOf))
 
-/**
- * A fault that touches no message, and only keeps the network from counting as stable until then. It
- * records how long an attack lasted, in a form that every release can replay.
- */
-export const waitUntil = (at: number): Fault => ({
-  kind: 'hold',
-  type: null,
-  from: [],
-  to: [],
-  at,
-  until: at,
-  releaseAt: at
-})
-export const isWait = (fault: Fault): boolean => fault.kind === 'hold' && fault.from.length + fault.to.length === 0
+/** Returns a wait, which records how long an attack lasted in a form that every release can replay. */
+export function waitUntil(at: number): Fault {
+  return { kind: 'hold', type: null, from: [], to: [], at, until: at, releaseAt: at }
+}
+
+export const isOnMessages = (fault: Fault) => 'to' in fault || 'side' in fault
 
 /** @param firstClient the instances from this one on are clients, which reach both sides of a partition */
 export function affects(fault: Fault, { from, to, type, sentAt }: TracedMessage, firstClient: number): boolean {
@@ -48,9 +38,7 @@ export function affects(fault: Fault, { from, to, type, sentAt }: TracedMessage,
   if (from === to && fault.kind !== 'alter' && fault.kind !== 'slow') return false
   if (fault.kind === 'partition')
     return from < firstClient && to < firstClient && fault.side.includes(from) !== fault.side.includes(to)
-  return (
-    'to' in fault && (fault.type === null || fault.type === type) && fault.from.includes(from) && fault.to.includes(to)
-  )
+  return 'to' in fault && (fault.type ?? type) === type && fault.from.includes(from) && fault.to.includes(to)
 }
 
 type Sent = Pick<TracedMessage, 'from' | 'to' | 'type' | 'text' | 'sentAt' | 'sentInStep'>
@@ -88,13 +76,13 @@ export class Network {
     while ((faults[this.#firstOpen]?.until ?? Infinity) <= sentAt) this.#firstOpen++
     for (let index = this.#firstOpen; index < faults.length && message.arrivesAt !== null; index++) {
       const fault = faults[index]!
-      if (!affects(fault, message, this.firstClient)) continue
+      if (!affects(fault, message, this.firstClient) || !isOnMessages(fault)) continue
       if (fault.kind === 'alter') {
         const altered = this.alterer.alter(message.text, fault.variant, this.messages)
         if (altered !== message.text) Object.assign(message, { text: altered, original: text, fault: index })
       } else if (fault.kind === 'duplicate') copy = { fault: index, afterMs: fault.afterMs }
       else if (fault.kind === 'slow') message.arrivesAt = Math.max(message.arrivesAt, sentAt + LATENCY_MS.max)
-      else if ('releaseAt' in fault && (fault.releaseAt === null || fault.releaseAt + latency > message.arrivesAt)) {
+      else if (fault.releaseAt === null || fault.releaseAt + latency > message.arrivesAt) {
         message.arrivesAt = fault.releaseAt === null ? null : fault.releaseAt + latency
         message.fault = index
       }

@@ -1,7 +1,8 @@
 /** Checks agreement, validity and termination as the honest nodes of one run decide. */
 import type { ProtocolSettings, Violation } from '../bridge/workbench'
+import { listOfNodes } from '../bridge/workbenchText'
 import { normalised, quote, quoteBoth, type Decided } from './decisions'
-import { capitalise, listOfNodes } from './words'
+import { capitalise } from './words'
 
 export interface Decision extends Decided {
   node: number

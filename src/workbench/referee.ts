@@ -1,12 +1,12 @@
 /** Gives one run its verdict, from the built-in properties, a store's clients and any further checks. */
-import type { ProtocolError, Scenario, Violation } from '../bridge/workbench'
+import { isWait, type ProtocolError, type Scenario, type Violation } from '../bridge/workbench'
+import { timeOf } from '../bridge/workbenchText'
 import type { CheckName } from './checks'
 import type { Clients } from './clients'
-import { isWait, stableTimeOf } from './network'
+import { stableTimeOf } from './network'
 import type { Decided } from './decisions'
 import { Properties, type Decision } from './properties'
 import type { Protocol } from './protocol'
-import { timeOf } from './words'
 
 export class Referee {
   readonly properties: Properties

@@ -1,17 +1,18 @@
 /** Runs a protocol through one scenario in virtual time. */
 import { WORKBENCH_LIMITS as LIMITS } from '../bridge/workbench'
 import type { Fault, Operation, ProtocolError, Scenario, Step, TracedMessage, Violation } from '../bridge/workbench'
+import { timeOf } from '../bridge/workbenchText'
 import { EventQueue } from '../sim/engine/eventQueue'
 import { Alterer } from './alter'
 import { Clients } from './clients'
 import { Clocks } from './clocks'
-import { Request, type Action } from './guest'
+import { BROADCAST, Request, type Action } from './guest'
 import type { LoadError } from './module'
 import { Network, stableTimeOf, waitUntil } from './network'
 import type { HandlerResult, Protocol } from './protocol'
 import { Referee } from './referee'
 import { setupOf } from './setup'
-import { countOf, timeOf } from './words'
+import { countOf } from './words'
 
 /** How long a run continues once every node has decided, in case one of them decides again. */
 const AFTER_DECISION_MS = 300
@@ -367,7 +368,7 @@ class Run {
     const { messages } = this.#network
     this.#instances.forEach(({ id, isClient }, to) => {
       // Each twin must believe that it is the only node with its id.
-      if ((receiver === -1 ? isClient : receiver !== id) || (id === sender.id && to !== from)) return
+      if ((receiver === BROADCAST ? isClient : receiver !== id) || (id === sender.id && to !== from)) return
       let index = messages.length
       this.#network.route({ from, to, type: message.type, text, sentAt: this.#now, sentInStep: step })
       for (; index < messages.length; index++) {

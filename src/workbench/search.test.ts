@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import { exerciseOptions, findExercise } from '../bridge/exercises'
 import { plantBug, REFERENCE_PROTOCOLS } from '../bridge/referenceProtocols'
-import { ATTACKS, MODEL_ATTACKS } from '../bridge/workbench'
+import { ATTACKS, BEYOND_MODEL, MODEL_ATTACKS } from '../bridge/workbench'
 import { fitsProtocol, parseScenario } from '../bridge/workbenchScenario'
 import { nativeInterpreter } from '../platform/sandbox/testing/nativeInterpreter'
 import { Attacker } from './attacks/attacker'
@@ -152,7 +152,7 @@ describe.each(['raft', 'pbft', 'store'])('the scenarios for %s', name => {
     const protocol = loadProtocol(nativeInterpreter(), edited(name))
     const scenarios = []
     const allowed = ATTACKS.filter(attack =>
-      [...MODEL_ATTACKS[protocol.settings.model], 'duplicate', 'drift'].includes(attack)
+      [...MODEL_ATTACKS[protocol.settings.model], ...BEYOND_MODEL].includes(attack)
     )
     for (const attacks of [allowed, ...allowed.map(attack => [attack])]) {
       const planned = ['from', 'fromStart'].map(method => vi.spyOn(Attacker.prototype, method))

@@ -1,8 +1,9 @@
 /** Simplifies a failing run for as long as it fails in the same way. */
 import type { Attack, Fault, Scenario, TracedMessage } from '../bridge/workbench'
+import { descriptorOf, timesAfter } from '../bridge/workbenchFaults'
 import { fitsProtocol } from '../bridge/workbenchScenario'
 import { invalid } from './module'
-import { affects } from './network'
+import { affects, isOnMessages } from './network'
 import type { Protocol } from './protocol'
 import { runScenario, type RunResult } from './run'
 
@@ -14,12 +15,6 @@ const OVERRUN = { factor: 2, steps: 400, work: 1.5 }
 const RESEEDING = { seeds: 100, steps: 15_000 }
 /** Faults that go on beyond this time are cut short together first, which makes all later attempts cheaper. */
 const LONG_MS = 10_000
-/** A partition in place of a restart begins earlier, to catch messages on their way, or lasts until others notice. */
-const CUT_OFF_MS = { before: 50, after: 1000 }
-/** Round durations from 1 ms to longer than any fault. */
-const DURATIONS_MS = Array.from({ length: 10 }, (_, power) =>
-  [1, 1.5, 2, 3, 4, 5, 7].map(digit => Math.floor(digit * 10 ** power))
-).flat()
 
 /** Two runs fail in the same way if this is equal. It is null for a run that did not fail. */
 export function failureOf({ violation, error }: RunResult): string | null {
@@ -33,10 +28,6 @@ export function failureOf({ violation, error }: RunResult): string | null {
 const isDeadlock = ({ violation }: RunResult): boolean => /no message or timer is left/i.test(violation?.summary ?? '')
 
 const distinct = (values: number[]): number[] => [...new Set(values)].sort((a, b) => a - b)
-
-/** The times from `start` to before `end` that lie a round duration after `start`. */
-const timesAfter = (start: number, end: number): number[] =>
-  distinct(DURATIONS_MS.map(ms => start + ms)).filter(time => time < end)
 
 export class Shrinker {
   #best!: RunResult
@@ -121,9 +112,12 @@ export class Shrinker {
     return stillFails
   }
 
-  #replace(index: number, change: Partial<Fault>): boolean {
-    const fault = { ...this.#faults[index]!, ...change } as Fault
+  #substitute(index: number, fault: Fault): boolean {
     return this.#attempt({ faults: this.#faults.with(index, fault) })
+  }
+
+  #replace(index: number, change: Partial<Fault>): boolean {
+    return this.#substitute(index, { ...this.#faults[index]!, ...change } as Fault)
   }
 
   #affectedBy(fault: Fault): TracedMessage[] {
@@ -162,7 +156,7 @@ export class Shrinker {
 
   #deleteFaults(): void {
     const used = this.#faults.filter(fault =>
-      'node' in fault || fault.kind === 'mutate' ? fault.at <= this.#best.endedAt : this.#affectedBy(fault).length > 0
+      isOnMessages(fault) ? this.#affectedBy(fault).length > 0 : fault.at <= this.#best.endedAt
     )
     if (used.length < this.#faults.length) this.#attempt({ faults: used })
     for (let size = Math.max(1, this.#faults.length >> 2); size >= 1; size >>= 1)
@@ -184,29 +178,14 @@ export class Shrinker {
   #narrow(index: number): void {
     const current = (): Fault => this.#faults[index]!
     const fault = current()
-    if (fault.kind === 'crash') return this.#narrowCrash(index, fault)
-    if (fault.kind === 'alter') {
-      // An altered message that is merely rejected might as well be missing.
-      const { variant: _, ...filter } = fault
-      const omission: Fault = { ...filter, kind: 'hold', releaseAt: null }
-      if (this.#attempt({ faults: this.#faults.with(index, omission) })) return this.#narrow(index)
-    }
+    const descriptor = descriptorOf(fault)
+    if (descriptor.substitutes?.(fault).some(each => this.#substitute(index, each))) return this.#narrow(index)
     if (fault.kind === 'mutate') fault.from.some(instance => this.#replace(index, { from: [instance] }))
     this.#bisect(this.#momentsOf(current()), time => this.#replace(index, { until: time + 1 }))
     // The network counts as stable from the start of a fault without an end, so that start stays early.
     if (current().until !== null) this.#bisect(this.#momentsOf(current()).reverse(), at => this.#replace(index, { at }))
-    if (fault.kind === 'mutate') return
-    if (fault.kind === 'drift') {
-      const milder = [90, 110, 75, 125, 50, 150, 25, 200].filter(each => (each - 100) * (fault.percent - each) > 0)
-      return this.#bisect(milder, percent => this.#replace(index, { percent }))
-    }
-    if (fault.kind === 'duplicate')
-      this.#bisect(timesAfter(0, fault.afterMs), afterMs => this.#replace(index, { afterMs }))
-    if ('releaseAt' in fault && fault.releaseAt !== null) {
-      const end = current().until ?? fault.at
-      this.#bisect([end, ...timesAfter(end, fault.releaseAt)], releaseAt => this.#replace(index, { releaseAt }))
-    }
-    if (fault.kind === 'partition') return this.#focus(index)
+    this.#bisect(descriptor.weaker?.(current()) ?? [], change => this.#replace(index, change))
+    if (!('to' in fault)) return this.#focus(index)
     for (const end of ['from', 'to'] as const) {
       const members = (): number[] => distinct(this.#affectedBy(current()).map(message => message[end]))
       for (const member of members())
@@ -215,23 +194,10 @@ export class Shrinker {
     this.#focus(index)
   }
 
-  /** A restart is to blame only if the node must lose its state. Otherwise, cutting the node off does as well. */
-  #narrowCrash(index: number, { node, at, until }: Extract<Fault, { kind: 'crash' }>): void {
-    if (until === null) return
-    const cutOff = (start: number, end: number): boolean =>
-      [null, end].some(releaseAt => {
-        const partition: Fault = { kind: 'partition', side: [node], at: Math.max(0, start), until: end, releaseAt }
-        return this.#attempt({ faults: this.#faults.with(index, partition) })
-      })
-    if (cutOff(at - CUT_OFF_MS.before, until) || cutOff(at, until + CUT_OFF_MS.after)) return this.#narrow(index)
-    this.#bisect(timesAfter(at, until), end => this.#replace(index, { until: end }))
-  }
-
-  /** The times at which a fault can have an effect. */
+  /** The times at which a fault can have an effect. A crash has its effect at once. */
   #momentsOf(fault: Fault): number[] {
-    if (fault.kind !== 'drift' && fault.kind !== 'mutate')
-      return distinct(this.#affectedBy(fault).map(message => message.sentAt))
-    const steps = this.#best.steps.filter(({ instance }) => fault.kind === 'drift' || fault.from.includes(instance))
+    if (isOnMessages(fault) || fault.kind === 'crash') return distinct(this.#affectedBy(fault).map(each => each.sentAt))
+    const steps = this.#best.steps.filter(({ instance }) => 'node' in fault || fault.from.includes(instance))
     return distinct(steps.map(({ at }) => at)).filter(at => at >= fault.at && at < (fault.until ?? Infinity))
   }
 
@@ -246,12 +212,11 @@ export class Shrinker {
     if (fault.kind !== 'partition') return void this.#replace(index, { type, from, to })
     if (type === null || from.some(each => to.includes(each))) return
     const { at, until, releaseAt } = fault
-    if (this.#attempt({ faults: this.#faults.with(index, { kind: 'hold', at, until, type, from, to, releaseAt }) }))
-      this.#narrow(index)
+    if (this.#substitute(index, { kind: 'hold', at, until, type, from, to, releaseAt })) this.#narrow(index)
   }
 
   /** Applies the first option that works, which is often the very first. It assumes that all later ones work too. */
-  #bisect(options: number[], apply: (option: number) => boolean): void {
+  #bisect<Option>(options: Option[], apply: (option: Option) => boolean): void {
     if (options.length === 0 || apply(options[0]!)) return
     let [low, high] = [1, options.length]
     while (low < high) {

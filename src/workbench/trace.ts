@@ -1,9 +1,10 @@
 /** Records a run in full, for a person to step through. */
 import { clientsOf, type RunTrace, type Scenario, type Step } from '../bridge/workbench'
+import { descriptorOf } from '../bridge/workbenchFaults'
+import { phrasesOf } from '../bridge/workbenchText'
 import { affects } from './network'
 import type { Protocol } from './protocol'
 import { runScenario, type RunResult } from './run'
-import { describeFault } from './words'
 
 /** The most steps in a trace. Nobody reads more, and each one costs a look at the node's state. */
 const MAX_RECORDED_STEPS = 10_000
@@ -67,7 +68,7 @@ export function describeRun(
     const affected = messages.filter(message =>
       fault.kind === 'alter' ? message.original !== null && affects(fault, message, Infinity) : message.fault === index
     )
-    return describeFault(fault, instances, affected, conditions)
+    return descriptorOf(fault).describe(fault, phrasesOf(fault, instances, affected, conditions))
   })
   return { instances, faultDescriptions }
 }

@@ -1,8 +1,11 @@
 /** Text for the protocol workbench. */
-import { WORKBENCH_LIMITS, type Attack } from '../../bridge/workbench'
+import { WORKBENCH_LIMITS, type Attack, type Fault, type FaultOf } from '../../bridge/workbench'
 import { plural } from './en'
 
 const count = (n: number) => n.toLocaleString('en-GB')
+
+/** A fault's name in the diagram, and a longer label for where there is room. */
+export type FaultLabel<F> = { name: string; detail?(fault: F): string }
 
 export const workbenchText = {
   protocol: 'Protocol',
@@ -85,15 +88,25 @@ export const workbenchText = {
   attacksLegend: 'Attacks that the protocol’s model allows',
   beyondLegend: 'Beyond the model: a correct protocol need not survive these',
   attacks: {
-    delay: 'Delay messages',
-    loss: 'Lose messages',
-    crash: 'Crash up to f nodes permanently',
-    restart: 'Restart nodes',
-    twins: 'Run a Byzantine node as twins',
-    alter: 'Alter a Byzantine node’s messages or code',
-    duplicate: 'Deliver messages twice',
-    drift: 'Make clocks run fast or slow'
-  } satisfies Record<Attack, string>,
+    delay: { option: 'Delay messages', noun: 'late messages' },
+    loss: { option: 'Lose messages', noun: 'lost messages' },
+    crash: { option: 'Crash up to f nodes permanently', noun: 'a permanent crash' },
+    restart: { option: 'Restart nodes', noun: 'restarts' },
+    twins: { option: 'Run a Byzantine node as twins', noun: 'twins' },
+    alter: { option: 'Alter a Byzantine node’s messages or code', noun: 'altered messages' },
+    duplicate: { option: 'Deliver messages twice', noun: 'duplicated messages' },
+    drift: { option: 'Make clocks run fast or slow', noun: 'drifting clocks' }
+  } satisfies Record<Attack, { option: string; noun: string }>,
+  faults: {
+    partition: { name: 'partition' },
+    hold: { name: 'held' },
+    alter: { name: 'altered' },
+    crash: { name: 'crash' },
+    slow: { name: 'slow' },
+    duplicate: { name: 'duplicated' },
+    drift: { name: 'drift', detail: ({ percent }) => `clock at ${percent}%` },
+    mutate: { name: 'changed code', detail: ({ line }) => `line ${line} changed` }
+  } satisfies { [Kind in Fault['kind']]: FaultLabel<FaultOf<Kind>> },
 
   reference: 'API reference',
   referenceSummary: 'Exports, node, checks and keys',

@@ -40,20 +40,8 @@ export const viewerText = {
   quiet: (ms: number) => `quiet for ${timeOf(Math.round(ms / 1000) * 1000)}`,
   brokenInvariant: 'Invariant violated',
   decision: decided,
-  faultKinds: {
-    partition: 'partition',
-    hold: 'held',
-    lose: 'lost',
-    alter: 'altered',
-    crash: 'crash',
-    duplicate: 'duplicated',
-    omit: 'omitted',
-    drift: 'drift',
-    slow: 'slow',
-    mutate: 'changed code'
-  },
-  drift: (percent: number) => `clock at ${percent}%`,
-  mutation: (line: number) => `line ${line} changed`,
+  lost: 'lost',
+  omitted: 'omitted',
   endless: (name: string) => `${name}, without end →`,
   legend: {
     timeout: 'timeout',

@@ -6,7 +6,7 @@ import { delayReplies, desert, forgetRace, hideStep, hideWithTwins, hideWitnesse
 import { RandomNemesis } from './nemesis'
 import type { Opening } from './opening'
 import { idsOf, Plan, sample } from './plan'
-import { drift, keepMisbehaving, mutate, outlast } from './standingFaults'
+import { keepMisbehaving, mutate, outlast, STANDING_FAULTS } from './standingFaults'
 import { drawStyle, type Observations } from './style'
 
 /** The times for which a run may be attacked. Most bugs need little, and short runs are cheaper. */
@@ -106,8 +106,8 @@ export class Attacker {
     const { random, attacks } = this
     const { conditions } = this.protocol
     const types = [...this.observations.types]
-    const canDrift = attacks.includes('drift') && !plan.scenario.faults.some(({ kind }) => kind === 'drift')
-    if (canDrift && random.chance(500)) drift(plan, random.pick([at, random.between(at, until)]), until)
+    for (const [attack, add] of Object.entries(STANDING_FAULTS))
+      if (attacks.includes(attack as Attack)) add(plan, at, until)
     if (plan.byzantine.length === 0) return
     if (attacks.includes('alter') && conditions.length > 0 && random.chance(at === 0 ? 120 : 40))
       mutate(plan, at, until, conditions[this.#mutations++ % conditions.length]!)

@@ -4,9 +4,8 @@
  * just there, so it times its faults by those moments and not by the clock.
  * All chances are in permille.
  */
-import type { Step } from '../../bridge/workbench'
+import { LATENCY_MS, type Step } from '../../bridge/workbench'
 import type { Action } from '../guest'
-import { LATENCY_MS } from '../network'
 import type { Nemesis } from '../run'
 import { VALUE } from './features'
 import type { Plan } from './plan'

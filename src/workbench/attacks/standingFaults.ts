@@ -1,7 +1,8 @@
 /** The faults that a run gets in advance, because they depend on no particular moment. Chances are in permille. */
-import { WORKBENCH_LIMITS } from '../../bridge/workbench'
+import { WORKBENCH_LIMITS, type Attack } from '../../bridge/workbench'
 import type { Condition } from '../conditions'
 import { idsOf, sample, type Plan } from './plan'
+import type { Reaction } from './style'
 
 /**
  * The lengths of a fault that no protocol can outwait. The first exceeds the time in which nodes must
@@ -10,8 +11,8 @@ import { idsOf, sample, type Plan } from './plan'
 const OUTLASTING_MS = [WORKBENCH_LIMITS.terminationMs + 10_000, 1_100_000_000]
 /** During such a fault, a log gets this long to grow before all messages stop, so that it stays within the limits. */
 const GROWTH_MS = 2000
-/** The speeds of a drifting clock. */
-const DRIFT_PERCENTS = [25, 50, 200, 400]
+/** The chance that a run has drifting clocks, and their speeds. */
+const DRIFT = { chance: 500, percents: [25, 50, 200, 400] }
 
 /** Cuts some nodes off from `at`, for longer than they can wait. A complete cut is in both directions, and lasts longest. */
 export function outlast(plan: Plan, at: number, side: number[], isComplete = false): void {
@@ -56,8 +57,16 @@ export function mutate(plan: Plan, at: number, until: number, { line, index }: C
   plan.add({ kind: 'mutate', from, at, until, line, index })
 }
 
-export function drift(plan: Plan, at: number, until: number): void {
-  const { random, settings } = plan
-  for (const node of sample(random, idsOf(settings.nodes), random.between(1, settings.nodes)))
-    plan.add({ kind: 'drift', node, at, until, percent: random.pick(DRIFT_PERCENTS) })
+/** The attacks that neither the nemesis nor the choice of twins makes. */
+type StandingAttack = Exclude<Attack, Reaction | 'delay' | 'loss' | 'twins'>
+
+/** Each generator is called once in a run that may use its attack, with the period of that run's faults. */
+export const STANDING_FAULTS: Record<StandingAttack, (plan: Plan, since: number, until: number) => void> = {
+  drift(plan, since, until) {
+    const { random, settings } = plan
+    if (plan.scenario.faults.some(({ kind }) => kind === 'drift') || !random.chance(DRIFT.chance)) return
+    const at = random.pick([since, random.between(since, until)])
+    for (const node of sample(random, idsOf(settings.nodes), random.between(1, settings.nodes)))
+      plan.add({ kind: 'drift', node, at, until, percent: random.pick(DRIFT.percents) })
+  }
 }

@@ -1,5 +1,4 @@
 /** Text for the course page and for the parts that every lesson or exercise has. */
-import type { Attack } from '../../../bridge/workbench'
 import type { Chip, Frame } from '../../features/lab/lessons/scenes/story'
 import { seconds } from '../../ui/format'
 import { listed, plural } from '../en'
@@ -53,16 +52,6 @@ export const courseText = {
     task: 'Your task',
     rules: (nodes: number, attacks: string[], runs: number) =>
       `${plural(nodes, 'node')}. To pass, survive ${runs.toLocaleString('en')} runs with ${listed(attacks, 0)}.`,
-    attacks: {
-      delay: 'late messages',
-      loss: 'lost messages',
-      crash: 'a permanent crash',
-      restart: 'restarts',
-      twins: 'twins',
-      alter: 'altered messages',
-      duplicate: 'duplicated messages',
-      drift: 'drifting clocks'
-    } satisfies Record<Attack, string>,
     hint: (number: number) => `Hint ${number}.`,
     showHint: (number: number, all: number) => `Show hint ${number} of ${all}`,
     hideHints: 'Hide the hints',

@@ -4,6 +4,7 @@
   import { mainPageUrl, useFrame } from '../../../embed/frameContext'
   import { assignmentText as text } from '../../../i18n/assignment'
   import { courseText } from '../../../i18n/course/screen'
+  import { workbenchText } from '../../../i18n/workbench'
   import CopyButton from '../../../ui/CopyButton.svelte'
   import { saveFile } from '../../../ui/saveFile'
   import CodeText from './exercises/CodeText.svelte'
@@ -43,7 +44,7 @@
   <p class="muted small">
     {text.rules(
       settings.nodes,
-      attacks.map(attack => exercise.attacks[attack]),
+      attacks.map(attack => workbenchText.attacks[attack].noun),
       runs
     )}
   </p>

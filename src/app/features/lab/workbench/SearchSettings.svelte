@@ -1,14 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { SvelteSet } from 'svelte/reactivity'
-  import {
-    DEFAULT_RUNS,
-    MODEL_ATTACKS,
-    WORKBENCH_LIMITS,
-    type Attack,
-    type CheckOptions,
-    type FaultModel
-  } from '../../../../bridge/workbench'
+  import { BEYOND_MODEL, DEFAULT_RUNS, MODEL_ATTACKS, WORKBENCH_LIMITS } from '../../../../bridge/workbench'
+  import type { Attack, CheckOptions, FaultModel } from '../../../../bridge/workbench'
   import { workbenchText as text } from '../../../i18n/workbench'
   import Disclosure from '../../../ui/Disclosure.svelte'
   import NumberInput from '../../../ui/NumberInput.svelte'
@@ -19,7 +13,6 @@
 
   /** Seeds have 32 bits. */
   const MAX_SEED = 2 ** 32 - 1
-  const BEYOND_MODEL: readonly Attack[] = ['duplicate', 'drift']
 
   let runs = $state<number | null>(DEFAULT_RUNS)
   let seed = $state<number | null>(untrack(() => firstSeed))
@@ -50,7 +43,7 @@
           checked={!switchedOff.has(attack)}
           onchange={() => switchedOff.delete(attack) || switchedOff.add(attack)}
         />
-        {text.attacks[attack]}
+        {text.attacks[attack].option}
       </label>
     {/each}
   </fieldset>

@@ -4,7 +4,7 @@
   import type { CheckOptions, CheckResult } from '../../../../bridge/workbench'
   import { WorkbenchClient } from '../../../../bridge/workbenchClient'
   import { assignmentText as text } from '../../../i18n/assignment'
-  import { courseText } from '../../../i18n/course/screen'
+  import { workbenchText } from '../../../i18n/workbench'
   import { spawnWorker } from './spawnWorker'
 
   /** An assignment's stages, and which of them the last attack reached. */
@@ -42,7 +42,7 @@
       <li class={{ reached: failure === null }}>
         <p><b><bdi>{name}</bdi></b> · {text.points(points)}</p>
         <p class="muted small">
-          {text.stageAttacks(attacks?.map(attack => courseText.exercise.attacks[attack]))}
+          {text.stageAttacks(attacks?.map(attack => workbenchText.attacks[attack].noun))}
           {#if failure !== undefined}<b class="state">{failure === null ? text.reached : text.notReached}</b>{/if}
         </p>
       </li>

@@ -4,6 +4,7 @@
   import type { CheckResult } from '../../../../../bridge/workbench'
   import { exerciseTexts } from '../../../../i18n/course/exercises'
   import { courseText } from '../../../../i18n/course/screen'
+  import { workbenchText } from '../../../../i18n/workbench'
   import { loadCourseProgress } from '../../lessons/courseProgress'
   import NotesCard from '../../lessons/NotesCard.svelte'
   import { EXERCISE_PART } from '../../lessons/outline'
@@ -56,7 +57,7 @@
   <ExerciseHelp {hints} solution={solutionCode(id)}>
     {text.rules(
       settings.nodes,
-      attacks.map(attack => text.attacks[attack]),
+      attacks.map(attack => workbenchText.attacks[attack].noun),
       runs
     )}
   </ExerciseHelp>

@@ -1,6 +1,8 @@
 /** Paints the visible part of a workbench run as a space-time diagram. */
-import type { TracedMessage } from '../../../../../bridge/workbench'
+import { isWait, type Fault, type TracedMessage } from '../../../../../bridge/workbench'
+import { descriptorOf } from '../../../../../bridge/workbenchFaults'
 import { callOf } from '../../../../../bridge/workbenchText'
+import { workbenchText, type FaultLabel } from '../../../../i18n/workbench'
 import { viewerText } from '../../../../i18n/workbenchViewer'
 import { simulatedAvatarAt } from '../../../../ui/avatars/avatars'
 import type { Point } from '../../diagram/layout'
@@ -154,14 +156,9 @@ function paintFaults(scene: Scene): void {
     const name = names.find(text => context.measureText(text).width + 26 < length) ?? ''
     context.fillStyle = palette.text
     context.fillText(name, from + 21 + context.measureText(name).width / 2, y + 9)
-    const changed =
-      fault.kind === 'drift'
-        ? run.lanes.filter(lane => run.trace.instances[lane]!.id === fault.node)
-        : fault.kind === 'mutate'
-          ? fault.from
-          : []
-    for (const lane of changed)
-      box(scene, from, geometry.y(lane) - 9, Math.max(4, to - from), 18, palette.warn, 0.25, 4)
+    for (const lane of run.lanes)
+      if (descriptorOf(fault).shades?.(fault, lane, run.trace.instances[lane]!.id))
+        box(scene, from, geometry.y(lane) - 9, Math.max(4, to - from), 18, palette.warn, 0.25, 4)
     if (fault.kind !== 'partition') return
     const { nodeLanes } = run
     const isCutOff = nodeLanes.map(lane => fault.side.includes(lane) === 2 * fault.side.length <= nodeLanes.length)
@@ -176,17 +173,12 @@ function paintFaults(scene: Scene): void {
 /** The labels for a fault's bar, longest first. A wait holds no message, so it has none. */
 function namesOfFault(run: RunModel, index: number): string[] {
   const fault = run.trace.scenario.faults[index]!
-  if (fault.kind === 'hold' && fault.from.length + fault.to.length === 0) return []
+  if (isWait(fault)) return []
   const isLoss = fault.kind === 'hold' && fault.releaseAt === null
-  const kind = viewerText.faultKinds[isLoss ? (run.isMisbehaviour(index) ? 'omit' : 'lose') : fault.kind]
+  const text: FaultLabel<Fault> = workbenchText.faults[fault.kind]
+  const kind = isLoss ? viewerText[run.isMisbehaviour(index) ? 'omitted' : 'lost'] : text.name
   if (fault.kind === 'crash') return [kind]
-  if (fault.kind === 'drift') return [viewerText.drift(fault.percent), kind]
-  const full =
-    fault.kind === 'mutate'
-      ? viewerText.mutation(fault.line)
-      : 'type' in fault
-        ? `${fault.type ?? ''} ${kind}`.trim()
-        : kind
+  const full = text.detail?.(fault) ?? ('type' in fault ? `${fault.type ?? ''} ${kind}`.trim() : kind)
   return [...(fault.until === null ? [viewerText.endless(full)] : []), full, kind]
 }
 
