@@ -8,7 +8,7 @@ import { failureOf } from './shrink'
 import { Attacker } from './attacks/attacker'
 import type { RandomNemesis } from './attacks/nemesis'
 import { Novelty } from './attacks/novelty'
-import { openingAtDecision, openingAtNewType, type Opening } from './attacks/opening'
+import { prefixAtDecision, prefixAtNewType, type Prefix } from './attacks/prefix'
 import { MAX_TYPES, roundKeyOf } from './attacks/rounds'
 import type { Observations } from './attacks/style'
 
@@ -21,12 +21,12 @@ const CONTINUE_CHANCE = {
   log: { recent: 80, rare: 450 },
   store: { recent: 0, rare: 350 }
 }
-/** The number of recent openings kept, of each kind. */
-const OPENINGS_KEPT = 8
+/** The number of recent prefixes kept, of each kind. */
+const PREFIXES_KEPT = 8
 /** No run continues from later than this after the first decision, times its stretch, so that runs stay short. */
-const LATEST_OPENING_MS = 7000
+const LATEST_PREFIX_MS = 7000
 /** Nor does one continue a run with more steps than this. */
-const MAX_OPENING_STEPS = 5000
+const MAX_PREFIX_STEPS = 5000
 
 /** Every so many runs, the next node is cut off from the start for days, until each has had its turn. */
 const CUT_OFF_EVERY = 50
@@ -46,7 +46,7 @@ export class Search {
     proposals: [],
     roundKey: ''
   }
-  readonly #openings = new Map<string, Opening[]>()
+  readonly #prefixes = new Map<string, Prefix[]>()
   readonly #novelty: Novelty
   readonly #attacker: Attacker
   #runs = 0
@@ -67,15 +67,15 @@ export class Search {
     const index = this.#runs++
     if (index === 0) return this.#runWithoutFaults()
     const simple = this.#simpleAttack(index)
-    const opening = simple === null ? this.#chooseOpening() : null
-    const nemesis = simple ?? (opening === null ? this.#attacker.fromStart() : this.#attacker.from(opening))
+    const prefix = simple === null ? this.#choosePrefix() : null
+    const nemesis = simple ?? (prefix === null ? this.#attacker.fromStart() : this.#attacker.from(prefix))
     const workBefore = this.protocol.work
     const run = runScenario(this.protocol, nemesis.plan.scenario, { nemesis })
     if (nemesis.style.isLong || run.stableAt > 2 * nemesis.stopsAt + WORKBENCH_LIMITS.terminationMs / 2)
       this.#longWork += this.protocol.work - workBefore
     this.#observations.canAffordLongRun = index >= SHORT_RUNS && this.#longWork <= LONG_SHARE * this.protocol.work
     if (failureOf(run) === null) {
-      this.#learnFrom(run, nemesis, opening)
+      this.#learnFrom(run, nemesis, prefix)
       return null
     }
     return run
@@ -114,11 +114,11 @@ export class Search {
     if (types.size > known) this.#observations.roundKey = roundKeyOf(messages)
   }
 
-  #learnFrom(run: RunResult, { style, plan }: RandomNemesis, opening: Opening | null): void {
+  #learnFrom(run: RunResult, { style, plan }: RandomNemesis, prefix: Prefix | null): void {
     // Mutated code proves nothing about the honest nodes but their agreement.
     if (run.scenario.faults.some(({ kind }) => kind === 'mutate')) return
     const observations = this.#observations
-    const latest = observations.firstDecisionAt + style.stretch * LATEST_OPENING_MS
+    const latest = observations.firstDecisionAt + style.stretch * LATEST_PREFIX_MS
     this.#observeTypes(run)
     // Longer faults make timeouts grow, which must not make the faults longer still.
     if (style.stretch === 1 && run.stableAt < latest)
@@ -126,26 +126,26 @@ export class Search {
         WORKBENCH_LIMITS.terminationMs,
         Math.max(observations.longestRecoveryMs, run.endedAt - run.stableAt)
       )
-    if (style.isLong || run.steps.length > MAX_OPENING_STEPS || run.stableAt > 2 * latest) return
-    this.#novelty.add(run, { from: opening === null ? 0 : opening.at + 1, to: latest }, style)
+    if (style.isLong || run.steps.length > MAX_PREFIX_STEPS || run.stableAt > 2 * latest) return
+    this.#novelty.add(run, { from: prefix === null ? 0 : prefix.at + 1, to: latest }, style)
     const hasEndlessFault = run.scenario.faults.some(fault => fault.kind !== 'crash' && fault.until === null)
-    if (!plan.canHold || hasEndlessFault || opening?.isDecision === true || opening?.style !== undefined) return
-    const keep = (kind: string, kept: Opening | null): void => {
+    if (!plan.canHold || hasEndlessFault || prefix?.isDecision === true || prefix?.style !== undefined) return
+    const keep = (kind: string, kept: Prefix | null): void => {
       if (kept !== null && kept.at < latest)
-        this.#openings.set(kind, [...(this.#openings.get(kind) ?? []), kept].slice(-OPENINGS_KEPT))
+        this.#prefixes.set(kind, [...(this.#prefixes.get(kind) ?? []), kept].slice(-PREFIXES_KEPT))
     }
-    const decision = openingAtDecision(run, plan.settings)
-    if (opening === null) keep(decision?.isContested ? 'contested decision' : 'decision', decision)
+    const decision = prefixAtDecision(run, plan.settings)
+    if (prefix === null) keep(decision?.isContested ? 'contested decision' : 'decision', decision)
     else if (decision?.isContested) keep('second stage', decision)
-    if (opening === null && plan.settings.goal === 'value') keep('first stage', openingAtNewType(run, this.#random))
+    if (prefix === null && plan.settings.goal === 'value') keep('first stage', prefixAtNewType(run, this.#random))
   }
 
-  #chooseOpening(): Opening | null {
+  #choosePrefix(): Prefix | null {
     const random = this.#random
     const { recent, rare } = CONTINUE_CHANCE[this.protocol.settings.goal]
     const drawn = random.below(1000)
     if (drawn < rare) return this.#novelty.choose()
-    const groups = [...this.#openings.values()]
+    const groups = [...this.#prefixes.values()]
     return drawn < rare + recent && groups.length > 0 ? random.pick(random.pick(groups)) : null
   }
 }

@@ -5,7 +5,7 @@
 import type { TracedMessage } from '../../bridge/workbench'
 import type { Random } from '../../sim/engine/random'
 import type { RunResult } from '../run'
-import type { Opening } from './opening'
+import type { Prefix } from './prefix'
 import { roundIn, roundKeyOf } from './rounds'
 
 /** Values from `nextValue()` in a scenario with a secret. */
@@ -13,19 +13,19 @@ export const VALUE = /\b[a-z]\d{3,4}\b/g
 /** Longer replies are not compared number by number. They carry logs or certificates. */
 const MAX_COMPARED_LENGTH = 200
 
-export type Sighting = { step: number } & Pick<Opening, 'witnesses' | 'replies' | 'rivals'>
+export type Occurrence = { step: number } & Pick<Prefix, 'holders' | 'replies' | 'rivals'>
 
 /** How a value spread. */
 interface Spread {
   origin: number
-  born: number
+  firstStep: number
   senders: Set<number>
   /** The first step in which each instance had it. */
   known: Map<number, number>
 }
 
 /** Whether a message has, in some place, a higher number than all the others of its shape. */
-function claimsMore({ text }: TracedMessage, others: readonly TracedMessage[]): boolean {
+function hasHigherNumber({ text }: TracedMessage, others: readonly TracedMessage[]): boolean {
   if (text.length > MAX_COMPARED_LENGTH) return false
   // The numbers are at the odd positions.
   const [own, ...rest] = [text, ...others.map(other => other.text.slice(0, MAX_COMPARED_LENGTH))].map(each =>
@@ -47,10 +47,10 @@ export class Features {
   /** The values that were never decided, although a later one was. */
   readonly #abandoned: Spread[]
 
-  /** @param counts whether a step may be sighted */
+  /** @param isEligible whether a step may be reported */
   constructor(
     readonly run: RunResult,
-    readonly counts: (step: number) => boolean
+    readonly isEligible: (step: number) => boolean
   ) {
     const roundKey = roundKeyOf(run.messages)
     let carried: Spread[] = []
@@ -59,13 +59,10 @@ export class Features {
       this.#rounds.push(isRepeat ? this.#rounds.at(-1)! : roundIn(text, roundKey))
       if (!isRepeat)
         carried = (text.match(VALUE) ?? []).map(value => {
-          if (!this.#spreads.has(value))
-            this.#spreads.set(value, {
-              origin: from,
-              born: sentInStep,
-              senders: new Set(),
-              known: new Map([[from, sentInStep]])
-            })
+          if (!this.#spreads.has(value)) {
+            const known = new Map([[from, sentInStep]])
+            this.#spreads.set(value, { origin: from, firstStep: sentInStep, senders: new Set(), known })
+          }
           return this.#spreads.get(value)!
         })
       for (const { senders, known } of carried) {
@@ -74,9 +71,9 @@ export class Features {
       }
     })
     const decided = new Set(run.steps.flatMap(({ decisions }) => decisions.map(({ value }) => value)))
-    const latest = [...decided].reduce((last, value) => Math.max(last, this.#spreads.get(value)?.born ?? 0), 0)
+    const latest = [...decided].reduce((last, value) => Math.max(last, this.#spreads.get(value)?.firstStep ?? 0), 0)
     this.#abandoned = [...this.#spreads].flatMap(([value, spread]) =>
-      decided.has(value) || spread.born > latest ? [] : [spread]
+      decided.has(value) || spread.firstStep > latest ? [] : [spread]
     )
   }
 
@@ -84,11 +81,11 @@ export class Features {
    * A step's path through the code, with how its message's round compares with the node's own, and
    * the number of nodes that have sent the same type of message in one round.
    */
-  steps(): Map<string, Sighting> {
+  steps(): Map<string, Occurrence> {
     const { steps, messages, paths, scenario } = this.run
-    const found = new Map<string, Sighting>()
+    const found = new Map<string, Occurrence>()
     const note = (name: string, step: number): void => {
-      if (!found.has(name) && this.counts(step)) found.set(name, { step })
+      if (!found.has(name) && this.isEligible(step)) found.set(name, { step })
     }
     /** The highest number that each instance has sent under each key. */
     const highest = new Map<string, number>()
@@ -106,19 +103,19 @@ export class Features {
         const { type } = messages[next]!
         const { key, round } = this.#rounds[next]!
         highest.set(`${instance} ${key}`, Math.max(round, highest.get(`${instance} ${key}`) ?? round))
-        const wave = senders.get(`${type} ${round}`) ?? new Set()
-        if (wave.has(instance)) continue
-        senders.set(`${type} ${round}`, wave.add(instance))
-        note(`${wave.size} send ${type}`, index)
+        const phase = senders.get(`${type} ${round}`) ?? new Set()
+        if (phase.has(instance)) continue
+        senders.set(`${type} ${round}`, phase.add(instance))
+        note(`${phase.size} send ${type}`, index)
       }
     })
     return found
   }
 
   /** For the first decision in a slot: how many nodes knew its value, and how far later values competed with it. */
-  decisions(): Map<string, Sighting> {
+  decisions(): Map<string, Occurrence> {
     const { steps, messages, scenario } = this.run
-    const found = new Map<string, Sighting>()
+    const found = new Map<string, Occurrence>()
     const slots = new Set<number>()
     /** Vector clocks: for each step, the latest step of every instance that happened before it. */
     const clocks: number[][] = []
@@ -135,13 +132,13 @@ export class Features {
         const spread = this.#spreads.get(value)
         if (spread === undefined || slots.has(slot) || scenario.twins.includes(instance)) continue
         slots.add(slot)
-        const witnesses = [...spread.known].flatMap(([other, step]) => (step <= (clock[other] ?? -1) ? [other] : []))
+        const holders = [...spread.known].flatMap(([other, step]) => (step <= (clock[other] ?? -1) ? [other] : []))
         const rivals = this.#abandoned.filter(
-          ({ born, origin }) => born > spread.born && born < index && origin !== spread.origin
+          ({ firstStep, origin }) => firstStep > spread.firstStep && firstStep < index && origin !== spread.origin
         )
         const support = rivals.reduce((most, { senders }) => Math.max(most, senders.size), 0)
-        const name = `${witnesses.length} ${support} ${Math.min(2, new Set(rivals.map(({ origin }) => origin)).size)}`
-        if (!found.has(name) && this.counts(index)) found.set(name, { step: index, witnesses })
+        const name = `${holders.length} ${support} ${Math.min(2, new Set(rivals.map(({ origin }) => origin)).size)}`
+        if (!found.has(name) && this.isEligible(index)) found.set(name, { step: index, holders })
       }
     })
     return found
@@ -149,35 +146,36 @@ export class Features {
 
   /**
    * For a node that sends a type of message in a new round: the replies to its earlier round, which
-   * could arrive now, and whether one has a higher number than the current replies, and so claims more.
+   * could arrive now, and whether one has a higher number than the current replies.
    */
-  newRounds(random: Random): Map<string, Sighting> {
+  newRounds(random: Random): Map<string, Occurrence> {
     const { steps, messages } = this.run
-    const found = new Map<string, Sighting>()
+    const found = new Map<string, Occurrence>()
     const counts = new Map<string, number>()
     type Replies = Map<number, TracedMessage>
-    const askers = new Map<string, { round: number; replies: Replies; earlier: Replies; step: number }>()
+    const requesters = new Map<string, { round: number; replies: Replies; earlier: Replies; step: number }>()
     messages.forEach((message, index) => {
       const { from, to, type, sentInStep: step } = message
       const { round } = this.#rounds[index]!
       const { event } = steps[step]!
       const cause = event.kind === 'receive' ? messages[event.message]! : null
-      const asker = cause?.from === to && to !== from ? askers.get(`${to} ${cause.type}`) : undefined
-      if (asker !== undefined && (round === asker.round || !asker.replies.has(from))) asker.replies.set(from, message)
+      const requester = cause?.from === to && to !== from ? requesters.get(`${to} ${cause.type}`) : undefined
+      if (requester !== undefined && (round === requester.round || !requester.replies.has(from)))
+        requester.replies.set(from, message)
 
-      let own = askers.get(`${from} ${type}`)
+      let own = requesters.get(`${from} ${type}`)
       if (own === undefined || own.round < round) {
         const earlier: Replies = own === undefined ? new Map() : own.replies.size > 0 ? own.replies : own.earlier
-        askers.set(`${from} ${type}`, (own = { round, replies: new Map(), earlier, step: -1 }))
+        requesters.set(`${from} ${type}`, (own = { round, replies: new Map(), earlier, step: -1 }))
       }
-      if (own.step === step || own.earlier.size === 0 || !this.counts(step)) return
+      if (own.step === step || own.earlier.size === 0 || !this.isEligible(step)) return
       own.step = step
       const current = [...own.replies.values()]
-      const bolder = [...own.earlier.values()].filter(reply => claimsMore(reply, current))
-      const name = `${type} ${bolder[0]?.text.replace(/\d+/g, '') ?? current.length > 0}`
+      const higher = [...own.earlier.values()].filter(reply => hasHigherNumber(reply, current))
+      const name = `${type} ${higher[0]?.text.replace(/\d+/g, '') ?? current.length > 0}`
       counts.set(name, (counts.get(name) ?? 0) + 1)
       if (random.below(counts.get(name)!) > 0) return
-      const replies = bolder.length > 0 ? bolder : [...own.earlier.values()]
+      const replies = higher.length > 0 ? higher : [...own.earlier.values()]
       found.set(name, {
         step,
         replies: replies.map(({ from, to, type, sentAt, fault }) => ({ from, to, type, sentAt, fault }))
@@ -187,9 +185,9 @@ export class Features {
   }
 
   /** For a node that hears a type of message from a second node, after it answered the first: how their rounds compare. */
-  races(): Map<string, Sighting> {
+  races(): Map<string, Occurrence> {
     const { steps, messages } = this.run
-    const found = new Map<string, Sighting>()
+    const found = new Map<string, Occurrence>()
     const answering = new Set(messages.map(({ sentInStep }) => sentInStep))
     const answered = new Map<string, number>()
     steps.forEach(({ instance, event }, step) => {
@@ -200,7 +198,8 @@ export class Features {
       if (cause.kind === 'receive' && messages[cause.message]!.from === instance) return
       const first = answered.get(`${instance} ${type}`)
       if (answering.has(step)) answered.set(`${instance} ${type}`, event.message)
-      if (first === undefined || new Set([instance, from, messages[first]!.from]).size < 3 || !this.counts(step)) return
+      if (first === undefined || new Set([instance, from, messages[first]!.from]).size < 3 || !this.isEligible(step))
+        return
       const name = `${type} ${Math.sign(this.#rounds[event.message]!.round - this.#rounds[first]!.round)}`
       if (!found.has(name)) found.set(name, { step, rivals: [messages[first]!.from, from] })
     })

@@ -5,11 +5,11 @@
  * All chances are in permille.
  */
 import { LATENCY_MS, type Step } from '../../bridge/workbench'
-import type { Action } from '../guest'
+import { BROADCAST, type Action } from '../guest'
 import type { Nemesis } from '../run'
 import { VALUE } from './features'
 import type { Plan } from './plan'
-import { waveOf } from './rounds'
+import { phaseOf } from './rounds'
 import type { Reaction, Style } from './style'
 
 /** How long after the attack the last held messages may still be released. */
@@ -17,15 +17,25 @@ const LATE_RELEASE_MS = 2000
 /** The longest that a deposed node stays cut off if no other takes its place. It covers a few timeouts. */
 const DEPOSED_MS = 2000
 /** The longest that a node may go on before it is deposed. It covers a few round trips. */
-const REIGN_MS = 400
+const DEPOSE_DELAY_MS = 400
 /** A node is down for up to this long: too briefly to miss much, or long enough to miss its own last message. */
 const BRIEF_RESTARTS_MS = [10, 10, 80]
-/** The replies to a stranded node's last messages are sent within this time. */
+/** The replies to a straggler's last messages are sent within this time. */
 const REPLY_MS = LATENCY_MS.max + 1
 /** The most faults that one run gets. More would only slow the shrinking down. */
 const MAX_FAULTS = 60
 /** The chances that a run may give to one kind of fault at one kind of moment. */
 const REACTION_CHANCES = [0, 0, 500, 900]
+/** The chances that a link is cut, and that a crashing node's last messages are held: at all, and then from everyone. */
+const NODE_CHANCE = { link: 500, lastMessages: 700, toEveryone: 500 }
+/** The chances that a message keeps its place, although its type is being reordered. */
+const IN_ORDER_CHANCE = { broadcast: 300, single: 600 }
+/** The chances of a second fault on a phase, of holding all senders or all receivers but one, and of a prompt copy. */
+const PHASE_CHANCE = { secondFault: 400, allSenders: 600, allButOne: 400, promptCopy: 500 }
+/** The chances that everyone gets an altered message, and that the sender's twin is kept from contradicting it. */
+const ALTER_CHANCE = { toEveryone: 700, silentTwin: 700 }
+/** The chances that a partition's side ignores who is a twin, and otherwise that it takes a twin's first instance. */
+const SIDE_CHANCE = { ignoresTwins: 300, firstInstance: 500 }
 /** The moment at which a slot is first decided. Other moments are named after a message type. */
 const DECISION = ''
 
@@ -39,16 +49,16 @@ function end(faults: readonly Ongoing[], at: number): void {
 export class RandomNemesis implements Nemesis {
   /** The last type of message that each instance sent. */
   readonly #lastSent = new Map<number, string>()
-  readonly #waves = new Set<string>()
-  readonly #wavesWithValue = new Set<string>()
+  readonly #phases = new Set<string>()
+  readonly #phasesWithValue = new Set<string>()
   readonly #proposed = new Set<string>()
   readonly #decidedSlots = new Set<number>()
   readonly #typesFromTwins = new Set<string>()
   /** The faults that make up the latest partition. */
   #cut: Ongoing[] = []
   #deposed = 0
-  /** The faults on the latest wave of each type. */
-  readonly #waveFaults = new Map<string, Ongoing[]>()
+  /** The faults on the latest phase of each type. */
+  readonly #phaseFaults = new Map<string, Ongoing[]>()
 
   constructor(
     readonly plan: Plan,
@@ -68,29 +78,31 @@ export class RandomNemesis implements Nemesis {
       }
       if (action[0] !== 'send') continue
       const { type } = action[2]
-      const wave = waveOf(action[2], this.style.roundKey)
+      const phase = phaseOf(action[2], this.style.roundKey)
       if (isActive && isNode && this.#lastSent.get(instance) !== type) this.#attackNode(type, at, instance)
       if (isActive && byzantine.includes(instance) && !this.#typesFromTwins.has(type)) {
         if (this.#typesFromTwins.size === this.style.typesBeforeLie) this.#lie(type, at, instance)
         this.#typesFromTwins.add(type)
       }
-      if (isActive && !this.#waves.has(wave)) this.#attackWave(type, at)
-      if (isNode && this.#leads(wave, action[2]) && isActive && this.#reacts('depose', type)) this.#depose(at, instance)
-      if (isActive && isNode && this.#cut.length === 0 && this.#reacts('strand', type)) this.#strand(at + 1, instance)
-      if (isActive && this.#reacts('overtake', type)) this.#overtake(type, at, instance, action[1])
+      if (isActive && !this.#phases.has(phase)) this.#attackPhase(type, at)
+      if (isNode && this.#leads(phase, action[2]) && isActive && this.#reacts('depose', type))
+        this.#depose(at, instance)
+      if (isActive && isNode && this.#cut.length === 0 && this.#reacts('straggle', type))
+        this.#straggle(at + 1, instance)
+      if (isActive && this.#reacts('reorder', type)) this.#reorder(type, at, instance, action[1])
       this.#lastSent.set(instance, type)
-      this.#waves.add(wave)
+      this.#phases.add(phase)
     }
   }
 
-  /** Whether this message is the one of its wave at which its sender may be deposed. */
-  #leads(wave: string, message: { type: string }): boolean {
+  /** Whether this message is the one of its phase at which its sender may be deposed. */
+  #leads(phase: string, message: { type: string }): boolean {
     const { awaitsValue, chances } = this.style
-    if (!awaitsValue || !chances.has(`depose ${message.type}`)) return !this.#waves.has(wave)
+    if (!awaitsValue || !chances.has(`depose ${message.type}`)) return !this.#phases.has(phase)
     const known = this.#proposed.size
     for (const value of JSON.stringify(message).match(VALUE) ?? []) this.#proposed.add(value)
-    if (this.#proposed.size === known || this.#wavesWithValue.has(wave)) return false
-    this.#wavesWithValue.add(wave)
+    if (this.#proposed.size === known || this.#phasesWithValue.has(phase)) return false
+    this.#phasesWithValue.add(phase)
     return true
   }
 
@@ -108,39 +120,39 @@ export class RandomNemesis implements Nemesis {
     const { plan, style } = this
     const { random, instances } = plan
     // Waiting a moment lets the node's latest messages out first.
-    const at = random.chance(style.waits) ? now + 1 : now
+    const at = random.chance(style.waitChance) ? now + 1 : now
     if (this.#reacts('partition', moment)) {
       end(this.#cut, at)
       this.#cut = [plan.add({ kind: 'partition', side: this.#sideFor(instance), ...this.#period(at) })]
     }
-    if (this.#reacts('link', moment) && random.chance(500))
+    if (this.#reacts('link', moment) && random.chance(NODE_CHANCE.link))
       plan.add({ kind: 'hold', type: null, from: [instance], to: [random.pick(plan.everyone)], ...this.#period(at) })
     if (this.#reacts('restart', moment))
       plan.restart(instance, now + 1, random.between(1, random.pick([...BRIEF_RESTARTS_MS, style.faultMs])))
     // The last broadcast of a node that crashes may reach only some of the others.
-    if (this.#reacts('crash', moment) && plan.crash(instance, now + 1) && plan.canHold && random.chance(700)) {
-      const to = random.chance(500) ? instances : plan.subset()
+    const crashes = this.#reacts('crash', moment) && plan.crash(instance, now + 1)
+    if (crashes && plan.canHold && random.chance(NODE_CHANCE.lastMessages)) {
+      const to = random.chance(NODE_CHANCE.toEveryone) ? instances : plan.subset()
       plan.add({ kind: 'hold', type: null, from: [instance], to, ...this.#period(now), until: now + 1 })
     }
   }
 
-  /** Cuts off the node that begins a wave, and lets the previous one back. One node may still hear it. */
+  /** Cuts off the node that begins a phase, and lets the previous one back. One node may still hear it. */
   #depose(now: number, instance: number): void {
     const { plan, style } = this
     const { random, instances } = plan
     end(this.#cut, now)
-    const at = random.chance(style.waits * 1.5)
-      ? Math.min(now + random.below(style.stretch * REIGN_MS), this.stopsAt)
-      : now
+    const waits = random.chance(style.waitChance * 1.5)
+    const at = waits ? Math.min(now + random.below(style.stretch * DEPOSE_DELAY_MS), this.stopsAt) : now
     const from = instances.filter(each => plan.idOf(each) === plan.idOf(instance))
     const others = plan.except(from)
     if (others.length === 0) return
-    const stops = random.chance(style.stopsDeposed)
+    const stops = random.chance(style.stopChance)
     const period = () => {
       const drawn = this.#period(at, style.stretch * DEPOSED_MS)
       return stops ? { ...drawn, releaseAt: plan.releaseAt(this.stopsAt) } : drawn
     }
-    const heard = stops || random.chance(style.isolates) ? [] : [random.pick(others)]
+    const heard = stops || random.chance(style.isolationChance) ? [] : [random.pick(others)]
     this.#cut = [plan.add({ kind: 'hold', type: null, from, to: plan.except([...from, ...heard]), ...period() })]
     if (heard.length > 0 || plan.settings.model === 'crash')
       this.#cut.push(plan.add({ kind: 'hold', type: null, from: others, to: from, ...period() }))
@@ -154,7 +166,7 @@ export class RandomNemesis implements Nemesis {
    * Cuts a node off until the attack ends. The replies to its last messages reach it one by one in the
    * meantime, when the others have moved on without it.
    */
-  #strand(at: number, instance: number): void {
+  #straggle(at: number, instance: number): void {
     const { plan, stopsAt: until } = this
     const others = plan.except([instance])
     const repliedAt = at + REPLY_MS
@@ -171,41 +183,44 @@ export class RandomNemesis implements Nemesis {
   }
 
   /** Holds one message back or loses it, so that later ones arrive before it. */
-  #overtake(type: string, at: number, instance: number, receiver: number): void {
+  #reorder(type: string, at: number, instance: number, receiver: number): void {
     const { plan, style } = this
-    const { random } = plan
-    if (random.chance(receiver === -1 ? 300 : 600)) return
-    const to =
-      receiver === -1
-        ? plan.subset(plan.except([instance]))
-        : plan.everyone.filter(each => plan.idOf(each) === receiver)
+    const { random, everyone } = plan
+    const isBroadcast = receiver === BROADCAST
+    if (random.chance(isBroadcast ? IN_ORDER_CHANCE.broadcast : IN_ORDER_CHANCE.single)) return
+    const to = isBroadcast
+      ? plan.subset(plan.except([instance]))
+      : everyone.filter(each => plan.idOf(each) === receiver)
     if (receiver === instance || to.length === 0) return
-    const isLost = !plan.attacks.includes('delay') || random.chance(style.loses / 2)
+    const isLost = !plan.attacks.includes('delay') || random.chance(style.lossChance / 2)
     const releaseAt = isLost ? null : Math.min(at + random.between(1, style.faultMs), this.stopsAt + LATE_RELEASE_MS)
     plan.add({ kind: 'hold', type, from: [instance], to, at, until: at + 1, releaseAt })
   }
 
-  /** Ends the faults on a type of message when its next wave begins, and may start others. */
-  #attackWave(type: string, at: number): void {
+  /** Ends the faults on a type of message when its next phase begins, and may start others. */
+  #attackPhase(type: string, at: number): void {
     const { plan, style } = this
     const { random, everyone } = plan
-    end(this.#waveFaults.get(type) ?? [], at)
+    end(this.#phaseFaults.get(type) ?? [], at)
     const faults: Ongoing[] = []
-    const goesOn = (reaction: Reaction, count: number): boolean =>
-      count < 2 && this.#reacts(reaction, type) && (count === 0 || random.chance(400))
-    for (let count = 0; goesOn('hold', count); count++) {
-      const from = random.chance(600) ? everyone : plan.subset(everyone)
+    const addsFault = (reaction: Reaction, count: number): boolean =>
+      count < 2 && this.#reacts(reaction, type) && (count === 0 || random.chance(PHASE_CHANCE.secondFault))
+    for (let count = 0; addsFault('hold', count); count++) {
+      const from = random.chance(PHASE_CHANCE.allSenders) ? everyone : plan.subset(everyone)
       const spared = random.pick(everyone)
-      const to = random.chance(400) ? everyone.filter(each => each !== spared) : plan.subset(everyone)
+      const to = random.chance(PHASE_CHANCE.allButOne)
+        ? everyone.filter(each => each !== spared)
+        : plan.subset(everyone)
       faults.push(plan.add({ kind: 'hold', type, from, to, ...this.#period(at) }))
     }
-    for (let count = 0; goesOn('alter', count); count++) faults.push(this.#alter(type, at))
+    for (let count = 0; addsFault('alter', count); count++) faults.push(this.#alter(type, at))
     if (this.#reacts('duplicate', type)) {
-      const afterMs = random.between(1, random.chance(500) ? 10 : Math.min(style.faultMs, LATE_RELEASE_MS))
+      const latestMs = random.chance(PHASE_CHANCE.promptCopy) ? 10 : Math.min(style.faultMs, LATE_RELEASE_MS)
+      const afterMs = random.between(1, latestMs)
       const { until } = this.#period(at)
       faults.push(plan.add({ kind: 'duplicate', type, from: everyone, to: everyone, at, until, afterMs }))
     }
-    this.#waveFaults.set(type, faults)
+    this.#phaseFaults.set(type, faults)
   }
 
   /** Alters what one twin sends, and keeps the other from contradicting it. */
@@ -213,14 +228,17 @@ export class RandomNemesis implements Nemesis {
     const { plan } = this
     const { until, from, to } = this.#alter(type, at)
     const others = from.filter(each => each !== instance)
-    if (plan.random.chance(700)) plan.add({ kind: 'hold', type, from: others, to, at, until, releaseAt: this.stopsAt })
+    if (plan.random.chance(ALTER_CHANCE.silentTwin))
+      plan.add({ kind: 'hold', type, from: others, to, at, until, releaseAt: this.stopsAt })
   }
 
   #alter(type: string, at: number): Ongoing & { from: number[]; to: number[] } {
     const { plan } = this
     const { random, byzantine: from } = plan
     // A twin that receives its own altered message then acts as if it had meant it.
-    const to = random.chance(700) ? plan.instances : plan.subset().filter(each => !from.includes(each))
+    const to = random.chance(ALTER_CHANCE.toEveryone)
+      ? plan.instances
+      : plan.subset().filter(each => !from.includes(each))
     const variant = random.below(1_000_000)
     return plan.add({ kind: 'alter', type, from, to, at, until: this.#period(at).until, variant })
   }
@@ -229,18 +247,20 @@ export class RandomNemesis implements Nemesis {
   #sideFor(actor: number): number[] {
     const { plan } = this
     const { random, byzantine, settings } = plan
-    if (random.chance(this.style.isolates)) return [actor]
-    if (byzantine.length === 0 || random.chance(300)) return plan.subset()
-    const halves = plan.scenario.twins.map((id, index) => (random.chance(500) ? id : settings.nodes + index))
+    if (random.chance(this.style.isolationChance)) return [actor]
+    if (byzantine.length === 0 || random.chance(SIDE_CHANCE.ignoresTwins)) return plan.subset()
+    const halves = plan.scenario.twins.map((id, index) =>
+      random.chance(SIDE_CHANCE.firstInstance) ? id : settings.nodes + index
+    )
     return [...plan.subset().filter(each => !byzantine.includes(each)), ...halves].sort((a, b) => a - b)
   }
 
   #period(at: number, lengthMs?: number): { at: number; until: number; releaseAt: number | null } {
     const { random } = this.plan
-    const { faultMs, loses, releasesLate } = this.style
+    const { faultMs, lossChance, lateReleaseChance } = this.style
     const until = Math.max(at + 1, Math.min(at + (lengthMs ?? random.between(faultMs >> 2, 2 * faultMs)), this.stopsAt))
-    if (random.chance(loses)) return { at, until, releaseAt: null }
+    if (random.chance(lossChance)) return { at, until, releaseAt: null }
     const latest = this.stopsAt + LATE_RELEASE_MS
-    return { at, until, releaseAt: random.chance(releasesLate) ? random.between(until, latest) : until }
+    return { at, until, releaseAt: random.chance(lateReleaseChance) ? random.between(until, latest) : until }
   }
 }

@@ -6,13 +6,13 @@ import type { Attack } from '../../bridge/workbench'
 import type { Random } from '../../sim/engine/random'
 import type { RunResult } from '../run'
 import { Features } from './features'
-import { openingAt, type Opening } from './opening'
+import { prefixAt, type Prefix } from './prefix'
 
 /** The most features of each kind. More would mean that the protocol puts data into its message types. */
 const MAX_FEATURES = 3000
-/** The openings kept for one feature. */
-const OPENINGS_KEPT = 6
-/** A feature that this many runs have shown is common, and gets a new opening only now and then. */
+/** The prefixes kept for one feature. */
+const PREFIXES_KEPT = 6
+/** A feature that this many runs have shown is common, and gets a new prefix only now and then. */
 const RARE_COUNT = 3
 
 interface Feature {
@@ -20,7 +20,7 @@ interface Feature {
   count: number
   /** The runs that continued from it. */
   tries: number
-  openings: Opening[]
+  prefixes: Prefix[]
 }
 
 /** What the features of one kind describe; see features.ts. */
@@ -41,28 +41,28 @@ export class Novelty {
   }
 
   /** @param period the times of the steps to consider */
-  add(run: RunResult, period: { from: number; to: number }, style: Opening['style']): void {
+  add(run: RunResult, period: { from: number; to: number }, style: Prefix['style']): void {
     const seen = new Features(run, step => run.steps[step]!.at >= period.from && run.steps[step]!.at < period.to)
     for (const [kind, features] of this.#features)
       for (const [name, { step, ...more }] of seen[kind](this.random)) {
         if (!features.has(name) && features.size < MAX_FEATURES)
-          features.set(name, { count: 0, tries: 0, openings: [] })
+          features.set(name, { count: 0, tries: 0, prefixes: [] })
         const feature = features.get(name)
         if (feature === undefined) continue
-        if (this.random.below(++feature.count) >= RARE_COUNT && feature.openings.length >= OPENINGS_KEPT) continue
+        if (this.random.below(++feature.count) >= RARE_COUNT && feature.prefixes.length >= PREFIXES_KEPT) continue
         // A rare step often does its harm through the decision that follows it.
         const decision =
           kind === 'steps' ? run.steps.findIndex((each, index) => index > step && each.decisions.length > 0) : -1
-        const openings = [step, ...(decision !== -1 && seen.counts(decision) ? [decision] : [])]
-        feature.openings = [
-          ...feature.openings,
-          ...openings.map(each => ({ ...openingAt(each, run), ...more, style }))
-        ].slice(-OPENINGS_KEPT)
+        const prefixes = [step, ...(decision !== -1 && seen.isEligible(decision) ? [decision] : [])]
+        feature.prefixes = [
+          ...feature.prefixes,
+          ...prefixes.map(each => ({ ...prefixAt(each, run), ...more, style }))
+        ].slice(-PREFIXES_KEPT)
       }
   }
 
   /** Prefers features that few runs have shown, and that few have continued from. */
-  choose(): Opening | null {
+  choose(): Prefix | null {
     const kind = this.random.pick(this.#kinds)
     const features = [...this.#features.get(kind)!.values()]
     // A race is common, but it shows nothing until a run continues from it.
@@ -71,10 +71,10 @@ export class Novelty {
     const feature = features.find((_, index) => (left -= weights[index]!) < 0)
     if (feature === undefined) return null
     feature.tries++
-    const opening = this.random.pick(feature.openings)
+    const prefix = this.random.pick(feature.prefixes)
     // A common feature soon brings a fresh one.
-    if (feature.count > OPENINGS_KEPT && feature.openings.length > 1)
-      feature.openings = feature.openings.filter(each => each !== opening)
-    return opening
+    if (feature.count > PREFIXES_KEPT && feature.prefixes.length > 1)
+      feature.prefixes = feature.prefixes.filter(each => each !== prefix)
+    return prefix
   }
 }

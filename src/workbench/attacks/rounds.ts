@@ -1,6 +1,6 @@
 /**
  * Guesses which number in a protocol's messages is its round, term or view: the one whose key most
- * types of message share. A *wave* is the messages that have one type and one round.
+ * types of message share. A *phase* is the messages that have one type and one round.
  */
 import type { TracedMessage } from '../../bridge/workbench'
 
@@ -26,7 +26,7 @@ export function roundIn(text: string, key: string): { key: string | undefined; r
 }
 
 /** The same for a message that has not been sent yet. It prefers a number near the top. */
-export function waveOf(message: { type: string }, key: string): string {
+export function phaseOf(message: { type: string }, key: string): string {
   const holders: object[] = [message]
   let first: number | undefined
   for (const holder of holders)

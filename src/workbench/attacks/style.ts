@@ -13,7 +13,15 @@ const USUAL_WAIT_MS = 1000
 const USUAL_RECOVERY_MS = 4000
 
 /** How often a run cuts one node off and lets its last messages reach it late, by goal. */
-const STRAND_CHANCE = { value: 20, log: 50, store: 130 }
+const STRAGGLE_CHANCE = { value: 20, log: 50, store: 130 }
+/** How often it cuts off one leader after another, by goal. Other faults would mostly disturb that. */
+const DEPOSE_CHANCE = { value: 50, log: 300, store: 300 }
+/** How often it reorders single messages of every type. A few nodes that decide one value send little enough. */
+const SHUFFLE_CHANCE = { value: 400, log: 150, store: 150, byzantine: 80 }
+/** The chances that a run is focused, and that it then aims at proposals, or at one more type of message. */
+const FOCUS_CHANCE = { newRun: 500, afterPrefix: 800, proposal: 850, moreTypes: 100, moreHeldOrCopied: 500 }
+/** The chances that faults outlast the longest recovery or else the longest timer, and that deposing awaits a value. */
+const WAIT_CHANCE = { recovery: 300, timer: 500, value: 300 }
 
 /** What the earlier runs of a search have shown. */
 export interface Observations {
@@ -33,17 +41,8 @@ export interface Observations {
   roundKey: string
 }
 
-export type Reaction =
-  | 'partition'
-  | 'depose'
-  | 'strand'
-  | 'link'
-  | 'hold'
-  | 'overtake'
-  | 'duplicate'
-  | 'alter'
-  | 'restart'
-  | 'crash'
+type NetworkReaction = 'partition' | 'depose' | 'straggle' | 'link' | 'hold' | 'reorder' | 'duplicate'
+export type Reaction = NetworkReaction | 'alter' | 'restart' | 'crash'
 
 export interface Style {
   roundKey: string
@@ -52,20 +51,20 @@ export interface Style {
   chances: Map<string, number>
   /** A focused run gives each kind of fault one or two moments in advance, and no others. */
   isFocused: boolean
-  /** After an opening, the twins may send this many types of message as they are, and alter the next. */
+  /** After a prefix, the twins may send this many types of message as they are, and alter the next. */
   typesBeforeLie: number | null
   /** The factor for all times, so that a long wait cannot hide a bug. */
   stretch: number
   /** Whether it is stretched to outlast a slow recovery. */
   isLong: boolean
   faultMs: number
-  loses: number
-  releasesLate: number
-  isolates: number
-  waits: number
+  lossChance: number
+  lateReleaseChance: number
+  isolationChance: number
+  waitChance: number
   /** The chance that a deposed node also restarts, or crashes permanently. */
-  stopsDeposed: number
-  /** Whether a node is deposed at the first message of its wave that has a new value, instead of the very first. */
+  stopChance: number
+  /** Whether a node is deposed at the first message of its phase that has a new value, instead of the very first. */
   awaitsValue: boolean
 }
 
@@ -77,7 +76,7 @@ export function drawStyle(plan: Plan, observations: Observations, isContinued: b
     ['partition', canHold, isCrashModel || !isContinued ? 450 : 200],
     ['link', canHold, isCrashModel ? 250 : 100],
     ['hold', canHold, isCrashModel || isContinued ? 300 : 700],
-    ['overtake', attacks.includes('delay'), isCrashModel ? 250 : 100],
+    ['reorder', attacks.includes('delay'), isCrashModel ? 250 : 100],
     ['duplicate', attacks.includes('duplicate'), 500],
     ['alter', attacks.includes('alter') && plan.byzantine.length > 0, !isContinued ? 300 : 800],
     ['restart', attacks.includes('restart'), 400],
@@ -86,67 +85,57 @@ export function drawStyle(plan: Plan, observations: Observations, isContinued: b
   const reactions = new Set<Reaction>()
   const { proposals } = observations
   const types = [...observations.types]
-  // One leader after another is cut off, which other faults would mostly disturb.
-  const deposes = canHold && tries > 1 && types.length > 0 && random.chance(settings.goal === 'value' ? 50 : 300)
-  const strands =
-    !deposes &&
-    attacks.includes('delay') &&
-    tries > 1 &&
-    types.length > 0 &&
-    random.chance(STRAND_CHANCE[settings.goal])
-  if (strands) reactions.add('strand')
+  const canSpecialise = tries > 1 && types.length > 0
+  const deposes = canHold && canSpecialise && random.chance(DEPOSE_CHANCE[settings.goal])
+  const straggles =
+    !deposes && attacks.includes('delay') && canSpecialise && random.chance(STRAGGLE_CHANCE[settings.goal])
+  if (straggles) reactions.add('straggle')
   for (let count = deposes ? tries - random.below(2) : 0; count < tries && reactions.size === 0; count++)
     for (const [reaction, isAllowed, chance] of offers) if (isAllowed && random.chance(chance)) reactions.add(reaction)
-  // A few nodes that decide one value send so little that each message can have a fate of its own.
-  const scatters =
-    !deposes &&
-    !strands &&
-    canHold &&
-    tries > 1 &&
-    random.chance(isCrashModel ? (settings.goal === 'value' ? 400 : 150) : 80)
-  if (scatters) for (const reaction of ['partition', 'link', 'hold'] as const) reactions.delete(reaction)
-  if (scatters) reactions.add('overtake')
+  const shuffleChance = SHUFFLE_CHANCE[isCrashModel ? settings.goal : 'byzantine']
+  const shuffles = !deposes && !straggles && canHold && tries > 1 && random.chance(shuffleChance)
+  if (shuffles) for (const reaction of ['partition', 'link', 'hold'] as const) reactions.delete(reaction)
+  if (shuffles) reactions.add('reorder')
   if (deposes) reactions.add('depose').delete('partition')
 
-  const isFocused = deposes || strands || (types.length > 0 && random.chance(!isContinued ? 500 : 800))
+  const focusChance = isContinued ? FOCUS_CHANCE.afterPrefix : FOCUS_CHANCE.newRun
+  const isFocused = deposes || straggles || (types.length > 0 && random.chance(focusChance))
   const chances = new Map<string, number>()
   let typesBeforeLie = null
   for (const reaction of isFocused ? reactions : [])
     if (reaction === 'alter' && isContinued) typesBeforeLie = random.pick([0, 1, 1, 1, 2, 3])
-    else if (reaction === 'depose' || reaction === 'strand')
+    else if (reaction === 'depose' || reaction === 'straggle')
       chances.set(
-        `${reaction} ${random.pick(proposals.length > 0 && random.chance(850) ? proposals : types)}`,
+        `${reaction} ${random.pick(proposals.length > 0 && random.chance(FOCUS_CHANCE.proposal) ? proposals : types)}`,
         random.pick(deposes ? [500, 1000] : [100, 300])
       )
     else
       do chances.set(`${reaction} ${random.pick(types)}`, random.pick([700, 1000]))
-      while (random.chance(reaction === 'hold' || reaction === 'duplicate' ? 500 : 100))
+      while (
+        random.chance(FOCUS_CHANCE[reaction === 'hold' || reaction === 'duplicate' ? 'moreHeldOrCopied' : 'moreTypes'])
+      )
 
-  if (scatters) for (const type of types) chances.set(`overtake ${type}`, random.pick([400, 1000]))
+  if (shuffles) for (const type of types) chances.set(`reorder ${type}`, random.pick([400, 1000]))
 
-  const { longestTimerMs, longestRecoveryMs } = observations
-  const hasLongRecovery =
-    observations.canAffordLongRun &&
-    longestRecoveryMs > Math.max(USUAL_RECOVERY_MS, longestTimerMs) &&
-    random.chance(300)
-  const waitMs = hasLongRecovery ? longestRecoveryMs : random.chance(500) ? longestTimerMs : 0
+  const { longestTimerMs, longestRecoveryMs, canAffordLongRun, roundKey } = observations
+  const isSlowToRecover = longestRecoveryMs > Math.max(USUAL_RECOVERY_MS, longestTimerMs)
+  const isLong = canAffordLongRun && isSlowToRecover && random.chance(WAIT_CHANCE.recovery)
+  const waitMs = isLong ? longestRecoveryMs : random.chance(WAIT_CHANCE.timer) ? longestTimerMs : 0
   const stretch = Math.max(1, Math.ceil(waitMs / USUAL_WAIT_MS))
   return {
-    roundKey: observations.roundKey,
+    roundKey,
     reactions,
     chances,
     isFocused,
     typesBeforeLie,
     stretch,
-    isLong: hasLongRecovery,
+    isLong,
     faultMs: stretch * random.pick(FAULT_TIMES_MS),
-    loses: attacks.includes('loss') ? (attacks.includes('delay') ? random.pick([0, 500, 1000, 1000]) : 1000) : 0,
-    releasesLate: random.pick([100, 500, 900]),
-    isolates: random.pick(
-      isCrashModel && deposes ? [0, 300, 1000] : isCrashModel || deposes ? [300, 1000, 1000] : [0, 300, 1000]
-    ),
-    waits: random.pick([0, 500]),
-    stopsDeposed: deposes && isCrashModel ? random.pick([0, 0, 0, 900]) : 0,
-    awaitsValue: deposes && random.chance(300)
+    lossChance: attacks.includes('loss') ? (attacks.includes('delay') ? random.pick([0, 500, 1000, 1000]) : 1000) : 0,
+    lateReleaseChance: random.pick([100, 500, 900]),
+    isolationChance: random.pick(isCrashModel === deposes ? [0, 300, 1000] : [300, 1000, 1000]),
+    waitChance: random.pick([0, 500]),
+    stopChance: deposes && isCrashModel ? random.pick([0, 0, 0, 900]) : 0,
+    awaitsValue: deposes && random.chance(WAIT_CHANCE.value)
   }
 }
