@@ -144,18 +144,16 @@ function fateOf(message: TracedMessage, { scenario, instances }: RunTrace): stri
 
 /** Every step with everything that it did, and nothing shortened. */
 export function allSteps(trace: RunTrace): string[] {
-  const sentIn = trace.steps.map((): TracedMessage[] => [])
-  for (const message of trace.messages) sentIn[message.sentInStep]!.push(message)
   return [
     '',
     trace.isTruncated ? `The first ${trace.steps.length} steps:` : 'All steps:',
-    ...trace.steps.flatMap((step, index) => [
+    ...readSteps(trace).flatMap(step => [
       headingOf(step, trace),
       ...[
         ...Object.entries(step.changes).map(([name, value]) =>
           value === null ? `${name} is gone` : `${name} = ${value}`
         ),
-        ...sendsOf(sentIn[index]!, trace),
+        ...sendsOf(step.sent, trace),
         ...step.timers.map(({ name, ms }) =>
           ms === null ? `clears the timer ${name}` : `sets the timer ${name} to ${ms} ms`
         ),

@@ -1,13 +1,6 @@
 /** Searches for a run that breaks a protocol, and shrinks the first that it finds. */
-import { DEFAULT_RUNS, MODEL_ATTACKS } from '../bridge/workbench'
-import type {
-  CheckOptions,
-  CheckProgress,
-  CheckResult,
-  ProtocolSettings,
-  Scenario,
-  TraceResult
-} from '../bridge/workbench'
+import { DEFAULT_RUNS, MODEL_ATTACKS, type ProtocolSettings, type Scenario } from '../bridge/workbench'
+import type { CheckOptions, CheckProgress, CheckResult, TraceResult } from '../bridge/workbench'
 import { failedCheck, fitsProtocol } from '../bridge/workbenchScenario'
 import { loopholesOf } from './loopholes'
 import { invalid, type LoadError } from './module'

@@ -382,12 +382,8 @@ class Run {
     const { messages } = this.#network
     // Nodes that would have finished long ago must not reach the limits merely because a fault keeps them waiting.
     const scale = (this.#stableAt ?? Infinity) > LIMITS.terminationMs ? LONG_FAULT_SCALE : 1
-    if (
-      this.#steps.length < scale * LIMITS.steps &&
-      messages.length < scale * MAX_MESSAGES &&
-      this.#textLength < MAX_TEXT_LENGTH
-    )
-      return null
+    const isWithinCounts = this.#steps.length < scale * LIMITS.steps && messages.length < scale * MAX_MESSAGES
+    if (isWithinCounts && this.#textLength < MAX_TEXT_LENGTH) return null
     const latest = messages.length === 0 ? '' : `, most recently “${messages.at(-1)!.type}”`
     return {
       code: 'flood',

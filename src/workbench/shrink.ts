@@ -144,11 +144,8 @@ export class Shrinker {
     const faults = this.#faults
     const cut = (fault: Fault, end: number): Fault => {
       const limit = (time: number | null): number | null => time && Math.min(time, Math.max(end, fault.at + 1))
-      return {
-        ...fault,
-        until: limit(fault.until),
-        ...('releaseAt' in fault && { releaseAt: limit(fault.releaseAt) })
-      } as Fault
+      const release = 'releaseAt' in fault && { releaseAt: limit(fault.releaseAt) }
+      return { ...fault, until: limit(fault.until), ...release } as Fault
     }
     const ends = timesAfter(0, this.#best.stableAt).filter(end => end >= LONG_MS)
     this.#bisect(ends, end => this.#attempt({ faults: faults.map(fault => cut(fault, end)) }))

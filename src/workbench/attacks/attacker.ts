@@ -2,10 +2,10 @@
 import { faultsAllowed, type Attack, type Scenario } from '../../bridge/workbench'
 import type { Random } from '../../sim/engine/random'
 import type { Protocol } from '../protocol'
-import { delayReplies, starve, restartInRace, hideStep, hideWithTwins, hideHolders, release } from './exploit'
+import { delayReplies, hideHolders, hideStep, hideWithTwins, release, restartInRace, starve } from './exploit'
 import { RandomNemesis } from './nemesis'
-import type { Prefix } from './prefix'
 import { idsOf, Plan, sample } from './plan'
+import type { Prefix } from './prefix'
 import { keepMisbehaving, mutate, outlast, STANDING_FAULTS } from './standingFaults'
 import { drawStyle, type Observations } from './style'
 

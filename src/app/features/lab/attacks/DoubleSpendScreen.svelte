@@ -90,14 +90,7 @@
       >
     </SampleRun>
   {/if}
-  <MeasurementCard
-    heading={text.results}
-    {lab}
-    seed={settings.seed}
-    {finding}
-    {method}
-    onreseed={() => advance('seed')}
-  >
+  <MeasurementCard heading={text.results} {lab} {settings} {advance} {finding} {method}>
     {#snippet chart(results)}<DoubleSpendChart {results} confirmations={settings.confirmations} />{/snippet}
   </MeasurementCard>
 </AttackPage>

@@ -9,20 +9,20 @@
   let {
     heading,
     lab,
-    seed,
+    settings,
+    advance,
     finding,
     method,
-    chart,
-    onreseed
+    chart
   }: {
     heading: string
     lab: AttackLab<Attack, Results>
-    seed: number
+    settings: { seed: number }
+    advance: (setting: 'seed') => void
     /** The main sentence, followed by any remarks on it. */
     finding: (results: Results) => string[]
     method: (results: Results) => string[]
     chart: Snippet<[Results]>
-    onreseed: () => void
   } = $props()
   const id = $props.id()
 </script>
@@ -52,7 +52,7 @@
   {/if}
   <div class="flow">
     <!-- One button with two jobs, so that it keeps the focus when the measurement starts or ends. -->
-    <button class="button" type="button" onclick={() => (lab.isMeasuring ? lab.stop() : onreseed())}
+    <button class="button" type="button" onclick={() => (lab.isMeasuring ? lab.stop() : advance('seed'))}
       >{lab.isMeasuring ? text.stop : text.newSeed}</button
     >
     {#if lab.isMeasuring}
@@ -65,7 +65,7 @@
         />
       </div>
     {:else}
-      <p class="muted small">{lab.progress < 1 ? text.stopped(seed) : text.seed(seed)}</p>
+      <p class="muted small">{lab.progress < 1 ? text.stopped(settings.seed) : text.seed(settings.seed)}</p>
     {/if}
   </div>
 </section>

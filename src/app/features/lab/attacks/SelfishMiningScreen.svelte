@@ -66,14 +66,7 @@
       <button class="button" type="button" onclick={() => advance('run')}>{text.another}</button>
     </SampleRun>
   {/if}
-  <MeasurementCard
-    heading={text.results}
-    {lab}
-    seed={settings.seed}
-    {finding}
-    {method}
-    onreseed={() => advance('seed')}
-  >
+  <MeasurementCard heading={text.results} {lab} {settings} {advance} {finding} {method}>
     {#snippet chart(results)}<SelfishMiningChart {results} percent={settings.percent} />{/snippet}
   </MeasurementCard>
 </AttackPage>
