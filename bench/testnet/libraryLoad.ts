@@ -1,9 +1,15 @@
-/** Loads a default testnet through the built library, in this process: in bursts, and steadily. */
+/**
+ * Loads a default testnet through the built library, in this process: in bursts, and steadily.
+ * `QUORUMBLE_RELEASE` names the folder of a built release, with which the bursts are compared.
+ */
 import { setTimeout as pause } from 'node:timers/promises'
+import { pathToFileURL } from 'node:url'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { ensurePackageBuilt } from '../../scripts/build/buildPackage.mjs'
 import type * as Library from '../../server/library/library'
+import { median } from '../measure'
+import { findRelease } from '../release'
 import { formatDuration, formatNumber, formatRatio } from '../report'
 import type { Report, Row } from '../report'
 
@@ -11,6 +17,10 @@ import type { Report, Row } from '../report'
 const BURSTS = [2000, 20_000]
 /** A burst of this size runs first and is not reported, so that compilation does not count. */
 const WARM_UP_TRANSFERS = 2000
+/** A release and the current code take turns with bursts of this size, because the machine's speed drifts. */
+const COMPARED_TRANSFERS = 8000
+/** The number of such turns, whose median ratio is reported. */
+const COMPARED_PAIRS = 7
 /** The number of accounts that send, which is the most that a testnet funds. */
 const ACCOUNTS = 100
 /** The number of transfers that are pending at any time under steady load. It fills three blocks. */
@@ -21,10 +31,12 @@ const DEFAULT_MINUTES = 2
 const MINUTE_MS = 60_000
 
 /** Runs `work` on a new testnet. `send` makes the nth transfer, and resolves when that is final. */
-async function withTestnet<T>(work: (send: (n: number) => Promise<unknown>) => Promise<T>): Promise<T> {
+async function withTestnet<T>(
+  work: (send: (n: number) => Promise<unknown>) => Promise<T>,
+  library = new URL('../../program/library.mjs', import.meta.url)
+): Promise<T> {
   await ensurePackageBuilt()
-  const library = new URL('../../program/library.mjs', import.meta.url).href
-  const { startTestnet } = (await import(library)) as typeof Library
+  const { startTestnet } = (await import(library.href)) as typeof Library
   const net = await startTestnet({ accounts: ACCOUNTS })
   try {
     const accountAt = (n: number) => net.accounts[n % ACCOUNTS]!
@@ -44,12 +56,12 @@ function stopwatch(): () => { seconds: number; cpuMs: number } {
 }
 
 export async function burst(): Promise<Report> {
-  const measure = (count: number) =>
+  const measure = (count: number, library?: URL) =>
     withTestnet(async send => {
       const elapsed = stopwatch()
       await Promise.all(Array.from({ length: count }, (_, n) => send(n)))
       return elapsed()
-    })
+    }, library)
   await measure(WARM_UP_TRANSFERS)
   const rows: Row[] = []
   let baseline: number | undefined
@@ -60,6 +72,19 @@ export async function burst(): Promise<Report> {
       what: `${count} at once, all final after ${formatNumber(seconds)} s`,
       absolute: formatDuration(cpuMs / count),
       ratio: formatRatio(cpuMs / count / baseline)
+    })
+  }
+  const release = findRelease()
+  if (release !== null) {
+    const library = pathToFileURL(release.library)
+    await measure(WARM_UP_TRANSFERS, library)
+    const ratios: number[] = []
+    while (ratios.length < COMPARED_PAIRS)
+      ratios.push((await measure(COMPARED_TRANSFERS)).cpuMs / (await measure(COMPARED_TRANSFERS, library)).cpuMs)
+    rows.push({
+      what: `${COMPARED_TRANSFERS} at once, relative to release ${release.version}`,
+      absolute: `${formatRatio(Math.min(...ratios))} to ${formatRatio(Math.max(...ratios))}`,
+      ratio: formatRatio(median(ratios))
     })
   }
   return { title: 'Bursts of transfers, CPU time per transfer', ratioOf: 'relative to the first', rows }

@@ -14,8 +14,8 @@ import { hasNamespaces, runInNamespace } from '../namespace'
 import { formatDuration, formatNumber, formatRatio } from '../report'
 import type { Report, Row } from '../report'
 import type { RoomPlan, RoomResult } from './measureRoom'
-import { findRelease } from './release'
-import type { Release } from './release'
+import { findRelease } from '../release'
+import type { Release } from '../release'
 import { simulateTraffic } from './simulatedRoom'
 
 const DEFAULT_ROOMS =

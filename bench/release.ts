@@ -1,4 +1,4 @@
-/** Finds the earlier release with which rooms are compared. */
+/** Finds the earlier release with which a benchmark compares the current code. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 
