@@ -51,6 +51,7 @@ it('replaces a room that has a committee with one of the chosen rules', () => {
 })
 
 it('says which releases can join', () => {
+  expect(rulesNotice(9)).toBe('The room uses rules 9, which releases from 0.6.0 on support.')
   expect(rulesNotice(8)).toBe('The room uses rules 8, which releases from 0.5.0 on support.')
   expect(rulesNotice(7)).toMatch(/from 0\.2\.0 on.*no committee/)
   expect(rulesNotice(3)).toMatch(/from 0\.1\.0 on.*Give --rules 3 at every start/)

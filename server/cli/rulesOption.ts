@@ -6,7 +6,8 @@ import { StartError } from './startError'
 const RELEASES = [
   { release: '0.1.0', rules: 3 },
   { release: '0.2.0', rules: 7 },
-  { release: '0.5.0', rules: 8 }
+  { release: '0.5.0', rules: 8 },
+  { release: '0.6.0', rules: 9 }
 ]
 
 /** Which rules suit which releases, for the help and for errors. */
