@@ -135,13 +135,7 @@ function measure(chain: LightChain, agents: number): Row {
     const answer = server.answer(request, request.peer === BYZANTINE)
     const wire = encodeMessage(answer.name, answer.value as never)
     bytes += wire.length
-    const opened = ingress.openReply(REQUESTS[request.kind], wire)
-    const message = isRejection(opened)
-      ? opened
-      : ingress.admit(
-          opened,
-          opened.checks.map(check => verifier.verify(check))
-        )
+    const message = ingress.admitSync(ingress.openReply(REQUESTS[request.kind], wire), check => verifier.verify(check))
     if (isRejection(message)) throw new Error(`ingress rejected a reply: ${message.code}`)
     if (message.kind === 'manifestReply') sync.handleManifest(id, message.value)
     if (message.kind === 'stateHeaderReply') headers++

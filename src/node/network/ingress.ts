@@ -355,6 +355,16 @@ export class Ingress<Id = string> {
       : reject('reject', fail('bad-signature', `signature ${bad + 1} of ${opened.checks.length}`))
   }
 
+  /** Verifies the signatures synchronously and admits the message. A rejection is passed on. */
+  admitSync<N extends Message['kind']>(
+    opened: OpenedMessage<N> | Rejection,
+    verify: (check: SignatureCheck) => boolean
+  ): Verified<MessageOf<N>> | Rejection {
+    if (isRejection(opened)) return opened
+    const verdicts = opened.checks.map(check => verify(check))
+    return this.admit(opened, verdicts)
+  }
+
   /** @param reserve the part of the bucket that must remain afterwards */
   #spend(from: PeerId, bytes: number, now: number, reserve = 0): boolean {
     this.#refilledBytes += (Math.max(0, now - this.#refilledAt) * PEER_BYTES_PER_SECOND) / 1000

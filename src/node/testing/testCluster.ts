@@ -4,11 +4,12 @@
  * reaches every node after the same delay.
  */
 import { messageBytes } from '../../core/encoding/wire'
+import type { MessageOf } from '../../core/encoding/wire'
 import { encode } from '../../core/encoding/codec'
 import { admitVote } from '../../core/consensus/voteGuard'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import type { SignatureCheck } from '../../core/crypto/ed25519'
-import { assert, fail } from '../../core/result'
+import { assert, fail, ok } from '../../core/result'
 import { Genesis } from '../../core/schema'
 import { messageId } from '../../core/crypto/signing'
 import type { Personality } from '../../core/social/personalities'
@@ -193,12 +194,17 @@ export class TestCluster {
     const ingress = this.ingresses[node]!
     const opened = ingress.openGossip(String(from), topic, bytes, messageId(bytes), this.now)
     if (isRejection(opened)) return
-    const message = ingress.admit(
-      opened,
-      opened.checks.map(check => this.setup.verify(check))
-    )
+    const message = ingress.admitSync(opened, this.setup.verify)
     assert(!isRejection(message), 'gossip from an honest node must have valid signatures')
     this.give(node, { type: 'gossip', from: String(from), message })
+  }
+
+  /** Passes a request through a node's ingress, and returns the node's effects. */
+  ask(node: number, from: string, request: MessageOf<RequestName>): Effect[] {
+    const ingress = this.ingresses[node]!
+    const message = ingress.admitSync(ingress.openRequest(from, messageBytes(request), this.now), this.setup.verify)
+    assert(!isRejection(message), 'an honest request must pass ingress')
+    return this.give(node, { type: 'request', id: 1, from, message })
   }
 
   #deliverRequest(
@@ -207,14 +213,7 @@ export class TestCluster {
     asker: NodeCore,
     { id, message: asked, to }: Extract<Effect, { type: 'request' }>
   ): void {
-    const opened = this.ingresses[node]!.openRequest(String(from), messageBytes(asked), this.now)
-    assert(!isRejection(opened), 'an honest request must pass ingress')
-    const message = this.ingresses[node]!.admit(
-      opened,
-      opened.checks.map(check => this.setup.verify(check))
-    )
-    assert(!isRejection(message), 'an honest request must have valid signatures')
-    for (const effect of this.give(node, { type: 'request', id: 1, from: String(from), message })) {
+    for (const effect of this.ask(node, String(from), asked)) {
       if (effect.type !== 'reply' && effect.type !== 'serveRange') continue
       const reply = effect.type === 'reply' ? messageBytes(effect.message) : this.range(node, effect.from, effect.count)
       this.#later(() => this.cores[from] === asker && this.#deliverReply(from, id, to, asked.kind, reply))
@@ -241,19 +240,10 @@ export class TestCluster {
   }
 
   #deliverReply(node: number, id: number, from: string, name: RequestName, bytes: Uint8Array): void {
-    const opened = this.ingresses[node]!.openReply(name, bytes)
-    const message = isRejection(opened)
-      ? opened
-      : this.ingresses[node]!.admit(
-          opened,
-          opened.checks.map(check => this.setup.verify(check))
-        )
-    this.give(node, {
-      type: 'reply',
-      id,
-      from,
-      result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message }
-    })
+    const ingress = this.ingresses[node]!
+    const message = ingress.admitSync(ingress.openReply(name, bytes), this.setup.verify)
+    const result = isRejection(message) ? fail('bad-reply', message.code) : ok(message)
+    this.give(node, { type: 'reply', id, from, result })
   }
 
   /** Advances virtual time by `ms`, delivering messages and ticks as they become due. */

@@ -3,9 +3,10 @@
  * each reply passes through ingress.
  */
 import { messageBytes } from '../../core/encoding/wire'
-import { assert, fail } from '../../core/result'
+import { assert, fail, ok } from '../../core/result'
 import { signerAt } from '../../core/testing/network'
 import { Ingress, isRejection } from '../network/ingress'
+import { lightIngressContext } from '../light/ingressContext'
 import { LightCore } from '../light/lightCore'
 import type { LightOptions } from '../light/lightCore'
 import type { LightEffect, LightEvent, LightInput } from '../light/messages'
@@ -47,12 +48,7 @@ export class TestLightNode {
     const { genesis } = cluster.network
     this.core = new LightCore({ genesis, signer: signerAt(number), name: `Light ${number}`, ...options })
     this.core.agents.isShown = true
-    this.#ingress = new Ingress({
-      networkId: this.core.network.networkId,
-      finalHeight: () => this.core.head.height,
-      setAt: () => null,
-      isAgent: () => false
-    })
+    this.#ingress = new Ingress(lightIngressContext(this.core))
     this.give({ type: 'links', peers: peers.map(String) })
   }
 
@@ -62,12 +58,8 @@ export class TestLightNode {
     this.cluster.onHeaders = bytes =>
       this.#queue.push(() => {
         const opened = this.#ingress.openFeed(from, 'headers', bytes, this.cluster.now)
-        assert(!isRejection(opened), 'an honest update must pass ingress')
-        const message = this.#ingress.admit(
-          opened,
-          opened.checks.map(check => this.cluster.setup.verify(check))
-        )
-        assert(!isRejection(message), 'an honest update must have valid signatures')
+        const message = this.#ingress.admitSync(opened, this.cluster.setup.verify)
+        assert(!isRejection(message), 'an honest update must pass ingress')
         this.give({ type: 'feed', from, message })
       })
     this.give({ type: 'links', peers: [from], feeding: [from] })
@@ -97,25 +89,9 @@ export class TestLightNode {
   }
 
   #sendRequest({ id, to, message: asked }: Extract<LightEffect, { type: 'request' }>): void {
-    const ingress = this.cluster.ingresses[Number(to)]!
-    const opened = ingress.openRequest(`light ${this.number}`, messageBytes(asked), this.cluster.now)
-    assert(!isRejection(opened), 'an honest request must pass ingress')
-    const request = ingress.admit(
-      opened,
-      opened.checks.map(check => this.cluster.setup.verify(check))
-    )
-    assert(!isRejection(request), 'an honest request must have valid signatures')
-    for (const effect of this.cluster.give(Number(to), {
-      type: 'request',
-      id: 1,
-      from: `light ${this.number}`,
-      message: request
-    }))
-      this.#serve(
-        effect,
-        bytes => this.#deliverReply(id, to, asked.kind, this.tamper(Number(to), asked.kind, bytes)),
-        Number(to)
-      )
+    const node = Number(to)
+    for (const effect of this.cluster.ask(node, `light ${this.number}`, asked))
+      this.#serve(effect, bytes => this.#deliverReply(id, to, asked.kind, this.tamper(node, asked.kind, bytes)), node)
   }
 
   /** Turns a full node's effect into an encoded reply, as its runtime would. */
@@ -130,19 +106,8 @@ export class TestLightNode {
   #deliverReply(id: number, from: string, name: RequestName, bytes: Uint8Array | null): void {
     if (bytes === null) return void this.give({ type: 'reply', id, from, result: fail('refused', 'unknown-kind') })
     this.bytesRead += bytes.length
-    const opened = this.#ingress.openReply(name, bytes)
-    const message = isRejection(opened)
-      ? opened
-      : this.#ingress.admit(
-          opened,
-          opened.checks.map(check => this.cluster.setup.verify(check))
-        )
-    this.give({
-      type: 'reply',
-      id,
-      from,
-      result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message }
-    })
+    const message = this.#ingress.admitSync(this.#ingress.openReply(name, bytes), this.cluster.setup.verify)
+    this.give({ type: 'reply', id, from, result: isRejection(message) ? fail('bad-reply', message.code) : ok(message) })
   }
 
   /** Runs the cluster and this node together for `ms` of virtual time. */

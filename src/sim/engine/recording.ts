@@ -282,12 +282,7 @@ function admit(core: NodeCore, recorded: unknown, verifier: SyncVerifier): Messa
     isAgent: () => true
   })
   const { opened } = new LazyMessage(core.networkId, bytes, [kind])
-  const admitted = isRejection(opened)
-    ? opened
-    : ingress.admit(
-        opened,
-        opened.checks.map(check => verifier.verify(check))
-      )
+  const admitted = ingress.admitSync(opened, check => verifier.verify(check))
   if (isRejection(admitted)) throw new Error(`The recording contains a message that fails validation: ${admitted.code}`)
   return admitted
 }

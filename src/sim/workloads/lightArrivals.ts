@@ -14,6 +14,7 @@ import { encodeMessage, messageBytes } from '../../core/encoding/wire'
 import type { Message, MessageOf } from '../../core/encoding/wire'
 import { fail, ok } from '../../core/result'
 import type { RequestName, Verified } from '../../node/base/messages'
+import { lightIngressContext } from '../../node/light/ingressContext'
 import { LightCore } from '../../node/light/lightCore'
 import type { LightEffect, LightInput } from '../../node/light/messages'
 import { Ingress, isRejection, LazyMessage } from '../../node/network/ingress'
@@ -199,12 +200,7 @@ export class LightArrivals {
     const { genesis } = this.simulation
     const core = new LightCore({ genesis, signer, name: visitor.peer, journal: visitor.journal })
     core.agents.isShown = true
-    const ingress = new Ingress({
-      networkId: core.network.networkId,
-      finalHeight: () => core.head.height,
-      setAt: () => null,
-      isAgent: () => false
-    })
+    const ingress = new Ingress(lightIngressContext(core))
     const light: LightVisitor = { ...visitor, core, ingress, wakeAt: Infinity, link: 'down', reads: [] }
     if (light.follows) this.#follower = light
     this.#checkJournal(light)
@@ -273,12 +269,10 @@ export class LightArrivals {
   }
 
   #admit<N extends Message['kind']>(
-    ingress: Pick<Ingress, 'admit'>,
+    ingress: Pick<Ingress, 'admitSync'>,
     opened: OpenedMessage<N> | Rejection
   ): Verified<MessageOf<N>> | null {
-    if (isRejection(opened)) return null
-    const verdicts = opened.checks.map(check => this.#verifier.verify(check))
-    const message = ingress.admit(opened, verdicts)
+    const message = ingress.admitSync(opened, check => this.#verifier.verify(check))
     return isRejection(message) ? null : message
   }
 

@@ -11,13 +11,14 @@ import type { SignatureCheck, Signer } from '../../core/crypto/ed25519'
 import { makeStateHeader } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
 import { makeCertificate } from '../../core/consensus/certificates'
-import { assert, fail } from '../../core/result'
+import { assert, fail, ok } from '../../core/result'
 import { VOTE_FINALISE } from '../../core/schema'
 import type { AgentRecord } from '../../core/schema'
 import { blockHash, signVote } from '../../core/crypto/signing'
 import { encodeMessage, messageBytes } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
 import { Ingress, isRejection } from '../../node/network/ingress'
+import { lightIngressContext } from '../../node/light/ingressContext'
 import { LightCore } from '../../node/light/lightCore'
 import type { LightEffect, LightInput } from '../../node/light/messages'
 import { answerProof, proofReply } from '../../node/queries/proofService'
@@ -96,7 +97,7 @@ export class LightCrowd {
   readonly #pastReplies: Uint8Array[] = []
   readonly #fakeValidators: Signer[]
   readonly #random: Random
-  readonly #queue: { at: number; run: () => void }[] = []
+  readonly #queue: (() => void)[] = []
 
   /**
    * @param count the number of light nodes
@@ -120,17 +121,9 @@ export class LightCrowd {
     const { genesis } = this.simulation
     const core = new LightCore({ genesis, signer: createInsecureSigner(this.#random.bytes(32)), name: null })
     core.agents.isShown = true
-    const ingress = new Ingress({
-      networkId: core.network.networkId,
-      finalHeight: () => core.head.height,
-      setAt: () => null,
-      isAgent: () => false
-    })
-    this.lights.push({ core, ingress, wakeAt: this.simulation.now, members: '' })
-    this.#handleInput(this.lights.at(-1)!, {
-      type: 'links',
-      peers: this.simulation.nodes.map(({ index }) => String(index))
-    })
+    const light = { core, ingress: new Ingress(lightIngressContext(core)), wakeAt: this.simulation.now, members: '' }
+    this.lights.push(light)
+    this.#handleInput(light, { type: 'links', peers: this.simulation.nodes.map(({ index }) => String(index)) })
   }
 
   /** Advances the simulation and the light nodes together until `time`. */
@@ -138,7 +131,7 @@ export class LightCrowd {
     while (this.simulation.now < time) {
       this.simulation.runUntil(Math.min(time, this.simulation.now + STEP_MS))
       this.#recordFinalBlocks()
-      for (const due of this.#queue.splice(0)) due.run()
+      for (const run of this.#queue.splice(0)) run()
       for (const light of this.lights)
         if (light.wakeAt <= this.simulation.now) this.#handleInput(light, { type: 'tick' })
     }
@@ -209,8 +202,7 @@ export class LightCrowd {
     else if (effect.type === 'event' && effect.event.kind === 'head') this.#checkHead(light)
     else if (effect.type === 'event' && effect.event.kind === 'fork')
       this.report.wrong.push(`a fork at height ${effect.event.height}`)
-    else if (effect.type === 'request')
-      this.#queue.push({ at: this.simulation.now, run: () => this.#sendRequest(light, effect) })
+    else if (effect.type === 'request') this.#queue.push(() => this.#sendRequest(light, effect))
   }
 
   #sendRequest(light: SimLightNode, { id, to, message: asked }: Extract<LightEffect, { type: 'request' }>): void {
@@ -219,19 +211,9 @@ export class LightCrowd {
     const isUnreachable = !node.online || node.frozenUntil > this.simulation.now
     const answer = isUnreachable ? null : this.#answer(node, asked.kind, messageBytes(asked))
     if (answer === null) return this.#handleInput(light, { type: 'reply', id, from: to, result: fail('timeout') })
-    const opened = light.ingress.openReply(asked.kind, answer)
-    const message = isRejection(opened)
-      ? opened
-      : light.ingress.admit(
-          opened,
-          opened.checks.map(check => this.verify(check))
-        )
-    this.#handleInput(light, {
-      type: 'reply',
-      id,
-      from: to,
-      result: isRejection(message) ? fail('bad-reply', message.code) : { ok: true, value: message }
-    })
+    const message = light.ingress.admitSync(light.ingress.openReply(asked.kind, answer), this.verify)
+    const result = isRejection(message) ? fail('bad-reply', message.code) : ok(message)
+    this.#handleInput(light, { type: 'reply', id, from: to, result })
   }
 
   #answer(node: SimNode, name: RequestName, bytes: Uint8Array): Uint8Array | null {

@@ -56,6 +56,7 @@ import type { SocialLookup } from '../../views/socialEvents'
 import { apiFailure } from '../../intents/rejectionMessages'
 import { parseIntent } from '../../intents/intents'
 import { formatForkFile } from '../../light/forkFile'
+import { lightIngressContext } from '../../light/ingressContext'
 import { LightCore } from '../../light/lightCore'
 import { LightSocial } from '../../views/lightSocial'
 import {
@@ -162,12 +163,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       handle: (input, now) => core.handle(input, now),
       publicKey: core.publicKey,
       peers: core.peers,
-      context: {
-        networkId: core.network.networkId,
-        finalHeight: () => core.head.height,
-        setAt: () => null,
-        isAgent: () => false
-      },
+      context: lightIngressContext(core),
       feed: 'headers',
       startsFollowing: true,
       events: new EventFeed(),

@@ -1,0 +1,10 @@
+import type { IngressContext } from '../network/ingress'
+import type { LightCore } from './lightCore'
+
+/** A light node accepts no votes or proposals, so its ingress knows no validator sets or agents. */
+export const lightIngressContext = (core: LightCore): IngressContext => ({
+  networkId: core.network.networkId,
+  finalHeight: () => core.head.height,
+  setAt: () => null,
+  isAgent: () => false
+})
