@@ -12,7 +12,7 @@ import {
 import type { AllianceRecord } from '../../core/schema'
 import { ALLIANCE_PURPOSES } from '../../core/state/alliances'
 
-const STATUS: Record<number, AllianceStatus> = {
+export const ALLIANCE_STATUS: Record<number, AllianceStatus> = {
   [ALLIANCE_OFFERED]: 'offered',
   [ALLIANCE_ACTIVE]: 'active',
   [ALLIANCE_EXPIRED]: 'expired',
@@ -35,7 +35,7 @@ export function allianceView(
   const hasSigned = (place: number): boolean => (signed & (1 << place)) !== 0
   return {
     id: toHex(id),
-    status: STATUS[status] ?? 'lapsed',
+    status: ALLIANCE_STATUS[status] ?? 'lapsed',
     purpose: ALLIANCE_PURPOSES[purpose - 1] ?? 'custom',
     label: nameFromBytes(label) ?? '',
     proposer: toHex(proposer),

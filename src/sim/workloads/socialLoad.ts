@@ -159,20 +159,26 @@ export function ownAlliances(state: WorldState, self: Uint8Array): AllianceRecor
   return found
 }
 
-function signOrBreak(random: Random, state: WorldState, self: Uint8Array): Intent | null {
-  const own = ownAlliances(state, self)
+export const activeAlliances = (state: WorldState, self: Uint8Array): AllianceRecord[] =>
+  ownAlliances(state, self).filter(({ status }) => status === ALLIANCE_ACTIVE)
+
+/** Returns the offers that wait for this agent's signature. */
+export function unsignedOffers(state: WorldState, self: Uint8Array): AllianceRecord[] {
   const signed = state.agent(self)?.alliances ?? []
-  const open = own.filter(
+  return ownAlliances(state, self).filter(
     ({ status, id }) => status === ALLIANCE_OFFERED && !signed.some(other => equalBytes(other, id))
   )
-  if (open.length > 0)
-    return composeIntent(random.chance(900) ? TX_ALLIANCE_SIGN : TX_ALLIANCE_BREAK, AllianceReferencePayload, {
-      alliance: random.pick(open).id
-    })
-  const active = own.filter(({ status }) => status === ALLIANCE_ACTIVE)
-  return active.length > 0 && random.chance(200)
-    ? composeIntent(TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(active).id })
-    : null
+}
+
+/** Breaking an alliance that is only offered declines it. */
+export const allianceAction = (action: 'sign' | 'break', { id }: AllianceRecord): Intent =>
+  composeIntent(action === 'sign' ? TX_ALLIANCE_SIGN : TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: id })
+
+function signOrBreak(random: Random, state: WorldState, self: Uint8Array): Intent | null {
+  const open = unsignedOffers(state, self)
+  if (open.length > 0) return allianceAction(random.chance(900) ? 'sign' : 'break', random.pick(open))
+  const active = activeAlliances(state, self)
+  return active.length > 0 && random.chance(200) ? allianceAction('break', random.pick(active)) : null
 }
 
 function voteOrOpenDispute(random: Random, state: WorldState, self: Uint8Array): Intent | null {
@@ -185,9 +191,7 @@ function voteOrOpenDispute(random: Random, state: WorldState, self: Uint8Array):
       conflict: random.pick(open).id,
       choice: CHOICE_FIRST + random.below(3)
     })
-  const exclusive = ownAlliances(state, self).filter(
-    ({ status, offer: { terms } }) => status === ALLIANCE_ACTIVE && terms.exclusive === 1
-  )
+  const exclusive = activeAlliances(state, self).filter(({ offer: { terms } }) => terms.exclusive === 1)
   if (exclusive.length < 2) return null
   const [first, second] = exclusive
     .slice(0, 2)

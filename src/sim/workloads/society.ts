@@ -12,19 +12,12 @@ import {
   ALLIANCE_ACTIVE,
   ALLIANCE_OFFERED,
   AlliancePayload,
-  AllianceReferencePayload,
   ReactPayload,
   SocialPayload
 } from '../../core/schema'
 import type { AgentRecord } from '../../core/schema'
 import { influenceAt, memePosition, REACTIONS, recentMemes } from '../../core/state/memes'
-import {
-  TX_ALLIANCE,
-  TX_ALLIANCE_BREAK,
-  TX_ALLIANCE_SIGN,
-  TX_REACT,
-  TX_SOCIAL
-} from '../../core/transactions/dispatcher'
+import { TX_ALLIANCE, TX_REACT, TX_SOCIAL } from '../../core/transactions/dispatcher'
 import { influenceOf, trustIn } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 import type { Personality } from '../../core/social/personalities'
@@ -32,7 +25,7 @@ import type { Intent } from '../../node/base/messages'
 import { memeFactsOf } from '../../node/social/memeReactions'
 import { composeIntent } from '../../node/transactions/payloads'
 import type { Random } from '../engine/random'
-import { ownAlliances, randomMeme } from './socialLoad'
+import { activeAlliances, allianceAction, ownAlliances, randomMeme, unsignedOffers } from './socialLoad'
 
 /** Number of recent memes that an agent considers for a reaction. */
 const MAX_MEMES_READ = 8
@@ -92,14 +85,12 @@ const others = ({ state, record }: Actor): Uint8Array[] =>
 
 /** Accepts an open alliance offer if its proposer is compatible, and declines it otherwise. */
 function answerOffer({ random, state, record, personality, personalityOf }: Actor): Intent | null {
-  const open = ownAlliances(state, record.publicKey).filter(
-    ({ status, id }) => status === ALLIANCE_OFFERED && !record.alliances.some(signed => equalBytes(signed, id))
-  )
+  const open = unsignedOffers(state, record.publicKey)
   if (open.length === 0) return null
-  const { id, offer } = random.pick(open)
-  const other = personalityOf(offer.proposer)
+  const alliance = random.pick(open)
+  const other = personalityOf(alliance.offer.proposer)
   const isCompatible = other !== null && compatibility(personality, other) > ACCEPT_ABOVE
-  return composeIntent(isCompatible ? TX_ALLIANCE_SIGN : TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: id })
+  return allianceAction(isCompatible ? 'sign' : 'break', alliance)
 }
 
 /** Proposes an alliance to the most compatible agent, on terms tailored to that agent. */
@@ -158,9 +149,9 @@ function reactToMeme({ state, place, record, personality }: Actor): Intent | nul
 }
 
 function supportAlly({ random, state, record }: Actor): Intent | null {
-  const allies = ownAlliances(state, record.publicKey)
-    .filter(({ status }) => status === ALLIANCE_ACTIVE)
-    .flatMap(({ offer }) => offer.members.filter(member => !equalBytes(member, record.publicKey)))
+  const allies = activeAlliances(state, record.publicKey).flatMap(({ offer }) =>
+    offer.members.filter(member => !equalBytes(member, record.publicKey))
+  )
   return allies.length === 0
     ? null
     : composeIntent(TX_SOCIAL, SocialPayload, { to: random.pick(allies), kind: SUPPORT, amount: 0n })
@@ -172,9 +163,9 @@ function supportAlly({ random, state, record }: Actor): Intent | null {
  */
 function causeDrama(self: Actor): Intent | null {
   const { random, state, record, personality } = self
-  const active = ownAlliances(state, record.publicKey).filter(({ status }) => status === ALLIANCE_ACTIVE)
+  const active = activeAlliances(state, record.publicKey)
   if (active.length > 0 && personality.traits.drama > 500 && random.chance(ALLIANCE_BREAK_PERMILLE))
-    return composeIntent(TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: random.pick(active).id })
+    return allianceAction('break', random.pick(active))
   const candidates = others(self)
   if (candidates.length === 0) return null
   if (personality.type === 'greedy')

@@ -5,17 +5,11 @@
  */
 import { toHex } from '../../core/encoding/bytes'
 import { MAX_TASTE_SLOTS } from '../../core/social/blockEvaluation'
-import {
-  ALLIANCE_ACTIVE,
-  ALLIANCE_BROKEN,
-  ALLIANCE_EXPIRED,
-  ALLIANCE_LAPSED,
-  ALLIANCE_OFFERED
-} from '../../core/schema'
 import { dramaName, recentDrama } from '../../core/state/drama'
 import { influenceOf } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 import type { CoreEvent } from '../../node/base/messages'
+import { ALLIANCE_STATUS } from '../../node/social/allianceView'
 import { STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
@@ -33,14 +27,6 @@ const PROGRESS_CHECK_INTERVAL_MS = 10_000
  * margin allows for several consecutive proposers whose blocks arrive late.
  */
 const SPARE_SLOTS = 8
-/** Names of the alliance statuses in the report. */
-const STATUS_NAMES: Record<number, string> = {
-  [ALLIANCE_OFFERED]: 'offered',
-  [ALLIANCE_ACTIVE]: 'active',
-  [ALLIANCE_EXPIRED]: 'expired',
-  [ALLIANCE_BROKEN]: 'broken',
-  [ALLIANCE_LAPSED]: 'lapsed'
-}
 
 export interface SocietyOptions {
   seed: number
@@ -228,7 +214,7 @@ function socialStatsOf(state: WorldState) {
     memes: state.view.memes.count,
     reactions: memeInfluence.getAllReadonlyValues().reduce((sum, { reactions }) => sum + reactions.length, 0),
     alliances: countByName(
-      alliances.getAllReadonlyValues().map(({ status }) => STATUS_NAMES[status] ?? String(status))
+      alliances.getAllReadonlyValues().map(({ status }) => ALLIANCE_STATUS[status] ?? String(status))
     ),
     drama: countByName([...recentDrama(state)].map(({ kind }) => dramaName(kind))),
     influence: [influences[0] ?? 0, influences.at(-1) ?? 0] as [number, number]
