@@ -7,7 +7,7 @@ import { momentHref, simulate } from '../experiments'
 import { trialRun } from '../flawedRuleExperiment'
 import { rivals } from './rivals'
 import { Round } from './round'
-import type { ChainLink, Chip, Scene, Story, StoryStep } from './story'
+import { defineScene, type ChainLink, type Chip, type Story, type StoryStep } from './story'
 
 const HASH_COLOURS = { sent: '#ffc46b', computed: '#a9b4ff', wrong: '#ff9c94' }
 /** A proof has no clock. Its hashes set off one tick apart and travel for this many, so all ten are in view. */
@@ -68,44 +68,34 @@ export function merkleStory({ claimedBalance, steps: path }: MerkleCheck): Story
   return { steps, href: '#/proof/example', hrefLabel: text.realProof }
 }
 
-export const lightClientsScene: Scene = {
-  control: realSystemsScenes['light-clients'].control,
-  async tell(api, option) {
-    const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 25 })
-    // The start of a proof is the whole proof for a smaller ledger.
-    const size = { large: Infinity, medium: 64, small: 8 }[option]!
-    return merkleStory({ ...check, steps: check.steps.filter(({ accounts }) => accounts <= size) })
-  }
-}
+export const lightClientsScene = defineScene(realSystemsScenes['light-clients'], async (api, option) => {
+  const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 25 })
+  // The start of a proof is the whole proof for a smaller ledger.
+  const size = { large: Infinity, medium: 64, small: 8 }[option]!
+  return merkleStory({ ...check, steps: check.steps.filter(({ accounts }) => accounts <= size) })
+})
 
-export const forcedRecoveryScene: Scene = {
-  control: realSystemsScenes['forced-recovery'].control,
-  async tell(api, option) {
-    const text = realSystemsScenes['forced-recovery']
-    const run = await trialRun(api, 'forced-restart', option)
-    const { round, sides, split } = rivals(run)
-    const [five, two] = sides.map(({ block }) => block) as [number, number]
-    round.options.roles = { [MOTH]: text.server }
-    const missed = finalBlocks(run.trace, { since: split.at }).length
-    const steps = [
-      round.step(text.opening(round.quorum), { at: round.timeline.proposedAt }),
-      round.step(text.five, {
-        send: { kind: 'final', block: five, from: sides[0]!.nodes, to: OTTER },
-        at: Math.max(...sides[0]!.nodes.map(node => round.timeline.final.get(node)!.at)),
-        show: 'finalised'
-      }),
-      round.step(text.two(round.senders({ kind: 'vote', block: two }).length), {
-        send: { kind: 'vote', block: two, where: ({ from, to }) => from === MOTH || to === MOTH },
-        show: (node, time) => round.chips(node, time, { show: node === MOTH ? 'vote' : 'finalised' })
-      }),
-      round.step(round.winners.length > 1 ? text.fork : text.waiting(missed), {
-        at: run.trace.until,
-        show: 'finalised'
-      })
-    ]
-    return { steps, href: run.href }
-  }
-}
+export const forcedRecoveryScene = defineScene(realSystemsScenes['forced-recovery'], async (api, option, text) => {
+  const run = await trialRun(api, 'forced-restart', option)
+  const { round, sides, split } = rivals(run)
+  const [five, two] = sides.map(({ block }) => block) as [number, number]
+  round.options.roles = { [MOTH]: text.server }
+  const missed = finalBlocks(run.trace, { since: split.at }).length
+  const steps = [
+    round.step(text.opening(round.quorum), { at: round.timeline.proposedAt }),
+    round.step(text.five, {
+      send: { kind: 'final', block: five, from: sides[0]!.nodes, to: OTTER },
+      at: Math.max(...sides[0]!.nodes.map(node => round.timeline.final.get(node)!.at)),
+      show: 'finalised'
+    }),
+    round.step(text.two(round.senders({ kind: 'vote', block: two }).length), {
+      send: { kind: 'vote', block: two, where: ({ from, to }) => from === MOTH || to === MOTH },
+      show: (node, time) => round.chips(node, time, { show: node === MOTH ? 'vote' : 'finalised' })
+    }),
+    round.finalStep(round.winners.length > 1 ? text.fork : text.waiting(missed), run.trace.until)
+  ]
+  return { steps, href: run.href }
+})
 
 /** When the last node has the best block, a quorum of votes for it, and has finalised it. */
 const milestonesOf = (round: Round): number[] => [
@@ -114,40 +104,36 @@ const milestonesOf = (round: Round): number[] => [
   round.settledAt
 ]
 
-export const messageDelaysScene: Scene = {
-  control: realSystemsScenes['real-protocols'].control,
-  async tell(api, option) {
-    const text = realSystemsScenes['real-protocols']
-    const extraMs = { slower: 100, slowest: 250 }[option]
-    const run = await (extraMs === undefined
-      ? simulate(api, '', { acts: [FERN, WREN, QUARTZ].map(node => crash(node, 0)) })
-      : simulate(api, '', { acts: firstNodes(5).map(node => slow(node, extraMs, 0)) }, 3500))
-    const round = new Round(run, 1)
-    const block = round.blockBy(OTTER)
-    const hop = (kind: 'block' | 'vote' | 'final') => ({ send: { kind, block }, show: kind, blocks: [block] })
-    const start = { at: round.timeline.proposedAt, show: 'block', blocks: [block] } as const
-    if (extraMs === undefined) {
-      const built = run.trace.timelines.length - 1
-      const steps = [
-        round.step(text.offline, start),
-        round.step(text.reached, hop('block')),
-        round.step(text.noQuorum(round.senders({ kind: 'vote', block }).length), hop('vote')),
-        round.step(text.tentative(built), {
-          at: run.trace.until,
-          show: () => text.chains(built).map(each => ({ text: each }))
-        })
-      ]
-      return { steps, href: momentHref(run, steps[3]!.to) }
-    }
-    const usual = milestonesOf(new Round(await simulate(api, '', {}, 3500), 1))
-    const hops = milestonesOf(round).map((at, i) => {
-      const kind = (['block', 'vote', 'final'] as const)[i]!
-      return round.step(text.hops[kind](at - usual[i]!), {
-        ...hop(kind),
-        at,
-        ...(kind === 'final' && { show: 'finalised' })
+export const messageDelaysScene = defineScene(realSystemsScenes['real-protocols'], async (api, option, text) => {
+  const extraMs = { slower: 100, slowest: 250 }[option]
+  const run = await (extraMs === undefined
+    ? simulate(api, '', { acts: [FERN, WREN, QUARTZ].map(node => crash(node, 0)) })
+    : simulate(api, '', { acts: firstNodes(5).map(node => slow(node, extraMs, 0)) }, 3500))
+  const round = new Round(run, 1)
+  const block = round.blockBy(OTTER)
+  const hop = (kind: 'block' | 'vote' | 'final') => ({ send: { kind, block }, show: kind, blocks: [block] })
+  const start = { at: round.timeline.proposedAt, show: 'block', blocks: [block] } as const
+  if (extraMs === undefined) {
+    const built = run.trace.timelines.length - 1
+    const steps = [
+      round.step(text.offline, start),
+      round.step(text.reached, hop('block')),
+      round.step(text.noQuorum(round.senders({ kind: 'vote', block }).length), hop('vote')),
+      round.step(text.tentative(built), {
+        at: run.trace.until,
+        show: () => text.chains(built).map(each => ({ text: each }))
       })
-    })
-    return { steps: [round.step(text.opening(extraMs), start), ...hops], href: momentHref(run, start.at) }
+    ]
+    return { steps, href: momentHref(run, steps[3]!.to) }
   }
-}
+  const usual = milestonesOf(new Round(await simulate(api, '', {}, 3500), 1))
+  const hops = milestonesOf(round).map((at, i) => {
+    const kind = (['block', 'vote', 'final'] as const)[i]!
+    return round.step(text.hops[kind](at - usual[i]!), {
+      ...hop(kind),
+      at,
+      ...(kind === 'final' && { show: 'finalised' })
+    })
+  })
+  return { steps: [round.step(text.opening(extraMs), start), ...hops], href: momentHref(run, start.at) }
+})

@@ -47,6 +47,8 @@ export interface RoundOptions {
   chain?: { columns: number; of: number }
 }
 
+/** The first height that is proposed after a fault has begun at its usual time. */
+export const FAULTY_HEIGHT = 3
 /** The colour of a second block by one proposer, and of the chain's other blocks. */
 const TWIN_COLOUR = '#fffefb'
 const MAX_CHIPS = 2
@@ -149,6 +151,9 @@ export class Round {
   /** A step in which the votes for these blocks fill their seats. */
   voteStep = (sentence: string, ...blocks: number[]): StoryStep =>
     this.step(sentence, { send: { kind: 'vote', block: blocks }, show: 'vote', blocks })
+
+  /** A step that shows what each node has finalised by this time. */
+  finalStep = (sentence: string, at = this.settledAt): StoryStep => this.step(sentence, { at, show: 'finalised' })
 
   /** Returns what a node holds. A step's own `show` function can use this for some of its nodes. */
   chips(node: number, time: number, { show, blocks = this.timeline.blocks }: StepOptions): Chip[] {

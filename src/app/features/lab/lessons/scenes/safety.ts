@@ -8,77 +8,58 @@ import { forkTime, momentHref, simulate } from '../experiments'
 import type { NamedRun } from '../figures/figure'
 import { trialRun } from '../flawedRuleExperiment'
 import { rivals } from './rivals'
-import { Round } from './round'
-import type { Chip, Scene, Story, StoryStep } from './story'
+import { FAULTY_HEIGHT, Round } from './round'
+import { defineScene, type Chip, type Story, type StoryStep } from './story'
 
-/** The first height that is proposed after a fault has begun at its usual time. */
-const FAULTY_HEIGHT = 3
-
-export const partitionScene: Scene = {
-  control: safetyScenes.partition.control,
-  async tell(api, option) {
-    const text = safetyScenes.partition
-    const left = firstNodes({ twoAndThree: 2, oneAndFour: 1 }[option]!)
-    const run = await simulate(api, '', { acts: [partition(left)] })
-    const round = new Round(run, FAULTY_HEIGHT)
-    const right = round.nodes.filter(node => !left.includes(node))
-    const [ours, theirs] = [right, left].map(from => round.messages({ kind: 'vote', from })[0]!.block) as [
-      number,
-      number
-    ]
-    const votes = (block: number, [node]: number[]): number => round.received('vote', block, node!).length
-    const winners = round.finalisers()
-    const steps = [
-      round.step(text.opening(left.length, right.length, round.quorum), {
-        at: round.timeline.proposedAt,
-        show: 'vote'
-      }),
-      round.step(text.proposal(round.name(round.proposerOf(ours)), round.name(left)), {
-        send: { kind: 'block', block: ours },
-        show: 'block',
-        blocks: [ours]
-      }),
-      round.step(text.larger(right.length, votes(ours, right), round.quorum), {
-        send: { kind: 'vote', block: ours, to: right },
-        show: 'vote'
-      }),
-      round.step(text.smaller(round.name(left), votes(theirs, left), round.quorum), {
-        send: { kind: 'vote', block: theirs, where: ({ nth }) => nth === 0 },
-        show: 'vote'
-      }),
-      round.step(winners.length === 0 ? text.bothWait : text.oneSide(winners.length, round.name(left)), {
-        at: run.trace.until,
-        show: 'finalised'
-      })
-    ]
-    return { steps, href: momentHref(run, steps[2]!.to) }
-  }
-}
-
-export const quorumSizeScene: Scene = {
-  control: safetyScenes['quorum-size'].control,
-  async tell(api, option) {
-    const text = safetyScenes['quorum-size']
-    const run = await trialRun(api, 'received-votes-only', option)
-    const { round, sides, split } = rivals(run)
-    const isFork = round.winners.length > 1
-    if (isFork) round.options.quorum = split.left.length
-    const votes = sides.map(({ nodes, block }, i) =>
-      round.step((i === 0 ? text.silence : text.running)(round.name(nodes)), {
-        send: { kind: 'vote', block, where: ({ nth }) => nth === 0 },
-        show: 'vote'
-      })
+export const partitionScene = defineScene(safetyScenes.partition, async (api, option, text) => {
+  const left = firstNodes({ twoAndThree: 2, oneAndFour: 1 }[option]!)
+  const run = await simulate(api, '', { acts: [partition(left)] })
+  const round = new Round(run, FAULTY_HEIGHT)
+  const right = round.nodes.filter(node => !left.includes(node))
+  const [ours, theirs] = [right, left].map(from => round.messages({ kind: 'vote', from })[0]!.block) as [number, number]
+  const votes = (block: number, [node]: number[]): number => round.received('vote', block, node!).length
+  const winners = round.finalisers()
+  const steps = [
+    round.step(text.opening(left.length, right.length, round.quorum), {
+      at: round.timeline.proposedAt,
+      show: 'vote'
+    }),
+    round.blockStep(text.proposal(round.name(round.proposerOf(ours)), round.name(left)), ours),
+    round.step(text.larger(right.length, votes(ours, right), round.quorum), {
+      send: { kind: 'vote', block: ours, to: right },
+      show: 'vote'
+    }),
+    round.step(text.smaller(round.name(left), votes(theirs, left), round.quorum), {
+      send: { kind: 'vote', block: theirs, where: ({ nth }) => nth === 0 },
+      show: 'vote'
+    }),
+    round.finalStep(
+      winners.length === 0 ? text.bothWait : text.oneSide(winners.length, round.name(left)),
+      run.trace.until
     )
-    const finalised = (sentence: string, at = round.settledAt) => round.step(sentence, { at, show: 'finalised' })
-    const ending = isFork
-      ? [finalised(text.fork)]
-      : [
-          finalised(text.waiting(round.quorum), split.until! - 1),
-          finalised(text.reconnected(round.look(round.winners[0]!).name!))
-        ]
-    return { steps: [round.step(text.opening, { at: round.timeline.proposedAt }), ...votes, ...ending], href: run.href }
-  }
-}
+  ]
+  return { steps, href: momentHref(run, steps[2]!.to) }
+})
+
+export const quorumSizeScene = defineScene(safetyScenes['quorum-size'], async (api, option, text) => {
+  const run = await trialRun(api, 'received-votes-only', option)
+  const { round, sides, split } = rivals(run)
+  const isFork = round.winners.length > 1
+  if (isFork) round.options.quorum = split.left.length
+  const votes = sides.map(({ nodes, block }, i) =>
+    round.step((i === 0 ? text.silence : text.running)(round.name(nodes)), {
+      send: { kind: 'vote', block, where: ({ nth }) => nth === 0 },
+      show: 'vote'
+    })
+  )
+  const ending = isFork
+    ? [round.finalStep(text.fork)]
+    : [
+        round.finalStep(text.waiting(round.quorum), split.until! - 1),
+        round.finalStep(text.reconnected(round.look(round.winners[0]!).name!))
+      ]
+  return { steps: [round.step(text.opening, { at: round.timeline.proposedAt }), ...votes, ...ending], href: run.href }
+})
 
 /**
  * Splits the honest nodes while the last `byzantine` nodes equivocate and reach both sides. With these
@@ -134,124 +115,110 @@ export function overlapStory(run: NamedRun): Story {
   return { steps, order, href: momentHref(run, end.at) }
 }
 
-export const quorumOverlapScene: Scene = {
-  control: safetyScenes['quorum-overlap'].control,
-  tell: async (api, option) => overlapStory(await attack(api, 4, option === 'one' ? 1 : 2))
-}
+export const quorumOverlapScene = defineScene(safetyScenes['quorum-overlap'], async (api, option) =>
+  overlapStory(await attack(api, 4, option === 'one' ? 1 : 2))
+)
 
-export const twoPhasesScene: Scene = {
-  control: safetyScenes['two-phases'].control,
-  async tell(api, option) {
-    const text = safetyScenes['two-phases']
-    const run = await trialRun(api, 'revote-without-lock', option)
-    const round = new Round(run, 1)
-    const letter = (block: number): string => 'ABCD'[round.proposerOf(block)]!
-    round.options = { names: Object.fromEntries(round.timeline.blocks.map(block => [block, letter(block)])) }
-    const own = (node: number, time: number) => round.chips(node, time, { show: 'vote', blocks: [round.blockBy(node)] })
-    const firstVotes = round.step(text.splitVote(round.quorum), {
-      send: { kind: 'vote', where: ({ from, block }) => block === round.blockBy(from) },
-      show: own
-    })
-    const opening = round.step(text.opening(round.quorum, option === 'sound'), {
-      at: firstVotes.from,
-      show: node => [{ block: round.look(round.blockBy(node)) }]
-    })
-    const again = (block: number) =>
-      round.senders({ kind: 'vote', block }).filter(node => node !== round.proposerOf(block))
-    const end = { at: round.settledAt, show: 'finalised' } as const
+export const twoPhasesScene = defineScene(safetyScenes['two-phases'], async (api, option, text) => {
+  const run = await trialRun(api, 'revote-without-lock', option)
+  const round = new Round(run, 1)
+  const letter = (block: number): string => 'ABCD'[round.proposerOf(block)]!
+  round.options = { names: Object.fromEntries(round.timeline.blocks.map(block => [block, letter(block)])) }
+  const own = (node: number, time: number) => round.chips(node, time, { show: 'vote', blocks: [round.blockBy(node)] })
+  const firstVotes = round.step(text.splitVote(round.quorum), {
+    send: { kind: 'vote', where: ({ from, block }) => block === round.blockBy(from) },
+    show: own
+  })
+  const opening = round.step(text.opening(round.quorum, option === 'sound'), {
+    at: firstVotes.from,
+    show: node => [{ block: round.look(round.blockBy(node)) }]
+  })
+  const again = (block: number) =>
+    round.senders({ kind: 'vote', block }).filter(node => node !== round.proposerOf(block))
 
-    if (round.winners.length > 1) {
-      const [first, second] = round.winners as [number, number]
-      const deciders = round.winners.map(
-        block => inOrder(round.timeline.final).find(each => each.block === block)!.node
-      )
-      // The flawed rule records each vote also as a commit vote, and those are what it counts.
-      const revotes = round.winners.map((block, i): StoryStep => {
-        const say = i === 0 ? text.firstQuorum : text.secondQuorum
-        const step = round.step(say(round.name(again(block)), letter(block), round.name(deciders[i]!)), {
-          send: { kind: 'final', block, to: deciders[i]!, from: again(block) },
-          nodes: deciders.slice(0, i + 1),
-          show: (node, time) =>
-            round.chips(node, time, { show: 'final', blocks: [round.winners[deciders.indexOf(node)]!] })
-        })
-        return { ...step, flights: step.flights.map(flight => ({ ...flight, kind: 'vote' })) }
+  if (round.winners.length > 1) {
+    const [first, second] = round.winners as [number, number]
+    const deciders = round.winners.map(block => inOrder(round.timeline.final).find(each => each.block === block)!.node)
+    // The flawed rule records each vote also as a commit vote, and those are what it counts.
+    const revotes = round.winners.map((block, i): StoryStep => {
+      const say = i === 0 ? text.firstQuorum : text.secondQuorum
+      const step = round.step(say(round.name(again(block)), letter(block), round.name(deciders[i]!)), {
+        send: { kind: 'final', block, to: deciders[i]!, from: again(block) },
+        nodes: deciders.slice(0, i + 1),
+        show: (node, time) =>
+          round.chips(node, time, { show: 'final', blocks: [round.winners[deciders.indexOf(node)]!] })
       })
-      const [a, b] = round.winners.map(block => round.senders({ kind: 'vote', block })) as [number[], number[]]
-      const sentence = text.fork(letter(first), letter(second), round.name(a.filter(node => b.includes(node))))
-      return { steps: [opening, firstVotes, ...revotes, round.step(sentence, end)], href: run.href }
-    }
-
-    const notarised = [...new Set([...round.timeline.notarised.values()].map(({ block }) => block))]
-    const revote = round.step(text.notarised(notarised.map(letter).sort()), {
-      send: { kind: 'vote', block: notarised, where: ({ from, block }) => block !== round.blockBy(from) },
-      show: 'vote',
-      blocks: notarised
+      return { ...step, flights: step.flights.map(flight => ({ ...flight, kind: 'vote' })) }
     })
-    const { finalAt } = finalBlocks(run.trace)[0]!
-    const later = new Round(run, finalBlocks(run.trace, { until: finalAt }).at(-1)!.height)
-    later.options = { names: { [later.winners[0]!]: String(later.height) } }
-    const winner = round.winners[0]!
-    const steps = [
-      opening,
-      firstVotes,
-      revote,
-      round.step(text.noCommit, { at: revote.to, show: 'final' }),
-      later.step(text.laterBlock(later.height, letter(winner)), { send: { kind: 'final' }, show: 'final' }),
-      round.step(text.agreed(letter(winner), round.finalisers(winner).length), end)
-    ]
-    return { steps, href: run.href }
+    const [a, b] = round.winners.map(block => round.senders({ kind: 'vote', block })) as [number[], number[]]
+    const sentence = text.fork(letter(first), letter(second), round.name(a.filter(node => b.includes(node))))
+    return { steps: [opening, firstVotes, ...revotes, round.finalStep(sentence)], href: run.href }
   }
-}
 
-export const accountabilityScene: Scene = {
-  control: safetyScenes.accountability.control,
-  async tell(api, option) {
-    const text = safetyScenes.accountability
-    const run = await simulate(api, '', { acts: [option === 'two' ? equivocate(QUARTZ) : partition([QUARTZ])] }, 9500)
-    const round = new Round(run, FAULTY_HEIGHT)
-    const blocks = round.timeline.blocks.filter(block => round.proposerOf(block) === QUARTZ)
-    round.options = { names: Object.fromEntries(blocks.map((block, i) => [block, 'AB'[i]!])) }
-    const signed = { at: round.timeline.proposedAt, show: 'block', blocks } as const
-    const sent = { send: { kind: 'block', block: blocks }, show: 'block', blocks } as const
-    const at = run.trace.convicted.get(QUARTZ)
-    if (at === undefined) {
-      const steps = [
-        round.step(text.honest, signed),
-        round.step(text.lost, sent),
-        round.step(text.silence, {
-          send: { kind: 'vote', block: blocks, where: ({ nth }) => nth === 0 },
-          show: 'vote',
-          blocks
-        }),
-        round.step(text.noProof, { at: round.settledAt, show: 'finalised' })
-      ]
-      return { steps, href: momentHref(run, round.settledAt) }
-    }
-    const held = (node: number, time: number): Chip[] =>
-      blocks.flatMap(block =>
-        round.received('final', block, node, time).includes(QUARTZ)
-          ? { block: round.look(block), text: text.signed }
-          : []
-      )
-    const witness = round.nodes.find(node => node !== QUARTZ && held(node, at).length > 1)!
-    const [a, b] = blocks.map(block => round.name(round.messages({ kind: 'block', block }).map(({ to }) => to)))
+  const notarised = [...new Set([...round.timeline.notarised.values()].map(({ block }) => block))]
+  const revote = round.step(text.notarised(notarised.map(letter).sort()), {
+    send: { kind: 'vote', block: notarised, where: ({ from, block }) => block !== round.blockBy(from) },
+    show: 'vote',
+    blocks: notarised
+  })
+  const { finalAt } = finalBlocks(run.trace)[0]!
+  const later = new Round(run, finalBlocks(run.trace, { until: finalAt }).at(-1)!.height)
+  later.options = { names: { [later.winners[0]!]: String(later.height) } }
+  const winner = round.winners[0]!
+  const steps = [
+    opening,
+    firstVotes,
+    revote,
+    round.step(text.noCommit, { at: revote.to, show: 'final' }),
+    later.step(text.laterBlock(later.height, letter(winner)), { send: { kind: 'final' }, show: 'final' }),
+    round.finalStep(text.agreed(letter(winner), round.finalisers(winner).length))
+  ]
+  return { steps, href: run.href }
+})
+
+export const accountabilityScene = defineScene(safetyScenes.accountability, async (api, option, text) => {
+  const run = await simulate(api, '', { acts: [option === 'two' ? equivocate(QUARTZ) : partition([QUARTZ])] }, 9500)
+  const round = new Round(run, FAULTY_HEIGHT)
+  const blocks = round.timeline.blocks.filter(block => round.proposerOf(block) === QUARTZ)
+  round.options = { names: Object.fromEntries(blocks.map((block, i) => [block, 'AB'[i]!])) }
+  const signed = { at: round.timeline.proposedAt, show: 'block', blocks } as const
+  const sent = { send: { kind: 'block', block: blocks }, show: 'block', blocks } as const
+  const at = run.trace.convicted.get(QUARTZ)
+  if (at === undefined) {
     const steps = [
-      round.step(text.opening, signed),
-      round.step(text.sent(a!, b!), sent),
-      round.step(text.votes(round.name(witness)), {
-        send: { kind: 'final', block: blocks, from: QUARTZ, to: witness },
-        show: held,
-        nodes: [witness]
+      round.step(text.honest, signed),
+      round.step(text.lost, sent),
+      round.step(text.silence, {
+        send: { kind: 'vote', block: blocks, where: ({ nth }) => nth === 0 },
+        show: 'vote',
+        blocks
       }),
-      round.step(text.proof(round.name(witness)), {
-        at,
-        show: node =>
-          node === QUARTZ
-            ? [{ text: text.cheated, tone: 'bad' }]
-            : held(node, at).map(chip => ({ ...chip, tone: 'bad' })),
-        nodes: [witness, QUARTZ]
-      })
+      round.finalStep(text.noProof)
     ]
-    return { steps, href: momentHref(run, at) }
+    return { steps, href: momentHref(run, round.settledAt) }
   }
-}
+  const held = (node: number, time: number): Chip[] =>
+    blocks.flatMap(block =>
+      round.received('final', block, node, time).includes(QUARTZ) ? { block: round.look(block), text: text.signed } : []
+    )
+  const witness = round.nodes.find(node => node !== QUARTZ && held(node, at).length > 1)!
+  const [a, b] = blocks.map(block => round.name(round.messages({ kind: 'block', block }).map(({ to }) => to)))
+  const steps = [
+    round.step(text.opening, signed),
+    round.step(text.sent(a!, b!), sent),
+    round.step(text.votes(round.name(witness)), {
+      send: { kind: 'final', block: blocks, from: QUARTZ, to: witness },
+      show: held,
+      nodes: [witness]
+    }),
+    round.step(text.proof(round.name(witness)), {
+      at,
+      show: node =>
+        node === QUARTZ
+          ? [{ text: text.cheated, tone: 'bad' }]
+          : held(node, at).map(chip => ({ ...chip, tone: 'bad' })),
+      nodes: [witness, QUARTZ]
+    })
+  ]
+  return { steps, href: momentHref(run, at) }
+})

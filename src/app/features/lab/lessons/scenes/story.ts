@@ -83,6 +83,14 @@ export interface Scene {
   tell(api: SimApi, option: string): Promise<Story>
 }
 
+/** Makes a scene from its text, which holds the control and is passed on to `tell`. */
+export function defineScene<Text extends Pick<Scene, 'control'>>(
+  text: Text,
+  tell: (api: SimApi, option: string, text: Text) => Promise<Story>
+): Scene {
+  return { control: text.control, tell: (api, option) => tell(api, option, text) }
+}
+
 /** A pause plays no longer than a message's usual journey. */
 const LONGEST_GAP_MS = 120
 
