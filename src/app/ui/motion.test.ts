@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { glide, startAnimation, batchChange, scheduleChange } from './motion'
+import { glide, batchChange, scheduleChange } from './motion'
 
 function runGlide({ hidden = false, reduced = false } = {}) {
   vi.stubGlobal('document', { hidden })
@@ -36,31 +36,6 @@ describe('glide', () => {
 
 describe('frame batching', () => {
   afterEach(() => void (vi.unstubAllGlobals(), vi.useRealTimers()))
-
-  it('still applies the remaining UI changes in the next frame when one change throws', () => {
-    vi.useFakeTimers()
-    const frames: FrameRequestCallback[] = []
-    vi.stubGlobal('document', { hidden: false })
-    vi.stubGlobal('requestAnimationFrame', (frame: FrameRequestCallback) => frames.push(frame))
-    const paint = () => {
-      vi.runOnlyPendingTimers()
-      frames.shift()!(0)
-    }
-    const shown: string[] = []
-    const stop = startAnimation(() => true)
-    batchChange(() => {
-      throw new Error('a mistake')
-    })
-    batchChange(() => void shown.push('next'))
-    expect(paint).toThrow('a mistake')
-    expect(shown).toEqual([])
-    paint()
-    expect(shown).toEqual(['next'])
-    stop()
-    vi.runOnlyPendingTimers()
-    batchChange(() => void shown.push('at once'))
-    expect(shown).toEqual(['next', 'at once'])
-  })
 
   it('batches a scheduled UI change with a nearby repaint, or applies the change on its own if no repaint occurs', () => {
     vi.useFakeTimers()

@@ -1,11 +1,7 @@
 /**
- * Batches animations and visible state changes into shared frames, about ten per second. It
- * requests no frames while nothing is moving. Without a GPU, a slow core needs 7 ms for even the
- * smallest paint. At 60 frames per second, the tab would do little else.
+ * Lets visible changes share a paint, and moves elements without the main thread. Without a GPU, a
+ * slow core needs 7 ms for even the smallest paint.
  */
-
-/** Delay after each frame before the next one is requested. */
-const FRAME_GAP_MS = 80
 
 /**
  * How far a non-urgent change may be moved earlier or later to share a frame. An error this small
@@ -13,37 +9,14 @@ const FRAME_GAP_MS = 80
  */
 const BATCH_WINDOW_MS = 250
 
-/**
- * @param now the time on the `performance.now()` clock
- * @returns whether the animation continues
- */
-type AnimationStep = (now: number) => boolean
-
-const animations = new Set<AnimationStep>()
 const pendingChanges: (() => void)[] = []
-/** True while a frame is requested, and during the gap before the next request. */
-let isFrameScheduled = false
 /** Each scheduled change, with the earliest `performance.now()` time at which it may be applied. */
 const timedChanges = new Map<() => void, number>()
 
-/**
- * Calls `step` in every frame, starting with the next one, until it returns false.
- * @returns a function that stops the animation
- */
-export function startAnimation(step: AnimationStep): () => void {
-  animations.add(step)
-  if (!isFrameScheduled) nextFrame()
-  return () => animations.delete(step)
-}
-
-/**
- * Applies a visible change immediately or, while an animation is running, in the next frame, which
- * saves an extra paint. Changes are applied in order.
- */
+/** Applies a visible change immediately, along with the scheduled changes that are nearly due. */
 export function batchChange(change: () => void): void {
   pendingChanges.push(change)
-  // A hidden tab gets no frames.
-  if (!isFrameScheduled || document.hidden) flushChanges()
+  flushChanges()
 }
 
 /**
@@ -58,7 +31,7 @@ export function scheduleChange(ms: number, change: () => void, lateMs = BATCH_WI
     clearTimeout(timer)
     change()
   }
-  const timer = setTimeout(() => isFrameScheduled || flushChanges(), ms + lateMs)
+  const timer = setTimeout(flushChanges, ms + lateMs)
   timedChanges.set(run, performance.now() + ms - BATCH_WINDOW_MS)
   return () => {
     clearTimeout(timer)
@@ -70,24 +43,6 @@ function flushChanges(): void {
   const now = performance.now()
   for (const [change, from] of timedChanges) if (from <= now && timedChanges.delete(change)) pendingChanges.push(change)
   while (pendingChanges.length > 0) pendingChanges.shift()!()
-}
-
-function nextFrame(): void {
-  isFrameScheduled = animations.size + pendingChanges.length > 0
-  if (isFrameScheduled) requestAnimationFrame(paint)
-}
-
-function paint(now: number): void {
-  try {
-    flushChanges()
-    for (const step of animations) if (!step(now)) animations.delete(step)
-  } finally {
-    // A change that throws must not stop the other changes or the animations.
-    isFrameScheduled = animations.size + pendingChanges.length > 0
-    // Wait on a timer instead of skipping animation frames, because the browser runs its whole
-    // rendering pipeline even for an unchanged frame.
-    if (isFrameScheduled) setTimeout(nextFrame, FRAME_GAP_MS)
-  }
 }
 
 /**
