@@ -80,10 +80,7 @@ export const approvesInvalid = defineFlawedRule({
       platform
     ).runUntil(60_000)
     const invalid = trial.chain().filter(({ proposer, node }) => proposer === ADVERSARY && node !== ADVERSARY).length
-    return {
-      measurements: { invalid, heights: trial.topHeight() },
-      violation: trial.violation('S4') ?? trial.violation()
-    }
+    return trial.result({ invalid, heights: trial.topHeight() }, 'S4')
   },
   failed: ({ invalid }) => invalid > 0
 })
@@ -137,10 +134,7 @@ export const unlimitedVeto = defineFlawedRule({
       },
       platform
     ).runUntil(90_000)
-    return {
-      measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() },
-      violation: trial.violation()
-    }
+    return trial.result({ heights: trial.topHeight(), silent: trial.stalledSeconds() })
   },
   failed: ({ silent }) => silent > 40
 })

@@ -32,10 +32,7 @@ export const forcedRestart = defineFlawedRule({
     const trial = startTrial({ seed, nodes: 7, endsAtFork: true, family: useBaseFamily, scenario }, platform)
     trial.runUntil(PARTITION_AT_MS).simulation.partition([0, 1])
     trial.runUntil(RUN_MS)
-    return {
-      measurements: { forked: trial.forkedHeights() + trial.forkHalts, majority: trial.topHeight() },
-      violation: trial.violation('S1') ?? trial.violation()
-    }
+    return trial.result({ forked: trial.forkedHeights() + trial.forkHalts, majority: trial.topHeight() }, 'S1')
   },
   failed: ({ forked }) => forked > 0
 })

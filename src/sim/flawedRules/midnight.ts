@@ -72,10 +72,7 @@ export const ownBlockOnly = defineFlawedRule({
     const approvals = nodes.flatMap(({ core }) =>
       [...(core.rounds.peek(1)?.notarise.values() ?? [])].map(votes => votes.size)
     )
-    return {
-      measurements: { heights: trial.topHeight(), approvals: Math.max(...approvals) },
-      violation: trial.violation()
-    }
+    return trial.result({ heights: trial.topHeight(), approvals: Math.max(...approvals) })
   },
   failed: ({ heights, approvals }) => heights === 0 && approvals === 1
 })
@@ -146,7 +143,7 @@ export const lowestBlockHash = defineFlawedRule({
       },
       platform
     ).runUntil(120_000)
-    return { measurements: { share: trial.shareOf(GRINDER), heights: trial.topHeight() }, violation: trial.violation() }
+    return trial.result({ share: trial.shareOf(GRINDER), heights: trial.topHeight() })
   },
   failed: ({ share }) => share > 75
 })
@@ -176,10 +173,7 @@ export const leaderOnly = defineFlawedRule({
     const trial = startTrial({ seed, nodes: 4, family }, platform)
     trial.simulation.crash(OFFLINE_NODE, null)
     trial.runUntil(60_000)
-    return {
-      measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() },
-      violation: trial.violation()
-    }
+    return trial.result({ heights: trial.topHeight(), silent: trial.stalledSeconds() })
   },
   failed: ({ silent }) => silent > 20
 })
@@ -210,10 +204,7 @@ export const revoteWithoutLock = defineFlawedRule({
       },
       platform
     ).runUntil(60_000)
-    return {
-      measurements: { forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() },
-      violation: trial.violation('S1') ?? trial.violation()
-    }
+    return trial.result({ forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() }, 'S1')
   },
   failed: ({ forked }) => forked > 0
 })
@@ -273,10 +264,7 @@ export const tallyAllHashes = defineFlawedRule({
       },
       platform
     ).runUntil(60_000)
-    return {
-      measurements: { fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() },
-      violation: trial.violation()
-    }
+    return trial.result({ fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() })
   },
   failed: ({ fewest, forked }) => fewest < 3 && forked > 0
 })
@@ -337,10 +325,7 @@ export const receivedVotesOnly = defineFlawedRule({
     const partition = trial.simulation.partition([0, 1])
     trial.runUntil(50_000).simulation.heal(partition)
     trial.runUntil(90_000)
-    return {
-      measurements: { fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() },
-      violation: trial.violation()
-    }
+    return trial.result({ fewest: trial.fewestVotes(), forked: trial.forkedHeights(), heights: trial.topHeight() })
   },
   failed: ({ fewest, forked }) => fewest < 3 && forked > 0
 })

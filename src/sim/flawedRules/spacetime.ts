@@ -119,10 +119,7 @@ export const challengeIsBlockHash = defineFlawedRule({
       },
       platform
     ).runUntil(120_000)
-    return {
-      measurements: { share: trial.shareAfterFirst(GRINDER), heights: trial.topHeight() },
-      violation: trial.violation()
-    }
+    return trial.result({ share: trial.shareAfterFirst(GRINDER), heights: trial.topHeight() })
   },
   failed: ({ share }) => share > 75
 })
@@ -203,10 +200,7 @@ export const challengeOnlyFromBlocks = defineFlawedRule({
     const family = (config: ChainConfig, genesis: Genesis): Family =>
       targetFamily(config, genesis, isSound ? MAX_EPOCHS : 1)
     const trial = startTrial({ seed, nodes: 4, family }, platform).runUntil(120_000)
-    return {
-      measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() },
-      violation: trial.violation()
-    }
+    return trial.result({ heights: trial.topHeight(), silent: trial.stalledSeconds() })
   },
   failed: ({ silent }) => silent > 40
 })
@@ -307,7 +301,7 @@ export const plotNotBound = defineFlawedRule({
       { seed, nodes: 4, family: (config, genesis, room) => plotFamily(config, genesis, room, isSound) },
       platform
     ).runUntil(120_000)
-    return { measurements: { share: trial.shareOf(FORGER), heights: trial.topHeight() }, violation: trial.violation() }
+    return trial.result({ share: trial.shareOf(FORGER), heights: trial.topHeight() })
   },
   failed: ({ share }) => share > 50
 })

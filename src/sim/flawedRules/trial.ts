@@ -187,14 +187,16 @@ export class Trial {
   }
 
   /**
-   * Returns the message of the first violation of the given invariants, or of any invariant if none
-   * is given.
+   * Returns the message of the first violation.
+   * @param preferred the invariant that the flaw is about. Its violation is chosen even if another came first.
    */
-  violation(...invariants: Invariant[]): string | null {
-    return (
-      this.violations.find(({ invariant }) => invariants.length === 0 || invariants.includes(invariant))?.message ??
-      null
-    )
+  violation(preferred?: Invariant): string | null {
+    return (this.violations.find(({ invariant }) => invariant === preferred) ?? this.violations[0])?.message ?? null
+  }
+
+  /** Returns what a flawed rule's `run` reports. */
+  result<M>(measurements: M, preferred?: Invariant): { measurements: M; violation: string | null } {
+    return { measurements, violation: this.violation(preferred) }
   }
 
   /** Returns the final height of each node. */

@@ -176,14 +176,11 @@ export const localPool = defineFlawedRule({
       platform
     ).runUntil(60_000)
     const heights = trial.heights()
-    return {
-      measurements: {
-        agree: agreement(isSound),
-        heights: Math.max(...heights),
-        behind: Math.max(...heights) - heights[UNLINKED[0]]!
-      },
-      violation: trial.violation()
-    }
+    return trial.result({
+      agree: agreement(isSound),
+      heights: Math.max(...heights),
+      behind: Math.max(...heights) - heights[UNLINKED[0]]!
+    })
   },
   failed: ({ agree, behind }) => agree < 50 && behind > 5
 })
@@ -241,15 +238,12 @@ export const rerollsWithReplacement = defineFlawedRule({
     trial.simulation.crash(OFFLINE_NODE, null)
     trial.runUntil(120_000)
     const longest = Math.max(...trial.finals.map(({ rank }) => rank))
-    return {
-      measurements: {
-        again: percent(again, SAMPLED_HEIGHTS),
-        distinct: Math.round((100 * names) / SAMPLED_HEIGHTS),
-        allSame: percent(allSame, SAMPLED_HEIGHTS),
-        longest
-      },
-      violation: trial.violation()
-    }
+    return trial.result({
+      again: percent(again, SAMPLED_HEIGHTS),
+      distinct: Math.round((100 * names) / SAMPLED_HEIGHTS),
+      allSame: percent(allSame, SAMPLED_HEIGHTS),
+      longest
+    })
   },
   failed: ({ again }) => again > 20
 })
@@ -310,10 +304,7 @@ export const heightTriedOnce = defineFlawedRule({
     )
     trial.simulation.crash(OFFLINE_NODE, null)
     trial.runUntil(120_000)
-    return {
-      measurements: { heights: trial.topHeight(), silent: trial.stalledSeconds() },
-      violation: trial.violation()
-    }
+    return trial.result({ heights: trial.topHeight(), silent: trial.stalledSeconds() })
   },
   failed: ({ heights, silent }) => heights < UNLUCKY_HEIGHT && silent > 60
 })

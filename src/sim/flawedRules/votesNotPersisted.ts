@@ -75,10 +75,7 @@ export const votesNotPersisted = defineFlawedRule({
       platform
     ).runUntil(RUN_MS)
     const broken = trial.violations.filter(({ invariant }) => invariant === 'S5').length
-    return {
-      measurements: { broken, forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() },
-      violation: trial.violation('S1') ?? trial.violation()
-    }
+    return trial.result({ broken, forked: trial.forkedHeights() + trial.forkHalts, heights: trial.topHeight() }, 'S1')
   },
   failed: ({ broken, forked }) => broken > 0 && forked > 0
 })
