@@ -40,15 +40,8 @@
 {/if}
 
 <style>
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-variant-numeric: tabular-nums;
-  }
   th,
   td {
     padding: var(--gap-1) var(--gap-2) var(--gap-1) 0;
-    border-bottom: 1px solid var(--line);
-    text-align: start;
   }
 </style>

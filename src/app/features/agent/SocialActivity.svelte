@@ -75,7 +75,6 @@
   ol {
     display: grid;
     gap: var(--gap-1);
-    list-style: none;
   }
   li {
     overflow-wrap: anywhere;

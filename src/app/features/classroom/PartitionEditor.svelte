@@ -145,9 +145,6 @@
   .over {
     border-color: var(--accent);
   }
-  h3 {
-    font-size: var(--step-0);
-  }
   ul {
     display: flex;
     flex-wrap: wrap;

@@ -36,11 +36,3 @@
     <p class="small muted">{text.noReasons}</p>
   {/if}
 </section>
-
-<style>
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-</style>

@@ -106,9 +106,6 @@
   summary {
     color: var(--muted);
   }
-  dd code {
-    overflow-wrap: anywhere;
-  }
   dl div {
     display: grid;
     grid-template-columns: 6rem 1fr;

@@ -19,10 +19,7 @@
     display: flex;
     flex-wrap: wrap;
     gap: var(--gap-1) var(--gap-4);
-    margin: 0;
-    padding: 0;
     font-size: 0.75rem;
-    list-style: none;
   }
   li {
     display: flex;

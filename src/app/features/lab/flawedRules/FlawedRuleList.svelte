@@ -128,16 +128,10 @@
     stroke: var(--bad);
     stroke-dasharray: 2 4;
   }
-  h2 {
-    font-size: var(--step-1);
-  }
   ul {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(18rem, 100%), 1fr));
     gap: var(--gap-3);
-    margin: 0;
-    padding: 0;
-    list-style: none;
   }
   li a {
     display: grid;

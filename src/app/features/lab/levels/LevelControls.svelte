@@ -66,16 +66,12 @@
     gap: var(--gap-1) var(--gap-4);
     order: 1;
     width: 100%;
-    margin: 0;
     padding: var(--gap-3) var(--gap-4);
     border-radius: var(--radius);
     background: var(--raised);
   }
   dt {
     font-weight: 700;
-  }
-  dd {
-    margin: 0;
   }
   .nodes {
     display: flex;

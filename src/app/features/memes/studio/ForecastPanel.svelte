@@ -69,11 +69,6 @@
 </section>
 
 <style>
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
   .tip {
     display: flex;
     align-items: center;
