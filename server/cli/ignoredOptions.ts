@@ -3,21 +3,10 @@
  * the server ignores them when it reopens a stored room or joins another server's room.
  */
 import type { RoomRules } from '../../src/bridge/views/room'
+import type { GenesisOptions } from '../node/firstGenesis'
 import type { ServerOptions } from './options'
 
-type RequestedOptions = Pick<
-  ServerOptions,
-  | 'membership'
-  | 'authority'
-  | 'leakAfter'
-  | 'committeeSize'
-  | 'conflicts'
-  | 'carriesOn'
-  | 'rules'
-  | 'blockIntervalMs'
-  | 'family'
-  | 'join'
->
+type RequestedOptions = GenesisOptions & Pick<ServerOptions, 'join'>
 type CurrentRules = Pick<RoomRules, 'rules' | 'membership' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs'> & {
   authority: { publicKey: string } | null
   terms: Pick<RoomRules['terms'], 'committeeSize' | 'conflicts'>

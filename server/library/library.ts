@@ -3,8 +3,23 @@
  * join a room as a peer, run a testnet or check a protocol.
  */
 import type { ScriptMessage } from '../../src/agent/script/message'
-import type { Result, TransactionIntent } from '../../src/bridge/api'
-import type {
+import type { Result } from '../../src/bridge/api'
+import type { Testnet, TestnetOptions } from '../testnet/types'
+import { checkNodeOptions } from '../../src/library/nodeOptions'
+import { expandHome } from '../../src/platform/server/homePath'
+import { StartError } from '../cli/startError'
+import type { Grade } from './protocolGrade'
+import type { ProtocolOptions } from './protocolOptions'
+import type { JoinOptions } from '../../src/library/joinOptions'
+import type { RunningLightNode } from '../../src/library/runningLightNode'
+import type { RunningNode } from '../../src/library/runningNode'
+import type { Newcomer, Unsigned } from './signTransaction'
+import { domObstacle, fakeTimersObstacle } from './testEnvironment'
+
+export type { Grade, Newcomer, ProtocolOptions, Result, RunningLightNode, RunningNode, ScriptMessage, Unsigned }
+export type { TransactionIntent } from '../../src/bridge/api'
+export type { ChannelMessage } from '../../src/bridge/channels'
+export type {
   AgentAccount,
   AgentTrust,
   CustomState,
@@ -16,69 +31,16 @@ import type {
   Payment,
   TransactionStatus
 } from '../../src/bridge/lookups'
-import type { Submission } from '../../src/bridge/intents'
-import type { SpaceView, SpaceCommand } from '../../src/bridge/space'
-import type { TransactionFields } from '../../src/bridge/transactionFields'
-import type { BlockDetail, TransactionView } from '../../src/bridge/views/chain'
-import type { FinalHead } from '../../src/bridge/views/light'
-import type { ConnectionView, Status } from '../../src/bridge/views/status'
-import type { Update } from '../../src/bridge/views/update'
-import type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '../../src/bridge/workbench'
-import type { Testnet, TestnetOptions } from '../testnet/types'
-import { checkNodeOptions } from '../../src/library/nodeOptions'
-import { expandHome } from '../../src/platform/server/homePath'
-import { StartError } from '../cli/startError'
-import type { Grade } from './protocolGrade'
-import type { ProtocolOptions } from './protocolOptions'
-import type { JoinOptions } from '../../src/library/joinOptions'
-import type { RunningLightNode } from '../../src/library/runningLightNode'
-import type { NodeWaitOptions, PaymentOptions, RunningNode } from '../../src/library/runningNode'
-import type { Newcomer, Unsigned } from './signTransaction'
-import { domObstacle, fakeTimersObstacle } from './testEnvironment'
-
-export type {
-  AgentAccount,
-  AgentTrust,
-  Attack,
-  BlockDetail,
-  CheckProgress,
-  CheckResult,
-  ConnectionView,
-  CustomState,
-  Dispute,
-  DisputeList,
-  DropReason,
-  Fault,
-  FinalHead,
-  FinalTransaction,
-  Grade,
-  Newcomer,
-  NodeWaitOptions,
-  Payment,
-  PaymentOptions,
-  ProtocolOptions,
-  Result,
-  RunningLightNode,
-  RunningNode,
-  Scenario,
-  ScriptMessage,
-  SpaceView,
-  SpaceCommand,
-  SpaceCommand as SpaceWish,
-  Status,
-  Submission,
-  TransactionFields,
-  TransactionIntent,
-  OwnTransaction,
-  TransactionStatus,
-  TransactionView,
-  Unsigned,
-  Update
-}
-
-export type { ChannelMessage } from '../../src/bridge/channels'
+export type { Submission } from '../../src/bridge/intents'
+export type { SpaceCommand, SpaceCommand as SpaceWish, SpaceView } from '../../src/bridge/space'
+export type { TransactionFields } from '../../src/bridge/transactionFields'
+export type { BlockDetail, TransactionView } from '../../src/bridge/views/chain'
+export type { FinalHead } from '../../src/bridge/views/light'
+export type { ConnectionView, Status } from '../../src/bridge/views/status'
+export type { Update } from '../../src/bridge/views/update'
+export type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '../../src/bridge/workbench'
 export type { AcceptedAction, ActionContext, App, AppOptions } from '../../src/library/app/types'
-
+export type { NodeWaitOptions, PaymentOptions } from '../../src/library/runningNode'
 export type {
   Address,
   Amount,

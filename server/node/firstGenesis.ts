@@ -41,7 +41,7 @@ const FOUNDER_DEPOSIT = TIERS.find(({ votingPower }) => votingPower > 0)!.deposi
 const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
 
 /** The server options that determine the genesis. */
-type GenesisOptions = Pick<
+export type GenesisOptions = Pick<
   ServerOptions,
   | 'family'
   | 'blockIntervalMs'

@@ -227,6 +227,7 @@ export interface NodeApi {
    * @returns the failure `light` on a light node
    */
   past(since: number): Promise<Result<ArrivalHistory>>
+  /** Signs and sends a transaction. Success means that it is pending, not that it is final. */
   submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
   /** Reports whether a transaction is pending, final or dropped. A light node knows only its own. */
   transaction(id: Hex): Promise<Result<TransactionStatus>>

@@ -7,21 +7,16 @@ import type {
   FlawedRuleReport,
   FlawedRuleRun,
   ImportedNode,
-  KeyProtection,
   NodeApi,
   Result,
   SimRun,
-  SimRunReport,
-  TransactionIntent
+  SimRunReport
 } from '../../bridge/api'
 import type { ProofReport } from '../../core/proofs/checkProofFile'
-import type { BlockAudit, BlockCheck } from '../../bridge/audit'
 import { callOnce } from '../../bridge/client'
-import type { OwnTransaction, TransactionStatus } from '../../bridge/lookups'
-import type { MemePage, MemeView } from '../../bridge/memes'
+import type { MemePage } from '../../bridge/memes'
 import type { SpaceView, SpaceCommand } from '../../bridge/space'
 import type { Hex } from '../../bridge/hex'
-import type { BlockDetail } from '../../bridge/views/chain'
 import type { MiningStatus } from '../../bridge/views/production'
 import type { Status } from '../../bridge/views/status'
 import type { Update } from '../../bridge/views/update'
@@ -29,7 +24,24 @@ import { importNode } from './node/replaceNode'
 import type { Session } from './session.svelte'
 import { consoleHelp } from '../i18n/consoleHelp'
 
-export interface QuorumbleConsole {
+/** The commands that take and return the same as in the node's own interface. */
+type NodeCommands = Pick<
+  NodeApi,
+  | 'block'
+  | 'audit'
+  | 'checkBlock'
+  | 'prove'
+  | 'meme'
+  | 'log'
+  | 'cut'
+  | 'prune'
+  | 'submit'
+  | 'transaction'
+  | 'transactions'
+  | 'changePassphrase'
+>
+
+export interface QuorumbleConsole extends NodeCommands {
   /** Returns the same JSON as `GET /api/status`, or null while this tab is not a node. */
   status(): Promise<Status | null>
   /**
@@ -43,29 +55,6 @@ export interface QuorumbleConsole {
    * creates a plot, and `pause`, `resume`, `check` and `remove` manage plots.
    */
   space(command?: SpaceCommand): Promise<Result<SpaceView>>
-  /** Returns the details of a block, given its height, hash or hash prefix. */
-  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
-  /** Lists the changes that a block made, recomputed from the states before and after it. */
-  audit(heightOrHash: number | string): Promise<Result<BlockAudit>>
-  /**
-   * Verifies a final block statelessly: re-executes it on a witness from a peer and checks that the
-   * old state root leads to the new one.
-   */
-  checkBlock(heightOrHash: number | string): Promise<Result<BlockCheck>>
-  /**
-   * Signs and sends a transaction. Success means that the transaction is pending, not
-   * that it is final.
-   */
-  submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
-  /** Reports whether a transaction is pending, final or dropped. A light node knows only its own. */
-  transaction(id: Hex): Promise<Result<TransactionStatus>>
-  /** Lists this node's pending and latest finished transactions, newest first. */
-  transactions(): Promise<Result<OwnTransaction[]>>
-  /**
-   * Returns the text of a proof file. Subjects include `head`, `agent/<public key>`,
-   * `transaction/<height or block hash>/<index>`, `block/<height>` and `state/<path>`.
-   */
-  prove(subject: string): Promise<Result<string>>
   /** Verifies a proof file. Needs neither a node nor a network connection. */
   checkProof(text: string): Promise<Result<ProofReport>>
   /** Switches between light and full node. A running node restarts with the same identity. */
@@ -75,13 +64,8 @@ export interface QuorumbleConsole {
    * page.
    */
   memes(before?: number): Promise<Result<MemePage>>
-  meme(id: Hex): Promise<Result<MemeView>>
   /** Calls `listener` with every update from the node. Returns a function that unsubscribes. */
   subscribe(listener: (update: Update) => void): () => void
-  /** Returns the most recent lines of the node's log, oldest first. */
-  log(): ReturnType<NodeApi['log']>
-  /** Drops all traffic to and from these peers. An empty list heals the partition. */
-  cut(peerIds: string[]): Promise<void>
   /**
    * Runs a simulation at full speed in a separate worker and returns its report. If the `asWritten`
    * option is set, it compares a flawed consensus rule with its corrected version.
@@ -100,15 +84,8 @@ export interface QuorumbleConsole {
    */
   exportKey(): Promise<Result<string>>
   importKey(text: string): Promise<Result<{ agentId: Hex; replaced: string | null }>>
-  /**
-   * Sets, changes or (with `next: null`) removes the passphrase of the key stored on this device.
-   * Pass null as `current` if the key has no passphrase yet.
-   */
-  changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>>
   /** Starts the node with a passphrase-protected key. */
   unlock(passphrase: string): Promise<Status | null>
-  /** Deletes all blocks below the newest snapshot. */
-  prune(): Promise<Result<number>>
   /** Stops the node and starts it again with the key and chain that are stored now. */
   restart(): Promise<Status | null>
   /**

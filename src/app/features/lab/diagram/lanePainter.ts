@@ -19,6 +19,13 @@ const RAIL_WIDTH_PX = 6
 /** The baseline of the label above the line that marks a round's first proposal. */
 const ROUND_LABEL_PX = 34
 
+/** The period that the lanes show, and the coordinate of each time in it. */
+interface VisibleTime {
+  first: number
+  last: number
+  along: (time: number) => number
+}
+
 /**
  * Returns a function that maps a time to its coordinate on the time axis, skipping the band that
  * shows the current time.
@@ -40,6 +47,7 @@ export function paintLanes(context: CanvasRenderingContext2D, scene: Scene): voi
   const last = scene.hidesFuture
     ? moment.at
     : Math.min(trace.until, trace.scale.time(now + (end - layout.to) / layout.pixelsPerMs))
+  const visible = { along, first, last }
   context.save()
   const corner = pointOf(layout, layout.start, 0)
   context.beginPath()
@@ -47,8 +55,8 @@ export function paintLanes(context: CanvasRenderingContext2D, scene: Scene): voi
   context.clip()
   for (const timeline of trace.heights.values())
     if (timeline.proposedAt >= first && timeline.proposedAt <= last) paintRoundStart(context, scene, along, timeline)
-  paintRails(context, scene, along, first, last)
-  paintDividers(context, scene, along, first, last)
+  paintRails(context, scene, visible)
+  paintDividers(context, scene, visible)
   const { messages: m } = trace
   const [begin, stop] = [trace.sentBy(first - trace.maxLatencyMs - 1), trace.sentBy(last)]
   const hasBeads = stop - begin <= MAX_BEADS
@@ -56,18 +64,12 @@ export function paintLanes(context: CanvasRenderingContext2D, scene: Scene): voi
   for (let i = begin; i < stop; i++)
     if (m.kind[i]! <= FINAL_VOTE && (isSampled(i, fraction) || i === scene.chosen))
       paintLaneMessage(context, scene, along, i, hasBeads)
-  paintMilestones(context, scene, along, first, last)
+  paintMilestones(context, scene, visible)
   context.restore()
 }
 
 /** Marks where each node proposed, notarised and finalised a block. */
-function paintMilestones(
-  context: CanvasRenderingContext2D,
-  scene: Scene,
-  along: (time: number) => number,
-  first: number,
-  last: number
-): void {
+function paintMilestones(context: CanvasRenderingContext2D, scene: Scene, { along, first, last }: VisibleTime): void {
   const { trace, layout, moment, palette, avatars } = scene
   const isCompact = avatars.length >= COMPACT_NODE_COUNT
   const isShown = (time: number): boolean => time >= first && time <= last
@@ -110,9 +112,7 @@ function paintRoundStart(
 function paintDividers(
   context: CanvasRenderingContext2D,
   { script, layout, moment, palette }: Scene,
-  along: (time: number) => number,
-  first: number,
-  last: number
+  { along, first, last }: VisibleTime
 ): void {
   for (const act of script.acts) {
     if (act.do !== 'split') continue
@@ -129,13 +129,7 @@ function paintDividers(
  * Draws each node's lane: in the node's colour for the past, as an outline for the future,
  * and dotted while the node is down.
  */
-function paintRails(
-  context: CanvasRenderingContext2D,
-  scene: Scene,
-  along: (time: number) => number,
-  first: number,
-  last: number
-): void {
+function paintRails(context: CanvasRenderingContext2D, scene: Scene, { along, first, last }: VisibleTime): void {
   const { layout, moment, palette, avatars, script } = scene
   const isCompact = avatars.length >= COMPACT_NODE_COUNT
   avatars.forEach(({ fill }, node) => {
