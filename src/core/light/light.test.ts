@@ -5,7 +5,7 @@ import { createSyncVerifier } from '../crypto/verifier'
 import { VerificationCache } from '../crypto/verificationCache'
 import { VOTE_FINALISE } from '../schema'
 import { blockHash } from '../crypto/signing'
-import { createLightChain, finalisedBy, headerOver, withSets } from '../testing/lightChain'
+import { createLightChain, finalisedBy, headerOver, verifyStateHeader, withSets } from '../testing/lightChain'
 import type { LightChain } from '../testing/lightChain'
 import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '../testing/network'
 import { HeaderSync } from './headerSync'
@@ -17,8 +17,7 @@ import {
   lightNetwork,
   linkStateHeader,
   makeStateHeader,
-  trustCheckpoint,
-  verifyStateHeader
+  trustCheckpoint
 } from './stateHeader'
 import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
 

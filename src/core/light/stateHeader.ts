@@ -13,13 +13,12 @@ import { decode } from '../encoding/codec'
 import { certificateChecks, checkCertificate, inspectCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import type { SignatureCheck } from '../crypto/ed25519'
-import type { SyncVerifier } from '../crypto/verifier'
 import { genesisState, isZeroKey } from '../chain/genesis'
 import { memo } from '../memo'
 import { branchOf, resolvePath, rootOfBranch } from '../proofs/merkleBranch'
 import type { Path } from '../proofs/merkleBranch'
 import { assert, fail, ok } from '../result'
-import type { Failure, Result } from '../result'
+import type { Result } from '../result'
 import { CheckpointPayload, State, ValidatorList, ValidatorSets, VOTE_FINALISE } from '../schema'
 import type { Certificate, Genesis, Header, Transaction, ValidatorEntry } from '../schema'
 import { blockHash, networkIdOf } from '../crypto/signing'
@@ -305,28 +304,6 @@ export function linkStateHeader(trusted: TrustedState, next: InspectedHeader): R
     if (holdsThird(weight, set.total)) return ok({ kind: 'third', set, weight })
   }
   return fail('not-linked', 'the signers hold less than a third of every trusted set')
-}
-
-/**
- * Inspects a header, links it and verifies its signatures synchronously.
- * @returns The new trusted state.
- */
-export function verifyStateHeader(
-  network: LightNetwork,
-  trusted: TrustedState,
-  header: StateHeader,
-  verifier: SyncVerifier
-): Result<TrustedState> {
-  const inspected = inspectStateHeader(network, header)
-  if (!inspected.ok) return inspected
-  const link = linkStateHeader(trusted, inspected.value)
-  if (!link.ok) return link
-  return findBadSignature(inspected.value, verifier) ?? ok(inspected.value.state)
-}
-
-function findBadSignature({ checks }: InspectedHeader, verifier: SyncVerifier): Failure | null {
-  const bad = checks.findIndex(check => !verifier.verify(check))
-  return bad === -1 ? null : fail('bad-signature', `signature ${bad + 1} of ${checks.length}`)
 }
 
 /**

@@ -26,7 +26,7 @@ function stateOf(agents: number, plots: number, height = 7): WorldState {
       nonce: i
     })
   for (let i = 0; i < plots; i++) {
-    edit.appendPlot({
+    edit.setPlot(edit.plotCount, {
       owner: taggedHash('agent', u32le(i)),
       seed: taggedHash('plot', u32le(i)),
       leaves: 64,

@@ -488,11 +488,6 @@ export class StateEdit extends StateReader {
     this.presenceChanged.add(position)
   }
 
-  /** Adds a plot to the end of the plot registry. */
-  appendPlot(plot: Plot): void {
-    this.setPlot(this.plotCount, plot)
-  }
-
   /**
    * @param position the position of the plot to replace, or the length of the registry to append
    */

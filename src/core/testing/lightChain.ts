@@ -8,12 +8,14 @@ import { makeCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import type { Signer } from '../crypto/ed25519'
 import { taggedHash } from '../crypto/hash'
+import type { SyncVerifier } from '../crypto/verifier'
 import { genesisState } from '../chain/genesis'
-import { lightNetwork, makeStateHeader } from '../light/stateHeader'
-import type { LightNetwork } from '../light/stateHeader'
+import { inspectStateHeader, lightNetwork, linkStateHeader, makeStateHeader } from '../light/stateHeader'
+import type { LightNetwork, TrustedState } from '../light/stateHeader'
 import type { StateHeader } from '../light/schema'
 import { toHex, u32le } from '../encoding/bytes'
-import { assert } from '../result'
+import { assert, fail, ok } from '../result'
+import type { Result } from '../result'
 import { VOTE_FINALISE } from '../schema'
 import type { Genesis, Header, ValidatorEntry, ValidatorSets } from '../schema'
 import { blockHash, signVote } from '../crypto/signing'
@@ -138,4 +140,20 @@ export function createLightChain({ founders, blocks, changes, replaced }: LightC
   }
   appendHeader(blocks % epochLength === 0 ? blocks - 1 : blocks)
   return { genesis, network, headers, state, signers }
+}
+
+/** Inspects a header, links it and verifies its signatures, and returns the new trusted state. */
+export function verifyStateHeader(
+  network: LightNetwork,
+  trusted: TrustedState,
+  header: StateHeader,
+  verifier: SyncVerifier
+): Result<TrustedState> {
+  const inspected = inspectStateHeader(network, header)
+  if (!inspected.ok) return inspected
+  const link = linkStateHeader(trusted, inspected.value)
+  if (!link.ok) return link
+  return inspected.value.checks.every(check => verifier.verify(check))
+    ? ok(inspected.value.state)
+    : fail('bad-signature')
 }

@@ -21,7 +21,7 @@ import { Genesis } from '../schema'
 import { agentIdOf, transactionId } from '../crypto/signing'
 import { TIERS } from '../state/stake'
 import { FIRST_VERSION } from '../state/version'
-import { addBlock, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from './network'
+import { appendBlock, compose, createNetwork, signerAt, TEST_TIME } from './network'
 import type { TestNetwork } from './network'
 import type { BlockEntry } from '../chain/blockTree'
 import type { Transaction } from '../schema'
@@ -101,12 +101,10 @@ function chainVector(mode: number): object {
   for (let height = 1; height <= VECTOR_HEIGHTS; height++) {
     // Every third block comes from the second-ranked proposer, to cover how the choice of proposer
     // affects the random beacon.
-    const made = makeBlock(network, parent, {
+    const entry = appendBlock(network, parent, {
       rank: height % 3 === 0 ? 1 : 0,
       transactions: transactionsAt(height, network, parent)
     })
-    const entry = addBlock(network.tree, made)
-    network.tree.adoptState(entry, made.state!)
     blocks.push(blockVector(entry, parent, network))
     parent = entry
   }

@@ -191,3 +191,11 @@ export const compose = {
   leave: (networkId: Uint8Array, signer: Signer, nonce: number): Transaction =>
     signTransaction(networkId, { kind: TX_LEAVE, sender: signer.publicKey, nonce, fee: 0n, payload: concat() }, signer)
 }
+
+/** Makes a block on `parent`, and adds it to the network's tree with its state. */
+export function appendBlock(...[network, parent, options]: Parameters<typeof makeBlock>): BlockEntry {
+  const made = makeBlock(network, parent, options)
+  const entry = addBlock(network.tree, made)
+  network.tree.adoptState(entry, made.state!)
+  return entry
+}

@@ -14,7 +14,7 @@ import { DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS, encodeParameters } from '
 import { vision, VisionMemory } from '../families/vision/rules'
 import { AGENT_ACTIVE, Genesis } from '../schema'
 import type { Transaction } from '../schema'
-import { addBlock, clockOn, compose, createNetwork, makeBlock, signerAt } from './network'
+import { appendBlock, clockOn, compose, createNetwork, signerAt } from './network'
 import type { TestNetwork } from './network'
 
 const VECTOR_HEIGHTS = 14
@@ -126,12 +126,10 @@ export function visionVectors(): object {
   let parent = tree.final
   const blocks: object[] = []
   for (let height = 1; height <= VECTOR_HEIGHTS; height++) {
-    const made = makeBlock(network, parent, {
+    const entry = appendBlock(network, parent, {
       rank: rankAt(height, network, parent),
       transactions: transactionsAt(height, network, parent)
     })
-    const entry = addBlock(tree, made)
-    tree.adoptState(entry, made.state!)
     blocks.push(blockVector(entry, parent, network))
     parent = entry
   }

@@ -46,7 +46,7 @@ function stateAfter(transactions: Transaction[], state: WorldState, height: numb
 /** Returns a state in which one owner fills the whole plot registry. */
 function fullRegistryOf(owner: Signer): WorldState {
   const edit = root.edit()
-  for (let i = 0; i < MAX_PLOTS; i++) edit.appendPlot(plotOf(owner, i))
+  for (let i = 0; i < MAX_PLOTS; i++) edit.setPlot(edit.plotCount, plotOf(owner, i))
   return edit.finish()
 }
 

@@ -18,10 +18,6 @@ export class EventFeed {
     return this.#events.filter(event => event.seq > seq)
   }
 
-  get lastText(): string {
-    return this.#events.at(-1)?.text ?? ''
-  }
-
   add({ height, hash, agents, ...entry }: FeedEntry, now: number): void {
     this.#events.push({
       seq: ++this.#seq,

@@ -21,11 +21,13 @@ function nodeWithPeersAt(claims: readonly number[]) {
   return core
 }
 
+const lastText = (narrator: Narrator): string => narrator.since(0).at(-1)?.text ?? ''
+
 /** Returns the sentence for a sync that ended at height 46. */
 function syncEndText(claims: readonly number[]): string {
   const narrator = new Narrator('owner')
   narrator.narrate(nodeWithPeersAt(claims), { kind: 'synced', height: 46 }, 0)
-  return narrator.lastText
+  return lastText(narrator)
 }
 
 describe('end of a sync', () => {
@@ -60,8 +62,8 @@ describe('toast notifications', () => {
   it.each(events)('describes an event of kind “$kind” without protocol jargon', event => {
     const narrator = new Narrator('owner')
     narrator.narrate(new TestCluster({ verify: () => true, founders: 1, parameters: {} }).cores[0]!, event, 0)
-    expect(narrator.lastText).toMatch(/[.]$/)
-    expect(narrator.lastText).not.toMatch(/quorum|tentative|notaris|validat|anchor|branch|authority|epoch|height/i)
+    expect(lastText(narrator)).toMatch(/[.]$/)
+    expect(lastText(narrator)).not.toMatch(/quorum|tentative|notaris|validat|anchor|branch|authority|epoch|height/i)
   })
 })
 
@@ -70,7 +72,7 @@ it('does not report an agent as having left when it may still be present as a li
   const feedText = (): string => {
     const narrator = new Narrator('owner')
     narrator.narrate(core, { kind: 'left', height: 9, agent: key }, 0)
-    return narrator.lastText
+    return lastText(narrator)
   }
   const key = core.head().state!.agents()[1]!.publicKey
   expect(feedText()).toBe('Agent 1 no longer votes.')

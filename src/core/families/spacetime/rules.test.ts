@@ -53,7 +53,7 @@ function withDifficulty(parent: BlockEntry, difficulty: bigint): BlockEntry {
 }
 
 function addPlot(edit: StateEdit, plot: Plot): void {
-  edit.appendPlot(plot)
+  edit.setPlot(edit.plotCount, plot)
 }
 
 /**

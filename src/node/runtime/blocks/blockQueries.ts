@@ -158,7 +158,7 @@ export class BlockQueries {
 
   async #read(id: number | string): Promise<StoredBlockData | null> {
     const { store } = this
-    const block = await (typeof id === 'string' ? this.#readByHash(id) : finalBlockAt(store, id))
+    const block = await (typeof id === 'string' ? this.stored(id) : finalBlockAt(store, id))
     if (block === null) return null
     const { height, parent } = block.header
     const [notarisation, finalisation] = [
@@ -166,11 +166,5 @@ export class BlockQueries {
       await store.certificate('finalise', height)
     ]
     return { block, parent: await store.block(toHex(parent)), notarisation, finalisation }
-  }
-
-  async #readByHash(hash: string): Promise<Block | null> {
-    const stored = await this.store.block(hash)
-    const block = stored === null ? null : decode(Block, stored.bytes)
-    return block?.ok === true ? block.value : null
   }
 }

@@ -1,6 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import { decodeWatermark, encodeWatermark, WatermarkStore, EMPTY_WATERMARK } from './watermarkStore'
+import { encodeWatermark, newestRecord, WatermarkStore, EMPTY_WATERMARK } from './watermarkStore'
+
+function decodeWatermark(file: Uint8Array) {
+  const { height, promises } = newestRecord(file)
+  return { height, promises }
+}
 
 /** A file whose writes complete only when the test calls `end`. */
 class SlowFile {

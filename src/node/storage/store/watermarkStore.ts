@@ -165,13 +165,8 @@ export function encodeWatermark({ height, promises, writer }: WatermarkRecord): 
   return bytes
 }
 
-/** @returns the newest watermark in the file, or EMPTY_WATERMARK if the file has no valid record */
-export function decodeWatermark(file: Uint8Array): SigningWatermark {
-  const { height, promises } = newestRecord(file)
-  return { height, promises }
-}
-
-function newestRecord(file: Uint8Array): WatermarkRecord {
+/** @returns the newest valid record in the file, or one with EMPTY_WATERMARK if there is none */
+export function newestRecord(file: Uint8Array): WatermarkRecord {
   const [first, second] = [recordAt(file, 0), recordAt(file, SECOND_RECORD_OFFSET)]
   if (first === null || second === null) return first ?? second ?? { ...EMPTY_WATERMARK, writer: 0 }
   return covers(second, first) ? second : first

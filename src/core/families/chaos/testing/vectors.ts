@@ -17,7 +17,7 @@ import { evaluateBlock, NEUTRAL_FACTS, whimOf } from '../../../social/blockEvalu
 import type { EvaluationFacts } from '../../../social/blockEvaluation'
 import { createOpinion } from '../../../social/opinion'
 import { PERSONALITIES } from '../../../social/personalities'
-import { addBlock, compose, createNetwork, makeBlock, signerAt } from '../../../testing/network'
+import { appendBlock, compose, createNetwork, signerAt } from '../../../testing/network'
 import type { TestNetwork } from '../../../testing/network'
 import { encodeMessage } from '../../../encoding/wire'
 import { chaos } from '../rules'
@@ -76,12 +76,10 @@ function chain(
   let parent = network.tree.final
   const blocks: object[] = []
   for (let height = 1; height <= heights; height++) {
-    const made = makeBlock(network, parent, {
+    const entry = appendBlock(network, parent, {
       rank: founders > 1 && height % 4 === 0 ? 2 : 0,
       transactions: transactions(height, network)
     })
-    const entry = addBlock(network.tree, made)
-    network.tree.adoptState(entry, made.state!)
     blocks.push(blockVector(entry, parent, network))
     parent = entry
   }

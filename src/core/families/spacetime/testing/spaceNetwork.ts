@@ -7,7 +7,7 @@ import type { BlockEntry } from '../../../chain/blockTree'
 import { taggedHash } from '../../../crypto/hash'
 import type { Genesis, Plot } from '../../../schema'
 import { featuresOf, STATE_VERSION } from '../../../state/version'
-import { addBlock, createNetwork, makeBlock, signerAt } from '../../../testing/network'
+import { appendBlock, createNetwork, signerAt } from '../../../testing/network'
 import type { TestNetwork } from '../../../testing/network'
 import { plotRoot } from '../plot'
 import { spacetime } from '../rules'
@@ -49,9 +49,7 @@ export function createSpaceNetwork(leaves: readonly number[], parameters: Partia
 export function grow(network: TestNetwork, count: number, from: BlockEntry = network.tree.final): BlockEntry {
   let parent = from
   for (let i = 0; i < count; i++) {
-    const made = makeBlock(network, parent)
-    parent = addBlock(network.tree, made)
-    network.tree.adoptState(parent, made.state!)
+    parent = appendBlock(network, parent)
   }
   return parent
 }

@@ -8,7 +8,7 @@ import { toHex } from '../../../encoding/bytes'
 import type { BlockEntry } from '../../../chain/blockTree'
 import { encode } from '../../../encoding/codec'
 import { Genesis } from '../../../schema'
-import { addBlock, clockOn, makeBlock } from '../../../testing/network'
+import { appendBlock, clockOn } from '../../../testing/network'
 import type { TestNetwork } from '../../../testing/network'
 import { decodeSpaceClaim } from '../claim'
 import { scorePositionPermille, retarget, SpaceMemory, targetOf } from '../difficulty'
@@ -64,9 +64,7 @@ function chainVector(leaves: readonly number[], heights: number): object {
   let parent = network.tree.final
   const blocks: object[] = []
   for (let height = 1; height <= heights; height++) {
-    const made = makeBlock(network, parent)
-    const entry = addBlock(network.tree, made)
-    network.tree.adoptState(entry, made.state!)
+    const entry = appendBlock(network, parent)
     blocks.push(blockVector(network, parent, entry))
     parent = entry
   }
