@@ -1,10 +1,12 @@
-/** Installs the package into an empty folder and checks that one command serves a working room. */
-import { copyFile, readdir } from 'node:fs/promises'
+/** Installs the package into an empty folder and checks that one command serves a working room or testnet. */
+import { copyFile, readdir, writeFile } from 'node:fs/promises'
 import { join as path } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { install } from './support/installed'
 import type { Source } from './support/installed'
+import { firstApplication } from './support/libraryGuide'
 import { join, waitForStatus } from './support/node'
 import { openPage } from './support/page'
 import { withReport } from './support/report'
@@ -53,7 +55,7 @@ describe('the installed package', () => {
   })
 
   it.each(sources)(
-    'serves a room that finalises blocks and survives a restart, when installed via %s',
+    'serves a room that survives a restart, and a testnet with an application, when installed via %s',
     async source => {
       const installed = await install(source)
       const context = await (await sharedBrowser()).newContext()
@@ -101,6 +103,16 @@ describe('the installed package', () => {
             }
             expect(again.networkId).toBe(networkId)
             expect(again.finalHeight).toBeGreaterThanOrEqual(finalHeight)
+            await page.close()
+            await server.stop()
+
+            server = await installed.serve('testnet')
+            const file = path(installed.folder, 'mine.html')
+            await writeFile(file, firstApplication(server.url))
+            const application = await context.newPage()
+            await application.goto(pathToFileURL(file).href)
+            await application.getByRole('button').click()
+            await application.getByText(/^1 from /).waitFor({ timeout: FINAL_MS })
           }
         )
         expect(await installed.command('--version')).toMatchObject({
