@@ -1,46 +1,48 @@
-import type { Stream } from '@libp2p/interface'
-import { expect, it } from 'vitest'
-import { writeFrame } from './frames'
-import { SEND_CHUNK_BYTES } from './limits'
+/** Uses real streams, because the frames rely on how libp2p reports backpressure and a stream's end. */
+import { once } from 'node:events'
+import { expect, it, vi } from 'vitest'
+import { connectStream } from '../contract/harness/connectedStream'
+import { readFrames, writeFrame } from './frames'
 
-/** A stream that always signals backpressure. The test dispatches its 'drain' events. */
-class BlockedStream extends EventTarget {
-  sent = 0
-  send(): boolean {
-    this.sent++
-    return false
+/** Several times yamux's first window, so that the writer must wait repeatedly. */
+const LARGE_BODY = new Uint8Array(2 * 1024 * 1024)
+const never = new AbortController().signal
+
+it('waits for a drain event each time that the stream is full', async () => {
+  const { stream, remote } = await connectStream()
+  const writesToFullStream: boolean[] = []
+  const send = stream.send.bind(stream)
+  let [isFull, drains] = [false, 0]
+  stream.addEventListener('drain', () => {
+    isFull = false
+    drains++
+  })
+  stream.send = data => {
+    writesToFullStream.push(isFull)
+    isFull = !send(data)
+    return !isFull
   }
-  /** Resolves immediately, as libp2p's `onDrain` does after the first drain. */
-  onDrain = async (): Promise<void> => undefined
-}
-
-const settled = (): Promise<void> => new Promise(resolve => setTimeout(resolve))
-
-it('writes exactly one chunk per drain event', async () => {
-  const stream = new BlockedStream()
-  const written = writeFrame(
-    stream as unknown as Stream,
-    1,
-    new Uint8Array(4 * SEND_CHUNK_BYTES - 5),
-    new AbortController().signal
-  )
-  for (let chunks = 1; chunks <= 4; chunks++) {
-    await settled()
-    expect(stream.sent).toBe(chunks)
-    stream.dispatchEvent(new Event('drain'))
-  }
-  await written
+  const [{ value }] = await Promise.all([
+    readFrames(remote, LARGE_BODY.length).next(),
+    writeFrame(stream, 1, LARGE_BODY, never)
+  ])
+  expect(value?.body.length).toBe(LARGE_BODY.length)
+  expect(writesToFullStream).not.toContain(true)
+  expect(drains).toBeGreaterThan(1)
 })
 
-it('rejects a blocked write when its signal aborts or the stream closes', async () => {
-  const [late, ended] = [new BlockedStream(), new BlockedStream()]
+it.each(['signal', 'stream'])('rejects a blocked write when its %s aborts', async aborted => {
+  const { stream, remote } = await connectStream()
+  remote.pause()
   const timeout = new AbortController()
-  const writes = [
-    writeFrame(late as unknown as Stream, 1, new Uint8Array(9), timeout.signal),
-    writeFrame(ended as unknown as Stream, 1, new Uint8Array(9), new AbortController().signal)
-  ]
-  timeout.abort(new Error('too slow'))
-  ended.dispatchEvent(new Event('close'))
-  await expect(writes[0]).rejects.toThrow('too slow')
-  await expect(writes[1]).rejects.toThrow('closed')
+  const written = writeFrame(stream, 1, LARGE_BODY, timeout.signal)
+  await vi.waitFor(() => expect(stream.writableNeedsDrain).toBe(true))
+  ;(aborted === 'signal' ? timeout : stream).abort(new Error('too slow'))
+  await expect(written).rejects.toThrow('too slow')
+})
+
+it('ends at once if the peer has closed its side before the read', async () => {
+  const { stream, remote } = await connectStream()
+  await Promise.all([once(remote, 'remoteCloseWrite'), stream.close()])
+  expect(await readFrames(remote, 1).next()).toEqual({ done: true, value: undefined })
 })

@@ -57,26 +57,7 @@ export async function writeFrame(stream: Stream, kind: number, body: Uint8Array,
   const bytes = encodeFrame(kind, body)
   for (let offset = 0; offset < bytes.length; offset += SEND_CHUNK_BYTES) {
     signal.throwIfAborted()
-    if (!stream.send(bytes.subarray(offset, offset + SEND_CHUNK_BYTES))) await waitForDrain(stream, signal)
-  }
-}
-
-/**
- * Waits for the stream's next 'drain' event. The stream's own `onDrain` cannot be used, because it
- * waits only the first time and resolves immediately afterwards. Rejects if the stream closes or
- * `signal` aborts.
- */
-async function waitForDrain(stream: Stream, signal: AbortSignal): Promise<void> {
-  const settled = new AbortController()
-  try {
-    await new Promise<void>((resolve, reject) => {
-      const until = { signal: settled.signal }
-      stream.addEventListener('drain', () => resolve(), until)
-      stream.addEventListener('close', ({ error }) => reject(error ?? new Error('the stream was closed')), until)
-      signal.addEventListener('abort', () => reject(asError(signal.reason)), until)
-    })
-  } finally {
-    settled.abort()
+    if (!stream.send(bytes.subarray(offset, offset + SEND_CHUNK_BYTES))) await stream.onDrain({ signal })
   }
 }
 

@@ -104,6 +104,8 @@ export function createGossipsub(networkId: string, penalty: (peerId: string) => 
     ignoreDuplicatePublishError: true,
     allowedTopics: topics,
     doPX: false,
+    // Removing such a tag would store a departed peer again, after a server has forgotten it.
+    tagMeshPeers: false,
     // If WebRTC fails, the relayed connection is the only link to a peer.
     runOnLimitedConnection: true,
     maxInboundDataLength: MAX_GOSSIP_FRAME_BYTES,

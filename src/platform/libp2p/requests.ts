@@ -179,7 +179,6 @@ async function withDeadline<T>(stream: Stream, work: (signal: AbortSignal) => Pr
  * @returns null if the stream has ended
  */
 async function readRequest(stream: Stream): Promise<Frame | null> {
-  if (stream.readableEnded) return null
   for await (const frame of readFrames(stream, MAX_REQUEST_BYTES)) return frame
   return null
 }

@@ -78,8 +78,7 @@ export class GossipGate {
   /**
    * Aborts all gossip streams on these connections. If both sides reattach, they resend their
    * subscriptions, which repairs a peer that is connected but appears to have none. Gossipsub
-   * forgets a peer's topics when an old stream breaks, even if a new stream has already announced
-   * them.
+   * sends them once per stream, and a reloaded tab misses them while its old connection looks open.
    */
   reset(connections: readonly Connection[]): void {
     for (const connection of connections) abortGossip(connection, 'gossip with this peer is being reset')
