@@ -56,7 +56,8 @@ export class HallServer {
     const effect = (made: Effect): void => {
       if (made.type === 'broadcast') for (const follower of this.followers) follower.feed(made.message)
     }
-    const context = { genesis, tree, isRelay: true, rounds: { peek: () => null }, effect }
+    const { features } = tree.final.state!
+    const context = { genesis, features, tree, isRelay: true, rounds: { peek: () => null }, effect }
     return new LightService(context as unknown as NodeContext, stored)
   }
 
