@@ -23,13 +23,7 @@ import { forwardToAll } from './workarounds/gossipForwarding'
 import { GossipRouter } from './gossipRouter'
 import { IceServerCache, serveIceServers } from './iceServerExchange'
 import type { IceServer } from './iceServerExchange'
-import {
-  GOSSIP_DRAIN_TICKS,
-  MAX_FOLLOWERS,
-  MAX_GOSSIP_BYTES,
-  SLEEP_GAP_MS,
-  UPKEEP_INTERVAL_MS
-} from './limits'
+import { GOSSIP_DRAIN_TICKS, MAX_FOLLOWERS, MAX_GOSSIP_BYTES, SLEEP_GAP_MS, UPKEEP_INTERVAL_MS } from './limits'
 import { LinkList } from './linkList'
 import { connectionsByPeer, LinkManager, transportOf } from './linkManager'
 import { PeerDirectory } from './peerDirectory'
