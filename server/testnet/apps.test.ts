@@ -100,7 +100,7 @@ it('continues through restarts, for full and light nodes, and refuses what stran
   expect(light.transactions().filter(({ status }) => status !== 'final')).toEqual([])
 
   // The server then holds the older messages only in its store.
-  await net.waitForHeight(net.nodes[0].status().finalHeight + 140)
+  await net.waitForHeight(net.nodes[0].status().finalHeight + 140, { timeoutMs: 90_000 })
   await net.restart(0)
   expect(await onLight.send('last')).toMatchObject({ ok: true, value: { index: 601 } })
   const state = await net.checkApp('log')

@@ -12,10 +12,10 @@
 
 <p>{about} {exampleText.change}</p>
 <a {href} target="_blank" translate="no">{href.replace('http://', '')}</a>
-<div class="qr"><QrCode text={href} label={exampleText.qr(name)} plain /></div>
+<div class="example-code"><QrCode text={href} label={exampleText.qr(name)} plain /></div>
 
 <style>
-  .qr {
+  .example-code {
     overflow: hidden;
     width: min(100%, var(--qr-size, 40vh));
     margin-inline: auto;
