@@ -21,7 +21,7 @@ const OUTLAST_CHANCE = { value: 50, log: 15, store: 15 }
 const TWINS_CHANCE = { value: 970, log: 700, store: 700 }
 /** How a new run begins. Without faults, latencies and inputs still vary. A late attack aims at the first decision. */
 const START_CHANCE = { noFaults: 20, lateAttack: 300, crash: 400, cutAtOnce: 600, cutOfOneNode: 500 }
-/** What follows a prefix: held messages arrive, its node restarts or starves, or the earlier style goes on. */
+/** What follows a prefix: held messages arrive, its node restarts or starves, or the earlier style continues. */
 const PREFIX_CHANCE = { release: 700, restart: 150, starve: 120, sameStyle: 500, hideInSameStyle: 500 }
 /** Who is silenced after a decision, besides its node: the twins, or the other holders of its value. */
 const SILENCE_CHANCE = { twins: 300, twinsIfContested: 600, holders: 500 }
