@@ -250,10 +250,8 @@ async function captureScreens(camera: Camera, page: Page, otherTab: Page): Promi
   await goTo(page, '#/chain?open=turns')
   await camera.take(page, 'turns', 'main section')
   await goTo(page, '#/alliances')
-  await page
-    .getByRole('button', { name: /^Propose to/ })
-    .first()
-    .click()
+  // Only the server accepts by itself.
+  await page.getByRole('button', { name: /^Propose to Lighthouse/ }).click()
   await page.getByRole('button', { name: /^Break/ }).waitFor({ timeout: TIMEOUT_MS })
   await camera.take(page, 'allies', 'main section')
   await goTo(page, '#/agent')
