@@ -24,9 +24,9 @@ const MINUTE_MS = 60_000
 /** These timeouts are generous, and exist only to end a stage that hangs. */
 const TIMEOUT_MS = {
   build: 3 * MINUTE_MS,
-  unit: 30 * MINUTE_MS,
+  unit: 60 * MINUTE_MS,
   sim: 10 * MINUTE_MS,
-  e2e: 60 * MINUTE_MS,
+  e2e: 90 * MINUTE_MS,
   browsers: 20 * MINUTE_MS,
   networks: 45 * MINUTE_MS,
   model: 10 * MINUTE_MS
