@@ -365,7 +365,12 @@ describe('a follower', () => {
     const node = await startTab([server], 'blocks')
     await node.hasLinks([server, 'blocks'])
     server.verdict = 'reject'
+    // Within one millisecond no penalty decays, so the score passes exactly through the threshold.
+    const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now())
     for (let count = 0; count < 12; count++) void node.publish('forged')
+    await vi
+      .waitFor(() => expect(server.gossip.length).toBeGreaterThanOrEqual(8), eventually)
+      .finally(() => clock.mockRestore())
     await vi.waitFor(
       () => expect(node.network.request(server.id, Uint8Array.of(1), 5_000)).rejects.toThrow(),
       eventually

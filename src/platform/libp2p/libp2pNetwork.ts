@@ -450,7 +450,7 @@ export class Libp2pNetwork implements Network {
   }
 
   #isGraylisted(peer: PeerId): boolean {
-    return this.#parts.penalties.score(peer, Date.now()) <= SCORE_THRESHOLDS.graylistThreshold
+    return this.#parts.penalties.score(peer, Date.now()) < SCORE_THRESHOLDS.graylistThreshold
   }
 }
 
