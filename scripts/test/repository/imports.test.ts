@@ -246,7 +246,7 @@ function sameTarget(reported: string, to: string): boolean {
 /**
  * The protocol files that the page may bundle. The agent form is generated from the configuration
  * schema, so the page needs that schema and its dependencies. It also validates names, captions,
- * pasted text and class codes.
+ * pasted text and class codes, and formats users' names and text.
  */
 const ALLOWED_IN_PAGE = [
   ...['config', 'editDistance', 'tomlLines', 'syntaxHints', 'presets', 'schema', 'toml'].map(
@@ -261,13 +261,16 @@ const ALLOWED_IN_PAGE = [
     'classroom/joinCode',
     'classroom/readiness',
     'classroom/uniqueName',
+    'memo',
     'names',
     'result',
     'social/memeText',
     'social/personalities',
     'text/direction',
     'text/displayName',
-    'text/graphemes'
+    'text/graphemes',
+    'text/namesakes',
+    'text/printable'
   ].map(name => `src/core/${name}.ts`)
 ]
 

@@ -2,7 +2,6 @@
  * Constants that describe the leaves of a proof-of-space plot. Both the state and the consensus
  * families use them. The leaves themselves are computed elsewhere.
  */
-import { featuresOf, RULES_VERSION } from '../state/version'
 
 /**
  * Leaf function 1 computes each plot leaf with one SHA-256. Computing a leaf costs no more than
@@ -23,5 +22,5 @@ export const PAGE_LEAVES = 8
 export const PAGE_PARTS = 256
 
 /** Returns the leaf function that a new plot must use, by default under the latest rules. */
-export const leafFunctionFor = ({ pagedPlots } = featuresOf(RULES_VERSION)): number =>
+export const leafFunctionFor = ({ pagedPlots } = { pagedPlots: true }): number =>
   pagedPlots ? PAGE_FUNCTION : LEAF_FUNCTION
