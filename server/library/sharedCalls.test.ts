@@ -67,6 +67,8 @@ describe.each(['light', 'full'])('a %s node', role => {
     // More blocks than one reply holds, or than the node remembers the hashes of.
     await advance(net, 70)
     await net.submit(ada, { kind: 'interact', to, what: 'offer', amount: '13' })
+    // The state of a block that ends an epoch cannot be proved until the next block is final.
+    await advance(net, 1)
     const again = await start(net, data)
     expect(await again.account()).toMatchObject({ value: { balance: await net.balance(to) } })
     expect(await take(again.payments({ after: seen }), 2)).toMatchObject([
