@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTes
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { guideExamples } from './support/libraryGuide'
 import { openLibraryPage, run } from './support/libraryPage'
+import { serverStatus } from './support/node'
 import { consoleOf } from './support/page'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -177,6 +178,8 @@ describe('the browser library', () => {
       env: { QUORUMBLE_FAULT: `forges-${forged}` }
     })
     onTestFinished(() => forger.stop())
+    const finalHeight = async () => (await serverStatus(forger.url)).finalHeight
+    await waitFor('a final block about which the server can lie', finalHeight, height => height > 0, PAYMENT_MS)
     const page = await open('/', 'localhost', forger.port)
     await run(page, 'start()')
     const key = await run<string>(page, 'node.status().room.authority.publicKey')
