@@ -271,4 +271,19 @@ describe('the fate of a transaction', () => {
       await list.getByText(/Failed\.\s+A newer meme was attached/).waitFor()
       expect(await toast(author).innerText()).not.toContain('Failed')
     }))
+
+  it('makes a payment final that is sent straight after a reload', () =>
+    report('payment after a reload', async () => {
+      const sender = tabs[2]!
+      const payment = { kind: 'transfer', to: await keyOf(light), amount: '1' }
+      // About every second reload loses the write of its leave.
+      for (let attempt = 0; attempt < 4; attempt++) {
+        await reload(sender)
+        const sent = await sender.evaluate(intent => (window.quorumble as unknown as Wallet).submit(intent), payment)
+        expect(sent).toMatchObject({ ok: true })
+        const read = () => newest(sender, 'transfer')
+        const outcome = await waitFor('the outcome', read, each => each?.status !== 'pending', SETTLE_MS)
+        expect(outcome).toMatchObject({ status: 'final' })
+      }
+    }))
 })

@@ -177,6 +177,7 @@ export async function openNode(
             ...shared,
             role: options.role,
             renewsRules: true,
+            isTab: true,
             isUnattended: options.isUnattended === true,
             keepsStandings: options.isUnattended !== true,
             onInput: (...args) => arrivals.log?.record(...args),

@@ -176,7 +176,7 @@ export class NodeCore {
     this.light = new LightService(context, options.stateHeaders ?? [])
     const keeper = new MempoolKeeper(context)
     this.keeper = keeper
-    this.#ownTransactions = new OwnTransactions(context, keeper, stored?.journal)
+    this.#ownTransactions = new OwnTransactions(context, keeper, stored?.journal, options.isTab)
     const shares = new ShareSubmitter(context, this.#ownTransactions, this.#proofs)
     this.#intake = new BlockIntake(context, this.#checkpoints, options.limits?.orphans)
     this.#stateSync = new StateSync(context, options.role === 'archive')

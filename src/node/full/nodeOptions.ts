@@ -34,6 +34,8 @@ export interface NodeOptions extends RecoveryOptions {
   role?: 'full' | 'archive'
   /** Set for a server, which sends feeds to its followers and never follows one itself. */
   isRelay?: boolean
+  /** Set for a node in a tab, which the browser may end after it has sent a leave and before it has stored it. */
+  isTab?: boolean
   /** Whether the node starts as after an `announceAll` input. Only the simulator sets it. */
   announcesAll?: boolean
   /** Encoded state headers from the store, in ascending order, to serve to light nodes. */

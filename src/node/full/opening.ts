@@ -15,6 +15,7 @@ export interface Opening {
   recovery: RecoveryMode | undefined
   renewsRules: boolean
   isRelay: boolean
+  isTab: boolean
   /** The encoded state headers. */
   stateHeaders: readonly Uint8Array[]
   stored: Stored | null

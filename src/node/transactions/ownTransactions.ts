@@ -64,6 +64,11 @@ export class OwnTransactions {
    * on, so it waits before it cancels one.
    */
   readonly #restored: { entries: ReadonlySet<JournalEntry>; wait: ReturnWait }
+  /**
+   * A closing tab sends its leave without waiting for the store, so a peer may hold a leave with the
+   * next nonce that the store shows. This is the nonce after that one, or 0 outside a tab.
+   */
+  readonly #nonceAfterLeave: number
   /** The tip at the last call of `follow`. */
   #followedTip: BlockEntry | null = null
   #hasNewFinal = false
@@ -72,11 +77,14 @@ export class OwnTransactions {
   constructor(
     readonly context: NodeContext,
     readonly keeper: MempoolKeeper,
-    storedJournal?: string
+    storedJournal?: string,
+    isTab = false
   ) {
     this.journal = new TransactionJournal(context.publicKey, storedJournal)
     this.#displaced = new DisplacedTransactions(context)
     this.#restored = { entries: new Set(this.journal.inFlight), wait: new ReturnWait(context.now) }
+    const nextNonce = Math.max(this.journal.nextNonce, context.tree.final.state!.agent(context.publicKey)?.nonce ?? 0)
+    this.#nonceAfterLeave = isTab && nextNonce > 0 ? nextNonce + 1 : 0
     this.#noteFinalRecord()
     // A reload says goodbye. Sending that again would remove a member that has just returned.
     for (const entry of this.journal.inFlight)
@@ -97,7 +105,7 @@ export class OwnTransactions {
     if (journal.isFull) return fail('mempool-sender-full')
     const composed = this.#compose(intent)
     if (!composed.ok) return composed
-    const transaction = this.#sign(composed.value, this.#freshNonce())
+    const transaction = this.#sign(composed.value, this.#freshNonce(composed.value.transaction))
     const failure = this.#checkAfterPending(transaction)
     if (failure !== null && !this.#awaitsDisplaced(transaction)) return failure
     const isHeld = composed.value.attach === true
@@ -105,7 +113,7 @@ export class OwnTransactions {
     if (refusal !== null) return refusal
     if (isHeld && journal.held !== undefined) journal.discard(journal.held, fail('replaced'))
     const id = journal.add(transaction, { submittedAt: context.localNow, byAgent, isHeld })
-    if (context.mempool.nextNonce(context.publicKey, this.#nonce) < transaction.nonce) this.#review(false)
+    this.#fillGapBelow(transaction)
     return ok({ id })
   }
 
@@ -128,12 +136,18 @@ export class OwnTransactions {
     const { held } = this.journal
     if (held === undefined) return
     const { kind, fee, payload } = held.transaction
-    const transaction = this.#sign({ transaction: kind, fee, payload }, this.#freshNonce())
+    const transaction = this.#sign({ transaction: kind, fee, payload }, this.#freshNonce(kind))
     const failure = this.#checkAfterPending(transaction)
     if (failure !== null && this.#awaitsDisplaced(transaction)) return
     const refusal = failure ?? this.keeper.add(transaction)
-    if (refusal === null) this.journal.release(held, transaction)
-    else this.journal.discard(held, refusal)
+    if (refusal !== null) return this.journal.discard(held, refusal)
+    this.journal.release(held, transaction)
+    this.#fillGapBelow(transaction)
+  }
+
+  #fillGapBelow({ nonce }: Transaction): void {
+    const { mempool, publicKey } = this.context
+    if (mempool.nextNonce(publicKey, this.#nonce) < nonce) this.#review(false)
   }
 
   #send(transaction: Transaction, now: number): Failure | null {
@@ -196,10 +210,14 @@ export class OwnTransactions {
     return this.context.tip.state?.agent(this.context.publicKey)?.nonce ?? 0
   }
 
-  /** Returns a nonce that this node has never signed, so that a requested transaction has no rival. */
-  #freshNonce(): number {
+  /**
+   * Returns a nonce that this node has never signed, so that a requested transaction has no rival.
+   * A leave skips no nonce, because its rival would be the same transaction.
+   */
+  #freshNonce(kind: number): number {
     const { mempool, publicKey } = this.context
-    return mempool.nextNonce(publicKey, Math.max(this.#nonce, this.journal.nextNonce))
+    const lowest = kind === TX_LEAVE || this.#restored.wait.isOver ? 0 : this.#nonceAfterLeave
+    return mempool.nextNonce(publicKey, Math.max(this.#nonce, this.journal.nextNonce, lowest))
   }
 
   /** Returns the lowest nonce that nothing pending has. A routine transaction can afford to lose it. */

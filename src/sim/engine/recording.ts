@@ -65,6 +65,7 @@ export function createRecorder(
           recovery: input.recovery,
           renewsRules: input.renewsRules,
           isRelay: input.isRelay,
+          isTab: input.isTab,
           closedUpTo: input.closedUpTo,
           personality: input.personality,
           stateHeaders: input.stateHeaders.map(toHex),
@@ -130,6 +131,7 @@ export interface PlaybackOptions extends Omit<
   | 'recovery'
   | 'renewsRules'
   | 'isRelay'
+  | 'isTab'
   | 'closedUpTo'
 > {
   /** The signer of the recorded node. */
@@ -224,6 +226,7 @@ function openRecordedNode(
     recovery: step.recovery as NodeOptions['recovery'],
     renewsRules: step.renewsRules === true,
     isRelay: step.isRelay === true,
+    isTab: step.isTab === true,
     closedUpTo: Number(step.closedUpTo ?? 0),
     personality: step.personality as Personality,
     stateHeaders: (step.stateHeaders as string[]).map(header => fromHex(header)!)

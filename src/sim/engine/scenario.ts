@@ -126,11 +126,12 @@ export interface Scenario {
   seed: number
   /**
    * How long the authority waits before it forces a restart of a paused room. It is passed on to
-   * `NodeOptions`, as are the next two fields.
+   * `NodeOptions`, as are the next three fields.
    */
   anchorAfterMs?: number | null
   recovery?: NodeOptions['recovery']
   renewsRules?: boolean
+  isTab?: boolean
   /**
    * The version of the chain rules. Defaults to the newest. Version 3, the oldest, also selects the
    * epoch length and lookahead in `LEGACY_PARAMETERS`.

@@ -130,7 +130,17 @@ export function reopen(environment: SimEnvironment, node: SimNode, now: number):
 
 function openCore(
   {
-    scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors, servers, personalityOf = personalityAt },
+    scenario: {
+      anchorAfterMs,
+      recovery,
+      renewsRules,
+      isTab,
+      taste,
+      mutant,
+      visitors,
+      servers,
+      personalityOf = personalityAt
+    },
     rules,
     agentIndex,
     announcesAll
@@ -171,6 +181,7 @@ function openCore(
       anchorAfterMs,
       recovery,
       renewsRules,
+      isTab,
       closedUpTo: store.closedUpTo()
     },
     stored,

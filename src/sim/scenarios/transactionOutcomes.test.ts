@@ -10,8 +10,8 @@ import { TransactionTracker } from '../../node/runtime/lookups/transactionTracke
 import { range } from '../testing/defaultRoom'
 import { userRoom } from '../testing/userRoom'
 
-function fullRoom(seed) {
-  const room = userRoom(5, { seed })
+function fullRoom(seed, changes = {}) {
+  const room = userRoom(5, { seed, ...changes })
   room.join([1, 2, 3, 4])
   room.pass(22 + (seed % 6))
   return room
@@ -60,6 +60,38 @@ describe.for(range(1, 4))('a node that restarts with a payment in flight (seed %
     )
     const payments = room.executedBy(2, TX_TRANSFER).filter(each => transferPayloadOf(each).amount === 777n)
     expect(payments).toHaveLength(status.status === 'final' ? 1 : 0)
+  })
+})
+
+describe.for(range(1, 4))('a tab that was closed before it had stored its leave (seed %i)', seed => {
+  const reload = room => {
+    const leave = room.request(2, { kind: 'leave' })
+    room.pass(0.05)
+    room.sim.crash(2, null, 'lost')
+    room.sim.restart(2)
+    expect(room.core(2).journal.find(leave)).toBeUndefined()
+  }
+  const expectFinalAndActive = (room, id) => {
+    room.until(() => room.outcomeOf(2, id), 60)
+    expect(room.outcomeOf(2, id)).toMatchObject({ status: 'final' })
+    room.pass(10)
+    expect(statusOf(room, 2)).toBe(AGENT_ACTIVE)
+  }
+
+  it('gives the next payment another nonce', () => {
+    const room = fullRoom(seed, { isTab: true })
+    reload(room)
+    expectFinalAndActive(room, room.request(2, pay(room, 5)))
+  })
+
+  it('gives a held meme another nonce', () => {
+    const room = fullRoom(seed, { isTab: true })
+    const id = room.request(2, meme('held', true))
+    room.sim.crash(2, null, 'kept')
+    room.sim.restart(2)
+    room.until(() => room.core(2).peers.size > 0, 5, 0.01)
+    reload(room)
+    expectFinalAndActive(room, id)
   })
 })
 

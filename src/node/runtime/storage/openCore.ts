@@ -29,12 +29,13 @@ export interface CoreOptions {
   personality?: Personality
   /**
    * How long the room may be stuck before the authority forces a restart. See `NodeOptions` for
-   * this option and the next three.
+   * this option and the next four.
    */
   anchorAfterMs?: number | null
   recovery?: RecoveryMode
   renewsRules?: boolean
   isRelay?: boolean
+  isTab?: boolean
 }
 
 /**
@@ -56,7 +57,8 @@ export async function openCore(
     anchorAfterMs,
     recovery,
     renewsRules = false,
-    isRelay = false
+    isRelay = false,
+    isTab = false
   }: CoreOptions,
   now: number,
   warn: (text: string) => void,
@@ -76,7 +78,7 @@ export async function openCore(
     if (isAuthority(decoded.value, signer.publicKey)) throw error
     return 0
   })
-  const settings = { name, personality, role, anchorAfterMs, recovery, renewsRules, isRelay, closedUpTo }
+  const settings = { name, personality, role, anchorAfterMs, recovery, renewsRules, isRelay, isTab, closedUpTo }
   const open = ({ stored, stateHeaders }: StoredChain) =>
     NodeCore.open({ ...settings, genesis: decoded.value, signer, stateHeaders }, stored, now)
   let opened = open(chain)
