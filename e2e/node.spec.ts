@@ -230,6 +230,7 @@ describe('four tabs and a server', () => {
   it('treat a second tab of the same browser as a new agent', () =>
     report('second tab', async () => {
       const second = await joinTab(contexts[2]!, server.url, 'unseen')
+      await waitForStatus(second, 'its registration', each => each.registration.registeredAt !== null, SET_CHANGE_MS)
       const [a, b] = [await status(pages[2]!), await status(second)]
       expect(b.agentId).not.toBe(a.agentId)
       expect(b.networkId).toBe(a.networkId)

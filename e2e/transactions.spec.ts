@@ -107,6 +107,7 @@ beforeAll(async () => {
   ).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
   tabs = await Promise.all(Array.from({ length: TABS }, () => joinTab(context, server.url, 'unseen')))
   light = await joinTab(context, `${server.url}/?role=light`, 'unseen')
+  await waitForStatus(light, 'its registration', ({ registration }) => registration.registeredAt !== null, SETTLE_MS)
 })
 afterEach(heal)
 afterAll(async () => {
