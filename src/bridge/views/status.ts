@@ -2,6 +2,7 @@
  * The status of a node: its place in the chain, the quorum, and its progress in joining and syncing.
  */
 
+import type { FinalisedBy } from '../../core/light/finalisedBy'
 import type { Hex } from '../hex'
 import type { Transport } from './network'
 import type { RoomRules } from './room'
@@ -47,6 +48,11 @@ export interface Status {
   headHash: Hex
   finalHeight: number
   finalHash: Hex
+  /**
+   * Who made the latest final block final. Null if the node has not seen that, as at the genesis or
+   * at a snapshot or trusted checkpoint from which it starts. Servers up to 0.6.0 omit it.
+   */
+  finalisedBy?: FinalisedBy | null
   /** The state root after the latest final block. */
   stateRoot: Hex
   peers: { peerId: string; transport: Transport }[]

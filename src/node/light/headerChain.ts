@@ -4,6 +4,8 @@
  * to it. A header is dropped as soon as its successor can be verified without it. The chain
  * therefore grows with validator set changes and not with time.
  */
+import { finalisedByVotes } from '../../core/light/finalisedBy'
+import type { FinalisedBy } from '../../core/light/finalisedBy'
 import { inspectStateHeader, linkStateHeader, weightIn } from '../../core/light/stateHeader'
 import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
@@ -19,12 +21,13 @@ import type { Result } from '../../core/result'
  */
 const MAX_RECENT_STATES = 32
 
-/** A block that is known to be final, with the weight of the certificate that showed it. */
+/** A block that is known to be final, with a summary of the certificate that showed it. */
 export interface VerifiedBlock {
   header: Header
   hash: Uint8Array
   signedWeight: number
   totalWeight: number
+  finalisedBy: FinalisedBy
 }
 
 export class HeaderChain {
@@ -124,13 +127,17 @@ export class HeaderChain {
   }
 
   #noteBlocks({ header, signedBy, signers }: InspectedHeader, ancestors: readonly Header[]): void {
-    const weights = { signedWeight: weightIn(signedBy, signers), totalWeight: signedBy.total }
+    const votes = {
+      signedWeight: weightIn(signedBy, signers),
+      totalWeight: signedBy.total,
+      finalisedBy: finalisedByVotes(signedBy, signers, this.#network.authority)
+    }
     for (const block of [...ancestors, header.header, ...header.descendants]) {
       const last = this.#blocks.at(-1)
       if (block.height <= (last?.header.height ?? 0)) continue
       const extendsOtherBlock = last?.header.height === block.height - 1 && !equalBytes(last.hash, block.parent)
       if (extendsOtherBlock && block.height > this.head.height) return
-      this.#blocks.push({ header: block, hash: blockHash(this.#network.networkId, block), ...weights })
+      this.#blocks.push({ header: block, hash: blockHash(this.#network.networkId, block), ...votes })
       if (this.#blocks.length > MAX_RECENT_STATES) this.#blocks.shift()
     }
   }

@@ -104,6 +104,7 @@ export function lightStatus(
     headHash: hash,
     finalHeight: head.height,
     finalHash: hash,
+    finalisedBy: core.trust.headerChain.blocks.at(-1)?.finalisedBy ?? null,
     stateRoot: toHex(head.stateRoot),
     peers: environment.peers,
     isCurrent: core.trust.isCurrent && core.trust.fork === null && divergence === null,

@@ -41,6 +41,7 @@ import type {
 import type { FamilyRules, PayoutView, RoomRules, RoomTerms } from '../../bridge/views/room'
 import type { Status, SyncingView } from '../../bridge/views/status'
 import { committeeView, registrationView } from './committeeView'
+import { finalisedByView } from './finalisedByView'
 import { finalCertificate } from './finalityView'
 import { acceptanceOf } from './proposalAcceptance'
 import { gateReason, isInPool } from './miningView'
@@ -142,6 +143,7 @@ export function statusView(core: NodeCore, environment: NodeEnvironment, at: num
     headHash: head.hash,
     finalHeight: final.height,
     finalHash: final.hash,
+    finalisedBy: finalisedByView(core, final),
     stateRoot: toHex(final.header.stateRoot),
     peers: environment.peers,
     isCurrent: core.blocksBehind === 0 && core.stateSync === null,
