@@ -13,8 +13,10 @@ import type { ProofFile } from '../../src/core/proofs/proofFile'
 import { prove } from '../../src/core/proofs/prove'
 import type { Subject } from '../../src/core/proofs/subject'
 import { VOTE_FINALISE } from '../../src/core/schema'
+import type { Transaction } from '../../src/core/schema'
 import { FIRST_VERSION } from '../../src/core/state/version'
 import { flipBits } from '../../src/core/testing/alteredProof'
+import { forgeProof } from '../../src/core/testing/forgedProof'
 import { addBlock, certificateFor, compose, createNetwork, makeBlock } from '../../src/core/testing/network'
 import { TX_LEAVE, TX_POST } from '../../src/core/transactions/dispatcher'
 import { verifyProofFile } from './verifyCommand'
@@ -90,6 +92,30 @@ it('holds a proof to the expected network, which a checkpoint does not prove', a
   expect(await verify(file, '--network', '0'.repeat(64))).toMatchObject({ exitCode: 1 })
   expect((await verify(fromCheckpoint)).output).toContain('It assumes, and does not prove, that block #1')
   expect(await verify(fromCheckpoint, '--network', file.network)).toMatchObject({ exitCode: 1 })
+})
+
+it('says who made the block final and how few keys could have forged the proof', async () => {
+  const { output } = await verify(transaction(0))
+  expect(output).toContain('\n5 of 5 validators made block #1 final.\n')
+  expect(output).toContain('the keys of 4 of 5 validators could have forged the link to block #1.')
+  expect(output).toContain('but not the sender’s signature')
+  expect(JSON.parse((await verify(transaction(0), '--json')).output)).toMatchObject({
+    ok: true,
+    backing: { finalisedBy: { signers: 5, validators: 5 }, weakestLink: { keys: 4, validators: 5 } }
+  })
+})
+
+it('says when the server decided alone, and refuses a payment that it made up', async () => {
+  const room = createNetwork(1, { authority: keys[0]! })
+  const payment = compose.transfer(room.networkId, signers[1]!, 0, keys[0]!, 5n)
+  const proofOf = (transaction: Transaction) => forgeProof(room, { signers: room.signers, height: 1, transaction })
+  expect((await verify(proofOf(payment))).output).toContain(
+    'The room’s authority (usually its server) alone made block #1 final.\nIts one key could have forged this proof.\n'
+  )
+  const forged = proofOf({ ...payment, signature: new Uint8Array(64) })
+  expect(await verify(forged)).toEqual({ exitCode: 1, output: expect.stringContaining('the sender did not sign') })
+  const { output, exitCode } = await verify(forged, '--json')
+  expect([exitCode, JSON.parse(output)]).toEqual([1, { ok: false, message: expect.stringContaining('did not sign') }])
 })
 
 it('says what is wrong with its arguments', async () => {

@@ -1,5 +1,6 @@
 /** `quorumble verify`, which checks a proof file without a node or a network. */
 import type { CheckedProof } from '../../src/bridge/api'
+import { printableJson } from '../../src/bridge/printableJson'
 import { cleanPastedHex } from '../../src/core/encoding/pastedText'
 import { printable } from '../../src/core/text/printable'
 import { expandHome } from '../../src/platform/server/homePath'
@@ -11,10 +12,12 @@ import { readTextFile } from './textFile'
 
 const VERIFY_FLAGS = {
   network: { value: '<id>', help: 'fail unless the proof leads back to the genesis of this network' },
+  json: { help: 'print the verdict as one line of JSON' },
   help: HELP_FLAG
 } as const satisfies FlagTable
 
-const VERIFY_HELP = `Checks a proof file and says what it proves. It contacts no server, and exits with 1 if the proof is invalid.
+const VERIFY_HELP = `Checks a proof file, and says what it proves and who could have forged it.
+It contacts no server, and exits with 1 if the proof is invalid.
 
   quorumble verify <file> [options]
 
@@ -33,19 +36,28 @@ function objectionTo({ failed, steps, network, checkpoint }: CheckedProof, expec
 }
 
 function statementLines({ statement, proved, network, checkpoint, steps }: CheckedProof, isExpected: boolean) {
-  const { sentence, parties, needsFields } = statement!
+  const { sentence, parties, needsFields, trust } = statement!
   return [
     `Valid. ${sentence}`,
     ...(proved?.message ? [`  ${proved.message.text}`] : []),
     ...(needsFields ? [`  ${JSON.stringify(proved?.value)}`] : []),
     ...parties.map(({ publicKey, name }) => `  ${publicKey}  ${name ?? '(the file proves no name)'}`),
     ...(parties.some(({ name }) => name !== null) ? ['Anyone can choose any name, so compare the keys.'] : []),
+    trust.finality,
     ...(steps.some(({ kind }) => kind === 'anchor') ? ['It relies on validators that the authority appointed.'] : []),
+    trust.forgers,
+    trust.limits,
     checkpoint
       ? `It assumes, and does not prove, that block #${checkpoint.height} with the hash ${checkpoint.hash} is final.`
       : `Network: ${network}`,
     ...(isExpected || checkpoint ? [] : ['Anyone can found a network, so compare this ID with one that you trust.'])
   ]
+}
+
+/** The verdict for `--json`. A proof that is not accepted proves nothing, so its claims are left out. */
+function verdictOf({ network, checkpoint, proved, statement, backing }: CheckedProof, objection: string | null) {
+  if (objection !== null) return { ok: false, message: objection }
+  return { ok: true, network, checkpoint, proved, statement, backing }
 }
 
 /** @throws StartError if the arguments are invalid or the file is not a proof file */
@@ -62,8 +74,10 @@ export async function verifyProofFile(args: readonly string[]): Promise<{ output
   const checked = await new ProofChecker(Promise.resolve(null)).check(text)
   if (!checked.ok) throw new StartError(printable(`${file}: ${checked.message}`))
   const objection = objectionTo(checked.value, expected)
+  const exitCode = objection === null ? 0 : 1
+  if (flags.json) return { output: printableJson(verdictOf(checked.value, objection)), exitCode }
   const lines = objection === null ? statementLines(checked.value, expected !== null) : [`Invalid. ${objection}`]
   // Terminals do not honour the marks that isolate a right-to-left name, and would show their escapes.
   const output = lines.map(line => printable(line.replaceAll(/[\u2068\u2069]/g, ''))).join('\n')
-  return { output, exitCode: objection === null ? 0 : 1 }
+  return { output, exitCode }
 }

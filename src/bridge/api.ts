@@ -14,6 +14,7 @@ import type { ChainScript, ChainTrace } from './longestChain'
 import type { Attack, AttackBatch, AttackRun, Tally } from './longestChainAttacks'
 import type { AgentProgram } from '../agent/config/config'
 import type { ProofReport } from '../core/proofs/checkProofFile'
+import type { ProofBacking } from '../core/proofs/proofBacking'
 import type { BlockAudit, BlockCheck } from './audit'
 import type { CertificateCheck } from './blockVotes'
 import type { MemeDraft, MemeInspection, MemePage, MemeView } from './memes'
@@ -392,11 +393,15 @@ export interface ProofStatement {
   parties: { publicKey: Hex; name: string | null }[]
   /** Whether the sentence leaves the proved value out, so that the reader needs its fields. */
   needsFields: boolean
+  /** Sentences that say who made the block final, who could have forged the proof, and what they could forge. */
+  trust: { finality: string; forgers: string; limits: string }
 }
 
 export interface CheckedProof extends ProofReport {
   /** Null if the proof is invalid. */
   statement: ProofStatement | null
+  /** Who stands behind the proof, or null if it is invalid. */
+  backing: ProofBacking | null
 }
 
 /** Verifies proof files in a separate worker. It needs no node, server or network. */

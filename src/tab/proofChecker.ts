@@ -4,10 +4,12 @@
  */
 import type { CheckedProof, ProofApi, Result } from '../bridge/api'
 import { checkProof, signatureChecks } from '../core/proofs/checkProofFile'
+import { proofBacking } from '../core/proofs/proofBacking'
 import { parseProofFile } from '../core/proofs/proofFile'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { createPrefetch, createSyncVerifier } from '../core/crypto/verifier'
 import type { AsyncFastVerifier } from '../core/crypto/verifier'
+import { describeBacking } from '../node/views/backingSentences'
 import { proofStatement } from '../node/views/proofStatement'
 
 const PARSE_ERROR_MESSAGES: Record<string, string> = {
@@ -34,6 +36,9 @@ export class ProofChecker implements ProofApi {
     const options = { cache: this.#cache, fast: await this.fast }
     await createPrefetch(options)(signatureChecks(file.value))
     const report = checkProof(file.value, createSyncVerifier({ cache: this.#cache, fast: null }))
-    return { ok: true, value: { ...report, statement: report.ok ? proofStatement(file.value, report) : null } }
+    if (!report.ok) return { ok: true, value: { ...report, statement: null, backing: null } }
+    const backing = proofBacking(file.value)
+    const statement = { ...proofStatement(file.value, report), trust: describeBacking(backing, report) }
+    return { ok: true, value: { ...report, statement, backing } }
   }
 }

@@ -2,12 +2,22 @@
 import type { ProvedValue, StepKind } from '../../core/proofs/checkProofFile'
 import { plural } from './en'
 
-export type GroupKind = 'value' | 'branch' | 'era' | 'block' | 'ancestor' | 'sets' | 'signatures' | 'link' | 'trust'
+export type GroupKind =
+  | 'sender'
+  | 'value'
+  | 'branch'
+  | 'era'
+  | 'block'
+  | 'ancestor'
+  | 'sets'
+  | 'signatures'
+  | 'link'
+  | 'trust'
 
 export const proofText = {
   heading: 'Proof',
   intro:
-    'A proof shows that a value, such as a balance, really is on the chain. Your browser checks every step, from the value to the validators’ signatures and back to the first block.',
+    'A proof shows that a room’s validators made a value final, such as a balance. Your browser checks every step, from the value to their signatures and back to the first block, and says who could have forged it.',
   paste: 'Paste a proof file',
   pasteHint: 'Paste the text here, or drop a file anywhere on this page.',
   open: 'Open a file…',
@@ -46,6 +56,7 @@ export const proofText = {
   network: (id: string) => `The proof leads back to the first block (genesis) of the network with the ID ${id}`,
   fromCheckpoint: (height: number) =>
     `The proof starts from block #${height}. It assumes that this block is final, but does not prove it.`,
+  backing: 'Who stands behind it',
   noName: 'No name is proved for',
   namesNote: 'Anyone can choose any name, so compare the keys. Each person’s key is under You › Node.',
   sharing: {
@@ -82,6 +93,10 @@ export const proofText = {
   gives: 'result',
   steps: (count: number) => (count === 1 ? '1 step' : `${count} steps`),
   group: {
+    sender: [
+      'The sender’s signature',
+      'Only the holder of the sender’s secret key can sign this transaction. Not even all validators together can do that.'
+    ],
     value: ['The value', 'The value is hashed to form a leaf of a tree of hashes, called a Merkle tree.'],
     branch: [
       'Up the tree',
@@ -114,6 +129,7 @@ export const proofText = {
     trust: ['Where trust starts', 'The first block (genesis) lists the first validators. Its hash is the network’s ID.']
   } satisfies Record<GroupKind, readonly [string, string]>,
   step: {
+    sender: 'Signed by its sender',
     path: 'Position in the tree',
     value: 'Bytes to leaf',
     pair: 'A pair of hashes',

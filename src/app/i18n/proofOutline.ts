@@ -6,6 +6,7 @@ const siblings = (count: number) => plural(count, 'other hash', 'other hashes')
 export const outlineText = {
   heading: 'How it was checked',
   titles: {
+    sender: 'Sender’s signature',
     transaction: 'Merkle proof of the transaction',
     state: 'Merkle proof',
     names: 'Names',
@@ -14,6 +15,7 @@ export const outlineText = {
     validators: 'Validators',
     trust: 'Starting point'
   },
+  sender: 'The sender’s key signed this transaction, so nobody else can have made it up.',
   /** @param block the block's height, such as `#12` */
   transaction: (hashes: number, root: string, block: string) =>
     `Hashing the transaction with ${siblings(hashes)} gives ${root}, the transaction root in block ${block}.`,
@@ -40,7 +42,7 @@ export const outlineText = {
     `Block #${height}, with the hash ${hash}, is a checkpoint: it is trusted, not proved.`,
   failed: (step: number, reason: string) => `Step ${step} fails: ${reason}.`,
   terms: {
-    heading: 'Why a proof is enough',
+    heading: 'What a proof relies on',
     entries: [
       [
         'Merkle proof',
@@ -48,7 +50,7 @@ export const outlineText = {
       ],
       [
         'Light client',
-        'A program that checks such proofs and the validators’ signatures instead of executing blocks, as this page does. It trusts its starting point, and that Byzantine validators hold less than a third of the voting weight in every set that it relies on.'
+        'A program that checks such proofs and the validators’ signatures instead of executing blocks, as this page does. It trusts its starting point, the room’s authority, and that Byzantine validators hold less than a third of the voting weight in every set that it relies on. Often the server is the only validator.'
       ]
     ],
     lesson: 'Lesson: light clients'

@@ -264,7 +264,7 @@ export function weightIn(set: ValidatorSet, signers: readonly string[]): number 
  * clients after an inactivity leak (R12), when the chain may continue with only a third of the
  * weight.
  */
-function holdsThird(weight: number, total: number): boolean {
+export function holdsThird(weight: number, total: number): boolean {
   return 3 * weight >= total
 }
 

@@ -3,49 +3,43 @@
  * Each step checks only the values stated in the file, not the output of earlier steps, so an
  * altered byte fails just the steps that read it. The proof is valid if every step passes.
  *
- * The steps run in this order: value → Merkle branch → (era root → Merkle branch →) state root →
- * block hash → validator sets → signatures → quorum → link to the previous state header → … →
- * genesis or checkpoint.
+ * The steps run in this order: (a transaction's signature →) value → Merkle branch → (era root →
+ * Merkle branch →) state root → block hash → validator sets → signatures → quorum → link to the
+ * previous state header → … → genesis or checkpoint.
  */
 import { PostPayload } from '../channels/schema'
 import { decode } from '../encoding/codec'
-import { equalBytes, fromHex, fromUtf8, toHex } from '../encoding/bytes'
+import { equalBytes, fromUtf8, toHex } from '../encoding/bytes'
 import { certificateChecks, certificateWeight } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import type { SignatureCheck } from '../crypto/ed25519'
 import type { SyncVerifier } from '../crypto/verifier'
 import { decodeGenesis } from '../chain/genesis'
 import { newerRulesFailure, newerRulesOf } from '../chain/newerRules'
-import { packSets } from '../light/schema'
 import type { StateHeader } from '../light/schema'
 import { genesisTrust, inspectStateHeader, lightNetwork, linkStateHeader, SETS_PATH } from '../light/stateHeader'
 import type { LightNetwork, Link, TrustedState } from '../light/stateHeader'
 import { fail, ok } from '../result'
 import type { Result } from '../result'
-import {
-  BlockRecord,
-  Header,
-  RecentBlocks,
-  State,
-  Transaction,
-  TransactionList,
-  ValidatorSets,
-  VOTE_FINALISE
-} from '../schema'
+import { BlockRecord, Header, RecentBlocks, State, Transaction, TransactionList } from '../schema'
 import type { Genesis } from '../schema'
 import { blockHash, networkIdOf } from '../crypto/signing'
 import { isQuorum, quorumWeight, validatorSet } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
 import { TX_POST } from '../transactions/dispatcher'
+import { bytesOf, certificateIn, parseHeader, toStateHeader, valueOr } from './fileHeaders'
+import type { ParsedStateHeader } from './fileHeaders'
 import { depthOf, pairHash, resolvePath } from './merkleBranch'
 import type { Path, PathTarget, CompositeSchema } from './merkleBranch'
 import { decodeHex } from './proofFile'
-import type { FileBlock, FileClaim, FileHeader, ProofFile } from './proofFile'
+import type { FileBlock, FileClaim, ProofFile } from './proofFile'
 import { AGENTS_PATH, eraPath, pathInEra, recentRecordPath } from './prove'
+import { senderCheckIn, senderFailure } from './senderSignature'
 import { formatPath, parsePath } from './subject'
 
 /** The kind of check that a step performs. */
 export type StepKind =
+  | 'sender'
   | 'path'
   | 'value'
   | 'pair'
@@ -72,7 +66,7 @@ export interface StepInput {
 
 export interface ProofStep {
   kind: StepKind
-  /** The part of the file being checked: `claim`, `era`, `block`, `agents/<i>`, `chain/<i>` or `trust`. */
+  /** The part of the file being checked: `sender`, `claim`, `era`, `block`, `agents/<i>`, `chain/<i>` or `trust`. */
   section: string
   ok: boolean
   /** The failure code, or null if the step passed. */
@@ -107,22 +101,11 @@ export interface ProofReport {
   failed: number | null
 }
 
-/** The decoded parts of one state header in the file. A part that cannot be decoded is null. */
-interface ParsedStateHeader {
-  header: Header | null
-  sets: ValidatorSets | null
-  /** The block that the certificate finalises: the last descendant, or else the block itself. */
-  certified: { hash: Uint8Array; height: number; pointer: string } | null
-}
-
 /**
  * The only path at which a file may prove validator sets, so that it cannot substitute another part
  * of the state.
  */
 const SETS_PATH_TEXT = formatPath(SETS_PATH)
-
-const bytesOf = (hex: string): Uint8Array => fromHex(hex) ?? new Uint8Array(0)
-const valueOr = <T>(result: Result<T>): T | null => (result.ok ? result.value : null)
 
 /** Converts bytes and bigints to strings, recursively, for display. */
 function toPlainData(value: unknown): unknown {
@@ -141,19 +124,6 @@ function messageOf({ kind, sender, payload }: Transaction, block: FileBlock): Pi
   const [channel, text] = [fromUtf8(post.channel), fromUtf8(post.text)]
   if (channel === null || text === null) return {}
   return { message: { sender: toHex(sender), channel, text, height: header.height } }
-}
-
-function parseHeader(entry: FileHeader, i: number): ParsedStateHeader {
-  const header = valueOr(decodeHex(Header, entry.header))
-  const last = entry.descendants.at(-1)
-  const lastHeader = last === undefined ? header : valueOr(decodeHex(Header, last.header))
-  const pointer =
-    last === undefined ? `/chain/${i}/hash` : `/chain/${i}/descendants/${entry.descendants.length - 1}/hash`
-  return {
-    header,
-    sets: valueOr(decodeHex(ValidatorSets, entry.sets.value)),
-    certified: lastHeader === null ? null : { hash: bytesOf((last ?? entry).hash), height: lastHeader.height, pointer }
-  }
 }
 
 /**
@@ -389,8 +359,10 @@ class ProofChecker {
     )
   }
 
-  /** Checks the transaction's branch and the hash of the block that contains it. */
+  /** Checks the transaction's signature, its branch and the hash of the block that contains it. */
   #checkTransactionBlock(block: NonNullable<ProofFile['block']>): void {
+    const transaction = { pointer: '/block/claim/value', label: 'transaction', value: block.claim.value }
+    this.#addStep('sender', 'sender', [transaction, this.#networkInput()], senderFailure(this.#file, this.#verifier))
     const header = valueOr(decodeHex(Header, block.header))
     this.#checkClaim(
       'block',
@@ -543,16 +515,7 @@ class ProofChecker {
     const section = `chain/${i}`
     const { certified } = this.#parsed[i]!
     const set = this.#signingSet(i)
-    const signatures = entry.certificate.map(({ voter, signature }) => ({
-      voter: bytesOf(voter),
-      signature: bytesOf(signature)
-    }))
-    const certificate = {
-      kind: VOTE_FINALISE,
-      height: certified?.height ?? 0,
-      hash: certified?.hash ?? new Uint8Array(32),
-      signatures
-    }
+    const certificate = certificateIn(entry, certified ?? { height: 0, hash: new Uint8Array(32) })
     const checks = certificateChecks(this.#networkId, certificate)
     const block = {
       pointer: certified?.pointer ?? `/chain/${i}/header`,
@@ -617,27 +580,8 @@ class ProofChecker {
     )
   }
 
-  /** Rebuilds the wire form of chain entry `i`, or returns null if it cannot be decoded. */
   #toStateHeader(i: number): StateHeader | null {
-    const entry = this.#file.chain[i]!
-    const { header, sets, certified } = this.#parsed[i]!
-    const descendants = entry.descendants.map(block => valueOr(decodeHex(Header, block.header)))
-    const recovery = entry.anchor === null ? null : valueOr(decodeHex(Transaction, entry.anchor))
-    if (header === null || sets === null || certified === null || (entry.anchor !== null && recovery === null))
-      return null
-    if (!descendants.every(block => block !== null)) return null
-    const signatures = entry.certificate.map(({ voter, signature }) => ({
-      voter: bytesOf(voter),
-      signature: bytesOf(signature)
-    }))
-    return {
-      header,
-      descendants,
-      certificate: { kind: VOTE_FINALISE, height: certified.height, hash: certified.hash, signatures },
-      validators: packSets(sets),
-      branch: entry.sets.siblings.map(bytesOf),
-      anchor: recovery === null ? [] : [recovery]
-    }
+    return toStateHeader(this.#file.chain[i]!, this.#parsed[i]!)
   }
 
   #trustedBefore(i: number): TrustedState | null {
@@ -681,6 +625,14 @@ class ProofChecker {
 
   // ----------------------------------------------------------------------------------------- trust
 
+  /** A link step inspects every header except a trusted checkpoint's, which has no link. */
+  #inconsistency(i: number): ReturnType<typeof fail> | null {
+    const header = this.#toStateHeader(i)
+    if (header === null || this.#genesis === null) return fail('unreadable', 'the header cannot be decoded')
+    const inspected = inspectStateHeader(this.#network(this.#genesis), header)
+    return inspected.ok ? null : inspected
+  }
+
   #checkTrustRoot(): void {
     const { checkpoint, chain } = this.#file
     if (checkpoint !== null) {
@@ -695,7 +647,7 @@ class ProofChecker {
         'trust',
         'checkpoint',
         inputs,
-        fits ? null : fail('other-block', 'the first header does not match the trusted checkpoint'),
+        fits ? this.#inconsistency(0) : fail('other-block', 'the first header does not match the trusted checkpoint'),
         first.hash
       )
     }
@@ -762,20 +714,12 @@ export function checkProof(file: ProofFile, verifier: SyncVerifier): ProofReport
   return new ProofChecker(file, verifier).run()
 }
 
-/** Returns a signature check for every certificate signature in the file. */
+/** Returns a signature check for every vote in the file, and for the sender of its transaction. */
 export function signatureChecks(file: ProofFile): SignatureCheck[] {
-  return file.chain.flatMap((entry, i) => {
+  const votes = file.chain.flatMap((entry, i) => {
     const { certified } = parseHeader(entry, i)
-    if (certified === null) return []
-    const signatures = entry.certificate.map(({ voter, signature }) => ({
-      voter: bytesOf(voter),
-      signature: bytesOf(signature)
-    }))
-    return certificateChecks(bytesOf(file.network), {
-      kind: VOTE_FINALISE,
-      height: certified.height,
-      hash: certified.hash,
-      signatures
-    })
+    return certified === null ? [] : certificateChecks(bytesOf(file.network), certificateIn(entry, certified))
   })
+  const sender = senderCheckIn(file)
+  return sender === null ? votes : [sender, ...votes]
 }

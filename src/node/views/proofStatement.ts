@@ -57,7 +57,7 @@ function transactionStatement(file: ProofFile, block: NonNullable<ProofFile['blo
 }
 
 /** @param report the file's report, which must be `ok` */
-export function proofStatement(file: ProofFile, report: ProofReport): ProofStatement {
+export function proofStatement(file: ProofFile, report: ProofReport): Omit<ProofStatement, 'trust'> {
   const { proved, height } = report
   if (file.block !== null) return transactionStatement(file, file.block, report)
   if (proved?.kind !== 'state') return { sentence: `Block #${height} is final.`, parties: [], needsFields: false }

@@ -21,6 +21,7 @@
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import BackToLesson from '../lab/lessons/BackToLesson.svelte'
   import MessageText from '../transactions/MessageText.svelte'
+  import ProofBacking from './ProofBacking.svelte'
   import ProofOutline from './ProofOutline.svelte'
   import ProofSharing from './ProofSharing.svelte'
   import ProofStepList from './ProofStepList.svelte'
@@ -80,6 +81,9 @@
     })
     return () => (isCurrent = false)
   })
+
+  const hasAnchor = $derived(report?.steps.some(({ kind }) => kind === 'anchor') === true)
+  const checkpointNotes = $derived([finalisedBy, hasAnchor ? byCheckpointText.inProof : ''].filter(note => note !== ''))
 
   const connection = session.backend.openProof()
   onMount(() => {
@@ -314,8 +318,6 @@
           </p>
         {/each}
         {#if parties.some(({ name }) => name !== null)}<p class="muted small">{proofText.namesNote}</p>{/if}
-        {#if finalisedBy !== ''}<p>{finalisedBy}</p>{/if}
-        {#if report.steps.some(({ kind }) => kind === 'anchor')}<p>{byCheckpointText.inProof}</p>{/if}
         <p class="muted small">
           {report.checkpoint
             ? proofText.fromCheckpoint(report.checkpoint.height)
@@ -336,6 +338,7 @@
 
   <div class="cards" style:--first="1.8fr">
     <div class="column">
+      {#if report.statement}<ProofBacking trust={report.statement.trust} notes={checkpointNotes} />{/if}
       <ProofOutline {report} />
       <DisclosureList>
         <Disclosure

@@ -50,6 +50,7 @@ it('needs no Merkle proof of a value to show that the newest block is final', ()
 it('describes each stage of a transaction’s proof with the numbers in the file', () => {
   const file = fileOf({ kind: 'transaction', block: first.hashBytes, index: 0 })
   expect(Object.fromEntries(stagesOf(file).map(({ kind, text }) => [kind, text]))).toEqual({
+    sender: expect.stringContaining('signed this transaction'),
     transaction: expect.stringMatching(`with ${file.block!.claim.siblings.length} other hashes .* in block #1`),
     state: expect.stringContaining(`that block’s hash with ${file.claim!.siblings.length} other hashes`),
     header: `The header of block #2 hashes to ${file.chain[0]!.hash.slice(0, 8)}…, the block’s ID.`,
@@ -91,5 +92,8 @@ it('does not accept a payload in the place of a transaction', () => {
   if (!part.ok) throw new Error(part.code)
   const proof = { ...proofOf(MESSAGE), block: [{ header: first.header, claim: part.value }] }
   const { steps } = checkProof(buildProofFile(network.genesis, null, [], proof), verifier)
-  expect(steps.filter(({ ok }) => !ok)).toMatchObject([{ section: 'block', code: 'bad-path' }])
+  expect(steps.filter(({ ok }) => !ok)).toMatchObject([
+    { section: 'sender', code: 'unreadable' },
+    { section: 'block', code: 'bad-path' }
+  ])
 })

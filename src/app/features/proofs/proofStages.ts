@@ -14,7 +14,7 @@ export interface ProofStage {
 
 /** @param signedSection the section of the newest signed block, whose state holds the value */
 function stageOf({ section, kind }: ProofStep, signedSection: string | undefined): StageKind {
-  if (section === 'trust') return 'trust'
+  if (section === 'sender' || section === 'trust') return section
   if (section === 'block') return 'transaction'
   if (section.startsWith('agents/')) return 'names'
   if (section === 'claim' || section === 'era') return 'state'
@@ -26,6 +26,8 @@ function describe(stage: StageKind, steps: readonly ProofStep[], report: ProofRe
   const ofKind = (wanted: ProofStep['kind']) => steps.filter(({ kind }) => kind === wanted)
   const root = shortHash(ofKind('root').at(-1)?.output ?? '')
   switch (stage) {
+    case 'sender':
+      return text.sender
     case 'transaction':
       return text.transaction(ofKind('pair').length, root, ofKind('block')[0]?.detail ?? '')
     case 'state':

@@ -21,6 +21,8 @@ export interface StepGroup {
 function groupKindOf(step: ProofStep): GroupKind {
   const inHeader = step.section.startsWith('chain/')
   switch (step.kind) {
+    case 'sender':
+      return 'sender'
     case 'path':
     case 'value':
       return inHeader ? 'sets' : 'value'

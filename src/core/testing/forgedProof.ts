@@ -1,0 +1,41 @@
+/** Builds proof files for a block that its signers have made up. */
+import type { Signer } from '../crypto/ed25519'
+import { blockHash, transactionRoot } from '../crypto/signing'
+import { epochOf } from '../consensus/validatorSet'
+import { toHex } from '../encoding/bytes'
+import { makeStateHeader } from '../light/stateHeader'
+import type { StateHeader } from '../light/schema'
+import { buildProofFile } from '../proofs/proofFile'
+import type { ProofFile } from '../proofs/proofFile'
+import { prove } from '../proofs/prove'
+import { assert } from '../result'
+import type { Transaction } from '../schema'
+import { finalisedBy, headerOver, withSets } from './lightChain'
+import type { TestNetwork } from './network'
+
+export interface Forgery {
+  /** The forgers, who name themselves as the only validators of their block. */
+  signers: readonly Signer[]
+  /** The first height of an epoch. */
+  height: number
+  transaction: Transaction
+  /** Genuine headers that lead from the genesis to a set of the forgers. */
+  steps?: readonly StateHeader[]
+  /** A recovery checkpoint that appoints the forgers. */
+  anchor?: Transaction
+}
+
+export function forgeProof(network: TestNetwork, forgery: Forgery): ProofFile {
+  const { genesis, networkId, tree } = network
+  const { signers, height, transaction, steps = [], anchor = null } = forgery
+  const members = signers.map(({ publicKey }) => ({ publicKey, weight: 1 }))
+  const state = withSets(tree.final.state!, { epoch: epochOf(height, genesis.epochLength), sets: [members] }, height)
+  const header = { ...headerOver(state, height), txRoot: transactionRoot([transaction]) }
+  const signersByKey = new Map(signers.map(signer => [toHex(signer.publicKey), signer]))
+  const certificate = finalisedBy(networkId, header, members, signersByKey)
+  const subject = { kind: 'transaction', block: blockHash(networkId, header), index: 0 } as const
+  const stateHeader = makeStateHeader(header, state, certificate, [], anchor)
+  const proof = prove(networkId, stateHeader, state, subject, () => ({ header, transactions: [transaction] }))
+  assert(proof.ok, 'a block proves its own transaction')
+  return buildProofFile(genesis, null, steps, proof.value)
+}
