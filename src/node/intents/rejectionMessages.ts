@@ -65,6 +65,8 @@ const MESSAGES_BY_CODE: Record<string, string> = {
     'The state before this block is no longer in memory, because nodes keep only recent states. Choose a more recent block.',
   'bad-subject':
     'This is not a valid subject for a proof. Examples: head, agent/<public key>, transaction/<height or block hash>/<index>, block/<height>, state/agents/treasury.',
+  'bad-sender-signature':
+    'The peer sent a transaction that its sender did not sign, so the proof is forged. Tell the person who runs the room.',
   'checkpoint-unproved':
     'No connected node can prove the link’s checkpoint (its starting block). Either the link is too old, or the nodes that have that block are offline. Ask for a new link, or start from genesis, the first block.',
   'checkpoint-other-chain':
