@@ -11,6 +11,7 @@ import { MAX_REQUESTS } from '../../core/limits'
 import { reexecuteBlock, openBlockWitness } from '../../core/proofs/blockWitness'
 import { isRecent } from '../../core/proofs/prove'
 import type { ProofReply, StateProof } from '../../core/proofs/proofSchema'
+import { BAD_SENDER_SIGNATURE, senderCheck } from '../../core/proofs/senderSignature'
 import { formatSubject } from '../../core/proofs/subject'
 import type { Subject } from '../../core/proofs/subject'
 import { openProof } from '../../core/proofs/verifyProof'
@@ -23,7 +24,7 @@ import type {
 } from '../../core/proofs/blockWitnessSchema'
 import { fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
-import type { BlockRecord } from '../../core/schema'
+import type { BlockRecord, Transaction } from '../../core/schema'
 import { blockHash } from '../../core/crypto/signing'
 import { unpackWitness } from '../../core/state/packedWitness'
 import { historiesCanConflict } from '../network/historyConflicts'
@@ -205,12 +206,34 @@ export class LookupQueue {
   }
 
   #takeProof(lookup: ValueLookup, from: PeerId, { proof: [proof], code }: ProofReply): void {
+    if (proof === undefined) return this.#takeRefusal(lookup, from, peerFailure(code))
+    const { network } = this.context
+    const opened = openProof(network, lookup.subject, proof)
+    if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
+    const transaction = lookup.subject.kind === 'transaction' ? (opened.value.value as Transaction) : null
+    if (transaction !== null && !this.verify(senderCheck(network.networkId, transaction)))
+      return this.#penaliseAndRetry(from, lookup, BAD_SENDER_SIGNATURE)
+    this.#whenTrusted(lookup, from, proof.header, () => this.#finishProof(lookup, proof, opened.value))
+  }
+
+  #takeRefusal(lookup: ValueLookup, from: PeerId, failure: Failure): void {
+    const { subject } = lookup
+    // Peers before 0.6.0 find a transaction only by its block's hash.
+    if (failure.code === 'bad-subject' && subject.kind === 'transaction' && typeof subject.block === 'number')
+      return this.#askByHash(lookup, from, subject.block, subject.index)
     // The peer says that the value does not exist, but its reply cannot prove that. Ask another
     // peer instead of trusting this one.
-    if (proof === undefined) return this.#retry(lookup, peerFailure(code))
-    const opened = openProof(this.context.network, lookup.subject, proof)
-    if (!opened.ok) return this.#penaliseAndRetry(from, lookup, opened)
-    this.#whenTrusted(lookup, from, proof.header, () => this.#finishProof(lookup, proof, opened.value))
+    this.#retry(lookup, failure)
+  }
+
+  #askByHash(lookup: ValueLookup, to: PeerId, height: number, index: number): void {
+    const ask = (block: Uint8Array): void =>
+      this.#ask({ ...lookup, subject: { kind: 'transaction', block, index } }, to)
+    const known = this.trust.headerChain.hashAt(height)
+    if (known !== null) return ask(known)
+    const done = (found: Result<LookupResult>): void =>
+      found.ok ? ask((found.value.value as BlockRecord).hash) : lookup.done(found)
+    this.start({ subject: { kind: 'block', height }, done }, this.context.now, to)
   }
 
   #finishProof(lookup: ValueLookup, proof: StateProof, { value, stateHeader }: OpenedProof): void {

@@ -182,6 +182,23 @@ describe('proofs of old blocks', () => {
     expect(await new ProofQueries(core(), broken, NO_PEERS).proofOf('block/3')).toMatchObject({ code: 'too-old' })
   })
 
+  it('are fetched by height from a peer that, like 0.5.0, finds a transaction only by its block’s hash', async () => {
+    const oldPeer: ProofPeers = {
+      peers: () => ['server'],
+      async ask(_peer, bytes) {
+        const request = decodeMessage(bytes, ['proofRequest'])
+        if (!request.ok) return request
+        const { subject } = request.value.value
+        const isByHeight = /^transaction\/\d{1,10}\//.test(new TextDecoder().decode(subject))
+        const reply = decodeMessage(await queries().answer(isByHeight ? new Uint8Array(0) : subject), ['proofReply'])
+        return reply.ok ? ok(reply.value as never) : reply
+      }
+    }
+    expect(await queries(new CountingStore([]), oldPeer).findProof(`transaction/${old.height}/0`)).toEqual(
+      await queries().proofOf(`transaction/${old.hash}/0`)
+    )
+  })
+
   it("are fetched from peers if the node has pruned the blocks, and are accepted only if they match the node's own final chain", async () => {
     const pruned = new CountingStore([])
     const honest = await queries().answer(new TextEncoder().encode('block/3'))
