@@ -1,9 +1,10 @@
 /**
  * Measures how much of a simulated lecture goes by without a final block while its phones lock and
- * wake (lectureMix.ts). Every invariant is checked on the way.
+ * wake (lectureMix.ts), and how many blocks the server finalises alone. Every invariant is checked on the way.
  */
 import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { measureLecture } from '../src/sim/testing/lectures'
+import type { LectureResult } from '../src/sim/testing/lectures'
 import { MODEL_VRF } from '../src/sim/engine/modelVrf'
 import { formatNumber } from './report'
 import type { Report, Row } from './report'
@@ -12,20 +13,33 @@ const SEEDS = [1, 2, 3]
 const LECTURE_MS = 540_000
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
-function row(students: number, lostPermille: number): Row {
+/** `QUORUMBLE_LECTURE=12,30` selects other sizes. */
+const CLASS_SIZES = (process.env.QUORUMBLE_LECTURE ?? '12,30,60,150').split(',').map(Number)
+
+function rows(students: number, lostPermille: number): Row[] {
   const results = SEEDS.map(seed => measureLecture({ seed, students, lectureMs: LECTURE_MS, lostPermille }, platform))
-  const each = (format: (result: (typeof results)[number]) => string): string => results.map(format).join(', ')
-  return {
-    what: `${students} students, ${lostPermille / 10} % of goodbyes lost`,
-    absolute: `${each(({ longestMs }) => formatNumber(longestMs / 1000))} s`,
-    ratio: `${each(({ overdueMs }) => ((100 * overdueMs) / LECTURE_MS).toFixed(1))} %`
-  }
+  const each = (format: (result: LectureResult) => string): string => results.map(format).join(', ')
+  const lecture = `${students} students, ${lostPermille / 10} % of goodbyes lost`
+  return [
+    {
+      what: `${lecture}: longest wait for a final block; time beyond 5 s`,
+      absolute: `${each(({ longestMs }) => formatNumber(longestMs / 1000))} s`,
+      ratio: `${each(({ overdueMs }) => ((100 * overdueMs) / LECTURE_MS).toFixed(1))} %`
+    },
+    {
+      what: `${lecture}: blocks that the server finalised alone`,
+      absolute: each(({ blocks, blocksByServerAlone }) => `${blocksByServerAlone}/${blocks}`),
+      ratio: `${each(({ blocks, blocksByServerAlone }) => ((100 * blocksByServerAlone) / blocks).toFixed(0))} %`
+    }
+  ]
 }
 
 export function lecture(): Report {
+  if (!CLASS_SIZES.every(size => Number.isInteger(size) && size > 0))
+    throw new Error('QUORUMBLE_LECTURE must list numbers of students, such as 12,30.')
   return {
-    title: `Longest time without a final block in ${LECTURE_MS / 60_000} minutes, seeds ${SEEDS.join(', ')}`,
-    ratioOf: 'time beyond 5 s without one',
-    rows: [0, 200].flatMap(lostPermille => [30, 60, 150].map(students => row(students, lostPermille)))
+    title: `A lecture of ${LECTURE_MS / 60_000} minutes, seeds ${SEEDS.join(', ')}`,
+    ratioOf: 'share',
+    rows: [0, 200].flatMap(lostPermille => CLASS_SIZES.flatMap(students => rows(students, lostPermille)))
   }
 }

@@ -227,6 +227,8 @@ describe('a lecture of 20 phones on 8 seats', { tags: 'slow' }, () => {
     expect(result.longestMs).toBeLessThan(10_000)
     expect(result.recoveries).toBeGreaterThan(2)
     expect(result.mostInGossip).toBeLessThan(16)
+    expect(result.blocksByServerAlone).toBeGreaterThan(0)
+    expect(result.blocksByServerAlone).toBeLessThan(result.blocks)
   })
 
   it('stalls without goodbyes, rather than risk a fork', () => {

@@ -1,4 +1,7 @@
 /** Runs a lecture (lectureMix.ts), and measures what its projector would show. */
+import type { BlockEntry } from '../../core/chain/blockTree'
+import type { NodeCore } from '../../node/full/nodeCore'
+import { finalisedByView } from '../../node/views/finalisedByView'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimPlatform } from '../engine/simulation'
@@ -8,6 +11,8 @@ import type { Lecture } from '../faults/lectureMix'
 /** A final block is overdue after two block intervals and a margin. */
 const OVERDUE_AFTER_MS = 5000
 const STEP_MS = 100
+/** By this time every student has arrived and can vote. Before, the server may be alone for lack of members. */
+const CLASS_PRESENT_MS = 70_000
 
 export interface LectureResult {
   /** The time for which the server's next final block was overdue. */
@@ -17,6 +22,24 @@ export interface LectureResult {
   /** The most phones that took part in gossip at once. */
   mostInGossip: number
   recoveries: number
+  /** The number of blocks that became final once the class was present. */
+  blocks: number
+  /** How many of those the server finalised alone, with a recovery checkpoint or as the only validator. */
+  blocksByServerAlone: number
+}
+
+/** Counts the final blocks above `height` that the server finalised alone. */
+function countFinalisedAlone(server: NodeCore, height: number): number {
+  let count = 0
+  let isAlone = false
+  let block: BlockEntry | undefined = server.tree.final
+  while (block !== undefined && block.height > height) {
+    // A block without a certificate of its own became final together with its child.
+    isAlone = finalisedByView(server, block)?.isAuthorityAlone ?? isAlone
+    if (isAlone) count++
+    block = server.tree.get(block.parent)
+  }
+  return count
 }
 
 /** @throws Violation */
@@ -27,7 +50,7 @@ export function measureLecture(
 ): LectureResult {
   const { scenario, plan } = lectureRun(lecture, changes)
   const simulation = new Simulation(scenario, platform, {}, plan)
-  const result = { overdueMs: 0, longestMs: 0, mostInGossip: 0 }
+  const result = { overdueMs: 0, longestMs: 0, mostInGossip: 0, blocks: 0, blocksByServerAlone: 0 }
   let last = { height: 0, at: 0 }
   for (let ms = STEP_MS; ms < lecture.lectureMs; ms += STEP_MS) {
     simulation.runUntil(SIM_EPOCH_MS + ms)
@@ -37,6 +60,10 @@ export function measureLecture(
     result.longestMs = Math.max(result.longestMs, ms - last.at)
     if (ms - last.at > OVERDUE_AFTER_MS) result.overdueMs += STEP_MS
     const { height } = server!.core.tree.final
+    if (ms >= CLASS_PRESENT_MS) {
+      result.blocks += height - last.height
+      result.blocksByServerAlone += countFinalisedAlone(server!.core, last.height)
+    }
     if (height > last.height) last = { height, at: ms }
   }
   return { ...result, recoveries: simulation.checkpoints }
