@@ -28,7 +28,7 @@ export const chainText = {
   empty: 'No blocks yet. The first one appears here as soon as the validators have voted for it.',
   syncing: 'Your node is catching up with the room, so newer blocks may exist.',
   light:
-    'This tab is a light node. It verifies certificates but stores no blocks, so it cannot show who voted. Open a block to check it with data from a peer.',
+    'This tab is a light node. It verifies certificates but stores no blocks, so it cannot list their votes. Open a block to check it with data from a peer.',
   toFull: 'Become a full node to see the votes',
   older: (n: number) => `Show ${n} older`,
   newer: 'Back to the newest',

@@ -10,7 +10,7 @@ export const checkpointText = {
     'The link also identifies a final block, called a checkpoint. A device that opens the link trusts that block and verifies only later blocks. The device runs as a light node, which stores no blocks.',
   shared: (height: number, hash: string) => `The checkpoint is block #${height} (${shortHash(hash, 16)}).`,
   meaning:
-    'Anyone who opens the link takes your word that this block is final, and verifies only the blocks after it. Former validators therefore cannot trick that person by signing a fake chain with their old keys.',
+    'Anyone who opens the link takes your word that this block is final, and verifies only the blocks after it. Former validators therefore cannot trick that person by signing a fake chain with their old keys. The present validators and the room’s authority still could.',
   until: (blocks: number, ms: number) =>
     `The link works for ${blocks} blocks, about ${duration(ms)}. After that, nodes delete the data needed to start from this checkpoint, and you need a new link.`,
   looking: 'Looking for a checkpoint block that the other nodes also store…',

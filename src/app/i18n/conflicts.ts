@@ -52,7 +52,7 @@ export const conflictText = {
     'There are no conflicts in this room, which is normal. A conflict is a dispute about an agent’s contradictory actions.',
   never: 'What a dispute can never change',
   neverText:
-    'final blocks, balances and signatures. The rules automatically reject spending the same money twice, and final blocks are never reversed. A dispute can only lower an agent’s reputation or end one of two incompatible alliances.',
+    'final blocks, balances and signatures. The rules automatically reject spending the same money twice, and no dispute reverses a final block. A dispute can only lower an agent’s reputation or end one of two incompatible alliances.',
   open: 'Open',
   closed: 'Decided',
   kind: {

@@ -116,7 +116,8 @@ export const en = {
     forBlock: (h: number) => `for block #${h}`,
     votes: (have: number, all: number) => `${have} of ${plural(all, 'vote')}`,
     madeFinal: (h: number) => `made #${h} final`,
-    signatures: (count: number) => plural(count, 'signature'),
+    signers: (signers: number, validators: number) => `${signers} of ${plural(validators, 'validator')}`,
+    alone: { server: 'the server alone', authority: 'the authority alone' },
     needed: (quorum: number) => `${quorum} needed`,
     kind: { server: 'the server', practice: 'bot' },
     column: {

@@ -89,7 +89,7 @@ export const FAMILIES: Record<string, FamilyTextOverrides> = {
     clock: ['Next turn in', 'Round running'],
     emptyIn: time => `No blocks yet; the first turn starts in ${time}.`,
     ticket: 'Position in rotation',
-    why: 'Proposers take turns in a random order. The order is shuffled again once every proposer has had a turn. If a proposer misses its time slot, the next one may propose. The shuffle uses a shared random value that does not depend on what a block contains, so no node can choose a better position.',
+    why: 'Proposers take turns in a random order. The order is shuffled again once every proposer has had a turn. If a proposer misses its time slot, the next one may propose. The shuffle uses a shared random value that does not depend on what a block contains, so a node cannot get a better position by changing its block.',
     first: (name, mine) => `It was ${mine ? 'your' : `${name}’s`} turn, and the block arrived in time.`,
     fallback: (name, mine, skipped) => `${subject(name, mine)} took over because ${skipped} missed the turn.`,
     modes: { rotation: { mode: 'rotation' } }

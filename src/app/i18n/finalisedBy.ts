@@ -1,7 +1,6 @@
-/**
- * Text for a block that was finalised by a recovery checkpoint, shared by the Chain, Block and
- * Proof screens and the "Why?" panel.
- */
+/** Text about who made a block final, which several screens share. */
+
+/** Text for a block that was finalised by a recovery checkpoint. */
 export const byCheckpointText = {
   status: 'final by checkpoint',
   title: (height: number) =>
@@ -11,4 +10,15 @@ export const byCheckpointText = {
     `On this node, block #${block} became final by the authority’s checkpoint at #${height}, not by a quorum.`,
   inProof:
     'This proof relies on a checkpoint: the room’s authority (usually its creator) replaced the validators by signing a statement. The validators did not vote on that change.'
+}
+
+/** Text that says who made the newest final block final. */
+export const finalisedByText = {
+  /** @param isServer whether the room's authority is a server, and not a tab */
+  alone: (height: number, isServer: boolean) =>
+    `${isServer ? 'The server' : 'The room’s authority'} alone made block #${height} final.`,
+  votes: (height: number, signers: number, validators: number) =>
+    `${validators === 1 ? 'The only validator' : `${signers} of ${validators} validators`} made block #${height} final.`,
+  lightRelies: (isOneValidator: boolean) =>
+    `Your light node takes ${isOneValidator ? 'its' : 'their'} word for balances and names.`
 }

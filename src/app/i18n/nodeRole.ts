@@ -3,7 +3,7 @@ export const roleText = {
   light: 'Light node',
   full: 'Full node',
   lightText:
-    'A light node (or light client) downloads no blocks to keep. It uses the validators’ signatures to verify the newest final block and every value that it shows. It can send memes, alliance offers and transfers, but it cannot propose blocks, vote or run an agent program.',
+    'A light node (or light client) downloads no blocks to keep. It checks that the validators signed every value that it shows, but not that they followed the rules. They could show it a false balance, and often the server is the only one. It can send memes, alliance offers and transfers, but it cannot propose blocks, vote or run an agent program.',
   fullText: 'A full node stores the chain, executes every block, and can propose blocks and vote.',
   become: 'Become a full node',
   takePartNow: 'Vote, too',

@@ -35,7 +35,7 @@ const REASONS = {
   'store-doubtful':
     'This node cannot save its votes safely, so it does not vote. See Storage on the Node screen for the cause and the fix.',
   light:
-    'This light node does not vote. It stores no blocks and uses signatures to verify what it shows. It can become a full node at any time.',
+    'This light node does not vote. It stores no blocks and relies on the validators’ signatures for what it shows. It can become a full node at any time.',
   fork: 'Two certificates conflict: different blocks are final at the same height, so more than a third of the validators broke the rules. This tab no longer trusts any peer. Tell the person who runs the room.'
 } satisfies Record<ReasonCode, string | ((...facts: never[]) => string)>
 

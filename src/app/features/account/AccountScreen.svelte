@@ -10,6 +10,7 @@
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import { formatBalance } from '../../ui/formatAmount'
   import { namesakeTag } from '../../ui/namesakeTag'
+  import { describeFinalisedBy } from '../chain/describeFinalisedBy'
   import ProofLink from '../proofs/ProofLink.svelte'
   import { describeTurn } from '../room/committeeTurn'
   import NodeNeeded from '../room/NodeNeeded.svelte'
@@ -23,6 +24,7 @@
   const { session } = useApp()
   const { status, me } = $derived(session.node)
   const turn = $derived(status && describeTurn(status))
+  const finalisedBy = $derived(status && describeFinalisedBy(status, session.node.servers))
   const tag = $derived(me && namesakeTag(session.node, me.publicKey))
   let isRenaming = $state(false)
 </script>
@@ -51,6 +53,7 @@
         </div>
         {#if me && tag}<p>{text.namesake(me.name, tag)}</p>{/if}
         <p class="muted small">{!me ? text.noBalance : session.full ? text.rewards : text.noRewards}</p>
+        {#if me && finalisedBy}<p class="muted small">{finalisedBy}</p>{/if}
         {#if turn}<p class="muted small">{committeeText.onlySeatsPropose} {turn.sentence} {turn.advice}</p>{/if}
         <p class="muted small">{text.keyNote} <a href="#/node">{text.saveKey}</a></p>
       </section>

@@ -13,6 +13,7 @@
   import { statusText } from './blockStatusText'
   import { layoutTree, MAX_TREE_LANES } from './treeLayout'
   import AgentLabel from '../../ui/AgentLabel.svelte'
+  import { describeFinalisedBy } from './describeFinalisedBy'
   import BlockBrowser from './BlockBrowser.svelte'
   import VotingTerms from './VotingTerms.svelte'
   import BlockTree, { LANE_PX } from './BlockTree.svelte'
@@ -57,6 +58,7 @@
   const view = $derived(session.view)
   const isSyncing = $derived(view.status?.syncing != null || view.status?.reasonCode === 'syncing')
   /** A light node skips heights, so its blocks do not form a tree. */
+  const finalisedBy = $derived(session.view.status && describeFinalisedBy(session.view.status, session.view.servers))
   const isLight = $derived(session.live && !session.full)
   let width = $state(0)
   /**
@@ -116,7 +118,9 @@
   {#if noResult !== ''}<p role="alert">{noResult}</p>{/if}
 
   {#if !session.live}<p class="muted">{chainText.simulation}</p>
-  {:else if isLight}<p class="muted">{chainText.light} <a href="#/node?open=membership">{chainText.toFull}</a></p>
+  {:else if isLight}
+    {#if finalisedBy}<p>{finalisedBy}</p>{/if}
+    <p class="muted">{chainText.light} <a href="#/node?open=membership">{chainText.toFull}</a></p>
   {:else if isSyncing}<p class="caution">{chainText.syncing}</p>{/if}
 
   {#if view.chain && view.chain.headHeight > 0}

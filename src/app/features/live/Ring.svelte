@@ -139,6 +139,15 @@
     [...(round?.candidates ?? [])].filter(c => c.hash !== null).sort((a, b) => a.rank - b.rank)
   )
   const leadingVotes = $derived(Math.max(0, ...(round?.candidates.map(c => c.votes) ?? [])))
+  const isBetweenRounds = $derived(leadingVotes === 0 && remainingMs > 0)
+  const finalHeight = $derived(view.status?.finalHeight ?? 0)
+  const finalisedBy = $derived(view.status?.finalisedBy)
+  /** Names the room's authority if it made the newest final block final by itself. */
+  const loneDecider = $derived.by(() => {
+    const authority = view.status?.room.authority
+    if (!authority || !finalisedBy?.isAuthorityAlone) return null
+    return view.servers.has(authority.publicKey) ? t.now.alone.server : t.now.alone.authority
+  })
   const celebratingWinner = $derived(
     !isCrowd &&
       head !== null &&
@@ -254,16 +263,19 @@
                   {@attach animateProposal}><Avatar publicKey={proposer} size="16px" /></span
                 >{/each}
             </p>
-            {#if leadingVotes === 0 && remainingMs > 0 && head?.status === 'final' && 3 * head.finalisedWeight > 2 * head.totalWeight}
+            {#if isBetweenRounds && loneDecider !== null && head?.height === finalHeight}
+              <p class="label votes">{loneDecider}</p>
+              <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
+            {:else if isBetweenRounds && head?.status === 'final' && 3 * head.finalisedWeight > 2 * head.totalWeight}
               <p class="label votes">{t.now.votes(head.finalisedWeight, head.totalWeight)}</p>
               <p class="label votes">{t.now.madeFinal(head.height)}</p>
             {:else}
               <p class="label votes">{t.now.votes(leadingVotes, round.totalWeight)}</p>
               <p class="label votes">{t.now.needed(round.neededWeight)}</p>
             {/if}
-          {:else if isCommittee && view.chain?.signers?.length}
-            <p class="label signed">{t.now.signatures(view.chain.signers.length)}</p>
-            <p class="label votes">{t.now.madeFinal(view.chain.finalHeight)}</p>
+          {:else if finalisedBy}
+            <p class="label signed">{loneDecider ?? t.now.signers(finalisedBy.signers, finalisedBy.validators)}</p>
+            <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
           {/if}
         {/if}
       </div>

@@ -9,9 +9,9 @@
   const SYMBOLS = { good: '✓', waiting: '…', problem: '!' }
 
   const health = $derived.by(() => {
-    const { status, me, agents, peers, storage, info, mining } = session.node
+    const { status, me, agents, peers, servers, storage, info, mining } = session.node
     const hasDiverged = session.tab.divergence !== null
-    return status && nodeHealth({ status, me, agents, peers, storage, info, mining, serverLink, hasDiverged })
+    return status && nodeHealth({ status, me, agents, peers, servers, storage, info, mining, serverLink, hasDiverged })
   })
 </script>
 

@@ -19,6 +19,7 @@ const HEALTHY: HealthInput = {
   me,
   agents,
   peers,
+  servers: new Set(),
   storage,
   info: null,
   mining,

@@ -1,4 +1,5 @@
 /** Answers "is my node healthy?" with five checks: connection, chain, voting, proposing and storage. */
+import type { Hex } from '../../../bridge/hex'
 import type { AgentView } from '../../../bridge/views/agents'
 import type { NodeInfoView, StorageView } from '../../../bridge/views/diagnostics'
 import type { PeerView } from '../../../bridge/views/network'
@@ -9,6 +10,7 @@ import { committeeText } from '../../i18n/committee'
 import { healthText } from '../../i18n/nodeHealth'
 import { isStorageNearlyFull } from '../../shell/nodeCondition'
 import { familyText } from '../../ui/familyText'
+import { describeFinalisedBy } from '../chain/describeFinalisedBy'
 import type { ServerLink } from '../connection/serverLink.svelte'
 import { voteOutlook } from '../live/newcomerProgress'
 import { diagnoseDelivery } from '../mining/miningStats'
@@ -30,6 +32,8 @@ export interface HealthInput {
   me: AgentView | null
   agents: readonly AgentView[]
   peers: readonly PeerView[]
+  /** The keys of the peers that are servers. */
+  servers: ReadonlySet<Hex>
   storage: StorageView | null
   info: NodeInfoView | null
   mining: MiningStatus | null
@@ -53,7 +57,7 @@ function checkConnection({ peers, serverLink: { problem } }: HealthInput): Findi
   return [problem === 'connecting' ? 'waiting' : 'problem', text.noServer(count)]
 }
 
-function checkChain({ status, info, hasDiverged }: HealthInput): Finding {
+function checkChain({ status, info, servers, hasDiverged }: HealthInput): Finding {
   const text = healthText.chain
   const { reasonCode, finalHeight } = status
   if (hasDiverged || info?.validation.mismatch || reasonCode === 'fork') return ['problem', text.diverged]
@@ -63,9 +67,10 @@ function checkChain({ status, info, hasDiverged }: HealthInput): Finding {
   if (status.stalledSince !== null || status.paused !== null || reasonCode === 'no-quorum' || reasonCode === 'called')
     return ['problem', text.stalled(finalHeight)]
   if (finalHeight === 0) return ['waiting', text.noBlock]
-  if (status.role !== 'light') return ['good', text.final(finalHeight)]
+  const final = [text.final(finalHeight), describeFinalisedBy(status, servers) ?? ''].join(' ').trim()
+  if (status.role !== 'light') return ['good', final]
   const { genesis, link } = checkpointText.trust
-  return ['good', `${text.final(finalHeight)} ${checkpoint ? link(checkpoint.height, checkpoint.hash) : genesis}`]
+  return ['good', `${final} ${checkpoint ? link(checkpoint.height, checkpoint.hash) : genesis}`]
 }
 
 function checkVoting({ status, me, agents }: HealthInput): Finding {

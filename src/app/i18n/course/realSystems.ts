@@ -14,7 +14,7 @@ export const realSystemsText = {
     },
     explanation: [
       'This structure is a Merkle tree, and the neighbouring hashes are a Merkle proof. Its size grows with the logarithm of the number of accounts: a million accounts need twenty hashes. Quorumble’s own tree always has room for a million accounts and holds other data too, so its proofs have 25 hashes even in a small network.',
-      'The proof links a balance to a root, and a certificate, the signatures of a quorum, links the root to the validators. A light client checks both and executes no blocks. It need not trust the server. It does rely on the validators, because it cannot see whether the blocks that led to this root were valid.'
+      'The proof links a balance to a root, and a certificate, the signatures of a quorum, links the root to the validators. A light client checks both and executes no blocks. It need not trust whoever sends the proof. It does rely on the validators, because it cannot see whether the blocks that led to this root were valid. Where the server is the only validator, as in a small Quorumble room, it therefore still trusts the server.'
     ],
     terms: ['hash', 'merkle-proof', 'certificate', 'light-client'],
     transfer: {
