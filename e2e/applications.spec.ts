@@ -122,6 +122,7 @@ describe('the pixel wall', () => {
     await showsPixels(bob, { final: 24, pending: 0 })
     for (const key of ['ArrowDown', 'Space']) await bob.locator('#wall').press(key)
     await ada.getByText(MARKUP).waitFor()
+    await ada.getByText(/^[34] of 4 validators made block \d+ final\.$/).waitFor()
 
     await net.partition([0, 1], [2, 3])
     await says(ada, /No block has become final/)

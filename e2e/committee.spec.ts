@@ -44,7 +44,7 @@ describe('a room with more members than seats', () => {
       const activity = page.getByRole('region', { name: 'Activity' })
 
       await header.getByText(/^Your turn/).waitFor()
-      await ring.getByText(/^\d signatures$/).waitFor()
+      await ring.getByText(/^\d of \d validators$/).waitFor()
       await crowd.getByRole('button', { name: `${GUESTS + 2 - SEATS} waiting` }).waitFor()
       expect(await ring.getByRole('button').count()).toBe(SEATS)
       // The claims last for moments, so the page itself watches for them.
@@ -70,7 +70,7 @@ describe('a room with more members than seats', () => {
 
       await activity.getByText('Your turn on the committee is over').waitFor()
       await header.getByText(/^(Your turn|You wait for a seat)/).waitFor()
-      await ring.getByText(/^\d signatures$/).waitFor()
+      await ring.getByText(/^\d of \d validators$/).waitFor()
       expect(await claims.evaluate(seen => [...seen])).toEqual([])
       expect(await auditView(page, 'Live')).toEqual([])
       await showScreen(page, '#/node')
@@ -83,7 +83,7 @@ describe('a room with more members than seats', () => {
       const light = await openPage(phone, server.url)
       await light.getByRole('button', { name: 'Take part' }).click()
       await light.getByText('You check blocks').waitFor()
-      await light.getByText(/^\d signatures$/).waitFor()
+      await light.getByText(/^\d of \d validators$/).waitFor()
       await light
         .getByRole('button', { name: /^Guest \d, validator$/ })
         .first()

@@ -284,6 +284,7 @@ describe('a tab that runs a light node', () => {
       await page.getByLabel('Paste a proof file').fill(file)
       await page.getByRole('button', { name: 'Check it' }).click()
       await page.getByRole('heading', { name: 'This proof is valid' }).waitFor()
+      await page.getByText(/which [34] of 4 validators made final\.$/).waitFor()
       // The remaining steps need no network.
       await context.setOffline(true)
       await page.keyboard.press('.')

@@ -96,7 +96,7 @@ it('holds a proof to the expected network, which a checkpoint does not prove', a
 
 it('says who made the block final and how few keys could have forged the proof', async () => {
   const { output } = await verify(transaction(0))
-  expect(output).toContain('\n5 of 5 validators made block #1 final.\n')
+  expect(output).toContain('\nThe proof rests on block #1, which 5 of 5 validators made final.\n')
   expect(output).toContain('the keys of 4 of 5 validators could have forged the link to block #1.')
   expect(output).toContain('but not the sender’s signature')
   expect(JSON.parse((await verify(transaction(0), '--json')).output)).toMatchObject({
@@ -110,7 +110,7 @@ it('says when the server decided alone, and refuses a payment that it made up', 
   const payment = compose.transfer(room.networkId, signers[1]!, 0, keys[0]!, 5n)
   const proofOf = (transaction: Transaction) => forgeProof(room, { signers: room.signers, height: 1, transaction })
   expect((await verify(proofOf(payment))).output).toContain(
-    'The room’s authority (usually its server) alone made block #1 final.\nIts one key could have forged this proof.\n'
+    'authority (usually its server) alone made final.\nOne key, the authority’s, could have forged this proof.\n'
   )
   const forged = proofOf({ ...payment, signature: new Uint8Array(64) })
   expect(await verify(forged)).toEqual({ exitCode: 1, output: expect.stringContaining('the sender did not sign') })

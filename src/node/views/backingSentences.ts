@@ -7,9 +7,9 @@ const AUTHORITY = 'room’s authority (usually its server)'
 
 function describeFinality({ height, finalisedBy }: ProofBacking): string {
   const { signers, validators, isAuthorityAlone } = finalisedBy
-  if (isAuthorityAlone) return `The ${AUTHORITY} alone made block #${height} final.`
-  const who = validators === 1 ? 'The only validator' : `${signers} of ${validators} validators`
-  return `${who} made block #${height} final.`
+  const voters = validators === 1 ? 'the only validator' : `${signers} of ${validators} validators`
+  const who = isAuthorityAlone ? `the ${AUTHORITY} alone` : voters
+  return `The proof rests on block #${height}, which ${who} made final.`
 }
 
 function describeLink({ height, keys, validators }: WeakLink): string {
@@ -22,7 +22,7 @@ function describeForgers({ fewestKeys, authority, weakestLink, finalisedBy }: Pr
     return 'Anyone could have forged this proof, unless you know that its starting block is final.'
   if (authority === null && weakestLink !== null) return `At the proof’s weakest point, ${describeLink(weakestLink)}.`
   const byAuthority = finalisedBy.isAuthorityAlone
-    ? 'Its one key could have forged this proof.'
+    ? 'One key, the authority’s, could have forged this proof.'
     : `One key could still have forged such a proof, because the ${AUTHORITY} can appoint any validators.`
   return weakestLink === null ? byAuthority : `${byAuthority} Even without it, ${describeLink(weakestLink)}.`
 }
