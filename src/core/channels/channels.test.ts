@@ -123,6 +123,19 @@ describe('R21, channels', () => {
     expect(codeAfter(room, CHANNEL_IDLE_MS + 60_000, further)).toBeNull()
   })
 
+  it('replaces the opener’s idlest channel at its own limit, whoever else uses it and however many places are free', () => {
+    const room = new Room(4, RECOVERABLE_PARAMETERS)
+    room.submit(room.post(1, 'idlest', 'x')).mine()
+    room.submit(room.post(0, 'shared', 'x'), room.post(2, 'shared', 'y')).mine()
+    room.tip = makeBlock(room.network, room.tip, { timestamp: room.state.timestamp + CHANNEL_IDLE_MS + 120_000 })
+    open(room, 0, MAX_CHANNELS_PER_AGENT - 1)
+    expect(findChannel(room.state, idOf('shared'))).not.toBeNull()
+    room.submit(room.post(0, 'further', 'x')).mine()
+    expect(findChannel(room.state, idOf('shared'))).toBeNull()
+    expect(findChannel(room.state, idOf('idlest'))).not.toBeNull()
+    expect(channelHeads(room.state)).toHaveLength(MAX_CHANNELS_PER_AGENT + 1)
+  })
+
   it('limits the channels of a room, and proves each of them', { tags: 'slow' }, () => {
     const room = new Room(11, RECOVERABLE_PARAMETERS)
     for (const agent of range(10)) open(room, agent, MAX_CHANNELS_PER_AGENT)
