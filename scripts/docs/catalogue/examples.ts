@@ -40,6 +40,7 @@ import {
   signAbstention
 } from '../../../src/core/crypto/signing'
 import { batchesOf } from '../../../src/core/channels/batches'
+import { withSignatures } from '../../../src/core/channels/signedBatches'
 import { proveChannel } from '../../../src/core/channels/channelProof'
 import { channelId } from '../../../src/core/channels/schema'
 import { chunkOf, manifestOf, readManifest } from '../../../src/core/state/chunks'
@@ -162,6 +163,7 @@ function messageExamples(): {
   fallback.noteStored({ phase: 'prepare', view: 1, hash: second.hash })
   const posted = postExample().tip
   const channel = channelId(utf8('auction-1'))
+  const batches = [...batchesOf(posted.header, posted.transactions!, posted.state!).values()]
   const messages: Examples['messages'] = {
     announce,
     vote: voteFor(network, signers[0]!, second),
@@ -190,6 +192,7 @@ function messageExamples(): {
     packedWitnessRequest: { hash: [first.hashBytes], height: 0 },
     agentsRequest: { keys: [room.key(1)] },
     channelRequest: { channel, height: 1, from: 0 },
+    signedChannelRequest: { channel, height: 1, from: 0 },
     helloReply: { ...hello, publicKey: room.key(1) },
     bodiesReply: { blocks: [block] },
     rangeReply: { blocks: [block, toBlock(second)], certificate: [final] },
@@ -203,9 +206,10 @@ function messageExamples(): {
     witnessReply: { found: [witness], code: EMPTY },
     packedWitnessReply: { found: [packed], code: EMPTY },
     agentsReply: { headers: [stateHeader], records: proveAgents(second.state!, [room.key(1)]) },
-    channelReply: {
+    channelReply: { proof: [proveChannel(posted.state!, channel)], batches },
+    signedChannelReply: {
       proof: [proveChannel(posted.state!, channel)],
-      batches: [...batchesOf(posted.header, posted.transactions!, posted.state!).values()]
+      batches: batches.map(batch => withSignatures(batch, posted.transactions!))
     },
     headerUpdate: new HeaderFeed().next([first, second], { entry: second, header: stateHeader })!
   }

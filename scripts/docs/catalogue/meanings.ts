@@ -156,6 +156,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
   },
   channelRequest: {
     what: 'Requests a channel’s messages from a number on, up to a final block.',
+    who: 'A reader whose peer has refused signedChannelRequest, or a reader of release 0.6.0.',
+    rules: ['R21']
+  },
+  signedChannelRequest: {
+    what: 'Requests a channel’s messages with their senders’ signatures, from a number on, up to a final block.',
     who: 'A light node that reads the channel, or a full node that lacks its older blocks.',
     rules: ['R21']
   },
@@ -210,6 +215,11 @@ export const MESSAGE_MEANINGS: Record<MessageName, Meaning> = {
   },
   channelReply: {
     what: 'A proof of the channel’s length and digest after that block, and a page of its messages.',
+    who: REPLY_SENDER,
+    rules: ['R21']
+  },
+  signedChannelReply: {
+    what: 'The same as channelReply, with the fee and signature of each message’s transaction.',
     who: REPLY_SENDER,
     rules: ['R21']
   },

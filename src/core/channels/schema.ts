@@ -5,7 +5,7 @@ import type { ValueOf } from '../encoding/ssz'
 import { MAX_BLOCK_POSTS, MAX_CHANNEL_NAME_BYTES, MAX_NAME_BYTES, MAX_POST_BYTES } from '../limits'
 import { MAX_BRANCH_DEPTH } from '../proofs/merkleBranch'
 import { Claim } from '../proofs/proofSchema'
-import { Bytes32, Header } from '../schema'
+import { Bytes32, Header, Transaction } from '../schema'
 
 /** The length of a channel's id. It is long enough that nobody can find a second name for a given channel. */
 const CHANNEL_ID_BYTES = 16
@@ -63,6 +63,17 @@ export const Batch = new ContainerType({
 })
 export type Batch = ValueOf<typeof Batch>
 
+/** The fields of a message's transaction that its batch lacks. */
+const PostSignature = new ContainerType({ fee: Transaction.fields.fee, signature: Transaction.fields.signature })
+
+/** A batch with the channel's name and one signature for each message, which lets a reader check the senders. */
+export const SignedBatch = new ContainerType({
+  batch: Batch,
+  channel: PostPayload.fields.channel,
+  signatures: new ListCompositeType(PostSignature, MAX_BLOCK_POSTS)
+})
+export type SignedBatch = ValueOf<typeof SignedBatch>
+
 /** Proves the entry with this index in the record at this position of the state's custom records. */
 const HeadProof = new ContainerType({
   record: U8,
@@ -83,6 +94,12 @@ export const ChannelRequest = new ContainerType({ channel: ChannelId, height: U3
 export type ChannelRequest = ValueOf<typeof ChannelRequest>
 
 /**
+ * A `channelRequest` for a height that no chain reaches. Release 0.6.0 answers it, and later releases
+ * refuse it. A reader can thus tell a peer that knows no `signedChannelRequest` from a busy one.
+ */
+export const RELEASE_PROBE: ChannelRequest = { channel: new Uint8Array(CHANNEL_ID_BYTES), height: 0xffff_ffff, from: 0 }
+
+/**
  * `proof` is empty if the peer does not hold the state at the requested height, and `batches` if it
  * does not hold the first requested message.
  */
@@ -91,3 +108,10 @@ export const ChannelReply = new ContainerType({
   batches: new ListCompositeType(Batch, MAX_PAGE_BATCHES)
 })
 export type ChannelReply = ValueOf<typeof ChannelReply>
+
+/** A `ChannelReply` with the senders' signatures. */
+export const SignedChannelReply = new ContainerType({
+  proof: ChannelReply.fields.proof,
+  batches: new ListCompositeType(SignedBatch, MAX_PAGE_BATCHES)
+})
+export type SignedChannelReply = ValueOf<typeof SignedChannelReply>

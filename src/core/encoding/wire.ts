@@ -5,7 +5,7 @@
  */
 import { decode, encodeWithPrefix } from './codec'
 import type { Schema } from './codec'
-import { ChannelReply, ChannelRequest, PAGE_BYTES } from '../channels/schema'
+import { ChannelReply, ChannelRequest, PAGE_BYTES, SignedChannelReply } from '../channels/schema'
 import { HeaderUpdate } from '../light/headerUpdate'
 import { StateHeaderReply, StateHeaderRequest } from '../light/schema'
 import { MAX_BLOCK_BYTES, MAX_WITNESS_REPLY } from '../limits'
@@ -71,6 +71,7 @@ export const MESSAGES = {
   roundGapsRequest: { id: 46, schema: RoundDigest, maxBytes: 8 * 1024 },
   agentsRequest: { id: 47, schema: AgentsRequest, maxBytes: 2048 },
   channelRequest: { id: 48, schema: ChannelRequest, maxBytes: 32 },
+  signedChannelRequest: { id: 49, schema: ChannelRequest, maxBytes: 32 },
   helloReply: { id: 64, schema: Hello, maxBytes: 192 },
   bodiesReply: { id: 65, schema: BodiesReply, maxBytes: 4 * MAX_BLOCK_BYTES },
   rangeReply: { id: 66, schema: RangeReply, maxBytes: 8 * MAX_BLOCK_BYTES },
@@ -85,6 +86,7 @@ export const MESSAGES = {
   packedWitnessReply: { id: 77, schema: PackedWitnessReply, maxBytes: MAX_WITNESS_REPLY },
   agentsReply: { id: 79, schema: AgentsReply, maxBytes: 256 * 1024 },
   channelReply: { id: 80, schema: ChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
+  signedChannelReply: { id: 81, schema: SignedChannelReply, maxBytes: 2 * PAGE_BYTES + MAX_BLOCK_BYTES },
   headerUpdate: { id: 96, schema: HeaderUpdate, maxBytes: 256 * 1024 }
 } as const
 

@@ -6,6 +6,7 @@ import type { NodeListeners } from '../nodeListeners'
 import type { NodeCalls, NodeFeed } from '../nodeSource'
 import type { NodeWaitOptions } from '../runningNode'
 import { waitFor, waitUntilCurrent } from '../waits'
+import { RepeatDetector } from './repeatDetector'
 
 /** How often in a row the peers may withhold or forge the messages before that is reported. */
 const MAX_ATTEMPTS = 3
@@ -15,15 +16,25 @@ const RETRY_MS = { first: 250, longest: 4000 }
 /** The failures that no further attempt can mend. */
 const FINAL_CODES: ReadonlySet<string> = new Set(['bad-channel', 'no-channels', 'channel-expired'])
 /** The failures that a working connection does not explain. */
-const REPORTED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply'])
+const REPORTED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply', 'signatures-unavailable'])
+
+const UNCHECKED: Failure = {
+  ok: false,
+  code: 'signatures-unavailable',
+  message:
+    'No connected node supplies the senders’ signatures for this channel, and requireSignatures is set. Upgrade the server from release 0.6.0, or leave the option out.'
+}
 
 /**
+ * Each step's `cursor.signaturesChecked` says whether all messages so far have had their signatures checked.
+ * @param requireSignatures whether a step without that counts as the failure `signatures-unavailable`
  * @returns the failure that has ended it. One that it yields instead may pass.
  */
 export async function* followChannel<Run extends NodeFeed & NodeCalls>(
   listeners: NodeListeners<Run>,
   channel: string,
-  signal: NodeWaitOptions['signal']
+  signal: NodeWaitOptions['signal'],
+  requireSignatures = false
 ): AsyncGenerator<Result<ChannelStep>, Failure> {
   // A testnet's validator has no server, and a test that partitions it wants to see what it holds.
   if (listeners.run?.status().connection !== null) {
@@ -31,15 +42,31 @@ export async function* followChannel<Run extends NodeFeed & NodeCalls>(
     if (!current.ok) return current
   }
   let cursor: ChannelCursor | null = null
-  for (let above = -1, failures = 0; listeners.run !== null && signal?.aborted !== true;) {
-    const step: Result<ChannelStep> = await listeners.run.readChannel(channel, cursor, above)
+  let above = -1
+  /** The failed attempts since the last complete step, and those of them that found a bad signature. */
+  let failures = 0
+  let forgeries = 0
+  const repeats = new RepeatDetector()
+  while (listeners.run !== null && signal?.aborted !== true) {
+    const read: Result<ChannelStep> = await listeners.run.readChannel(channel, cursor, above)
+    if (read.ok && read.value.progress !== null) {
+      yield read
+      continue
+    }
+    const isUnchecked: boolean = read.ok && !read.value.cursor.signaturesChecked
+    const step: Result<ChannelStep> = requireSignatures && isUnchecked ? UNCHECKED : read
     if (step.ok) {
-      failures = 0
-      if (step.value.progress === null) [cursor, above] = [step.value.cursor, step.value.finalHeight]
+      const repeat = repeats.check(step.value.messages)
+      if (repeat !== null) return repeat
+      failures = forgeries = 0
+      cursor = step.value.cursor
+      above = step.value.finalHeight
       yield step
       continue
     }
     if (FINAL_CODES.has(step.code)) return step
+    // An honest peer may still be connecting, so the first bad signature is not the last word.
+    if (step.code === 'bad-signature' && ++forgeries >= MAX_ATTEMPTS) return step
     if (++failures >= MAX_ATTEMPTS && REPORTED_CODES.has(step.code)) yield step
     const timeoutMs = Math.min(RETRY_MS.longest, RETRY_MS.first * 2 ** (failures - 1))
     const { run } = listeners

@@ -44,7 +44,8 @@ export const REQUEST_NAMES = [
   'packedWitnessRequest',
   'roundGapsRequest',
   'agentsRequest',
-  'channelRequest'
+  'channelRequest',
+  'signedChannelRequest'
 ] as const
 export type RequestName = (typeof REQUEST_NAMES)[number]
 /** Maps a request kind to the kind of its reply. */
@@ -257,7 +258,7 @@ export type Effect =
   /** Answer a peer's request for a Merkle proof, reading old blocks from the store if necessary. */
   | { type: 'serveProof'; id: number; subject: Uint8Array }
   /** Answer a peer's request for a channel's messages, reading old blocks from the store if necessary. */
-  | { type: 'serveChannel'; id: number; asked: ChannelRequest }
+  | { type: 'serveChannel'; id: number; asked: ChannelRequest; isSigned: boolean }
   /** Persist the vote record together with these blocks (R6), then deliver a `stored` input. */
   | { type: 'store'; row: VoteRow; blocks: StoredBlock[] }
   | { type: 'commit'; batch: CommitBatch }

@@ -5,7 +5,8 @@
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
 import { batchesOf, EMPTY_DIGEST, nextDigest } from '../../core/channels/batches'
 import { proveChannel } from '../../core/channels/channelProof'
-import type { Batch, ChannelHead, ChannelReply, ChannelRequest } from '../../core/channels/schema'
+import type { ChannelHead, ChannelRequest, SignedBatch, SignedChannelReply } from '../../core/channels/schema'
+import { withSignatures } from '../../core/channels/signedBatches'
 import { cachedHex, equalBytes, fromHex } from '../../core/encoding/bytes'
 import type { Block } from '../../core/schema'
 import { findChannel } from '../../core/state/channels'
@@ -40,15 +41,18 @@ export class ChannelService {
     if (this.tree.final.height === this.#followedHeight) return
     const blocks = this.#finalBlocksAbove(this.#followedHeight).reverse()
     this.#followedHeight = this.tree.final.height
-    for (const { header, transactions, state } of blocks)
-      for (const [id, batch] of batchesOf(header, transactions ?? [], state!)) {
+    for (const { header, transactions, state } of blocks) {
+      if (transactions === null) continue
+      for (const [id, batch] of batchesOf(header, transactions, state!)) {
         const { head } = findChannel(state!, fromHex(id)!)!
-        this.#logAt({ ...head, length: head.length - batch.posts.length }).append(batch, head)
+        const log = this.#logAt({ ...head, length: head.length - batch.posts.length })
+        log.append(withSignatures(batch, transactions), head)
         this.#evict()
       }
+    }
   }
 
-  answer({ channel, height, from }: ChannelRequest, done: (reply: ChannelReply) => void): void {
+  answer({ channel, height, from }: ChannelRequest, done: (reply: SignedChannelReply) => void): void {
     const entry = this.#finalBlocksAbove(height - 1).at(-1)
     const proof = entry?.height === height ? [proveChannel(entry.state!, channel)] : []
     this.read(channel, from, log => {
@@ -70,7 +74,7 @@ export class ChannelService {
     const waiting = this.#waiting.get(log)
     if (waiting !== undefined) return void waiting.push(() => done(log))
     this.#waiting.set(log, [() => done(log)])
-    this.#search(log, log.batches[0]?.height ?? height + 1, [])
+    this.#search(log, log.batches[0]?.batch.height ?? height + 1, [])
   }
 
   /** Returns the final blocks in memory above a height, newest first. */
@@ -92,15 +96,17 @@ export class ChannelService {
   }
 
   /** @param found the batches found so far, newest first */
-  #search(log: ChannelLog, below: number, found: Batch[]): void {
+  #search(log: ChannelLog, below: number, found: SignedBatch[]): void {
     const id = cachedHex(log.head.id)
     this.readStored(id, below, stored => {
       const blocks = stored.filter(({ header }) => header.height >= log.head.openedAt)
-      for (const { header, transactions } of blocks)
-        found.push(batchesOf(header, transactions, this.tree.final.state!).get(id)!)
+      for (const { header, transactions } of blocks) {
+        const batch = batchesOf(header, transactions, this.tree.final.state!).get(id)!
+        found.push(withSignatures(batch, transactions))
+      }
       if (blocks.length > 0) return this.#search(log, blocks.at(-1)!.header.height, found)
       // A node that has pruned or skipped blocks lacks some, which only the digest shows.
-      const digest = [...found.reverse(), ...log.batches].reduce(nextDigest, EMPTY_DIGEST)
+      const digest = [...found.reverse(), ...log.batches].map(({ batch }) => batch).reduce(nextDigest, EMPTY_DIGEST)
       if (equalBytes(digest, log.head.digest)) log.complete(found)
       else log.searchAt = this.tree.final.height + SEARCH_RETRY_BLOCKS
       const waiting = this.#waiting.get(log)!

@@ -2,28 +2,37 @@
 import type { BlockTree } from '../../core/chain/blockTree'
 import { toHex } from '../../core/encoding/bytes'
 import { ok } from '../../core/result'
+import type { Genesis } from '../../core/schema'
 import { findChannel } from '../../core/state/channels'
 import type { PeerBook } from '../base/peerBook'
-import type { ChannelSource } from './channelReader'
+import type { PeerId } from '../ports'
 import type { ChannelService } from './channelService'
+import type { ChannelSource } from './channelSource'
 
-/** Stands for the node itself in the list of peers. */
+/** Stands for the node itself in the list of peers. It verified the signatures in its blocks when they arrived. */
 const SELF = ''
 
 export function fullNodeSource(
-  { tree, peers }: { tree: Pick<BlockTree, 'final'>; peers: PeerBook },
+  { tree, peers, genesis }: { tree: Pick<BlockTree, 'final'>; peers: PeerBook; genesis: Genesis },
   service: ChannelService,
-  network: Pick<ChannelSource, 'ask' | 'reportForgery'>
+  network: Pick<ChannelSource, 'ask' | 'askUnsigned' | 'reportForgery'>
 ): ChannelSource {
+  const authority = toHex(genesis.authority)
+  const isServer = (peer: PeerId): boolean => peer === peers.linkTo(authority)
   return {
     final: () => tree.final.header,
     mayHaveChanged(id, { digest, length }) {
       const head = findChannel(tree.final.state!, id)?.head
       return head === undefined ? length > 0 : toHex(head.digest) !== digest
     },
-    peers: () => [SELF, ...peers.all().flatMap(({ peer, light }) => (light ? [] : [peer]))],
+    peers() {
+      const full = peers.all().flatMap(({ peer, light }) => (light ? [] : [peer]))
+      return [SELF, ...full.filter(isServer), ...full.filter(peer => !isServer(peer))]
+    },
+    isServer,
     ask: (peer, request, take) =>
       peer === SELF ? service.answer(request, reply => take(ok(reply))) : network.ask(peer, request, take),
+    askUnsigned: network.askUnsigned,
     reportForgery: (peer, code) => (peer === SELF ? undefined : network.reportForgery(peer, code))
   }
 }

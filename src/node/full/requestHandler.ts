@@ -95,7 +95,13 @@ export class RequestHandler {
       case 'proofRequest':
         return context.effect({ type: 'serveProof', id, subject: message.value.subject })
       case 'channelRequest':
-        return context.effect({ type: 'serveChannel', id, asked: message.value })
+      case 'signedChannelRequest':
+        return context.effect({
+          type: 'serveChannel',
+          id,
+          asked: message.value,
+          isSigned: message.kind === 'signedChannelRequest'
+        })
       case 'witnessRequest':
       case 'packedWitnessRequest':
         return context.effect({

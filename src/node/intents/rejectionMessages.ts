@@ -81,7 +81,11 @@ const MESSAGES_BY_CODE: Record<string, string> = {
   'channel-pruned':
     'No connected node still stores the earlier messages of this channel. Join through a server that has archived the room since the channel began, or continue in a new channel.',
   'channel-expired':
-    'The room has replaced this channel, because it had no message for a day and its place was needed. Open the channel again to start afresh.',
+    'The room has replaced this channel, because it had no message for a day, and the room or the agent that opened it had reached its limit of channels. Open the channel again to start afresh.',
+  'bad-signature':
+    'A message or payment lacks its sender’s valid signature, so this node has stopped reading. The room’s server or validators have forged it. Join through another server, or use another room.',
+  'signatures-unavailable':
+    'No connected node supplies the senders’ signatures for this channel, although one did before. The server may have gone back to release 0.6.0, or may be hiding a forgery. Upgrade it, or join through another.',
   'no-peer': 'No full node is connected, so there is no peer to ask. Wait for one, or check the Node screen.',
   timeout: 'The peer did not answer in time. Try again.',
   stopped: 'This node has stopped. Start it again.',

@@ -6,7 +6,7 @@ import { equalBytes, toHex } from '../../core/encoding/bytes'
 import { isHinted } from '../../core/light/headerUpdate'
 import type { HeaderUpdate } from '../../core/light/headerUpdate'
 import { fail } from '../../core/result'
-import type { ChannelSource } from '../channels/channelReader'
+import type { ChannelSource } from '../channels/channelSource'
 import type { PeerId } from '../ports'
 import type { Account } from './account'
 import type { LightContext } from './lightContext'
@@ -53,7 +53,16 @@ export class LightChannels implements ChannelSource {
     return ranked.sort((a, b) => a.rank - b.rank).map(({ peer }) => peer)
   }
 
+  /** A follower is linked to servers only. */
+  isServer(peer: PeerId): boolean {
+    return this.context.isFollowing || peer === this.context.authority
+  }
+
   ask(...[peer, request, take]: Parameters<ChannelSource['ask']>): void {
+    if (!this.context.ask(peer, 'signedChannelRequest', request, take)) take(fail('busy'))
+  }
+
+  askUnsigned(...[peer, request, take]: Parameters<ChannelSource['askUnsigned']>): void {
     if (!this.context.ask(peer, 'channelRequest', request, take)) take(fail('busy'))
   }
 

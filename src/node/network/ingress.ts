@@ -13,6 +13,8 @@
  * methods therefore only list the signatures to verify, and the driver passes the results to
  * `admit`.
  */
+import type { SignedBatch } from '../../core/channels/schema'
+import { transactionsOf } from '../../core/channels/signedBatches'
 import { cachedHex } from '../../core/encoding/bytes'
 import { certificateChecks, certificateWeight, inspectCertificate } from '../../core/consensus/certificates'
 import type { Members } from '../../core/consensus/certificates'
@@ -96,6 +98,7 @@ const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.proofRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.agentsRequest.id]: 4 * PROOF_COST_BYTES,
   [MESSAGES.channelRequest.id]: PROOF_COST_BYTES,
+  [MESSAGES.signedChannelRequest.id]: PROOF_COST_BYTES,
   [MESSAGES.stateHeaderRequest.id]: STATE_HEADER_COST_BYTES,
   [MESSAGES.manifestRequest.id]: MANIFEST_COST_BYTES,
   [MESSAGES.chunksRequest.id]: CHUNKS_COST_BYTES,
@@ -497,6 +500,10 @@ export function signatureChecksOf(
   const opinion = (value: Opinion): Result<SignatureCheck[]> =>
     checkOpinion(value) ??
     ok([{ publicKey: value.agent, message: opinionBytes(networkId, value), signature: value.signature }])
+  const batch = (value: SignedBatch): Result<SignatureCheck[]> => {
+    const posts = transactionsOf(value)
+    return posts.ok ? transactions(posts.value) : posts
+  }
 
   switch (message.kind) {
     case 'vote':
@@ -539,6 +546,8 @@ export function signatureChecksOf(
         ...message.value.votes.map(vote),
         ...message.value.certificates.map(certificate)
       ])
+    case 'signedChannelReply':
+      return all(message.value.batches.map(batch))
     case 'headerUpdate':
       return stateHeader(message.value)
     case 'stateHeaderReply':
@@ -566,6 +575,9 @@ function all(results: readonly Result<SignatureCheck[]>[]): Result<SignatureChec
   }
   return ok(checks)
 }
+
+/** Whether a request has failed because ingress found a missing or invalid signature in the reply. */
+export const isBadSignature = ({ code, detail }: Failure): boolean => code === 'bad-reply' && detail === 'bad-signature'
 
 export function isRejection(value: object): value is Rejection {
   return 'verdict' in value && 'ok' in value

@@ -329,7 +329,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'serveProof':
         return this.answers.answerWith(effect.id, this.#proofs.answer(effect.subject))
       case 'serveChannel':
-        return this.answers.answerWith(effect.id, this.#channels.answer(effect.asked))
+        return this.answers.answerWith(effect.id, this.#channels.answer(effect.asked, effect.isSigned))
       case 'store':
       case 'commit':
       case 'findChunks':

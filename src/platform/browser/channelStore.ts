@@ -9,7 +9,8 @@ const MAX_CACHED_CHANNELS = 16
 /** Consecutive messages, and the cursor behind them. */
 interface ChannelRun {
   messages: { index: number }[]
-  cursor: { openedAt: number; length: number }
+  /** Release 0.6.0 checked no signatures, and wrote no `signaturesChecked`. */
+  cursor: { openedAt: number; length: number; signaturesChecked?: boolean }
 }
 
 interface Schema extends DBSchema {
@@ -38,13 +39,18 @@ async function load(db: Database, key: string): Promise<ChannelRun | null> {
   }
   const messages: ChannelRun['messages'] = []
   let cursor: ChannelRun['cursor'] | null = null
+  let signaturesChecked = false
   for (const run of await db.getAll('runs', runsOf(key))) {
+    const start = run.messages[0]!.index
     const isSameChannel = cursor === null || run.cursor.openedAt === cursor.openedAt
-    if (!isSameChannel || run.messages[0]!.index > messages.length) continue
-    for (const message of run.messages) if (message.index === messages.length) messages.push(message)
+    if (!isSameChannel || start > messages.length) continue
+    // A run replaces what it overlaps, and vouches only for its own messages.
+    messages.length = start
+    for (const message of run.messages) messages.push(message)
+    signaturesChecked = run.cursor.signaturesChecked === true && (start === 0 || signaturesChecked)
     cursor = run.cursor
   }
-  return cursor && { messages, cursor }
+  return cursor && { messages, cursor: { ...cursor, signaturesChecked } }
 }
 
 export class ChannelStore<Run extends ChannelRun> {

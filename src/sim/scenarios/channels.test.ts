@@ -60,7 +60,7 @@ it('costs a follower only the blocks with messages in its channels, also when it
   const count = kind => requests.filter(({ message }) => message.kind === kind).length
   const posts = SIM_CHANNELS.flatMap(channel => arrivals.channels.checks.expected(channel))
   // Without hints, it would ask about both channels after every block.
-  expect(count('channelRequest')).toBeLessThan(sim.checkers.height / 3)
+  expect(count('signedChannelRequest')).toBeLessThan(sim.checkers.height / 3)
   // It fetches the block of its own message only if it was closed or reloading at the time.
   expect(count('rangeRequest')).toBeLessThan(posts.filter(({ sender }) => arrivals.keys.has(sender)).length)
 })

@@ -1,16 +1,19 @@
 /** The ways in which a server can lie about a channel. Each leaves the reply well formed. */
-import type { Batch, ChannelReply } from '../../core/channels/schema'
+import type { Batch, SignedChannelReply } from '../../core/channels/schema'
 import { utf8 } from '../../core/encoding/bytes'
 import type { Random } from '../engine/random'
 
-type Lie = (honest: ChannelReply, earlier: ChannelReply, random: Random) => ChannelReply
+type Lie = (honest: SignedChannelReply, earlier: SignedChannelReply, random: Random) => SignedChannelReply
 
 /** Changes one of the batches, if there is any. */
 const inOneBatch =
   (change: (batch: Batch, random: Random) => Partial<Batch>): Lie =>
   ({ proof, batches }, _, random) => {
     const at = random.below(Math.max(1, batches.length))
-    return { proof, batches: batches.map((batch, i) => (i === at ? { ...batch, ...change(batch, random) } : batch)) }
+    const signed = batches[at]
+    if (signed === undefined) return { proof, batches }
+    const batch = { ...signed.batch, ...change(signed.batch, random) }
+    return { proof, batches: batches.with(at, { ...signed, batch }) }
   }
 
 export const CHANNEL_LIES: readonly Lie[] = [

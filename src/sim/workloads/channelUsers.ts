@@ -4,7 +4,7 @@
  */
 import type { ChannelCursor, ChannelStep } from '../../bridge/channels'
 import { channelId, PostPayload } from '../../core/channels/schema'
-import type { ChannelReply, ChannelRequest } from '../../core/channels/schema'
+import type { ChannelRequest, SignedChannelReply } from '../../core/channels/schema'
 import { toHex, utf8 } from '../../core/encoding/bytes'
 import { decodeTrusted } from '../../core/encoding/codec'
 import { MAX_BLOCK_POSTS_PER_SENDER, MAX_RANGE_BLOCKS } from '../../core/limits'
@@ -65,7 +65,7 @@ export class ChannelUsers {
   readonly #lightUsers = new Map<string, ChannelUser>()
   readonly #runs = new WeakMap<NodeCore, { service: ChannelService; user: ChannelUser }>()
   readonly #random: Random
-  #earlierReply: ChannelReply = { proof: [], batches: [] }
+  #earlierReply: SignedChannelReply = { proof: [], batches: [] }
   #posted = 0
 
   constructor(
@@ -83,9 +83,9 @@ export class ChannelUsers {
   }
 
   /** Returns a node's reply to a peer. The simulator's store answers at once. */
-  answer(node: SimNode, request: ChannelRequest): ChannelReply {
+  answer(node: SimNode, request: ChannelRequest): SignedChannelReply {
     const random = this.#random
-    let honest!: ChannelReply
+    let honest!: SignedChannelReply
     this.#runOf(node).service.answer(request, reply => (honest = reply))
     const earlier = this.#earlierReply
     if (random.chance(200)) this.#earlierReply = honest
@@ -169,6 +169,7 @@ export class ChannelUsers {
     const reader = new ChannelReader(
       fullNodeSource(core, service, {
         ask: (peer, request, take) => this.#ask(node, simulation.nodes[Number(peer)]!, request, take),
+        askUnsigned: (_peer, _request, take) => take(fail('refused')),
         reportForgery: () => undefined
       })
     )
@@ -187,10 +188,10 @@ export class ChannelUsers {
     return { service, user }
   }
 
-  #ask(from: SimNode, to: SimNode, request: ChannelRequest, take: (reply: Result<ChannelReply>) => void): void {
+  #ask(from: SimNode, to: SimNode, request: ChannelRequest, take: (reply: Result<SignedChannelReply>) => void): void {
     const { simulation, queue } = this
     let isOpen = true
-    const settle = (reply: Result<ChannelReply>): void => {
+    const settle = (reply: Result<SignedChannelReply>): void => {
       if (!isOpen) return
       isOpen = false
       take(reply)

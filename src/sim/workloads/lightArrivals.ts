@@ -322,7 +322,8 @@ export class LightArrivals {
     const message = this.#admit(node.ingress, opened)
     if (message === null) return null
     if (asked.kind === 'rangeRequest') return messageBytes(rangeReply(node.store, asked.value.from, asked.value.count))
-    if (asked.kind === 'channelRequest') return encodeMessage('channelReply', this.channels!.answer(node, asked.value))
+    if (asked.kind === 'signedChannelRequest')
+      return encodeMessage('signedChannelReply', this.channels!.answer(node, asked.value))
     if (asked.kind !== 'submitRequest') return honestAnswer(node, asked)
     simulation.outcomes.noteDelivered(asked.value.transactions)
     simulation.give(node.index, { type: 'request', id: 0, from, message })

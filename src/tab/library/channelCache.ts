@@ -1,30 +1,94 @@
-/** Lets a returning tab fetch only the messages that it has not stored. */
-import type { ChannelStep } from '../../bridge/channels'
+/**
+ * Lets a returning tab fetch only the messages that it has not stored. It also remembers that the room's
+ * server supplies signatures, so that the server cannot pretend to be release 0.6.0 after a reload.
+ */
+import type { Result } from '../../bridge/api'
+import { START_CURSOR } from '../../bridge/channels'
+import type { ChannelCursor, ChannelStep } from '../../bridge/channels'
 import type { NodeCalls } from '../../library/nodeSource'
 import { ChannelStore } from '../../platform/browser/channelStore'
+import { updateLibrarySetting } from '../../platform/browser/originDb'
 
 type ChannelRun = Pick<ChannelStep, 'messages' | 'cursor'>
+type ReadChannel = NodeCalls['readChannel']
 
-export function withChannelCache(networkId: string, read: NodeCalls['readChannel']): NodeCalls['readChannel'] {
-  const store = new ChannelStore<ChannelRun>()
+/** The failures that may mean that the stored messages are not those of the channel. */
+const MISMATCH_CODES: ReadonlySet<string> = new Set(['channel-expired', 'bad-reply'])
+
+export function withChannelCache(networkId: string, read: ReadChannel): ReadChannel {
+  const cache = new ChannelCache(networkId, read)
+  return (channel, cursor, above) =>
+    cursor === null ? cache.readFromStart(channel, above) : cache.readAfter(channel, cursor, above)
+}
+
+class ChannelCache {
+  readonly #store = new ChannelStore<ChannelRun>()
   /** What has been loaded for the readers that are still catching up. */
-  const loaded = new Map<string, ChannelRun | null>()
+  readonly #loaded = new Map<string, ChannelRun | null>()
+  #serverSigns = false
 
-  return async function readChannel(channel, cursor, above): ReturnType<NodeCalls['readChannel']> {
-    const key = `${networkId}/${channel}`
-    if (cursor === null && !loaded.has(key)) loaded.set(key, await store.load(key))
-    const stored = cursor === null ? (loaded.get(key) ?? null) : null
+  constructor(
+    private readonly networkId: string,
+    private readonly read: ReadChannel
+  ) {}
+
+  async readAfter(channel: string, cursor: ChannelCursor, above: number): Promise<Result<ChannelStep>> {
+    const step = await this.read(channel, cursor, above)
+    if (!step.ok || step.value.progress !== null) return step
+    const { messages, cursor: next } = step.value
+    if (next.serverSigns && !this.#serverSigns) await this.#syncServerSigns(true)
+    if (messages.length === 0) return step
+    const key = this.#keyOf(channel)
+    if (cursor.length === 0) this.#store.discard(key)
+    this.#store.append(key, { messages, cursor: next })
+    return step
+  }
+
+  async readFromStart(channel: string, above: number): Promise<Result<ChannelStep>> {
+    if (!this.#loaded.has(channel)) {
+      await this.#syncServerSigns(false)
+      this.#loaded.set(channel, await this.#store.load(this.#keyOf(channel)))
+    }
+    const stored = this.#loaded.get(channel) ?? null
+    const step = stored === null ? await this.#download(channel, above) : await this.#resume(channel, stored, above)
+    if (step.ok && step.value.progress === null) this.#loaded.delete(channel)
+    return step
+  }
+
+  #download(channel: string, above: number): Promise<Result<ChannelStep>> {
+    return this.readAfter(channel, { ...START_CURSOR, serverSigns: this.#serverSigns }, above)
+  }
+
+  /** Unchecked messages are fetched again once the server supplies signatures, unless it has pruned them. */
+  async #resume(channel: string, stored: ChannelRun, above: number): Promise<Result<ChannelStep>> {
+    const serverSigns = this.#serverSigns
+    const isUnchecked = !stored.cursor.signaturesChecked
+    if (isUnchecked && serverSigns) {
+      const checked = await this.#download(channel, above)
+      if (checked.ok || checked.code !== 'channel-pruned') return checked
+    }
     // The stored messages count only once a newer final state has confirmed their digest.
-    const step = await read(channel, cursor ?? (stored && { ...stored.cursor, height: 0 }), above)
-    if (stored !== null && !step.ok && ['channel-expired', 'bad-reply'].includes(step.code)) {
-      loaded.set(key, null)
-      store.discard(key)
-      return readChannel(channel, null, above)
+    const step = await this.readAfter(channel, { ...stored.cursor, height: 0, serverSigns }, above)
+    if (!step.ok && MISMATCH_CODES.has(step.code)) {
+      this.#loaded.set(channel, null)
+      this.#store.discard(this.#keyOf(channel))
+      return this.#download(channel, above)
     }
     if (!step.ok || step.value.progress !== null) return step
-    if (cursor === null) loaded.delete(key)
-    const { messages, cursor: next } = step.value
-    if (messages.length > 0) store.append(key, { messages, cursor: next })
-    return stored === null ? step : { ok: true, value: { ...step.value, messages: stored.messages.concat(messages) } }
+    const hasLearntOfSignatures = !serverSigns && this.#serverSigns
+    if (isUnchecked && hasLearntOfSignatures) return this.#resume(channel, stored, above)
+    return { ok: true, value: { ...step.value, messages: stored.messages.concat(step.value.messages) } }
+  }
+
+  /** Shares with the site's other tabs and later visits whether the server has supplied signatures. */
+  async #syncServerSigns(hasSigned: boolean): Promise<void> {
+    const name = `server-signs/${this.networkId}`
+    // Like the messages, the fact is only cached, so a failing database must not stop a reader.
+    const stored = await updateLibrarySetting<boolean>(name, known => known === true || hasSigned).catch(() => false)
+    this.#serverSigns ||= stored || hasSigned
+  }
+
+  #keyOf(channel: string): string {
+    return `${this.networkId}/${channel}`
   }
 }

@@ -1,6 +1,7 @@
 /** Connects a full node's channel service and reader to its store and its peers. */
 import type { ChannelCursor, ChannelPage, ChannelStep } from '../../../bridge/channels'
-import type { ChannelRequest } from '../../../core/channels/schema'
+import { RELEASE_PROBE } from '../../../core/channels/schema'
+import type { ChannelRequest, SignedChannelReply } from '../../../core/channels/schema'
 import { blockHash } from '../../../core/crypto/signing'
 import { toHex } from '../../../core/encoding/bytes'
 import { decodeTrusted } from '../../../core/encoding/codec'
@@ -8,7 +9,7 @@ import { encodeMessage } from '../../../core/encoding/wire'
 import type { MessageOf } from '../../../core/encoding/wire'
 import { MAX_RANGE_BLOCKS } from '../../../core/limits'
 import { fail, ok } from '../../../core/result'
-import type { Result } from '../../../core/result'
+import type { Failure, Result } from '../../../core/result'
 import { Block } from '../../../core/schema'
 import type { ChannelLog } from '../../channels/channelLog'
 import { idOfChannel, messagesOf } from '../../channels/channelMessages'
@@ -38,10 +39,14 @@ export class ChannelQueries {
     )
     this.#reader = new ChannelReader(
       fullNodeSource(core, this.#service, {
-        ask: (peer, request, take) =>
+        askUnsigned: (peer, request, take) =>
           void requests
             .ask(peer, 'channelRequest', encodeMessage('channelRequest', request))
             .then(reply => take(reply.ok ? ok((reply.value as MessageOf<'channelReply'>).value) : reply)),
+        ask: (peer, request, take) =>
+          void requests
+            .ask(peer, 'signedChannelRequest', encodeMessage('signedChannelRequest', request))
+            .then(reply => take(reply.ok ? ok((reply.value as MessageOf<'signedChannelReply'>).value) : reply)),
         reportForgery: (peer, code) =>
           historiesCanConflict(core.genesis) ? undefined : host.network.penalise(peer, code)
       })
@@ -53,9 +58,13 @@ export class ChannelQueries {
     this.#service.follow()
   }
 
-  /** @returns an encoded `channelReply` */
-  answer(request: ChannelRequest): Promise<Uint8Array> {
-    return new Promise(resolve => this.#service.answer(request, reply => resolve(encodeMessage('channelReply', reply))))
+  /** @returns an encoded `signedChannelReply` or `channelReply`, or the reason for refusing the request */
+  async answer(request: ChannelRequest, isSigned: boolean): Promise<Uint8Array | Failure> {
+    if (request.height === RELEASE_PROBE.height) return fail('supplies-signatures')
+    const { proof, batches } = await new Promise<SignedChannelReply>(resolve => this.#service.answer(request, resolve))
+    return isSigned
+      ? encodeMessage('signedChannelReply', { proof, batches })
+      : encodeMessage('channelReply', { proof, batches: batches.map(({ batch }) => batch) })
   }
 
   async step(name: string, cursor: ChannelCursor | null): Promise<Result<ChannelStep>> {
@@ -73,7 +82,8 @@ export class ChannelQueries {
     if (log === null || from >= length)
       return ok({ channel: name, height, length, openedAt, messages: [], next: length })
     const { first, batches } = log.page(from, height)
-    const messages = messagesOf(batches, first).slice(from - first)
+    const unsigned = batches.map(({ batch }) => batch)
+    const messages = messagesOf(unsigned, first).slice(from - first)
     return messages.length === 0
       ? fail('channel-pruned')
       : ok({ channel: name, height, length, openedAt, messages, next: from + messages.length })

@@ -1,0 +1,79 @@
+/**
+ * Runs real nodes against a server that is the room's only validator, and puts into its blocks what nobody has signed.
+ * @module-tag slow
+ */
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { Mempool } from '../../src/core/chain/mempool'
+import { PostPayload } from '../../src/core/channels/schema'
+import { fromHex, utf8 } from '../../src/core/encoding/bytes'
+import { encode } from '../../src/core/encoding/codec'
+import { fail } from '../../src/core/result'
+import { TX_POST } from '../../src/core/transactions/dispatcher'
+import { ChannelQueries } from '../../src/node/runtime/lookups/channelQueries'
+import { startNode, startTestnet } from '../library/library'
+
+vi.setConfig({ testTimeout: 180_000 })
+
+const LOG = { channel: 'log', initial: [], apply: (log, entry) => void log.push(entry) }
+const SOON = { timeout: 60_000 }
+
+async function setUp() {
+  const net = await startTestnet({ nodes: 1, accounts: 1 })
+  onTestFinished(() => net.stop())
+  onTestFinished(() => void vi.restoreAllMocks())
+  const join = async () => {
+    const node = await startNode({ join: net.url, role: 'light' })
+    onTestFinished(() => node.stop())
+    return node
+  }
+  /** Makes the server propose an unsigned transaction in the name of the testnet's account. */
+  const forge = async (kind: number, payload: Uint8Array): Promise<void> => {
+    const { publicKey } = net.accounts[0]
+    const nonce = (await net.nodes[0].account(publicKey)).value.nextNonce
+    const forged = { kind, sender: fromHex(publicKey), nonce, fee: 0n, payload, signature: new Uint8Array(64) }
+    const { ordered } = Mempool.prototype
+    vi.spyOn(Mempool.prototype, 'ordered').mockImplementation(function () {
+      return [forged, ...ordered.call(this)]
+    })
+  }
+  return { net, join, forge }
+}
+
+/** Makes the server refuse signed requests and answer the probe, as release 0.6.0 does. */
+function imitateOldRelease(): void {
+  const { answer } = ChannelQueries.prototype
+  vi.spyOn(ChannelQueries.prototype, 'answer').mockImplementation(async function (request, isSigned) {
+    const height = Math.min(request.height, 2 ** 31)
+    return isSigned ? fail('unknown-kind') : answer.call(this, { ...request, height }, false)
+  })
+}
+
+const FORGED_POST = encode(PostPayload, { channel: utf8('log'), text: utf8('"forged"') })
+
+it('stops a reader and a newcomer at a message that its sender has not signed', async () => {
+  const { join, forge } = await setUp()
+  const log = await (await join()).app(LOG)
+  await log.send('genuine')
+  await forge(TX_POST, FORGED_POST)
+  await vi.waitFor(() => expect(log.failure).toMatchObject({ code: 'bad-signature' }), SOON)
+  expect(log.state).toEqual(['genuine'])
+  await expect((await join()).app(LOG)).rejects.toMatchObject({ code: 'bad-signature' })
+})
+
+it('does not let a server hide a forgery by going back to release 0.6.0', async () => {
+  const { join, forge } = await setUp()
+  const log = await (await join()).app(LOG)
+  await log.send('genuine')
+  imitateOldRelease()
+  await forge(TX_POST, FORGED_POST)
+  await vi.waitFor(() => expect(log.failure).toMatchObject({ code: 'signatures-unavailable' }), SOON)
+  expect(log.state).toEqual(['genuine'])
+})
+
+it('carries on with a server that has always been of release 0.6.0', async () => {
+  const { join } = await setUp()
+  imitateOldRelease()
+  const log = await (await join()).app(LOG)
+  expect(await log.send('unchecked')).toMatchObject({ ok: true })
+  expect([log.state, log.failure]).toEqual([['unchecked'], null])
+})
