@@ -20,5 +20,5 @@ export const finalisedByText = {
   votes: (height: number, signers: number, validators: number) =>
     `${validators === 1 ? 'The only validator' : `${signers} of ${validators} validators`} made block #${height} final.`,
   lightRelies: (isOneValidator: boolean) =>
-    `Your light node takes ${isOneValidator ? 'its' : 'their'} word for balances and names.`
+    `Your light node trusts ${isOneValidator ? 'it' : 'them'} for balances and names.`
 }

@@ -14,9 +14,9 @@ it('calls the authority the server only if it is one', () => {
   expect(describe({ finalisedBy: ALONE }, ['bb'])).toBe('The room’s authority alone made block #7 final.')
 })
 
-it('tells a light node whose word it takes', () => {
+it('tells a light node whom it trusts', () => {
   expect(describe({ role: 'light', finalisedBy: { signers: 3, validators: 4, isAuthorityAlone: false } })).toBe(
-    '3 of 4 validators made block #7 final. Your light node takes their word for balances and names.'
+    '3 of 4 validators made block #7 final. Your light node trusts them for balances and names.'
   )
 })
 

@@ -274,7 +274,8 @@
               <p class="label votes">{t.now.needed(round.neededWeight)}</p>
             {/if}
           {:else if finalisedBy}
-            <p class="label signed">{loneDecider ?? t.now.signers(finalisedBy.signers, finalisedBy.validators)}</p>
+            {#if loneDecider !== null}<p class="label votes">{loneDecider}</p>
+            {:else}<p class="label signed">{t.now.signers(finalisedBy.signers, finalisedBy.validators)}</p>{/if}
             <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
           {/if}
         {/if}
