@@ -130,11 +130,11 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
   const { openLightPeer } = await import('../node/lightPeer')
   const { lightNodeHandle } = await import('../../src/library/lightNodeHandle')
   const { warnOfUnknownFields } = await import('./unknownFields')
-  const { printError } = await import('../../src/platform/server/output')
+  const { printReport } = await import('../../src/platform/server/output')
   const dataDirectory = data == null ? null : expandHome(data)
   const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key, networkId, checkpoint })
   const lacksJournal = key !== undefined && dataDirectory === null
-  return lightNodeHandle(node, { stop, lacksJournal, reportError: printError, inspectIntent: warnOfUnknownFields })
+  return lightNodeHandle(node, { stop, lacksJournal, reportError: printReport, inspectIntent: warnOfUnknownFields })
 }
 
 async function startFullNode(options: NodeOptions): Promise<RunningNode> {

@@ -4,7 +4,7 @@ import type { BlockDetail } from '../../src/bridge/views/chain'
 import type { AppWatcher } from '../../src/library/app/openApp'
 import { errorOf } from '../../src/library/failures'
 import { sharedMethods } from '../../src/library/sharedMethods'
-import { printError } from '../../src/platform/server/output'
+import { printReport } from '../../src/platform/server/output'
 import { finalBlocks } from '../node/finalBlocks'
 import type { Peer } from '../node/peer'
 import { NodeListeners } from '../../src/library/nodeListeners'
@@ -12,7 +12,7 @@ import type { RunningNode } from '../../src/library/runningNode'
 import { warnOfUnknownFields } from './unknownFields'
 
 export function nodeHandle({ node, stop }: Peer, watcher?: AppWatcher): RunningNode {
-  const listeners = new NodeListeners<NodeRuntime>(printError)
+  const listeners = new NodeListeners<NodeRuntime>(printReport)
   listeners.follow(node)
   return {
     ...nodeMethods(() => node, listeners, watcher),

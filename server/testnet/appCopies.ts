@@ -3,7 +3,7 @@ import type { ChannelMessage } from '../../src/bridge/channels'
 import type { AppWatcher } from '../../src/library/app/openApp'
 import { StateMachine } from '../../src/library/app/stateMachine'
 import type { App, AppOptions } from '../../src/library/app/types'
-import { differ, firstDifference, outcomeOf } from './appDifference'
+import { differ, firstDifference, outcomeRecorder } from './appDifference'
 import type { History } from './appDifference'
 import type { TestnetError } from './testnetError'
 
@@ -26,7 +26,8 @@ function replay({ options }: Copy, messages: readonly ChannelMessage[], delayMs:
   Date.now = () => now() + delayMs
   try {
     const machine = new StateMachine(options, options.initial)
-    const outcomes = messages.map(message => outcomeOf(message, machine.take(message), machine))
+    const record = outcomeRecorder()
+    const outcomes = messages.map(message => record(message, machine.take(message), machine.working))
     return { name: 'a later replay', outcomes, state: () => machine.working }
   } finally {
     Date.now = now
@@ -42,8 +43,9 @@ export class AppCopies {
       watch: (app, options) => {
         const copy: Copy = { ...holder, app, options, outcomes: [], state: () => app.state }
         this.#copies = [...this.#copies.filter(isOpen), copy]
+        const record = outcomeRecorder()
         return (message, refusal, machine) => {
-          copy.outcomes.push(outcomeOf(message, refusal, machine))
+          copy.outcomes.push(record(message, refusal, machine.working))
           this.#warnIfDifferent(copy, message.index)
         }
       }

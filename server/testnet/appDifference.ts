@@ -1,11 +1,12 @@
 /** Finds the first action at which two copies of an application differ, and says how. */
 import { createHash } from 'node:crypto'
 import type { ChannelMessage } from '../../src/bridge/channels'
-import type { StateMachine } from '../../src/library/app/stateMachine'
 import { TestnetError } from './testnetError'
 
-/** A state with more values than this is recorded only now and then, or a long channel would take quadratic time. */
-const MAX_EXACT_VALUES = 8192
+/** A state whose JSON is longer than this is recorded only now and then, or a long channel would take quadratic time. */
+const MAX_EXACT_CHARS = 32_768
+/** The characters of such a state that are recorded for each message, on average. */
+const CHARS_PER_MESSAGE = 2048
 /** A state whose JSON is longer than this is recorded as a hash. */
 const MAX_RECORDED_CHARS = 4096
 /** The length to which an error message cuts a value. */
@@ -25,25 +26,34 @@ export interface History {
   state(): unknown
 }
 
-/** Writes what JSON would drop or refuse. */
-function replacer(_: string, value: unknown): unknown {
-  if (value instanceof Map || value instanceof Set) return [...value]
-  const isLost = typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value))
-  return isLost ? String(value) : value
+/** Also writes what JSON would drop, refuse or repeat. */
+function toJson(state: unknown): string {
+  const numbers = new Map<object, number>()
+  return JSON.stringify(state, (_, value: unknown) => {
+    if (typeof value === 'object' && value !== null) {
+      if (numbers.has(value)) return `the same object as number ${numbers.get(value)}`
+      numbers.set(value, numbers.size)
+    }
+    if (value instanceof Map || value instanceof Set) return [...value] as unknown[]
+    const isLost = typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value))
+    return isLost ? String(value) : value
+  })
 }
 
-function record(state: unknown): string {
-  const text = JSON.stringify(state, replacer)
-  if (text.length <= MAX_RECORDED_CHARS) return text
-  return JSON.stringify(`a large state with the hash ${createHash('sha256').update(text).digest('hex').slice(0, 16)}`)
+function shorten(json: string): string {
+  if (json.length <= MAX_RECORDED_CHARS) return json
+  return JSON.stringify(`a large state with the hash ${createHash('sha256').update(json).digest('hex').slice(0, 16)}`)
 }
 
-export function outcomeOf(
-  message: ChannelMessage,
-  refusal: string | null,
-  { working, size, isSaved }: StateMachine<unknown, unknown>
-): Outcome {
-  return { message, refusal, state: size <= MAX_EXACT_VALUES || isSaved ? record(working) : null }
+/** Returns a function that records the outcomes of one copy. Copies that agree record the same messages' states. */
+export function outcomeRecorder(): (message: ChannelMessage, refusal: string | null, state: unknown) => Outcome {
+  let nextRecorded = 0
+  return (message, refusal, state) => {
+    if (message.index < nextRecorded) return { message, refusal, state: null }
+    const json = toJson(state)
+    if (json.length > MAX_EXACT_CHARS) nextRecorded = message.index + json.length / CHARS_PER_MESSAGE
+    return { message, refusal, state: shorten(json) }
+  }
 }
 
 /** The wording of an error may differ between copies without harm. */
@@ -80,7 +90,7 @@ export function firstDifference(channel: string, histories: readonly History[], 
     const outcomeIn = (history: History): Outcome => {
       const outcome = history.outcomes[index]!
       const isNewest = outcome.state === null && history.outcomes.length === index + 1
-      return isNewest ? { ...outcome, state: record(history.state()) } : outcome
+      return isNewest ? { ...outcome, state: shorten(toJson(history.state())) } : outcome
     }
     const own = outcomeIn(first)
     const other = others.find(history => differ(own, outcomeIn(history)))

@@ -142,3 +142,31 @@ it('refuses what is past a limit at once, with the cause', async () => {
     message: expect.stringContaining('rules version 9')
   })
 })
+
+it('says that the room has been replaced, to an open application and to a new one', async () => {
+  const first = await startTestnet({ nodes: 1 })
+  const light = await joinAs(first.url, 'light')
+  const app = await light.app(LOG)
+  const failures = []
+  app.subscribe(() => failures.push(app.failure?.code))
+  await first.stop()
+  await testnet({ nodes: 1, port: Number(new URL(first.url).port), seed: 2 })
+  await vi.waitFor(() => expect(failures).toEqual([undefined, 'room-replaced']), { timeout: 90_000 })
+  expect(await app.send(1)).toBe(app.failure)
+  await expect(light.app(LOG)).rejects.toMatchObject({ code: 'room-replaced' })
+})
+
+it('compares copies of a state that holds itself, and prints a bug in apply with its line', async () => {
+  const net = await testnet({ nodes: 2 })
+  const print = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  onTestFinished(() => print.mockRestore())
+  const apply = (state, key) => void (state[key].owner = state)
+  const [app] = await Promise.all(net.nodes.map(node => node.app({ channel: 'ring', initial: { a: {} }, apply })))
+  expect(await app.send('a')).toMatchObject({ ok: true })
+  expect(await app.send('b\n\u001b[2J')).toMatchObject({ code: 'refused' })
+  const state = await net.checkApp(app)
+  expect(state.a.owner).toBe(state)
+  const [report] = print.mock.calls[0]
+  expect(report).toMatch(/^In ring, action 1 .*\n {4}TypeError.*\n {4}at .*apps\.test\.ts:\d+/)
+  expect(report).not.toContain('\u001b')
+})

@@ -18,7 +18,7 @@ import { openLevelStore } from '../../src/platform/server/levelStore'
 import { watermarksInFolder } from '../../src/platform/server/watermarkFiles'
 import { printLog } from '../cli/nodeLog'
 import type { LogLevel } from '../cli/nodeLog'
-import { printError } from '../../src/platform/server/output'
+import { printReport } from '../../src/platform/server/output'
 import { nodeMethods } from '../library/nodeHandle'
 import { NodeListeners } from '../../src/library/nodeListeners'
 import { storeDirectory, WATERMARKS_FOLDER } from '../node/dataDirectory'
@@ -72,7 +72,7 @@ export class Validator {
   isEquivocating = false
   readonly #signer: Signer
   #memory: MemoryDatabase | null = null
-  readonly #listeners = new NodeListeners<NodeRuntime>(printError)
+  readonly #listeners = new NodeListeners<NodeRuntime>(printReport)
   /** Serialises starts and crashes. It never rejects. */
   #changing: Promise<void> = Promise.resolve()
 

@@ -6,6 +6,14 @@ export const STOPPED: Failure = { ok: false, code: 'stopped', message: 'The node
 export const errorOf = ({ code, message }: Failure): Error & { code: string } =>
   Object.assign(new Error(message), { code })
 
+/** Returns an error's name, message and stack. Only V8 includes the first two in the stack. */
+export function describeError(error: unknown): string {
+  const summary = String(error)
+  const stack = (error as Partial<Error> | null)?.stack
+  if (typeof stack !== 'string') return summary
+  return stack.startsWith(summary) ? stack : `${summary}\n${stack}`
+}
+
 /** Names a value that a program has passed, without printing what may be long or secret. */
 function describeValue(value: unknown): string {
   if (value == null || typeof value === 'number' || typeof value === 'boolean') return String(value)

@@ -1,7 +1,7 @@
 /** The subscriptions and waits of one node. They continue when the node restarts. */
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'
-import { errorOf, STOPPED } from './failures'
+import { describeError, errorOf, STOPPED } from './failures'
 import type { NodeFeed } from './nodeSource'
 
 export class NodeListeners<Run extends NodeFeed = NodeFeed> {
@@ -27,7 +27,7 @@ export class NodeListeners<Run extends NodeFeed = NodeFeed> {
         await listener(update)
       } catch (error) {
         // The node would silently drop a listener that throws.
-        this.reportError(`A listener that was passed to subscribe() failed: ${String(error)}`)
+        this.reportError(`A listener that was passed to subscribe() failed: ${describeError(error)}`)
       }
     })
   }

@@ -1,14 +1,14 @@
 /** Implements `node.app`: it applies a channel's messages to a state, and tells subscribers of each change. */
 import type { Failure, Result } from '../../bridge/api'
 import type { ChannelMessage, ChannelStep } from '../../bridge/channels'
-import { badOption, errorOf, STOPPED } from '../failures'
+import { badOption, describeError, errorOf, STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
 import type { NodeCalls, NodeFeed } from '../nodeSource'
 import type { NodeWaitOptions, SharedNode } from '../runningNode'
-import { withDeadline } from '../waits'
+import { lastingFailure, withDeadline } from '../waits'
 import { ActionSender } from './actionSender'
+import { encodeAction } from './actionText'
 import { followChannel } from './followChannel'
-import { copyState } from './plainState'
 import { StateMachine } from './stateMachine'
 import type { AcceptedAction, App, AppOptions } from './types'
 
@@ -39,15 +39,6 @@ function checkOptions(options: Partial<AppOptions<unknown, unknown>> | null | un
   return initial === undefined ? badOption('initial', 'the state before the first action', initial) : null
 }
 
-function textOf(action: unknown): Result<string> {
-  try {
-    const text = JSON.stringify(action) as string | undefined
-    return text === undefined ? badOption('action', 'a JSON value', action) : { ok: true, value: text }
-  } catch (error) {
-    return { ok: false, code: 'bad-option', message: `'action' must be a JSON value (${String(error)}).` }
-  }
-}
-
 /** Resolves once the application has caught up. */
 export async function openApp<State, Action, Run extends NodeFeed & NodeCalls>(
   host: AppHost<Run>,
@@ -72,6 +63,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   #onMessage: ReturnType<AppWatcher['watch']> | undefined
   #state: State
   #length = 0
+  #hasWarnedOfJson = false
   #failure: Failure | null = null
   /** Computed when first read, and then the same object until the next change, as React requires. */
   #pendingView: { pending: readonly Action[]; state?: { value: State } } | null = null
@@ -82,8 +74,8 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   ) {
     const { channel, initial } = options
     this.#publicKey = host.node.status().publicKey
-    this.#machine = new StateMachine(options, initial)
-    this.#state = copyState(initial, true).value
+    this.#machine = new StateMachine(options, initial, text => host.listeners.reportError(`In ${channel}, ${text}`))
+    this.#state = this.#machine.state
     this.#sender = new ActionSender(channel, host.node, host.listeners, () => this.#notify())
     const read = (get: () => unknown): PropertyDescriptor => ({ get, enumerable: true })
     const calls: Partial<App<State, Action>> = {
@@ -107,15 +99,25 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
     this.#onMessage = watcher?.watch(this.handle as App, this.options)
     this.#sender.restore(node.transactions())
     return new Promise(resolve => {
+      const end = (failure: Failure): void => {
+        resolve(failure)
+        this.#end(failure)
+      }
+      this.#watchRoom(end)
       // Only a bug in the user's callbacks or state can throw.
       const onError = (error: unknown): Failure => ({ ok: false, code: 'bad-app', message: String(error) })
-      void this.#follow(resolve)
-        .catch(onError)
-        .then(failure => {
-          resolve(failure)
-          this.#end(failure)
-        })
+      void this.#follow(resolve).catch(onError).then(end)
     })
+  }
+
+  /** A node whose room is gone gets no further block, so the channel's reader would wait for ever. */
+  #watchRoom(end: (failure: Failure) => void): void {
+    const unsubscribe = this.host.listeners.listen((_, run) => {
+      const failure = lastingFailure(run.status())
+      if (failure !== null) end(failure)
+    })
+    if (this.#stopping.signal.aborted) unsubscribe()
+    else this.#stopping.signal.addEventListener('abort', unsubscribe)
   }
 
   async #follow(onOpened: (result: Result<null>) => void): Promise<Failure> {
@@ -138,15 +140,24 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   }
 
   async #take({ messages }: ChannelStep): Promise<void> {
+    this.#takeAtOnce(messages.slice(0, MESSAGES_PER_TASK))
+    for (let from = MESSAGES_PER_TASK; from < messages.length; from += MESSAGES_PER_TASK) {
+      await new Promise(resolve => setTimeout(resolve))
+      if (this.#stopping.signal.aborted) return
+      this.#takeAtOnce(messages.slice(from, from + MESSAGES_PER_TASK))
+    }
+  }
+
+  /** Publishes the state before it returns, because pending actions are tried on the machine's own state. */
+  #takeAtOnce(messages: readonly ChannelMessage[]): void {
     const verdicts: Parameters<ActionSender<Run>['noteVerdict']>[] = []
-    for (const [i, message] of messages.entries()) {
-      if (i > 0 && i % MESSAGES_PER_TASK === 0) await new Promise(resolve => setTimeout(resolve))
+    for (const message of messages) {
       const refusal = this.#machine.take(message)
       this.#onMessage?.(message, refusal, this.#machine)
       if (message.sender === this.#publicKey) verdicts.push([message.nonce, { ...message, refusal }])
     }
     const hasChanged = messages.length > 0 || this.#failure !== null
-    if (messages.length > 0) this.#state = copyState(this.#machine.working, true).value
+    this.#state = this.#machine.state
     this.#length += messages.length
     this.#failure = null
     for (const verdict of verdicts) this.#sender.noteVerdict(...verdict)
@@ -164,12 +175,9 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
     const texts = [...this.#sender.texts, ...further]
     const status = this.host.listeners.run?.status()
     if (texts.length === 0 || status === undefined) return { state: this.#state, refusal: null }
-    const machine = new StateMachine(this.options, this.#state)
     const block = { height: status.finalHeight + 1, time: Date.now(), seed: UNKNOWN_SEED, isPending: true } as const
-    const refusals = texts.map((text, i) =>
-      machine.take({ ...block, text, index: this.#length + i, sender: this.#publicKey, name: status.name })
-    )
-    return { state: copyState(machine.working, true).value, refusal: refusals.at(-1) ?? null }
+    const sender = { sender: this.#publicKey, name: status.name }
+    return this.#machine.tryOut(texts.map((text, i) => ({ ...block, ...sender, text, index: this.#length + i })))
   }
 
   #previewAction(action: Action): Result<State> {
@@ -180,7 +188,11 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   }
 
   #textToSend(action: Action): Result<string> {
-    return this.#stopping.signal.aborted ? (this.#failure ?? STOPPED) : textOf(action)
+    if (this.#stopping.signal.aborted) return this.#failure ?? STOPPED
+    return encodeAction(action, lost => {
+      if (!this.#hasWarnedOfJson) this.host.listeners.reportError(`In ${this.options.channel}, ${lost}`)
+      this.#hasWarnedOfJson = true
+    })
   }
 
   async #send(action: Action, wait: NodeWaitOptions): Promise<Result<AcceptedAction>> {
@@ -204,7 +216,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
       try {
         if (this.#subscribers.has(subscriber)) subscriber(this.#state)
       } catch (error) {
-        this.host.listeners.reportError(`A subscriber of ${this.options.channel} failed: ${String(error)}`)
+        this.host.listeners.reportError(`A subscriber of ${this.options.channel} failed: ${describeError(error)}`)
       }
   }
 

@@ -1,53 +1,18 @@
-import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { StateMachine } from './stateMachine'
 
 const BLOCK = { sender: 'ab', name: 'Ada', height: 1, time: 2, seed: '0123456789abcdef'.repeat(4) }
 
-function run(apply, initial, texts: string[]) {
-  const machine = new StateMachine({ apply }, initial)
-  const refusals = texts.map((text, index) => machine.take({ ...BLOCK, text, index }))
-  return { state: machine.working, refusals }
+function run(apply, initial, texts: string[], name = BLOCK.name) {
+  const reports: string[] = []
+  const machine = new StateMachine({ apply }, initial, text => reports.push(text))
+  const refusals = texts.map((text, index) => machine.take({ ...BLOCK, name, text, index }))
+  return { state: machine.state, refusals, reports, machine }
 }
 
-describe('an application’s state machine', () => {
-  it.each([0, 5000])('undoes what a refused action has changed, in a state of %i further values', padding => {
-    const apply = (state: typeof initial, { value, fails }: { value: number; fails: boolean }) => {
-      state.values.push(value)
-      state.byValue.set(value, (state.byValue.get(value) ?? 0) + 1)
-      state.nested.sum += value
-      if (fails || state.nested.sum % 7 === 0) throw new Error('No.')
-    }
-    const initial = {
-      values: [],
-      byValue: new Map<number, number>(),
-      nested: { sum: 0 },
-      padding: new Array(padding).fill(0)
-    }
-    const actions = fc.array(fc.record({ value: fc.nat(20), fails: fc.boolean() }), { maxLength: 30 })
-    fc.assert(
-      fc.property(actions, list => {
-        const expected = list.reduce((state, action) => {
-          const next = structuredClone(state)
-          try {
-            apply(next, action)
-            return next
-          } catch {
-            return state
-          }
-        }, initial)
-        expect(
-          run(
-            apply,
-            initial,
-            list.map(action => JSON.stringify(action))
-          ).state
-        ).toEqual(expected)
-      }),
-      { numRuns: 25 }
-    )
-  })
+const texts = (...actions: unknown[]) => actions.map(action => JSON.stringify(action))
 
+describe('an application’s state machine', () => {
   it('refuses what is not JSON, and what makes apply fail', () => {
     const { state, refusals } = run((sum: number, { by }: { by: number }) => sum + by.valueOf(), 0, [
       '{"by":1}',
@@ -62,7 +27,7 @@ describe('an application’s state machine', () => {
 
   it('names the mistake in an apply that is async or stores a class', () => {
     expect(run(async () => Promise.reject(new Error('x')), 0, ['1']).refusals[0]).toMatch(/must not be async/)
-    expect(run(() => ({ at: new Date() }), {}, ['1'])).toEqual({
+    expect(run(() => ({ at: new Date() }), {}, ['1'])).toMatchObject({
       state: {},
       refusals: [expect.stringMatching(/holds a Date/)]
     })
@@ -91,18 +56,212 @@ describe('an application’s state machine', () => {
       expect(numbers.filter((number: number) => Math.floor(number * 4) === face).length).toBeGreaterThan(900)
   })
 
-  it('reads a growing state a bounded number of times per action', () => {
-    const copiesFor = (count: number) => {
-      let copied = 0
-      let last = null
-      const apply = (state: unknown[], action) => {
-        if (state !== last) copied += state.length
-        last = state
-        state.push(action)
-      }
-      run(apply, [], new Array(count).fill('0'))
-      return copied
+  it.each([0, 5000])('refuses only the action that stores a Date, beside %i other values', size => {
+    const apply = (state, action, { time }) => void state.log.push(action === 'end' ? new Date(time) : action)
+    const { state, refusals } = run(apply, { grid: Array(size).fill(0), log: [] }, texts('kept', 'end', 'later'))
+    expect(state.log).toEqual(['kept', 'later'])
+    expect(refusals).toEqual([null, expect.stringContaining('holds a Date'), null])
+  })
+
+  it('accepts a Date in an object that the action has taken out of the state', () => {
+    function apply(state, _, { time }) {
+      const job = state.queue.shift()
+      job.at = new Date(time)
+      state.done.push(job.at.toISOString())
     }
-    expect(copiesFor(12_000) / copiesFor(6000)).toBeLessThan(2.3)
+    const { state } = run(apply, { queue: [{}], done: [] }, texts(0))
+    expect(state).toEqual({ queue: [], done: ['1970-01-01T00:00:00.002Z'] })
+  })
+
+  it('refuses an index that would make an array enormous', () => {
+    const { state, refusals } = run((cells, at) => void (cells[at] = 1), [0], texts(4e9, 1))
+    expect([state, refusals]).toEqual([
+      [0, 1],
+      [expect.stringContaining('use a Map'), null]
+    ])
+  })
+
+  it('holds a chain of objects that is deeper than the stack', () => {
+    const apply = head => {
+      for (let i = 0; i < 20_000; i++) head = { next: head }
+      return head
+    }
+    let length = 0
+    for (let link = run(apply, null, texts(0)).state; link !== null; link = link.next) length++
+    expect(length).toBe(20_000)
+  })
+
+  it('keeps the identity of whatever an action has not changed, also in a trial', () => {
+    const initial = { items: [{ votes: 0 }, { votes: 0 }], tags: new Set(['a']), bytes: new Uint8Array(9) }
+    function apply(state, at) {
+      state.items[at].votes += state.tags.size + state.bytes[0]
+      if (state.items[at].votes > 1) throw new Error('Once is enough.')
+    }
+    const { machine, state: before } = run(apply, initial, [])
+    const trial = machine.tryOut([{ ...BLOCK, text: '0', index: 0 }]).state
+    expect(machine.state).toBe(before)
+    machine.take({ ...BLOCK, text: '0', index: 0 })
+    const after = machine.state
+    for (const state of [trial, after]) {
+      expect(state.items[0]).toEqual({ votes: 1 })
+      expect(Object.isFrozen(state.items[0])).toBe(true)
+      expect(state.items[1]).toBe(before.items[1])
+      expect(state.tags).toBe(before.tags)
+      expect(state.bytes).toBe(before.bytes)
+    }
+    expect(before.items[0]).toEqual({ votes: 0 })
+    expect(machine.take({ ...BLOCK, text: '0', index: 1 })).toBe('Once is enough.')
+    expect(machine.state).toBe(after)
+  })
+
+  it('neither runs earlier actions again nor replaces any object to undo a refusal', () => {
+    const seen = []
+    function apply(state, at) {
+      seen.push(state.items[0])
+      state.items[at].votes++
+      if (at % 2 === 1) throw new Error('No.')
+    }
+    const items = Array.from({ length: 5000 }, () => ({ votes: 0 }))
+    run(apply, { items }, texts(...items.keys()).slice(0, 100))
+    expect([seen.length, new Set(seen).size]).toEqual([100, 1])
+  })
+
+  const clone = structuredClone
+  it.each([
+    ['structuredClone', state => structuredClone(state)],
+    ['another name for structuredClone', state => clone(state)],
+    ['Object.freeze', state => ({ ...Object.freeze(state), list: [...Object.freeze(state.list)] })],
+    ['Object.defineProperty', state => Object.defineProperty(state, 'extra', { value: 1 })],
+    [
+      'property descriptors',
+      state => (state.list, Object.create(Object.prototype, Object.getOwnPropertyDescriptors(state)))
+    ]
+  ])('runs rules that use %s', (_, prepare) => {
+    const apply = (state, action) => {
+      const next = prepare(state)
+      next.list.push(action)
+      return next
+    }
+    const initial = { list: Array(100).fill(0), names: new Map([['a', {}]]) }
+    const { state, refusals } = run(apply, initial, texts(1, 2))
+    expect(refusals).toEqual([null, null])
+    expect(state).toEqual({ ...initial, list: [...initial.list, 1, 2] })
+  })
+
+  it('gives real typed arrays to built-in functions', () => {
+    const apply = state => void (state.text = new TextDecoder().decode(state.bytes))
+    expect(run(apply, { bytes: Uint8Array.of(104, 105) }, texts(0)).state.text).toBe('hi')
+  })
+})
+
+describe('a stranger’s key', () => {
+  const vote = (state, { poll, option }) => {
+    const options = (state.polls[poll] ??= {})
+    const votes = (options[option] ??= {})
+    votes.marker = 1
+  }
+  const builtIns = [Object, Object.prototype, Array.prototype, Function.prototype, Object.prototype.toString]
+
+  it.each([
+    ['__proto__', 'a'],
+    ['a', '__proto__'],
+    ['constructor', 'prototype'],
+    ['a', 'constructor'],
+    ['toString', '__proto__']
+  ])('is data in polls[%s][%s]', (poll, option) => {
+    const inherited = Object.getOwnPropertyDescriptors(Object.prototype)
+    const { state, refusals } = run(vote, { polls: {} }, texts({ poll, option }))
+    expect(refusals).toEqual([null])
+    expect(JSON.stringify(state.polls)).toBe(`{"${poll}":{"${option}":{"marker":1}}}`)
+    expect(builtIns.filter(builtIn => 'marker' in builtIn || 'a' in builtIn)).toEqual([])
+    expect(Object.getOwnPropertyDescriptors(Object.prototype)).toEqual(inherited)
+  })
+
+  it('is data when it is the sender’s name, or comes from an earlier action', () => {
+    const byName = (_, __, { name }) => {
+      const state = { polls: {} }
+      vote(state, { poll: name, option: 'a' })
+      return state
+    }
+    expect(Object.keys(run(byName, {}, texts(0), '__proto__').state.polls)).toEqual(['__proto__'])
+    const count = ({ words }, word) => {
+      const state = { words: [...words, word], polls: {} }
+      for (const poll of state.words) vote(state, { poll, option: 'a' })
+      return state
+    }
+    expect(Object.keys(run(count, { words: [] }, texts('__proto__', 'b')).state.polls)).toEqual(['__proto__', 'b'])
+    expect('a' in {}).toBe(false)
+  })
+
+  it('finds no account named constructor', () => {
+    const pay = (balances, to) => {
+      if (!(to in balances)) throw new Error('No such account.')
+    }
+    expect(run(pay, { ada: 1 }, texts('constructor', 'ada')).refusals).toEqual(['No such account.', null])
+  })
+})
+
+describe('a mistake in apply', () => {
+  it('is reported once with its stack and its action, unlike a deliberate refusal', () => {
+    function faultyRules(state, action) {
+      if (action === 'no') throw new Error('No.')
+      state.missing.votes++
+    }
+    const { reports } = run(faultyRules, {}, texts('no', 'vote', 'again'))
+    expect(reports).toEqual([
+      expect.stringMatching(/^action 1 from "Ada", "vote": .*\nTypeError.*\n.*faultyRules.*test\.ts:\d+/)
+    ])
+  })
+
+  it.each([
+    ['what push returns', (state, action) => state.items.push(action), /returned \d+ instead of a state.*braces/],
+    ['false', () => false, /returned false.*throw an error/]
+  ])('cannot make %s the state', (_, apply, message) => {
+    for (const items of [[], Array(100).fill(0)]) {
+      const { state, refusals, reports } = run(apply, { items }, texts('a'))
+      expect([state, refusals, reports]).toEqual([
+        { items },
+        [expect.stringMatching(message)],
+        [expect.stringMatching(message)]
+      ])
+    }
+  })
+
+  it.each([
+    ['a string', (state, action) => (state.title = action), 'a'],
+    ['a map', (state, action) => state.seen.set(action, 1), new Map([['a', 1]])],
+    ['a score', () => 7, 7]
+  ])('only warns when %s replaces the state, which may be meant', (_, apply, expected) => {
+    const { state, reports } = run(apply, { seen: new Map() }, texts('a'))
+    expect([state, reports]).toEqual([expected, [expect.stringContaining('replaced')]])
+  })
+
+  it.each([
+    ['a counter', 0, count => count + 1],
+    ['a lock', { holder: 'ada' }, state => (state === null ? { holder: 'bob' } : null)],
+    ['a flag that becomes an object', false, state => (state ? false : {})],
+    ['a copy of a changed state', { count: 0 }, state => (state.count++, { ...state })],
+    ['the block’s time', {}, (state, _, { time }) => void (state.day = new Date(time).getUTCDay())]
+  ])('is not seen in %s', (_, initial, apply) => {
+    expect(run(apply, initial, texts(1, 2, 3))).toMatchObject({ refusals: [null, null, null], reports: [] })
+  })
+
+  it.each([
+    ['Math.random()', () => Math.random()],
+    ['Date.now()', () => Date.now()],
+    ['new Date()', () => new Date().getTime()],
+    ['crypto.randomUUID()', () => crypto.randomUUID()]
+  ])('is a call of %s, which still works', (call, apply) => {
+    const globals = () => [Math.random, Date, Date.now, crypto.randomUUID, structuredClone]
+    const before = globals()
+    const { state, reports } = run(apply, 0, texts(1, 2))
+    expect(state).toBeTruthy()
+    expect(reports).toEqual([expect.stringContaining(`called ${call}`)])
+    expect(globals()).toEqual(before)
+  })
+
+  it('is a named property on an array', () => {
+    const { reports } = run((votes, _, { sender }) => void (votes[sender] = 1), [], texts(1))
+    expect(reports).toEqual([expect.stringContaining('no index')])
   })
 })

@@ -1,17 +1,11 @@
-/**
- * Applies messages to an application's state, and undoes whatever a refused one has changed.
- *
- * `apply` works in place. To undo, the machine returns to a saved copy and applies the accepted messages
- * since then again. A small state is saved after every message and a large one less often, so that
- * an accepted message costs the same however large the state grows. When to save depends only on the
- * messages, so all readers behave alike even if `apply` shares an object between two places.
- */
+/** Applies messages to an application's state, and undoes whatever a refused one has changed. */
 import type { ChannelMessage } from '../../bridge/channels'
-import { copyState } from './plainState'
+import { inheritedNamesIn, withApplyGlobals } from './applyGlobals'
+import { ApplyMistakes } from './applyMistakes'
+import { isObject } from './state/cell'
+import type { ActionRecord } from './state/cell'
+import { TrackedState } from './state/trackedState'
 import type { ActionContext, AppOptions } from './types'
-
-/** The number of values that may be copied for each message, on average. */
-const VALUES_PER_MESSAGE = 1024
 
 /** A message from the channel, or a guess at a pending one. */
 export type Input = Pick<ChannelMessage, 'index' | 'sender' | 'name' | 'text' | 'height' | 'time' | 'seed'> & {
@@ -51,75 +45,75 @@ function parseAction(text: string): { action: unknown } | null {
 const reasonOf = (error: unknown): string => String((error as Partial<Error> | null)?.message ?? error)
 
 export class StateMachine<State, Action> {
-  /** The state after the latest message. Others may read it, but only until the next message. */
-  working: State
-  #saved: State
-  #savedSize: number
-  #accepted: Input[] = []
+  readonly #state: TrackedState<State>
+  readonly #mistakes: ApplyMistakes
+  /** Whether an accepted action has named `__proto__`, which a later one may then find in the state. */
+  #mayHoldProtoKey = false
 
-  /** @throws as `copyState` does */
+  /**
+   * @param report is told of each kind of mistake in `apply`, once
+   * @throws TypeError if `initial` is not plain data
+   */
   constructor(
     private readonly rules: Pick<AppOptions<State, Action>, 'apply'>,
-    initial: State
+    initial: State,
+    report: (text: string) => void = () => undefined
   ) {
-    const { value, size } = copyState(initial)
-    this.#saved = value
-    this.#savedSize = size
-    this.working = copyState(value).value
+    this.#state = new TrackedState(initial)
+    this.#mistakes = new ApplyMistakes(report, isObject(initial))
   }
 
-  /** Whether the state has been saved since the last accepted message. */
-  get isSaved(): boolean {
-    return this.#accepted.length === 0
+  /** The state after the latest message. Others may read it, but only until the next message. */
+  get working(): State {
+    return this.#state.working
   }
 
-  /** About how many values the state holds. */
-  get size(): number {
-    return this.#savedSize
+  /** A frozen copy of the state after the latest message. Its unchanged parts are those of the previous copy. */
+  get state(): State {
+    return this.#state.snapshot
   }
 
   /** @returns why the message is refused, or null if it is accepted */
   take(input: Input): string | null {
-    if (parseAction(input.text) === null) return 'The message is not JSON.'
+    const parsed = parseAction(input.text)
+    if (parsed === null) return 'The message is not JSON.'
+    const hiddenNames = inheritedNamesIn(parsed.action, input.name)
+    if (this.#mayHoldProtoKey) hiddenNames.add('__proto__')
     try {
-      this.#run(input)
-      if ((this.#accepted.length + 1) * VALUES_PER_MESSAGE >= this.#savedSize) this.#save()
-      else this.#accepted.push(input)
+      this.#state.change((state, record) => this.#apply(state, input, hiddenNames, record))
+      this.#mayHoldProtoKey = hiddenNames.has('__proto__')
       return null
     } catch (error) {
-      this.#undo()
+      this.#mistakes.noteThrown(input, error)
       return reasonOf(error)
     }
   }
 
-  #run(input: Input): void {
-    const next: unknown = this.rules.apply(this.working, JSON.parse(input.text) as Action, contextOf(input))
-    if (typeof (next as Partial<Promise<unknown>> | null)?.then === 'function') {
-      void Promise.resolve(next).catch(() => undefined)
-      throw new TypeError('apply() must not be async. Compute the next state from its arguments alone.')
-    }
-    if (next !== undefined) this.working = next as State
+  /** Returns what the state would be after these messages, and why the last is refused. Nothing changes. */
+  tryOut(inputs: readonly Input[]): { state: State; refusal: string | null } {
+    const mayHoldProtoKey = this.#mayHoldProtoKey
+    const outcome = this.#state.tryOut(() => {
+      const refusals = inputs.map(input => this.take(input))
+      return { state: this.state, refusal: refusals.at(-1) ?? null }
+    })
+    this.#mayHoldProtoKey = mayHoldProtoKey
+    return outcome
   }
 
-  #save(): void {
-    const { value, size } = copyState(this.working)
-    this.#saved = value
-    this.#savedSize = size
-    this.#accepted = []
-    this.working = copyState(value).value
-  }
-
-  #undo(): void {
-    const accepted = this.#accepted
-    this.#accepted = []
-    this.working = copyState(this.#saved).value
-    if (accepted.length === 0) return
+  #apply(state: State, input: Input, hiddenNames: ReadonlySet<string>, record: Readonly<ActionRecord>): State {
+    // Each run gets its own copy, because an earlier one may have changed it.
+    const action = JSON.parse(input.text) as Action
+    const unsteadyCalls = new Set<string>()
+    const globals = { hiddenNames, onUnsteadyCall: (call: string) => void unsteadyCalls.add(call) }
     try {
-      for (const input of accepted) this.#run(input)
-      this.#save()
-    } catch {
-      // Only an `apply` that is not deterministic, or has stored what cannot be copied, gets here.
-      this.working = copyState(this.#saved).value
+      const value: unknown = withApplyGlobals(globals, () => this.rules.apply(state, action, contextOf(input)))
+      if (record.droppedKey !== null) this.#mistakes.noteDroppedKey(input)
+      if (value === undefined) return state
+      const hasWritten = record.writes.size > 0 || record.loans.size > 0
+      this.#mistakes.checkReturned(input, { state, value, hasWritten })
+      return value as State
+    } finally {
+      for (const call of unsteadyCalls) this.#mistakes.noteUnsteadyCall(input, call)
     }
   }
 }

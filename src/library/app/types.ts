@@ -16,7 +16,7 @@ export interface ActionContext {
   readonly time: number
   /**
    * Returns a number from 0 up to 1, derived from the block's beacon. Use it instead of `Math.random()`.
-   * The block's proposer knows the numbers before it orders the actions.
+   * The block's proposer can choose the numbers, by the position that it gives the action.
    */
   readonly random: () => number
   /** True while the action is only tried for `pendingState`. The other values are then guesses. */
@@ -52,7 +52,7 @@ export interface AcceptedAction {
 /** One reader's copy of an application. Its functions can be passed on without their object. */
 export interface App<State = unknown, Action = unknown> {
   readonly channel: string
-  /** The state after all final actions. It is frozen, and is a new object after each change. */
+  /** The state after all final actions. It is frozen. After a change, whatever has not changed is the same object. */
   readonly state: State
   /** The number of final messages, including refused ones. */
   readonly length: number
@@ -60,7 +60,7 @@ export interface App<State = unknown, Action = unknown> {
   readonly pending: readonly Action[]
   /** What `state` would be if those actions came next. It skips those that `apply` would refuse. */
   readonly pendingState: State
-  /** Why the application cannot read newer actions although its node has peers, or null. */
+  /** Why the application cannot read newer actions, such as `room-replaced`, or null. A lost connection is no failure. */
   readonly failure: Failure | null
   /**
    * Sends an action, which must fit into 512 bytes of JSON, and waits until it is final and `state`

@@ -17,6 +17,12 @@ export const printLine = (text: string): void => console.log(asOneLine(text))
 /** Prints exactly one line to standard error. */
 export const printError = (text: string): void => console.error(asOneLine(text))
 
+/** Prints a text such as a stack trace to standard error. Later lines are indented, so none can pass for a new report. */
+export function printReport(text: string): void {
+  const [first = '', ...rest] = text.split('\n')
+  console.error([asOneLine(first), ...rest.map(line => `    ${asOneLine(line.trim())}`)].join('\n'))
+}
+
 /**
  * Lets a command finish quietly after the reader of its output, such as `head`, has ended. Any other
  * failure to write is fatal, unless the command has a listener of its own for it.

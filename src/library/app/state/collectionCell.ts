@@ -1,0 +1,144 @@
+/**
+ * The cell of a map or a set. Its handle is the collection itself, with a prototype whose methods record
+ * changes. A proxy would not do, because libraries such as lodash do not take it for a map.
+ */
+import { cellOf, exposed, isObject } from './cell'
+import type { Tracker } from './cell'
+import { KeyedCell } from './keyedCell'
+
+type Collection = Map<unknown, unknown> | Set<unknown>
+type Method = (this: unknown, ...args: unknown[]) => unknown
+type Override = (cell: CollectionCell, args: unknown[]) => unknown
+
+/** The keys that an action has added to a collection, in order. They are found by that cell's entry in the action's record. */
+const addedKeys = new WeakMap<ReadonlySet<unknown>, Set<unknown>>()
+
+export class CollectionCell extends KeyedCell<unknown> {
+  readonly handle: Collection
+  /** The built-in methods, which bypass the cell. */
+  readonly #builtIn: Collection
+
+  constructor(tracker: Tracker, collection: Collection) {
+    super(tracker)
+    const isMap = collection instanceof Map
+    this.#builtIn = isMap ? Map.prototype : Set.prototype
+    Object.setPrototypeOf(collection, isMap ? MAP_PROTOTYPE : SET_PROTOTYPE)
+    this.handle = this.register(collection)
+  }
+
+  contents(): Collection {
+    this.restoreOrder()
+    return this.handle
+  }
+
+  /** Prepares for a built-in method that reads all entries. */
+  prepareRead(): void {
+    this.restoreOrder()
+    this.exposeAll(this.entryKeys())
+    this.exposeAll(this.#builtIn.values.call(this.handle))
+  }
+
+  /** Returns the value under a key, which it first stores if there is none. */
+  readOrInsert(key: unknown, makeValue: () => unknown): unknown {
+    if (!this.hasEntry(key)) this.write(key, makeValue())
+    return this.read(key)
+  }
+
+  read(key: unknown): unknown {
+    return exposed(this.getEntry(key))
+  }
+
+  clear(): void {
+    for (const key of [...this.entryKeys()]) this.remove(key)
+  }
+
+  override write(key: unknown, value: unknown): void {
+    if (!this.hasEntry(key)) this.#noteAdded(key)
+    super.write(key, value)
+  }
+
+  override settle(keys: ReadonlySet<unknown>, handleOf: (value: unknown) => unknown): void {
+    super.settle(keys, handleOf)
+    const added = [...(addedKeys.get(keys) ?? [])].filter(key => this.hasEntry(key))
+    if (added.every(key => !isObject(key) || handleOf(key) === key)) return
+    // A key cannot be replaced in place, so all new keys are added again in their order.
+    for (const key of added) {
+      const value = this.getEntry(key)
+      this.remove(key)
+      this.write(handleOf(key), value)
+    }
+  }
+
+  #noteAdded(key: unknown): void {
+    const keys = this.noteWrite()
+    const added = addedKeys.get(keys) ?? new Set()
+    addedKeys.set(keys, added)
+    added.delete(key)
+    added.add(key)
+  }
+
+  protected hasEntry(key: unknown): boolean {
+    return this.handle.has(key)
+  }
+
+  protected getEntry(key: unknown): unknown {
+    return this.#builtIn === Map.prototype ? Map.prototype.get.call(this.handle, key) : undefined
+  }
+
+  protected setEntry(key: unknown, value: unknown): void {
+    if (this.#builtIn === Map.prototype) Map.prototype.set.call(this.handle, key, value)
+    else Set.prototype.add.call(this.handle, key)
+  }
+
+  protected deleteEntry(key: unknown): void {
+    this.#builtIn.delete.call(this.handle, key)
+  }
+
+  protected entryKeys(): Iterable<unknown> {
+    return this.#builtIn.keys.call(this.handle)
+  }
+}
+
+/** Any built-in method that has no override is taken to read all entries. */
+function trackingPrototype(builtIn: Collection, overrides: Record<string, Override>): object {
+  const prototype = Object.create(builtIn) as object
+  for (const name of Reflect.ownKeys(builtIn)) {
+    const original: unknown = Object.getOwnPropertyDescriptor(builtIn, name)?.value
+    if (typeof original !== 'function' || name === 'constructor' || name === 'has') continue
+    const override = typeof name === 'string' ? overrides[name] : undefined
+    const method: Method = function (...args) {
+      const cell = cellOf(this)
+      if (cell instanceof CollectionCell) {
+        if (override !== undefined) return override(cell, args)
+        cell.prepareRead()
+      }
+      return (original as Method).apply(this, args)
+    }
+    Object.defineProperty(prototype, name, { value: method, writable: true, configurable: true })
+  }
+  return prototype
+}
+
+const SHARED_OVERRIDES: Record<string, Override> = {
+  delete: (cell, [key]) => cell.remove(key),
+  clear: cell => cell.clear()
+}
+
+const MAP_PROTOTYPE = trackingPrototype(Map.prototype, {
+  ...SHARED_OVERRIDES,
+  get: (cell, [key]) => cell.read(key),
+  set(cell, [key, value]) {
+    cell.write(key, value)
+    return cell.handle
+  },
+  getOrInsert: (cell, [key, value]) => cell.readOrInsert(key, () => value),
+  getOrInsertComputed: (cell, [key, compute]) => cell.readOrInsert(key, () => (compute as Method)(key))
+})
+
+const SET_PROTOTYPE = trackingPrototype(Set.prototype, {
+  ...SHARED_OVERRIDES,
+  add(cell, [key]) {
+    cell.write(key, undefined)
+    return cell.handle
+  }
+})
