@@ -247,6 +247,20 @@ export interface Stored {
 }
 
 /**
+ * Which state headers a starting node reads. A full node serves only the newest ones. A light node
+ * needs all of them, because it verifies them again from the genesis or its trusted checkpoint.
+ */
+export type HeaderSelection = 'newest' | 'all'
+
+/** Everything of its chain that a node reads at start-up. */
+export interface StoredChain {
+  /** Null if the store is empty and does not even hold the genesis. */
+  stored: Stored | null
+  /** Encoded state headers in ascending height. */
+  stateHeaders: Uint8Array[]
+}
+
+/**
  * How many snapshots a store retains. Start-up needs the newest, and the older ones let a peer
  * finish a download that it has already begun.
  */
@@ -421,6 +435,8 @@ export interface NodeStore {
    * start.
    */
   load(): Promise<Stored | null>
+  /** Like `load`, together with the state headers. */
+  loadChain(headers: HeaderSelection): Promise<StoredChain>
   /** Writes the genesis to an empty store. */
   init(genesis: Uint8Array): Promise<void>
   /**

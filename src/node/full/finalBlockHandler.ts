@@ -73,7 +73,7 @@ export class FinalBlockHandler {
     context.head = context.tree.final
     context.upkeepAt = 0
     checkpoints.forget()
-    light.headers.adopt(entry, outcome.steps)
+    const stateHeaders = light.headers.adopt(entry, outcome.steps)
     intake.forgetUpTo(entry.height)
     evaluator.forget(entry.height)
     for (const { transactions } of dropped)
@@ -82,6 +82,6 @@ export class FinalBlockHandler {
     // above the downloaded state will be fetched again.
     this.#parts.keeper.prune([])
     ownTransactions.noteFinalised([], now)
-    snapshots.adopt(entry, outcome, storedChunkRoots, finality.dropAll(dropped), now)
+    snapshots.adopt(entry, outcome, storedChunkRoots, { stateHeaders, removeBlocks: finality.dropAll(dropped) }, now)
   }
 }

@@ -200,7 +200,7 @@ describe('opening from a store', () => {
       const cluster = clusterAfter(2000 * heights + 500)
       const { final } = cluster.cores[0]!.tree
       expect(final.height).toBe(heights)
-      expect(cluster.stores[0]!.snapshot === null).toBe(heights < SNAPSHOT_EVERY)
+      expect(cluster.stores[0]!.load().stored!.snapshot === null).toBe(heights < SNAPSHOT_EVERY)
       const root = rootOf(cluster.cores[0]!)
       cluster.open(0, cluster.stores[0]!.load())
       expect(cluster.cores[0]!.tree.final.hash).toBe(final.hash)
@@ -213,7 +213,7 @@ describe('opening from a store', () => {
   it('counts its stored vote after a restart and does not propose again on the same parent (R5, S5)', () => {
     const cluster = new Cluster(4)
     cluster.run(2500)
-    const stored = cluster.stores[0]!.load()
+    const stored = cluster.stores[0]!.load().stored!
     const height = stored.final.height + 1
     const root = cluster.cores[0]!.tree.final
     const other = makeBlock(cluster.network, root, { rank: 3 })
@@ -261,7 +261,7 @@ describe('opening from a store', () => {
 
   it('fails with the error damaged-store when the stored chain is inconsistent', () => {
     const cluster = clusterAfter(2000 * (SNAPSHOT_EVERY + 3) + 500)
-    const stored = cluster.stores[0]!.load()
+    const stored = cluster.stores[0]!.load().stored!
     const { snapshot } = stored
     expect(reopen(cluster, stored).ok).toBe(true)
     const truncated = { ...snapshot!, manifest: snapshot!.manifest.slice(0, 100) }

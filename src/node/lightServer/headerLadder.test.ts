@@ -15,7 +15,6 @@ import { HeaderChain } from '../light/headerChain'
 import { EMPTY_BATCH } from '../ports'
 import type { StoredStateHeader } from '../ports'
 import { HeaderWriter } from '../runtime/light/headerWriter'
-import { readStoredHeaders } from '../storage/storedHeaders'
 import { HallFollower, HallServer } from '../testing/hallServer'
 import { HeaderLadder } from './headerLadder'
 import type { LightService } from './lightService'
@@ -24,7 +23,7 @@ import { replyBytes } from './replyBytes'
 async function stored(writes: readonly StoredStateHeader[][]): Promise<Uint8Array[]> {
   const store = new MemoryStore()
   for (const stateHeaders of writes) await store.commit({ ...EMPTY_BATCH, stateHeaders })
-  return readStoredHeaders(store)
+  return (await store.loadChain('newest')).stateHeaders
 }
 
 describe.each([
@@ -106,6 +105,17 @@ describe.each([
   it('a restarted full node serves the same path', async () => {
     const restarted = server.reopen(await stored(server.writes))
     expect(sync(restarted, genesisTrust(genesis)).trusted.height).toBeGreaterThanOrEqual(seen.at(-1)!.state.height - 4)
+  })
+
+  it('a restarted full node that no longer reads its oldest headers serves the newer ones', async () => {
+    const headers = await stored(server.writes)
+    for (let forgotten = 1; forgotten < headers.length - 1; forgotten++) {
+      const restarted = server.reopen(headers.slice(forgotten))
+      expect(restarted.headers.size).toBe(headers.length - forgotten)
+      const lastForgotten = decodeTrusted(StateHeader, headers[forgotten - 1]!).header.height
+      const from = seen.find(({ state }) => state.height >= lastForgotten)!.state
+      expect(sync(restarted, from).trusted.height).toBeGreaterThanOrEqual(seen.at(-1)!.state.height - 4)
+    }
   })
 
   it('the server encodes one answer for all newcomers', () => {

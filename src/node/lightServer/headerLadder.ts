@@ -13,12 +13,8 @@ import type { InspectedHeader, TrustedState } from '../../core/light/stateHeader
 import type { Features } from '../../core/state/version'
 import type { ValidatorSet } from '../../core/state/worldState'
 import type { StoredStateHeader } from '../ports'
+import { MAX_RETAINED_HEADERS } from '../storage/store/stateHeaders'
 
-/**
- * The most headers in memory, after which the oldest is dropped. They take 20 MB, and cover five days
- * of a rotating committee at 2 s per block.
- */
-const MAX_RETAINED_HEADERS = 4096
 /** Without `thinnedHeaders`, a room retains a header for each change of its sets until it has this many. */
 const MAX_UNTHINNED_HEADERS = 512
 /** The most sets that one header may skip. It bounds the work per change in a room whose members keep returning. */

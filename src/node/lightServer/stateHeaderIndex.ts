@@ -4,7 +4,8 @@
  * finalised, while the state is still in memory.
  */
 import { isLastOfEpoch } from '../../core/consensus/validatorSet'
-import { MAX_DESCENDANTS, StateHeader } from '../../core/light/schema'
+import { MAX_DESCENDANTS } from '../../core/light/schema'
+import type { StateHeader } from '../../core/light/schema'
 import {
   equalSets,
   genesisTrust,
@@ -16,10 +17,10 @@ import {
 import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import type { HeaderQuery } from '../../core/light/headerSync'
 import type { BlockEntry } from '../../core/chain/blockTree'
-import { decode } from '../../core/encoding/codec'
 import type { Certificate, Genesis, Transaction } from '../../core/schema'
 import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
 import type { StoredStateHeader } from '../ports'
+import { fromStoredHeaders } from '../storage/storedHeaders'
 import { HeaderLadder } from './headerLadder'
 
 /** The most paths that are cached until the next final block. Newcomers all ask for the same few. */
@@ -83,21 +84,16 @@ export class StateHeaderIndex {
     this.#forgetNewest()
     const before = this.#base().height
     if (this.#hasNewSets(this.#newest.entry)) this.#retainNewest(previous, finals, certificate)
-    return this.#base().height > before ? this.#ladder.toStore(before) : []
+    return this.#toStore(before)
   }
 
   /**
-   * Loads the headers stored by an earlier run, in ascending order. Headers that do not link are
-   * skipped, because the store is only a cache.
+   * Loads the headers stored by an earlier run, in ascending order. It retains one that does not link
+   * to its predecessor, as that run did: the older headers may be gone, and light nodes that were
+   * online since then still need the newer ones.
    */
   restore(headers: readonly Uint8Array[]): void {
-    for (const bytes of headers) {
-      const header = decode(StateHeader, bytes)
-      const inspected = header.ok ? inspectStateHeader(this.#network, header.value) : header
-      if (!inspected.ok) continue
-      if (linkStateHeader(this.#base(), inspected.value).ok || this.#linksToGenesis(inspected.value))
-        this.#append(inspected.value, true)
-    }
+    this.#appendPermanently(fromStoredHeaders(headers))
     // A block that ends an epoch gets no header of its own, so the next header must carry its checkpoint.
     if (this.#previous.height > this.#base().height) this.#noteCheckpoint(this.#previous)
   }
@@ -110,14 +106,25 @@ export class StateHeaderIndex {
   /**
    * Records that this node has adopted the state of a later block.
    * @param steps the linked headers that lead from the node's previous state to `entry`
+   * @returns the headers to persist
    */
-  adopt(entry: BlockEntry, steps: readonly StateHeader[]): void {
+  adopt(entry: BlockEntry, steps: readonly StateHeader[]): StoredStateHeader[] {
     this.#previous = entry
     this.#checkpoint = null
     this.#newest = null
     this.#forgetNewest()
-    for (const step of steps) {
-      const inspected = inspectStateHeader(this.#network, step)
+    const before = this.#base().height
+    this.#appendPermanently(steps)
+    return this.#toStore(before)
+  }
+
+  #toStore(oldTop: number): StoredStateHeader[] {
+    return this.#base().height > oldTop ? this.#ladder.toStore(oldTop) : []
+  }
+
+  #appendPermanently(headers: readonly StateHeader[]): void {
+    for (const header of headers) {
+      const inspected = inspectStateHeader(this.#network, header)
       if (inspected.ok) this.#append(inspected.value, true)
     }
   }

@@ -22,7 +22,7 @@ import type { SyncOutcome } from '../../core/sync/snapshotSync'
 import { storedBlock } from './storedBlock'
 import type { NodeContext } from '../base/nodeContext'
 import { EMPTY_BATCH, RETAINED_SNAPSHOTS } from '../ports'
-import type { Stored, StoredChunk, StoredSnapshot } from '../ports'
+import type { CommitBatch, Stored, StoredChunk, StoredSnapshot } from '../ports'
 
 /**
  * The number of final blocks between snapshots. Replaying this many at start-up takes well under a
@@ -194,7 +194,7 @@ export class SnapshotManager {
     entry: BlockEntry,
     { state, header }: SyncOutcome,
     storedRoots: ReadonlySet<string>,
-    removeBlocks: string[],
+    { stateHeaders, removeBlocks }: Pick<CommitBatch, 'stateHeaders' | 'removeBlocks'>,
     now: number
   ): void {
     const own = createSnapshot(entry, state, header)
@@ -224,7 +224,7 @@ export class SnapshotManager {
           snapshot: storedSnapshot(own, now),
           chunks: missing.map(place => ({ root: place.root, bytes: chunkOf(state, place) }))
         },
-        stateHeaders: [],
+        stateHeaders,
         pruneBelow: this.prunes ? entry.height : 0,
         removeBlocks
       }

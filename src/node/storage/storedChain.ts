@@ -1,32 +1,27 @@
 /** The chain that a node loads from its store at start-up. */
-import { readStoredHeaders } from './storedHeaders'
 import { StoreError } from '../ports'
-import type { NodeStore, Stored } from '../ports'
+import type { HeaderSelection, NodeStore, StoredChain } from '../ports'
 
-export interface StoredChain {
-  /** Null if the store is empty and does not even hold the genesis. */
-  stored: Stored | null
-  /** Encoded state headers in ascending height. */
-  stateHeaders: Uint8Array[]
-}
+export type { StoredChain }
 
 /**
  * Loads the stored chain. If a record is unreadable, the chain is discarded, because peers can
  * supply it again. The key and its vote records are never discarded.
  * @param warn receives a message for the user if the chain was discarded
+ * @param headers `all` for a light node
  * @throws StoreError, with code 'damaged' if the key or its vote records are unreadable
  */
-export async function loadChain(store: NodeStore, warn: (text: string) => void): Promise<StoredChain> {
-  const read = async (): Promise<StoredChain> => ({
-    stored: await store.load(),
-    stateHeaders: await readStoredHeaders(store)
-  })
+export async function loadChain(
+  store: NodeStore,
+  warn: (text: string) => void,
+  headers: HeaderSelection = 'newest'
+): Promise<StoredChain> {
   try {
-    return await read()
+    return await store.loadChain(headers)
   } catch (error) {
     if (!(error instanceof StoreError) || error.code !== 'damaged') throw error
     await discardChain(store, error.message, warn)
-    return read()
+    return store.loadChain(headers)
   }
 }
 

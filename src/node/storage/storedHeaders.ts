@@ -1,14 +1,10 @@
 /** Converts state headers for storage and reads them back at start-up. */
-import { encode } from '../../core/encoding/codec'
+import { decode, encode } from '../../core/encoding/codec'
 import { StateHeader } from '../../core/light/schema'
 import type { NodeStore, StoredStateHeader } from '../ports'
 
 /** The number of headers per store read. */
 const HEADERS_PER_READ = 64
-/**
- * Maximum number of headers read at start-up, as many as a full node retains.
- */
-const MAX_READ_HEADERS = 4096
 
 /**
  * Converts a light node's header chain for storage. The store retains only the first header for
@@ -30,15 +26,22 @@ export function toStoredHeaders(
   })
 }
 
-/** @returns the encoded headers in ascending order */
+/** Decodes stored headers. It skips those that it cannot read, because peers can supply them again. */
+export function fromStoredHeaders(encoded: readonly Uint8Array[]): StateHeader[] {
+  return encoded.flatMap(bytes => {
+    const header = decode(StateHeader, bytes)
+    return header.ok ? [header.value] : []
+  })
+}
+
+/** @returns every stored header, encoded and in ascending order */
 export async function readStoredHeaders(store: Pick<NodeStore, 'stateHeaders'>): Promise<Uint8Array[]> {
   const found: Uint8Array[] = []
-  for (let from = 0; found.length < MAX_READ_HEADERS;) {
+  for (let from = 0; ;) {
     const page = await store.stateHeaders(from, HEADERS_PER_READ)
     found.push(...page.map(({ bytes }) => bytes))
     const last = page.at(-1)
-    if (last === undefined) break
+    if (last === undefined) return found
     from = last.height + 1
   }
-  return found
 }

@@ -1,13 +1,11 @@
 /**
  * A cluster of manually driven node cores for tests, with one virtual clock, a delivery queue and a
- * simple store per node. It uses no real network or timers and injects no faults. Every message
+ * store per node. It uses no real network or timers and injects no faults. Every message
  * reaches every node after the same delay.
  */
 import { messageBytes } from '../../core/encoding/wire'
 import type { MessageOf } from '../../core/encoding/wire'
 import { encode } from '../../core/encoding/codec'
-import { admitVote } from '../../core/consensus/voteGuard'
-import type { VoteRow } from '../../core/consensus/voteGuard'
 import type { SignatureCheck } from '../../core/crypto/ed25519'
 import { assert, fail, ok } from '../../core/result'
 import { Genesis } from '../../core/schema'
@@ -17,47 +15,13 @@ import { createNetwork, signerAt, TEST_TIME } from '../../core/testing/network'
 import { CACHED_VRF, withSigningCache } from '../../core/testing/cachedCrypto'
 import { Ingress, isRejection } from '../network/ingress'
 import type { CoreEvent, Effect, Input, Intent, RequestName } from '../base/messages'
-import { NodeCore } from '../full/nodeCore'
-import type { LoadedSnapshot, Stored, StoredBlock, StoredCertificate } from '../ports'
+import type { NodeCore } from '../full/nodeCore'
+import { restoreCore } from '../full/restoreCore'
+import type { StoredChain } from '../ports'
 import { rangeReply } from '../runtime/network/serveRange'
+import { TestStore } from './testStore'
 
 const LATENCY_MS = 20
-
-/** A minimal synchronous stand-in for a node's store. */
-class TestStore {
-  final = { height: 0, hash: '' }
-  snapshot: LoadedSnapshot | null = null
-  journal = ''
-  readonly chunks = new Map<string, Uint8Array>()
-  readonly rows: VoteRow[] = []
-  readonly blocks = new Map<string, StoredBlock>()
-  readonly certificates: StoredCertificate[] = []
-  constructor(readonly genesis: Uint8Array) {}
-
-  commit(effect: Extract<Effect, { type: 'commit' }>): void {
-    const { blocks, certificates, final, snapshot, removeBlocks } = effect.batch
-    for (const hash of removeBlocks) this.blocks.delete(hash)
-    for (const block of blocks) this.blocks.set(block.hash, block)
-    this.certificates.push(...certificates)
-    this.final = final ?? this.final
-    for (const { root, bytes } of snapshot?.chunks ?? []) this.chunks.set(root, bytes)
-    if (snapshot !== null) this.snapshot = { ...snapshot.snapshot, chunks: this.chunks }
-  }
-
-  load(): Stored {
-    const from = this.snapshot?.height ?? 0
-    const blocks = [...this.blocks.values()].filter(block => block.height >= from).sort((a, b) => a.height - b.height)
-    return {
-      genesis: this.genesis,
-      final: this.final,
-      snapshot: this.snapshot,
-      blocks,
-      certificates: this.certificates,
-      votes: this.rows.filter(row => row.height > this.final.height),
-      journal: this.journal
-    }
-  }
-}
 
 export interface ClusterSetup {
   /** Returns whether a signature is valid. */
@@ -103,18 +67,23 @@ export class TestCluster {
     return this.cores.map((_, i) => i).filter(i => i !== node)
   }
 
-  open(node: number, stored: Stored | null, name: string | null = null): void {
+  /**
+   * Starts a node, or restarts it.
+   * @param chain what `stores[node].load()` returns, or null to start from the genesis
+   */
+  open(node: number, chain: StoredChain | null, name: string | null = null): void {
     const personality = this.setup.personality?.(node)
-    const opened = NodeCore.open(
+    const opened = restoreCore(
       {
         genesis: this.network.genesis,
         signer: withSigningCache(signerAt(node)),
         name,
         personality,
         isRelay: node === this.setup.server,
-        rules: { vrf: CACHED_VRF }
+        rules: { vrf: CACHED_VRF },
+        closedUpTo: this.stores[node]!.closedUpTo()
       },
-      stored,
+      chain ?? { stored: null, stateHeaders: [] },
       this.now
     )
     assert(opened.ok, 'a node must be able to open its own store')
@@ -153,18 +122,17 @@ export class TestCluster {
     else if (effect.type === 'event') this.events[node]!.push(effect.event)
     else if (effect.type === 'submitted') this.submitted.push(effect)
     else if (effect.type === 'broadcast' && effect.feed === 'headers') this.onHeaders(messageBytes(effect.message))
-    else if (effect.type === 'commit') this.stores[node]!.commit(effect)
-    else if (effect.type === 'keepJournal') this.stores[node]!.journal = effect.text
+    else if (effect.type === 'commit') this.stores[node]!.commit(effect.batch)
+    else if (effect.type === 'keepJournal') this.stores[node]!.keepJournal(effect.text)
     else if (effect.type === 'keepChunks') {
-      for (const { root, bytes } of effect.chunks) this.stores[node]!.chunks.set(root, bytes)
+      this.stores[node]!.keepChunks(effect.chunks)
       this.#later(
         () =>
           this.cores[node] === core &&
           this.give(node, { type: 'chunksKept', roots: effect.chunks.map(({ root }) => root) })
       )
     } else if (effect.type === 'findChunks') {
-      const { chunks } = this.stores[node]!
-      const found = effect.roots.flatMap(root => (chunks.has(root) ? [{ root, bytes: chunks.get(root)! }] : []))
+      const found = this.stores[node]!.findChunks(effect.roots)
       this.#later(() => this.cores[node] === core && this.give(node, { type: 'chunks', chunks: found, last: true }))
     } else if (effect.type === 'publish') {
       this.published.push({ node, at: this.now, bytes: messageBytes(effect.message) })
@@ -175,17 +143,13 @@ export class TestCluster {
 
   #store(node: number, { row, blocks }: Extract<Effect, { type: 'store' }>): void {
     const store = this.stores[node]!
-    const proven = store.certificates.some(({ kind, hash }) => kind === 'notarise' && hash === row.hash)
-    assert(row.kind !== 'finalise' || proven, 'the notarisation certificate must be stored before the finalise vote')
-    const outcome = admitVote(
-      store.rows.filter(old => old.height === row.height),
-      0,
-      row
+    const isNotarised = (): boolean =>
+      store.certificates.some(({ kind, hash }) => kind === 'notarise' && hash === row.hash)
+    assert(
+      row.kind !== 'finalise' || isNotarised(),
+      'the notarisation certificate must be stored before the finalise vote'
     )
-    if (outcome.ok) {
-      store.rows.push(row)
-      for (const block of blocks) store.blocks.set(block.hash, block)
-    }
+    const outcome = store.castVote(row, blocks)
     this.give(node, { type: 'stored', row, outcome })
   }
 
@@ -222,21 +186,7 @@ export class TestCluster {
 
   /** Builds the encoded reply to a range request from a node's store. */
   range(node: number, from: number, count: number): Uint8Array {
-    const store = this.stores[node]!
-    const finals = [...store.blocks.values()]
-      .filter(({ height }) => height >= from && height < from + count && height <= store.final.height)
-      .sort((a, b) => a.height - b.height)
-    return messageBytes(
-      rangeReply(
-        {
-          range: () => finals,
-          certificate: height =>
-            store.certificates.find(each => each.kind === 'finalise' && each.height === height) ?? null
-        },
-        from,
-        count
-      )
-    )
+    return messageBytes(rangeReply(this.stores[node]!, from, count))
   }
 
   #deliverReply(node: number, id: number, from: string, name: RequestName, bytes: Uint8Array): void {

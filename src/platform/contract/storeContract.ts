@@ -22,6 +22,7 @@ import type {
 import { WatermarkStore, EMPTY_WATERMARK } from '../../node/storage/store/watermarkStore'
 import type { OpenWatermark } from '../../node/storage/store/watermarkStore'
 import { MAX_READ_BLOCKS } from '../../node/storage/store/chainQueries'
+import { MAX_RETAINED_HEADERS } from '../../node/storage/store/stateHeaders'
 import { StoreModel } from './storeModel'
 
 /** What a `NodeStore` adapter must provide to run the contract suite. */
@@ -911,6 +912,19 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await found(0)).toEqual([1, 2, 4, 6])
         expect(await found(2, 2)).toEqual([2, 4])
         expect(await store.stateHeaders(4, 1)).toEqual([stateHeader(4, 1)])
+      })
+
+      it('starts a full node with the newest state headers, and a light node with all', { tags: 'slow' }, async () => {
+        const store = await withBlocks([1])
+        const stateHeaders = Array.from({ length: MAX_RETAINED_HEADERS + 2 }, (_, i) => ({
+          height: i + 1,
+          epoch: i + 1,
+          bytes: Uint8Array.of(i >> 8, i & 0xff)
+        }))
+        await store.commit(batch({ stateHeaders }))
+        const all = stateHeaders.map(({ bytes }) => bytes)
+        expect(await store.loadChain('newest')).toEqual({ stored: await store.load(), stateHeaders: all.slice(2) })
+        expect((await store.loadChain('all')).stateHeaders).toEqual(all)
       })
 
       it('reports its usage', async () => {

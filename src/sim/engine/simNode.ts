@@ -13,7 +13,8 @@ import type { Personality } from '../../core/social/personalities'
 import { Ingress } from '../../node/network/ingress'
 import type { AgentIndex } from '../../node/base/agentIndex'
 import type { RequestName } from '../../node/base/messages'
-import { NodeCore } from '../../node/full/nodeCore'
+import type { NodeCore } from '../../node/full/nodeCore'
+import { restoreCore } from '../../node/full/restoreCore'
 import type { Feed } from '../../node/ports'
 import { pauseView } from '../../node/views/pauseView'
 import type { BucketTable } from './bucketTable'
@@ -151,8 +152,8 @@ function openCore(
   now: number
 ): NodeCore {
   const tasteOf = mutant?.taste
-  const stored = store.load()
-  const opened = NodeCore.open(
+  const chain = store.load()
+  const opened = restoreCore(
     {
       genesis: rules.genesis,
       signer,
@@ -184,7 +185,7 @@ function openCore(
       isTab,
       closedUpTo: store.closedUpTo()
     },
-    stored,
+    chain,
     now
   )
   assert(opened.ok, `a simulated store can be reopened: ${opened.ok ? '' : opened.detail}`)

@@ -57,7 +57,7 @@ describe('SimStore', () => {
             }
           }
           store.crash(now + crashAfter, writes)
-          const stored = store.load()
+          const { stored } = store.load()
           const final = stored?.final.height ?? 0
           for (const { row: vote, acknowledged } of accepted) {
             if (!acknowledged) continue
@@ -92,7 +92,7 @@ describe('SimStore', () => {
       store.commit(commit(2), 20, 5)
       store.commit(commit(3), 30, 50)
       store.crash(40, writes)
-      expect(store.load()?.final.height).toBe(final)
+      expect(store.load().stored?.final.height).toBe(final)
     }
   })
 
@@ -101,7 +101,7 @@ describe('SimStore', () => {
     store.commit(commit(1), 0, 5)
     store.commit(commit(2), 10_000, 5)
     store.crash(10_001, 'lost')
-    expect(store.load()?.final.height).toBe(1)
+    expect(store.load().stored?.final.height).toBe(1)
   })
 
   it.each([true, false])(

@@ -10,10 +10,12 @@ import { admitVote } from '../../core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import type {
   CommitBatch,
+  HeaderSelection,
   SigningWatermark,
   Stored,
   StoredBlock,
   StoredCertificate,
+  StoredChain,
   StoredChunk,
   StoredSnapshot
 } from '../../node/ports'
@@ -25,7 +27,7 @@ import {
   reconcileWithWatermark
 } from '../../node/storage/store/voteRecords'
 import { maxWatermark, EMPTY_WATERMARK } from '../../node/storage/store/watermarkStore'
-import { finalBlocks, storeGenesis, storeJournal, load } from '../../node/storage/store/chainQueries'
+import { finalBlocks, storeGenesis, storeJournal, load, loadChain } from '../../node/storage/store/chainQueries'
 import { storeChunks } from '../../node/storage/store/snapshots'
 import type { Step, Transaction } from '../../node/storage/store/transaction'
 import { SimDisk } from './simDisk'
@@ -54,7 +56,7 @@ export class SimStore {
   ) {}
 
   /** Opens the store when the node starts. */
-  load(): Stored | null {
+  load(headers: HeaderSelection = 'newest'): StoredChain {
     this.#disk.open(
       tx => storeGenesis(tx, this.genesis),
       tx => reconcileWithWatermark(tx, { ...this.#watermark, foreign: false })
@@ -63,12 +65,16 @@ export class SimStore {
     const { height, promises } = this.#read(readSigningWatermark)
     if (promises > this.#watermark.promises && this.options.laggingWatermark !== true)
       this.#watermark = maxWatermark(this.#watermark, { height, promises })
-    return this.peek()
+    const chain = this.#read(tx => loadChain(tx, headers))
+    return { ...chain, stored: this.#withPlantedBugs(chain.stored) }
   }
 
-  /** Returns what `load` would return now, without changing anything. */
+  /** Returns the blocks and votes that `load` would return now, without changing anything. */
   peek(): Stored | null {
-    const stored = this.#read(load)
+    return this.#withPlantedBugs(this.#read(load))
+  }
+
+  #withPlantedBugs(stored: Stored | null): Stored | null {
     return stored !== null && this.options.forgetful === true ? { ...stored, votes: [] } : stored
   }
 

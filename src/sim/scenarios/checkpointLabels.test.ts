@@ -27,7 +27,7 @@ it('a node labels a block as finalised by a recovery checkpoint only if it was, 
   room.join([1])
   expect(labelsOf(room.core(1))).toEqual(expected)
 
-  const { blocks, certificates } = room.sim.nodes[1].store.load()
+  const { blocks, certificates } = room.sim.nodes[1].store.load().stored
   const store = {
     range: async from => blocks.filter(({ height }) => height >= from),
     certificate: async (kind, height) => certificates.find(each => each.kind === kind && each.height === height) ?? null

@@ -89,6 +89,19 @@ describe('a late joiner', () => {
     for (const node of simulation.nodes) simulation.checkers.checkStored(node.index, node.store.peek())
   })
 
+  it('serves light nodes the same state headers after a restart, including those that it fetched', () => {
+    const { simulation, late, tip, until, steps } = setUp(1, {}, { heartbeatTtl: 16 })
+    expect(until(() => tip() > FAR_HEIGHT, 600_000, 5000)).toBe(true)
+    simulation.restart(LATE_NODE)
+    expect(until(() => late().tree.final.height >= tip() - 2, 20_000)).toBe(true)
+    expect(steps()).toEqual(['begun', 'complete'])
+    const retained = late().light.headers.size
+    expect(retained).toBeGreaterThan(0)
+    simulation.crash(LATE_NODE, null, 'kept')
+    simulation.restart(LATE_NODE)
+    expect(late().light.headers.size).toBe(retained)
+  })
+
   it('completes the sync although one peer serves corrupt snapshots and another never replies', () => {
     const { simulation, late, tip, until, events, steps } = setUp(2, { 1: 'lyingSnapshot', 2: 'stalledServer' })
     expect(until(() => tip() > FAR_HEIGHT, 600_000, 5000)).toBe(true)

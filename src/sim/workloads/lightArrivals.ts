@@ -10,16 +10,21 @@ import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
 import type { SyncVerifier } from '../../core/crypto/verifier'
 import { toHex } from '../../core/encoding/bytes'
+import { encode } from '../../core/encoding/codec'
 import { encodeMessage, messageBytes } from '../../core/encoding/wire'
 import type { Message, MessageOf } from '../../core/encoding/wire'
 import { fail, ok } from '../../core/result'
+import { Genesis } from '../../core/schema'
 import type { RequestName, Verified } from '../../node/base/messages'
 import { lightIngressContext } from '../../node/light/ingressContext'
 import { LightCore } from '../../node/light/lightCore'
 import type { LightEffect, LightInput } from '../../node/light/messages'
 import { Ingress, isRejection, LazyMessage } from '../../node/network/ingress'
 import type { OpenedMessage, Rejection } from '../../node/network/ingress'
+import { EMPTY_BATCH } from '../../node/ports'
+import { HeaderWriter } from '../../node/runtime/light/headerWriter'
 import { rangeReply } from '../../node/runtime/network/serveRange'
+import { fromStoredHeaders } from '../../node/storage/storedHeaders'
 import { Violation } from '../checkers/violation'
 import { EventQueue } from '../engine/eventQueue'
 import { Random, streams } from '../engine/random'
@@ -28,6 +33,7 @@ import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS } from '../engine/simGenesis'
 import { LOST } from '../engine/simNetwork'
 import { awake } from '../engine/simNode'
+import { SimStore } from '../engine/simStore'
 import type { SimNode, Simulation } from '../engine/simulation'
 import { ChannelUsers } from './channelUsers'
 import type { ChannelUser } from './channelUsers'
@@ -70,8 +76,9 @@ interface LightVisitor {
   readonly peer: string
   readonly home: number
   closesAt: number
-  /** The text that the node has stored, which survives a reload. */
-  journal: string | undefined
+  /** It survives a reload. */
+  readonly store: SimStore
+  readonly headerWriter: HeaderWriter
   readonly core: LightCore
   readonly ingress: Ingress
   wakeAt: number
@@ -168,7 +175,7 @@ export class LightArrivals {
       peer,
       home,
       closesAt: hasUser ? Infinity : SIM_EPOCH_MS + until,
-      journal: undefined,
+      store: new SimStore(encode(Genesis, this.simulation.genesis)),
       follows: hasUser && this.keys.size === 1
     })
     if (hasUser) this.#planAction(signer, light)
@@ -187,21 +194,26 @@ export class LightArrivals {
       })
       if (!random.chance(RELOAD_PERMILLE)) return this.#planAction(signer, light)
       light.closesAt = this.simulation.now + 2
-      this.#queue.push(light.closesAt + random.between(...RELOAD_MS), () =>
+      this.#queue.push(light.closesAt + random.between(...RELOAD_MS), () => {
+        light.store.crash(this.simulation.now, 'kept')
         this.#planAction(signer, this.#open(signer, { ...light, closesAt: Infinity }))
-      )
+      })
     })
   }
 
-  #open(
-    signer: Signer,
-    visitor: Pick<LightVisitor, 'peer' | 'home' | 'closesAt' | 'journal' | 'follows'>
-  ): LightVisitor {
+  #open(signer: Signer, visitor: Pick<LightVisitor, 'peer' | 'home' | 'closesAt' | 'store' | 'follows'>): LightVisitor {
     const { genesis } = this.simulation
-    const core = new LightCore({ genesis, signer, name: visitor.peer, journal: visitor.journal })
+    const { store } = visitor
+    const { stored, stateHeaders } = store.load('all')
+    const steps = fromStoredHeaders(stateHeaders)
+    const core = new LightCore({ genesis, signer, name: visitor.peer, steps, journal: stored?.journal })
+    const headerWriter = new HeaderWriter(
+      headers => store.commit({ ...EMPTY_BATCH, stateHeaders: headers }, this.simulation.now, 0),
+      { now: () => this.simulation.now }
+    )
     core.agents.isShown = true
     const ingress = new Ingress(lightIngressContext(core))
-    const light: LightVisitor = { ...visitor, core, ingress, wakeAt: Infinity, link: 'down', reads: [] }
+    const light: LightVisitor = { ...visitor, core, ingress, headerWriter, wakeAt: Infinity, link: 'down', reads: [] }
     if (light.follows) this.#follower = light
     this.#checkJournal(light)
     this.#setLink(light, 'up')
@@ -245,8 +257,10 @@ export class LightArrivals {
     if (effect.type === 'publish') this.#publish(light, effect)
     else if (effect.type === 'request') this.#request(light, effect)
     else if (effect.type === 'channelRead') light.reads[effect.id]!(effect.result)
+    else if (effect.type === 'keep') light.headerWriter.keep(effect.steps)
+    else if (effect.type === 'event' && effect.event.kind === 'newest') light.headerWriter.flush()
     else if (effect.type === 'keepJournal') {
-      light.journal = effect.text
+      light.store.keepJournal(effect.text, this.simulation.now)
       this.#checkJournal(light)
     } else if (effect.type === 'event' && effect.event.kind === 'head') {
       const { outcomes, scenario } = this.simulation

@@ -250,7 +250,7 @@ describe('a store that has lost a record', () => {
       let damaged = true
       const damagedStore = new Proxy<NodeStore>(reopened, {
         get(target, name) {
-          if (name === 'load' && damaged)
+          if (name === 'loadChain' && damaged)
             return async () => Promise.reject(new StoreError('damaged', 'The browser has lost a part of the database.'))
           if (name === 'forgetChain') damaged = false
           return (Reflect.get(target, name) as () => unknown).bind(target)
@@ -274,7 +274,7 @@ describe('a store that has lost a record', () => {
     const forgetChain = vi.spyOn(store, 'forgetChain')
     const damaged = async (): Promise<never> =>
       Promise.reject(new StoreError('damaged', 'A signing record is corrupt.'))
-    vi.spyOn(store, 'load').mockImplementation(damaged)
+    vi.spyOn(store, 'loadChain').mockImplementation(damaged)
     vi.spyOn(store, 'signingWatermark').mockImplementation(damaged)
     await expect(loadChain(store, () => undefined)).rejects.toMatchObject({ code: 'damaged' })
     expect(forgetChain).not.toHaveBeenCalled()

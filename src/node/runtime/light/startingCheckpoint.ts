@@ -5,12 +5,10 @@
 import type { Result } from '../../../bridge/api'
 import type { Checkpoint as NamedCheckpoint } from '../../../bridge/views/light'
 import { equalBytes, fromHex, toHex } from '../../../core/encoding/bytes'
-import { decode } from '../../../core/encoding/codec'
-import { StateHeader } from '../../../core/light/schema'
 import type { Checkpoint } from '../../../core/light/stateHeader'
 import { blockHash } from '../../../core/crypto/signing'
 import type { NodeStore } from '../../ports'
-import { readStoredHeaders } from '../../storage/storedHeaders'
+import { fromStoredHeaders, readStoredHeaders } from '../../storage/storedHeaders'
 
 /**
  * How the stored chain relates to a checkpoint:
@@ -29,10 +27,7 @@ export async function compareWithStore(
   networkId: Uint8Array,
   { height, hash }: Checkpoint
 ): Promise<CheckpointComparison> {
-  const headers = (await readStoredHeaders(store)).flatMap(bytes => {
-    const header = decode(StateHeader, bytes)
-    return header.ok ? [header.value.header] : []
-  })
+  const headers = fromStoredHeaders(await readStoredHeaders(store)).map(({ header }) => header)
   const storedHeader = headers.find(header => header.height === height)
   if (storedHeader !== undefined) {
     const storedHash = blockHash(networkId, storedHeader)

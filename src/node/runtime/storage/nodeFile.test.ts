@@ -44,19 +44,19 @@ async function storeWithChain(
   const store = new MemoryStore()
   await store.identity(() => identity)
   await store.init(encode(Genesis, cluster.network.genesis))
-  const { snapshot } = source
+  const { snapshot, final } = source.load().stored!
   await store.commit({
     ...EMPTY_BATCH,
     blocks: [...source.blocks.values()],
     certificates: source.certificates,
-    final: source.final,
+    final,
     snapshot: snapshot && {
       snapshot: { ...snapshot },
       chunks: [...snapshot.chunks].map(([root, bytes]) => ({ root, bytes }))
     }
   })
   await store.castVote(
-    { kind: 'notarise', height: source.final.height + 3, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) },
+    { kind: 'notarise', height: final.height + 3, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) },
     []
   )
   return store

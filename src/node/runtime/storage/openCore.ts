@@ -7,7 +7,8 @@ import { decodeGenesis } from '../../../core/chain/genesis'
 import { defaultPersonality } from '../../../core/social/personalities'
 import type { Personality } from '../../../core/social/personalities'
 import { isAuthority } from '../../../core/transactions/rule'
-import { NodeCore } from '../../full/nodeCore'
+import type { NodeCore } from '../../full/nodeCore'
+import { restoreCore } from '../../full/restoreCore'
 import type { Identity, NodeStore } from '../../ports'
 import { loadChain, discardChain } from '../../storage/storedChain'
 import type { StoredChain } from '../../storage/storedChain'
@@ -79,8 +80,7 @@ export async function openCore(
     return 0
   })
   const settings = { name, personality, role, anchorAfterMs, recovery, renewsRules, isRelay, isTab, closedUpTo }
-  const open = ({ stored, stateHeaders }: StoredChain) =>
-    NodeCore.open({ ...settings, genesis: decoded.value, signer, stateHeaders }, stored, now)
+  const open = (from: StoredChain) => restoreCore({ ...settings, genesis: decoded.value, signer }, from, now)
   let opened = open(chain)
   if (!opened.ok) {
     await discardChain(store, `${opened.detail}.`, warn)

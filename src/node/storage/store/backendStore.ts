@@ -7,6 +7,7 @@ import type { VoteOutcome, VoteRow } from '../../../core/consensus/voteGuard'
 import { EMPTY_BATCH } from '../../ports'
 import type {
   CommitBatch,
+  HeaderSelection,
   Identity,
   NodeStore,
   SigningWatermark,
@@ -14,6 +15,7 @@ import type {
   Stored,
   StoredBlock,
   StoredCertificate,
+  StoredChain,
   StoredChunk,
   StoredSnapshot,
   StoredStateHeader,
@@ -25,7 +27,7 @@ import { WatermarkGuard } from './watermarkGuard'
 import { isSealed, KeyAccess } from './keyAccess'
 import { castVote, closeAfterCheckpoint, readSigningWatermark, reopenHeights, replaceIdentity } from './voteRecords'
 import type { OpenWatermark } from './watermarkStore'
-import { finalBlocks, storeGenesis, storeJournal, load, MAX_READ_BLOCKS } from './chainQueries'
+import { finalBlocks, storeGenesis, storeJournal, load, loadChain, MAX_READ_BLOCKS } from './chainQueries'
 import { checkStorable, validateRecord } from './records'
 import type { Meta } from './records'
 import { storeChunks } from './snapshots'
@@ -153,6 +155,11 @@ export class BackendStore implements NodeStore {
   async load(): Promise<Stored | null> {
     await this.#watermarkGuard.ready()
     return this.backend.read(load)
+  }
+
+  async loadChain(headers: HeaderSelection): Promise<StoredChain> {
+    await this.#watermarkGuard.ready()
+    return this.backend.read(tx => loadChain(tx, headers))
   }
 
   init(genesis: Uint8Array): Promise<void> {

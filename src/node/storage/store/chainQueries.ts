@@ -3,8 +3,9 @@
  */
 import { equalBytes } from '../../../core/encoding/bytes'
 import { StoreError } from '../../ports'
-import type { Stored, StoredBlock } from '../../ports'
+import type { HeaderSelection, Stored, StoredBlock, StoredChain } from '../../ports'
 import { newestSnapshot } from './snapshots'
+import { loadStateHeaders } from './stateHeaders'
 import type { Range, Step, Transaction } from './transaction'
 
 /**
@@ -29,6 +30,11 @@ export function* load(tx: Transaction): Step<Stored | null> {
     votes: yield* tx.range('votes', { from: watermark + 1 }),
     ...(typeof journal === 'string' && journal !== '' && { journal })
   }
+}
+
+/** The one read with which every node starts, whether it runs for real, in the simulator or in a test. */
+export function* loadChain(tx: Transaction, headers: HeaderSelection): Step<StoredChain> {
+  return { stored: yield* load(tx), stateHeaders: yield* loadStateHeaders(tx, headers) }
 }
 
 /** @param text an empty text discards the journal */

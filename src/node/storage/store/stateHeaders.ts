@@ -2,8 +2,21 @@
  * Stores state headers, retaining the first of each epoch and the newest overall. Block pruning
  * never deletes them.
  */
-import type { StoredStateHeader } from '../../ports'
+import type { HeaderSelection, StoredStateHeader } from '../../ports'
 import type { Step, Transaction } from './transaction'
+
+/**
+ * The most state headers that a full node holds in memory, after which the oldest is dropped. They take
+ * 20 MB, and cover five days of a rotating committee at 2 s per block.
+ */
+export const MAX_RETAINED_HEADERS = 4096
+
+/** Returns the encoded headers in ascending height. */
+export function* loadStateHeaders(tx: Transaction, selection: HeaderSelection): Step<Uint8Array[]> {
+  const limit = selection === 'newest' ? MAX_RETAINED_HEADERS : Infinity
+  const newestFirst = yield* tx.range('stateHeaders', { limit, newestFirst: true })
+  return newestFirst.map(({ bytes }) => bytes).reverse()
+}
 
 export function* storeStateHeaders(tx: Transaction, offered: readonly StoredStateHeader[]): Step<void> {
   const [newest] = yield* tx.range('stateHeaders', { limit: 1, newestFirst: true })
