@@ -52,7 +52,7 @@ export async function openLightPeer({ join, name, dataDirectory, key, ...pins }:
   const store = await openPeerStore({ dataDirectory, networkId: room.networkId, key, otherKey: 'refuse' })
   try {
     const identity = await store.identity(() => fresh)
-    const chain = await loadChain(store, text => printError(text))
+    const chain = await loadChain(store, text => printError(text), 'all')
     const checkpoint = named === null ? undefined : await compareCheckpoint(store, room, named)
     const node = await LightRuntime.open(
       {

@@ -211,14 +211,15 @@ async function loadStartState(
   missing: Limitation[],
   onProgress: ProgressListener
 ): Promise<StartState> {
-  const chain = await loadChain(store, text => {
+  const warn = (text: string): void => {
     onProgress(text)
     missing.push({
       what: 'Chain',
       effect: text,
       remedy: 'Keep another member’s tab open until this tab has caught up.'
     })
-  })
+  }
+  const chain = await loadChain(store, warn, options.role === 'light' ? 'all' : 'newest')
   if (options.checkpoint === null) return { chain, checkpoint: undefined }
   const found = await startingCheckpoint(store, networkId, options.checkpoint, onProgress)
   if (!found.ok) throw new StartFailure(found.code, found.message)

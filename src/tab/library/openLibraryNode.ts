@@ -55,7 +55,7 @@ export async function openLibraryNode(
   }
   try {
     // A damaged chain is fetched again, which needs nothing of the user.
-    const chain = await loadChain(store, () => undefined)
+    const chain = await loadChain(store, () => undefined, 'all')
     const checkpoint = room.checkpoint && (await startingCheckpoint(store, networkId, room.checkpoint))
     if (checkpoint?.ok === false) throw new StartFailure(checkpoint.code, checkpoint.message)
     const secretKey = crypto.getRandomValues(new Uint8Array(32))

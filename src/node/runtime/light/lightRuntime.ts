@@ -3,10 +3,8 @@
  * lacks (rounds, blocks and vote records) report that it is unavailable.
  */
 import { fromHex, toHex } from '../../../core/encoding/bytes'
-import { decode } from '../../../core/encoding/codec'
 import { createSigner } from '../../../core/crypto/ed25519'
 import { decodeGenesis } from '../../../core/chain/genesis'
-import { StateHeader } from '../../../core/light/schema'
 import type { Checkpoint } from '../../../core/light/stateHeader'
 import { formatProofFile, buildProofFile } from '../../../core/proofs/proofFile'
 import { fail } from '../../../core/result'
@@ -37,6 +35,7 @@ import type { NodeSlices } from '../../../bridge/views/update'
 import { badBlockId } from '../../queries/findBlock'
 import { loadChain } from '../../storage/storedChain'
 import type { StoredChain } from '../../storage/storedChain'
+import { fromStoredHeaders } from '../../storage/storedHeaders'
 import { LiveNode } from '../driver/liveNode'
 import type { LiveOptions } from '../driver/liveNode'
 import type { Intent, SharedEffect } from '../../base/messages'
@@ -144,12 +143,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     if (!genesis.ok) throw new Error(`The genesis cannot be used: ${genesis.detail}`)
     const { checkpoint, clock, identity, store } = options
     const log = new LogBuffer()
-    const chain = preloaded ?? (await loadChain(store, text => log.add(clock.now(), 'error', 'store', text)))
+    const chain = preloaded ?? (await loadChain(store, text => log.add(clock.now(), 'error', 'store', text), 'all'))
     if (chain.stored === null) await store.init(options.genesis)
-    const steps = chain.stateHeaders.flatMap(bytes => {
-      const header = decode(StateHeader, bytes)
-      return header.ok ? [header.value] : []
-    })
+    const steps = fromStoredHeaders(chain.stateHeaders)
     const signer = createSigner(identity.secretKey, options.fastSign)
     const journal = chain.stored?.journal
     const core = new LightCore({ genesis: genesis.value, signer, name: identity.name, steps, checkpoint, journal })
