@@ -4,12 +4,12 @@
  */
 import { cachedHex, toHex } from '../encoding/bytes'
 import { agentsWithWeight } from '../consensus/validatorSet'
-import { MAX_VALIDATORS } from '../limits'
+import { MAX_BLOCK_POSTS, MAX_VALIDATORS } from '../limits'
 import { AGENT_ACTIVE, AGENT_INVITED } from '../schema'
 import type { Genesis, Transaction } from '../schema'
 import { spaceOf } from '../state/provedSpace'
 import { seatingOf } from '../state/seating'
-import { TX_EVIDENCE, TX_HEARTBEAT, TX_LEAVE, TX_SHARES, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
+import { TX_EVIDENCE, TX_HEARTBEAT, TX_LEAVE, TX_POST, TX_SHARES, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
 import type { WorldState } from '../state/worldState'
 import { bodyBytesOf, CHAIN_LIMITS } from './execute'
 import type { BodyLimits } from './execute'
@@ -48,12 +48,30 @@ export function prioritySenders(state: WorldState, { membership }: Pick<Genesis,
   return known
 }
 
+/** The three things of which a block holds a limited amount. */
+interface BlockSpace {
+  bytes: number
+  count: number
+  posts: number
+}
+
+/** One member's pending transactions, in nonce order. */
+interface MemberQueue {
+  transactions: Transaction[]
+  lastHeartbeat: number
+}
+
+/** A node sends this many heartbeats per lifetime, so a member that has been silent for longer has one due. */
+const HEARTBEATS_PER_LIFETIME = 3
+
+const isDuty = ({ kind }: Transaction): boolean => DUTY_KINDS.has(kind)
+
 /**
  * Moves members' duties, such as heartbeats, to the front of the candidate list (R9).
  * Membership depends on heartbeats, which pay no fee. If fees alone decided, one member could fill
- * every block and become the only validator two epochs later. Each member therefore gets an equal
- * part of the block for its duties and the transactions that precede them. The member with the
- * oldest heartbeat goes first.
+ * every block, or only its quota of posts, and become the only validator two epochs later. Each member
+ * with a duty therefore gets an equal part of the block for it and the transactions that precede it.
+ * The member with the oldest heartbeat goes first.
  * @param candidates The transactions in the order in which they would be tried.
  * @param state The parent block's state.
  * @returns The reordered list, or `candidates` itself if everything fits.
@@ -61,55 +79,75 @@ export function prioritySenders(state: WorldState, { membership }: Pick<Genesis,
 export function prioritiseDuties(
   candidates: readonly Transaction[],
   state: WorldState,
-  genesis: Pick<Genesis, 'membership'>,
+  genesis: Pick<Genesis, 'membership' | 'heartbeatTtl'>,
   limits: BodyLimits
 ): readonly Transaction[] {
   const capacity = {
     bytes: Math.min(limits.maxBytes, CHAIN_LIMITS.maxBytes),
-    count: Math.min(limits.maxTransactions, CHAIN_LIMITS.maxTransactions)
+    count: Math.min(limits.maxTransactions, CHAIN_LIMITS.maxTransactions),
+    posts: MAX_BLOCK_POSTS
   }
-  const totalBytes = (): number => candidates.reduce((sum, transaction) => sum + bodyBytesOf(transaction), 0)
-  if (candidates.length <= capacity.count && totalBytes() <= capacity.bytes) return candidates
-  const members = prioritySenders(state, genesis)
+  if (countFitting(candidates, capacity) === candidates.length) return candidates
+  const hasDuty = ({ transactions, lastHeartbeat }: MemberQueue): boolean => {
+    // A long queue can keep the heartbeat out of the mempool, so a proposer cannot wait to see it.
+    const isHeartbeatDue = (state.height - lastHeartbeat) * HEARTBEATS_PER_LIFETIME > genesis.heartbeatTtl
+    return isHeartbeatDue || transactions.some(isDuty)
+  }
+  const queues = memberQueues(candidates, state, prioritySenders(state, genesis)).filter(hasDuty)
+  if (queues.length === 0) return candidates
   const share = {
-    bytes: Math.floor(capacity.bytes / members.size),
-    count: Math.max(1, Math.floor(capacity.count / members.size))
+    bytes: Math.floor(capacity.bytes / queues.length),
+    count: Math.floor(capacity.count / queues.length),
+    posts: Math.floor(capacity.posts / queues.length)
   }
-  const bySender = new Map<string, Transaction[]>()
-  for (const transaction of candidates) {
-    const sender = cachedHex(transaction.sender)
-    // Skip nonces that are already used. A transaction stays in the mempool until the block that
-    // includes it is final.
-    if (!members.has(sender) || transaction.nonce < (state.agent(transaction.sender)?.nonce ?? 0)) continue
-    const known = bySender.get(sender)
-    if (known === undefined) bySender.set(sender, [transaction])
-    else known.push(transaction)
-  }
-  const first = [...bySender.values()]
-    .map(transactions => ({
-      silentSince: state.agent(transactions[0]!.sender)?.lastHeartbeat ?? 0,
-      transactions: upToDuties(transactions, share)
-    }))
-    .sort((a, b) => a.silentSince - b.silentSince)
-    .flatMap(({ transactions }) => transactions)
+  const first = queues
+    .sort((a, b) => a.lastHeartbeat - b.lastHeartbeat)
+    .flatMap(({ transactions }) => towardsDuties(transactions, share))
   const chosen = new Set(first)
   return [...first, ...candidates.filter(transaction => !chosen.has(transaction))]
 }
 
-/**
- * Returns one sender's transactions in nonce order, ending with a duty (a membership transaction
- * such as a heartbeat). The list ends at the last duty that fits in the block space reserved for
- * this sender. Earlier transactions are included because the duty's nonce depends on them. A duty
- * with the sender's next nonce is always included, even if it exceeds the reserved space.
- */
-function upToDuties(transactions: readonly Transaction[], share: { bytes: number; count: number }): Transaction[] {
-  const byNonce = [...transactions].sort((a, b) => a.nonce - b.nonce).slice(0, share.count)
-  let bytes = 0
-  let end = 0
-  for (const [i, transaction] of byNonce.entries()) {
-    bytes += bodyBytesOf(transaction)
-    if (i > 0 && bytes > share.bytes) break
-    if (DUTY_KINDS.has(transaction.kind)) end = i + 1
+function memberQueues(
+  candidates: readonly Transaction[],
+  state: WorldState,
+  members: ReadonlySet<string>
+): MemberQueue[] {
+  const bySender = new Map<string, MemberQueue>()
+  for (const transaction of candidates) {
+    const sender = cachedHex(transaction.sender)
+    if (!members.has(sender)) continue
+    const { nonce = 0, lastHeartbeat = 0 } = state.agent(transaction.sender) ?? {}
+    // A transaction stays in the mempool until the block that includes it is final.
+    if (transaction.nonce < nonce) continue
+    const queue = bySender.get(sender) ?? { transactions: [], lastHeartbeat }
+    queue.transactions.push(transaction)
+    bySender.set(sender, queue)
   }
-  return byNonce.slice(0, end)
+  const queues = [...bySender.values()]
+  for (const { transactions } of queues) transactions.sort((a, b) => a.nonce - b.nonce)
+  return queues
+}
+
+/**
+ * Returns the start of a member's queue that gets priority. It ends with the last duty or, if that is
+ * out of reach, where the share ends, so that a later block reaches the duty. The first transaction is
+ * always included, even if it exceeds the share.
+ */
+function towardsDuties(transactions: readonly Transaction[], share: BlockSpace): Transaction[] {
+  const lastDuty = transactions.findLastIndex(isDuty)
+  const needed = lastDuty === -1 ? transactions : transactions.slice(0, lastDuty + 1)
+  return needed.slice(0, Math.max(1, countFitting(needed, share)))
+}
+
+/** Returns how many transactions, from the first on, fit into the space together. */
+function countFitting(transactions: readonly Transaction[], space: BlockSpace): number {
+  let bytes = 0
+  let posts = 0
+  for (const [index, transaction] of transactions.entries()) {
+    bytes += bodyBytesOf(transaction)
+    if (transaction.kind === TX_POST) posts++
+    const fits = index < space.count && bytes <= space.bytes && posts <= space.posts
+    if (!fits) return index
+  }
+  return transactions.length
 }

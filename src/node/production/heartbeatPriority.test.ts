@@ -1,7 +1,7 @@
 /** Tests R9: staying in the validator set must not depend on outbidding other senders. */
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '../../agent/config/config'
-import { CHAIN_LIMITS } from '../../core/chain/execute'
+import { bodyBytesOf, CHAIN_LIMITS } from '../../core/chain/execute'
 import { prioritySenders, prioritiseDuties } from '../../core/chain/dutyPriority'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
@@ -151,10 +151,17 @@ describe('heartbeat priority', () => {
 
   it("limits each member's prioritised transactions to an equal part of the block, so that one member cannot fill it", () => {
     const all = [...transfersFrom(1, 0, 20), transactionFrom(1, 20, TX_HEARTBEAT), transactionFrom(0, 0, TX_HEARTBEAT)]
-    expect(names(prioritiseDuties(all, state!, network.genesis, { maxBytes: 3000, maxTransactions: 512 }))[0]).toBe(
-      '0/0'
+    const placeOfHeartbeat = (within: typeof limits) =>
+      names(prioritiseDuties(all, state!, network.genesis, within)).indexOf('0/0')
+    expect(placeOfHeartbeat({ maxBytes: 12 * bodyBytesOf(all[0]!), maxTransactions: 512 })).toBe(6)
+    expect(placeOfHeartbeat(limits)).toBe(6)
+  })
+
+  it('shortens a queue that is longer than its part of the block, so that a later block reaches the heartbeat', () => {
+    const all = [...transfersFrom(1, 0, 12), ...transfersFrom(2, 0, 20), transactionFrom(2, 20, TX_HEARTBEAT)]
+    expect(names(prioritiseDuties(all, state!, network.genesis, limits)).slice(0, 12)).toEqual(
+      names(transfersFrom(2, 0, 12))
     )
-    expect(names(prioritiseDuties(all, state!, network.genesis, limits))[0]).toBe('0/0')
   })
 
   it("uses the chain's byte limit when the producer has configured a higher one", () => {
