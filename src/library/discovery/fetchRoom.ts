@@ -8,9 +8,12 @@ import { decodeGenesis } from '../../core/chain/genesis'
 import { newerRulesOf } from '../../core/chain/newerRules'
 import { networkIdOf } from '../../core/crypto/signing'
 import { RULES_VERSION } from '../../core/state/version'
+import { mayNeedPermission } from './browserRules'
 
 /** Timeout of one request. Even a server that is still starting responds immediately, with 503. */
 const REQUEST_TIMEOUT_MS = 10_000
+/** The same for a request that may wait for a person to answer the browser's prompt. */
+const PERMISSION_TIMEOUT_MS = 120_000
 /** How long to keep retrying while the server is starting or its proxy cannot reach it, and the delay between attempts. */
 const STARTUP_TIMEOUT_MS = 30_000
 const RETRY_DELAY_MS = 500
@@ -87,8 +90,10 @@ export const nameOf = (folder: URL): string => folder.href.replace(/\/$/, '')
 async function fetchBootstrap(folder: URL, signal?: AbortSignal): Promise<Response> {
   const url = new URL('api/bootstrap', folder)
   const deadline = performance.now() + STARTUP_TIMEOUT_MS
+  const { origin } = globalThis as { origin?: string }
+  const timeoutMs = mayNeedPermission(origin, url) ? PERMISSION_TIMEOUT_MS : REQUEST_TIMEOUT_MS
   for (;;) {
-    const response = await fetch(url, { signal: withTimeout(signal) }).catch((error: unknown) => {
+    const response = await fetch(url, { signal: withTimeout(signal, timeoutMs) }).catch((error: unknown) => {
       const { cause, message } = error as Error
       const reason = (cause as { code?: string } | undefined)?.code ?? message
       throw new JoinError(
@@ -108,8 +113,8 @@ async function fetchBootstrap(folder: URL, signal?: AbortSignal): Promise<Respon
 }
 
 /** Browsers from 2023 lack `AbortSignal.any`. */
-function withTimeout(signal: AbortSignal | undefined): AbortSignal {
-  const timeout = AbortSignal.timeout(REQUEST_TIMEOUT_MS)
+function withTimeout(signal: AbortSignal | undefined, timeoutMs: number): AbortSignal {
+  const timeout = AbortSignal.timeout(timeoutMs)
   if (signal === undefined) return timeout
   if (signal.aborted) return signal
   const either = new AbortController()
