@@ -4,6 +4,7 @@
  */
 import '../../platform/withResolvers'
 import type { Session, WorkerOptions } from '../../library/browser/messages'
+import { likelyBrowserRule } from '../../library/discovery/browserRules'
 import { JoinError, parseServerAddress } from '../../library/discovery/fetchRoom'
 import { findPinnedRoom } from '../../library/discovery/pinnedRoom'
 import type { PinnedRoom } from '../../library/discovery/pinnedRoom'
@@ -84,18 +85,13 @@ export async function openLibraryNode(
   }
 }
 
-/** A browser does not say why it has refused a request, so the message lists the rules that may apply. */
 async function findRoom(options: WorkerOptions): Promise<PinnedRoom> {
   try {
     return await findPinnedRoom(options, __APP_VERSION__)
   } catch (error) {
     if (!(error instanceof JoinError)) throw error
     if (error.code !== 'server-unreachable') throw new StartFailure(error.code, error.message)
-    const isMixed =
-      origin.startsWith('https:') && [options.join].flat().some(link => parseServerAddress(link).protocol === 'http:')
-    const rule = isMixed
-      ? 'A page on https can join only a server on https.'
-      : 'If this page has a content security policy, its connect-src must allow the server and its WebSocket.'
+    const rule = likelyBrowserRule(origin, [options.join].flat().map(parseServerAddress))
     throw new StartFailure(error.code, `${error.message} ${rule}`)
   }
 }
