@@ -8,6 +8,7 @@ import type { Testnet, TestnetOptions } from '../testnet/types'
 import { checkNodeOptions } from '../../src/library/nodeOptions'
 import { expandHome } from '../../src/platform/server/homePath'
 import { StartError } from '../cli/startError'
+import type { PeerOptions } from '../node/peer'
 import type { Grade } from './protocolGrade'
 import type { ProtocolOptions } from './protocolOptions'
 import type { JoinOptions } from '../../src/library/joinOptions'
@@ -75,14 +76,17 @@ export interface NodeOptions {
   data?: string
   /**
    * The contents of the agent's TOML file and script, which decide how it builds its blocks. If
-   * omitted, the default program is used.
+   * omitted, false or null, the default program is used.
    */
-  agent?: {
-    toml?: string
-    script?: string
-    /** Receives the script's `console` output, notes and errors. If omitted, they are printed. */
-    onMessage?: (message: ScriptMessage) => void
-  }
+  agent?:
+    | {
+        toml?: string
+        script?: string
+        /** Receives the script's `console` output, notes and errors. If omitted, they are printed. Null discards them. */
+        onMessage?: ((message: ScriptMessage) => void) | null
+      }
+    | false
+    | null
 }
 
 export interface LightNodeOptions extends JoinOptions, Pick<NodeOptions, 'name' | 'data'> {
@@ -109,7 +113,7 @@ export async function startNode(options: NodeOptions | LightNodeOptions): Promis
 
 async function startLightNode(options: LightNodeOptions): Promise<RunningLightNode> {
   const { join, name, data, key, networkId, checkpoint } = options
-  if ((options as { agent?: unknown }).agent !== undefined)
+  if ((options as { agent?: unknown }).agent)
     throw new StartError(
       "A light node proposes no blocks, so it cannot run an agent. Leave out 'agent', or use role: 'full'."
     )
@@ -149,11 +153,16 @@ async function startFullNode(options: NodeOptions): Promise<RunningNode> {
   warnOfUnknownOptions('The agent of startNode()', agent, ['toml', 'script', 'onMessage'])
   const { openPeer } = await import('../node/peer')
   const { nodeHandle } = await import('./nodeHandle')
-  const program = agent === undefined ? null : { toml: agent.toml ?? '', script: agent.script ?? null }
   const dataDirectory = data == null ? null : expandHome(data)
-  return nodeHandle(
-    await openPeer({ join, name: name ?? null, dataDirectory, program, onScriptMessage: agent?.onMessage })
-  )
+  return nodeHandle(await openPeer({ join, name: name ?? null, dataDirectory, ...programOf(agent) }))
+}
+
+function programOf(agent: NodeOptions['agent']): Pick<PeerOptions, 'program' | 'onScriptMessage'> {
+  if (!agent) return { program: null }
+  const { toml, script, onMessage } = agent
+  const program = { toml: typeof toml === 'string' ? toml : '', script: typeof script === 'string' ? script : null }
+  if (onMessage === undefined) return { program }
+  return { program, onScriptMessage: typeof onMessage === 'function' ? onMessage : () => undefined }
 }
 
 /**

@@ -20,3 +20,8 @@ it.each([
 it('accepts null for a name or a folder, as earlier releases did', () => {
   expect(checkNodeOptions({ join, name: null, data: null, agent: {} })).toBeNull()
 })
+
+it.each([false, null, 0, ''])('accepts %o for an agent or a part of it that is switched off', unset => {
+  expect(checkNodeOptions({ join, agent: unset })).toBeNull()
+  expect(checkNodeOptions({ join, agent: { toml: unset, script: unset, onMessage: unset } })).toBeNull()
+})

@@ -17,14 +17,14 @@ export function checkNodeOptions(given: unknown): Failure | null {
     return badOption('join', SERVER_ADDRESS, join)
   if (name != null && !isText(name)) return badOption('name', 'a string', name)
   if (data != null && !isText(data)) return badOption('data', 'the path of a folder, as a string', data)
-  if (agent === undefined) return null
+  // A program may switch the agent or a part of it off with any falsy value, as in `wanted && { toml }`.
+  if (!agent) return null
   const program = fieldsOf(agent)
   if (program === null) return badOption('agent', 'an object, such as { toml, script }', agent)
   for (const file of ['toml', 'script'])
-    if (program[file] != null && !isText(program[file]))
+    if (program[file] && !isText(program[file]))
       return badOption(`agent.${file}`, 'the text of a file, read as UTF-8', program[file])
   const { onMessage } = program
-  return onMessage === undefined || typeof onMessage === 'function'
-    ? null
-    : badOption('agent.onMessage', 'a function', onMessage)
+  if (onMessage && typeof onMessage !== 'function') return badOption('agent.onMessage', 'a function', onMessage)
+  return null
 }
