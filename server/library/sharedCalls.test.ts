@@ -36,6 +36,15 @@ it('pays once for each run of a program that has a key and no data folder', TEST
   await expect.poll(() => net.balance(to), TESTNET_TEST).toBe('1003')
 })
 
+it('starts a node whose agent, or the listener of its agent, is switched off', TESTNET_TEST, async () => {
+  const net = await testnet({ nodes: 1 })
+  for (const agent of [false, { toml: '', onMessage: null }] as const) {
+    const node = await startNode({ join: net.url, agent })
+    onTestFinished(() => node.stop())
+    expect(await node.waitUntilCurrent()).toMatchObject({ ok: true })
+  }
+})
+
 describe.each(['light', 'full'])('a %s node', role => {
   async function start(net: Testnet, data?: string): Promise<RunningNode> {
     const node = await startNode({ join: net.url, role, data } as NodeOptions)
@@ -67,8 +76,6 @@ describe.each(['light', 'full'])('a %s node', role => {
     // More blocks than one reply holds, or than the node remembers the hashes of.
     await advance(net, 70)
     await net.submit(ada, { kind: 'interact', to, what: 'offer', amount: '13' })
-    // The state of a block that ends an epoch cannot be proved until the next block is final.
-    await advance(net, 1)
     const again = await start(net, data)
     expect(await again.account()).toMatchObject({ value: { balance: await net.balance(to) } })
     expect(await take(again.payments({ after: seen }), 2)).toMatchObject([
@@ -79,6 +86,37 @@ describe.each(['light', 'full'])('a %s node', role => {
     const newcomer = await start(net)
     const history = await take(newcomer.payments({ to, fromHeight: 0 }), 3)
     expect(history.map(({ amount }) => amount)).toEqual(['7', '11', '13'])
+  })
+
+  it('counts each payment in the balance as soon as it is known to be final', TESTNET_TEST, async () => {
+    const net = await testnet({ nodes: 1, blockIntervalMs: 400 })
+    const [ada] = net.accounts
+    const node = await start(net)
+    const { publicKey: to } = valueOf(await node.waitUntilCurrent())
+    let balance = BigInt(valueOf(await node.account()).balance)
+    const received = node.payments()[Symbol.asyncIterator]()
+    const expectBalance = async (height: number): Promise<void> => {
+      const account = valueOf(await node.account())
+      expect(account.height).toBeGreaterThanOrEqual(height)
+      // A full node may also earn rewards.
+      if (role === 'light') expect(account.balance).toBe(String(balance))
+    }
+    // Each payment is sent after an even and after an odd block, and an epoch has two.
+    const waitForParity = (parity: number) => node.until(({ finalHeight }) => finalHeight % 2 === parity)
+    for (const parity of [0, 1, 0, 1]) {
+      await waitForParity(parity)
+      const transfer = net.transfer({ from: ada, to, amount: 9 })
+      const { height } = (await received.next()).value as Payment
+      balance += 9n
+      await expectBalance(height)
+      await transfer
+
+      await waitForParity(parity)
+      const sent = valueOf(await node.submit({ kind: 'transfer', to: ada.publicKey, amount: '2', fee: '0' }))
+      const paid = valueOf(await node.waitForTransaction(sent.id))
+      balance -= 2n
+      await expectBalance(paid.height)
+    }
   })
 
   it('reads personality, reputation, trust and disputes as the API does, many at once', TESTNET_TEST, async () => {
@@ -104,7 +142,7 @@ describe.each(['light', 'full'])('a %s node', role => {
     await net.submit(ada, { kind: 'dispute-divergent', first: first!, second: second! })
     const [open] = valueOf(await net.nodes[0]!.disputes()).disputes
     const { height } = await net.submit(ben, { kind: 'judge', conflict: open!.id, choice: 'void' })
-    await node.until(({ finalHeight }) => finalHeight > height)
+    await node.until(({ finalHeight }) => finalHeight >= height)
 
     const character = { personality: 'greedy', reputation: 500 }
     expect(valueOf(await node.account(ben.publicKey))).toMatchObject(character)

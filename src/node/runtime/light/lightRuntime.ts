@@ -69,6 +69,7 @@ import {
 } from '../../views/lightViews'
 import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookupResult } from '../../light/messages'
 import { toSharedCheckpoint } from '../../views/sharedCheckpoint'
+import { lookUpCurrent } from './currentLookup'
 import { FinalHeadLog } from './finalHeadLog'
 import { HeaderWriter } from './headerWriter'
 import { ProvedSocialState } from './provedSocialState'
@@ -124,7 +125,10 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   #isWatched = false
   readonly #rulesVersion: ProvedRulesVersion
   readonly #ownTransactions: OwnTransactionList
-  readonly #socialState = new ProvedSocialState(subject => this.#lookUp(subject))
+  readonly #socialState = new ProvedSocialState(
+    subject => this.#lookUp(subject),
+    subject => this.#lookUpCurrent(subject)
+  )
   /** The count of `TrustTracker.confirmations` when the node was last seen without contact. */
   #staleConfirmations = 0
   readonly #finalWaiters: FinalWaiters
@@ -193,6 +197,16 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   #lookUp(subject: string): Promise<Result<LookupResult>> {
     return this.userCalls.ask(id => this.input({ type: 'lookUp', id, subject }))
+  }
+
+  #lookUpCurrent(subject: string): Promise<Result<LookupResult>> {
+    const host = {
+      core: this.#core,
+      clock: this.timers.clock,
+      hasStopped: () => this.connection.isStopped,
+      lookUp: (asked: string) => this.#lookUp(asked)
+    }
+    return lookUpCurrent(host, subject)
   }
 
   override setVisible(visible: boolean): void {
@@ -339,7 +353,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   async account(keyOrId: string): Promise<ApiResult<AgentAccount>> {
     const key = this.#publicKeyOf(keyOrId)
     if (key === null) return NEEDS_PUBLIC_KEY
-    const found = await this.#lookUp(`agent/${key}`)
+    const found = await this.#lookUpCurrent(`agent/${key}`)
     return found.ok ? { ok: true, value: lightAccount(this.#core, found.value) } : this.explain(found)
   }
 

@@ -8,18 +8,24 @@ import type { LookupResult } from '../../light/messages'
 import { describeDisputes, describeTrust } from '../lookups/socialState'
 import type { KeyAt } from '../lookups/socialState'
 
+type LookUp = (subject: string) => Promise<Result<LookupResult>>
+
 export class ProvedSocialState {
   /** The keys by position in the registry, which never changes. It holds at most one entry per agent. */
   readonly #keys = new Map<number, Uint8Array>()
 
-  constructor(readonly lookUp: (subject: string) => Promise<Result<LookupResult>>) {}
+  /** @param lookUpCurrent for the values that change, so that they include every transaction known to be final */
+  constructor(
+    readonly lookUp: LookUp,
+    readonly lookUpCurrent: LookUp
+  ) {}
 
   async trust(publicKey: string): Promise<Result<AgentTrust>> {
     const agent = await this.lookUp(`agent/${publicKey}`)
     if (!agent.ok) return agent
     // The path of the verified claim ends in the agent's position.
     const position = fromUtf8(agent.value.proof.claim[0]!.path)!.split('/').at(-1)!
-    const found = await this.lookUp(`state/social/relationships/${position}`)
+    const found = await this.lookUpCurrent(`state/social/relationships/${position}`)
     if (!found.ok) return found
     const relations = found.value.value as Relation[]
     const keyAt = await this.#keysAt(relations.map(({ from }) => from))
@@ -28,7 +34,7 @@ export class ProvedSocialState {
   }
 
   async disputes(): Promise<Result<DisputeList>> {
-    const found = await this.lookUp('state/social/conflicts')
+    const found = await this.lookUpCurrent('state/social/conflicts')
     if (!found.ok) return found
     const records = found.value.value as ConflictRecord[]
     const keyAt = await this.#keysAt(records.flatMap(({ ballots }) => ballots.map(({ agent }) => agent)))
