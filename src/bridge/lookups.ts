@@ -159,5 +159,7 @@ export interface Payment {
 /** The payments to one account in a run of final blocks, which ends below `nextHeight`. */
 export interface PaymentPage {
   payments: Payment[]
+  /** Every block of the run, with which a reader checks that its cursor is on this chain. */
+  blocks: Pick<Payment, 'height' | 'blockHash' | 'timestamp'>[]
   nextHeight: number
 }

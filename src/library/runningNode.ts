@@ -25,8 +25,11 @@ export interface PaymentOptions {
   to?: string | undefined
   /** The first block to read. The default is the first that becomes final once the node is current. */
   fromHeight?: number | undefined
-  /** The last payment that the program has handled. The stream continues behind it, and ignores `fromHeight`. */
-  after?: Pick<Payment, 'height' | 'index'> | null | undefined
+  /**
+   * The last payment that the program has handled. The stream continues behind it, and ignores `fromHeight`.
+   * It throws `other-room` if the payment's `blockHash` or `timestamp` shows that it is not of this room.
+   */
+  after?: (Pick<Payment, 'height' | 'index'> & Partial<Pick<Payment, 'blockHash' | 'timestamp'>>) | null | undefined
   /** Ends the stream. */
   signal?: Abortable | undefined
 }
@@ -115,7 +118,7 @@ export interface RunningNode extends SharedNode {
   custom(name: string): Promise<Result<CustomState>>
   /**
    * Yields every final block once and in order, until the node stops. It throws if neither this
-   * node nor a peer still has a block.
+   * node nor a peer still has a block, or if the room is replaced.
    * @param from the height of the first block; the default is the next one that becomes final
    */
   finalBlocks(from?: number): AsyncIterable<BlockDetail>

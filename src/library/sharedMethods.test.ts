@@ -43,7 +43,7 @@ function fakeNode(
   listeners.follow(source)
   const change = async (fields: Partial<Status> = {}): Promise<void> => {
     Object.assign(status, fields)
-    for (const listener of [...subscribers.values()]) listener({} as Update)
+    for (const listener of [...subscribers.values()]) listener({ slices: {} } as Update)
     await vi.advanceTimersByTimeAsync(1)
   }
   return { node: sharedMethods(() => source, listeners, host).methods, change, subscribers, listeners }
@@ -149,7 +149,7 @@ describe('submissions', () => {
 
 describe('payments', () => {
   const payments = [0, 1].map(index => ({ height: 5, index }))
-  const page = success({ payments, nextHeight: 6 })
+  const page = success({ payments, blocks: [], nextHeight: 6 })
 
   it('continue within the block of the last one that was handled, until an abort', async () => {
     const { node } = fakeNode({ paymentsFrom: async () => page })

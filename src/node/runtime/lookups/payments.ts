@@ -23,17 +23,21 @@ export function paymentPage(
   blocks: readonly Block[]
 ): Result<PaymentPage> {
   if (blocks.length === 0) return historyUnavailable(fromHeight)
-  const payments = blocks.flatMap(({ header, transactions }) =>
+  const places = blocks.map(({ header }) => ({
+    height: header.height,
+    blockHash: toHex(blockHash(networkId, header)),
+    timestamp: header.timestamp
+  }))
+  const payments = blocks.flatMap(({ transactions }, position) =>
     transactions.flatMap((transaction, index): Payment[] => {
       const paid = paymentIn(transaction)
       if (paid === null || toHex(paid.to) !== to) return []
-      const { height, timestamp } = header
-      const place = { height, blockHash: toHex(blockHash(networkId, header)), index, timestamp }
+      const place = { ...places[position]!, index }
       const from = toHex(transaction.sender)
       return [{ id: idOf(transaction), kind: paid.kind, from, to, amount: String(paid.amount), ...place }]
     })
   )
-  return { ok: true, value: { payments, nextHeight: fromHeight + blocks.length } }
+  return { ok: true, value: { payments, blocks: places, nextHeight: fromHeight + blocks.length } }
 }
 
 function paymentIn(transaction: Transaction): { kind: Payment['kind']; to: Uint8Array; amount: bigint } | null {
