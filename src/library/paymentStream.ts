@@ -1,6 +1,6 @@
 /** Yields the payments to an account from a node's final blocks, each once and in order. */
 import type { Failure, Result } from '../bridge/api'
-import type { Payment } from '../bridge/lookups'
+import type { Payment, PaymentPage } from '../bridge/lookups'
 import type { Status } from '../bridge/views/status'
 import { badOption, errorOf } from './failures'
 import type { NodeListeners } from './nodeListeners'
@@ -14,6 +14,14 @@ const MAX_ATTEMPTS = 4
 const RETRY_MS = 500
 
 type Position = Pick<Payment, 'height' | 'index'>
+type Cursor = NonNullable<PaymentOptions['after']>
+
+interface Start {
+  /** The first position whose payment is yielded. */
+  position: Position
+  /** The first block to read. It is lower than the position if the room has not reached that. */
+  height: number
+}
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0
 
@@ -33,24 +41,59 @@ export function paymentStream<Run extends NodeFeed & NodeCalls>(
   const failure = checkOptions(options)
   if (failure !== null) throw errorOf(failure)
   // The start is fixed now, because a generator does nothing until its first value is requested.
-  return read(listeners, options.to.toLowerCase(), firstPosition(listeners, options), options.signal)
+  const after = options.after && { ...options.after }
+  return read(listeners, options.to.toLowerCase(), findStart(listeners, options), { ...options, after })
 }
 
-async function firstPosition<Run extends NodeFeed & NodeCalls>(
+async function findStart<Run extends NodeFeed & NodeCalls>(
   listeners: NodeListeners<Run>,
   { fromHeight, after, signal }: PaymentOptions
-): Promise<Result<Position>> {
-  if (after != null) return { ok: true, value: { height: after.height, index: after.index + 1 } }
-  if (fromHeight !== undefined) return { ok: true, value: { height: fromHeight, index: 0 } }
+): Promise<Result<Start>> {
+  if (after != null) return startAfter(listeners, after, signal)
+  if (fromHeight !== undefined) return startAt(fromHeight)
   const current = await waitUntilCurrent(listeners, { timeoutMs: Infinity, signal })
-  return current.ok ? { ok: true, value: { height: current.value.finalHeight + 1, index: 0 } } : current
+  return current.ok ? startAt(current.value.finalHeight + 1) : current
 }
+
+const startAt = (height: number): Result<Start> => ({ ok: true, value: { position: { height, index: 0 }, height } })
+
+/** A new room may need hours to reach the height of an old cursor, but its newest block already disproves it. */
+function startAfter<Run extends NodeFeed & NodeCalls>(
+  listeners: NodeListeners<Run>,
+  cursor: Cursor,
+  signal: PaymentOptions['signal']
+): Promise<Result<Start>> {
+  const position = { height: cursor.height, index: cursor.index + 1 }
+  const check = ({ finalHeight, isCurrent }: Status): Result<Start> | null =>
+    isCurrent || finalHeight >= cursor.height
+      ? { ok: true, value: { position, height: Math.min(finalHeight, cursor.height) } }
+      : null
+  return waitFor(listeners, check, { signal })
+}
+
+/** Whether one of these final blocks shows that the cursor is on another chain. */
+function contradicts(blocks: PaymentPage['blocks'], { height, blockHash, timestamp }: Cursor): boolean {
+  return blocks.some(block => {
+    if (block.height === height) return typeof blockHash === 'string' && block.blockHash !== blockHash.toLowerCase()
+    // Time never runs backwards on a chain.
+    return block.height < height && typeof timestamp === 'number' && block.timestamp > timestamp
+  })
+}
+
+const otherRoom = ({ height }: Cursor): Failure => ({
+  ok: false,
+  code: 'other-room',
+  message: `The payment in 'after' is from a block #${height} that is not part of this room, so the room has been replaced since. To receive all of this room's payments, discard that payment and pass fromHeight: 1.`
+})
+
+const isBefore = (a: Position, b: Position): boolean =>
+  a.height < b.height || (a.height === b.height && a.index < b.index)
 
 async function* read<Run extends NodeFeed & NodeCalls>(
   listeners: NodeListeners<Run>,
   to: string,
-  starting: Promise<Result<Position>>,
-  signal: PaymentOptions['signal']
+  starting: Promise<Result<Start>>,
+  { after, signal }: PaymentOptions
 ): AsyncGenerator<Payment, void> {
   const start = await starting
   if (!start.ok) return throwUnlessEnded(start)
@@ -65,9 +108,10 @@ async function* read<Run extends NodeFeed & NodeCalls>(
     if (!ready.ok) return throwUnlessEnded(ready)
     const page = await ready.value.paymentsFrom(to, height)
     if (page.ok) {
+      if (after != null && contradicts(page.value.blocks, after)) throw errorOf(otherRoom(after))
       for (const payment of page.value.payments) {
         if (signal?.aborted) return
-        if (payment.height > start.value.height || payment.index >= start.value.index) yield payment
+        if (!isBefore(payment, start.value.position)) yield payment
       }
       height = page.value.nextHeight
       failures = 0
