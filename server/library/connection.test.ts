@@ -10,10 +10,10 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { readAgentOptions, runAgent } from '../cli/agentCommand'
-import { testnet, TESTNET_TEST } from '../testing/testnet'
+import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
 import { unreliableProxy } from '../testing/unreliableProxy'
 import { startNode } from './library'
-import type { ConnectionView, NodeOptions, RunningNode } from './library'
+import type { ConnectionView, NodeOptions, Payment, RunningLightNode, RunningNode } from './library'
 
 const PATIENCE = { timeout: scaledTimeout(60_000) }
 const WAIT = { timeoutMs: PATIENCE.timeout }
@@ -31,6 +31,17 @@ function startBoth(url: string): Promise<RunningNode[]> {
       return node
     })
   )
+}
+
+/** Reads a stream to its end, and returns what it throws. */
+async function failureOf(stream: AsyncIterable<unknown>): Promise<unknown> {
+  const iterator = stream[Symbol.asyncIterator]()
+  try {
+    while ((await iterator.next()).done !== true);
+    return null
+  } catch (error) {
+    return error
+  }
 }
 
 /** Runs the command in both roles, and returns a function that counts the printed lines with a text. */
@@ -56,6 +67,8 @@ it('reports a replaced room, and ends the calls that would wait for ever', TESTN
     const payments = node.payments()[Symbol.asyncIterator]()
     return payments.next().catch((error: unknown) => error)
   })
+  const [light, full] = nodes as [unknown, RunningNode]
+  streams.push(failureOf((light as RunningLightNode).finalHeads()), failureOf(full.finalBlocks()))
   proxy.target = next.port
   proxy.dropConnections()
   const replaced = { code: 'room-replaced', message: expect.stringContaining('join the new room') }
@@ -65,8 +78,37 @@ it('reports a replaced room, and ends the calls that would wait for ever', TESTN
     expect(await node.account()).toMatchObject(replaced)
     expect(await node.submit({ kind: 'transfer', to: old.accounts[0].publicKey, amount: '1' })).toMatchObject(replaced)
   }
-  expect(await Promise.all(streams)).toMatchObject([replaced, replaced])
+  expect(await Promise.all(streams)).toMatchObject([replaced, replaced, replaced, replaced])
   await expect.poll(() => countPrinted('has replaced this room'), PATIENCE).toBe(2)
+})
+
+it('refuses a stored payment or checkpoint of another room', TESTNET_TEST, async () => {
+  const old = await testnet({ nodes: 1, blockIntervalMs: 200, seed: 1 })
+  const [ada, ben] = old.accounts
+  await old.transfer({ from: ada, to: ben, amount: 7 })
+  const received = old.nodes[0]!.payments({ to: ben.publicKey, fromHeight: 1 })
+  const payment = (await received[Symbol.asyncIterator]().next()).value as Payment
+  const { hash } = await old.waitForHeight(1)
+  await old.stop()
+
+  const next = await testnet({ nodes: 1, blockIntervalMs: 200, seed: 2 })
+  await advance(next, payment.height)
+  const farAhead = 1_000_000
+  for (const node of await startBoth(next.url))
+    for (const after of [payment, { ...payment, height: farAhead }])
+      expect(await failureOf(node.payments({ after }))).toMatchObject({ code: 'other-room' })
+
+  for (const [height, code] of [
+    [1, 'checkpoint-other-chain'],
+    [farAhead, 'checkpoint-unproved']
+  ] as const) {
+    const node = await startNode({ join: next.url, role: 'light', checkpoint: { height, hash } })
+    onTestFinished(() => node.stop())
+    const failure = { code, message: expect.stringContaining('room has been replaced') }
+    expect(await node.waitUntilCurrent(WAIT)).toMatchObject(failure)
+    expect(await failureOf(node.finalHeads())).toMatchObject(failure)
+    expect(await failureOf(node.payments())).toMatchObject(failure)
+  }
 })
 
 it('reports blocked WebSockets, and connects once they pass', TESTNET_TEST, async () => {

@@ -3,6 +3,7 @@ import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import type { BlockDetail } from '../../src/bridge/views/chain'
 import type { AppWatcher } from '../../src/library/app/openApp'
 import { errorOf } from '../../src/library/failures'
+import { unlessRoomIsLost } from '../../src/library/roomLoss'
 import { sharedMethods } from '../../src/library/sharedMethods'
 import { printReport } from '../../src/platform/server/output'
 import { finalBlocks } from '../node/finalBlocks'
@@ -25,12 +26,17 @@ export function nodeHandle({ node, stop }: Peer, watcher?: AppWatcher): RunningN
 
 async function* blocksFrom(listeners: NodeListeners<NodeRuntime>, from: number): AsyncGenerator<BlockDetail, void> {
   let height = from
-  for await (const run of listeners.runs())
-    for await (const found of finalBlocks(run, height)) {
+  for await (const run of listeners.runs()) {
+    const blocks = finalBlocks(run, height)
+    for (;;) {
+      const isAtHand = height <= run.status().finalHeight
+      const { done, value: found } = await (isAtHand ? blocks.next() : unlessRoomIsLost(listeners, blocks.next()))
+      if (done === true) break
       if (!found.ok) throw errorOf(found)
       height++
       yield found.value
     }
+  }
 }
 
 /** @param current returns the node's current run, or throws if it has none */

@@ -4,6 +4,7 @@ import type { FinalHead } from '../bridge/views/light'
 import { errorOf } from './failures'
 import { NodeListeners } from './nodeListeners'
 import type { HandleHost, LightNodeSource } from './nodeSource'
+import { unlessRoomIsLost } from './roomLoss'
 import type { RunningLightNode } from './runningLightNode'
 import type { RunningNode } from './runningNode'
 import { sharedMethods } from './sharedMethods'
@@ -42,10 +43,14 @@ export function lightNodeHandle(node: LightNodeSource, host: HandleHost & { stop
   const listeners = new NodeListeners<LightNodeSource>(host.reportError)
   listeners.follow(node)
   const { methods, readState } = sharedMethods(() => node, listeners, host)
+  const headsAbove: LightNodeSource['headsAbove'] = height => {
+    const isAtHand = height !== null && height < node.status().finalHeight
+    return isAtHand ? node.headsAbove(height) : unlessRoomIsLost(listeners, node.headsAbove(height))
+  }
   return {
     ...FULL_NODE_CALLS,
     ...methods,
-    finalHeads: () => finalHeads(node),
+    finalHeads: () => finalHeads({ headsAbove }),
     submit: async intent => {
       const sent = await methods.submit(intent)
       return !sent.ok && sent.code === 'light'

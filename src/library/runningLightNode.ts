@@ -12,7 +12,8 @@ export interface RunningLightNode extends SharedNode {
   /**
    * Yields the final blocks that the node verifies, in ascending order, from the newest one until the
    * node stops. It skips those that became final while the node was catching up. It throws `too-slow`
-   * if the reader falls 4,096 blocks behind.
+   * if the reader falls 4,096 blocks behind, `room-replaced` if the server has replaced the room, and
+   * `checkpoint-other-chain` or `checkpoint-unproved` if the room does not have the node's checkpoint.
    */
   finalHeads(): AsyncIterable<FinalHead>
   /**

@@ -2,9 +2,11 @@
 import type { Failure, Result } from '../bridge/api'
 import type { FinalTransaction, TransactionStatus } from '../bridge/lookups'
 import type { Status } from '../bridge/views/status'
+import type { Update } from '../bridge/views/update'
 import { badOption, STOPPED } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { NodeFeed } from './nodeSource'
+import { checkpointFailure } from './roomLoss'
 import type { NodeWaitOptions } from './runningNode'
 
 /** How long `waitUntilCurrent` waits by default. It is long enough to diagnose a blocked connection. */
@@ -77,13 +79,13 @@ export async function waitFor<Run extends NodeFeed, T>(
   let unsubscribe = (): void => undefined
   const work = (first: Run) =>
     new Promise<Result<T>>(settle => {
-      const attempt = async (run: Run): Promise<void> => {
+      const attempt = async (run: Run, update?: Update): Promise<void> => {
         const status = run.status()
-        const result = (await check(status, run)) ?? lastingFailure(status)
-        if (result !== null) settle(result)
+        const result = (await check(status, run)) ?? lastingFailure(status) ?? (update && checkpointFailure(update))
+        if (result != null) settle(result)
       }
       unsubscribe = listeners.listen(
-        (_, run) => attempt(run),
+        (update, run) => attempt(run, update),
         () => settle(STOPPED)
       )
       void attempt(first)

@@ -1,0 +1,50 @@
+/** Ends the streams that would otherwise wait for ever, because their room or their starting block is gone. */
+import type { Failure } from '../bridge/api'
+import type { Status } from '../bridge/views/status'
+import type { Update } from '../bridge/views/update'
+import { errorOf } from './failures'
+import type { NodeListeners } from './nodeListeners'
+import type { NodeFeed } from './nodeSource'
+
+const REMEDY =
+  "If the room has been replaced since you stored the checkpoint, start the node without 'checkpoint', or with one of the new room."
+
+const CHECKPOINT_CAUSES: Partial<Record<string, (height: number) => string>> = {
+  'checkpoint-other-chain': height => `This room has a different block at #${height} than the checkpoint names.`,
+  'checkpoint-unproved': height =>
+    `No server can prove the checkpoint's block #${height}. It is too old, or it is not a block of this room.`
+}
+
+/** Returns the failure of a light node whose room does not have its trusted checkpoint. */
+export function checkpointFailure({ slices }: Update): Failure | null {
+  const checkpoint = slices.info?.light?.checkpoint
+  if (checkpoint?.problem == null) return null
+  const { code } = checkpoint.problem
+  const cause = CHECKPOINT_CAUSES[code]
+  return cause === undefined ? null : { ok: false, code, message: `${cause(checkpoint.height)} ${REMEDY}` }
+}
+
+const replacement = ({ connection }: Status): Failure | null =>
+  connection?.state === 'room-replaced' ? { ok: false, code: connection.state, message: connection.message } : null
+
+/**
+ * Waits for a step of a stream that needs a new final block.
+ * @throws if the room is replaced first, or does not have the node's checkpoint
+ */
+export async function unlessRoomIsLost<Run extends NodeFeed, T>(
+  listeners: NodeListeners<Run>,
+  step: Promise<T>
+): Promise<T> {
+  let unsubscribe = (): void => undefined
+  const lost = new Promise<never>((_, reject) => {
+    unsubscribe = listeners.listen((update, run) => {
+      const failure = replacement(run.status()) ?? checkpointFailure(update)
+      if (failure !== null) reject(errorOf(failure))
+    })
+  })
+  try {
+    return await Promise.race([step, lost])
+  } finally {
+    unsubscribe()
+  }
+}
