@@ -5,12 +5,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { chromium, type BrowserContext, type Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { launchOptions } from './support/chromium'
 import { hashAt, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { waitForPlots } from './support/plots'
 import { withReport } from './support/report'
+import { startServer } from './support/server'
 import { startStaticServer, type StaticServer } from './support/staticServer'
 import { scaleTimeout } from './support/wait'
 
@@ -19,6 +20,23 @@ const ORIGINAL_HOST = '127.0.0.1:8320'
 const START_MS = 60_000
 
 const sample = (name: string) => fileURLToPath(new URL(`../vectors/released/${name}`, import.meta.url))
+
+/** @returns a new folder with the contents of the archive */
+async function unpack(archive: string): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
+  execFileSync('tar', ['-xzf', '-', '--no-same-owner'], { cwd: folder, input: await readFile(sample(archive)) })
+  return folder
+}
+
+const remove = (folder: string) => rm(folder, { recursive: true, force: true, maxRetries: 5 })
+
+/** Starts a browser in which the original address leads to this port. */
+async function openProfile(profile: string, port: number): Promise<BrowserContext> {
+  const options = await launchOptions([`--host-resolver-rules=MAP ${ORIGINAL_HOST} 127.0.0.1:${port}`])
+  const context = await chromium.launchPersistentContext(profile, options)
+  context.setDefaultTimeout(scaleTimeout(START_MS))
+  return context
+}
 
 let host: StaticServer
 let page: Page
@@ -34,22 +52,14 @@ function useProfile(release: string, reopenedAt: number): void {
 
   beforeAll(async () => {
     host = await startStaticServer('/', `const { now } = Date; Date.now = () => now() + ${reopenedAt - Date.now()}`)
-    profile = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
-    execFileSync('tar', ['-xzf', '-', '--no-same-owner'], {
-      cwd: profile,
-      input: await readFile(sample(`${release}/browser/profile-static-8320.tar.gz`))
-    })
-    context = await chromium.launchPersistentContext(
-      profile,
-      await launchOptions([`--host-resolver-rules=MAP ${ORIGINAL_HOST} 127.0.0.1:${host.port}`])
-    )
-    context.setDefaultTimeout(scaleTimeout(START_MS))
+    profile = await unpack(`${release}/browser/profile-static-8320.tar.gz`)
+    context = await openProfile(profile, host.port)
     page = await openPage(context, `http://${ORIGINAL_HOST}/`)
   })
   afterAll(async () => {
     await context?.close()
     await host?.stop()
-    if (profile) await rm(profile, { recursive: true, force: true, maxRetries: 5 })
+    if (profile) await remove(profile)
   })
 }
 
@@ -284,4 +294,56 @@ describe('browser data from release a177de3b', () => {
       await page.getByRole('slider').press('End')
       await page.getByText('Who has a seat?').first().waitFor()
     }))
+})
+
+describe('browser data from release b312a0f4', () => {
+  const NETWORK_ID = 'a58b9ff9e91d38475d814edc3329b097b7a84c38665fe8b2b87300670a8df1ae'
+
+  /** Starts the room with channels, and a browser with the profile in which the library has stored its node. */
+  async function openRoom() {
+    const folder = await unpack('b312a0f4/server/midnight-channels.tar.gz')
+    onTestFinished(() => remove(folder))
+    const profile = await unpack('b312a0f4/browser/profile-library-8320.tar.gz')
+    onTestFinished(() => remove(profile))
+    const server = await startServer({ dataDir: join(folder, 'data') })
+    onTestFinished(() => server.stop())
+    const context = await openProfile(profile, server.port)
+    onTestFinished(() => context.close())
+    return context
+  }
+
+  /** Returns the keys of a database's store. It runs in the page. */
+  async function storedKeys([database, store]: readonly [string, string]): Promise<IDBValidKey[]> {
+    const opening = indexedDB.open(database)
+    await new Promise(resolve => opening.addEventListener('success', resolve))
+    const reading = opening.result.transaction(store).objectStore(store).getAllKeys()
+    await new Promise(resolve => reading.addEventListener('success', resolve))
+    opening.result.close()
+    return reading.result
+  }
+
+  it('restores the library’s agent, and the auction that its channel cache holds', async () => {
+    const context = await openRoom()
+    const tab = await openPage(context, `http://${ORIGINAL_HOST}/healthz`)
+    const cached = await tab.evaluate(storedKeys, ['quorumble-channels', 'runs'] as const)
+    expect(cached).toContainEqual([`${NETWORK_ID}/auction-lots-1`, 2])
+
+    await tab.goto(`http://${ORIGINAL_HOST}/examples/auction.html`)
+    // The lot's time is up, so the page soon closes it. "(you)" shows that the page has the bidder's key.
+    await tab.getByText(/^(Highest bid:|Sold to) .?<i>Lin<\/i>.? \(you\)$/).waitFor()
+    expect(await tab.locator('#title').textContent()).toBe('<img src=x onerror=alert(1)> Café')
+    // That takes a new message with the agent's next nonce, which must continue the cached ones.
+    await tab.getByText(/^Sold to /).waitFor()
+    await tab.reload()
+    await tab.getByText(/^Sold to /).waitFor()
+    expect(await tab.locator('#bids li').count()).toBe(1)
+  })
+
+  it('opens the saved class with its questions', async () => {
+    const tab = await openPage(await openRoom(), `http://${ORIGINAL_HOST}/#/class/past`)
+    await tab.getByLabel('Open a saved class').setInputFiles(sample('b312a0f4/class/quorumble-class.json'))
+    await tab.getByText('Replay: the class as it was').waitFor()
+    await tab.getByRole('slider').press('End')
+    await tab.getByText('Café or <b>tea</b>?').first().waitFor()
+  })
 })

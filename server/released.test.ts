@@ -23,6 +23,7 @@ import {
   RELEASE_83BDF80B,
   RELEASE_9675733,
   RELEASE_A177DE3B,
+  RELEASE_B312A0F4,
   RELEASE_DE6050D3,
   scratchFolder
 } from './testing/released'
@@ -34,8 +35,9 @@ const LONG = { timeout: scaledTimeout(120_000) }
 
 /**
  * What each release wrote. `rooms` has the last final block of each data folder.
- * `archives` names the file of a room, if that has another name. `keys` starts with a member of the
- * vision room. `roomOfResponse` names the room that gave a saved response, if that is not the vision room.
+ * `archives` names the file of a room, if that has another name. `mainRoom` is the vision room by default,
+ * and `keys` starts with one of its members. `roomOfResponse` names the room that gave a saved response, if
+ * that is not the main room.
  */
 const RELEASES = [
   {
@@ -165,6 +167,27 @@ const RELEASES = [
     // Only a class that students are joining has this.
     needsPeers: /^\.board\.isFilling/,
     keys: [['lin.key', 'Lin', 0]]
+  },
+  {
+    release: 'b312a0f4',
+    samples: RELEASE_B312A0F4,
+    tags: ['slow'],
+    rooms: {
+      'midnight-channels': { height: 42, hash: '13032894583b9b91277f6f28a57c8c96dcb720ce9e2a6886deee27b1ddecad09' },
+      'midnight-class': { height: 92, hash: '3c77b6284efe59aec71cee2a14717805b497f624287af2fcd71acce2aac1152b' },
+      'midnight-rules-8': { height: 57, hash: 'b699500882c11122cc733609dccef8c6994786f670b2fc8eafc4f6dc681517cf' }
+    },
+    mainRoom: 'midnight-channels',
+    archives: { 'midnight-class': 'midnight-questions' },
+    secret: 'phmNKOk7YC654uVUKqv-6Q',
+    students: ['Zoë'],
+    question: { text: 'Café or <b>tea</b>?', answers: 1 },
+    responses: 8,
+    roomOfResponse: {},
+    routes: { 'api-channels-counter-1.json': '/api/channels/counter-1' },
+    // Only a server that has heard from peers has these.
+    needsPeers: /^\.(peers\[|items\[\]\.lightNodeSeenAt)/,
+    keys: [['zoe.key', 'Zoë Ångström', 0]]
   }
 ]
 
@@ -212,6 +235,7 @@ async function resume(data, final, environment = {}) {
 /** Returns the route that a saved response came from. */
 function routeOf(name, response) {
   if (name === 'api-agents-key.json') return `/api/agents/${response.publicKey}`
+  if (name === 'api-trust.json') return `/api/trust/${response.publicKey}`
   if (name === 'api-transactions-id.json') return `/api/transactions/${response.id}`
   return `/${name.replace('.json', '').replaceAll('-', '/')}`
 }
@@ -228,7 +252,7 @@ async function expectFields(read, fields, message) {
 
 for (const expected of RELEASES)
   describe(`given the data of release ${expected.release}, the server`, { tags: expected.tags }, () => {
-    const { samples, rooms } = expected
+    const { samples, rooms, mainRoom = 'vision' } = expected
     const unpack = name => join(samples.unpack(`server/${expected.archives?.[name] ?? name}.tar.gz`), 'data')
     const resumeSample = (name, environment) => resume(unpack(name), rooms[name], environment)
     const has = name => existsSync(samples.path(name))
@@ -329,6 +353,38 @@ for (const expected of RELEASES)
         await expect.poll(() => lin.account(), POLL).toMatchObject({ value: { balance: '101000' } })
       })
 
+    if ('midnight-channels' in rooms) {
+      it('serves the same messages of its channels', async () => {
+        const { get } = await resumeSample('midnight-channels')
+        for (const channel of ['chat', 'counter-1']) {
+          const { height: _height, ...released } = JSON.parse(samples.text(`http/api-channels-${channel}.json`))
+          expect(await get(`/api/channels/${channel}`)).toMatchObject(released)
+        }
+      })
+
+      it('opens the folders of two light nodes, which find their payment and their application', LONG, async () => {
+        const { url, data } = await resumeSample('midnight-channels')
+        const [zoe, ben] = await Promise.all(['zoe', 'ben'].map(name => rejoin(url, join(data, '..', name), 'light')))
+        const id = 'fc3537ad719bc16145a87bb059b624d81379c15f3c3bb4abb327acfb611ddc70'
+        expect(zoe.transactions()).toHaveLength(5)
+        expect(await zoe.transaction(id)).toMatchObject({ value: { status: 'final', height: 23 } })
+        expect(await zoe.account()).toMatchObject({ value: { balance: '98500' } })
+        expect(await ben.account()).toMatchObject({ value: { balance: '101500' } })
+        const received = await ben.payments({ fromHeight: 1 })[Symbol.asyncIterator]().next()
+        expect(received.value).toMatchObject({ id, amount: '1500', height: 23 })
+        const apply = (sum, { add }) => sum + Math.max(0, add)
+        expect(await ben.app({ channel: 'counter-1', initial: 0, apply })).toMatchObject({ state: 42, length: 4 })
+        const statusFields = fieldsOf(JSON.parse(samples.text('http/library-status-light.json')))
+        await expectFields(() => zoe.status(), statusFields, 'status()')
+      })
+
+      it('resumes a room with rules 8 under those rules, with its lease', async () => {
+        const { get } = await resumeSample('midnight-rules-8')
+        expect((await get('/api/status')).room).toMatchObject({ rules: 8 })
+        expect((await get('/api/custom/lease')).memory).toMatchObject({ leases: [{ name: 'chair' }] })
+      })
+    }
+
     if ('spacetime-plot' in rooms)
       it('resumes a proof-of-space room from the stored plot files, and any separate miner catches up with the chain', async () => {
         const { port, get } = await resumeSample('spacetime-plot')
@@ -364,16 +420,17 @@ for (const expected of RELEASES)
         await expect.poll(() => miner.node.status().finalHeight, POLL).toBeGreaterThan(rooms['spacetime-plot'].height)
       })
 
-    it('resumes a room of the vision consensus family, and accepts a transaction signed with a key file from that release', async () => {
-      const { url, get, networkId } = await resumeSample('vision')
+    it('resumes its main room, and accepts a transaction signed with a key file from that release', async () => {
+      const { url, get, networkId } = await resumeSample(mainRoom)
       const agent = async name => (await get('/api/agents')).items.find(each => each.name === name)
       const [[file, name]] = expected.keys
-      const [lighthouse, sender] = [await agent('Lighthouse'), await agent(name)]
+      const sender = await agent(name)
+      const recipient = (await get('/api/agents')).items.find(each => each.name !== name)
       const signed = signTransaction({
         key: samples.text(`keys/${file}`),
         networkId,
         nonce: sender.nonce,
-        intent: { kind: 'transfer', to: lighthouse.publicKey, amount: '1' }
+        intent: { kind: 'transfer', to: recipient.publicKey, amount: '1' }
       })
       expect(signed).toMatchObject({ ok: true })
       expect((await fetch(`${url}/api/transactions`, { method: 'POST', body: signed.value })).status).toBe(202)
@@ -386,7 +443,7 @@ for (const expected of RELEASES)
       expect(responses).toHaveLength(expected.responses)
       for (const name of responses) {
         const response = JSON.parse(samples.text(`http/${name}`))
-        const room = expected.roomOfResponse[name] ?? 'vision'
+        const room = expected.roomOfResponse[name] ?? mainRoom
         const route = expected.routes?.[name] ?? routeOf(name, response)
         const server = (servers[room] ??= await resumeSample(room))
         const fields = fieldsOf(response).filter(field => !expected.needsPeers?.test(field))
@@ -396,7 +453,7 @@ for (const expected of RELEASES)
 
     if (has('http/metrics.txt'))
       it('still serves every metric that the release served', async () => {
-        const { url } = await resumeSample('vision')
+        const { url } = await resumeSample(mainRoom)
         // The runtime's own metrics differ between operating systems and Node versions.
         const metricsOf = text => text.match(/^# TYPE (?!process_|nodejs_).+$/gm)
         // Releases declared one counter as a gauge. Its name and value, which queries use, are the same.
@@ -408,7 +465,7 @@ for (const expected of RELEASES)
 
     if (has('http/openapi.json'))
       it('still describes the routes and fields that the release did', async () => {
-        const { get } = await resumeSample('vision')
+        const { get } = await resumeSample(mainRoom)
         const operationsOf = ({ paths }) =>
           Object.entries(paths).flatMap(([path, methods]) => Object.keys(methods).map(method => `${method} ${path}`))
         const propertiesOf = ({ components }) =>
@@ -464,8 +521,8 @@ for (const expected of RELEASES)
     )
 
     if (has('proofs'))
-      it('verifies that release’s proof file', () => {
-        const parsed = parseProofFile(samples.text('proofs/proof-agent.json'))
+      it.each(readdirSync(samples.path('proofs')))('verifies the proof file %s', name => {
+        const parsed = parseProofFile(samples.text(`proofs/${name}`))
         expect(parsed).toMatchObject({ ok: true })
         expect(
           checkProof(parsed.value, createSyncVerifier({ cache: new VerificationCache(), fast: null }))

@@ -2,13 +2,20 @@
  * Checks that `check` and `try` accept the files of earlier releases, and print what those printed.
  * @module-tag slow
  */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { runCheckCommand } from './cli/checkCommand'
 import { readTryOptions, runTry } from './cli/tryCommand'
+import { verifyProofFile } from './cli/verifyCommand'
 import { checkProtocol } from './library/library'
-import { fieldsOf, RELEASE_83BDF80B as samples, RELEASE_A177DE3B, scratchFolder } from './testing/released'
+import {
+  fieldsOf,
+  RELEASE_83BDF80B as samples,
+  RELEASE_A177DE3B,
+  RELEASE_B312A0F4,
+  scratchFolder
+} from './testing/released'
 
 async function capture(run) {
   let out = ''
@@ -109,6 +116,53 @@ describe('quorumble check, given the files of a177de3b,', () => {
     expect((await check('submissions.zip', ...flags)).result).toBe(2)
     const withoutFolders = table => table.replaceAll(/"[^"]*submissions\.zip/g, '"')
     expect(withoutFolders(withoutLaterColumns(readFileSync(file, 'utf8')))).toBe(withoutFolders(text('grades.csv')))
+  })
+})
+
+describe('quorumble check, given the files of b312a0f4,', () => {
+  const path = name => RELEASE_B312A0F4.path(`workbench/${name}`)
+  const text = name => RELEASE_B312A0F4.text(`workbench/${name}`)
+  const check = (file, assignment, ...flags) =>
+    capture(() => runCheckCommand([file, '--assignment', path(assignment), '--runs', '100', ...flags]))
+
+  it.each(['assignment.toml', 'assignment-link.txt'])('scores the stages of %s as before', async assignment => {
+    const { result, out } = await check(path('protocol.js'), assignment, '--json')
+    expect(result).toBe(1)
+    const [now, then] = [JSON.parse(out), JSON.parse(text('check-stages.json'))]
+    expect(fieldsOf(now)).toEqual(expect.arrayContaining(fieldsOf(then)))
+    expect(now).toMatchObject({ score: 2, maxScore: 10, violation: then.violation })
+  })
+
+  it('writes the same results for Gradescope', async () => {
+    const file = join(scratchFolder(), 'results.json')
+    await check(path('protocol.js'), 'assignment.toml', '--gradescope', file)
+    const { score, tests } = JSON.parse(text('results.json'))
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ score, tests })
+  })
+
+  it('gives the submissions the same grades and feedback files, and replays the old counterexample', async () => {
+    const folder = scratchFolder()
+    const [grades, feedback] = [join(folder, 'grades.csv'), join(folder, 'feedback')]
+    const graded = await check(path('submissions.zip'), 'assignment.toml', '--out', grades, '--feedback', feedback)
+    expect(graded.result).toBe(2)
+    const withoutFolders = table => table.replaceAll(/"[^"]*submissions\.zip/g, '"')
+    expect(withoutFolders(readFileSync(grades, 'utf8'))).toBe(withoutFolders(text('grades.csv')))
+
+    const released = join(RELEASE_B312A0F4.unpack('workbench/feedback.tar.gz'), 'feedback')
+    expect(readdirSync(feedback).sort()).toEqual(readdirSync(released).sort())
+    const { out } = await check(join(released, '002-Ben-Okafor-102.js'), 'assignment.toml', '--json')
+    expect(JSON.parse(out)).toMatchObject({ violation: 'agreement', replayed: 'failed' })
+  })
+})
+
+describe('quorumble verify, given the proofs of b312a0f4,', () => {
+  it.each([
+    ['payment-with-names.json', /Zoë Ångström.* paid Ben 1\.5 in final block #23/],
+    ['message.json', /6b6876f2.* posted .* in final block #12/s],
+    ['agent.json', /Zoë Ångström.* has a balance of 98\.5 as of final block #25/]
+  ])('accepts %s', async (name, claim) => {
+    const verdict = await verifyProofFile([RELEASE_B312A0F4.path(`proofs/${name}`)])
+    expect(verdict).toMatchObject({ exitCode: 0, output: expect.stringMatching(claim) })
   })
 })
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { startTestnet } from '../library/library'
-import { fieldsOf, RELEASE_83BDF80B, RELEASE_A177DE3B, RELEASE_DE6050D3 } from '../testing/released'
+import { fieldsOf, RELEASE_83BDF80B, RELEASE_A177DE3B, RELEASE_B312A0F4, RELEASE_DE6050D3 } from '../testing/released'
 import { advance, balances, TESTNET_TEST } from '../testing/testnet'
 import { summarise } from './commandOutput'
 
@@ -94,3 +94,15 @@ it(
     await net.checkAgreement()
   }
 )
+
+it('resumes a testnet of b312a0f4 with its receipt and its application', TESTNET_TEST, async () => {
+  const { id, height, blockHash, fields } = JSON.parse(RELEASE_B312A0F4.text('testnet/midnight-app-receipt.json'))
+  const net = await resume(RELEASE_B312A0F4, 'midnight-app', { height, hash: blockHash })
+  const [node] = net.nodes
+  expect(await node.transaction(id)).toMatchObject({
+    value: { status: 'final', height, blockHash, transaction: { fields } }
+  })
+  const counter = await node.app({ channel: 'counter-1', initial: 0, apply: (sum, { add }) => sum + add })
+  expect(counter).toMatchObject({ state: 7, length: 2 })
+  await net.checkAgreement()
+})

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS, MAX_QUESTION_LENGTH } from '../../../../bridge/classQuestions'
 import { formatQuestions, MAX_QUESTIONS_TEXT_LENGTH, parseQuestion, parseQuestions } from './parseQuestions'
@@ -152,4 +153,11 @@ it('reads back the questions that it has written', () => {
     { text: 'Is it (a) safe or (b) live?', options: ['Only (a) holds', 'Both (a) and (b) hold'], correct: 1 }
   ]
   expect(parseQuestions(formatQuestions(questions))).toEqual({ questions, problems: [], skipped: [] })
+})
+
+it('reads the questions that were prepared with release b312a0f4', () => {
+  const file = new URL('../../../../../vectors/released/b312a0f4/class/questions.txt', import.meta.url)
+  const { problems, questions } = parseQuestions(readFileSync(file, 'utf8'))
+  expect(problems).toEqual([])
+  expect(questions.map(({ correct }) => correct)).toEqual([1, 1, null])
 })
