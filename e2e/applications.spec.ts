@@ -110,6 +110,17 @@ describe('the first application of the guide', () => {
     await ada.getByRole('button').click()
     await bob.getByText(first.replace('1', '2')).waitFor()
   })
+
+  it('reports mistakes in its rules on the console', async () => {
+    const server = await serve()
+    const faulty = firstApplication(server.url).replace('winner: name', 'winner: Math.random() + state.lot.title')
+    const page = await visit(saveToDisk(faulty))
+    page.on('dialog', dialog => void dialog.dismiss())
+    await page.getByRole('button').click()
+    const printed = () => consoleOf(page).join('\n')
+    await expect.poll(printed, SOON).toMatch(/auction-1, action 0 .*{"price":1}.*\nTypeError.*\n.*mine\.html:\d+/)
+    expect(printed()).toContain('apply() called Math.random()')
+  })
 })
 
 describe('the pixel wall', () => {

@@ -17,6 +17,9 @@ const MESSAGES_PER_TASK = 2000
 /** Stands in for the beacon of a block that does not exist yet. */
 const UNKNOWN_SEED = '0'.repeat(64)
 
+const UNCHECKED_WARNING =
+  'the senders’ signatures could not be checked, so the validators could have invented actions. Upgrade the server from release 0.6.0. To refuse such actions, pass requireSignatures: true.'
+
 /** Lets a testnet compare the copies of an application. */
 export interface AppWatcher {
   /** @returns a function that is called after each final message */
@@ -33,9 +36,11 @@ interface AppHost<Run extends NodeFeed> {
 }
 
 function checkOptions(options: Partial<AppOptions<unknown, unknown>> | null | undefined): Failure | null {
-  const { channel, apply, initial } = options ?? {}
+  const { channel, apply, initial, requireSignatures } = options ?? {}
   if (typeof channel !== 'string') return badOption('channel', 'a name such as "auction-1"', channel)
   if (typeof apply !== 'function') return badOption('apply', 'a function (state, action, context)', apply)
+  if (requireSignatures != null && typeof requireSignatures !== 'boolean')
+    return badOption('requireSignatures', 'true or false', requireSignatures)
   return initial === undefined ? badOption('initial', 'the state before the first action', initial) : null
 }
 
@@ -63,6 +68,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   #onMessage: ReturnType<AppWatcher['watch']> | undefined
   #state: State
   #length = 0
+  #signaturesChecked = true
   #hasWarnedOfJson = false
   #failure: Failure | null = null
   /** Computed when first read, and then the same object until the next change, as React requires. */
@@ -74,7 +80,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   ) {
     const { channel, initial } = options
     this.#publicKey = host.node.status().publicKey
-    this.#machine = new StateMachine(options, initial, text => host.listeners.reportError(`In ${channel}, ${text}`))
+    this.#machine = new StateMachine(options, initial, text => this.#report(text))
     this.#state = this.#machine.state
     this.#sender = new ActionSender(channel, host.node, host.listeners, () => this.#notify())
     const read = (get: () => unknown): PropertyDescriptor => ({ get, enumerable: true })
@@ -88,6 +94,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
     this.handle = Object.defineProperties(calls as App<State, Action>, {
       state: read(() => this.#state),
       length: read(() => this.#length),
+      signaturesChecked: read(() => this.#signaturesChecked),
       failure: read(() => this.#failure),
       pending: read(() => this.#pending.pending),
       pendingState: read(() => (this.#pending.state ??= { value: this.#try().state }).value)
@@ -122,7 +129,8 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
 
   async #follow(onOpened: (result: Result<null>) => void): Promise<Failure> {
     const { signal } = this.#stopping
-    const steps = followChannel(this.host.listeners, this.options.channel, signal)
+    const { channel, requireSignatures } = this.options
+    const steps = followChannel(this.host.listeners, channel, signal, requireSignatures)
     for (let isOpen = false; ;) {
       const { done, value: step } = await steps.next()
       if (signal.aborted) return STOPPED
@@ -139,7 +147,9 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
     }
   }
 
-  async #take({ messages }: ChannelStep): Promise<void> {
+  async #take({ messages, cursor }: ChannelStep): Promise<void> {
+    if (this.#signaturesChecked && !cursor.signaturesChecked) this.#report(UNCHECKED_WARNING)
+    this.#signaturesChecked = cursor.signaturesChecked
     this.#takeAtOnce(messages.slice(0, MESSAGES_PER_TASK))
     for (let from = MESSAGES_PER_TASK; from < messages.length; from += MESSAGES_PER_TASK) {
       await new Promise(resolve => setTimeout(resolve))
@@ -190,7 +200,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   #textToSend(action: Action): Result<string> {
     if (this.#stopping.signal.aborted) return this.#failure ?? STOPPED
     return encodeAction(action, lost => {
-      if (!this.#hasWarnedOfJson) this.host.listeners.reportError(`In ${this.options.channel}, ${lost}`)
+      if (!this.#hasWarnedOfJson) this.#report(lost)
       this.#hasWarnedOfJson = true
     })
   }
@@ -218,6 +228,10 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
       } catch (error) {
         this.host.listeners.reportError(`A subscriber of ${this.options.channel} failed: ${describeError(error)}`)
       }
+  }
+
+  #report(text: string): void {
+    this.host.listeners.reportError(`In ${this.options.channel}, ${text}`)
   }
 
   #fail(failure: Failure): void {

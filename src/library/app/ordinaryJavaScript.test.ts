@@ -1,6 +1,7 @@
 /** Compares applications with a reference that replays the accepted actions on plain objects. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { START_CURSOR } from '../../bridge/channels'
 import { NodeListeners } from '../nodeListeners'
 import { openApp } from './openApp'
 
@@ -154,7 +155,7 @@ function reference(size: number, actions: unknown[]) {
 /** Opens an application on a node whose channel the test fills. */
 async function openOnScriptedChannel(size: number) {
   const status = { publicKey: 'own', name: 'Ada', finalHeight: 0, connection: null, divergence: null }
-  const step = messages => ({ ok: true, value: { messages, cursor: null, progress: null, finalHeight: 0 } })
+  const step = messages => ({ ok: true, value: { messages, cursor: START_CURSOR, progress: null, finalHeight: 0 } })
   let nextRead = deferred()
   const first = [step([])]
   const node = {
@@ -172,7 +173,10 @@ async function openOnScriptedChannel(size: number) {
     const read = nextRead
     await new Promise(setImmediate)
     nextRead = deferred()
-    const message = (action, at) => ({ index: app.length + at, name: 'Bob', text: JSON.stringify(action), seed: '' })
+    const message = (action, at) => {
+      const index = app.length + at
+      return { index, nonce: index, sender: 'other', name: 'Bob', text: JSON.stringify(action), seed: '' }
+    }
     read.resolve(step(actions.map(message)))
     while (app.length < length && app.failure === null) await new Promise(setImmediate)
   }

@@ -35,6 +35,11 @@ export interface AppOptions<State, Action> extends Pick<NodeWaitOptions, 'signal
    */
   // oxlint-disable-next-line typescript/no-invalid-void-type -- a function without `return` has this type
   apply(state: NoInfer<State>, action: Action, context: ActionContext): NoInfer<State> | void
+  /**
+   * Whether to fail with `signatures-unavailable` if no node supplies the senders' signatures. A server of
+   * release 0.6.0 has none to give, and a dishonest one can pretend to be such a server.
+   */
+  requireSignatures?: boolean | undefined
   /** Is called while the application catches up, with the number of new messages that have arrived. */
   onProgress?: ((progress: { done: number; total: number }) => void) | undefined
 }
@@ -56,6 +61,8 @@ export interface App<State = unknown, Action = unknown> {
   readonly state: State
   /** The number of final messages, including refused ones. */
   readonly length: number
+  /** Whether the sender's own signature has been checked on every one of them. See `requireSignatures`. */
+  readonly signaturesChecked: boolean
   /** This node's own actions that are not final yet, oldest first. */
   readonly pending: readonly Action[]
   /** What `state` would be if those actions came next. It skips those that `apply` would refuse. */
