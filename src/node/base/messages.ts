@@ -13,6 +13,7 @@ import type { Failure, Result } from '../../core/result'
 import type { ChainConfig, SharesPayload, Transaction } from '../../core/schema'
 import type { DecodedOpinion } from '../../core/social/opinion'
 import type { MessageName, MessageOf } from '../../core/encoding/wire'
+import type { Outcome } from '../transactions/journalText'
 import type { ClaimReceipt, NetworkSnapshot } from './turnReports'
 import type { CommitBatch, Feed, PeerId, StoredBlock, StoredChunk, Topic } from '../ports'
 
@@ -149,6 +150,8 @@ export type Input =
   | { type: 'stored'; row: VoteRow; outcome: VoteOutcome | null }
   /** `byAgent` is set if the user's agent makes the request, and not the user. */
   | { type: 'submit'; id: number; intent: Intent; byAgent?: true }
+  /** Transactions of this agent that were signed and stored outside the journal, in nonce order. */
+  | { type: 'adopt'; transactions: readonly AdoptedTransaction[] }
   /** The answer to a `findFinalBlock` effect, or null if neither the store nor a peer has the block. */
   | { type: 'finalBlock'; block: FinalBlock | null }
   /**
@@ -226,6 +229,14 @@ export type CoreEvent =
    * built a block, `transactions` is the number of transactions in that block.
    */
   | { kind: 'claim'; receipt: ClaimReceipt; transactions: number | null }
+
+export interface AdoptedTransaction {
+  transaction: Transaction
+  /** Unix time in ms on this device's clock. */
+  submittedAt: number
+  /** Set if another node with the same key has seen the outcome. */
+  outcome: Outcome | null
+}
 
 /** What the journal of a node's own transactions asks of the driver. */
 export type JournalEffect =

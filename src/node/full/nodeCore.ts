@@ -291,6 +291,11 @@ export class NodeCore {
     return this.#ownTransactions.journal
   }
 
+  /** Signs for the library's outbox, which stores a transaction before this node sends it. */
+  get ownSigner(): Pick<OwnTransactions, 'journal' | 'knowsAccount' | 'presign'> {
+    return this.#ownTransactions
+  }
+
   get peers(): PeerBook {
     return this.#context.peers
   }
@@ -517,6 +522,8 @@ export class NodeCore {
         return this.#stateSync.takeStored(input.chunks, input.last)
       case 'chunksKept':
         return this.#stateSync.noteStoredRoots(input.roots)
+      case 'adopt':
+        return this.#ownTransactions.adopt(input.transactions, now)
       case 'submit':
         if (input.intent.kind === 'reanchor') return this.#checkpoints.force(input.id, now)
         return context.effect({

@@ -30,7 +30,8 @@ import {
   TX_SOCIAL,
   TX_TRANSFER
 } from '../../core/transactions/dispatcher'
-import type { Intent } from '../base/messages'
+import type { AdoptedTransaction, Intent } from '../base/messages'
+import type { PeerId } from '../ports'
 import { TransactionJournal } from '../transactions/journal'
 import { fillerFor } from '../transactions/payloads'
 import type { ComposedIntent } from '../transactions/payloads'
@@ -90,6 +91,8 @@ export class Account {
   readonly #channels = new GenerationMap<string, { proved: ProvedChannel; timeMs: number }>(MAX_CHANNELS)
   /** A channel has shown that the final chain has used the nonces below this one. */
   #postedBelow = 0
+  /** Another node with this key has signed the nonces below this one, so a gap there is not filled at once. */
+  #signedElsewhereBelow = 0
   /** The pending transactions that the node sends by itself: its registration, a leave or a filler. */
   #routine: Transaction[] = []
   #resubmitAt = 0
@@ -117,6 +120,10 @@ export class Account {
     if (journal.held !== undefined) journal.discard(journal.held, NEEDS_FULL_NODE)
     for (const entry of journal.inFlight)
       if (entry.transaction.kind === TX_HEARTBEAT) journal.cancel(entry, NEEDS_FULL_NODE)
+  }
+
+  get knowsAccount(): boolean {
+    return this.known !== null
   }
 
   /** The lowest nonce that the final chain may not have used. */
@@ -152,6 +159,7 @@ export class Account {
   #noteIdleProof(nonce: number): void {
     if (this.#confirmed.nonce >= nonce && this.#confirmed.proofsLeft-- > 0) this.#heldProofs++
     if (++this.#idleProofs % HELD_BLOCKS === 0) this.#resubmitAt = 0
+    if (this.#idleProofs >= HELD_BLOCKS) this.#signedElsewhereBelow = 0
     if (this.#idleProofs > CANCEL_AFTER_BLOCKS && this.#heldProofs >= MIN_HELD_BLOCKS) this.#cancel(nonce)
   }
 
@@ -196,11 +204,21 @@ export class Account {
   }
 
   #signRequest(intent: Intent, now: number): Result<Transaction> {
+    if (intent.kind === 'register') {
+      const isNew = this.known?.record == null && this.waiting.length === 0
+      return isNew ? this.#register(intent.name, now) : fail('already-registered')
+    }
+    const signed = this.presign(intent, [], 0)
+    if (signed.ok) this.#publish(signed.value, now)
+    return signed
+  }
+
+  /**
+   * Checks and signs a transaction. Nothing is sent or recorded.
+   * @param unsent the transactions that were signed before it, and have not been adopted yet
+   */
+  presign(intent: Intent, unsent: readonly Transaction[], lowestNonce: number): Result<Transaction> {
     const record = this.known?.record ?? null
-    if (intent.kind === 'register')
-      return record === null && this.waiting.length === 0
-        ? this.#register(intent.name, now)
-        : fail('already-registered')
     if (intent.kind === 'leave' && record?.status !== AGENT_ACTIVE) return fail('not-active')
     const composed = intent.kind === 'leave' ? LEAVE : intent
     if (composed.kind !== 'compose' || (composed !== LEAVE && !SENDABLE_KINDS.has(composed.transaction)))
@@ -208,12 +226,22 @@ export class Account {
     if (record === null) return fail('unknown-sender')
     if (record.status === AGENT_PENALISED) return fail('penalised')
     if (this.journal.isFull) return fail('mempool-sender-full')
-    const transaction = this.#sign(composed, Math.max(record.nonce, this.journal.nextNonce))
-    const cost = [...this.waiting, transaction].reduce((sum, each) => sum + costOf(each), 0n)
+    const transaction = this.#sign(composed, Math.max(record.nonce, this.journal.nextNonce, lowestNonce))
+    const cost = [...this.waiting, ...unsent, transaction].reduce((sum, each) => sum + costOf(each), 0n)
     const refusal = record.balance < cost ? fail('insufficient-balance') : this.#checkPost(transaction)
-    if (refusal !== null) return refusal
-    this.#publish(transaction, now)
-    return ok(transaction)
+    return refusal ?? ok(transaction)
+  }
+
+  /** Takes over transactions that `presign` has returned, here or on another node with this key. */
+  adopt(adopted: readonly AdoptedTransaction[], now: number): void {
+    for (const each of adopted) {
+      const { nonce } = each.transaction
+      const followsGap = nonce > Math.max(this.provedNonce, this.journal.nextNonce)
+      if (followsGap) this.#signedElsewhereBelow = nonce
+      const isNew = this.journal.adopt(each)
+      if (isNew && nonce >= this.provedNonce) this.#publish(each.transaction, now)
+    }
+    if (this.known !== null) this.journal.noteFinalRecord(this.known.record, this.known.height)
   }
 
   /** Refuses a message that the latest proof of its channel rules out. The chain would ignore it in silence. */
@@ -284,7 +312,7 @@ export class Account {
     while (waiting.some(transaction => transaction.nonce === nonce)) nonce++
     if (this.name !== null && record.status === AGENT_ACTIVE && !waiting.some(({ kind }) => kind === TX_LEAVE))
       this.#sendRoutine(this.#sign(LEAVE, nonce), now)
-    else if (nonce === this.provedNonce && this.journal.inFlight.length > 0)
+    else if (nonce === this.provedNonce && nonce >= this.#signedElsewhereBelow && this.journal.inFlight.length > 0)
       this.#sendRoutine(this.#sign(fillerFor(record), nonce), now)
   }
 
@@ -307,10 +335,19 @@ export class Account {
     if (peer === null) return Infinity
     this.#resubmissions++
     this.#resubmitAt = now + this.#resubmitDelayMs()
-    const transactions = waiting.slice(0, MAX_SUBMIT_TRANSACTIONS)
-    this.context.ask(peer, 'submitRequest', { transactions }, answer => {
-      if (answer.ok) this.#confirmed = { nonce: transactions.at(-1)!.nonce, proofsLeft: HELD_BLOCKS }
-    })
+    this.#submitTo(peer, waiting)
     return this.#resubmitAt
+  }
+
+  /** Sends a backlog in several requests, each once the peer has confirmed the one before. */
+  #submitTo(peer: PeerId, backlog: readonly Transaction[]): void {
+    const transactions = backlog.slice(0, MAX_SUBMIT_TRANSACTIONS)
+    const last = transactions.at(-1)
+    if (last === undefined) return
+    this.context.ask(peer, 'submitRequest', { transactions }, answer => {
+      if (!answer.ok) return
+      this.#confirmed = { nonce: last.nonce, proofsLeft: HELD_BLOCKS }
+      this.#submitTo(peer, backlog.slice(MAX_SUBMIT_TRANSACTIONS))
+    })
   }
 }

@@ -252,6 +252,8 @@ export class LightCore {
         return this.#takeReply(input, now)
       case 'submit':
         return context.effect({ type: 'submitted', id: input.id, result: this.account.submit(input.intent, now) })
+      case 'adopt':
+        return this.account.adopt(input.transactions, now)
       case 'lookUp': {
         const subject = parseSubject(input.subject)
         const isOwn = subject.ok && subject.value.kind === 'agent' && equalBytes(subject.value.key, this.publicKey)

@@ -13,7 +13,7 @@ import type { StateProof } from '../../core/proofs/proofSchema'
 import type { Input, SharedEffect } from '../base/messages'
 
 export type LightInput =
-  | Extract<Input, { type: 'tick' | 'feed' | 'request' | 'reply' | 'links' | 'submit' }>
+  | Extract<Input, { type: 'tick' | 'feed' | 'request' | 'reply' | 'links' | 'submit' | 'adopt' }>
   /**
    * Requests a value with its proof. `subject` names the value, in the text format defined in
    * core/proofs/subject.ts.

@@ -164,6 +164,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       },
       publicKey: core.publicKey,
       peers: core.peers,
+      signer: core.ownSigner,
       context: {
         networkId: core.networkId,
         finalHeight: () => core.tree.final.height,

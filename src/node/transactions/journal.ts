@@ -11,7 +11,7 @@ import { cachedHex, equalBytes } from '../../core/encoding/bytes'
 import { MAX_MEMPOOL_PER_SENDER } from '../../core/limits'
 import { AGENT_PENALISED } from '../../core/schema'
 import type { AgentRecord, Transaction } from '../../core/schema'
-import type { FinalBlock, JournalEffect } from '../base/messages'
+import type { AdoptedTransaction, FinalBlock, JournalEffect } from '../base/messages'
 import { formatJournal, parseJournal } from './journalText'
 import type { JournalEntry, Outcome, Reason } from './journalText'
 
@@ -28,7 +28,7 @@ const SEARCH_RETRY_BLOCKS = 8
 export const idOf = (transaction: Transaction): string => cachedHex(transactionId(transaction))
 
 /** Whether an entry has been sent with a nonce that the final chain has not used yet. */
-const isInFlight = ({ outcome, isHeld, usedBy }: JournalEntry): boolean =>
+export const isInFlight = ({ outcome, isHeld, usedBy }: JournalEntry): boolean =>
   outcome === null && !isHeld && usedBy === null
 
 export class TransactionJournal {
@@ -102,6 +102,19 @@ export class TransactionJournal {
     if (!about.isHeld) this.noteSent(transaction)
     this.#isChanged = true
     return id
+  }
+
+  /**
+   * Adds a transaction that was signed outside the journal, or takes the outcome of one that it has.
+   * @returns whether the transaction is new and pending, so that the node must send it
+   */
+  adopt({ transaction, submittedAt, outcome }: AdoptedTransaction): boolean {
+    const id = idOf(transaction)
+    const isNew = this.find(id) === undefined
+    if (isNew) this.add(transaction, { submittedAt, byAgent: false, isHeld: false })
+    const entry = this.find(id)
+    if (outcome !== null && entry?.outcome === null) this.#finish(entry, outcome)
+    return isNew && outcome === null
   }
 
   /** Gives a held entry the transaction that is really sent. */

@@ -11,7 +11,7 @@ import { encode } from '../../core/encoding/codec'
 import { repeatDelay } from '../../core/consensus/roundBackoff'
 import { epochOf } from '../../core/consensus/validatorSet'
 import { MAX_MEMPOOL_PER_SENDER, MAX_REQUESTS, MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
-import { fail, ok } from '../../core/result'
+import { assert, fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
 import { AGENT_ACTIVE, VoteEvidencePayload } from '../../core/schema'
 import type { AgentRecord, Genesis, Transaction, Vote } from '../../core/schema'
@@ -19,7 +19,7 @@ import { signTransaction } from '../../core/crypto/signing'
 import { heartbeatWindow } from '../../core/transactions/membership'
 import { TX_EVIDENCE, TX_LEAVE, TX_VOTE_EVIDENCE } from '../../core/transactions/dispatcher'
 import type { NodeContext } from '../base/nodeContext'
-import type { Intent } from '../base/messages'
+import type { AdoptedTransaction, Intent } from '../base/messages'
 import type { PeerId } from '../ports'
 import { DisplacedTransactions, ReturnWait } from './displacedTransactions'
 import { idOf, TransactionJournal } from './journal'
@@ -115,6 +115,30 @@ export class OwnTransactions {
     const id = journal.add(transaction, { submittedAt: context.localNow, byAgent, isHeld })
     this.#fillGapBelow(transaction)
     return ok({ id })
+  }
+
+  /** A full node always has a state. */
+  readonly knowsAccount = true
+
+  /** Checks and signs a transaction for `adopt`. Nothing is sent or recorded. */
+  presign(intent: Intent, unsent: readonly Transaction[], lowestNonce: number): Result<Transaction> {
+    assert(intent.kind === 'compose', 'only a composed transaction can be signed in advance')
+    const transaction = this.#sign(intent, Math.max(lowestNonce, this.#freshNonce(intent.transaction)))
+    const failure = new Rehearsal(this.context, [...this.#pendingBefore(transaction), ...unsent]).try(transaction)
+    return failure === null || this.#awaitsDisplaced(transaction) ? ok(transaction) : failure
+  }
+
+  /** Takes over transactions that `presign` has returned, in this run or an earlier one. */
+  adopt(adopted: readonly AdoptedTransaction[], now: number): void {
+    for (const each of adopted) {
+      const isNew = this.journal.adopt(each)
+      if (!isNew || each.transaction.nonce < this.#nonce) continue
+      // If the mempool refuses it, the next review sends or cancels it.
+      this.#send(each.transaction, now)
+    }
+    this.#noteFinalRecord()
+    const last = adopted.at(-1)
+    if (last !== undefined) this.#fillGapBelow(last.transaction)
   }
 
   sendRoutine(intent: SignedIntent, now: number): void {

@@ -9,13 +9,14 @@ import type { MessageOf } from '../../../core/encoding/wire'
 import { toHex } from '../../../core/encoding/bytes'
 import type { FastSign } from '../../../core/crypto/ed25519'
 import type { AsyncVerifier } from '../../../core/crypto/verifier'
-import { AssertionFailure } from '../../../core/result'
+import { AssertionFailure, fail } from '../../../core/result'
 import type { Failure, Result } from '../../../core/result'
 import { agentIdOf } from '../../../core/crypto/signing'
 import { RULES_VERSION } from '../../../core/state/version'
 import { messageBytes } from '../../../core/encoding/wire'
 import type { Failure as ApiFailure, Result as ApiResult, TransactionIntent } from '../../../bridge/api'
 import type { OwnTransaction, TransactionStatus } from '../../../bridge/lookups'
+import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from '../../../bridge/outbox'
 import type { NodeInfoView, SignatureCountView } from '../../../bridge/views/diagnostics'
 import type { Status } from '../../../bridge/views/status'
 import type { NodeSlices, Update } from '../../../bridge/views/update'
@@ -36,6 +37,9 @@ import type { LogBuffer } from '../../views/logBuffer'
 import { LIVE_MAX_BURST_MS, LIVE_PACE_MS, Publisher } from './publisher'
 import { ZERO_SIGNATURE_COUNTS } from './signatureVerifier'
 import { JournalWriter } from './journalWriter'
+import { signRequests } from './outboxSigner'
+import type { OwnSigner } from './outboxSigner'
+import { fromAdoption, toJournalled } from './signedTransactions'
 import { PendingCalls } from './pendingCalls'
 import { InboundVerifier } from './inboundVerifier'
 import { PeerLinks } from './peerLinks'
@@ -48,6 +52,8 @@ import { Timers } from './timers'
 const MAX_PENDING_ANSWERS = 64
 /** The maximum number of pending user calls. A server handles calls from many clients. */
 const MAX_USER_CALLS = 256
+
+const STOPPED = fail('stopped', 'this node has stopped')
 
 export interface LiveOptions {
   store: NodeStore
@@ -69,13 +75,14 @@ export interface LiveOptions {
   missing?: NodeInfoView['missing']
 }
 
-export type SharedInput = Extract<Input, { type: 'tick' | 'feed' | 'request' | 'reply' | 'links' | 'submit' }>
+export type SharedInput = Extract<Input, { type: 'tick' | 'feed' | 'request' | 'reply' | 'links' | 'submit' | 'adopt' }>
 
 /** The core and settings that a full or light node supplies to `LiveNode`. */
 export interface NodeKind<OwnInput, OwnEffect> {
   handle(input: SharedInput | OwnInput, now: number): (SharedEffect | OwnEffect)[]
   publicKey: Uint8Array
   peers: PeerBook
+  signer: OwnSigner
   /** The chain data that ingress needs to validate inbound messages. */
   context: IngressContext
   /** The feed that this kind of node follows. */
@@ -411,6 +418,38 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     )
     if (!result.ok) return this.explain(result)
     return (await this.#journalWriter.written()) ? result : { ok: true, value: { ...result.value, isStored: false } }
+  }
+
+  /**
+   * Checks and signs transactions with consecutive nonces, but neither sends nor records them.
+   * @returns for each request its transaction or its refusal, or null if it must wait
+   */
+  async sign(
+    requests: readonly SigningRequest[],
+    lowestNonce: number
+  ): Promise<ApiResult<(ApiResult<SignedTransaction> | null)[]>> {
+    const parsing = requests.map(async ({ intent, window }) => ({ intent: await this.parse(intent), window }))
+    const parsed = await Promise.all(parsing)
+    if (this.#halting !== null) return this.explain(STOPPED)
+    return { ok: true, value: signRequests(this.kind.signer, parsed, lowestNonce) }
+  }
+
+  /**
+   * Adds signed transactions to the journal, and sends those that have no outcome. Repeating it is harmless.
+   * @param unusedNonce makes the call conditional on this node not having signed that nonce or a higher one
+   * @returns whether the node has adopted them
+   */
+  async adopt(adoptions: readonly Adoption[], unusedNonce: number | null): Promise<ApiResult<boolean>> {
+    if (this.#halting !== null) return this.explain(STOPPED)
+    if (unusedNonce !== null && this.kind.signer.journal.nextNonce > unusedNonce) return { ok: true, value: false }
+    const inOrder = adoptions.toSorted((a, b) => a.signed.nonce - b.signed.nonce)
+    this.input({ type: 'adopt', transactions: inOrder.flatMap(adoption => fromAdoption(adoption) ?? []) })
+    return { ok: true, value: true }
+  }
+
+  /** Lists the transactions whose nonces the final chain has not used. */
+  async journalled(): Promise<ApiResult<JournalledTransaction[]>> {
+    return { ok: true, value: this.kind.signer.journal.inFlight.map(toJournalled) }
   }
 
   subscribe(listener: (update: Update) => void | Promise<void>): number {

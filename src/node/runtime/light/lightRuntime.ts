@@ -163,6 +163,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       handle: (input, now) => core.handle(input, now),
       publicKey: core.publicKey,
       peers: core.peers,
+      signer: core.account,
       context: lightIngressContext(core),
       feed: 'headers',
       startsFollowing: true,
@@ -388,12 +389,6 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       this.input({ type: 'readChannel', id, channel, cursor })
     )
     return step.ok ? step : this.explain(step)
-  }
-
-  /** The agent's lowest nonce that may be unused, and that of its next transaction. */
-  nonces(): { provedNonce: number; nextNonce: number } {
-    const { provedNonce } = this.#core.account
-    return { provedNonce, nextNonce: Math.max(provedNonce, this.#core.account.journal.nextNonce) }
   }
 
   transactions(): OwnTransaction[] {

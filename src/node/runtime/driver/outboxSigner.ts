@@ -1,0 +1,53 @@
+/**
+ * Signs transactions for the library's outbox without sending them. The outbox stores each one first and
+ * then has the node adopt it, so that a request can never get two nonces.
+ */
+import type { Result as ApiResult } from '../../../bridge/api'
+import type { SignedTransaction } from '../../../bridge/outbox'
+import { MAX_MEMPOOL_PER_SENDER } from '../../../core/limits'
+import { fail } from '../../../core/result'
+import type { Result } from '../../../core/result'
+import type { Transaction } from '../../../core/schema'
+import type { Intent } from '../../base/messages'
+import { apiFailure } from '../../intents/rejectionMessages'
+import type { TransactionJournal } from '../../transactions/journal'
+import { toSigned } from './signedTransactions'
+
+/** The part of a core that signs its agent's transactions. */
+export interface OwnSigner {
+  readonly journal: Pick<TransactionJournal, 'inFlight' | 'nextNonce'>
+  /** False while the node cannot tell whether its agent is registered. */
+  readonly knowsAccount: boolean
+  /**
+   * Checks and signs a transaction, and changes nothing.
+   * @param unsent the transactions that were signed before it in this way
+   */
+  presign(intent: Intent, unsent: readonly Transaction[], lowestNonce: number): Result<Transaction>
+}
+
+export interface ParsedRequest {
+  intent: ApiResult<Intent>
+  /** See `SigningRequest`. */
+  window: number | undefined
+}
+
+/** @returns for each request its transaction or its refusal, or null if it must wait. The nonces ascend. */
+export function signRequests(
+  signer: OwnSigner,
+  requests: readonly ParsedRequest[],
+  lowestNonce: number
+): (ApiResult<SignedTransaction> | null)[] {
+  const sentCount = signer.journal.inFlight.length
+  const unsent: Transaction[] = []
+  return requests.map(({ intent, window }) => {
+    if (!intent.ok) return intent
+    const pendingCount = sentCount + unsent.length
+    const isFull = pendingCount >= Math.min(window ?? Infinity, MAX_MEMPOOL_PER_SENDER)
+    if (window !== undefined && (isFull || !signer.knowsAccount)) return null
+    if (isFull) return apiFailure(fail('mempool-sender-full'))
+    const signed = signer.presign(intent.value, unsent, (unsent.at(-1)?.nonce ?? lowestNonce - 1) + 1)
+    if (!signed.ok) return apiFailure(signed)
+    unsent.push(signed.value)
+    return { ok: true, value: toSigned(signed.value) }
+  })
+}

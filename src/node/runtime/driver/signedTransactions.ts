@@ -1,0 +1,44 @@
+/** Converts transactions between a node's journal and the library's outbox. */
+import type { Adoption, JournalledTransaction, SignedTransaction, TransactionOutcome } from '../../../bridge/outbox'
+import { PostPayload } from '../../../core/channels/schema'
+import { fromHex, fromUtf8, toHex } from '../../../core/encoding/bytes'
+import { decode, encode } from '../../../core/encoding/codec'
+import { Transaction } from '../../../core/schema'
+import { TX_POST } from '../../../core/transactions/dispatcher'
+import type { AdoptedTransaction } from '../../base/messages'
+import { idOf } from '../../transactions/journal'
+import type { JournalEntry, Outcome } from '../../transactions/journalText'
+
+export function toSigned(transaction: Transaction): SignedTransaction {
+  return { id: idOf(transaction), nonce: transaction.nonce, bytes: toHex(encode(Transaction, transaction)) }
+}
+
+export function toJournalled({ transaction, submittedAt }: JournalEntry): JournalledTransaction {
+  const payload = transaction.kind === TX_POST ? decode(PostPayload, transaction.payload) : null
+  const post = payload?.ok
+    ? { channel: fromUtf8(payload.value.channel) ?? '', text: fromUtf8(payload.value.text) ?? '' }
+    : null
+  return { signed: toSigned(transaction), submittedAt, post }
+}
+
+/** @returns null if the stored bytes are damaged */
+export function fromAdoption({ signed, submittedAt, outcome }: Adoption): AdoptedTransaction | null {
+  const transaction = decode(Transaction, fromHex(signed.bytes) ?? new Uint8Array(0))
+  if (!transaction.ok) return null
+  return { transaction: transaction.value, submittedAt, outcome: outcome && journalOutcome(outcome) }
+}
+
+/** Outcomes pass only between light nodes, whose transactions fail for these three reasons. */
+function journalOutcome(outcome: TransactionOutcome): Outcome {
+  if (outcome.status === 'final') {
+    const { height, blockHash, index } = outcome
+    return { status: 'final', height, blockHash, index }
+  }
+  const { reason, replacedBy } = outcome
+  const otherCode = replacedBy === null ? 'penalised' : 'nonce-used'
+  return {
+    status: 'failed',
+    reason: { code: reason === 'expired' ? 'not-included' : otherCode, detail: '' },
+    replacedBy
+  }
+}
