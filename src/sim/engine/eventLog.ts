@@ -52,6 +52,7 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
     case 'announceAll':
     case 'stepAside':
     case 'finalBlock':
+    case 'adopt':
     case 'proved':
       return {}
     case 'decide':

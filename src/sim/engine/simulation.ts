@@ -73,7 +73,8 @@ const inputCodes: Record<Input['type'], number> = {
   announceAll: 13,
   finalBlock: 14,
   holdBack: 15,
-  stepAside: 16
+  stepAside: 16,
+  adopt: 17
 }
 
 /** Callbacks for observing a run. The app's first screen uses them to draw the run. */
