@@ -3,6 +3,7 @@ import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import type { BlockDetail } from '../../src/bridge/views/chain'
 import type { AppWatcher } from '../../src/library/app/openApp'
 import { errorOf } from '../../src/library/failures'
+import type { OutboxStore } from '../../src/library/outbox/outboxStore'
 import { unlessRoomIsLost } from '../../src/library/roomLoss'
 import { sharedMethods } from '../../src/library/sharedMethods'
 import { printReport } from '../../src/platform/server/output'
@@ -12,13 +13,20 @@ import { NodeListeners } from '../../src/library/nodeListeners'
 import type { RunningNode } from '../../src/library/runningNode'
 import { warnOfUnknownFields } from './unknownFields'
 
-export function nodeHandle({ node, stop }: Peer, watcher?: AppWatcher): RunningNode {
+/** @param store the store of the node's outbox. The default is in memory. */
+export function nodeHandle({ node, stop }: Peer, watcher?: AppWatcher, store?: OutboxStore): RunningNode {
   const listeners = new NodeListeners<NodeRuntime>(printReport)
   listeners.follow(node)
+  const shared = sharedMethods(() => node, listeners, {
+    inspectIntent: warnOfUnknownFields,
+    watcher,
+    outbox: { store }
+  })
   return {
-    ...nodeMethods(() => node, listeners, watcher),
+    ...withFullNodeCalls(shared, () => node, listeners),
     stop: async () => {
       listeners.follow(null)
+      await shared.outbox.close()
       await stop()
     }
   }
@@ -45,10 +53,15 @@ export function nodeMethods(
   listeners: NodeListeners<NodeRuntime>,
   watcher?: AppWatcher
 ): Omit<RunningNode, 'stop'> {
-  const { methods, read, readState } = sharedMethods(current, listeners, {
-    inspectIntent: warnOfUnknownFields,
-    watcher
-  })
+  const shared = sharedMethods(current, listeners, { inspectIntent: warnOfUnknownFields, watcher })
+  return withFullNodeCalls(shared, current, listeners)
+}
+
+function withFullNodeCalls(
+  { methods, read, readState }: ReturnType<typeof sharedMethods<NodeRuntime>>,
+  current: () => NodeRuntime,
+  listeners: NodeListeners<NodeRuntime>
+): Omit<RunningNode, 'stop'> {
   return {
     ...methods,
     finalBlocks: (from = current().status().finalHeight + 1) => {

@@ -4,6 +4,7 @@ import type { FinalHead } from '../bridge/views/light'
 import { errorOf } from './failures'
 import { NodeListeners } from './nodeListeners'
 import type { HandleHost, LightNodeSource } from './nodeSource'
+import type { Outbox, OutboxOptions } from './outbox/outbox'
 import { unlessRoomIsLost } from './roomLoss'
 import type { RunningLightNode } from './runningLightNode'
 import type { RunningNode } from './runningNode'
@@ -39,10 +40,20 @@ export async function* finalHeads(node: Pick<LightNodeSource, 'headsAbove'>): As
   }
 }
 
-export function lightNodeHandle(node: LightNodeSource, host: HandleHost & { stop(): Promise<void> }): RunningLightNode {
+interface LightHandleHost extends HandleHost {
+  outbox?: OutboxOptions | undefined
+  /** Is shown the outbox before any call can reach it. */
+  onOutbox?(outbox: Outbox<LightNodeSource>): void
+  stop(): Promise<void>
+}
+
+/** Resolves once the node lists the transactions that its outbox has stored. */
+export async function lightNodeHandle(node: LightNodeSource, host: LightHandleHost): Promise<RunningLightNode> {
   const listeners = new NodeListeners<LightNodeSource>(host.reportError)
   listeners.follow(node)
-  const { methods, readState } = sharedMethods(() => node, listeners, host)
+  const { methods, readState, outbox } = sharedMethods(() => node, listeners, host)
+  host.onOutbox?.(outbox)
+  await outbox.refresh()
   const headsAbove: LightNodeSource['headsAbove'] = height => {
     const isAtHand = height !== null && height < node.status().finalHeight
     return isAtHand ? node.headsAbove(height) : unlessRoomIsLost(listeners, node.headsAbove(height))
@@ -60,6 +71,7 @@ export function lightNodeHandle(node: LightNodeSource, host: HandleHost & { stop
     prove: subject => readState(() => node.prove(subject)),
     stop: async () => {
       listeners.follow(null)
+      await outbox.close()
       await host.stop()
     }
   }

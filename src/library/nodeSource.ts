@@ -13,6 +13,7 @@ import type {
   TransactionStatus
 } from '../bridge/lookups'
 import type { Submission } from '../bridge/intents'
+import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from '../bridge/outbox'
 import type { FinalHead } from '../bridge/views/light'
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'
@@ -36,6 +37,19 @@ export interface NodeCalls {
   /** Waits until a block above the height is final, and then reads a page of the messages after the cursor. */
   readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<Result<ChannelStep>>
   submit(intent: TransactionIntent): Promise<Result<Submission>>
+  /**
+   * Checks and signs transactions with consecutive nonces, but neither sends nor records them.
+   * @returns for each request its transaction or its refusal, or null if it must wait
+   */
+  sign(requests: readonly SigningRequest[], lowestNonce: number): Promise<Result<(Result<SignedTransaction> | null)[]>>
+  /**
+   * Adds signed transactions to the journal, and sends those that have no outcome. Repeating it is harmless.
+   * @param unusedNonce makes the call conditional on the node not having signed that nonce or a higher one
+   * @returns whether the node has adopted them
+   */
+  adopt(adoptions: readonly Adoption[], unusedNonce: number | null): Promise<Result<boolean>>
+  /** Lists the stored transactions whose nonces the final chain has not used. */
+  journalled(): Promise<Result<JournalledTransaction[]>>
   transaction(id: string): Promise<Result<TransactionStatus>>
 }
 
@@ -53,6 +67,9 @@ export const LIGHT_NODE_CALLS = Object.keys({
   paymentsFrom: true,
   readChannel: true,
   submit: true,
+  sign: true,
+  adopt: true,
+  journalled: true,
   transaction: true,
   prove: true,
   headsAbove: true
@@ -66,6 +83,4 @@ export interface HandleHost {
   reportError: (text: string) => void
   /** Is shown each transaction before it is submitted, and may warn of unknown fields. */
   inspectIntent?(intent: TransactionIntent): void
-  /** Set if the node was given a key, and stores no journal of the transactions that it signs. */
-  lacksJournal?: boolean
 }

@@ -66,7 +66,8 @@ export interface SharedNode {
   /**
    * Signs and sends a transaction. Success does not mean that it is final. Amounts are in thousandths. A
    * new node first waits up to 15 s for its registration. A node with a `key` but no `data` waits until it
-   * has seen three final blocks, in case an earlier run has a transaction pending, or fails with `nonce-unknown`.
+   * has seen three final blocks, in case an earlier run has a transaction pending. In a paused room it asks its
+   * servers instead, and fails with `nonce-unknown` if none answers.
    */
   submit(intent: TransactionIntent): Promise<Result<Submission>>
   /**
@@ -81,7 +82,7 @@ export interface SharedNode {
    * pending until it is final or can never execute, so it is safe to submit a dropped one again.
    */
   transaction(id: string): Promise<Result<TransactionStatus>>
-  /** Lists the pending and the latest finished transactions that this node has signed, newest first. */
+  /** Lists the pending and the latest finished transactions that this node has signed, newest first. A tab also lists those of the site's other tabs. */
   transactions(): OwnTransaction[]
   /**
    * Yields every final payment to an account once and in order, until the node stops. It waits while the

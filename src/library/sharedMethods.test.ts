@@ -31,6 +31,8 @@ function fakeNode(
   const subscribers = new Map<number, (update: Update) => unknown>()
   let nextId = 0
   const source = {
+    transactions: () => [],
+    journalled: async () => success([]),
     ...calls,
     status: () => ({ ...status }),
     subscribe: listener => {
@@ -136,14 +138,47 @@ describe('submissions', () => {
     expect(submit.mock.calls).toEqual([[transfer('1')], [transfer('2')]])
   })
 
-  it('of a node without a journal fail in a paused room, and succeed three blocks later', async () => {
-    const calls = { submit: async () => success({ id: '' }), account: async () => success({ height: 8 }) }
-    const { node, change } = fakeNode(calls, 'light', { lacksJournal: true })
-    const early = node.submit(transfer('1'))
-    await vi.advanceTimersByTimeAsync(60_000)
-    expect(await early).toMatchObject({ code: 'nonce-unknown' })
-    await change({ finalHeight: 8 })
-    expect(await node.submit(transfer('1'))).toMatchObject({ ok: true })
+  describe('of a node without a journal', () => {
+    /** The key's nonce is 4 at the final block. */
+    function keyedNode(askNextNonce: () => Promise<number | null>) {
+      const calls = {
+        account: async () => success({ height: node.status().finalHeight, nonce: 4 }),
+        sign: async (_: unknown, nonce: number) => success([success({ id: `nonce ${nonce}`, nonce, bytes: '' })]),
+        adopt: async () => success(true)
+      }
+      const { node, change } = fakeNode(calls, 'light', { outbox: { askNextNonce } })
+      const pause = async (): Promise<void> => {
+        for (let second = 0; second < 30; second++) await vi.advanceTimersByTimeAsync(1000).then(() => change())
+      }
+      return { node, change, pause }
+    }
+
+    it.each([
+      [6, 'nonce 6'],
+      [1_000_000, 'nonce 68']
+    ])('follow what the server holds in a paused room, if it claims nonce %i', async (claimed, id) => {
+      const { node, pause } = keyedNode(async () => claimed)
+      const sent = node.submit(transfer('1'))
+      await pause()
+      expect(await sent).toEqual(success({ id }))
+    })
+
+    it('fail in a paused room if no server answers, and succeed three blocks later', async () => {
+      const { node, change, pause } = keyedNode(async () => null)
+      const early = node.submit(transfer('1'))
+      await pause()
+      expect(await early).toMatchObject({ code: 'nonce-unknown' })
+      await change({ finalHeight: 8 })
+      expect(await node.submit(transfer('1'))).toEqual(success({ id: 'nonce 4' }))
+    })
+
+    it('need no server once the node has seen three blocks', async () => {
+      const { node, change } = keyedNode(async () => null)
+      await change()
+      await change({ finalHeight: 8 })
+      await change(OFFLINE)
+      expect(await node.submit(transfer('1'))).toMatchObject({ ok: true })
+    })
   })
 })
 

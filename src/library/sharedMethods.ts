@@ -1,11 +1,14 @@
 /** The part of the public interface that full and light nodes share. */
 import type { Failure, Result } from '../bridge/api'
+import type { TransactionStatus } from '../bridge/lookups'
 import type { Status } from '../bridge/views/status'
 import { openApp } from './app/openApp'
 import type { AppWatcher } from './app/openApp'
-import { outlastEarlierRun } from './earlierRun'
 import type { NodeListeners } from './nodeListeners'
 import type { HandleHost, NodeCalls, NodeFeed } from './nodeSource'
+import { Outbox } from './outbox/outbox'
+import type { OutboxOptions } from './outbox/outbox'
+import { isRegistered, REGISTRATION_TIMEOUT_MS } from './outbox/registrationWait'
 import { paymentStream } from './paymentStream'
 import { ReadQueue } from './readQueue'
 import type { SharedNode } from './runningNode'
@@ -14,12 +17,6 @@ import { lastingFailure, waitFor, waitForTransaction, waitUntilCurrent } from '.
 /** How long a read of the state waits for a full node to catch up. A light node waits as long for a peer. */
 const CATCH_UP_TIMEOUT_MS = 15_000
 
-/** How long a call on behalf of a new node waits for its registration, which takes a block or two. */
-const REGISTRATION_TIMEOUT_MS = 15_000
-
-const isRegistered = ({ registration: { registeredAt }, finalHeight }: Status): boolean =>
-  registeredAt !== null && registeredAt <= finalHeight
-
 const replacedRoom = (status: Status): Failure | null =>
   status.connection?.state === 'room-replaced' ? lastingFailure(status) : null
 
@@ -27,13 +24,15 @@ type Read<Run> = <T>(call: (run: Run) => Promise<Result<T>>) => Promise<Result<T
 
 /**
  * @param current returns the node's current run, or throws if it has none
- * @returns the methods, and the functions with which a kind of node adds reads of its own
+ * @returns the methods, the functions with which a kind of node adds reads of its own, and the outbox,
+ *   which the node must close when it stops
  */
 export function sharedMethods<Run extends NodeFeed & NodeCalls>(
   current: () => Run,
   listeners: NodeListeners<Run>,
-  host: Pick<HandleHost, 'inspectIntent' | 'lacksJournal'> & { watcher?: AppWatcher | undefined }
-): { methods: Omit<SharedNode, 'stop'>; read: Read<Run>; readState: Read<Run> } {
+  host: Pick<HandleHost, 'inspectIntent'> & { watcher?: AppWatcher | undefined; outbox?: OutboxOptions | undefined }
+): { methods: Omit<SharedNode, 'stop'>; read: Read<Run>; readState: Read<Run>; outbox: Outbox<Run> } {
+  const outbox = new Outbox(listeners, host.outbox)
   const queue = new ReadQueue()
   const ownKey = (): string => current().status().publicKey
   const whileRunning = (): NodeListeners<Run> => {
@@ -60,40 +59,31 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     const isEarly = !found.ok && found.code === 'unknown-agent' && key === ownKey()
     return isEarly && (await registration()).ok ? readState(call) : found
   }
-  const earlierRun = host.lacksJournal === true ? outlastEarlierRun(listeners) : null
-  const prepare = async (): Promise<Failure | null> => {
-    const failure = (await earlierRun?.()) ?? null
-    // If the registration is late, the node's own refusal says so.
-    if (failure === null && current().status().registration.registeredAt === null) await registration()
-    return failure
+  const findTransaction = async (run: Run, id: string): Promise<Result<TransactionStatus>> => {
+    const found = await run.transaction(id)
+    const isUnknown = !found.ok && found.code === 'unknown-transaction'
+    return isUnknown && (await outbox.recall(run, id)) ? run.transaction(id) : found
   }
-  /** Submissions share one wait, so that they keep their order. */
-  let preparing: Promise<Failure | null> | null = null
   const methods: Omit<SharedNode, 'stop'> = {
     status: () => current().status(),
     subscribe: listener => whileRunning().subscribe(listener),
     until: async condition => whileRunning().until(condition),
     waitUntilCurrent: async options => waitUntilCurrent(whileRunning(), options ?? {}),
     waitForTransaction: async (id, options) =>
-      waitForTransaction(whileRunning(), run => queue.run(() => run.transaction(id)), options ?? {}),
+      waitForTransaction(whileRunning(), run => queue.run(() => findTransaction(run, id)), options ?? {}),
     payments: options => paymentStream(whileRunning(), { ...options, to: options?.to ?? ownKey() }),
-    app: async options => openApp({ listeners: whileRunning(), node: methods, watcher: host.watcher }, options),
-    transaction: id => read(run => run.transaction(id)),
+    app: async options => openApp({ listeners: whileRunning(), node: methods, outbox, watcher: host.watcher }, options),
+    transaction: id => read(run => findTransaction(run, id)),
     transactions: () => current().transactions(),
     account: async (key = ownKey()) => readAgent(key, run => run.account(key)),
     trust: async (key = ownKey()) => readAgent(key, run => run.trust(key)),
     disputes: () => readState(run => run.disputes()),
     submit: async intent => {
       host.inspectIntent?.(intent)
-      const status = current().status()
-      const isEarly = status.connection !== null && status.registration.registeredAt === null
-      const mustWait =
-        (isEarly || earlierRun !== null || preparing !== null) &&
-        (intent as { kind?: unknown } | undefined)?.kind !== 'register'
-      const failure =
-        replacedRoom(status) ?? (mustWait ? await (preparing ??= prepare().finally(() => (preparing = null))) : null)
-      return failure ?? current().submit(intent)
+      const run = current()
+      const isRegistration = (intent as { kind?: unknown } | undefined)?.kind === 'register'
+      return replacedRoom(run.status()) ?? (isRegistration ? run.submit(intent) : outbox.submit(run, intent))
     }
   }
-  return { methods, read, readState }
+  return { methods, read, readState, outbox }
 }

@@ -1,19 +1,15 @@
-/** Sends a node's own actions to one channel in order, and holds each until it has an outcome. */
+/** An application's view of the outbox: its agent's pending actions in one channel, and their results. */
 import type { Failure, Result } from '../../bridge/api'
 import type { ChannelMessage } from '../../bridge/channels'
-import type { OwnTransaction } from '../../bridge/lookups'
-import type { NodeListeners } from '../nodeListeners'
-import type { NodeFeed } from '../nodeSource'
+import type { NodeCalls, NodeFeed } from '../nodeSource'
+import type { Outbox } from '../outbox/outbox'
+import { isQueued, keyOf } from '../outbox/outboxStore'
+import type { OutboxEntry } from '../outbox/outboxStore'
 import type { SharedNode } from '../runningNode'
-import { lastingFailure, waitFor } from '../waits'
+import { lastingFailure } from '../waits'
 import type { AcceptedAction } from './types'
 
-/**
- * The number of a node's pending transactions at which further actions wait. It fills two blocks, and
- * leaves space in the mempool for a validator's heartbeats.
- */
-const MAX_IN_FLIGHT = 32
-/** The most actions that wait, which take about two minutes at 2 s per block. */
+/** The most actions that one tab has pending in a channel. They take about two minutes at 2 s per block. */
 const MAX_PENDING_ACTIONS = 1024
 
 const BUSY: Failure = {
@@ -22,53 +18,76 @@ const BUSY: Failure = {
   message: `${MAX_PENDING_ACTIONS} actions are pending already. Wait for some, or put several changes into one action.`
 }
 
+const VERDICT_MISSED: Failure = {
+  ok: false,
+  code: 'interrupted',
+  message: 'The action is final, but the storage failed while it was applied, so its result is unknown.'
+}
+
 interface PendingAction {
+  entry: OutboxEntry
   readonly text: string
-  /** Null until the node has signed it. */
-  sent: { id: string; nonce: number } | null
-  readonly settle: (result: Result<AcceptedAction>) => void
+  /** Set if this copy of the application has sent it. */
+  settle?: (result: Result<AcceptedAction>) => void
 }
 
 /** What `apply` made of a final message. */
 export type Verdict = Pick<ChannelMessage, 'text' | 'index' | 'height' | 'position'> & { refusal: string | null }
 
-export class ActionSender<Run extends NodeFeed> {
-  #pending: PendingAction[] = []
-  /** The verdicts on this key's latest messages, by nonce. One can arrive before `submit` has returned. */
+interface SenderHost<Run extends NodeFeed & NodeCalls> {
+  outbox: Outbox<Run>
+  node: Pick<SharedNode, 'status'>
+}
+
+export class ActionSender<Run extends NodeFeed & NodeCalls> {
+  /** By the keys of their entries. An action stays until the application has applied it, or it has failed. */
+  readonly #pending = new Map<string, PendingAction>()
+  /** The verdicts on this key's messages since the last `settle`, by nonce. */
   readonly #verdicts = new Map<number, Verdict>()
-  #isSubmitting = false
-  #unwatch: (() => void) | null = null
+  /** The nonce of this key's last message that the application has applied. */
+  #appliedNonce = -1
+  #failure: Failure | null = null
+  #unsubscribe: (() => void) | null = null
 
   constructor(
     private readonly channel: string,
-    private readonly node: Pick<SharedNode, 'submit'>,
-    private readonly listeners: NodeListeners<Run>,
+    private readonly host: SenderHost<Run>,
     private readonly onChange: () => void
   ) {}
 
+  /** In the order in which they will probably become final. */
   get texts(): string[] {
-    return this.#pending.map(({ text }) => text)
+    const nonceOf = ({ entry }: PendingAction): number => entry.signed?.nonce ?? Number.MAX_SAFE_INTEGER
+    return [...this.#pending.values()].sort((a, b) => nonceOf(a) - nonceOf(b)).map(({ text }) => text)
   }
 
-  /** Takes over the actions that were pending before a reload. */
-  restore(transactions: readonly OwnTransaction[]): void {
-    for (const { id, status, transaction } of [...transactions].reverse())
-      if (status === 'pending' && transaction.kind === 'post' && transaction.fields.channel === this.channel)
-        this.#pending.push({ text: transaction.fields.text, sent: { id, nonce: transaction.nonce }, settle: () => {} })
+  /** Takes over the actions of other tabs and earlier runs. */
+  async start(): Promise<void> {
+    const { outbox } = this.host
+    await outbox.refresh()
+    if (this.#failure !== null) return
+    this.#unsubscribe = outbox.subscribe(changed => this.#takeEntries(changed))
+    this.#takeEntries(outbox.open)
   }
 
   send(text: string): Promise<Result<AcceptedAction>> {
-    if (this.#pending.length >= MAX_PENDING_ACTIONS) return Promise.resolve(BUSY)
-    return new Promise(settle => {
-      this.#pending.push({ text, sent: null, settle })
-      this.onChange()
-      void this.#submitAll()
-    })
+    const obstacle = this.#obstacle()
+    if (obstacle !== null) return Promise.resolve(obstacle)
+    const entry = this.host.outbox.enqueue({ channel: this.channel, text })
+    // A subscriber has heard of the action, and may have stopped the application.
+    if (this.#failure !== null) return Promise.resolve(this.#failure)
+    return new Promise(settle => this.#pending.set(keyOf(entry), { entry, text, settle }))
+  }
+
+  /** Call this before applying messages of this key. Another tab may have signed actions that are queued here. */
+  async learnNonces(): Promise<void> {
+    const hasQueued = [...this.#pending.values()].some(({ entry }) => isQueued(entry))
+    if (hasQueued) await this.host.outbox.refresh()
   }
 
   noteVerdict(nonce: number, verdict: Verdict): void {
     this.#verdicts.set(nonce, verdict)
-    if (this.#verdicts.size > 2 * MAX_IN_FLIGHT) this.#verdicts.delete(this.#verdicts.keys().next().value!)
+    this.#appliedNonce = nonce
   }
 
   /**
@@ -76,91 +95,74 @@ export class ActionSender<Run extends NodeFeed> {
    * @returns whether there were any
    */
   settle(): boolean {
-    const { run } = this.listeners
-    const own = this.#pending.length === 0 ? [] : (run?.transactions() ?? [])
-    const before = this.#pending.length
-    this.#pending = this.#pending.filter(({ text, sent, settle }) => {
-      const outcome = sent && this.#outcomeOf(text, sent, own)
-      if (outcome !== null) settle(outcome)
-      return outcome === null
-    })
-    this.#watch()
-    return this.#pending.length < before
+    const before = this.#pending.size
+    for (const [key, action] of this.#pending) {
+      const result = this.#resultOf(action)
+      if (result === null) continue
+      this.#pending.delete(key)
+      action.settle?.(result)
+    }
+    this.#verdicts.clear()
+    return this.#pending.size < before
   }
 
-  /** Fails all pending actions. */
+  /** Ends the waits of all pending actions. The outbox still sends them. */
   end(failure: Failure): void {
-    for (const { settle } of this.#pending.splice(0)) settle(failure)
-    this.#watch()
+    this.#failure ??= failure
+    this.#unsubscribe?.()
+    for (const { settle } of this.#pending.values()) settle?.(failure)
+    this.#pending.clear()
   }
 
-  #outcomeOf(
-    text: string,
-    { id, nonce }: NonNullable<PendingAction['sent']>,
-    own: readonly OwnTransaction[]
-  ): Result<AcceptedAction> | null {
-    const verdict = this.#verdicts.get(nonce)
-    if (verdict?.text === text) {
+  #obstacle(): Failure | null {
+    const { node, outbox } = this.host
+    const ownCount = [...this.#pending.values()].filter(({ entry }) => entry.tab === outbox.tab).length
+    if (ownCount >= MAX_PENDING_ACTIONS) return BUSY
+    try {
+      return this.#failure ?? lastingFailure(node.status())
+    } catch (error) {
+      // A testnet's node throws while it is crashed.
+      return { ok: false, code: 'crashed', message: (error as Error).message }
+    }
+  }
+
+  #takeEntries(entries: readonly OutboxEntry[]): void {
+    let hasChanged = false
+    for (const entry of entries) {
+      const known = this.#pending.get(keyOf(entry))
+      const { action } = entry
+      if (known !== undefined) known.entry = entry
+      else if (action?.channel === this.channel && entry.outcome === null && isJson(action.text))
+        this.#pending.set(keyOf(entry), { entry, text: action.text })
+      else continue
+      // With several tabs, signing can change the order of the actions.
+      hasChanged ||= known === undefined || entry.tab !== this.host.outbox.tab
+    }
+    if (this.settle() || hasChanged) this.onChange()
+  }
+
+  #resultOf({ entry, text, settle }: PendingAction): Result<AcceptedAction> | null {
+    const { signed, outcome } = entry
+    const verdict = signed === null ? undefined : this.#verdicts.get(signed.nonce)
+    if (signed !== null && verdict?.text === text) {
       const { index, height, position, refusal } = verdict
-      return refusal === null
-        ? { ok: true, value: { id, index, height, position } }
-        : { ok: false, code: 'refused', message: refusal }
+      if (refusal !== null) return { ok: false, code: 'refused', message: refusal }
+      return { ok: true, value: { id: signed.id, index, height, position } }
     }
-    const status = own.find(each => each.id === id)
-    return status?.status === 'dropped' && status.permanent
-      ? { ok: false, code: 'dropped', message: status.message }
-      : null
+    if (outcome?.status === 'refused') return outcome.failure
+    if (outcome?.status === 'dropped') return { ok: false, code: 'dropped', message: outcome.message }
+    // The application had read past it before the outbox showed its nonce. A waiting `send` needs the reason.
+    const isPassed = signed !== null && signed.nonce <= this.#appliedNonce
+    return isPassed && (settle === undefined || outcome !== null) ? VERDICT_MISSED : null
   }
+}
 
-  /** Follows the node's transactions while an action is pending, because a dropped one never reaches the channel. */
-  #watch(): void {
-    if (this.#pending.length > 0)
-      this.#unwatch ??= this.listeners.listen((_, run) => {
-        const failure = lastingFailure(run.status())
-        if (failure !== null) this.end(failure)
-        if (failure !== null || this.settle()) this.onChange()
-      })
-    else {
-      this.#unwatch?.()
-      this.#unwatch = null
-    }
-  }
-
-  async #submitAll(): Promise<void> {
-    if (this.#isSubmitting) return
-    this.#isSubmitting = true
-    for (let next; (next = this.#pending.find(({ sent }) => sent === null)) !== undefined;) {
-      const action = next
-      const sent = await this.#submit(action)
-      if (sent.ok) action.sent = sent.value
-      else {
-        this.#pending = this.#pending.filter(other => other !== action)
-        action.settle(sent)
-      }
-      if (this.settle() || !sent.ok) this.onChange()
-    }
-    this.#isSubmitting = false
-  }
-
-  async #submit(action: PendingAction): Promise<Result<NonNullable<PendingAction['sent']>>> {
-    const hasSpace = (run: Run): boolean =>
-      run.transactions().filter(({ status }) => status === 'pending').length < MAX_IN_FLIGHT
-    const { run } = this.listeners
-    if (run === null || !hasSpace(run)) {
-      const ready = await waitFor(this.listeners, (_, now) => (hasSpace(now) ? { ok: true, value: null } : null), {})
-      if (!ready.ok) return ready
-    }
-    // The application may have been stopped meanwhile, which has settled the action.
-    if (!this.#pending.includes(action)) return BUSY
-    // A testnet's node throws while it is crashed.
-    const sent = await this.node
-      .submit({ kind: 'post', channel: this.channel, text: action.text })
-      .catch((error: unknown): Failure => ({ ok: false, code: 'crashed', message: (error as Error).message }))
-    if (!sent.ok) return sent
-    const { id } = sent.value
-    const { nonce } = (this.listeners.run ?? run!).transactions().find(own => own.id === id)?.transaction ?? {}
-    return nonce === undefined
-      ? { ok: false, code: 'interrupted', message: 'The node restarted before it had stored the action.' }
-      : { ok: true, value: { id, nonce } }
+/** An earlier release's journal can hold any text for a channel. */
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text)
+    return true
+  } catch {
+    return false
   }
 }

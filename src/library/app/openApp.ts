@@ -4,6 +4,7 @@ import type { ChannelMessage, ChannelStep } from '../../bridge/channels'
 import { badOption, describeError, errorOf, STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
 import type { NodeCalls, NodeFeed } from '../nodeSource'
+import type { Outbox } from '../outbox/outbox'
 import type { NodeWaitOptions, SharedNode } from '../runningNode'
 import { lastingFailure, withDeadline } from '../waits'
 import { ActionSender } from './actionSender'
@@ -29,9 +30,10 @@ export interface AppWatcher {
   ): (message: ChannelMessage, refusal: string | null, machine: StateMachine<unknown, unknown>) => void
 }
 
-interface AppHost<Run extends NodeFeed> {
+interface AppHost<Run extends NodeFeed & NodeCalls> {
   listeners: NodeListeners<Run>
-  node: Pick<SharedNode, 'submit' | 'status' | 'transactions'>
+  outbox: Outbox<Run>
+  node: Pick<SharedNode, 'status'>
   watcher?: AppWatcher | undefined
 }
 
@@ -82,7 +84,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
     this.#publicKey = host.node.status().publicKey
     this.#machine = new StateMachine(options, initial, text => this.#report(text))
     this.#state = this.#machine.state
-    this.#sender = new ActionSender(channel, host.node, host.listeners, () => this.#notify())
+    this.#sender = new ActionSender(channel, host, () => this.#notify())
     const read = (get: () => unknown): PropertyDescriptor => ({ get, enumerable: true })
     const calls: Partial<App<State, Action>> = {
       channel,
@@ -102,9 +104,8 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   }
 
   start(): Promise<Result<null>> {
-    const { node, watcher } = this.host
+    const { watcher } = this.host
     this.#onMessage = watcher?.watch(this.handle as App, this.options)
-    this.#sender.restore(node.transactions())
     return new Promise(resolve => {
       const end = (failure: Failure): void => {
         resolve(failure)
@@ -129,6 +130,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
 
   async #follow(onOpened: (result: Result<null>) => void): Promise<Failure> {
     const { signal } = this.#stopping
+    await this.#sender.start()
     const { channel, requireSignatures } = this.options
     const steps = followChannel(this.host.listeners, channel, signal, requireSignatures)
     for (let isOpen = false; ;) {
@@ -148,6 +150,8 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   }
 
   async #take({ messages, cursor }: ChannelStep): Promise<void> {
+    if (messages.some(({ sender }) => sender === this.#publicKey)) await this.#sender.learnNonces()
+    if (this.#stopping.signal.aborted) return
     if (this.#signaturesChecked && !cursor.signaturesChecked) this.#report(UNCHECKED_WARNING)
     this.#signaturesChecked = cursor.signaturesChecked
     this.#takeAtOnce(messages.slice(0, MESSAGES_PER_TASK))

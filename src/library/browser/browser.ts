@@ -9,6 +9,8 @@ import { startWorker, workerObstacle } from './inlineWorker'
 import { readOptions } from './options'
 import type { LightNodeOptions } from './options'
 import { RemoteNode } from './remoteNode'
+import { openSiteOutbox } from './siteOutbox'
+import { withStorage } from './webStorage'
 
 export type { Result, TransactionIntent } from '../../bridge/api'
 export type {
@@ -52,15 +54,18 @@ export async function startNode(options: LightNodeOptions): Promise<RunningLight
   if (!checked.ok) throw errorOf(checked)
 
   const slotKey = `quorumble/library/${checked.value.data}`
+  let node: RunningLightNode | undefined
   const remote = new RemoteNode(
-    { ...checked.value, slotName: withSessionStorage(storage => storage.getItem(slotKey)) },
+    { ...checked.value, slotName: withStorage('sessionStorage', storage => storage.getItem(slotKey)) },
     {
       startWorker,
-      onStarted: ({ slotName }) =>
-        slotName === null ? warn(IN_MEMORY) : void withSessionStorage(storage => storage.setItem(slotKey, slotName)),
+      onStarted: ({ slotName }) => {
+        if (slotName === null) warn(IN_MEMORY)
+        else withStorage('sessionStorage', storage => storage.setItem(slotKey, slotName))
+      },
       onFailure: ({ message }) => {
         reportError(message)
-        void node.stop()
+        void node?.stop()
       }
     }
   )
@@ -69,19 +74,18 @@ export async function startNode(options: LightNodeOptions): Promise<RunningLight
   addEventListener('pagehide', () => remote.suspend(), { signal: listening.signal })
   addEventListener('pageshow', () => remote.resume(), { signal: listening.signal })
   const stop = (): Promise<void> => remote.stop().finally(() => listening.abort())
-  const node = lightNodeHandle(remote.source, { reportError, stop })
 
   const started = await remote.start()
-  if (started.ok) return node
-  await stop()
-  throw errorOf(started)
-}
-
-/** Returns null if the browser blocks storage for this site. */
-function withSessionStorage<T>(use: (storage: Storage) => T): T | null {
-  try {
-    return use(sessionStorage)
-  } catch {
-    return null
+  if (!started.ok) {
+    await stop()
+    throw errorOf(started)
   }
+  const site = started.value.slotName === null ? null : await openSiteOutbox(remote.source.status())
+  node = await lightNodeHandle(remote.source, {
+    reportError,
+    stop,
+    outbox: site?.options,
+    onOutbox: outbox => site?.attach(outbox, listening.signal)
+  })
+  return node
 }

@@ -12,7 +12,7 @@ export interface WorkerOptions extends JoinOptions {
   name: string | null
   data: string
   key: string | null
-  /** The database that this tab used before a reload, which holds its pending transactions. */
+  /** The database that this tab used before a reload, which holds its verified headers and its journal. */
   slotName: string | null
 }
 

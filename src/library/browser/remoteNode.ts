@@ -8,6 +8,7 @@ import type { Update } from '../../bridge/views/update'
 import { STOPPED } from '../failures'
 import { LIGHT_NODE_CALLS } from '../nodeSource'
 import type { LightNodeCalls, LightNodeSource } from '../nodeSource'
+import { copyArgument } from '../plainArguments'
 import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from './messages'
 
 /** The id of each worker's first call. */
@@ -78,13 +79,13 @@ export class RemoteNode {
     private readonly host: RemoteNodeHost
   ) {}
 
-  async start(): Promise<Result<unknown>> {
+  async start(): Promise<Result<Session>> {
     const started = this.#call('start', [])
     this.resume()
     const result = await started
     // This subscriber keeps the snapshot current.
     if (result.ok) this.source.subscribe(() => undefined)
-    return result
+    return result as Result<Session>
   }
 
   /** Ends the worker at once. Calls wait until `resume`. */
@@ -94,7 +95,7 @@ export class RemoteNode {
     if (this.#isReady && !this.#hasEnded) this.#snapshot.status = unproved(this.#snapshot.status)
     this.#isReady = false
     for (const [id, pending] of this.#pending) {
-      // Repeating it could pay twice. Every other call only reads.
+      // The node signs and sends this at once, so it must not be repeated. The outbox's calls may be.
       if (pending.isSent && pending.call.method === 'submit') this.#settle(id, INTERRUPTED)
       else if (pending.call.method === 'stop') this.#settle(id, STOPPED)
       pending.isSent = false
@@ -133,11 +134,9 @@ export class RemoteNode {
   }
 
   #post({ id, method, args }: Call): void {
-    try {
-      this.#worker!.post({ id, method, args: args.map(withoutProxies) })
-    } catch {
-      this.#settle(id, { ok: false, code: 'bad-argument', message: `The arguments of ${method}() must be plain data.` })
-    }
+    const copy = copyArgument(method, args)
+    if (copy.ok) this.#worker!.post({ id, method, args: copy.value })
+    else this.#settle(id, copy)
   }
 
   #settle(id: number, result: Result<unknown>): void {
@@ -188,11 +187,3 @@ const unproved = (status: Status): Status => ({
   isCurrent: false,
   registration: { ...status.registration, registeredAt: null }
 })
-
-/** Copies an argument, because the reactive objects of Vue and Svelte cannot be sent to a worker. */
-function withoutProxies(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutProxies)
-  if (Object.prototype.toString.call(value) !== '[object Object]') return value
-  const fields = Object.entries(value as object).filter(([, field]) => typeof field !== 'function')
-  return Object.fromEntries(fields.map(([name, field]) => [name, withoutProxies(field)]))
-}

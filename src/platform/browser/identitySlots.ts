@@ -18,7 +18,7 @@ import { hasWebLocks, tryLock } from './webLocks'
  * The maximum number of identities (slots) that a browser stores per room. Each open tab uses one.
  * The limit is more than three times the number of tabs that have been tested together.
  */
-const MAX_SLOTS = 64
+export const MAX_SLOTS = 64
 
 /**
  * The number of unanswered liveness probes after which a tab skips a stored identity (slot) that

@@ -8,6 +8,8 @@ import { likelyBrowserRule } from '../../library/discovery/browserRules'
 import { JoinError, parseServerAddress } from '../../library/discovery/fetchRoom'
 import { findPinnedRoom } from '../../library/discovery/pinnedRoom'
 import type { PinnedRoom } from '../../library/discovery/pinnedRoom'
+import { LIGHT_NODE_CALLS } from '../../library/nodeSource'
+import type { LightNodeCalls, LightNodeSource } from '../../library/nodeSource'
 import type { Identity, NodeStore } from '../../node/ports'
 import { createNodeVerifier } from '../../node/runtime/driver/signatureVerifier'
 import { LightRuntime } from '../../node/runtime/light/lightRuntime'
@@ -30,7 +32,7 @@ import { createIdentity } from '../identity'
 import { StartFailure } from '../startFailure'
 import { withChannelCache } from './channelCache'
 import type { LibraryNode } from './libraryService'
-import { TabTurns } from './tabTurns'
+import { readSlotJournals } from './slotJournals'
 
 declare const __APP_VERSION__: string
 
@@ -74,10 +76,9 @@ export async function openLibraryNode(
       },
       chain
     )
-    if (slot !== null) submitInTurn(node, slot.name)
-    if (slot !== null) node.readChannel = withChannelCache(networkId, node.readChannel.bind(node))
+    const source = slot === null ? node : withSiteStorage(node)
     const stop = (): Promise<void> => node.stop().then(() => slot?.release())
-    return { node, session: { room, identity, slotName: slot?.name ?? null }, stop }
+    return { node: source, session: { room, identity, slotName: slot?.name ?? null }, stop }
   } catch (error) {
     await store.close()
     await slot?.release()
@@ -96,14 +97,19 @@ async function findRoom(options: WorkerOptions): Promise<PinnedRoom> {
   }
 }
 
-function submitInTurn(node: LightRuntime, slotName: string): void {
-  const turns = new TabTurns({
-    slotName,
-    updateTurn: change => updateLibrarySetting(`turn/${node.networkId}/${node.agentId}`, change),
-    progress: () => ({ height: node.status().finalHeight, ...node.nonces() })
-  })
-  const submit = node.submit.bind(node)
-  node.submit = intent => turns.inTurn(() => submit(intent))
+/** Answers two calls from what all tabs of the site have stored. */
+function withSiteStorage(node: LightRuntime): LightNodeSource {
+  const { networkId, agentId } = node
+  const calls = Object.fromEntries(LIGHT_NODE_CALLS.map(name => [name, node[name].bind(node)]))
+  return {
+    ...(calls as unknown as LightNodeCalls),
+    status: () => node.status(),
+    transactions: () => node.transactions(),
+    subscribe: listener => node.subscribe(listener),
+    unsubscribe: id => node.unsubscribe(id),
+    readChannel: withChannelCache(networkId, node.readChannel.bind(node)),
+    journalled: async () => ({ ok: true, value: await readSlotJournals(networkId, agentId) })
+  }
 }
 
 function identityInKeyFile(text: string): Identity {

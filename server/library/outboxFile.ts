@@ -1,0 +1,55 @@
+/** Stores a node's outbox in its data folder, so that the next start sends the actions that were queued. */
+import { open, readFile, rename } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import type { Status } from '../../src/bridge/views/status'
+import type { OutboxStore } from '../../src/library/outbox/outboxStore'
+import { PrivateOutboxStore } from '../../src/library/outbox/privateStore'
+import type { OutboxContents } from '../../src/library/outbox/privateStore'
+import { printError } from '../../src/platform/server/output'
+
+/** Increment this when the file's contents change, and migrate the earlier ones. */
+const VERSION = 1
+
+/** The node must be running, because its lock on the folder also protects this file. */
+export async function openOutboxFile(
+  dataDirectory: string,
+  { networkId, publicKey }: Pick<Status, 'networkId' | 'publicKey'>
+): Promise<OutboxStore> {
+  const path = join(dataDirectory, `outbox-${networkId.slice(0, 16)}-${publicKey.slice(0, 16)}.json`)
+  const save = (contents: OutboxContents) => writeDurably(path, JSON.stringify({ version: VERSION, ...contents }))
+  return new PrivateOutboxStore(await readContents(path), save)
+}
+
+/** A file that cannot be used is reported and set aside, because it must not stop the node. */
+async function readContents(path: string): Promise<OutboxContents | undefined> {
+  try {
+    const file = JSON.parse(await readFile(path, 'utf8')) as Partial<OutboxContents> & { version?: unknown }
+    if (file.version !== VERSION) throw new Error('it has another version')
+    if (file.head === undefined || !Array.isArray(file.open)) throw new Error('it is damaged')
+    return { head: file.head, open: file.open }
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
+    printError(`${path} cannot be used (${(error as Error).message}), so its queued actions are not sent.`)
+    await rename(path, `${path}.damaged`).catch(() => undefined)
+    return undefined
+  }
+}
+
+/** After a power cut, an earlier version of the file would give a sent action a second nonce. */
+async function writeDurably(path: string, text: string): Promise<void> {
+  const file = await open(`${path}.new`, 'w', 0o600)
+  try {
+    await file.writeFile(text)
+    await file.sync()
+  } finally {
+    await file.close()
+  }
+  await rename(`${path}.new`, path)
+  // Windows cannot open a folder.
+  await syncFolder(dirname(path)).catch(() => undefined)
+}
+
+async function syncFolder(path: string): Promise<void> {
+  const folder = await open(path, 'r')
+  await folder.sync().finally(() => folder.close())
+}

@@ -1,0 +1,62 @@
+/** The calls of `submit` that have no answer yet. One is not accepted until it is signed, so no store has it. */
+import type { Failure, Result, TransactionIntent } from '../../bridge/api'
+import type { Submission } from '../../bridge/intents'
+import { copyArgument } from '../plainArguments'
+import type { OutboxEntry } from './outboxStore'
+
+/** The most calls of `submit` that wait to be signed. */
+const MAX_WAITING_SUBMISSIONS = 1024
+
+const BUSY: Failure = {
+  ok: false,
+  code: 'busy',
+  message: `${MAX_WAITING_SUBMISSIONS} calls of submit() are waiting already. Wait for some of them.`
+}
+
+export interface WaitingSubmission {
+  /** What is stored once it is signed. */
+  readonly entry: OutboxEntry
+  readonly intent: TransactionIntent
+  /** Set once it has waited long enough for the node to become ready. */
+  isOverdue: boolean
+  readonly answer: (result: Result<Submission> | Promise<Result<Submission>>) => void
+}
+
+export class WaitingSubmissions {
+  readonly #waiting = new Set<WaitingSubmission>()
+
+  constructor(private readonly onOverdue: () => void) {}
+
+  /** Oldest first. */
+  get all(): WaitingSubmission[] {
+    return [...this.#waiting]
+  }
+
+  get isEmpty(): boolean {
+    return this.#waiting.size === 0
+  }
+
+  /** @returns the answer */
+  async add(entry: OutboxEntry, intent: TransactionIntent, timeoutMs: number): Promise<Result<Submission>> {
+    if (this.#waiting.size >= MAX_WAITING_SUBMISSIONS) return BUSY
+    const copy = copyArgument('submit', intent)
+    if (!copy.ok) return copy
+    return new Promise(resolve => {
+      const timer = setTimeout(() => {
+        submission.isOverdue = true
+        this.onOverdue()
+      }, timeoutMs)
+      const answer: WaitingSubmission['answer'] = result => {
+        clearTimeout(timer)
+        this.#waiting.delete(submission)
+        resolve(result)
+      }
+      const submission = { entry, intent: copy.value, isOverdue: false, answer }
+      this.#waiting.add(submission)
+    })
+  }
+
+  failAll(failure: Failure): void {
+    for (const { answer } of this.all) answer(failure)
+  }
+}
