@@ -4,6 +4,8 @@
  */
 import type { ScriptMessage } from '../../src/agent/script/message'
 import type { Result } from '../../src/bridge/api'
+import type { Status } from '../../src/bridge/views/status'
+import type { OutboxStore } from '../../src/library/outbox/outboxStore'
 import type { Testnet, TestnetOptions } from '../testnet/types'
 import { checkNodeOptions } from '../../src/library/nodeOptions'
 import { expandHome } from '../../src/platform/server/homePath'
@@ -137,8 +139,13 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
   const { printReport } = await import('../../src/platform/server/output')
   const dataDirectory = data == null ? null : expandHome(data)
   const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key, networkId, checkpoint })
+  const { askNextNonce } = await import('./nextNonce')
   const lacksJournal = key !== undefined && dataDirectory === null
-  return lightNodeHandle(node, { stop, lacksJournal, reportError: printReport, inspectIntent: warnOfUnknownFields })
+  const outbox = {
+    store: await openOutboxStore(dataDirectory, node.status()),
+    askNextNonce: lacksJournal ? (publicKey: string) => askNextNonce(join, publicKey) : undefined
+  }
+  return lightNodeHandle(node, { stop, outbox, reportError: printReport, inspectIntent: warnOfUnknownFields })
 }
 
 async function startFullNode(options: NodeOptions): Promise<RunningNode> {
@@ -154,7 +161,12 @@ async function startFullNode(options: NodeOptions): Promise<RunningNode> {
   const { openPeer } = await import('../node/peer')
   const { nodeHandle } = await import('./nodeHandle')
   const dataDirectory = data == null ? null : expandHome(data)
-  return nodeHandle(await openPeer({ join, name: name ?? null, dataDirectory, ...programOf(agent) }))
+  const peer = await openPeer({ join, name: name ?? null, dataDirectory, ...programOf(agent) })
+  return nodeHandle(peer, undefined, await openOutboxStore(dataDirectory, peer.node.status()))
+}
+
+async function openOutboxStore(dataDirectory: string | null, status: Status): Promise<OutboxStore | undefined> {
+  return dataDirectory === null ? undefined : (await import('./outboxFile')).openOutboxFile(dataDirectory, status)
 }
 
 function programOf(agent: NodeOptions['agent']): Pick<PeerOptions, 'program' | 'onScriptMessage'> {
