@@ -42,7 +42,7 @@ export const realSystemsText = {
         'Draw a tree over eight accounts. Point to one account, and let students mark the three hashes that a proof needs. Then double the accounts.',
       discussion: [
         'How can a server still mislead a light client?',
-        'It can refuse to answer, or answer with a correct proof from an old block. The client should check the block’s height and ask several servers.'
+        'It can refuse to answer, or answer with a correct proof from an old block. The client should check the block’s height and ask several servers. A server that is also the only validator can sign a false root.'
       ]
     }
   },
