@@ -135,6 +135,8 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
     const steps = followChannel(this.host.listeners, channel, signal, requireSignatures)
     for (let isOpen = false; ;) {
       const { done, value: step } = await steps.next()
+      if (step.ok && step.value.messages.some(({ sender }) => sender === this.#publicKey))
+        await this.#sender.learnNonces()
       if (signal.aborted) return STOPPED
       if (done || (!step.ok && !isOpen)) return step as Failure
       if (!step.ok) this.#fail(step)
@@ -150,8 +152,6 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   }
 
   async #take({ messages, cursor }: ChannelStep): Promise<void> {
-    if (messages.some(({ sender }) => sender === this.#publicKey)) await this.#sender.learnNonces()
-    if (this.#stopping.signal.aborted) return
     if (this.#signaturesChecked && !cursor.signaturesChecked) this.#report(UNCHECKED_WARNING)
     this.#signaturesChecked = cursor.signaturesChecked
     this.#takeAtOnce(messages.slice(0, MESSAGES_PER_TASK))

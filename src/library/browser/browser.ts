@@ -54,7 +54,8 @@ export async function startNode(options: LightNodeOptions): Promise<RunningLight
   if (!checked.ok) throw errorOf(checked)
 
   const slotKey = `quorumble/library/${checked.value.data}`
-  let node: RunningLightNode | undefined
+  // Until there is a handle, the start's own failure ends the node.
+  let stopHandle = (): Promise<void> => Promise.resolve()
   const remote = new RemoteNode(
     { ...checked.value, slotName: withStorage('sessionStorage', storage => storage.getItem(slotKey)) },
     {
@@ -65,7 +66,7 @@ export async function startNode(options: LightNodeOptions): Promise<RunningLight
       },
       onFailure: ({ message }) => {
         reportError(message)
-        void node?.stop()
+        void stopHandle()
       }
     }
   )
@@ -81,11 +82,12 @@ export async function startNode(options: LightNodeOptions): Promise<RunningLight
     throw errorOf(started)
   }
   const site = started.value.slotName === null ? null : await openSiteOutbox(remote.source.status())
-  node = await lightNodeHandle(remote.source, {
+  const node = await lightNodeHandle(remote.source, {
     reportError,
     stop,
     outbox: site?.options,
     onOutbox: outbox => site?.attach(outbox, listening.signal)
   })
+  stopHandle = () => node.stop()
   return node
 }

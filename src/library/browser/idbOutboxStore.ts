@@ -123,7 +123,6 @@ export class IdbOutboxStore implements OutboxStore {
       if (hasName(error, 'ConstraintError')) return false
       throw error
     }
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target
     if (!this.#isClosed) this.#changes?.postMessage(null)
     return true
   }

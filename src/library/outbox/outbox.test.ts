@@ -37,7 +37,7 @@ class FakeNode {
   readonly journal = new Map<string, SignedTransaction>()
   nextNonce = 0
   /** Runs between a signature and its return. */
-  afterSigning = async (): Promise<void> => undefined
+  afterSigning = async (): Promise<unknown> => undefined
 
   constructor(private readonly chain: Chain) {}
 
@@ -185,7 +185,7 @@ describe('an outbox of its own', () => {
     const chain = new Chain()
     const tab = await openOutbox(chain, {})
     const heartbeat = { signed: { id: 'heartbeat', nonce: 0, bytes: 'heartbeat' } }
-    tab.node.afterSigning = async () => void (await tab.node.adopt([heartbeat], null))
+    tab.node.afterSigning = () => tab.node.adopt([heartbeat], null)
     tab.send('action')
     await drain(chain, tab)
     expect(chain.texts).toEqual(['heartbeat', 'action'])

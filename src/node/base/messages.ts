@@ -13,7 +13,7 @@ import type { Failure, Result } from '../../core/result'
 import type { ChainConfig, SharesPayload, Transaction } from '../../core/schema'
 import type { DecodedOpinion } from '../../core/social/opinion'
 import type { MessageName, MessageOf } from '../../core/encoding/wire'
-import type { Outcome } from '../transactions/journalText'
+import type { Outcome } from './transactionOutcome'
 import type { ClaimReceipt, NetworkSnapshot } from './turnReports'
 import type { CommitBatch, Feed, PeerId, StoredBlock, StoredChunk, Topic } from '../ports'
 

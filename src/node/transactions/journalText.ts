@@ -1,19 +1,13 @@
 /** The entries of the transaction journal, and the text in which a store holds them. */
 import { fromHex, toHex } from '../../core/encoding/bytes'
 import { decode, encode } from '../../core/encoding/codec'
-import type { Failure } from '../../core/result'
 import { Transaction } from '../../core/schema'
+import type { Outcome, Reason } from '../base/transactionOutcome'
+
+export type { Outcome, Reason }
 
 /** The version of the stored text. A node starts with an empty journal if it finds another. */
 const VERSION = 1
-
-export type Reason = Pick<Failure, 'code' | 'detail'>
-
-/** The end of a transaction's life cycle. It never changes once it is known. */
-export type Outcome =
-  | { status: 'final'; height: number; blockHash: string; index: number }
-  /** `replacedBy` is the final transaction that took its nonce, if there is one. */
-  | { status: 'failed'; reason: Reason; replacedBy: string | null }
 
 export interface JournalEntry {
   /** The id that the sender was given. It differs from the transaction's only if that was held. */
