@@ -86,10 +86,11 @@ async function freeze(page: Page): Promise<() => Promise<void>> {
 describe.each(['localhost', INSECURE_HOST])('pending work on %s', host => {
   it('survives a reload at once after it was accepted, and stays ahead of later actions', async () => {
     const page = await openTab(host)
+    await run(page, "addEventListener('pagehide', () => void app.send('goodbye'))")
     await Promise.all([page.waitForEvent('load'), run(page, `(${sendNumbers(50)}, location.reload())`)])
     await openApp(page)
     expect(await run(page, "app.send('later')")).toMatchObject({ ok: true })
-    expect(await finalList(page)).toEqual([...range(50), 'later'])
+    expect(await finalList(page)).toEqual([...range(50), 'goodbye', 'later'])
     expect(await run(page, 'localStorage.length')).toBe(0)
   })
 

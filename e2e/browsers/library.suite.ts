@@ -72,6 +72,27 @@ describe.each(ENGINES)('the browser library in %s', engine => {
     await tab.until('the price after a reload', shows, 2)
   })
 
+  it('sends once what two nodes of a site have accepted just before a reload', async () => {
+    const serverUrl = `http://${INSECURE_HOST}:${server.port}`
+    const text = `<!doctype html><output></output><button disabled>Send</button><script type="module">
+      import { startNode } from '${serverUrl}/quorumble.js'
+      const [output, button] = document.querySelectorAll('output, button')
+      const list = { channel: 'list-${engine}', initial: [], apply: (list, item) => [...list, item] }
+      const apps = await Promise.all([0, 1].map(async () => (await startNode({ join: '${serverUrl}' })).app(list)))
+      apps[0].subscribe(state => (output.value = apps[0].pending.length === 0 ? state.toSorted((a, b) => a - b) : ''))
+      button.disabled = false
+      button.onclick = () => {
+        for (let i = 0; i < 80; i++) apps[i % 2].send(i)
+        setTimeout(() => location.reload())
+      }
+    </script>`
+    site.files.set('/list', { text })
+    await tab.open(`http://${INSECURE_HOST}:${site.port}/list`)
+    await tab.click(/^Send/)
+    const shown = await tab.until('the final actions', () => document.querySelector('output')?.value || null)
+    expect(shown).toBe(Array.from({ length: 80 }, (_, i) => i).join())
+  })
+
   it('opens an example application under the server’s content security policy', async () => {
     await tab.open(`http://${INSECURE_HOST}:${server.port}/examples/pixels.html`)
     await tab.click(/^Join$/)

@@ -11,7 +11,7 @@ const TAB_KEY = 'quorumble/tab'
 export interface SiteOutbox {
   options: OutboxOptions
   /** Saves and finds the entries of closing pages, until the signal aborts. */
-  attach(outbox: Pick<Outbox, 'unstored' | 'refresh'>, signal: AbortSignal): void
+  attach(outbox: Pick<Outbox, 'unstored' | 'refresh' | 'subscribe'>, signal: AbortSignal): void
 }
 
 export async function openSiteOutbox({ networkId, publicKey }: Status): Promise<SiteOutbox> {
@@ -25,9 +25,20 @@ export async function openSiteOutbox({ networkId, publicKey }: Status): Promise<
     options: { store, tab: tabId() },
     attach(outbox, signal) {
       const takeBuffered = (): void => void buffer.moveToStore().then(() => outbox.refresh())
-      addEventListener('pagehide', () => buffer.save(outbox.unstored), { signal })
-      addEventListener('pageshow', () => buffer.discardSaved(), { signal })
-      addEventListener('pageshow', takeBuffered, { signal })
+      let stopSaving: (() => void) | null = null
+      const onHide = (): void => {
+        buffer.save(outbox.unstored)
+        // The page's own listeners run after this one, and may send a last action.
+        stopSaving ??= outbox.subscribe(() => buffer.save(outbox.unstored))
+      }
+      const onShow = (): void => {
+        stopSaving?.()
+        stopSaving = null
+        buffer.discardSaved()
+        takeBuffered()
+      }
+      addEventListener('pagehide', onHide, { signal })
+      addEventListener('pageshow', onShow, { signal })
       addEventListener('storage', ({ key }) => buffer.isOwnKey(key) && takeBuffered(), { signal })
       // A page may have closed while this one was starting.
       takeBuffered()

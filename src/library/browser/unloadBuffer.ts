@@ -17,10 +17,13 @@ export class UnloadBuffer {
     this.#prefix = `${name}/`
   }
 
+  /** Replaces what this page has saved before. */
   save(entries: readonly OutboxEntry[]): void {
+    this.discardSaved()
     const [first] = entries
     if (first === undefined) return
-    const key = (this.#savedKey = `${this.#prefix}${first.owner}/${first.number}`)
+    // Another tab deletes the key that it has read, so other contents need another key.
+    const key = (this.#savedKey = `${this.#prefix}${first.owner}/${first.number}+${entries.length}`)
     withStorage('localStorage', storage => storage.setItem(key, JSON.stringify(entries)))
   }
 

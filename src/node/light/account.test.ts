@@ -159,6 +159,39 @@ describe('a light node that reloads with a transaction in flight', () => {
   })
 })
 
+describe('a light node that adopts signed transactions', () => {
+  function presign(light: TestLightNode, nonce: number) {
+    const signed = light.core.account.presign(transferOf(to, 1n), [], nonce)
+    if (!signed.ok) throw new Error(signed.code)
+    return { transaction: signed.value, submittedAt: 0, outcome: null }
+  }
+
+  it('leaves a gap in the nonces to the node that has signed it, and fills it only if nothing arrives', () => {
+    const { cluster, light } = registeredLightNode()
+    const adopted = presign(light, 3)
+    light.give({ type: 'adopt', transactions: [adopted] })
+    expect(light.core.account.waiting).toEqual([adopted.transaction])
+    for (let i = 0; i < 60 && balanceOf(cluster) === 100_000n; i++) light.run(500)
+    expect(balanceOf(cluster)).toBe(100_000n - 1n)
+  })
+
+  it('resends a backlog of more than one request together', () => {
+    const { light } = registeredLightNode()
+    const resent = new Set<number>()
+    const handle = light.core.handle.bind(light.core)
+    light.core.handle = (input, now) => {
+      const effects = handle(input, now).filter(({ type }) => type !== 'publish')
+      for (const effect of effects)
+        if (effect.type === 'request' && effect.message.kind === 'submitRequest')
+          for (const { nonce } of effect.message.value.transactions) resent.add(nonce)
+      return effects
+    }
+    light.give({ type: 'adopt', transactions: Array.from({ length: 20 }, (_, i) => presign(light, 2 + i)) })
+    light.run(300)
+    expect(resent.size).toBe(20)
+  })
+})
+
 describe("a light node's transfer that exceeds the balance", () => {
   it('is rejected before it is sent, even if only pending transfers make the balance insufficient', () => {
     const { light } = registeredLightNode()
