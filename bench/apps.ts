@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { chromium } from 'playwright-core'
 import type { Browser } from 'playwright-core'
-import { launchOptions } from '../e2e/support/chromium'
+import { INSECURE_HOST, launchOptions } from '../e2e/support/chromium'
 import { startServer } from '../e2e/support/server'
 import { startUserSite } from '../e2e/support/userSite'
 import { ensurePackageBuilt } from '../scripts/build/buildPackage.mjs'
@@ -22,6 +22,11 @@ const LIGHT_NODES = 100
 /** The actions that each of them keeps pending, which together overfill a block. */
 const PENDING_PER_NODE = 8
 const LENGTHS = [1000, 10_000]
+/** A page on plain http, as in a classroom, has no WebCrypto and verifies signatures in WebAssembly. */
+const SITES = [
+  { host: 'localhost', verifier: 'WebCrypto' },
+  { host: INSECURE_HOST, verifier: 'plain http' }
+]
 /** The number of single actions that are timed, and of newcomers to each channel. */
 const SENDS = 15
 const NEWCOMERS = 3
@@ -112,17 +117,18 @@ async function visitTwice(browser: Browser, site: string, server: string, length
 }
 
 async function newcomerRows(server: string): Promise<Row[]> {
-  const [browser, site] = await Promise.all([chromium.launch(await launchOptions([])), startUserSite()])
+  const options = await launchOptions([`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`])
+  const [browser, site] = await Promise.all([chromium.launch(options), startUserSite()])
   const rows: Row[] = []
+  const cases = SITES.flatMap(each => LENGTHS.map(length => ({ ...each, length })))
   let firstMs: number | null = null
   try {
-    for (const length of LENGTHS) {
+    for (const { host, verifier, length } of cases) {
       const all: Visit[][] = []
-      while (all.length < NEWCOMERS)
-        all.push(await visitTwice(browser, `http://localhost:${site.port}/`, server, length))
+      while (all.length < NEWCOMERS) all.push(await visitTwice(browser, `http://${host}:${site.port}/`, server, length))
       for (const [i, who] of ['a newcomer', 'a returning tab'].entries()) {
         const [ms, bytes] = (['ms', 'bytes'] as const).map(field => median(all.map(visits => visits[i]![field])))
-        const what = `${formatNumber(length)} messages, ${who} (${formatNumber(bytes! / 1024)} KiB of replies)`
+        const what = `${formatNumber(length)} messages, ${who} (${verifier}, ${formatNumber(bytes! / 1024)} KiB of replies)`
         rows.push({ what, absolute: formatDuration(ms!), ratio: formatRatio(ms! / (firstMs ??= ms!)) })
       }
     }
