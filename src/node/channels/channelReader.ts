@@ -6,9 +6,8 @@
  * The validators decide what the digest covers, so the reader also asks for the senders' signatures.
  * It goes without them only if no peer supplies them, and its cursor then says so.
  */
-import { START_CURSOR } from '../../bridge/channels'
 import type { ChannelCursor, ChannelStep } from '../../bridge/channels'
-import { nextDigest } from '../../core/channels/batches'
+import { EMPTY_DIGEST, nextDigest } from '../../core/channels/batches'
 import { openChannelProof } from '../../core/channels/channelProof'
 import type { Batch, ChannelHead, ChannelReply } from '../../core/channels/schema'
 import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
@@ -23,6 +22,16 @@ import { BAD_SIGNATURE, NO_SIGNATURES, PageFetcher } from './pageFetcher'
 const MAX_PEERS = 8
 /** The most incomplete downloads. Beyond it the oldest is dropped, and starts again if its reader returns. */
 const MAX_DOWNLOADS = 8
+
+/** Equals the bridge's `START_CURSOR`, from which a node may import only types. */
+const START: ChannelCursor = {
+  openedAt: 0,
+  length: 0,
+  digest: toHex(EMPTY_DIGEST),
+  height: 0,
+  signaturesChecked: true,
+  serverSigns: false
+}
 
 const NO_PEER = fail('no-peer')
 const NO_STATE = fail('not-yet')
@@ -81,7 +90,7 @@ export class ChannelReader {
    */
   read(id: Uint8Array, after: ChannelCursor | null, done: Done): void {
     const { source } = this
-    const cursor = after ?? START_CURSOR
+    const cursor = after ?? START
     this.#pages.serverSigns ||= cursor.serverSigns
     const key = `${toHex(id)}/${cursor.digest}`
     const unfinished = this.#downloads.get(key)
@@ -148,7 +157,7 @@ export class ChannelReader {
     this.source.onVerified?.(id, proved.value, [])
     const { serverSigns } = this.#pages
     return resultOf(step, {
-      cursor: { ...START_CURSOR, height: final.height, signaturesChecked: isSigned, serverSigns }
+      cursor: { ...START, height: final.height, signaturesChecked: isSigned, serverSigns }
     })
   }
 
