@@ -34,6 +34,7 @@ export interface OutboxHead {
   readonly nextNonce: number
 }
 
+/** The head of a store to which no outbox has committed anything yet. */
 export const EMPTY_HEAD: OutboxHead = { revision: 0, nextNonce: 0 }
 
 /** `crypto.randomUUID` is missing on plain `http`. */
