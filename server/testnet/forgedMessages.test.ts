@@ -8,7 +8,7 @@ import { PostPayload } from '../../src/core/channels/schema'
 import { fromHex, utf8 } from '../../src/core/encoding/bytes'
 import { encode } from '../../src/core/encoding/codec'
 import { fail } from '../../src/core/result'
-import { TX_POST } from '../../src/core/transactions/dispatcher'
+import { TRANSACTION_KINDS, TX_POST, TX_TRANSFER } from '../../src/core/transactions/dispatcher'
 import { ChannelQueries } from '../../src/node/runtime/lookups/channelQueries'
 import { startNode, startTestnet } from '../library/library'
 
@@ -81,4 +81,12 @@ it('carries on with a server that has always been of release 0.6.0', async () =>
   expect(print.mock.calls).toEqual([[expect.stringContaining('signatures could not be checked')]])
   const strict = (await join()).app({ ...LOG, requireSignatures: true })
   await expect(strict).rejects.toMatchObject({ code: 'signatures-unavailable' })
+})
+
+it('ends a stream of payments at one that its sender has not signed', async () => {
+  const { net, join, forge } = await setUp()
+  const to = net.nodes[0].publicKey
+  const payments = (await join()).payments({ to, fromHeight: net.nodes[0].status().finalHeight })
+  await forge(TX_TRANSFER, encode(TRANSACTION_KINDS.transfer.rule.payload, { to: fromHex(to), amount: 5n }))
+  await expect(payments[Symbol.asyncIterator]().next()).rejects.toMatchObject({ code: 'bad-signature' })
 })

@@ -12,6 +12,8 @@ import { waitFor, waitUntilCurrent } from './waits'
 const MAX_ATTEMPTS = 4
 /** The pause after the first failure. Each further one adds as much again. */
 const RETRY_MS = 500
+/** The failures that a working connection does not explain. */
+const REPORTED_CODES: ReadonlySet<string> = new Set(['history-unavailable', 'bad-signature'])
 
 type Position = Pick<Payment, 'height' | 'index'>
 type Cursor = NonNullable<PaymentOptions['after']>
@@ -116,7 +118,7 @@ async function* read<Run extends NodeFeed & NodeCalls>(
       height = page.value.nextHeight
       failures = 0
     } else {
-      const isBlameless = page.code !== 'history-unavailable' || listeners.run?.status().isCurrent !== true
+      const isBlameless = !REPORTED_CODES.has(page.code) || listeners.run?.status().isCurrent !== true
       failures = isBlameless ? 1 : failures + 1
       if (failures >= MAX_ATTEMPTS) throw errorOf(page)
     }

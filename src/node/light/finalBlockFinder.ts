@@ -1,9 +1,11 @@
 /** Fetches final blocks for a light node, and verifies them against a proved hash. */
 import { toHex } from '../../core/encoding/bytes'
 import { MAX_RANGE_BLOCKS } from '../../core/limits'
+import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import type { Block, BlockRecord } from '../../core/schema'
 import type { FinalBlock } from '../base/messages'
+import { isBadSignature } from '../network/ingress'
 import type { PeerId } from '../ports'
 import { blocksLeadTo } from './blockLinks'
 import type { LightContext } from './lightContext'
@@ -13,6 +15,10 @@ import type { TrustTracker } from './trustTracker'
 
 /** The most peers that are asked for one block. Most tabs have pruned an old one. */
 const MAX_PEERS = 4
+
+type Run = Result<readonly Block[]>
+
+const NO_BLOCKS: Run = ok([])
 
 type Done = (block: FinalBlock | null) => void
 
@@ -40,30 +46,34 @@ export class FinalBlockFinder {
 
   /**
    * Fetches as many consecutive final blocks as one reply holds. Their hashes lead to a proved one, so
-   * a peer can neither add nor omit a transaction. Calls `done` once, with none if no peer supplies them.
+   * a peer can neither add nor omit a transaction. Calls `done` once, with none if no peer supplies them,
+   * or with `bad-signature` if the only blocks on offer hold an invalid signature.
+   * @param otherwise the result if the remaining attempts fail
    */
   findRun(
     from: number,
-    done: (blocks: readonly Block[]) => void,
-    attempts = Math.min(MAX_PEERS, this.context.peers.size)
+    done: (run: Run) => void,
+    attempts = Math.min(MAX_PEERS, this.context.peers.size),
+    otherwise = NO_BLOCKS
   ): void {
     const { context } = this
     const peer = this.#peerFor(attempts)
-    const retry = (): void => this.findRun(from, done, attempts - 1)
+    const retry = (result = otherwise): void => this.findRun(from, done, attempts - 1, result)
     const isAsked =
       peer !== null &&
       context.ask(peer, 'rangeRequest', { from, count: MAX_RANGE_BLOCKS }, answer => {
+        if (!answer.ok && isBadSignature(answer)) return retry(fail('bad-signature'))
         const known = Math.max(0, this.trust.headerChain.tip.height - from + 1)
         const blocks = answer.ok ? answer.value.blocks.slice(0, known) : []
         if (blocks[0]?.header.height !== from) return retry()
         this.#findHash(from + blocks.length - 1, hash => {
-          if (hash === null) return done([])
-          if (blocksLeadTo(context.network.networkId, hash, blocks)) return done(blocks)
+          if (hash === null) return done(NO_BLOCKS)
+          if (blocksLeadTo(context.network.networkId, hash, blocks)) return done(ok(blocks))
           context.reportMismatch(peer, 'other-block')
           retry()
         })
       })
-    if (!isAsked) done([])
+    if (!isAsked) done(otherwise)
   }
 
   #findHash(height: number, done: (hash: Uint8Array | null) => void): void {

@@ -15,7 +15,6 @@ import type { HeaderUpdate } from '../../core/light/headerUpdate'
 import type { StateHeader } from '../../core/light/schema'
 import type { Checkpoint, LightNetwork, TrustedState } from '../../core/light/stateHeader'
 import { parseSubject } from '../../core/proofs/subject'
-import { ok } from '../../core/result'
 import { ROLE_LIGHT } from '../../core/schema'
 import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
 import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
@@ -265,9 +264,7 @@ export class LightCore {
         return subject.ok ? this.#lookups.start({ subject: subject.value, done }, now) : done(subject)
       }
       case 'readBlocks':
-        return this.#finder.findRun(input.from, blocks =>
-          context.effect({ type: 'blocksRead', id: input.id, result: ok(blocks) })
-        )
+        return this.#finder.findRun(input.from, result => context.effect({ type: 'blocksRead', id: input.id, result }))
       case 'readChannel': {
         const id = idOfChannel(input.channel, this.genesis.schemaVersion)
         const done = (result: ChannelRead): void => context.effect({ type: 'channelRead', id: input.id, result })

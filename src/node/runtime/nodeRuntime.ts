@@ -30,7 +30,7 @@ import { agentAccount } from './lookups/agentAccount'
 import { ChannelQueries } from './lookups/channelQueries'
 import { customState } from './lookups/customState'
 import { finalDisputes, finalTrust } from './lookups/finalSocialState'
-import { paymentPage } from './lookups/payments'
+import { PaymentFinder } from './lookups/payments'
 import { finalRun } from './blocks/finalRun'
 import { FinalWaiters } from './lookups/finalWaiters'
 import type { Abortable } from './lookups/finalWaiters'
@@ -134,6 +134,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #blocks: BlockQueries
   readonly #proofs: ProofQueries
   readonly #ranges: RangeCache
+  readonly #payments: PaymentFinder
   readonly #channels: ChannelQueries
   #social: SocialQueries | null = null
   /** Whether a subscriber is watching the `SocialView`. */
@@ -210,6 +211,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     })
     this.#blocks = new BlockQueries(core, options.store, question => this.requests.askPeers(core.peers, question))
     this.#ranges = new RangeCache(options.store)
+    this.#payments = new PaymentFinder(core.networkId)
     this.#channels = new ChannelQueries(core, options, this.requests)
     this.#proofs = new ProofQueries(core, options.store, {
       peers: () => core.peers.all().map(({ peer }) => peer),
@@ -487,7 +489,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   paymentsFrom(to: string, height: number): Promise<ApiResult<PaymentPage>> {
     return this.runUserCall(async () => {
       const blocks = await finalRun(this.#core, this.options.store, this.#blocks.askPeers, height)
-      return paymentPage(this.#core.networkId, to, height, blocks)
+      return this.#payments.page(to, height, blocks)
     })
   }
 

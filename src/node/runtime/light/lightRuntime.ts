@@ -48,7 +48,7 @@ import { namedTransactionView } from '../../views/blockDetail'
 import { ownStatus, OwnTransactionList } from '../../views/ownTransactionView'
 import { BAD_TRANSACTION_ID, isTransactionId } from '../lookups/transactionTracker'
 import { FinalWaiters } from '../lookups/finalWaiters'
-import { paymentPage } from '../lookups/payments'
+import { PaymentFinder } from '../lookups/payments'
 import { LogBuffer } from '../../views/logBuffer'
 import { socialFeedEntry } from '../../views/socialEvents'
 import type { SocialLookup } from '../../views/socialEvents'
@@ -131,6 +131,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   )
   /** The count of `TrustTracker.confirmations` when the node was last seen without contact. */
   #staleConfirmations = 0
+  readonly #payments: PaymentFinder
   readonly #finalWaiters: FinalWaiters
   readonly #heads = new FinalHeadLog(() => {
     const { isCurrent, headerChain } = this.#core.trust
@@ -173,6 +174,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       beatIntervalMs: BEAT_INTERVAL_MS
     })
     this.#core = core
+    this.#payments = new PaymentFinder(core.network.networkId)
     this.#finalWaiters = new FinalWaiters(core.tip.height)
     this.#hasScreen = core.agents.isShown = options.hasScreen === true
     this.#headerWriter = new HeaderWriter(
@@ -379,7 +381,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   /** Lists the payments to a public key in a run of final blocks, which it fetches and verifies whole. */
   async paymentsFrom(to: string, from: number): Promise<ApiResult<PaymentPage>> {
     const found = await this.userCalls.ask<Result<readonly Block[]>>(id => this.input({ type: 'readBlocks', id, from }))
-    return found.ok ? paymentPage(this.#core.network.networkId, to, from, found.value) : apiFailure(found)
+    return found.ok ? this.#payments.page(to, from, found.value) : apiFailure(found)
   }
 
   /** Waits until a block above the height is final, and then takes one step of reading a channel. */

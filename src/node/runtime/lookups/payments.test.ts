@@ -1,5 +1,5 @@
 /**
- * Checks that a peer cannot hide a payment from a node that fetches old blocks.
+ * Checks that a peer can neither hide nor repeat a payment to a node that fetches old blocks.
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
@@ -9,12 +9,13 @@ import { toHex } from '../../../core/encoding/bytes'
 import { decodeMessage, encodeMessage } from '../../../core/encoding/wire'
 import type { MessageOf } from '../../../core/encoding/wire'
 import type { Block } from '../../../core/schema'
+import { transferPayloadOf } from '../../../core/transactions/dispatcher'
 import { createNodeFastVerifier } from '../../../platform/crypto/nodeFast'
 import { parseIntent, requesterOf } from '../../intents/intents'
 import { TestCluster } from '../../testing/testCluster'
 import { TestLightNode } from '../../testing/testLightNode'
 import { fetchOldRun } from '../blocks/fetchOldBlock'
-import { paymentPage } from './payments'
+import { PaymentFinder } from './payments'
 
 type Range = MessageOf<'rangeReply'>
 type Change = (blocks: readonly Block[]) => readonly Block[]
@@ -56,7 +57,7 @@ const FETCHERS = {
 describe.each(Object.entries(FETCHERS))('a %s node', (_role, fetchBlocks) => {
   async function pageFrom(change: Change) {
     const { cluster, to } = roomWithPayment()
-    return paymentPage(cluster.cores[0]!.networkId, to, 1, await fetchBlocks(cluster, change))
+    return new PaymentFinder(cluster.cores[0]!.networkId).page(to, 1, await fetchBlocks(cluster, change))
   }
 
   it('lists the payment in an honest peer’s blocks', async () => {
@@ -73,4 +74,37 @@ describe.each(Object.entries(FETCHERS))('a %s node', (_role, fetchBlocks) => {
   ])('fails if the peer %s', async (_what, change) => {
     expect(await pageFrom(change)).toMatchObject({ code: 'history-unavailable' })
   })
+})
+
+it('lists a payment that the validators repeat only in its first place, however often that is read', async () => {
+  const { cluster, to } = roomWithPayment()
+  const blocks = await FETCHERS.full(cluster, honest => honest)
+  const { header, signature, transactions } = blocks.find(block => block.transactions.some(transferPayloadOf))!
+  const original = { header, signature, transactions: [...transactions, ...transactions] }
+  const repeat = { header: { ...header, height: header.height + 1 }, signature, transactions }
+  const finder = new PaymentFinder(cluster.cores[0]!.networkId)
+  const counts = [original, repeat, original].map(
+    block => finder.page(to, block.header.height, [block]).value.payments.length
+  )
+  expect(counts).toEqual([1, 0, 1])
+})
+
+it('gives a light node the blocks of an honest peer after another has spoilt their signatures', () => {
+  const { cluster } = roomWithPayment()
+  const spoil: Change = blocks =>
+    blocks.map(block => ({
+      ...block,
+      transactions: block.transactions.map(transaction => ({ ...transaction, signature: new Uint8Array(64) }))
+    }))
+  const readAmong = (liars: number[]) => {
+    const light = new TestLightNode(cluster, 50, [0, 1], { name: null }, (peer, name, bytes) =>
+      name === 'rangeRequest' && liars.includes(peer) ? encodeMessage('rangeReply', changed(bytes, spoil).value) : bytes
+    )
+    light.run(4000)
+    light.give({ type: 'readBlocks', id: 1, from: 1 })
+    light.run(2000)
+    const { result } = light.done.find(effect => effect.type === 'blocksRead')!
+    return result.ok ? result.value.length > 0 : result.code
+  }
+  expect([[0], [1], [0, 1]].map(readAmong)).toEqual([true, true, 'bad-signature'])
 })

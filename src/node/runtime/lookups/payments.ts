@@ -4,10 +4,17 @@ import type { Payment, PaymentPage } from '../../../bridge/lookups'
 import { blockHash } from '../../../core/crypto/signing'
 import { toHex } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
+import { GenerationMap } from '../../../core/generationMap'
 import { SocialPayload } from '../../../core/schema'
 import type { Block, Transaction } from '../../../core/schema'
 import { transferPayloadOf, TX_SOCIAL } from '../../../core/transactions/dispatcher'
 import { idOf } from '../../transactions/journal'
+
+/**
+ * The most payments that a node remembers in order to recognise a repeat, which take about 20 MB. The
+ * more recent half always stays.
+ */
+const MAX_REMEMBERED_PAYMENTS = 100_000
 
 const historyUnavailable = (height: number): Failure => ({
   ok: false,
@@ -15,29 +22,45 @@ const historyUnavailable = (height: number): Failure => ({
   message: `No peer supplies block #${height} in a form that this node can verify, so payments from there on cannot be listed. The block may have been pruned. Join through a server that stores every block, or read the balance with account() and continue from its height.`
 })
 
-/** @param blocks consecutive final blocks from `fromHeight` on, or none if they are unavailable */
-export function paymentPage(
-  networkId: Uint8Array,
-  to: string,
-  fromHeight: number,
-  blocks: readonly Block[]
-): Result<PaymentPage> {
-  if (blocks.length === 0) return historyUnavailable(fromHeight)
-  const places = blocks.map(({ header }) => ({
-    height: header.height,
-    blockHash: toHex(blockHash(networkId, header)),
-    timestamp: header.timestamp
-  }))
-  const payments = blocks.flatMap(({ transactions }, position) =>
-    transactions.flatMap((transaction, index): Payment[] => {
+/**
+ * Lists payments from blocks that have passed ingress, which verifies every transaction's signature.
+ * A node that has not executed the blocks cannot check their nonces, so the validators could include a
+ * signed payment twice. The finder lists it only in the place where it first saw it.
+ */
+export class PaymentFinder {
+  /** The place of each listed payment, by its sender and nonce. */
+  readonly #places = new GenerationMap<string, string>(MAX_REMEMBERED_PAYMENTS)
+
+  constructor(private readonly networkId: Uint8Array) {}
+
+  /** @param blocks consecutive final blocks from `fromHeight` on, or none if they are unavailable */
+  page(to: string, fromHeight: number, blocks: readonly Block[]): Result<PaymentPage> {
+    if (blocks.length === 0) return historyUnavailable(fromHeight)
+    const places = blocks.map(({ header }) => ({
+      height: header.height,
+      blockHash: toHex(blockHash(this.networkId, header)),
+      timestamp: header.timestamp
+    }))
+    const payments = blocks.flatMap(({ transactions }, i) => this.#paymentsIn(transactions, places[i]!, to))
+    return { ok: true, value: { payments, blocks: places, nextHeight: fromHeight + blocks.length } }
+  }
+
+  #paymentsIn(transactions: readonly Transaction[], block: PaymentPage['blocks'][number], to: string): Payment[] {
+    return transactions.flatMap((transaction, index): Payment[] => {
       const paid = paymentIn(transaction)
       if (paid === null || toHex(paid.to) !== to) return []
-      const place = { ...places[position]!, index }
       const from = toHex(transaction.sender)
-      return [{ id: idOf(transaction), kind: paid.kind, from, to, amount: String(paid.amount), ...place }]
+      if (!this.#claimNonce(`${from}/${transaction.nonce}`, `${block.height}/${index}`)) return []
+      return [{ id: idOf(transaction), kind: paid.kind, from, to, amount: String(paid.amount), ...block, index }]
     })
-  )
-  return { ok: true, value: { payments, blocks: places, nextHeight: fromHeight + blocks.length } }
+  }
+
+  /** @returns false if a payment in another place has used the nonce */
+  #claimNonce(nonce: string, place: string): boolean {
+    const known = this.#places.get(nonce)
+    if (known === undefined) this.#places.set(nonce, place)
+    return known === undefined || known === place
+  }
 }
 
 function paymentIn(transaction: Transaction): { kind: Payment['kind']; to: Uint8Array; amount: bigint } | null {
