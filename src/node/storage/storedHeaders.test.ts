@@ -5,6 +5,8 @@ import { genesisTrust } from '../../core/light/stateHeader'
 import { createLightChain } from '../../core/testing/lightChain'
 import { MemoryStore } from '../../platform/memoryStore'
 import { EMPTY_BATCH } from '../ports'
+import { MAX_RETAINED_HEADERS } from './store/stateHeaders'
+import { loadChain } from './storedChain'
 import { readStoredHeaders, toStoredHeaders } from './storedHeaders'
 import { HeaderChain } from '../light/headerChain'
 
@@ -31,3 +33,22 @@ describe('the stored header chain', () => {
     expect((await readStoredHeaders(store)).length).toBeLessThanOrEqual(2 * chain.headers.length)
   })
 })
+
+it(
+  'starts a full node with the newest headers of an old room, and a light node with all',
+  { tags: 'slow' },
+  async () => {
+    const store = new MemoryStore()
+    const stateHeaders = Array.from({ length: MAX_RETAINED_HEADERS + 2 }, (_, i) => ({
+      height: i + 1,
+      epoch: i + 1,
+      bytes: Uint8Array.of(i >> 8, i & 0xff)
+    }))
+    await store.commit({ ...EMPTY_BATCH, stateHeaders })
+    const all = stateHeaders.map(({ bytes }) => bytes)
+    const warn = (text: string) => expect.fail(text)
+    expect((await loadChain(store, warn)).stateHeaders).toEqual(all.slice(2))
+    expect((await loadChain(store, warn, 'all')).stateHeaders).toEqual(all)
+    expect(await readStoredHeaders(store)).toEqual(all)
+  }
+)

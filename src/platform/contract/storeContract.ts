@@ -22,7 +22,6 @@ import type {
 import { WatermarkStore, EMPTY_WATERMARK } from '../../node/storage/store/watermarkStore'
 import type { OpenWatermark } from '../../node/storage/store/watermarkStore'
 import { MAX_READ_BLOCKS } from '../../node/storage/store/chainQueries'
-import { MAX_RETAINED_HEADERS } from '../../node/storage/store/stateHeaders'
 import { StoreModel } from './storeModel'
 
 /** What a `NodeStore` adapter must provide to run the contract suite. */
@@ -914,17 +913,13 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.stateHeaders(4, 1)).toEqual([stateHeader(4, 1)])
       })
 
-      it('starts a full node with the newest state headers, and a light node with all', { tags: 'slow' }, async () => {
+      it('loads the chain together with its state headers, in ascending order', async () => {
         const store = await withBlocks([1])
-        const stateHeaders = Array.from({ length: MAX_RETAINED_HEADERS + 2 }, (_, i) => ({
-          height: i + 1,
-          epoch: i + 1,
-          bytes: Uint8Array.of(i >> 8, i & 0xff)
-        }))
+        const stateHeaders = [1, 2, 3].map(height => ({ height, epoch: height, bytes: Uint8Array.of(height) }))
         await store.commit(batch({ stateHeaders }))
-        const all = stateHeaders.map(({ bytes }) => bytes)
-        expect(await store.loadChain('newest')).toEqual({ stored: await store.load(), stateHeaders: all.slice(2) })
-        expect((await store.loadChain('all')).stateHeaders).toEqual(all)
+        const chain = { stored: await store.load(), stateHeaders: stateHeaders.map(({ bytes }) => bytes) }
+        expect(await store.loadChain('newest')).toEqual(chain)
+        expect(await store.loadChain('all')).toEqual(chain)
       })
 
       it('reports its usage', async () => {
