@@ -1,7 +1,7 @@
 /** Says which values an application's state may hold, so that every reader can hold the same. */
 
 /** The greatest length of an array. Without it, one stranger's index could make every copy of the state take minutes. */
-const MAX_ARRAY_LENGTH = 2 ** 24
+const MAX_ARRAY_LENGTH = 16_777_216
 
 export type Kind = 'object' | 'array' | 'map' | 'set' | 'typed array'
 
