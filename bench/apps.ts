@@ -11,6 +11,7 @@ import { startUserSite } from '../e2e/support/userSite'
 import { ensurePackageBuilt } from '../scripts/build/buildPackage.mjs'
 import type * as Library from '../server/library/library'
 import type { App, RunningLightNode } from '../server/library/library'
+import { appStateRows } from './appState'
 import { median } from './measure'
 import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
@@ -147,8 +148,9 @@ const timesRow = (what: string, times: number[]): Row => ({
 export async function apps(): Promise<Report> {
   await ensurePackageBuilt()
   const { startNode, startTestnet } = await loadLibrary()
+  const rows = appStateRows()
   const net = await startTestnet()
-  const rows = [timesRow('testnet', await timeToFinal(net.url, 200).finally(() => net.stop()))]
+  rows.push(timesRow('testnet', await timeToFinal(net.url, 200).finally(() => net.stop())))
   const server = await startServer()
   const nodes: RunningLightNode[] = []
   try {
@@ -164,5 +166,5 @@ export async function apps(): Promise<Report> {
   } finally {
     await Promise.all([server, ...nodes].map(each => each.stop()))
   }
-  return { title: 'Applications, medians', ratioOf: 'vs a newcomer to 1,000', rows }
+  return { title: 'Applications, medians', ratioOf: 'vs the first of its kind', rows }
 }
