@@ -27,6 +27,14 @@ const SERVER_TESTS = 'server/**/*.test.ts'
 /** `vi.mock` has no effect on a module that an earlier file has loaded. */
 const MOCKING_SERVER_TESTS = ['server/library/library.test.ts']
 
+/**
+ * From version 25, Node has a `localStorage` that warns when it is read, and a `sessionStorage` that
+ * would carry values from one test to the next. Node 20 does not know the flag.
+ */
+const WITHOUT_WEB_STORAGE = ['--no-experimental-webstorage'].filter(flag =>
+  process.allowedNodeEnvironmentFlags.has(flag)
+)
+
 /** A project with its own `exclude` would ignore `--exclude`, which `npm run test:all` uses. */
 const without = (patterns: readonly string[]): string[] => patterns.map(pattern => `!${pattern}`)
 const SKIPPED = without(skippedFiles('unit'))
@@ -42,7 +50,7 @@ export default defineConfig({
     pool: 'forks',
     // A simulation allocates mostly short-lived objects, so a large young generation means fewer
     // collections.
-    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'],
+    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64', ...WITHOUT_WEB_STORAGE],
     maxWorkers: WORKERS.unit,
     hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
     setupFiles: ['scripts/test/fixedSeed.mjs'],
