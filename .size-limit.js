@@ -3,7 +3,6 @@
  * Size budgets for the gzipped files that a visitor downloads. They exist to catch accidental
  * growth. Raise a budget, with a reason, rather than contort the code to fit it.
  */
-import { join } from 'node:path'
 import { readBundle } from './scripts/build/bundleFiles.mjs'
 import { ensurePageBuilt } from './scripts/build/buildPage.mjs'
 
@@ -20,8 +19,11 @@ const WORKBENCH = /features\/lab\/workbench\//
 /** @param {string} name */
 const budgetOf = name =>
   EDITOR.test(name) ? '170 kB' : WORKBENCH.test(name) ? '140 kB' : LAB_VIEW.test(name) ? '110 kB' : '80 kB'
-/** @param {string[]} files */
-const inDist = files => files.map(file => join('dist', file))
+/**
+ * Size Limit reads each path as a glob, which needs forward slashes on Windows too.
+ * @param {string[]} files
+ */
+const inDist = files => files.map(file => `dist/${file}`)
 
 /**
  * The size budget for everything that a visitor downloads before reaching the first peer. It

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { createVitest, parseCLI } from 'vitest/node'
@@ -16,6 +16,8 @@ const findFiles = (suffix: string) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(path => join(root, folder, path))
     )
     .filter(path => path.endsWith(suffix))
+    // Vitest reports paths with forward slashes on Windows too.
+    .map(path => path.replaceAll(sep, '/'))
 
 afterEach(() => vi.unstubAllEnvs())
 
