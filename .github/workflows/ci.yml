@@ -44,6 +44,7 @@ jobs:
         include:
           - { node: '20.19', run: npm test }
           - { node: '22', run: npm test }
+          - { node: '26', run: npm test }
           - { node: '24', run: 'npm run test:networks', privileged: true }
     env:
       # A test that lacks one of these fails instead of skipping.
@@ -67,7 +68,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest, ubuntu-latest]
-        node: ['22', '24']
+        node: ['20.19', '22', '24', '26']
     defaults:
       run:
         shell: bash

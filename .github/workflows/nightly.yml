@@ -23,7 +23,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ['20.19', '22', '24']
+        node: ['20.19', '22', '24', '26']
     env:
       QUORUMBLE_REQUIRE: all
     steps:
