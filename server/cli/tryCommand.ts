@@ -23,6 +23,7 @@ import { expandHome } from '../../src/platform/server/homePath'
 import { playContestRoom } from '../../src/sim/workloads/contestRoom'
 import { DIST } from '../server'
 import { openScripts } from '../threads/scriptThread'
+import { isHiddenFile } from '../../src/platform/server/systemFiles'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
 import type { FlagTable } from './flags'
 import { StartError } from './startError'
@@ -111,7 +112,7 @@ async function filesIn(folder: string, withSubfolders: boolean): Promise<AgentFi
   const files: AgentFile[] = []
   for (const entry of await readdir(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name)
-    if (entry.name.startsWith('.')) continue
+    if (isHiddenFile(entry.name)) continue
     if (entry.isDirectory()) files.push(...(withSubfolders ? await filesIn(path, false) : []))
     else if (agentPartOf(path) !== null) files.push(await agentFile(path))
   }

@@ -8,6 +8,7 @@ import { extname, join, relative, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { brotliCompress, constants, gzip } from 'node:zlib'
 import { declareClass, declareServer, OWN_SERVER } from '../../src/bridge/serverUrl'
+import { isHiddenFile } from '../../src/platform/server/systemFiles'
 import { MIN_COMPRESSED_BYTES } from './compression'
 
 /**
@@ -101,7 +102,7 @@ async function listFiles(folder: string): Promise<string[]> {
   const stats = await stat(folder).catch(() => null)
   if (!stats?.isDirectory()) return []
   const entries = await readdir(folder, { withFileTypes: true })
-  const visible = entries.filter(entry => !entry.name.startsWith('.'))
+  const visible = entries.filter(entry => !isHiddenFile(entry.name))
   const nested = await Promise.all(
     visible.filter(entry => entry.isDirectory()).map(entry => listFiles(join(folder, entry.name)))
   )

@@ -8,6 +8,7 @@ import { beforeAll, expect, it } from 'vitest'
 import { assignmentOptions, parseAssignment } from '../bridge/assignment'
 import { exerciseOptions, findExercise } from '../bridge/exercises'
 import { openProtocolSandbox } from '../platform/sandbox/protocolSandbox'
+import { isSystemFile } from '../platform/server/systemFiles'
 import { check } from './check'
 
 const FOLDER = new URL('testing/cheats/', import.meta.url)
@@ -30,7 +31,9 @@ function optionsOf(id) {
   return assignmentOptions(parseAssignment(readFileSync(file, 'utf8')).value)
 }
 
-it.each(readdirSync(FOLDER))('%s does not pass', name => {
+const CHEATS = readdirSync(FOLDER).filter(name => !isSystemFile(name))
+
+it.each(CHEATS)('%s does not pass', name => {
   const options = optionsOf(name.split('.')[0])
   const { violation, error, summary } = check(sandbox, readFileSync(new URL(name, FOLDER), 'utf8'), options)
   expect(error?.code, summary).toBe(ERRORS[name])

@@ -126,7 +126,7 @@ it.each([
 it('no reference or solution gets a suspicion', () => {
   const folder = new URL('../../public/protocols/', import.meta.url)
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  for (const name of names.filter(each => /^\w+\.js$|\.solution\.js$/.test(each))) {
+  for (const name of names.filter(each => /^\w+\.js$|[\\/][\w-]+\.solution\.js$/.test(each))) {
     const source = readFileSync(new URL(name.replace('\\', '/'), folder), 'utf8')
     const attacks = source.includes("'byzantine'") ? (['alter'] as const) : []
     const { summary, suspicions } = check(sandbox, source, { runs: 1, attacks })
