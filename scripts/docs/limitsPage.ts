@@ -136,6 +136,7 @@ const SECTIONS: readonly Section[] = [
       'server/http/eventStreams.ts MAX_BLOCK_STREAMS MAX_STATUS_STREAMS',
       'src/node/runtime/lookups/finalIndex.ts MAX_INDEXED_BLOCKS MAX_INDEXED_TRANSACTIONS',
       'src/node/runtime/lookups/transactionTracker.ts MAX_REMEMBERED_DROPS',
+      'src/platform/server/lockedFiles.ts LOCK_WAIT_MS',
       'server/cli/shutdown.ts STOP_TIMEOUT_MS'
     ]
   },

@@ -9,6 +9,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { AddressChoice, ClassAddress } from '../../src/bridge/classAddress'
 import type { ServerOptions } from '../cli/options'
+import { retryWhileLocked } from '../../src/platform/server/lockedFiles'
 import { hostAddresses, isLoopbackHost, listensEverywhere, localHost, urlHost } from './hostAddresses'
 import type { HostAddress } from './hostAddresses'
 import { parsePageUrl, typedAddress } from './publicUrl'
@@ -154,8 +155,9 @@ export class AdvertisedAddress {
     if (host === null && address !== null) return false
     this.#chosenHost = host
     this.#report()
+    const save = () => (host === null ? rm(this.#path, { force: true }) : writeFile(this.#path, `${host}\n`))
     this.#saving = this.#saving
-      .then(() => (host === null ? rm(this.#path, { force: true }) : writeFile(this.#path, `${host}\n`)))
+      .then(() => retryWhileLocked(save))
       .catch((error: unknown) => {
         const { code } = error as NodeJS.ErrnoException
         console.error(`${this.#path} cannot be written (${code}), so the chosen address lasts only until a restart.`)

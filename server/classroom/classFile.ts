@@ -2,11 +2,12 @@
  * Persists the class state in the data folder, so that a server restarted during a lesson can
  * resume the class.
  */
-import { readFileSync, renameSync } from 'node:fs'
-import { rename, writeFile } from 'node:fs/promises'
+import { readFileSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseClassRecord, createClassRecordWriter } from '../../src/node/runtime/classroom/classRecord'
 import type { ClassRecord, ClassStorage } from '../../src/node/runtime/classroom/classRecord'
+import { renameWithRetry, renameWithRetrySync } from '../../src/platform/server/lockedFiles'
 
 const FILE_NAME = 'class.json'
 
@@ -33,7 +34,7 @@ export class ClassFile implements ClassStorage {
     try {
       const record = parseClassRecord(readFileSync(this.#path, 'utf8'))
       if (record.ok) return record.value
-      renameSync(this.#path, `${this.#path}.damaged`)
+      renameWithRetrySync(this.#path, `${this.#path}.damaged`)
       console.error(
         `${this.#path} is damaged or from a newer version (${record.problem}), so the class starts empty. The file is now ${FILE_NAME}.damaged.`
       )
@@ -57,6 +58,6 @@ export class ClassFile implements ClassStorage {
 
   async #writeAtomically(text: string): Promise<void> {
     await writeFile(`${this.#path}.new`, text, { mode: 0o600 })
-    await rename(`${this.#path}.new`, this.#path)
+    await renameWithRetry(`${this.#path}.new`, this.#path)
   }
 }

@@ -49,6 +49,14 @@ describe('copyPage', () => {
     expect(await readFile(join(site(), 'index.html'), 'utf8')).toContain('content="https://class.example/q/"')
   })
 
+  it('neither minds nor publishes the files of Finder and Explorer', async () => {
+    await mkdir(site())
+    for (const name of ['.DS_Store', 'desktop.ini']) await writeFile(join(site(), name), '')
+    await writeFile(join(page(), 'Thumbs.db'), '')
+    await copyPage(page(), site())
+    expect((await readdir(site())).sort()).toEqual(['.DS_Store', 'assets', 'desktop.ini', 'index.html'])
+  })
+
   it('rejects a folder with unrelated files and leaves it untouched', async () => {
     await mkdir(site())
     await writeFile(join(site(), 'index.html'), '<title>My diary</title>')

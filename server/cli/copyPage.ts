@@ -1,7 +1,9 @@
 /** The `quorumble page <folder>` command, which copies the built page for static hosting. */
 import { cp, readdir, readFile, stat, writeFile } from 'node:fs/promises'
-import { join, relative } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import { declareServer } from '../../src/bridge/serverUrl'
+import { retryWhileLocked } from '../../src/platform/server/lockedFiles'
+import { isHiddenFile, isSystemFile } from '../../src/platform/server/systemFiles'
 import { StartError } from './startError'
 
 /** Recognises the index.html of an earlier copy. */
@@ -25,15 +27,16 @@ export async function copyPage(from: string, to: string, room: URL | null = null
       (error as NodeJS.ErrnoException).code === 'ENOENT' ? [] : Promise.reject(error as Error)
     )
     const index = await readFile(join(to, 'index.html'), 'utf8').catch(() => '')
-    if (existingFiles.length > 0 && !QUORUMBLE_TITLE.test(index))
+    const isEmpty = existingFiles.every(isSystemFile)
+    if (!isEmpty && !QUORUMBLE_TITLE.test(index))
       throw new StartError(`${to} contains other files. Choose a new folder or an empty one.`)
     // Skip dotfiles, such as the build manifest, which should not be published.
-    await cp(from, to, { recursive: true, filter: path => !/(^|[\\/])\./.test(relative(from, path)) })
-    if (room !== null)
-      await writeFile(
-        join(to, 'index.html'),
-        declareServer(await readFile(join(from, 'index.html'), 'utf8'), room.href)
-      )
+    const filter = (path: string): boolean => relative(from, path) === '' || !isHiddenFile(basename(path))
+    await retryWhileLocked(() => cp(from, to, { recursive: true, filter }))
+    if (room !== null) {
+      const page = declareServer(await readFile(join(from, 'index.html'), 'utf8'), room.href)
+      await retryWhileLocked(() => writeFile(join(to, 'index.html'), page))
+    }
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (error instanceof StartError || code === undefined) throw error

@@ -2,7 +2,7 @@
  * The `--export` and `--import` commands, which copy the whole node between the data folder and a
  * file without starting the server.
  */
-import { open, readFile, rename, rm, stat } from 'node:fs/promises'
+import { open, readFile, stat } from 'node:fs/promises'
 import { VerificationCache } from '../../src/core/crypto/verificationCache'
 import { createAsyncVerifier } from '../../src/core/crypto/verifier'
 import { sealKey } from '../../src/node/storage/keyLock'
@@ -21,6 +21,7 @@ import { StartError } from './startError'
 import type { ServerOptions } from './options'
 import { withStore } from '../server'
 import { joiningServerIdentity, sealRandom, unlockServerKey } from '../node/serverKey'
+import { removeWithRetry, renameWithRetry } from '../../src/platform/server/lockedFiles'
 
 /**
  * @returns a summary for the operator
@@ -59,12 +60,12 @@ async function exportTo(store: NodeStore, file: string, withKey: boolean, passph
     await handle.writeFile(bytes.value)
     await handle.sync()
   } catch (error) {
-    await rm(temporaryFile, { force: true })
+    await removeWithRetry(temporaryFile)
     throw error
   } finally {
     await handle.close()
   }
-  await rename(temporaryFile, file)
+  await renameWithRetry(temporaryFile, file)
   const keyNote = !withKey
     ? 'without its key'
     : passphrase === null

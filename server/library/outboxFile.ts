@@ -1,11 +1,12 @@
 /** Stores a node's outbox in its data folder, so that the next start sends the actions that were queued. */
-import { open, readFile, rename } from 'node:fs/promises'
+import { open, readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Status } from '../../src/bridge/views/status'
 import type { OutboxStore } from '../../src/library/outbox/outboxStore'
 import { PrivateOutboxStore } from '../../src/library/outbox/privateStore'
 import type { OutboxContents } from '../../src/library/outbox/privateStore'
 import { printError } from '../../src/platform/server/output'
+import { renameWithRetry } from '../../src/platform/server/lockedFiles'
 
 /** Increment this when the file's contents change, and migrate the earlier ones. */
 const VERSION = 1
@@ -30,7 +31,7 @@ async function readContents(path: string): Promise<OutboxContents | undefined> {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
     printError(`${path} cannot be used (${(error as Error).message}), so its queued actions are not sent.`)
-    await rename(path, `${path}.damaged`).catch(() => undefined)
+    await renameWithRetry(path, `${path}.damaged`).catch(() => undefined)
     return undefined
   }
 }
@@ -44,7 +45,7 @@ async function writeDurably(path: string, text: string): Promise<void> {
   } finally {
     await file.close()
   }
-  await rename(`${path}.new`, path)
+  await renameWithRetry(`${path}.new`, path)
   // Windows cannot open a folder.
   await syncFolder(dirname(path)).catch(() => undefined)
 }

@@ -1,8 +1,9 @@
 /** Implements `--record`, which writes every input of the node to a file, one per line. */
-import { createWriteStream, existsSync, mkdirSync, openSync, renameSync, statSync } from 'node:fs'
+import { createWriteStream, existsSync, mkdirSync, openSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { createRecorder } from '../../src/sim/engine/recording'
 import { StartError } from '../cli/startError'
+import { renameWithRetrySync } from '../../src/platform/server/lockedFiles'
 
 /**
  * Streams lines to the file as they occur, so a killed server loses only the last few. An existing
@@ -18,7 +19,7 @@ export function recordToFile(file: string): ReturnType<typeof createRecorder> {
 function createRecordingFile(file: string): number {
   try {
     mkdirSync(dirname(file), { recursive: true })
-    if (existsSync(file)) renameSync(file, `${file}.${Math.floor(statSync(file).mtimeMs)}`)
+    if (existsSync(file)) renameWithRetrySync(file, `${file}.${Math.floor(statSync(file).mtimeMs)}`)
     return openSync(file, 'wx')
   } catch (error) {
     throw new StartError(

@@ -1,5 +1,5 @@
 /** The agents and miners that join a testnet through its relay, and stop with it. */
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { LARGEST_PLOT_BYTES, PLOT_BYTES } from '../../src/core/limits'
@@ -7,6 +7,7 @@ import type { Clock } from '../../src/node/clock'
 import { nodeHandle } from '../library/nodeHandle'
 import type { RunningNode } from '../../src/library/runningNode'
 import { openPeer } from '../node/peer'
+import { removeWithRetry } from '../../src/platform/server/lockedFiles'
 import type { AppCopies } from './appCopies'
 import { readInteger } from './settings'
 import { stoppedError, TestnetError } from './testnetError'
@@ -46,7 +47,7 @@ export class AttachedNodes {
     let closing: Promise<void> | null = null
     const close = async (): Promise<void> => {
       await stopPeer?.()
-      if (plots !== null) await rm(plots, { recursive: true, force: true, maxRetries: 3 })
+      if (plots !== null) await removeWithRetry(plots)
       onClosed()
     }
     try {

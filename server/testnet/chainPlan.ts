@@ -1,7 +1,7 @@
 /** Decides which chain a testnet runs: a new one, or the one in its data folder. */
 import { getRandomValues } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import { readFile, rename, writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { decodeGenesis } from '../../src/core/chain/genesis'
@@ -15,6 +15,7 @@ import { testnetGenesis } from '../../src/node/testnet/testnetGenesis'
 import { validatorIdentity } from '../../src/node/testnet/testnetKeys'
 import { inUseError, isDatabaseInUse, lockFolder } from '../../src/platform/server/levelDatabase'
 import { storeDirectory } from '../node/dataDirectory'
+import { renameWithRetry } from '../../src/platform/server/lockedFiles'
 import { DEFAULT_SETTINGS, readOptions, show } from './settings'
 import type { ChainSettings } from './settings'
 import { badOption, TestnetError } from './testnetError'
@@ -120,7 +121,7 @@ export async function writeManifest(data: string, { settings, genesis }: ChainPl
     // The genesis holds the rules, and earlier releases warn of a setting that they do not know.
     const manifest = { settings: { ...settings, rules: undefined }, genesis: toHex(genesis) }
     await writeFile(`${file}.new`, JSON.stringify(manifest, null, 2), { flush: true })
-    await rename(`${file}.new`, file)
+    await renameWithRetry(`${file}.new`, file)
   } catch (error) {
     if (error instanceof TestnetError) throw error
     throw new TestnetError(

@@ -4,9 +4,9 @@
  * can resume it safely.
  */
 import { readdirSync } from 'node:fs'
-import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Hex } from '../../../src/bridge/hex'
+import { removeWithRetry } from '../../../src/platform/server/lockedFiles'
 
 /**
  * A database is deleted once the room has finalised this many blocks without its student. This is
@@ -44,7 +44,7 @@ export class DepartedStudents {
     const expired = this.keys.filter(key => finalHeight >= this.#heights.get(key)! + RETAINED_BLOCKS)
     if (expired.length === 0) return
     for (const publicKey of expired) this.take(publicKey)
-    await Promise.allSettled(expired.map(key => rm(join(this.folder, key), { recursive: true, force: true })))
+    await Promise.allSettled(expired.map(key => removeWithRetry(join(this.folder, key))))
   }
 }
 

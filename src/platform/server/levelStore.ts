@@ -7,7 +7,7 @@
  * the directory.
  */
 import { existsSync, statfsSync } from 'node:fs'
-import { chmod, mkdir, mkdtemp, readdir, rename, rm, stat, statfs } from 'node:fs/promises'
+import { chmod, mkdir, mkdtemp, readdir, stat, statfs } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { StoreError } from '../../node/ports'
 import type { NodeStore, StoreUsage } from '../../node/ports'
@@ -33,6 +33,7 @@ import {
   decodeSubjects,
   prefixRange
 } from './levelRows'
+import { removeWithRetry, renameWithRetry } from './lockedFiles'
 
 /** Increment this when the meaning of a key changes, and make `migrate` convert the older data. */
 const FORMAT_VERSION = 2
@@ -72,12 +73,12 @@ const del = (key: string): Operation => ({ type: 'del', key })
  *   'unavailable' (written by a newer server)
  */
 export async function openLevelStore(directory: string, openWatermark: OpenWatermark | null): Promise<NodeStore> {
-  // Recover from a crash between the two renames in `moveAside`. At that point the replacement
-  // database is complete and holds the secret key.
-  if (!existsSync(directory) && existsSync(replacementPathOf(directory)))
-    await rename(replacementPathOf(directory), directory)
   let db: Level | null = null
   try {
+    // Recover from a crash between the two renames in `moveAside`. At that point the replacement
+    // database is complete and holds the secret key.
+    if (!existsSync(directory) && existsSync(replacementPathOf(directory)))
+      await renameWithRetry(replacementPathOf(directory), directory)
     // The directory holds the agent's secret key, so only its owner may access it.
     await mkdir(directory, { recursive: true, mode: 0o700 })
     await chmod(directory, 0o700)
@@ -106,7 +107,7 @@ class LevelBackend implements StorageBackend {
     this.blockCount = await this.countBlocks()
     // Delete any unfinished replacement database. Otherwise the store would adopt it if an
     // operator later moved the main directory away.
-    await rm(replacementPathOf(this.directory), { recursive: true, force: true }).catch(() => undefined)
+    await removeWithRetry(replacementPathOf(this.directory)).catch(() => undefined)
   }
 
   /**
@@ -276,7 +277,7 @@ class LevelBackend implements StorageBackend {
       for (const kind of ['m', 'v'])
         for (const [key, value] of await this.db.iterator(prefixRange(`${kind}/`)).all())
           if (!CHAIN_META_KEYS.includes(key)) stored.push(put(key, value))
-      await rm(next, { recursive: true, force: true })
+      await removeWithRetry(next)
       await mkdir(next, { mode: 0o700 })
       replacement = await openDatabase(next)
       await replacement.batch(stored, { sync: true })
@@ -284,22 +285,22 @@ class LevelBackend implements StorageBackend {
       aside = await mkdtemp(`${this.directory}-damaged-`)
     } catch {
       await replacement?.close().catch(() => undefined)
-      await rm(next, { recursive: true, force: true }).catch(() => undefined)
+      await removeWithRetry(next).catch(() => undefined)
       return false
     }
     const old = join(aside, basename(this.directory))
     let isAside = false
     await this.db.close()
     try {
-      await rename(this.directory, old)
+      await renameWithRetry(this.directory, old)
       isAside = true
-      await rename(next, this.directory)
+      await renameWithRetry(next, this.directory)
       this.blockCount = 0
       return true
     } catch {
-      if (isAside) await rename(old, this.directory)
-      await rm(next, { recursive: true, force: true })
-      await rm(aside, { recursive: true, force: true })
+      if (isAside) await renameWithRetry(old, this.directory)
+      await removeWithRetry(next)
+      await removeWithRetry(aside)
       return false
     } finally {
       this.db = await openDatabase(this.directory)

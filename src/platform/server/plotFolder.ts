@@ -1,8 +1,10 @@
 /** Stores a server's proof-of-space plots as files in a folder of its data directory. */
-import { constants, mkdir, open, readdir, rm, statfs } from 'node:fs/promises'
+import { constants, mkdir, open, readdir, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import { PlotError } from '../../node/plots/plotStorage'
 import type { PlotFileHandle, PlotFolder } from '../../node/plots/plotStorage'
+import { removeWithRetry, retryWhileLocked } from './lockedFiles'
+import { isSystemFile } from './systemFiles'
 
 function toPlotError(error: unknown, path: string): PlotError {
   const { code, message } = error as NodeJS.ErrnoException
@@ -26,9 +28,9 @@ export async function openPlotFolder(path: string): Promise<PlotFolder> {
   await withPlotErrors(path, () => mkdir(path, { recursive: true }))
   return {
     place: 'disk',
-    names: () => withPlotErrors(path, () => readdir(path)),
+    names: () => withPlotErrors(path, async () => (await readdir(path)).filter(name => !isSystemFile(name))),
     open: name => withPlotErrors(path, () => openFile(join(path, name))),
-    remove: name => withPlotErrors(path, () => rm(join(path, name), { force: true })),
+    remove: name => withPlotErrors(path, () => removeWithRetry(join(path, name))),
     free: () =>
       statfs(path).then(
         ({ bavail, bsize }) => bavail * bsize,
@@ -38,7 +40,7 @@ export async function openPlotFolder(path: string): Promise<PlotFolder> {
 }
 
 async function openFile(path: string): Promise<PlotFileHandle> {
-  const file = await open(path, constants.O_RDWR | constants.O_CREAT)
+  const file = await retryWhileLocked(() => open(path, constants.O_RDWR | constants.O_CREAT))
   return {
     size: () => withPlotErrors(path, async () => (await file.stat()).size),
     read: (at, length) =>

@@ -10,6 +10,7 @@ import { StoreError } from '../../node/ports'
 import type { Identity } from '../../node/ports'
 import { WatermarkStore } from '../../node/storage/store/watermarkStore'
 import type { WatermarkFile, OpenWatermark } from '../../node/storage/store/watermarkStore'
+import { retryWhileLocked } from './lockedFiles'
 
 /** A watermark file holds two records in two disk sectors. Any further bytes are ignored. */
 const FILE_BYTES = 1024
@@ -42,7 +43,7 @@ export function watermarksInFolder(
  */
 async function openOrCreate(path: string): Promise<FileHandle> {
   try {
-    return await open(path, 'r+')
+    return await retryWhileLocked(() => open(path, 'r+'))
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
   }
