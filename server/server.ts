@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import type { Status } from '../src/bridge/views/status'
 import { openLevelStore } from '../src/platform/server/levelStore'
 import type { Unlock } from '../src/platform/server/levelDatabase'
+import { printError } from '../src/platform/server/output'
 import { watermarksInFolder } from '../src/platform/server/watermarkFiles'
 import type { HostControls } from '../src/node/runtime/classroom/classHost'
 import { watermarkFileName } from '../src/node/storage/watermarkFileName'
@@ -27,7 +28,7 @@ import { FrontServer } from './http/frontServer'
 import { createHttpApi } from './http/httpApi'
 import { issueIceServers } from './http/iceServers'
 import { createMetrics } from './http/metrics'
-import { nextRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
+import { nextRoomOptions, resumedRoomOptions, retireRoom, sameRulesOptions } from './node/newRoom'
 import { PracticeNodes } from './node/practiceNodes'
 import { localMultiaddr } from './node/publicMultiaddrs'
 import type { ServerNode } from './node/serverNode'
@@ -94,13 +95,15 @@ export async function startServer(
   let students: ServerStudentPool | null = null
   let practice: PracticeNodes | null = null
   let endSupervision: (() => void) | null = null
+  let servedOptions = options
   /**
    * Resolves when the latest switch to another room has finished. `stop` must wait for this
    * promise, which never rejects.
    */
-  let changing: Promise<void> = Promise.resolve()
+  let changing: Promise<unknown> = Promise.resolve()
   const serve = (room: OpenedNode, roomOptions: ServerOptions): void => {
     opened = room
+    servedOptions = roomOptions
     students = new ServerStudentPool({
       node: room.node,
       folder: simulatedDirectory(options.dataDirectory, room.node.networkId),
@@ -123,12 +126,28 @@ export async function startServer(
     await leaving?.close()
     await previous?.node.stop()
   }
-  /** Archives the current room's data, with its keys, and opens another room. */
-  const changeRoom = (roomOptions: ServerOptions, afterClosing?: () => Promise<void>): Promise<void> => {
+  const openRoom = async (roomOptions: ServerOptions): Promise<void> =>
+    serve(await openNodeOrCloseStore(await openStore(roomOptions), roomOptions, openOnPort), roomOptions)
+  /**
+   * Archives the current room's data, with its keys, and opens another room. If either step fails, the
+   * current room is opened again.
+   * @param archive moves the closed room's data, and returns its new folder name
+   * @returns null, or a message that says why the room is unchanged. It rejects if no room can be opened.
+   */
+  const changeRoom = (roomOptions: ServerOptions, archive: () => Promise<string | null>): Promise<string | null> => {
     const change = changing.then(async () => {
       await closeRoom()
-      await afterClosing?.()
-      serve(await openNodeOrCloseStore(await openStore(roomOptions), roomOptions, openOnPort), roomOptions)
+      let archivedAs: string | null = null
+      try {
+        archivedAs = await archive()
+        await openRoom(roomOptions)
+        return null
+      } catch (error) {
+        const cause = (error as Error).message
+        printError(`The new room could not be started. ${cause}`)
+        await openRoom(resumedRoomOptions(servedOptions, archivedAs))
+        return `The new room could not be started, so this one continues. ${cause}`
+      }
     })
     changing = change.catch(() => undefined)
     return change
@@ -136,9 +155,7 @@ export async function startServer(
   const replaceRoom = (status: Status): void => {
     changeRoom(sameRulesOptions(options, status), () => retireRoom(options, status)).catch((error: unknown) => {
       // Without a node /healthz answers 503, so a supervisor can restart the server.
-      console.error(
-        `The new room could not be started: ${(error as Error).message} Fix the cause and restart the server.`
-      )
+      console.error(`No room could be opened: ${(error as Error).message} Fix the cause and restart the server.`)
     })
   }
   const address = new AdvertisedAddress(options)
@@ -151,7 +168,7 @@ export async function startServer(
     secret: () => secret,
     address,
     now: () => Date.now(),
-    next: () => changeRoom(nextRoomOptions(options)),
+    next: () => changeRoom(nextRoomOptions(options), () => setRoomAside(options.dataDirectory, new Date())),
     file: classFile
   })
   const classAccess = new ClassAccess({

@@ -2,11 +2,12 @@
  * Defines the layout of the server's data folder and locks it. It also archives ("sets aside") a
  * room's data and reopens archived rooms.
  */
-import { readdir, rename, rm, stat } from 'node:fs/promises'
+import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { inUseError, isDatabaseInUse, lockFolder } from '../../src/platform/server/levelDatabase'
 import type { Unlock } from '../../src/platform/server/levelDatabase'
 import { StartError } from '../cli/startError'
+import { isLockError, removeWithRetry, renameWithRetry } from '../../src/platform/server/lockedFiles'
 
 /**
  * The folder that records the highest height at which each key has signed. It is outside the
@@ -70,8 +71,14 @@ export async function reopenRoom(dataDirectory: string, name: string, now: Date)
       rooms.length === 0 ? 'No room has been set aside there.' : `Give --reopen one of: ${rooms.join(', ')}.`
     throw new StartError(`${dataDirectory} has no room named "${name}". ${remedy}`)
   }
-  await setRoomAside(dataDirectory, now)
-  await move(join(dataDirectory, name), storeDirectory(dataDirectory))
+  const previous = await setRoomAside(dataDirectory, now)
+  try {
+    await move(join(dataDirectory, name), storeDirectory(dataDirectory))
+  } catch (error) {
+    // Without a store, the next start would found an empty room.
+    if (previous !== null) await move(join(dataDirectory, previous), storeDirectory(dataDirectory))
+    throw error
+  }
 }
 
 /**
@@ -89,7 +96,7 @@ export async function pruneAutomaticRooms(dataDirectory: string, newest: string 
       .map(async name => ({ name, bytes: await folderBytes(join(dataDirectory, name)) }))
   )
   const surplus = older.sort((a, b) => a.bytes - b.bytes).slice(0, names.length - MAX_AUTOMATIC_ROOMS)
-  for (const { name } of surplus) await rm(join(dataDirectory, name), { recursive: true })
+  for (const { name } of surplus) await removeWithRetry(join(dataDirectory, name))
   return surplus.map(({ name }) => name)
 }
 
@@ -109,10 +116,11 @@ async function move(from: string, to: string): Promise<void> {
   // A server of an earlier release and a testnet's validator lock only their store.
   if (await isDatabaseInUse(from)) throw new StartError(inUseError(from).message)
   try {
-    await rename(from, to)
+    await renameWithRetry(from, to)
   } catch (error) {
-    throw new StartError(
-      `The room in ${from} cannot be moved (${(error as NodeJS.ErrnoException).code}). Choose another folder with --data.`
-    )
+    const remedy = isLockError(error)
+      ? 'A virus scanner or a program such as OneDrive may be using its files. Try again in a minute. If that fails too, check the permissions or choose another folder with --data.'
+      : 'Choose another folder with --data.'
+    throw new StartError(`The room in ${from} cannot be moved (${(error as NodeJS.ErrnoException).code}). ${remedy}`)
   }
 }

@@ -1,5 +1,4 @@
 /** Decides whether a server may replace its room, and prepares the options for the new one. */
-import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Status } from '../../src/bridge/views/status'
 import { fromHex } from '../../src/core/encoding/bytes'
@@ -7,6 +6,7 @@ import { plotFolderName } from '../../src/node/plots/plotStorage'
 import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms, setRoomAside } from './dataDirectory'
 import type { ServerOptions } from '../cli/options'
 import { printError, printLine } from '../../src/platform/server/output'
+import { removeWithRetry } from '../../src/platform/server/lockedFiles'
 
 /**
  * Returns whether this server may replace the room without asking its operator. An invitation-only
@@ -26,6 +26,15 @@ export function mayReplaceRoom(
  */
 export function nextRoomOptions(options: ServerOptions): ServerOptions {
   return { ...options, newNetwork: true, reopen: null, join: null, forcesRestart: false, invited: [], record: null }
+}
+
+/**
+ * Returns the options that open a room again after it could not be replaced. They request no
+ * change to the room, whose rules the teacher may have changed since the start.
+ * @param archivedAs the room's folder name, or null if it has not been moved
+ */
+export function resumedRoomOptions(options: ServerOptions, archivedAs: string | null): ServerOptions {
+  return { ...options, newNetwork: false, reopen: archivedAs, forcesRestart: false, family: null, invited: [] }
 }
 
 /**
@@ -51,8 +60,12 @@ export function sameRulesOptions(options: ServerOptions, { family, mode, room }:
 /**
  * Archives the stopped room's data, tells the operator, and deletes archived rooms beyond the
  * limit.
+ * @returns the archived room's folder name
  */
-export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { publicKey }: Status): Promise<void> {
+export async function retireRoom(
+  { dataDirectory, plotBytes }: ServerOptions,
+  { publicKey }: Status
+): Promise<string | null> {
   const name = await setRoomAside(dataDirectory, new Date(), 'server')
   printLine(
     `The room is paused and a newcomer is waiting, so the server starts a new room. To return to the old one, restart with --reopen ${name}.`
@@ -60,8 +73,7 @@ export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { 
   try {
     // Delete the old room's proof-of-space plots, which are tied to its key and useless in the new
     // room. If that room is reopened, --plot computes them again.
-    if (plotBytes !== null)
-      await rm(join(dataDirectory, plotFolderName(fromHex(publicKey)!)), { recursive: true, force: true })
+    if (plotBytes !== null) await removeWithRetry(join(dataDirectory, plotFolderName(fromHex(publicKey)!)))
     for (const deleted of await pruneAutomaticRooms(dataDirectory, name))
       printLine(
         `Deleted ${deleted}, the smallest of more than ${MAX_AUTOMATIC_ROOMS} rooms that the server had set aside by itself.`
@@ -71,4 +83,5 @@ export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { 
       `Old rooms in ${dataDirectory} could not be cleaned up: ${(error as Error).message}. Delete those that you do not need.`
     )
   }
+  return name
 }

@@ -56,6 +56,7 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
     next: async () => {
       await forgetOriginGenesis()
       post({ say: 'next' })
+      return null
     }
   })
   const answer = async (id: string, call: ClassCall): Promise<void> => {

@@ -100,8 +100,11 @@ export interface ClassInit {
   file: ClassStorage
   /** Reports an exception in the host's own timer, which must not stop the node that it shares. */
   onError: (error: unknown) => void
-  /** Replaces this room with a new one. */
-  next: () => Promise<void>
+  /**
+   * Replaces this room with a new one.
+   * @returns null, or the cause and the remedy if the old room continues instead
+   */
+  next: () => Promise<string | null>
   /** Returns the runner of simulated students. A host that cannot run any omits it. */
   simulated?: () => StudentPool | null
 }
@@ -264,11 +267,7 @@ export class ClassHost {
 
   /** @returns the reason for the failure, or null on success */
   async #execute(node: HostNode, state: ClassState, command: TeacherCommand): Promise<CommandFailure | null> {
-    if (command.kind === 'next') {
-      this.forget()
-      await this.init.next()
-      return null
-    }
+    if (command.kind === 'next') return this.#startNextClass(state)
     if (command.kind === 'restart') {
       // The teacher's screen may be out of date, and a forced restart of a working room can fork
       // it.
@@ -297,6 +296,16 @@ export class ClassHost {
     return result.ok
       ? null
       : { code: result.code, message: `${result.detail[0]!.toUpperCase()}${result.detail.slice(1)}.` }
+  }
+
+  /** If the room cannot be replaced, the class resumes with its names and answers, as after a restart. */
+  async #startNextClass({ saved }: ClassState): Promise<CommandFailure | null> {
+    this.forget()
+    const message = await this.init.next()
+    if (!message) return null
+    const node = this.init.node()
+    if (node?.networkId === saved.networkId) this.#open(node, saved)
+    return { code: 'room-unchanged', message }
   }
 
   async #submit(intent: TransactionIntent): Promise<CommandFailure | null> {
