@@ -401,3 +401,11 @@ describe('checkProtocol', () => {
     expect(onProgress.mock.calls).toEqual([[{ phase: 'search', runs: 1, of: 1_000_000 }]])
   })
 })
+
+it('grades the files that a wildcard matches, into a feedback folder that Explorer has visited', async () => {
+  const folder = await folderWith({ 'ada.js': SOUND, 'ben.js': SOUND, '._ada.js': '\0', 'back/desktop.ini': '' })
+  const { code, out } = await check(join(folder, '*.js'), '--runs', '1', '--json', '--feedback', join(folder, 'back'))
+  expect(rowsOf(out)).toMatchObject([{ student: 'ada' }, { student: 'ben' }])
+  expect(code).toBe(0)
+  expect(await readSubmission(join(folder, '*.mjs'))).toMatch(/No file matches this pattern/)
+})

@@ -1,6 +1,6 @@
 /** The `quorumble check` command, which attacks one protocol or grades a class's submissions. */
 import { writeSync } from 'node:fs'
-import { open, readFile, writeFile } from 'node:fs/promises'
+import { open, readFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import { shellArgument } from '../../src/bridge/contest'
 import { toCsv, toCsvLine } from '../../src/bridge/csv'
@@ -17,6 +17,7 @@ import { isLink, MIN_STEP_LIMIT, planSearch, STEPS_PER_RUN } from '../library/pr
 import type { Search } from '../library/protocolOptions'
 import { searchProtocol, verifyChecks } from '../library/protocolSearch'
 import { withWorkbench } from '../threads/workbenchThread'
+import { retryWhileLocked } from '../../src/platform/server/lockedFiles'
 import {
   cannotWrite,
   describeTotals,
@@ -24,7 +25,8 @@ import {
   gradeRecord,
   replayCommand,
   reportLines,
-  showStatus
+  showStatus,
+  writeOutput
 } from './checkOutput'
 import { createFeedbackFolder, feedbackOn, gradescopeResults, writeFeedback } from './feedback'
 import { formatFlags, HELP_FLAG, readFlags } from './flags'
@@ -38,6 +40,8 @@ import { findSubmissions } from './submissions'
 import type { Submission } from './submissions'
 import { isFolder, isZip, onDisk, readProtocol } from './submittedFiles'
 import { readTextFile } from './textFile'
+import { expandWildcards } from './wildcards'
+import { repairWindowsQuoting } from './windowsQuoting'
 
 /** The most submissions that are checked at once. Each has a thread and an interpreter's memory. */
 const MAX_THREADS = 64
@@ -109,13 +113,14 @@ const exitCodeOf = ({ violation, error }: CheckResult): number =>
 export async function runCheckCommand(args: readonly string[]): Promise<number> {
   try {
     const syntax = { helpCommand: 'quorumble check --help', allowPositionals: true }
-    const { flags, positionals } = readFlags(CHECK_FLAGS, args, process.env, syntax)
+    const { flags, positionals } = readFlags(CHECK_FLAGS, repairWindowsQuoting(args), process.env, syntax)
     if (flags.help) {
       console.log(CHECK_HELP)
       return EXIT.passed
     }
     const search = await readSearch(flags)
-    const paths = positionals.map(path => expandHome(path))
+    const expanded = await Promise.all(positionals.map(path => expandWildcards(expandHome(path))))
+    const paths = expanded.flat()
     if (paths[0] === undefined)
       throw new StartError(
         `Name a protocol file, a folder or a zip archive. Run "${syntax.helpCommand}" for the options.`
@@ -204,7 +209,7 @@ async function saveCounterexample(path: string, source: string, scenario: Scenar
   const existing = await readFile(path, 'utf8').catch(() => '')
   if (existing !== '' && parseProtocolFile(existing).scenario === null)
     throw new StartError(`${path} exists and is not a saved counterexample. Give --save another name.`)
-  await writeFile(path, formatProtocolFile(source, scenario)).catch(cannotWrite(path))
+  await writeOutput(path, formatProtocolFile(source, scenario))
 }
 
 /** Writes each student's rows as soon as those above are known, so an interrupted command keeps its results. */
@@ -214,7 +219,7 @@ async function checkMany(paths: readonly string[], search: Search, flags: Flags)
     throw new StartError(`--out is '${out}'. Give a name that ends in .csv.`)
   const students = byStudent(await findSubmissions(paths, flags.file, flags.layout))
   if (feedback !== undefined) await createFeedbackFolder(feedback)
-  const table = out === undefined ? null : await open(out, 'w').catch(cannotWrite(out))
+  const table = out === undefined ? null : await retryWhileLocked(() => open(out, 'w')).catch(cannotWrite(out))
   const results: Row[][] = []
   let written = 0
   const writeRows = (): void => {
@@ -286,7 +291,7 @@ async function checkForGradescope(
   return withWorkbench(async client => {
     const { submission, grade } = (await gradeStudent(client, submissions, search, showStatus)).find(row => row.counts)!
     const results = gradescopeResults(grade, await feedbackOn(client, submission, grade, search.options.checks))
-    await writeFile(out, `${JSON.stringify(results, null, 2)}\n`).catch(cannotWrite(out))
+    await writeOutput(out, `${JSON.stringify(results, null, 2)}\n`)
     showStatus('')
     printLine(`Score: ${grade.score} of ${grade.maxScore}. The results are in ${out}.`)
     return exitCodeOf(grade)

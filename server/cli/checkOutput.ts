@@ -1,8 +1,10 @@
 /** Words the results of `quorumble check` for a person or a spreadsheet. */
+import { writeFile } from 'node:fs/promises'
 import { shellArgument } from '../../src/bridge/contest'
 import type { CheckProgress, CheckResult, RunTrace } from '../../src/bridge/workbench'
 import { asOneLine } from '../../src/platform/server/output'
 import type { Grade } from '../library/protocolGrade'
+import { retryWhileLocked } from '../../src/platform/server/lockedFiles'
 import { allSteps, lastSteps, shorten } from './runLines'
 import { StartError } from './startError'
 import type { Submission } from './submissions'
@@ -111,3 +113,7 @@ export function reportLines(
   lines.push('', causes.length === 0 ? 'It fails without any fault.' : 'Faults:', ...causes.map(cause => `  ${cause}`))
   return [...lines, ...(isInFull ? allSteps(trace) : lastSteps(trace))]
 }
+
+/** @throws StartError if the file cannot be written */
+export const writeOutput = (path: string, text: string): Promise<void> =>
+  retryWhileLocked(() => writeFile(path, text)).catch(cannotWrite(path))

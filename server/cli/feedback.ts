@@ -1,11 +1,12 @@
 /** Writes what a student gets back from `quorumble check`: feedback files, or Gradescope's results.json. */
-import { mkdir, readdir, writeFile } from 'node:fs/promises'
+import { mkdir, readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { formatProtocolFile } from '../../src/bridge/protocolFile'
 import type { WorkbenchClient } from '../../src/bridge/workbenchClient'
 import { asOneLine } from '../../src/platform/server/output'
 import type { Grade } from '../library/protocolGrade'
-import { cannotWrite, reportLines } from './checkOutput'
+import { isHiddenFile } from '../../src/platform/server/systemFiles'
+import { cannotWrite, reportLines, writeOutput } from './checkOutput'
 import { StartError } from './startError'
 import type { Submission } from './submissions'
 
@@ -37,7 +38,8 @@ export async function feedbackOn(
 /** Files from an earlier grading could reach the wrong student, so the folder must be new or empty. */
 export async function createFeedbackFolder(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true }).catch(cannotWrite(folder))
-  if ((await readdir(folder).catch(cannotWrite(folder))).some(name => !name.startsWith('.')))
+  const names = await readdir(folder).catch(cannotWrite(folder))
+  if (!names.every(isHiddenFile))
     throw new StartError(`${folder} is not empty. Give --feedback a new folder, or delete this one.`)
 }
 
@@ -60,8 +62,7 @@ export async function writeFeedback(
     '',
     report
   ]
-  const write = (file: string, text: string) =>
-    writeFile(join(folder, file), text).catch(cannotWrite(join(folder, file)))
+  const write = (file: string, text: string) => writeOutput(join(folder, file), text)
   if (counterexample !== null) {
     await write(`${stem}.js`, counterexample)
     lines.push('', `To step through the run, open the task in the workbench, choose "Open file" and pick ${stem}.js.`)

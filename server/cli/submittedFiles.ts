@@ -5,6 +5,7 @@ import { join, sep } from 'node:path'
 import { decodeTextFile } from '../../src/bridge/fileText'
 import { parseProtocolFile } from '../../src/bridge/protocolFile'
 import type { ProtocolFile } from '../../src/bridge/protocolFile'
+import { isHiddenFile } from '../../src/platform/server/systemFiles'
 import { StartError } from './startError'
 import { listZip } from './zipArchive'
 
@@ -14,8 +15,6 @@ const MAX_FILE_BYTES = 1024 * 1024
 export const MAX_ARCHIVE_BYTES = 1024 * 1024 * 1024
 /** The levels of subfolders that `quorumble check` searches for submissions. */
 const MAX_FOLDER_DEPTH = 12
-/** Hidden files, and what archivers, operating systems and package managers add to a folder. */
-const CLUTTER = /^(?:\..*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$/is
 /** Binary data, RTF, PDF or HTML, which a word processor or a browser saves under any name. */
 const OTHER_FORMAT = /\0|^\s*(?:\{\\rtf|%PDF|<!doctype|<html)/i
 /** Notepad appends `.txt`, and Windows hides it. */
@@ -38,6 +37,9 @@ export interface SubmittedFile {
   read: (maxBytes: number) => Promise<Buffer | string>
 }
 
+/** Hidden files, and what archivers, operating systems and package managers add to a folder. */
+export const isClutter = (name: string): boolean => isHiddenFile(name) || name.toLowerCase() === 'node_modules'
+export const hasWildcard = (path: string): boolean => /[*?]/.test(path)
 export const isZip = (path: string): boolean => /\.zip$/i.test(path)
 export const isCodeOrZip = (path: string): boolean => CODE.test(path) || isZip(path)
 export const isHelper = (path: string): boolean => HELPER.test(path)
@@ -71,11 +73,13 @@ export function onDisk(path: string, location: Buffer = Buffer.from(path)): Subm
     if (!stats.isFile()) return 'This is not a regular file. Save the protocol as a .js file.'
     return stats.size > maxBytes ? tooLarge(maxBytes) : readFile(location)
   }
-  // Node replaces the bytes of an argument that are not UTF-8.
-  const explain = (error: unknown): string =>
-    path.includes('\ufffd')
-      ? 'The name is in an old encoding. Rename the file, or name a folder around it.'
-      : problemOf(error)
+  const explain = (error: unknown): string => {
+    // Node replaces the bytes of an argument that are not UTF-8.
+    if (path.includes('\ufffd')) return 'The name is in an old encoding. Rename the file, or name a folder around it.'
+    const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT'
+    if (isMissing && hasWildcard(path)) return 'No file matches this pattern. Check the path, or name the folder.'
+    return problemOf(error)
+  }
   return {
     path: join(path).replaceAll(sep, '/'),
     hasLegacyName: !isUtf8(location),
@@ -96,7 +100,7 @@ export async function filesInFolder(
   const found = [[onDisk(`${folder}/`)]]
   for (const entry of entries) {
     const name = entry.name.toString(isUtf8(entry.name) ? 'utf8' : 'latin1')
-    if (CLUTTER.test(name)) continue
+    if (isClutter(name)) continue
     const [path, bytes] = [join(folder, name), Buffer.concat([location, Buffer.from(sep), entry.name])]
     found.push(
       entry.isDirectory()
@@ -114,7 +118,7 @@ export async function filesInZip(archive: SubmittedFile, maxBytes: number): Prom
   try {
     return listZip(zip).map(({ name, hasLegacyName, size, unpack }) => {
       const parts = name.split(/[\\/]+/).filter((part, i) => !/^\.\.?$/.test(part) && (part !== '' || i > 0))
-      const clutter = parts.findIndex(part => CLUTTER.test(part))
+      const clutter = parts.findIndex(isClutter)
       // Clutter stands for its folder, which may be all that shows that a student exists.
       const path = [archive.path, ...(clutter < 0 ? parts : [...parts.slice(0, clutter), ''])].join('/')
       const read = async (max: number) => (size > max ? tooLarge(max) : Promise.resolve().then(unpack).catch(problemOf))
