@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { StartError } from './cli/startError'
 import { exportOrImport } from './cli/exportImport'
 import { replayRecording } from './cli/replay'
@@ -13,8 +13,9 @@ import { FakeNode } from './testing/fakeNode'
 let root = ''
 beforeEach(async () => {
   root = await mkdtemp(join(tmpdir(), 'quorumble-server-'))
+  // These hooks run in reverse order, so the folder goes last. Windows cannot delete an open database.
+  onTestFinished(() => rm(root, { recursive: true, force: true }))
 })
-afterEach(() => rm(root, { recursive: true, force: true }))
 
 const options = (parts: { newNetwork?: boolean; port?: number } = {}) => ({
   host: '127.0.0.1',

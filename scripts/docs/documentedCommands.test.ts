@@ -6,6 +6,7 @@
  * checks that its options exist.
  */
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -17,6 +18,7 @@ import { findFreePort } from '../../src/platform/server/freePort'
 import { openSandbox } from '../../src/platform/sandbox/quickjs'
 import { readOptions } from '../../server/cli/options'
 import { SERVER_FLAGS } from '../../server/cli/serverFlags'
+import { stopCleanly } from '../../server/testing/stopCleanly'
 import { TESTNET_FLAGS } from '../../server/testnet/command'
 import { FLAGS as SIM_FLAGS } from '../../src/sim/cli/flags'
 import { programFile } from '../build/testPrograms.mjs'
@@ -238,24 +240,26 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
     )
     const child = spawn(process.execPath, [...commandLine.split(' '), ...extraArgs.split(' ').filter(Boolean)], {
       cwd: folder,
-      env: { ...Object.fromEntries(inherited), HOME: folder, QUORUMBLE_BLOCK_INTERVAL: '500' },
-      stdio: ['ignore', 'pipe', 'pipe']
+      env: { ...Object.fromEntries(inherited), HOME: folder, LOCALAPPDATA: folder, QUORUMBLE_BLOCK_INTERVAL: '500' },
+      stdio: ['ignore', 'pipe', 'pipe', 'ipc']
     })
+    const streams = [child.stdout!, child.stderr!]
     let printed = ''
-    const exited = new Promise<number | null>(resolve => child.once('close', resolve))
+    // Node emits no `close` for a child whose IPC channel the parent has closed.
+    const ends = [once(child, 'exit'), ...streams.map(stream => once(stream, 'close'))]
+    const exited = Promise.all(ends).then(() => child.exitCode)
     const waitForOutput = (expectedOutput: RegExp) =>
       new Promise<void>((resolve, reject) => {
         const checkOutput = () => expectedOutput.test(printed) && resolve()
-        for (const stream of [child.stdout, child.stderr]) stream.on('data', checkOutput)
+        for (const stream of streams) stream.on('data', checkOutput)
         void exited.then(() =>
           reject(new Error(`The command exited without the expected output. It printed: ${printed}`))
         )
         checkOutput()
       })
-    for (const stream of [child.stdout, child.stderr])
-      stream.on('data', (chunk: Buffer) => (printed += chunk.toString()))
+    for (const stream of streams) stream.on('data', (chunk: Buffer) => (printed += chunk.toString()))
     const stop = () => {
-      child.kill('SIGTERM')
+      stopCleanly(child)
       return exited
     }
     return { output: () => printed, exited, until: waitForOutput, stop }

@@ -344,7 +344,9 @@ describe('FrontServer: slow clients', () => {
     const { handler, send } = await serve(large)
     const socket = (await send(GET.repeat(4))).pause()
     await vi.waitFor(() => expect(handler).toHaveBeenCalled(), scaledTimeout(5000))
-    expect(handler).toHaveBeenCalledOnce()
+    // Windows accepts one write of any size while its buffer has room, so the second response waits instead.
+    const maxPrepared = process.platform === 'win32' ? 2 : 1
+    expect(handler.mock.calls.length).toBeLessThanOrEqual(maxPrepared)
     socket.resume()
     await vi.waitFor(() => expect(socket.bytesRead).toBeGreaterThan(4 * large.length), scaledTimeout(10_000))
   })

@@ -16,6 +16,7 @@ import type { ClassBoard, ExperimentName, TeacherCommand } from '../../../src/br
 import type { AgentView } from '../../../src/bridge/views/agents'
 import { findFreePort } from '../../../src/platform/server/freePort'
 import { simulatedDirectory } from '../../node/dataDirectory'
+import { stopCleanly } from '../../testing/stopCleanly'
 import { readTeacherSecret } from '../teacherSecret'
 
 const MAIN = fileURLToPath(new URL('../../main.ts', import.meta.url))
@@ -42,7 +43,7 @@ async function startServer(): Promise<void> {
     '--block-interval',
     String(INTERVAL_MS)
   ]
-  server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
+  server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] })
   let output = ''
   server.stdout!.on('data', (chunk: Buffer) => (output += chunk.toString()))
   while (!output.includes('Press Ctrl-C to stop.')) {
@@ -52,8 +53,12 @@ async function startServer(): Promise<void> {
   secret = await readTeacherSecret(data)
 }
 
-async function stopServer(signal: NodeJS.Signals): Promise<number | null> {
-  if (server.kill(signal)) await once(server, 'exit')
+async function stopServer(signal: 'SIGKILL' | 'SIGTERM'): Promise<number | null> {
+  const hasExited = server.exitCode !== null || server.signalCode !== null
+  if (hasExited) return server.exitCode
+  if (signal === 'SIGTERM') stopCleanly(server)
+  else server.kill(signal)
+  await once(server, 'exit')
   return server.exitCode
 }
 
