@@ -11,14 +11,27 @@ import { dirname, join } from 'node:path'
 import { installOnDebian, rootPrefix, runInstaller, which } from './systemPackages.mjs'
 
 /** The command names that distributions use for Chromium, in order of preference. */
-const SYSTEM_NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
+const SYSTEM_NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge']
 
-/** Where Google Chrome installs itself on macOS and Windows, which is outside the PATH. */
-const CHROME_PATHS = [
+/** The variables that name the folders in which Windows installs programs. */
+const WINDOWS_PROGRAM_FOLDERS = ['ProgramFiles', 'ProgramFiles(x86)', 'LOCALAPPDATA']
+
+/** @param {string} path relative to a folder of programs */
+const windowsPaths = path =>
+  WINDOWS_PROGRAM_FOLDERS.flatMap(variable => {
+    const folder = process.env[variable]
+    return folder === undefined ? [] : join(folder, path)
+  })
+
+/**
+ * Where Chrome and Edge install themselves on macOS and Windows, which is outside the PATH. Edge is
+ * built on Chromium and comes with Windows, so it saves a download there.
+ */
+const applicationPaths = () => [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  ...[process.env.ProgramFiles, process.env.LOCALAPPDATA].flatMap(folder =>
-    folder === undefined ? [] : join(folder, 'Google', 'Chrome', 'Application', 'chrome.exe')
-  )
+  ...windowsPaths('Google/Chrome/Application/chrome.exe'),
+  '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
+  ...windowsPaths('Microsoft/Edge/Application/msedge.exe')
 ]
 
 /** @param {string} path */
@@ -44,7 +57,7 @@ export async function findChromium() {
       throw new Error(`CHROMIUM_PATH is "${configured}", which is not an executable. Correct the variable or unset it.`)
     return configured
   }
-  const installed = which(SYSTEM_NAMES) ?? CHROME_PATHS.find(isExecutable)
+  const installed = which(SYSTEM_NAMES) ?? applicationPaths().find(isExecutable)
   if (installed) return installed
   const { chromium } = await import('playwright-core')
   const playwrightPath = chromium.executablePath()
