@@ -5,7 +5,7 @@
  */
 import { spawn } from 'node:child_process'
 import { delimiter, join } from 'node:path'
-import { installNode, MICROMAMBA_REMEDY } from './condaNode.mjs'
+import { installFromConda, MICROMAMBA_REMEDY } from './conda.mjs'
 import { exitCodeFor, STOP_SIGNALS } from '../../server/cli/stopSignals.mjs'
 
 const USAGE = 'Usage: npm run with-node -- VERSION COMMAND…, for example: npm run with-node -- 22 npm test'
@@ -25,7 +25,7 @@ function exitWith(message, code) {
 /** @param {string} version @returns {string} the folder that holds `node` and `npm` */
 function programFolder(version) {
   try {
-    const folder = installNode(version)
+    const folder = installFromConda('nodejs', version)
     if (folder === null)
       exitWith(`Node ${version} is installed with micromamba, which is missing. ${MICROMAMBA_REMEDY}`, 1)
     return IS_WINDOWS ? folder : join(folder, 'bin')
