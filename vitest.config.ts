@@ -35,6 +35,9 @@ const WITHOUT_WEB_STORAGE = ['--no-experimental-webstorage'].filter(flag =>
   process.allowedNodeEnvironmentFlags.has(flag)
 )
 
+/** `npm run test:windows` sets the variable. */
+const WINE_SETUP = process.env.QUORUMBLE_WINE ? ['scripts/platforms/skipUnderWine.ts'] : []
+
 /** A project with its own `exclude` would ignore `--exclude`, which `npm run test:all` uses. */
 const without = (patterns: readonly string[]): string[] => patterns.map(pattern => `!${pattern}`)
 const SKIPPED = without(skippedFiles('unit'))
@@ -53,7 +56,7 @@ export default defineConfig({
     execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64', ...WITHOUT_WEB_STORAGE],
     maxWorkers: WORKERS.unit,
     hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
-    setupFiles: ['scripts/test/fixedSeed.mjs'],
+    setupFiles: ['scripts/test/fixedSeed.mjs', ...WINE_SETUP],
     tags: [{ name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' }],
     retry: 0,
     allowOnly: false,
