@@ -20,7 +20,8 @@ const QUESTION = { kind: 'ask', about: null, text: 'Who proposes next?', options
 function failRenames(codeFor: (from: string) => string | null): void {
   const { rename } = fs
   const spy = vi.spyOn(fs, 'rename').mockImplementation(async (from, to) => {
-    const code = `${from}${to}`.includes('node-until-') ? codeFor(String(from)) : null
+    const isArchive = [from, to].some(path => String(path).includes('node-until-'))
+    const code = isArchive ? codeFor(String(from)) : null
     if (code !== null) throw Object.assign(new Error(code), { code })
     return rename(from, to)
   })

@@ -12,6 +12,7 @@ import { createSyncVerifier } from '../src/core/crypto/verifier'
 import { checkProof } from '../src/core/proofs/checkProofFile'
 import { parseProofFile } from '../src/core/proofs/proofFile'
 import { readKeyFile } from '../src/node/storage/keyFile'
+import { isSystemFile } from '../src/platform/server/systemFiles'
 import { mine } from './cli/miner'
 import { openNode } from './node/openNode'
 import { readOptions } from './cli/options'
@@ -521,14 +522,17 @@ for (const expected of RELEASES)
     )
 
     if (has('proofs'))
-      it.each(readdirSync(samples.path('proofs')))('verifies the proof file %s', name => {
-        const parsed = parseProofFile(samples.text(`proofs/${name}`))
-        expect(parsed).toMatchObject({ ok: true })
-        expect(
-          checkProof(parsed.value, createSyncVerifier({ cache: new VerificationCache(), fast: null }))
-        ).toMatchObject({
-          ok: true,
-          failed: null
-        })
-      })
+      it.each(readdirSync(samples.path('proofs')).filter(name => !isSystemFile(name)))(
+        'verifies the proof file %s',
+        name => {
+          const parsed = parseProofFile(samples.text(`proofs/${name}`))
+          expect(parsed).toMatchObject({ ok: true })
+          expect(
+            checkProof(parsed.value, createSyncVerifier({ cache: new VerificationCache(), fast: null }))
+          ).toMatchObject({
+            ok: true,
+            failed: null
+          })
+        }
+      )
   })
