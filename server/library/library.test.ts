@@ -81,3 +81,7 @@ it('signs for a spread account, as earlier releases did', async () => {
   const { value: key } = await newKey(account)
   expect(await signTransaction({ ...account, key, nonce: 0, intent: { kind: 'leave' } })).toMatchObject({ ok: true })
 })
+
+it('newKey() without an argument resolves with a failure instead of throwing', async () => {
+  expect(await newKey()).toMatchObject({ ok: false, code: 'bad-name' })
+})

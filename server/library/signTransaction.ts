@@ -39,7 +39,7 @@ export interface Newcomer {
 }
 
 /** @returns the text of a key file for a new key that has not signed anything */
-export function newKey({ name, networkId }: Newcomer): ApiResult<string> {
+export function newKey({ name, networkId }: Partial<Newcomer> = {}): ApiResult<string> {
   if (typeof name !== 'string') return { ...badOption('name', 'a string', name), code: 'bad-name' }
   const checked = checkDisplayName(name)
   if (!checked.ok) return { ok: false, code: 'bad-name', message: `This name cannot be used: ${checked.detail}.` }
