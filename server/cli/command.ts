@@ -11,6 +11,7 @@ import { StartError } from './startError'
 import { exitOnStartError, run } from './run'
 import { endWithParent, runUntilShutdown } from './shutdown'
 import { DIST } from '../server'
+import { runtimeObstacle } from '../library/otherRuntimes'
 import { userFolder } from './userFolder'
 
 const COMMANDS_HELP = `Quorumble: consensus you can poke.
@@ -94,4 +95,8 @@ const COMMANDS = new Map(
 )
 
 surviveClosedPipe()
-await exitOnStartError(COMMANDS.get(command) ?? server)
+await exitOnStartError(async () => {
+  const obstacle = runtimeObstacle('The quorumble command')
+  if (obstacle !== null) throw new StartError(obstacle.message)
+  await (COMMANDS.get(command) ?? server)()
+})

@@ -17,6 +17,7 @@ import type { JoinOptions } from '../../src/library/joinOptions'
 import type { RunningLightNode } from '../../src/library/runningLightNode'
 import type { RunningNode } from '../../src/library/runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
+import { runtimeObstacle } from './otherRuntimes'
 import { domObstacle, fakeTimersObstacle } from './testEnvironment'
 
 export type { Grade, Newcomer, ProtocolOptions, Result, RunningLightNode, RunningNode, ScriptMessage, Unsigned }
@@ -108,7 +109,8 @@ export function startNode(options: LightNodeOptions): Promise<RunningLightNode>
  */
 export function startNode(options: NodeOptions): Promise<RunningNode>
 export async function startNode(options: NodeOptions | LightNodeOptions): Promise<RunningNode | RunningLightNode> {
-  const obstacle = fakeTimersObstacle() ?? domObstacle('startNode') ?? checkNodeOptions(options)
+  const obstacle =
+    runtimeObstacle('startNode') ?? fakeTimersObstacle() ?? domObstacle('startNode') ?? checkNodeOptions(options)
   if (obstacle !== null) throw new StartError(obstacle.message)
   return options.role === 'light' ? startLightNode(options) : startFullNode(options)
 }
@@ -208,5 +210,7 @@ export async function newKey(newcomer: Newcomer): Promise<Result<string>> {
  * @param source the text of a protocol file, which runs in a sandbox
  */
 export async function checkProtocol(source: string, options: ProtocolOptions = {}): Promise<Grade> {
+  const obstacle = runtimeObstacle('checkProtocol')
+  if (obstacle !== null) throw new StartError(obstacle.message)
   return (await import('./checkProtocol')).checkProtocol(source, options)
 }

@@ -2,7 +2,7 @@
  * The timers and clocks as they were when the library was loaded. The package's build substitutes
  * them for the globals of the same names, so nodes keep running while a test fakes time.
  */
-import { syncBuiltinESMExports } from 'node:module'
+import Module from 'node:module'
 import { runInNewContext } from 'node:vm'
 
 export { performance } from 'node:perf_hooks'
@@ -15,6 +15,7 @@ export const Date = runInNewContext('Date') as DateConstructor
 
 /** Takes the timers that are now in force. The library needs that if it was loaded under fake ones. */
 export function reloadTimers(): void {
-  syncBuiltinESMExports()
+  // Deno has no named export of this function, so such an import would keep it from loading the package.
+  Module.syncBuiltinESMExports()
   ;({ queueMicrotask } = globalThis)
 }

@@ -5,7 +5,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { clearTimeout, reloadTimers, setTimeout } from './realTime'
 
 export interface Obstacle {
-  code: 'fake-timers' | 'dom-environment'
+  code: 'fake-timers' | 'dom-environment' | 'unsupported-runtime'
   message: string
 }
 

@@ -1,5 +1,6 @@
 /** Starts the parts of a testnet in order, and stops them again if any fails. */
 import { StartError } from '../cli/startError'
+import { runtimeObstacle } from '../library/otherRuntimes'
 import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
 import { lockChain, planChain, writeManifest } from './chainPlan'
 import { Cluster } from './cluster'
@@ -15,6 +16,7 @@ const MIN_DEFAULT_TIMEOUT_MS = 30_000
 const DEFAULT_TIMEOUT_INTERVALS = 20
 
 export async function startTestnet(options: TestnetOptions): Promise<Testnet> {
+  failOn(runtimeObstacle('startTestnet'))
   const { data, host = '127.0.0.1', port = 0, log, timeoutMs, ...given } = readOptions(options)
   failOn(fakeTimersObstacle() ?? (data === undefined ? null : domObstacle('A data folder')))
   const plan = await planChain(given, data)

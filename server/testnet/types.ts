@@ -130,8 +130,8 @@ export interface AttachOptions extends WaitOptions {
 /**
  * The error with which a testnet's calls fail. `code` is `bad-option`, `bad-data`,
  * `data-mismatch`, `cannot-listen`, `cannot-attach`, `timeout`, `stopped`, `crashed`,
- * `disagreement`, `app-disagreement`, `busy`, `fake-timers`, `dom-environment`, or the chain's reason for refusing a
- * transaction, such as `insufficient-balance`.
+ * `disagreement`, `app-disagreement`, `busy`, `fake-timers`, `dom-environment`, `unsupported-runtime`, or the
+ * chain's reason for refusing a transaction, such as `insufficient-balance`.
  */
 export interface TestnetFailure extends Error {
   readonly code: string
