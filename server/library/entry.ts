@@ -8,11 +8,24 @@
 import { runInThisContext } from 'node:vm'
 import type * as Library from './library'
 import { copyIntoSandbox } from './sandboxCopy'
+import './tracedFiles'
 
 // "This context" is Node's own, even when it is called from a sandbox.
 const outside = runInThisContext('({ process, Object })') as Pick<typeof globalThis, 'process' | 'Object'>
 const load = outside.process.getBuiltinModule('node:module').createRequire(import.meta.url)
-const library = load('./libraryMain.mjs') as typeof Library
+const library = loadLibrary()
+
+function loadLibrary(): typeof Library {
+  try {
+    return load('./libraryMain.mjs') as typeof Library
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error
+    throw new Error(
+      "Quorumble cannot find its own files, probably because a bundler has moved it. Mark the package as external. In Next.js, add serverExternalPackages: ['quorumble'] to the configuration.",
+      { cause: error }
+    )
+  }
+}
 
 export const { startNode, startTestnet, signTransaction, newKey, checkProtocol } =
   outside.Object === Object ? library : (copyIntoSandbox(library) as typeof Library)
