@@ -20,6 +20,7 @@ it('names every bundled package for the file tracer of Next.js', () => {
   const traced = Array.from(calls, ([, path]) => path)
   expect(bundled).toContain('node_modules/classic-level')
   expect(traced).toEqual(expect.arrayContaining(['program', 'dist', 'package.json', ...bundled]))
+  expect(read('server/library/tracedFiles.ts')).toContain("join(__dirname, 'libraryMain.mjs')")
   expect(read('server/library/entry.ts')).toContain("import './tracedFiles'")
 })
 

@@ -10,6 +10,8 @@ import { join } from 'node:path'
 // In the package, this code is part of the entry point in the `program` folder.
 if (typeof __dirname === 'string') {
   join(__dirname, '../program')
+  // The tracer of a webpack build skips the entry point's own folder, but follows this file's imports.
+  join(__dirname, 'libraryMain.mjs')
   join(__dirname, '../dist')
   join(__dirname, '../docs/openapi.json')
   join(__dirname, '../package.json')
