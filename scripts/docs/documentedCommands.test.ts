@@ -18,7 +18,7 @@ import { findFreePort } from '../../src/platform/server/freePort'
 import { openSandbox } from '../../src/platform/sandbox/quickjs'
 import { readOptions } from '../../server/cli/options'
 import { SERVER_FLAGS } from '../../server/cli/serverFlags'
-import { stopCleanly } from '../../server/testing/stopCleanly'
+import { STOP_CHANNEL, stopCleanly } from '../../server/testing/stopCleanly'
 import { TESTNET_FLAGS } from '../../server/testnet/command'
 import { FLAGS as SIM_FLAGS } from '../../src/sim/cli/flags'
 import { programFile } from '../build/testPrograms.mjs'
@@ -241,7 +241,7 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
     const child = spawn(process.execPath, [...commandLine.split(' '), ...extraArgs.split(' ').filter(Boolean)], {
       cwd: folder,
       env: { ...Object.fromEntries(inherited), HOME: folder, LOCALAPPDATA: folder, QUORUMBLE_BLOCK_INTERVAL: '500' },
-      stdio: ['ignore', 'pipe', 'pipe', 'ipc']
+      stdio: ['ignore', 'pipe', 'pipe', ...STOP_CHANNEL]
     })
     const streams = [child.stdout!, child.stderr!]
     let printed = ''

@@ -16,7 +16,7 @@ import type { ClassBoard, ExperimentName, TeacherCommand } from '../../../src/br
 import type { AgentView } from '../../../src/bridge/views/agents'
 import { findFreePort } from '../../../src/platform/server/freePort'
 import { simulatedDirectory } from '../../node/dataDirectory'
-import { stopCleanly } from '../../testing/stopCleanly'
+import { STOP_CHANNEL, stopCleanly } from '../../testing/stopCleanly'
 import { readTeacherSecret } from '../teacherSecret'
 
 const MAIN = fileURLToPath(new URL('../../main.ts', import.meta.url))
@@ -43,7 +43,7 @@ async function startServer(): Promise<void> {
     '--block-interval',
     String(INTERVAL_MS)
   ]
-  server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] })
+  server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit', ...STOP_CHANNEL] })
   let output = ''
   server.stdout!.on('data', (chunk: Buffer) => (output += chunk.toString()))
   while (!output.includes('Press Ctrl-C to stop.')) {
