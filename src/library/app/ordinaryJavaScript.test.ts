@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { START_CURSOR } from '../../bridge/channels'
 import { NodeListeners } from '../nodeListeners'
+import { Outbox } from '../outbox/outbox'
 import { openApp } from './openApp'
 
 const KEYS = ['a', 'b', 'c', '2', '10']
@@ -161,13 +162,17 @@ async function openOnScriptedChannel(size: number) {
   const node = {
     status: () => status,
     transactions: () => [],
+    journalled: async () => ({ ok: true, value: [] }),
     subscribe: () => 0,
     unsubscribe: () => undefined,
     readChannel: async () => first.pop() ?? nextRead.promise
   }
   const listeners = new NodeListeners(() => undefined)
   listeners.follow(node)
-  const app = await openApp({ listeners, node }, { channel: 'test', initial: initialState(size), apply })
+  const app = await openApp(
+    { listeners, node, outbox: new Outbox(listeners) },
+    { channel: 'test', initial: initialState(size), apply }
+  )
   async function finalise(actions: unknown[]) {
     const length = app.length + actions.length
     const read = nextRead
