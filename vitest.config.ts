@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
+import { ByDuration } from './scripts/test/byDuration.mjs'
 import { skippedFiles } from './scripts/test/testPlan.mjs'
 import { scaledTimeout } from './scripts/test/timeouts.mjs'
 import { WORKERS } from './scripts/test/workers.mjs'
@@ -58,6 +59,7 @@ export default defineConfig({
     hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
     setupFiles: ['scripts/test/fixedSeed.mjs', ...WINE_SETUP],
     tags: [{ name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' }],
+    sequence: { sequencer: ByDuration },
     retry: 0,
     allowOnly: false,
     passWithNoTests: false,

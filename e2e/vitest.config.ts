@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
+import { ByDuration } from '../scripts/test/byDuration.mjs'
 import { skippedFiles } from '../scripts/test/testPlan.mjs'
-import { LongestFirst } from './support/longestFirst.mjs'
 
 /**
  * The timeout of a whole test. Every wait in a spec has its own timeout, so this one only ends a
@@ -29,7 +29,7 @@ export default defineConfig({
     isolate: false,
     maxWorkers: PARALLEL_FILES,
     fileParallelism: PARALLEL_FILES > 1,
-    sequence: { concurrent: false, sequencer: LongestFirst },
+    sequence: { concurrent: false, sequencer: ByDuration },
     testTimeout: BACKSTOP_TIMEOUT_MS,
     hookTimeout: BACKSTOP_TIMEOUT_MS,
     // A retry would hide a race.

@@ -48,6 +48,35 @@ function mentionedPaths(path, text) {
 /** @param {string} path @returns {string[]} the folders that contain it, including the root as "./" */
 const foldersOf = path => (path === '.' ? [] : [`${posix.dirname(path)}/`, ...foldersOf(posix.dirname(path))])
 
+/** @typedef {{path: string, imports: string[], reads: string[]}} Mentions */
+
+/** @param {string} root @param {string[]} files @returns {Mentions[]} */
+const mentionsIn = (root, files) =>
+  files.filter(path => CODE.test(path)).map(path => ({ path, ...mentionedPaths(path, readFileSync(join(root, path), 'utf8')) }))
+
+/**
+ * @param {Mentions[]} mentions
+ * @param {('imports' | 'reads')[]} kinds
+ * @returns {Map<string, string[]>} the files that mention each path
+ */
+function usersByPath(mentions, kinds) {
+  /** @type {Map<string, string[]>} */
+  const users = new Map()
+  for (const file of mentions) {
+    for (const used of kinds.flatMap(kind => file[kind])) {
+      if (!users.has(used)) users.set(used, [])
+      users.get(used)?.push(file.path)
+    }
+  }
+  return users
+}
+
+/** @param {string} root @returns {(path: string) => string[]} the files that import or read that very file */
+export function directUsers(root) {
+  const users = usersByPath(mentionsIn(root, projectFiles(root)), ['imports', 'reads'])
+  return path => [...new Set(users.get(path))]
+}
+
 /**
  * @param {string} root
  * @param {string[]} changed paths from the root, which may have been deleted
@@ -56,20 +85,11 @@ const foldersOf = path => (path === '.' ? [] : [`${posix.dirname(path)}/`, ...fo
  */
 export function affectedFiles(root, changed) {
   const files = projectFiles(root)
-  const mentions = files
-    .filter(path => CODE.test(path))
-    .map(path => ({ path, ...mentionedPaths(path, readFileSync(join(root, path), 'utf8')) }))
+  const mentions = mentionsIn(root, files)
 
   /** @param {('imports' | 'reads')[]} kinds @param {string[]} start */
   function usersOf(kinds, start) {
-    /** @type {Map<string, string[]>} */
-    const users = new Map()
-    for (const file of mentions) {
-      for (const used of kinds.flatMap(kind => file[kind])) {
-        if (!users.has(used)) users.set(used, [])
-        users.get(used)?.push(file.path)
-      }
-    }
+    const users = usersByPath(mentions, kinds)
     // Iterating over a set also visits the entries that are added meanwhile.
     const reached = new Set(start)
     for (const path of reached) for (const user of users.get(path) ?? []) reached.add(user)

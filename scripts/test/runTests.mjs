@@ -4,8 +4,7 @@
  * After the build, every stage runs even if another fails. The last line is "N passed, N failed".
  */
 import { rmSync } from 'node:fs'
-import { parseArgs } from 'node:util'
-import { CHECK_NAMES, runCheck } from './staticChecks.mjs'
+import { runCheck } from './staticChecks.mjs'
 import { ensureChromium } from './chromium.mjs'
 import { ensureSpin } from './installSpin.mjs'
 import { LOW_PRIORITY_SLOWDOWN, withLowPriority } from './lowPriority.mjs'
@@ -15,10 +14,11 @@ import { finish, readReport, record, recordSingle, runBeside, runVitestStage } f
 import { installCoturn } from './systemPackages.mjs'
 import { countSummary, describeSlowestFiles, replayCommandsFor } from './testResults.mjs'
 import { machineSlowdown, scaledTimeout } from './timeouts.mjs'
+import { parseFlags } from '../build/parseFlags.mjs'
 import { programFile } from '../build/testPrograms.mjs'
 import { ensureInstalled } from '../build/setup.mjs'
 import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
-import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, SIMULATOR_GC_FLAGS, UNIT_FILTERS } from './testPlan.mjs'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, SIMULATOR_GC_FLAGS, SYSTEM_PLAN, UNIT_FILTERS } from './testPlan.mjs'
 
 const MINUTE_MS = 60_000
 /** These timeouts are generous, and exist only to end a stage that hangs. */
@@ -32,15 +32,17 @@ const TIMEOUT_MS = {
   model: 10 * MINUTE_MS
 }
 
+const { values: flags } = parseFlags({
+  options: { all: { type: 'boolean' }, system: { type: 'boolean' }, shard: { type: 'string' }, record: { type: 'boolean', default: false } }
+})
+
 function readPlan() {
   try {
-    const { values } = parseArgs({ options: { all: { type: 'boolean', default: false }, shard: { type: 'string' } } })
-    if (values.shard !== undefined) return shardPlan(parseShard(values.shard))
-    return values.all ? FULL_PLAN : QUICK_PLAN
+    if (flags.shard !== undefined) return shardPlan(parseShard(flags.shard))
+    if (flags.system) return SYSTEM_PLAN
+    return flags.all ? FULL_PLAN : QUICK_PLAN
   } catch (error) {
-    console.error(
-      `${error instanceof Error ? error.message : String(error)}\nUsage: npm test, npm run test:all, or npm run test:all -- --shard 3/8`
-    )
+    console.error(error instanceof Error ? error.message : error)
     return process.exit(2)
   }
 }
@@ -70,7 +72,8 @@ const runVitest = (kind, { name, filters = [], run } = {}) =>
     name,
     run,
     tier: plan.tier,
-    options: [...plan[kind], ...filters],
+    records: flags.record,
+    options: [...(plan[kind] ?? []), ...filters],
     timeoutMs: scaledTimeout(TIMEOUT_MS[kind])
   })
 
@@ -142,7 +145,7 @@ if (!build.ok) finish({ repeatsResults: plan.overlaps })
 await programFile('simulator')
 
 const jobs = [
-  ...(plan.checks ? CHECK_NAMES : []).map(
+  ...plan.checks.map(
     name => async () =>
       recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name, { run: runComputation }))
   ),
@@ -153,7 +156,7 @@ const jobs = [
 if (plan.overlaps) await Promise.all([runRealTimeStages(), runComputeStages()])
 else {
   await runBeside(runVitest('unit'), jobs)
-  await runVitest('e2e')
+  if (plan.e2e !== null) await runVitest('e2e')
 }
 finish({ repeatsResults: plan.overlaps })
 

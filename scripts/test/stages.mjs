@@ -2,7 +2,8 @@
 /** Runs the stages of a test command, records their results and prints the summary. */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { countVitest, describeSlowestFiles, replayCommandsFor, sumCounts } from './testResults.mjs'
+import { recordDurations } from './durations.mjs'
+import { countVitest, describeSlowestFiles, fileDurations, replayCommandsFor, sumCounts } from './testResults.mjs'
 import { WORKERS } from './workers.mjs'
 import { drainJobs, root, runCommand, toolCommand } from '../build/runCommand.mjs'
 
@@ -63,9 +64,15 @@ export function readReport(file) {
 /**
  * Runs Vitest as one stage.
  * @param {'unit' | 'e2e'} kind
- * @param {{name?: string, tier: string, options: string[], timeoutMs: number, run?: typeof runCommand}} stage
+ * @param {object} stage
+ * @param {string} [stage.name]
+ * @param {import('./durations.mjs').Tier} stage.tier
+ * @param {string[]} stage.options
+ * @param {number} stage.timeoutMs
+ * @param {typeof runCommand} [stage.run]
+ * @param {boolean} [stage.records] whether to store the files' durations in durations.json
  */
-export async function runVitestStage(kind, { name = kind, tier, options, timeoutMs, run = runCommand }) {
+export async function runVitestStage(kind, { name = kind, tier, options, timeoutMs, run = runCommand, records = false }) {
   console.log(`Running the ${name} tests …`)
   const file = join(REPORTS, `${name}.json`)
   // A report from an earlier run must not be mistaken for this one's.
@@ -85,6 +92,7 @@ export async function runVitestStage(kind, { name = kind, tier, options, timeout
   ]
   const result = await run(command, { timeoutMs, env: { QUORUMBLE_TESTS: tier, QUORUMBLE_STAGE: name }, live: true })
   const report = readReport(file)
+  if (records) recordDurations(tier, fileDurations(report, root).filter(({ hasPassed }) => hasPassed))
   const script = `npm run test:${kind} --`
   // The specs of one file share a room and build on each other, so the whole file is replayed.
   const commands = replayCommandsFor(report, root, script, { wholeFiles: kind === 'e2e' })

@@ -1,14 +1,14 @@
 // @ts-check
 /**
- * `npm run test:changed` runs the checks, and the quick unit tests that the uncommitted changes can
- * affect. `--since main` adds the commits since the branch left main. It builds nothing, so the size
- * check, the simulator's seeds and the browser specs are left to `npm test`.
+ * `npm run test:changed` runs what the uncommitted changes can affect: the checks, the quick unit tests,
+ * and the browser specs and slow tests of the changed features. CONTRIBUTING lists its options.
  */
-import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { affectedFiles } from './affectedFiles.mjs'
 import { prepareCache } from './checkCache.mjs'
+import { changedSince, commitBeforeLatestWork, GitError } from './gitChanges.mjs'
 import { MAX_LISTED_FILES, projectFiles, SETTINGS } from './projectFiles.mjs'
+import { planSlowTests, runSlowTests } from './slowStages.mjs'
 import { finish, recordSingle, runBeside, runVitestStage } from './stages.mjs'
 import { CHECK_NAMES, runCheck } from './staticChecks.mjs'
 import { QUICK_PLAN } from './testPlan.mjs'
@@ -21,27 +21,39 @@ import { ensureInstalled } from '../build/setup.mjs'
 const UNIT_TIMEOUT_MS = 30 * 60_000
 const MODULE_CACHE = join(root, '.cache', 'modules')
 
-/** @param {string[]} args @returns {string[]} the paths that git prints */
-function gitPaths(...args) {
-  const { status, stdout, stderr, error } = spawnSync('git', args, { cwd: root, encoding: 'utf8' })
-  if (status === 0) return stdout.split('\0').filter(Boolean)
-  const reason = error?.message ?? stderr.split('\n', 1)[0]
-  console.error(`git could not list the changes (${reason}). Use a clone and a commit that exists, or run npm test.`)
+const { values: flags } = parseFlags({
+  options: {
+    since: { type: 'string', default: 'HEAD' },
+    latest: { type: 'boolean', default: false },
+    only: { type: 'string' },
+    minutes: { type: 'string', default: '15' },
+    list: { type: 'boolean', default: false },
+    record: { type: 'boolean', default: false }
+  }
+})
+
+/** @param {string} problem @returns {never} */
+function refuse(problem) {
+  console.error(problem)
   console.log('0 passed, 1 failed')
   return process.exit(2)
 }
 
-const { since } = parseFlags({ options: { since: { type: 'string', default: 'HEAD' } } }).values
-const changed = [
-  ...gitPaths('diff', '--name-only', '--no-renames', '--relative', '-z', '--merge-base', since, '--'),
-  ...gitPaths('ls-files', '--others', '--exclude-standard', '-z')
-]
-if (changed.length === 0) {
-  console.log(`Nothing has changed since ${since}. To test commits, name an earlier one: -- --since HEAD~1`)
-  finish({ repeatsResults: false })
+/** @returns {string[] | null} null if git cannot find the latest work */
+function findChanges() {
+  try {
+    return changedSince(flags.latest ? commitBeforeLatestWork() : flags.since)
+  } catch (error) {
+    if (!(error instanceof GitError)) throw error
+    const problem = `git could not list the changes (${error.message}).`
+    if (!flags.latest) refuse(`${problem} Use a clone and a commit that exists, or run npm test.`)
+    console.log(`${problem} One shard runs instead.`)
+    return null
+  }
 }
-await ensureInstalled()
 
+/** Builds nothing, so the size check and the simulator's seeds are left to `npm test`. @param {string[]} changed */
+async function runQuickStages(changed) {
 const setting = changed.find(path => SETTINGS.test(path))
 const { byImport, byAnyUse } = affectedFiles(root, changed)
 const tests = byAnyUse.filter(path => path.endsWith('.test.ts'))
@@ -70,4 +82,21 @@ const unitTests = runVitestStage('unit', {
   timeoutMs: scaledTimeout(UNIT_TIMEOUT_MS)
 })
 await runBeside(unitTests, checks)
+}
+
+const minutes = Number(flags.minutes)
+if (!(minutes > 0)) refuse(`--minutes must be a number above 0 (got "${flags.minutes}").`)
+if (![undefined, 'quick', 'slow'].includes(flags.only)) refuse(`--only must be quick or slow (got "${flags.only}").`)
+
+const changed = findChanges()
+if (changed?.length === 0) {
+  console.log(`Nothing has changed since ${flags.since}. To test commits, name an earlier one: -- --since HEAD~1`)
+  finish({ repeatsResults: false })
+}
+const slowPlan = flags.only === 'quick' ? null : planSlowTests(changed, minutes)
+if (flags.list) process.exit(0)
+
+await ensureInstalled()
+if (flags.only !== 'slow' && changed !== null) await runQuickStages(changed)
+if (slowPlan !== null) await runSlowTests(slowPlan, { records: flags.record })
 finish({ repeatsResults: true })

@@ -2,6 +2,7 @@
 /** Decides what `npm test`, `npm run test:all` and one shard of it run. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { CHECK_NAMES } from './staticChecks.mjs'
 import { root } from '../build/runCommand.mjs'
 
 /**
@@ -9,14 +10,17 @@ import { root } from '../build/runCommand.mjs'
  * @typedef {{name: string, script: 'sim' | 'sim:long', options: string}} Simulation
  * @typedef {object} Plan
  * @property {'quick' | 'all'} tier the value of QUORUMBLE_TESTS (see tier.mjs)
- * @property {boolean} checks whether to run the static checks
+ * @property {string[]} checks the names of the static checks to run
  * @property {string[]} unit Vitest options for the unit tests
- * @property {string[]} e2e Vitest options for the browser specs
+ * @property {string[] | null} e2e Vitest options for the browser specs, or null to run none
  * @property {Simulation[]} simulations
  * @property {boolean} overlaps whether to add the cross-browser and network suites, and run stages
  *   that wait beside stages that compute
  * @property {boolean} model whether to run `npm run model`
  */
+
+/** Enough shards that one takes about a quarter of an hour on two cores. */
+export const SHARD_COUNT = 8
 
 /** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
 export const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
@@ -140,7 +144,8 @@ export function parseShard(text) {
 /** @type {Plan} */
 export const QUICK_PLAN = {
   tier: 'quick',
-  checks: true,
+  // The other checks judge the code's form, so `npm run check` and `npm run test:changed` run them.
+  checks: ['types', 'size'],
   unit: ['--tags-filter=!slow'],
   e2e: ['--tags-filter=quick'],
   simulations: [...eachFamily(1), SMALL_HALL],
@@ -148,10 +153,22 @@ export const QUICK_PLAN = {
   model: false
 }
 
+/**
+ * The quick tests whose results can depend on the version of Node or on the operating system.
+ * @type {Plan}
+ */
+export const SYSTEM_PLAN = {
+  ...QUICK_PLAN,
+  checks: [],
+  unit: [...QUICK_PLAN.unit, 'server/', 'src/platform/server/', 'src/platform/crypto/', 'scripts/build/'],
+  e2e: null,
+  simulations: []
+}
+
 /** @type {Plan} */
 export const FULL_PLAN = {
   tier: 'all',
-  checks: true,
+  checks: CHECK_NAMES,
   unit: [],
   e2e: [],
   simulations: ALL_SIMULATIONS,
@@ -172,7 +189,7 @@ export function shardPlan({ index, count }) {
   const simulations = ALL_SIMULATIONS.filter((_, position) => position % count === index - 1)
   return {
     tier: 'all',
-    checks: false,
+    checks: [],
     unit: options,
     e2e: options,
     simulations,

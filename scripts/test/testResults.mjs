@@ -64,6 +64,18 @@ export function sumCounts(counts) {
   return sum
 }
 
+/**
+ * @param {unknown} report
+ * @param {string} root
+ * @returns {{file: string, seconds: number, hasPassed: boolean}[]}
+ */
+export const fileDurations = (report, root) =>
+  filesOf(report).map(({ name, status, startTime, endTime }) => ({
+    file: portableRelative(root, name),
+    seconds: (endTime - startTime) / 1000,
+    hasPassed: status === 'passed'
+  }))
+
 /** A summary names at most this many files, and only those that took at least this long. */
 const SLOWEST_FILES = { count: 10, minSeconds: 10 }
 
@@ -73,11 +85,7 @@ const SLOWEST_FILES = { count: 10, minSeconds: 10 }
  * @returns {string[]} one line for each of the slowest test files, slowest first
  */
 export const describeSlowestFiles = (report, root) =>
-  filesOf(report)
-    .map(({ name, startTime, endTime }) => ({
-      file: portableRelative(root, name),
-      seconds: (endTime - startTime) / 1000
-    }))
+  fileDurations(report, root)
     .filter(({ seconds }) => seconds >= SLOWEST_FILES.minSeconds)
     .sort((a, b) => b.seconds - a.seconds)
     .slice(0, SLOWEST_FILES.count)

@@ -1,16 +1,17 @@
-/** Tests .ci/run with stubs for npm and git. */
+/** Tests .ci/run with stubs for npm, git and micromamba. */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { root } from '../../build/runCommand.mjs'
+import { SHARD_COUNT } from '../testPlan.mjs'
 
 /** @param browsers the shell commands that the stub runs for `npm run test:browsers` */
 function runCi({ browsers = 'echo "3 passed, 0 failed"', git = 'echo 000000a5' }) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-ci-'))
   const npm = `case "$*" in --version) echo 10;; 'run test:browsers') ${browsers};; *) echo "ran $*"; echo '10 passed, 0 failed';; esac`
-  for (const [name, script] of Object.entries({ npm, git }))
+  for (const [name, script] of Object.entries({ npm, git, micromamba: 'true' }))
     writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
   const { status, stdout } = spawnSync('bash', [join(root, '.ci/run')], {
     encoding: 'utf8',
@@ -22,21 +23,20 @@ function runCi({ browsers = 'echo "3 passed, 0 failed"', git = 'echo 000000a5' }
 
 it('the workflow runs every shard that the CI script can choose', () => {
   const read = (path: string) => readFileSync(join(root, path), 'utf8')
-  const count = Number(/^SHARDS=(\d+)$/m.exec(read('.ci/run'))![1])
   const shards = [...read('.github/workflows/ci.yml').matchAll(/--shard (\S+)/g)].map(([, shard]) => shard)
-  expect(shards).toEqual(Array.from({ length: count }, (_, index) => `${index + 1}/${count}`))
+  expect(shards).toEqual(Array.from({ length: SHARD_COUNT }, (_, index) => `${index + 1}/${SHARD_COUNT}`))
 })
 
 describe.skipIf(process.platform === 'win32')('with bash', () => {
-  it('the CI script adds up the test counts of its three steps, and picks the test shard from the commit hash', () => {
+  it('the CI script adds up the test counts of its five steps, and picks another Node by the commit hash', () => {
     const { status, stdout, lastLine } = runCi({})
-    expect([status, lastLine]).toEqual([0, '23 passed, 0 failed'])
-    expect(stdout).toContain('To rerun it: npm run test:all -- --shard 3/8')
-    expect(stdout).toContain('ran run test:all -- --shard 3/8')
+    expect([status, lastLine]).toEqual([0, '43 passed, 0 failed'])
+    expect(stdout).toContain('ran run test:changed -- --latest --only slow')
+    expect(stdout).toContain('ran run with-node -- 24 npm test -- --system')
   })
 
-  it('the CI script runs the first test shard when there is no git repository to supply a commit hash', () => {
-    expect(runCi({ git: 'exit 128' }).stdout).toContain('ran run test:all -- --shard 1/8')
+  it('the CI script picks Node 22 when there is no git repository to supply a commit hash', () => {
+    expect(runCi({ git: 'exit 128' }).stdout).toContain('ran run with-node -- 22 ')
   })
 
   it('the CI script’s summary includes the command that reruns a failed step', () => {
@@ -45,11 +45,11 @@ describe.skipIf(process.platform === 'win32')('with bash', () => {
   })
 
   it.each([
-    ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '21 passed, 2 failed'],
-    ['crashes', 'exit 1', '20 passed, 1 failed'],
-    ['prints no summary', 'true', '20 passed, 1 failed'],
-    ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '23 passed, 1 failed']
-  ])('the CI script fails but still runs the test shard when an earlier step %s', (_, browsers, lastLine) => {
+    ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '41 passed, 2 failed'],
+    ['crashes', 'exit 1', '40 passed, 1 failed'],
+    ['prints no summary', 'true', '40 passed, 1 failed'],
+    ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '43 passed, 1 failed']
+  ])('the CI script fails but still runs the later steps when an earlier step %s', (_, browsers, lastLine) => {
     expect(runCi({ browsers })).toMatchObject({ status: 1, lastLine })
   })
 })

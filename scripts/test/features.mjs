@@ -1,0 +1,142 @@
+// @ts-check
+/**
+ * Says which browser specs test which source. A spec runs the built page, so its imports do not tell.
+ * Every spec must be listed. Source that many features share, such as `src/bridge`, is left out: it
+ * belongs to the features that import it.
+ */
+
+/**
+ * @typedef {object} Feature
+ * @property {string[]} sources how its files' paths start. A file belongs to the feature with the longest match.
+ * @property {string[]} specs names in e2e/, the broadest first, because a limited run takes them in this order
+ * @property {string[]} [slowTests] how the paths of its slow unit tests start, besides those next to a changed file
+ */
+
+const PAGE = 'src/app/features'
+
+/** @type {Record<string, Feature>} */
+export const FEATURES = {
+  consensus: {
+    sources: ['src/core/consensus/', 'src/core/chain/', 'src/node/voting/', 'src/node/production/', 'src/node/chain/'],
+    specs: ['node', 'committee', 'timeout'],
+    slowTests: ['src/sim/scenarios/']
+  },
+  families: {
+    sources: ['src/core/families/', `${PAGE}/live/`, `${PAGE}/why/`],
+    specs: ['turns', 'families', 'firstWin']
+  },
+  recovery: {
+    sources: ['src/node/recovery/'],
+    specs: ['paused', 'leaving', 'studentsLeave'],
+    slowTests: ['src/sim/scenarios/']
+  },
+  sync: { sources: ['src/core/sync/', 'src/node/sync/'], specs: ['stateSync', 'longChain'] },
+  transactions: {
+    sources: ['src/core/transactions/', 'src/node/transactions/', `${PAGE}/transactions/`, `${PAGE}/account/`],
+    specs: ['outcomes', 'transactions']
+  },
+  network: {
+    sources: ['src/platform/libp2p/', 'src/platform/browser/rtc', 'src/node/network/', 'src/tab/network/'],
+    specs: ['network', 'iceServers', 'debugLog', 'backgroundTab']
+  },
+  connection: { sources: [`${PAGE}/connection/`], specs: ['connectionCheck', 'returning', 'newerRoom'] },
+  storage: {
+    sources: ['src/node/storage/', 'src/node/runtime/storage/', 'src/platform/browser/', 'src/tab/storage/'],
+    specs: ['storage', 'released', 'severalTabs', 'storageAtStart']
+  },
+  keys: { sources: [`${PAGE}/node/`, 'src/tab/identity'], specs: ['keyLock', 'disclosures'] },
+  'light nodes': {
+    sources: ['src/core/light/', 'src/node/light/', 'src/node/lightServer/', 'src/node/runtime/light/'],
+    specs: ['light', 'longChain']
+  },
+  proofs: { sources: ['src/core/proofs/', `${PAGE}/proofs/`, `${PAGE}/chain/`], specs: ['light', 'outcomes'] },
+  library: {
+    sources: ['src/library/', 'src/tab/library/', 'server/library/', 'workers/library.'],
+    specs: ['browserLibrary', 'pendingWork', 'installedBrowserLibrary'],
+    slowTests: ['server/library/']
+  },
+  applications: {
+    sources: ['src/library/app/', 'src/core/channels/', 'src/node/channels/', 'public/examples/'],
+    specs: ['applications', 'pixelWallRestart'],
+    slowTests: ['server/testnet/apps.', 'server/testnet/forgedMessages.', 'src/sim/scenarios/channels.']
+  },
+  class: {
+    sources: [
+      `${PAGE}/classroom/`,
+      'src/core/classroom/',
+      'src/node/classroom/',
+      'src/node/runtime/classroom/',
+      'src/tab/classroom/',
+      'server/classroom/'
+    ],
+    specs: [
+      'classLesson',
+      'classScreens',
+      'classLocks',
+      'classProjector',
+      'teaching',
+      'classPhones',
+      'classNames',
+      'classGuards',
+      'classHall',
+      'classOfTabs',
+      'classDownload',
+      'simulatedStudents',
+      'studentsReturn'
+    ]
+  },
+  questions: { sources: [`${PAGE}/classroom/questions/`], specs: ['classQuestions'] },
+  server: {
+    sources: ['server/http/', 'server/node/', 'server/address/', 'server/server.', 'src/platform/server/'],
+    specs: ['serverRestart', 'reverseProxy', 'classAddress', 'emptyRoom']
+  },
+  package: { sources: ['scripts/build/', 'server/cli/'], specs: ['installed', 'installedTestnet'] },
+  testnet: {
+    sources: [`${PAGE}/testnet/`, 'server/testnet/', 'src/node/testnet/'],
+    specs: ['testnet', 'testnetCommand', 'installedTestnet']
+  },
+  rooms: { sources: [`${PAGE}/room/`, `${PAGE}/goals/`], specs: ['room', 'emptyRoom', 'conflictRule', 'firstWin'] },
+  'memes and alliances': {
+    sources: [`${PAGE}/memes/`, `${PAGE}/alliances/`, 'src/core/social/', 'src/node/social/'],
+    specs: ['memes', 'alone', 'conflicts']
+  },
+  agents: {
+    sources: [`${PAGE}/agent/`, 'src/agent/', 'src/node/runtime/agent/', 'public/agents/', 'workers/agent.'],
+    specs: ['agent', 'bots', 'tryAgent', 'editor']
+  },
+  plots: {
+    sources: [`${PAGE}/mining/`, 'src/core/plots/', 'src/node/plots/', 'src/node/runtime/plots/', 'src/tab/plots/'],
+    specs: ['plots']
+  },
+  simulator: { sources: ['src/sim/', 'workers/sim.'], specs: ['lab'], slowTests: ['src/sim/scenarios/'] },
+  lab: { sources: [`${PAGE}/lab/`, 'src/sim/lab/'], specs: ['lab', 'labAddress'] },
+  levels: { sources: [`${PAGE}/lab/levels/`], specs: ['labLevels'] },
+  lessons: { sources: [`${PAGE}/lab/lessons/`, 'src/app/i18n/course/'], specs: ['labLessons'] },
+  'longest chain': {
+    sources: [`${PAGE}/lab/longestChain/`, `${PAGE}/lab/attacks/`, 'src/sim/longestChain/'],
+    specs: ['labLongestChain', 'labAttacks']
+  },
+  embedding: { sources: [`${PAGE}/lab/embedding/`, 'src/app/embed/', 'embed.html'], specs: ['embedding'] },
+  workbench: {
+    sources: [`${PAGE}/lab/workbench/`, 'src/workbench/', 'public/protocols/', 'public/assignments/'],
+    specs: ['workbench', 'workbenchViewer']
+  },
+  learn: { sources: [`${PAGE}/learn/`], specs: ['learn'] },
+  shell: {
+    sources: ['src/app/shell/', 'src/app/session/', 'index.html'],
+    specs: ['app', 'newcomer', 'releasedAddresses', 'viewing', 'longLivedTab', 'browserFeatures', 'console', 'mainJob']
+  },
+  drafts: { sources: ['src/app/session/drafts/'], specs: ['drafts'] },
+  offline: { sources: ['src/app/offline/', 'src/platform/offline/', 'workers/offline.'], specs: ['offline'] }
+}
+
+/** @param {string} path from the root @returns {string | undefined} the name of its feature */
+export function featureOf(path) {
+  const matches = Object.entries(FEATURES).flatMap(([name, { sources }]) =>
+    sources.filter(start => path.startsWith(start)).map(start => ({ name, length: start.length }))
+  )
+  return matches.sort((a, b) => b.length - a.length)[0]?.name
+}
+
+/** @param {string} name */
+export const specFile = name => `e2e/${name}.spec.ts`

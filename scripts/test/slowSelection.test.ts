@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest'
+import { root } from '../build/runCommand.mjs'
+import { balancedShards, isSpec, secondsIn } from './durations.mjs'
+import { FEATURES, specFile } from './features.mjs'
+import { projectFiles } from './projectFiles.mjs'
+import { selectSlowTests, takeWithin } from './slowSelection.mjs'
+
+const files = projectFiles(root)
+
+describe('the table of features', () => {
+  it('lists every browser spec, and no other', () => {
+    const listed = new Set(Object.values(FEATURES).flatMap(({ specs }) => specs.map(specFile)))
+    expect([...listed].sort()).toEqual(files.filter(path => path.startsWith('e2e/') && isSpec(path)))
+  })
+
+  it('names no path that has gone', () => {
+    const starts = Object.values(FEATURES).flatMap(({ sources, slowTests = [] }) => [...sources, ...slowTests])
+    expect(starts.filter(start => !files.some(path => path.startsWith(start)))).toEqual([])
+  })
+})
+
+describe('the slow tests of a change', () => {
+  it('begin with an edited spec, and then take one spec of each feature', () => {
+    const changed = ['public/examples/pixels.html', 'src/app/features/memes/Gone.svelte', 'e2e/offline.spec.ts']
+    const { features, tests, unknown } = selectSlowTests(changed)
+    expect([features, unknown]).toEqual([['applications', 'memes and alliances'], []])
+    expect(tests.slice(0, 3)).toEqual(['offline', 'applications', 'memes'].map(specFile))
+    expect(tests).toContain('server/testnet/apps.test.ts')
+    expect(tests).not.toContain(specFile('classLesson'))
+  })
+
+  it('follow a text to the feature that shows it, and a guide to the spec that runs it', () => {
+    const { features, tests, unknown } = selectSlowTests(['src/app/i18n/keyLock.ts', 'docs/USING.md'])
+    expect(features).toContain('keys')
+    expect(tests).toEqual(expect.arrayContaining(['keyLock', 'console'].map(specFile)))
+    expect(unknown).toEqual([])
+  })
+
+  it('cannot be told for configuration, or for source that most features import', () => {
+    const changed = ['vite.config.ts', 'src/core/result.ts']
+    expect(selectSlowTests([...changed, 'CHANGELOG.md']).unknown).toEqual(changed)
+  })
+})
+
+describe('durations', () => {
+  it('limit a run, but never to nothing', () => {
+    expect(takeWithin(['40', '50', '20'], 100, Number)).toEqual({ taken: ['40', '50'], leftOut: ['20'], seconds: 90 })
+    expect(takeWithin(['400', '1'], 100, Number).taken).toEqual(['400'])
+  })
+
+  it('divide the specs into shards that differ by less than the longest of them', () => {
+    const secondsOf = secondsIn('all')
+    const specs = files.filter(isSpec)
+    const totals = balancedShards(specs, 8, secondsOf).map(shard => shard.reduce((sum, path) => sum + secondsOf(path), 0))
+    expect(Math.max(...totals) - Math.min(...totals)).toBeLessThan(Math.max(...specs.map(secondsOf)))
+  })
+})
