@@ -31,7 +31,7 @@ jobs:
       matrix:
         node: ['24']
         run:
-          - npm test
+          - npm test -- --thorough
           - npm run test:browsers
           - npm run test:all -- --shard 1/8
           - npm run test:all -- --shard 2/8

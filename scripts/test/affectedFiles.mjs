@@ -52,7 +52,9 @@ const foldersOf = path => (path === '.' ? [] : [`${posix.dirname(path)}/`, ...fo
 
 /** @param {string} root @param {string[]} files @returns {Mentions[]} */
 const mentionsIn = (root, files) =>
-  files.filter(path => CODE.test(path)).map(path => ({ path, ...mentionedPaths(path, readFileSync(join(root, path), 'utf8')) }))
+  files
+    .filter(path => CODE.test(path))
+    .map(path => ({ path, ...mentionedPaths(path, readFileSync(join(root, path), 'utf8')) }))
 
 /**
  * @param {Mentions[]} mentions

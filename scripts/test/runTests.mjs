@@ -18,7 +18,16 @@ import { parseFlags } from '../build/parseFlags.mjs'
 import { programFile } from '../build/testPrograms.mjs'
 import { ensureInstalled } from '../build/setup.mjs'
 import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
-import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, SIMULATOR_GC_FLAGS, SYSTEM_PLAN, UNIT_FILTERS } from './testPlan.mjs'
+import {
+  FULL_PLAN,
+  parseShard,
+  QUICK_PLAN,
+  shardPlan,
+  SIMULATOR_GC_FLAGS,
+  SYSTEM_PLAN,
+  THOROUGH_PLAN,
+  UNIT_FILTERS
+} from './testPlan.mjs'
 
 const MINUTE_MS = 60_000
 /** These timeouts are generous, and exist only to end a stage that hangs. */
@@ -33,12 +42,19 @@ const TIMEOUT_MS = {
 }
 
 const { values: flags } = parseFlags({
-  options: { all: { type: 'boolean' }, system: { type: 'boolean' }, shard: { type: 'string' }, record: { type: 'boolean', default: false } }
+  options: {
+    all: { type: 'boolean' },
+    thorough: { type: 'boolean' },
+    system: { type: 'boolean' },
+    shard: { type: 'string' },
+    record: { type: 'boolean', default: false }
+  }
 })
 
 function readPlan() {
   try {
     if (flags.shard !== undefined) return shardPlan(parseShard(flags.shard))
+    if (flags.thorough) return THOROUGH_PLAN
     if (flags.system) return SYSTEM_PLAN
     return flags.all ? FULL_PLAN : QUICK_PLAN
   } catch (error) {

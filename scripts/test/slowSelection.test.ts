@@ -51,7 +51,9 @@ describe('durations', () => {
   it('divide the specs into shards that differ by less than the longest of them', () => {
     const secondsOf = secondsIn('all')
     const specs = files.filter(isSpec)
-    const totals = balancedShards(specs, 8, secondsOf).map(shard => shard.reduce((sum, path) => sum + secondsOf(path), 0))
+    const totals = balancedShards(specs, 8, secondsOf).map(shard =>
+      shard.reduce((sum, path) => sum + secondsOf(path), 0)
+    )
     expect(Math.max(...totals) - Math.min(...totals)).toBeLessThan(Math.max(...specs.map(secondsOf)))
   })
 })

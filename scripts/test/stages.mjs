@@ -72,7 +72,10 @@ export function readReport(file) {
  * @param {typeof runCommand} [stage.run]
  * @param {boolean} [stage.records] whether to store the files' durations in durations.json
  */
-export async function runVitestStage(kind, { name = kind, tier, options, timeoutMs, run = runCommand, records = false }) {
+export async function runVitestStage(
+  kind,
+  { name = kind, tier, options, timeoutMs, run = runCommand, records = false }
+) {
   console.log(`Running the ${name} tests …`)
   const file = join(REPORTS, `${name}.json`)
   // A report from an earlier run must not be mistaken for this one's.
@@ -92,7 +95,11 @@ export async function runVitestStage(kind, { name = kind, tier, options, timeout
   ]
   const result = await run(command, { timeoutMs, env: { QUORUMBLE_TESTS: tier, QUORUMBLE_STAGE: name }, live: true })
   const report = readReport(file)
-  if (records) recordDurations(tier, fileDurations(report, root).filter(({ hasPassed }) => hasPassed))
+  if (records)
+    recordDurations(
+      tier,
+      fileDurations(report, root).filter(({ hasPassed }) => hasPassed)
+    )
   const script = `npm run test:${kind} --`
   // The specs of one file share a room and build on each other, so the whole file is replayed.
   const commands = replayCommandsFor(report, root, script, { wholeFiles: kind === 'e2e' })

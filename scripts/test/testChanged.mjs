@@ -11,7 +11,7 @@ import { MAX_LISTED_FILES, projectFiles, SETTINGS } from './projectFiles.mjs'
 import { planSlowTests, runSlowTests } from './slowStages.mjs'
 import { finish, recordSingle, runBeside, runVitestStage } from './stages.mjs'
 import { CHECK_NAMES, runCheck } from './staticChecks.mjs'
-import { QUICK_PLAN } from './testPlan.mjs'
+import { THOROUGH_PLAN } from './testPlan.mjs'
 import { scaledTimeout } from './timeouts.mjs'
 import { parseFlags } from '../build/parseFlags.mjs'
 import { root } from '../build/runCommand.mjs'
@@ -54,34 +54,35 @@ function findChanges() {
 
 /** Builds nothing, so the size check and the simulator's seeds are left to `npm test`. @param {string[]} changed */
 async function runQuickStages(changed) {
-const setting = changed.find(path => SETTINGS.test(path))
-const { byImport, byAnyUse } = affectedFiles(root, changed)
-const tests = byAnyUse.filter(path => path.endsWith('.test.ts'))
-const runsAllTests = setting !== undefined || tests.length > MAX_LISTED_FILES
-console.log(
-  setting === undefined
-    ? `Changed files: ${changed.length}. Test files that they can affect: ${tests.length}.`
-    : `${setting} has changed, which can affect every file.`
-)
+  const setting = changed.find(path => SETTINGS.test(path))
+  const { byImport, byAnyUse } = affectedFiles(root, changed)
+  const tests = byAnyUse.filter(path => path.endsWith('.test.ts'))
+  const runsAllTests = setting !== undefined || tests.length > MAX_LISTED_FILES
+  console.log(
+    setting === undefined
+      ? `Changed files: ${changed.length}. Test files that they can affect: ${tests.length}.`
+      : `${setting} has changed, which can affect every file.`
+  )
 
-const scope =
-  setting === undefined ? { changed: byImport.filter(path => changed.includes(path)), affected: byImport } : undefined
-const checks = CHECK_NAMES.filter(name => name !== 'size').map(
-  name => async () => recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name, { scope }))
-)
-// Vitest keeps each compiled module by its content, with its imports already resolved.
-prepareCache(MODULE_CACHE, root, { resolved: projectFiles(root) })
-const cacheOptions = [
-  '--experimental.fsModuleCache',
-  `--experimental.fsModuleCachePath=${join(MODULE_CACHE, 'vitest')}`
-]
-// The repository's own tests read every file, so the list is never empty.
-const unitTests = runVitestStage('unit', {
-  tier: QUICK_PLAN.tier,
-  options: [...(runsAllTests ? [] : tests), ...QUICK_PLAN.unit, ...cacheOptions],
-  timeoutMs: scaledTimeout(UNIT_TIMEOUT_MS)
-})
-await runBeside(unitTests, checks)
+  const scope =
+    setting === undefined ? { changed: byImport.filter(path => changed.includes(path)), affected: byImport } : undefined
+  const checks = CHECK_NAMES.filter(name => name !== 'size').map(
+    name => async () =>
+      recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name, { scope }))
+  )
+  // Vitest keeps each compiled module by its content, with its imports already resolved.
+  prepareCache(MODULE_CACHE, root, { resolved: projectFiles(root) })
+  const cacheOptions = [
+    '--experimental.fsModuleCache',
+    `--experimental.fsModuleCachePath=${join(MODULE_CACHE, 'vitest')}`
+  ]
+  // The repository's own tests read every file, so the list is never empty.
+  const unitTests = runVitestStage('unit', {
+    tier: THOROUGH_PLAN.tier,
+    options: [...(runsAllTests ? [] : tests), ...THOROUGH_PLAN.unit, ...cacheOptions],
+    timeoutMs: scaledTimeout(UNIT_TIMEOUT_MS)
+  })
+  await runBeside(unitTests, checks)
 }
 
 const minutes = Number(flags.minutes)

@@ -2,6 +2,7 @@
 /** Decides what `npm test`, `npm run test:all` and one shard of it run. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { COSTLY_TESTS } from './costlyTests.mjs'
 import { CHECK_NAMES } from './staticChecks.mjs'
 import { root } from '../build/runCommand.mjs'
 
@@ -141,11 +142,13 @@ export function parseShard(text) {
   return { index, count }
 }
 
-/** @type {Plan} */
-export const QUICK_PLAN = {
+/**
+ * Everything that is not tagged slow.
+ * @type {Plan}
+ */
+export const THOROUGH_PLAN = {
   tier: 'quick',
-  // The other checks judge the code's form, so `npm run check` and `npm run test:changed` run them.
-  checks: ['types', 'size'],
+  checks: CHECK_NAMES,
   unit: ['--tags-filter=!slow'],
   e2e: ['--tags-filter=quick'],
   simulations: [...eachFamily(1), SMALL_HALL],
@@ -154,13 +157,23 @@ export const QUICK_PLAN = {
 }
 
 /**
+ * What a newcomer waits for. It shows that every feature works, and leaves the code's form to the thorough plan.
+ * @type {Plan}
+ */
+export const QUICK_PLAN = {
+  ...THOROUGH_PLAN,
+  checks: ['types', 'size'],
+  unit: [...THOROUGH_PLAN.unit, ...COSTLY_TESTS.map(path => `--exclude=${path}`)]
+}
+
+/**
  * The quick tests whose results can depend on the version of Node or on the operating system.
  * @type {Plan}
  */
 export const SYSTEM_PLAN = {
-  ...QUICK_PLAN,
+  ...THOROUGH_PLAN,
   checks: [],
-  unit: [...QUICK_PLAN.unit, 'server/', 'src/platform/server/', 'src/platform/crypto/', 'scripts/build/'],
+  unit: [...THOROUGH_PLAN.unit, 'server/', 'src/platform/server/', 'src/platform/crypto/', 'scripts/build/'],
   e2e: null,
   simulations: []
 }

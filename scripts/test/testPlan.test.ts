@@ -1,10 +1,12 @@
 import { execFile } from 'node:child_process'
 import { readdirSync } from 'node:fs'
-import { join, sep } from 'node:path'
+import { dirname, join, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { createVitest, parseCLI } from 'vitest/node'
 import { root, toolCommand } from '../build/runCommand.mjs'
+import { COSTLY_TESTS } from './costlyTests.mjs'
+import { projectFiles } from './projectFiles.mjs'
 import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, skippedFiles, UNIT_FILTERS } from './testPlan.mjs'
 import { sampleOf } from './tier.mjs'
 
@@ -80,6 +82,14 @@ it('npm test leaves out only the files that have no quick test', () => {
   expect(skippedFiles('unit'), 'only some of its tests are slow').not.toContain('server/http/httpApi.test.ts')
   expect(skippedFiles('e2e')).toContain('e2e/families.spec.ts')
   expect(skippedFiles('e2e')).not.toContain('e2e/mainJob.spec.ts')
+})
+
+it('npm test keeps a quick test beside each costly file that it leaves out', () => {
+  vi.stubEnv('QUORUMBLE_TESTS', 'quick')
+  const leftOut = new Set([...COSTLY_TESTS, ...skippedFiles('unit')])
+  const tests = projectFiles(root).filter(path => path.endsWith('.test.ts'))
+  const coveredFolders = new Set(tests.filter(path => !leftOut.has(path)).map(path => dirname(path)))
+  expect(COSTLY_TESTS.filter(path => !tests.includes(path) || !coveredFolders.has(dirname(path)))).toEqual([])
 })
 
 it('npm test simulates every consensus family', () => {

@@ -28,9 +28,9 @@ it('the workflow runs every shard that the CI script can choose', () => {
 })
 
 describe.skipIf(process.platform === 'win32')('with bash', () => {
-  it('the CI script adds up the test counts of its five steps, and picks another Node by the commit hash', () => {
+  it('the CI script adds up the test counts of its four steps, and picks another Node by the commit hash', () => {
     const { status, stdout, lastLine } = runCi({})
-    expect([status, lastLine]).toEqual([0, '43 passed, 0 failed'])
+    expect([status, lastLine]).toEqual([0, '33 passed, 0 failed'])
     expect(stdout).toContain('ran run test:changed -- --latest --only slow')
     expect(stdout).toContain('ran run with-node -- 24 npm test -- --system')
   })
@@ -45,10 +45,10 @@ describe.skipIf(process.platform === 'win32')('with bash', () => {
   })
 
   it.each([
-    ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '41 passed, 2 failed'],
-    ['crashes', 'exit 1', '40 passed, 1 failed'],
-    ['prints no summary', 'true', '40 passed, 1 failed'],
-    ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '43 passed, 1 failed']
+    ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '31 passed, 2 failed'],
+    ['crashes', 'exit 1', '30 passed, 1 failed'],
+    ['prints no summary', 'true', '30 passed, 1 failed'],
+    ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '33 passed, 1 failed']
   ])('the CI script fails but still runs the later steps when an earlier step %s', (_, browsers, lastLine) => {
     expect(runCi({ browsers })).toMatchObject({ status: 1, lastLine })
   })
