@@ -36,5 +36,4 @@ export const COSTLY_TESTS = [
   'src/sim/scenarios/baseline.test.ts',
   'src/sim/scenarios/lockedPhones.test.ts',
   'src/sim/scenarios/lookAhead.test.ts',
-  'src/sim/workloads/visits.test.ts'
 ]

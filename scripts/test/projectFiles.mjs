@@ -17,6 +17,8 @@ export const MAX_LISTED_FILES = 400
 
 /** The entries of the root that git or a tool writes. */
 const GENERATED = /^(node_modules|dist|program|data|coverage|test-results|\.(git|cache|svelte-check))$/
+/** What Finder and Explorer add to a folder. */
+const SYSTEM_FILE = /^(\.DS_Store|\._.*|Thumbs\.db|desktop\.ini)$/
 
 /**
  * @param {string} root
@@ -27,7 +29,7 @@ export function projectFiles(root) {
   const list = prefix =>
     readdirSync(join(root, prefix), { withFileTypes: true }).flatMap(entry => {
       const path = prefix + entry.name
-      if (GENERATED.test(path) || entry.name === 'node_modules') return []
+      if (GENERATED.test(path) || entry.name === 'node_modules' || SYSTEM_FILE.test(entry.name)) return []
       if (entry.isDirectory()) return list(`${path}/`)
       return entry.isFile() ? [path] : []
     })

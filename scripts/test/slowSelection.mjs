@@ -35,6 +35,8 @@ function interleave(lists) {
 function featuresOfFile(path, users) {
   const own = featureOf(path)
   if (own !== undefined) return [own]
+  const isConfiguration = !path.includes('/') && !INERT.test(path)
+  if (isConfiguration) return null
   const isTestSupport = users.length > 0 && users.every(user => TEST_FILE.test(user))
   if (INERT.test(path) || isTestSupport) return []
   const ofUsers = new Set(users.flatMap(user => featureOf(user) ?? []))
