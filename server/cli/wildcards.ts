@@ -1,6 +1,6 @@
 /** Expands wildcards in paths, which the shells of Windows leave to the program. */
 import { existsSync } from 'node:fs'
-import { readdir } from 'node:fs/promises'
+import { readdir, stat } from 'node:fs/promises'
 import { join, parse, sep } from 'node:path'
 import { hasWildcard, isClutter } from './submittedFiles'
 
@@ -23,7 +23,8 @@ export async function expandWildcards(path: string): Promise<string[]> {
 
 async function matchesBelow(folder: string, [part, ...rest]: readonly string[]): Promise<string[]> {
   if (part === undefined) return existsSync(folder) ? [folder] : []
-  // An empty part comes from a final slash, which only a folder can have.
+  // An empty part comes from a final slash, which only a folder can have. Windows also finds a file with one.
+  if (part === '' && !(await isFolder(folder))) return []
   if (!hasWildcard(part)) return matchesBelow(join(folder, part || sep), rest)
 
   const listed = await readdir(folder, { withFileTypes: true }).catch(() => [])
@@ -40,6 +41,11 @@ async function matchesBelow(folder: string, [part, ...rest]: readonly string[]):
     for (const { name } of matching) matches.push(await matchesBelow(join(folder, name), rest))
   }
   return matches.flat()
+}
+
+async function isFolder(path: string): Promise<boolean> {
+  const stats = await stat(path).catch(() => null)
+  return stats?.isDirectory() ?? false
 }
 
 function namePattern(part: string): RegExp {
