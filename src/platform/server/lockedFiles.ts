@@ -13,7 +13,7 @@ const LOCK_CODES = ['EPERM', 'EBUSY', 'EACCES']
  * How long a rename, deletion or write waits for a file that another program has locked. A longer wait
  * would delay the report of a real lack of permission, and keep a class without its room.
  */
-export const LOCK_WAIT_MS = 5000
+const LOCK_WAIT_MS = 5000
 /** The pause between two attempts. */
 const RETRY_INTERVAL_MS = 100
 /** Attempts are counted instead of timed, so that a change of the clock has no effect. */
