@@ -11,7 +11,11 @@ import { scaleTimeout, waitFor } from './support/wait'
 /** Enough for a server to start, or for a browser to reconnect and receive a block. */
 const WAIT_MS = 30_000
 
-it('an EventSource that reconnects while the server starts receives every block once', async () => {
+it('an EventSource that reconnects while the server starts receives every block once', async ({ skip }) => {
+  skip(
+    process.platform === 'win32',
+    'Windows cannot put a named pipe in a folder, which this test needs to delay the start.'
+  )
   const server = await startServer({ intervalMs: 500 })
   onTestFinished(() => server.stop())
   const context = await (await sharedBrowser()).newContext()
