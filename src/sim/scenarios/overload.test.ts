@@ -10,6 +10,8 @@ import { range } from '../testing/defaultRoom'
 const NODES = 16
 const ALL = range(0, NODES - 1)
 const SLOT_MS = 1200
+/** The longest round that the authority puts down to congestion, before it recovers the room (R14). */
+const MAX_CONGESTED_MS = 100 * SLOT_MS
 
 function healthyRoom(changes = {}) {
   const bottleneck = new Bottleneck()
@@ -48,18 +50,24 @@ describe('a large room', () => {
     expect(room.sim.checkpoints).toBe(0)
   })
 
-  it('sends less while every message takes nine seconds, and recovers nobody', () => {
-    // Depending on who proposes, the first block takes 40 to 140 s, and after 100 slots the authority recovers the room.
-    const { room, measure, healthy } = healthyRoom({ seed: 3 })
-    for (const node of ALL) room.sim.slow(node, 9000)
-    const slow = measure(80)
-    expect(slow.blocks).toBeGreaterThan(0)
-    expect(costOf(slow)).toBeLessThan(0.75 * costOf(healthy))
-    for (const node of ALL) room.sim.slow(node, 0)
-    measure(12)
-    expect(measure(10).blocks).toBe(5)
-    expect(room.sim.checkpoints).toBe(0)
-  })
+  it.each([1, 2, 3, 4])(
+    'sends less while every message takes nine seconds, and is recovered only after 100 slots without a block (seed %i)',
+    seed => {
+      const { room, measure, healthy } = healthyRoom({ seed })
+      const { sim, height } = room
+      const slowedAt = sim.now
+      for (const node of ALL) sim.slow(node, 9000)
+      expect(costOf(measure(80))).toBeLessThan(0.75 * costOf(healthy))
+      // Who proposes decides whether votes or a recovery checkpoint end the first slow round.
+      while (room.height === height && sim.now < slowedAt + 2 * MAX_CONGESTED_MS) measure(2)
+      expect(room.height).toBeGreaterThan(height)
+      const allowedCheckpoints = sim.now - slowedAt > MAX_CONGESTED_MS ? 1 : 0
+      for (const node of ALL) sim.slow(node, 0)
+      measure(22)
+      expect(measure(10).blocks).toBe(5)
+      expect(sim.checkpoints).toBeLessThanOrEqual(allowedCheckpoints)
+    }
+  )
 
   it('repeats no block or vote in its replies while it is split, and resumes within five slots', () => {
     const { room, measure, healthy } = healthyRoom({ recovery: 'none' })
