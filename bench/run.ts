@@ -18,6 +18,7 @@ import { leaving } from './leaving'
 import { lecture } from './lecture'
 import { library } from './library'
 import { light } from './light'
+import { memes } from './memes'
 import { plots } from './plots'
 import { formatReport } from './report'
 import type { Report } from './report'
@@ -43,6 +44,8 @@ const { values } = parseFlags({
     seed: { type: 'string' },
     // The size of the class in the grading benchmark.
     submissions: { type: 'string' },
+    // The number of tabs in the memes benchmark.
+    tabs: { type: 'string' },
     // The remaining options are those of the testnet benchmark.
     tools: { type: 'string' },
     'install-tools': { type: 'boolean' },
@@ -63,6 +66,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   witness,
   tab,
   'tab-cost': tabCost,
+  memes: () => memes(values),
   class: classroom,
   traffic,
   hall,
@@ -79,7 +83,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
 }
 
 /** Benchmarks for which the page is built first. */
-const NEEDS_BUILT_PAGE = ['light', 'library', 'apps', 'tab', 'tab-cost', 'class', 'finality', 'workbench-tab']
+const NEEDS_BUILT_PAGE = ['light', 'library', 'apps', 'tab', 'tab-cost', 'memes', 'class', 'finality', 'workbench-tab']
 
 const names = values.only === undefined ? Object.keys(BENCHMARKS) : [values.only]
 const unknown = names.find(name => !(name in BENCHMARKS))

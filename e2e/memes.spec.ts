@@ -20,13 +20,7 @@ import { waitFor } from './support/wait'
 const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 40_000
 const SOON_MS = 30_000
-/** The number of memes whose delivery to the other tabs is timed. */
-const TIMED_MEMES = 12
-/**
- * Three tabs are enough for these tests. `QUORUMBLE_MEME_TABS=9` times delivery to eight other
- * tabs.
- */
-const TABS = Number(process.env['QUORUMBLE_MEME_TABS'] ?? 3)
+const TABS = 3
 
 /**
  * Injection payloads that would run code, fetch a URL or break the layout if the page treated them
@@ -171,41 +165,21 @@ const submit = (page: Page, intent: unknown) =>
   )
 
 describe('memes', () => {
-  it('finalises a meme that the user makes in three taps from the first screen, and shows it in the other tabs', () =>
-    report('meme in three taps', async () => {
+  it('publishes a meme in its author’s next block, and adds it to the open galleries of the other tabs', () =>
+    report('attached meme', async () => {
       const [author, ...others] = pages as [Page, Page, Page]
       for (const page of others) await showScreen(page, '#/memes/gallery')
-      await author.getByRole('link', { name: 'Memes', exact: true }).click()
-      await author.getByRole('button', { name: /^Finish line/ }).click()
-      // The editor must show the meme's size even while the node keeps sending status updates.
-      await author.getByTestId('recipe-size').filter({ hasText: /\d/ }).waitFor()
-      await author.getByRole('button', { name: 'Publish' }).click()
-      await waitForProgress(author, /Final in block/)
-      for (const page of others) {
-        await page.locator('[data-meme]').first().waitFor()
-        await page.locator('[data-meme] canvas[data-painted]').first().waitFor()
-        expect(await page.locator('[data-meme] [role="img"]').first().getAttribute('aria-label')).toContain(
-          'Finish line'
-        )
-      }
-      await author.getByTestId('progress').getByRole('link', { name: 'See it' }).click()
-      await author.getByRole('link', { name: /^block #/ }).click()
-      await author.getByRole('link', { name: /publishes a meme \(template\)/ }).waitFor()
-    }))
-
-  it('publishes a meme in its author’s next block when the author chooses “Attach to my next block”', () =>
-    report('attached meme', async () => {
-      const [author, viewer] = pages as [Page, Page, Page]
-      // The next test starts from this viewer's gallery.
-      await showOnly(author, viewer)
       await showScreen(author, '#/memes')
       await author.getByRole('button', { name: /^The line/ }).click()
       await author.getByRole('button', { name: 'Attach to my next block' }).click()
       await waitForProgress(author, /Final in block/)
+      for (const page of others)
+        await page.locator('[data-meme] [role="img"][aria-label*="The line"] canvas[data-painted]').waitFor()
+      await showOnly(author, others[0])
       await author.getByTestId('progress').getByRole('link', { name: 'See it' }).click()
       const { name } = await status(author)
       await author.getByRole('link', { name: /^block #/ }).click()
-      await author.getByText(/publishes a meme/).waitFor()
+      await author.getByRole('link', { name: /publishes a meme \(template\)/ }).waitFor()
       // The meme is in a block proposed by its author, unless that block lost to another.
       expect(await author.locator('main').innerText()).toContain(name)
     }))
@@ -293,66 +267,27 @@ describe('memes', () => {
       await layer.waitFor()
     }))
 
-  it('delivers every meme to every tab, and logs the latency', () =>
-    report('publish to seen', async () => {
-      const [author, ...others] = pages as [Page, Page, Page]
-      await showOnly(...pages)
-      for (const page of others) {
-        await showScreen(page, '#/memes/gallery')
-        await page.getByTestId('meme-count').filter({ hasText: 'on this chain' }).waitFor()
-      }
-      const latencies: number[] = []
-      const timed = [...Array(TIMED_MEMES).keys()]
-      for (const i of timed) {
-        const text = `timed meme number ${i} of ${TIMED_MEMES}`
-        const at = Date.now()
-        const draft = { content: { format: 'text', text }, caption: '', tags: [], references: [], targets: [] }
-        expect(await submit(author, { kind: 'meme', draft, attach: false })).toMatchObject({ ok: true })
-        const times = await Promise.all(
-          others.map(async page => {
-            await page.locator(`[data-meme] [role="img"][aria-label*="${text}"]`).first().waitFor({ state: 'attached' })
-            return Date.now()
-          })
-        )
-        latencies.push(...times.map(time => time - at))
-      }
-      latencies.sort((a, b) => a - b)
-      console.log(
-        `meme delivery latency (${latencies.length} deliveries to ${others.length} tabs, block interval ${server.intervalMs!} ms): median ${latencies[latencies.length >> 1]} ms, p95 ${latencies[Math.floor(latencies.length * 0.95)]} ms`
-      )
-      expect(latencies).toHaveLength(timed.length * others.length)
-    }))
-
-  it('lets the user draw while the node processes blocks, and logs the longest main-thread task', () =>
+  it('adds a layer for each line that the user draws while the node processes blocks', () =>
     report('drawing', async () => {
       const [page] = pages as [Page, Page, Page]
-      await showOnly(page)
-      await showScreen(page, '#/memes')
+      const lines = 3
       await page.getByRole('button', { name: 'Start over' }).click()
       await page.getByText('Draw', { exact: true }).click()
-      await page.evaluate(() => {
-        const globals = globalThis as unknown as { tasks: number[] }
-        globals.tasks = []
-        new PerformanceObserver(list => globals.tasks.push(...list.getEntries().map(entry => entry.duration))).observe({
-          type: 'longtask'
-        })
-      })
       await page.bringToFront()
       const box = (await page.locator('.frame canvas').boundingBox())!
       const { height } = await status(page)
-      for (let line = 0; line < 8; line++) {
-        await page.mouse.move(box.x + 40, box.y + 60 + line * 40)
+      for (let line = 0; line < lines; line++) {
+        const y = box.y + 60 + line * 40
+        await page.mouse.move(box.x + 40, y)
         await page.mouse.down()
-        for (let i = 0; i < 30; i++)
-          await page.mouse.move(box.x + 40 + i * 12, box.y + 60 + line * 40 + 20 * Math.sin(i / 3))
+        await page.mouse.move(box.x + 400, y + 20, { steps: 5 })
         await page.mouse.up()
       }
-      await waitForStatus(page, 'three more blocks', each => each.height >= height + 3, SOON_MS)
-      await page.getByText('red line').nth(7).waitFor()
-      const tasks = await page.evaluate(() => (globalThis as unknown as { tasks: number[] }).tasks)
-      console.log(
-        `drawing eight lines during 3 blocks: ${tasks.length} tasks over 50 ms, the longest ${Math.max(0, ...tasks)} ms`
-      )
+      await waitForStatus(page, 'another block', each => each.height > height, SOON_MS)
+      await page
+        .getByText('red line')
+        .nth(lines - 1)
+        .waitFor()
     }))
 })
 
