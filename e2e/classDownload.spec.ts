@@ -1,10 +1,11 @@
 /** Checks what a student's phone downloads on plain http, where a whole class shares one Wi-Fi. */
-import { expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { INSECURE_HOST } from './support/chromium'
 import { Classroom, FINAL_MS, PHONE } from './support/classroom'
 import { status, waitForStatus } from './support/node'
 import { showScreen } from './support/page'
 import { startServer } from './support/server'
+import type { RunningServer } from './support/server'
 import { startWireMeter } from './support/wireMeter'
 
 /** Everything up to the join form, with the node's worker and all headers. */
@@ -12,14 +13,24 @@ const JOIN_FORM_BUDGET_BYTES = 730_000
 /** The same up to a running node. The rest is the class panel and the Live screen. */
 const FIRST_VISIT_BUDGET_BYTES = 850_000
 
+let server: RunningServer
+let room: Classroom
+
+beforeAll(async () => {
+  server = await startServer()
+  room = await Classroom.open(server)
+})
+afterAll(async () => {
+  await room?.close()
+  await server?.stop()
+})
+
+/** Opens the page on a new phone with an empty cache, and counts only that phone's downloads. */
 async function openJoinForm() {
-  const server = await startServer()
-  onTestFinished(() => server.stop())
-  const room = await Classroom.open(server)
-  onTestFinished(() => room.close())
   const meter = await startWireMeter(server.port)
   onTestFinished(() => meter.stop())
   const phone = await room.visit(meter.url.replace('127.0.0.1', INSECURE_HOST), PHONE)
+  onTestFinished(() => phone.context().close())
   await phone.getByLabel('Your name, shown to the class').fill('Ada')
   const hasWorker = (name: string) => phone.workers().some(worker => worker.url().includes(`${name}.worker`))
   await expect.poll(() => hasWorker('node'), { timeout: 30_000 }).toBe(true)

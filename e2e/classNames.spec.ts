@@ -1,41 +1,30 @@
 /** Tests what a student sees when a name is in another script, is invalid or is set by the teacher. */
-import { expect, it, onTestFinished } from 'vitest'
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { Classroom, VOTES_MS } from './support/classroom'
 import { startServer } from './support/server'
+import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
-it('tells a renamed student that the teacher has set the name, and closes the name form', async () => {
-  const server = await startServer({ intervalMs: 2000 })
-  onTestFinished(() => server.stop())
-  const room = await Classroom.open(server)
-  onTestFinished(() => room.close())
-  const student = await room.enter('Rude')
-  await room.teacher.getByRole('button', { name: 'More about Rude' }).click()
-  await room.teacher.getByRole('textbox', { name: /Rude/ }).fill('Ben')
-  await room.teacher.keyboard.press('Enter')
-  await room.projector.getByText('Ben', { exact: true }).first().waitFor()
+const PERSIAN = 'علی\u200Cرضا'
+const LONG = 'María 👩\u200D💻 del Carmen Fernández de la Torre'
 
-  await room.asStudent(student, async () => {
-    await student.getByRole('button', { name: 'Change my name' }).click()
-    const field = student.getByLabel('Your name, shown to the class')
-    await field.fill('Rude')
-    await field.press('Enter')
-    await field.waitFor({ state: 'detached' })
-    await student.getByText('the teacher has set your name').first().waitFor()
-  })
-  expect(await room.projector.locator('.projector .label .name').allInnerTexts()).toEqual(['Ben'])
+let server: RunningServer
+let room: Classroom
+let student: Page
+
+beforeAll(async () => {
+  server = await startServer({ intervalMs: 2000 })
+  room = await Classroom.open(server)
+  student = await room.enter(PERSIAN)
+  await room.enter(LONG)
+})
+afterAll(async () => {
+  await room?.close()
+  await server?.stop()
 })
 
 it('shows long and right-to-left names in full, and registers what the chain accepts', async () => {
-  const PERSIAN = 'علی\u200Cرضا'
-  const LONG = 'María 👩\u200D💻 del Carmen Fernández de la Torre'
-  const server = await startServer({ intervalMs: 2000 })
-  onTestFinished(() => server.stop())
-  const room = await Classroom.open(server)
-  onTestFinished(() => room.close())
-  const student = await room.enter(PERSIAN)
-  await room.enter(LONG)
-
   const registered = async () => (await fetch(`${server.url}/api/agents`)).text()
   const onChain = ['"علیرضا"', '"María 👩💻 del Carmen Fern"']
   await waitFor('both names on the chain', registered, text => onChain.every(name => text.includes(name)), VOTES_MS)
@@ -68,4 +57,22 @@ it('shows long and right-to-left names in full, and registers what the chain acc
     await field.press('Enter')
   })
   await room.waitForProjector('the new name', 'Zoë')
+})
+
+it('tells a renamed student that the teacher has set the name, and closes the name form', async () => {
+  await room.teacher.getByRole('button', { name: 'More about Zoë' }).click()
+  await room.teacher.getByRole('textbox', { name: /Zoë/ }).fill('Ben')
+  await room.teacher.keyboard.press('Enter')
+  await room.projector.getByText('Ben', { exact: true }).first().waitFor()
+
+  await room.asStudent(student, async () => {
+    await student.getByRole('button', { name: 'Change my name' }).click()
+    const field = student.getByLabel('Your name, shown to the class')
+    await field.fill('Rude')
+    await field.press('Enter')
+    await field.waitFor({ state: 'detached' })
+    await student.getByText('the teacher has set your name').first().waitFor()
+  })
+  const names = await room.projector.locator('.projector .label .name').allInnerTexts()
+  expect(names.toSorted()).toEqual(['Ben', LONG])
 })
