@@ -1,4 +1,7 @@
-/** Tests a default class on plain http whose four phones answer a question, lock together and wake. */
+/**
+ * Tests a default class on plain http whose four phones answer a question, lock together and wake,
+ * and an experiment during which one of them locks.
+ */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { INSECURE_HOST } from './support/chromium'
@@ -97,5 +100,22 @@ describe('a class whose phones lock together', () => {
       for (const phone of phones.slice(1)) await phone.getByText('Your answer was right: “Four”.').waitFor()
       for (const phone of phones)
         expect(await phone.locator('body').innerText()).not.toMatch(/failed|has left|have left/i)
+    }))
+
+  it('does not blame a disconnected node for the quorum that was lost because another phone locked', () =>
+    report('lock-during-experiment', async () => {
+      const { teacher } = room
+      const [ada, ben] = phones as [Page, Page]
+      await press(teacher, 'Done')
+      await press(teacher, /^Disconnect one/)
+      await teacher.getByRole('checkbox', { name: 'Ada' }).check()
+      await press(teacher, 'Run it now')
+      await ada.getByRole('heading', { name: 'You are disconnected.' }).waitFor()
+      await hideTab(ben)
+      await waitForServer('a recovery without both phones', ({ quorum }) => quorum.validators === 1, VOTES_MS)
+      // The experiment ends by itself, which a press on "Back to normal" could come too late for.
+      await room.waitForProjector('the verdict', /Inconclusive\.\s+Other validators were missing too/)
+      await showTab(ben)
+      await allVote()
     }))
 })
