@@ -35,5 +35,5 @@ export const COSTLY_TESTS = [
   'src/sim/lab/links.test.ts',
   'src/sim/scenarios/baseline.test.ts',
   'src/sim/scenarios/lockedPhones.test.ts',
-  'src/sim/scenarios/lookAhead.test.ts',
+  'src/sim/scenarios/lookAhead.test.ts'
 ]

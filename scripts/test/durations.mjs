@@ -15,8 +15,7 @@ const MIN_LISTED_SECONDS = 2
 /** What a file that is not listed is taken to need. */
 const QUICK_SECONDS = 0.5
 
-/** @returns {Durations} */
-const readDurations = () => JSON.parse(readFileSync(FILE, 'utf8'))
+const readDurations = () => /** @type {Durations} */ (JSON.parse(readFileSync(FILE, 'utf8')))
 
 /** @param {string} path */
 export const isSpec = path => path.endsWith('.spec.ts')

@@ -12,7 +12,8 @@ const MAX_FEATURES_PER_FILE = 4
 
 const TEST_FILE = /\.(test|spec)\.ts$/
 /** The files that no spec depends on, unless it names them. */
-const INERT = /^(docs|bench|model|deploy|vectors|\.github|\.ci|scripts\/(docs|platforms|test|smoke))\/|\.suite\.ts$|\.md$/
+const INERT =
+  /^(docs|bench|model|deploy|vectors|\.github|\.ci|scripts\/(docs|platforms|test|smoke))\/|\.suite\.ts$|\.md$/
 
 /**
  * @typedef {object} Selection
