@@ -123,7 +123,7 @@ describe('R21, channels', () => {
     expect(codeAfter(room, CHANNEL_IDLE_MS + 60_000, further)).toBeNull()
   })
 
-  it('replaces the opener’s idlest channel at its own limit, whoever else uses it and however many places are free', () => {
+  it('replaces the opener’s idlest channel at its own limit, even if others use it and the room has free places', () => {
     const room = new Room(4, RECOVERABLE_PARAMETERS)
     room.submit(room.post(1, 'idlest', 'x')).mine()
     room.submit(room.post(0, 'shared', 'x'), room.post(2, 'shared', 'y')).mine()

@@ -1,7 +1,7 @@
 /**
  * Works out who stands behind a valid proof file: who made its block final, and how few keys could
  * have forged it. Each header is trusted through a link to the one before (stateHeader.ts), and
- * whoever can forge one link can invent every later header, so the weakest link decides.
+ * a forger of one link can invent every later header, so the weakest link decides.
  */
 import { decodeGenesis } from '../chain/genesis'
 import { toHex } from '../encoding/bytes'
