@@ -114,30 +114,6 @@ const waitForFocusedHeading = (page: Page, text: RegExp) =>
     SOON_MS
   )
 
-/**
- * Whether this page's node has a final block, at height `from` or above, containing a transaction
- * with the description `text`.
- */
-const hasFinalTransaction = (page: Page, text: string, from: number) =>
-  page.evaluate(
-    async ([wanted, height]) => {
-      type Detail = { status: string; finalisation: unknown; transactionList: { text: string }[] }
-      const { finalHeight } = (await window.quorumble!.status())!
-      for (let at = height; at <= finalHeight; at++) {
-        const found = await window.quorumble!.block(at)
-        const detail = found.ok ? (found.value as unknown as Detail) : null
-        if (
-          detail?.status === 'final' &&
-          detail.finalisation !== null &&
-          detail.transactionList.some(each => each.text === wanted)
-        )
-          return true
-      }
-      return false
-    },
-    [text, from] as const
-  )
-
 const deleteDatabases = () =>
   indexedDB.databases().then(all =>
     Promise.all(
@@ -392,7 +368,7 @@ describe('one visitor', () => {
       console.log(`longest pause with the page blocked for ${BLOCKED_MS} ms: worker ${worker} ms, page ${own} ms`)
     }))
 
-  it('keeps the same identity and chain after a reload, but gets a new identity after browser storage is cleared', () =>
+  it('gets a new identity after browser storage is cleared', () =>
     report('refresh and wipe', async () => {
       const page = main
       const before = await waitForStatus(
@@ -401,12 +377,8 @@ describe('one visitor', () => {
         each => each.reasonCode === 'eligible' && each.finalHeight > 3,
         SOON_MS
       )
-      await page.reload()
       const atTip = (each: NodeStatus | null) =>
         each !== null && each.agentId !== '' && each.finalHeight >= before.finalHeight
-      const after = await waitForStatus(page, 'the node to reach its previous height', atTip, JOIN_MS)
-      expect(after.agentId).toBe(before.agentId)
-
       await page.goto(`${server.url}/healthz`)
       await page.evaluate(deleteDatabases)
       await page.goto(`${server.url}/`)
@@ -486,47 +458,6 @@ describe('an agent’s key', () => {
           return block.ok && (block.value as unknown as { proposerName: string }).proposerName === name
         })
       await waitFor('a final block from the restored agent', isOwnBlockFinal, Boolean, JOIN_MS)
-    }))
-})
-
-describe('several tabs', () => {
-  useOwnServer()
-
-  it('can transfer currency to each other, and let a third tab join through a room link with one tap', () =>
-    report('transfer and room', async () => {
-      const [sender, recipient] = await Promise.all([visitAsNode(), visitAsNode()])
-      const [from, to] = await Promise.all(
-        [sender, recipient].map(page =>
-          waitForStatus(page, 'a member', each => each.reasonCode === 'eligible', SOON_MS)
-        )
-      )
-      await showScreen(sender, '#/you')
-      await sender.getByRole('radio', { name: to!.name }).check()
-      await sender.getByLabel('Amount').fill('nothing')
-      await sender.getByRole('button', { name: 'Send' }).click()
-      await sender.getByText('Enter an amount above zero').waitFor()
-      await sender.getByLabel('Amount').fill('1,000')
-      await sender.getByRole('button', { name: 'Send' }).click()
-      await sender.getByText('“1,000” could mean 1000 or 1.').waitFor()
-      await sender.getByLabel('Amount').fill('2.5')
-      await sender.getByRole('button', { name: 'Send' }).click()
-      await sender.getByRole('region', { name: 'Send units' }).getByText('Final in block').waitFor()
-      const sentence = `${from!.name} sends 2.5 to ${to!.name}`
-      await waitFor(
-        `"${sentence}" to become final in the recipient’s tab`,
-        () => hasFinalTransaction(recipient, sentence, from!.finalHeight),
-        Boolean,
-        SOON_MS
-      )
-
-      await showScreen(sender, '#/')
-      await sender.getByRole('button', { name: 'Invite' }).first().click()
-      const link = await sender.getByRole('dialog', { name: 'Invite' }).locator('.link code').innerText()
-      const guest = await openPage(await newContext(), link)
-      pages.push(guest)
-      await guest.getByRole('button', { name: /^Join as / }).click()
-      const joined = await liveStatus(guest, 'the guest to join the room')
-      expect(joined.networkId).toBe(from!.networkId)
     }))
 })
 

@@ -1,9 +1,10 @@
-/** Tests what a small class sees on the projector and on a phone while it makes predictions. */
+/** Tests the projector and a phone in a small class, whose teacher adds simulated students as voters. */
 import { expect, it, onTestFinished } from 'vitest'
 import { audit } from './support/axe'
 import { Classroom, press, VOTES_MS } from './support/classroom'
 import { startServer } from './support/server'
 import { waitForResult } from './support/teacher'
+import { scaleTimeout } from './support/wait'
 
 it('shows missing votes, keeps the question and the chain in view, explains a wrong prediction, and clears the question at the end', async () => {
   const server = await startServer({ intervalMs: 1000 })
@@ -14,7 +15,11 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
   const phone = await room.enter('Ada', { phone: true })
   await room.waitForProjector('that no student votes', '0 of 1 student votes. The server decides alone.')
   await press(teacher, 'Add 2 simulated students')
+  await teacher.getByRole('progressbar', { name: 'Simulated students' }).first().waitFor()
   await room.waitForProjector('the voters', '3 of 3 students vote', VOTES_MS)
+  await teacher.getByText('2 simulated students vote.', { exact: true }).waitFor()
+  await room.waitForStates('simulated', 2)
+  expect(await teacher.getByText('Too few students vote').count()).toBe(0)
   const chain = projector.getByRole('list', { name: 'The newest final blocks' })
   const { y, height } = (await chain.boundingBox())!
   expect((y + height) / projector.viewportSize()!.height, 'a small class fills the screen').toBeGreaterThan(0.9)
@@ -54,6 +59,19 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
     expect(await audit(phone, 'student, wrong prediction')).toEqual([])
   })
 
+  await press(teacher, 'Done')
+  await press(teacher, /^Byzantine node/)
+  await press(teacher, 'Ask the class')
+  await teacher.getByText(/^0 of 1 /).waitFor()
+  await press(teacher, 'Run it now')
+  await press(teacher, 'Let a simulated student volunteer')
+  await teacher.getByRole('heading', { name: /Sim [12]/ }).waitFor({ timeout: scaleTimeout(VOTES_MS) })
+  await press(teacher, 'Back to normal')
+  await press(teacher, 'Compare')
+  await press(teacher, 'Remove all')
+  await teacher.getByRole('button', { name: 'Remove all' }).waitFor({ state: 'detached' })
+  await room.waitForProjector('a class without simulated students', /^(?![^]*simulated)/)
+
   await press(teacher, 'End the class')
-  expect(await room.waitForProjector('the end', 'The class has ended.')).not.toMatch(/carry on|answered/)
+  expect(await room.waitForProjector('the end', 'The class has ended.')).not.toMatch(/Byzantine|answered/)
 })

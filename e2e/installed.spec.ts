@@ -2,10 +2,10 @@
 import { copyFile, readdir, writeFile } from 'node:fs/promises'
 import { join as path } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { install } from './support/installed'
-import type { Source } from './support/installed'
+import type { Installed, Source } from './support/installed'
 import { firstApplication } from './support/libraryGuide'
 import { join, waitForStatus } from './support/node'
 import { openPage } from './support/page'
@@ -17,47 +17,34 @@ const FINAL_MS = 60_000
 
 describe('the installed package', () => {
   const sources: Source[] = ['npm pack', 'git URL', 'Containerfile']
+  let packed: Installed
 
-  it('has types that pass a strict check, and an OpenAPI description that it also serves', async () => {
-    const installed = await install('npm pack')
-    let server: Awaited<ReturnType<typeof installed.serve>> | null = null
-    try {
-      for (const resolution of ['node16', 'bundler'] as const)
-        expect(await strictTypeErrors(installed.folder, resolution), resolution).toBe('')
-      const shipped = await installed.node('-p', "JSON.stringify(require('quorumble/openapi.json'))")
-      server = await installed.serve()
-      const served = await (await fetch(`${server.url}/api/openapi.json`)).json()
-      expect(served).toEqual({ ...JSON.parse(shipped.output), openapi: '3.1.0', servers: [{ url: '..' }] })
-    } finally {
-      await server?.stop()
-      await installed.remove()
-    }
+  beforeAll(async () => {
+    packed = await install('npm pack')
+  })
+  afterAll(() => packed?.remove())
+
+  it('has types that pass a strict check', async () => {
+    for (const resolution of ['node16', 'bundler'] as const)
+      expect(await strictTypeErrors(packed.folder, resolution), resolution).toBe('')
   })
 
   it('checks a protocol with its command, and with its library from both module formats', async () => {
-    const installed = await install('npm pack')
-    try {
-      await copyFile(
-        new URL('../public/protocols/exercises/leader.js', import.meta.url),
-        path(installed.folder, 'p.js')
-      )
-      const { code, output } = await installed.command('check', 'p.js', '--json')
-      expect([code, JSON.parse(output)]).toMatchObject([1, { violation: 'agreement', runs: 1, seed: 1, faults: [] }])
-      const use = "checkProtocol(fs.readFileSync('p.js', 'utf8')).then(result => console.log(JSON.stringify(result)))"
-      for (const [type, load] of Object.entries({
-        module: "import { checkProtocol } from 'quorumble'",
-        commonjs: "const { checkProtocol } = require('quorumble')"
-      }))
-        expect(await installed.node(`--input-type=${type}`, '-e', `${load}; ${use}`)).toEqual({ code: 0, output })
-    } finally {
-      await installed.remove()
-    }
+    await copyFile(new URL('../public/protocols/exercises/leader.js', import.meta.url), path(packed.folder, 'p.js'))
+    const { code, output } = await packed.command('check', 'p.js', '--json')
+    expect([code, JSON.parse(output)]).toMatchObject([1, { violation: 'agreement', runs: 1, seed: 1, faults: [] }])
+    const use = "checkProtocol(fs.readFileSync('p.js', 'utf8')).then(result => console.log(JSON.stringify(result)))"
+    for (const [type, load] of Object.entries({
+      module: "import { checkProtocol } from 'quorumble'",
+      commonjs: "const { checkProtocol } = require('quorumble')"
+    }))
+      expect(await packed.node(`--input-type=${type}`, '-e', `${load}; ${use}`)).toEqual({ code: 0, output })
   })
 
   it.each(sources)(
     'serves a room that survives a restart, and a testnet with an application, when installed via %s',
     async source => {
-      const installed = await install(source)
+      const installed = source === 'npm pack' ? packed : await install(source)
       const context = await (await sharedBrowser()).newContext()
       const pages: Awaited<ReturnType<typeof openPage>>[] = []
       let server: Awaited<ReturnType<typeof installed.serve>> | null = null
@@ -75,6 +62,9 @@ describe('the installed package', () => {
             const { networkId } = await join(page)
             const { finalHeight } = await waitForStatus(page, 'a final block', each => each.finalHeight > 0, FINAL_MS)
             if (source !== 'Containerfile') {
+              const shipped = await installed.node('-p', "JSON.stringify(require('quorumble/openapi.json'))")
+              const served = await (await fetch(`${server.url}/api/openapi.json`)).json()
+              expect(served).toEqual({ ...JSON.parse(shipped.output), openapi: '3.1.0', servers: [{ url: '..' }] })
               const example = 'peer.mjs'
               await copyFile(new URL(`../docs/examples/${example}`, import.meta.url), path(installed.folder, example))
               expect(await installed.node(example, server.url)).toMatchObject({
@@ -136,7 +126,7 @@ describe('the installed package', () => {
       } finally {
         await context.close()
         await server?.stop()
-        await installed.remove()
+        if (installed !== packed) await installed.remove()
       }
     }
   )

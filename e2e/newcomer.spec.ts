@@ -11,6 +11,7 @@ import { showTab, hideTab, openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
+import { waitFor } from './support/wait'
 
 const BLOCK_INTERVAL_MS = 1000
 const LAPTOP = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' } as const
@@ -20,6 +21,32 @@ const PHONE = {
   isMobile: true,
   reducedMotion: 'reduce'
 } as const
+
+const FINAL_MS = 60_000
+
+/**
+ * Whether this page's node has a final block, at height `from` or above, containing a transaction
+ * with the description `text`.
+ */
+const hasFinalTransaction = (page: Page, text: string, from: number) =>
+  page.evaluate(
+    async ([wanted, height]) => {
+      type Detail = { status: string; finalisation: unknown; transactionList: { text: string }[] }
+      const { finalHeight } = (await window.quorumble!.status())!
+      for (let at = height; at <= finalHeight; at++) {
+        const found = await window.quorumble!.block(at)
+        const detail = found.ok ? (found.value as unknown as Detail) : null
+        if (
+          detail?.status === 'final' &&
+          detail.finalisation !== null &&
+          detail.transactionList.some(each => each.text === wanted)
+        )
+          return true
+      }
+      return false
+    },
+    [text, from] as const
+  )
 
 describe('a newcomer', () => {
   let server: RunningServer
@@ -149,6 +176,26 @@ describe('a newcomer', () => {
       await page.getByRole('region', { name: 'Activity' }).getByText(`Your 2.5 units reached ${friendName}.`).waitFor()
       expect(await overflow(page)).toBe(0)
       expect(await audit(page, 'Live')).toEqual([])
+    }))
+
+  it('corrects an unclear amount on the account screen, and the recipient finds the transfer in a final block', () =>
+    report('send from the account', async () => {
+      const { finalHeight } = await status(page)
+      const form = page.getByRole('region', { name: 'Send units' })
+      await showScreen(page, '#/you')
+      await page.getByRole('radio', { name: friendName }).check()
+      for (const [amount, reply] of [
+        ['nothing', 'Enter an amount above zero'],
+        ['1,000', '“1,000” could mean 1000 or 1.'],
+        ['3.5', 'Final in block']
+      ] as const) {
+        await form.getByLabel('Amount').fill(amount)
+        await form.getByRole('button', { name: 'Send' }).click()
+        await form.getByText(reply).first().waitFor()
+      }
+      const sentence = `${ownName} sends 3.5 to ${friendName}`
+      await waitFor(sentence, () => hasFinalTransaction(friend, sentence, finalHeight), Boolean, FINAL_MS)
+      await showScreen(page, '#/')
     }))
 
   it('finds the first block that their node proposed', () =>

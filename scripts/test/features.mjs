@@ -81,7 +81,6 @@ export const FEATURES = {
       'classHall',
       'classOfTabs',
       'classDownload',
-      'simulatedStudents',
       'studentsReturn'
     ]
   },
