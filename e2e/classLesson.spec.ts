@@ -1,13 +1,13 @@
 /**
- * Tests a whole lesson with a teacher, a projector and six students, two of them on phones. No step
- * uses the browser console or a terminal.
+ * Tests a whole lesson with a teacher, a projector and six students, two of them on phones. One phone
+ * steps aside during two experiments. No step uses the browser console or a terminal.
  */
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { Classroom, press, VOTES_MS } from './support/classroom'
-import { showTab } from './support/page'
+import { hideTab, showTab } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -85,6 +85,8 @@ describe('a classroom lesson', () => {
       )
       expect(overflow, 'the projector view must fit without scrolling').toBe(0)
 
+      const lockedPhone = students[FIRST_PHONE_INDEX + 1]!
+      await hideTab(lockedPhone)
       await waitForResult(teacher)
       await room.withFrozenProjector(async () => {
         await press(teacher, 'Back to normal')
@@ -102,10 +104,13 @@ describe('a classroom lesson', () => {
         await phone.getByText('You predicted “Both halves”.').waitFor()
         expect(await audit(phone, 'student, result')).toEqual([])
       })
+      await at(lockedPhone, () => lockedPhone.getByText('Your prediction was right').waitFor())
       await press(teacher, 'Done')
+      await room.waitForStates('voting', NAMES.length)
 
       await press(teacher, /^Byzantine node/)
       await press(teacher, 'Run it now')
+      await hideTab(lockedPhone)
       const volunteer = students[2]!
       await at(volunteer, () => press(volunteer, 'I volunteer'))
       const agents = async () => ((await (await fetch(`${server.url}/api/agents`)).json()) as { items: Agent[] }).items

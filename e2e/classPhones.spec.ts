@@ -3,13 +3,13 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
-import { AWAKE_PHONE, Classroom, PHONE, press, VOTES_MS } from './support/classroom'
+import { Classroom, PHONE, press, VOTES_MS } from './support/classroom'
 import { serverStatus, status, waitForStatus } from './support/node'
-import { hideTab, openPage, showTab } from './support/page'
+import { stopDrawing, openPage, showTab } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
-import { lockPhone } from './support/tabFaults'
+import { freezePhone } from './support/tabFaults'
 import { waitFor } from './support/wait'
 
 /** The timeout for a silent validator's last heartbeat to expire, or for it to be chosen again. */
@@ -36,7 +36,7 @@ describe('phones in a class', () => {
 
   beforeAll(async () => {
     server = await startServer({ intervalMs: 1000 })
-    early = await openPage(await (await sharedBrowser()).newContext(AWAKE_PHONE), server.url, 'unseen')
+    early = await openPage(await (await sharedBrowser()).newContext(PHONE), server.url, 'unseen')
   })
   afterAll(async () => {
     await early?.context().close()
@@ -60,7 +60,7 @@ describe('phones in a class', () => {
       await early.getByLabel(NAME_FIELD).fill('Priya')
       await press(early, 'That’s me')
       await room.waitForProjector('the name', 'Priya')
-      await hideTab(early)
+      await stopDrawing(early)
     }))
 
   it('shows the real class on the join page, and remembers the choice to watch', () =>
@@ -97,7 +97,7 @@ describe('phones in a class', () => {
 
   it('counts a phone that locks without a goodbye as absent, and lets it vote again after unlocking, without a tap', () =>
     report('locked-phone', async () => {
-      const unlock = await lockPhone(early)
+      const unlock = await freezePhone(early)
       await panelOf(watcher).getByText('3 students here').waitFor()
       const { finalHeight } = await waitForVoters(4)
       await unlock()

@@ -147,13 +147,13 @@ it(
     await room.waitForProjector('the names', /The room is paused\. Unlock the phones of .* Any .*enough\./, CROWD_MS)
     await panel.getByText('The room is paused, but you can answer.').waitFor()
     await header.getByText('You wait for a seat').waitFor()
-    for (const screen of ['#/you', '#/']) {
-      await showScreen(phone, screen)
-      await phone.getByText('You keep your place in the queue').nth(1).waitFor({ state: 'attached' })
-      expect(await phone.locator('body').innerText()).not.toMatch(
-        /(comes|drawn|again) in|turn in|turn is soon|No new final block/
-      )
-    }
+    const promisedTurn = /(comes|drawn|again) in|turn in|turn is soon|No new final block/
+    await showScreen(phone, '#/you')
+    await phone.getByText(/\. You keep your place in the queue/).waitFor()
+    expect(await phone.locator('body').innerText()).not.toMatch(promisedTurn)
+    await showScreen(phone, '#/')
+    await panel.getByText('You keep your place in the queue').waitFor()
+    expect(await phone.locator('body').innerText()).not.toMatch(promisedTurn)
     expect(await audit(phone, 'student, paused')).toEqual([])
 
     await press(room.teacher, 'More about Maya')

@@ -1,6 +1,6 @@
 /** The address that a laptop advertises, with several adapters and on changing networks. */
 import { afterEach, expect, it } from 'vitest'
-import { hideTab, showTab } from '../support/page'
+import { stopDrawing, showTab } from '../support/page'
 import { waitFor } from '../support/wait'
 import { Host, removeAllHosts } from './support/host'
 import { Lan } from './support/lan'
@@ -110,7 +110,7 @@ it('follows the laptop to another network, where the students get their places b
     await showTab(anna.page)
     await anna.page.getByRole('radio', { name: 'Yes, I am Anna', checked: true }).waitFor()
     await anna.page.getByRole('button', { name: /^Join as/ }).tap()
-    await hideTab(anna.page)
+    await stopDrawing(anna.page)
     const returned = await Promise.all(others.map(({ host, name }) => joinClass(host, qr, name)))
 
     await expectHealthyRoom(server, [anna, ...returned])

@@ -6,7 +6,7 @@ import { devices } from 'playwright-core'
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { scanQrCode } from './qrScanner'
 import { sharedBrowser } from './chromium'
-import { showTab, hideTab, openPage } from './page'
+import { showTab, hideTab, openPage, stopDrawing } from './page'
 import type { TabVisibility } from './page'
 import type { RunningServer } from './server'
 import { teacherUrlOf } from './teacherUrl'
@@ -21,11 +21,8 @@ export const FINAL_MS = 40_000
 /** Enough Tab presses to reach any control on the teacher's screen with a full class. */
 const MAX_TAB_PRESSES = 200
 export const PHONE = { ...devices['Pixel 7'], viewport: { width: 390, height: 844 } }
-/**
- * Stands for a phone whose screen stays on, in a tab that is `unseen` only to save CPU. It has a
- * desktop's user agent, so it does not step aside when it is hidden.
- */
-export const AWAKE_PHONE = { ...PHONE, userAgent: devices['Desktop Chrome'].userAgent }
+
+const hasTouchScreen = (page: Page) => page.evaluate(() => matchMedia('(pointer: coarse)').matches)
 
 export class Classroom {
   readonly students: Page[] = []
@@ -70,7 +67,7 @@ export class Classroom {
    */
   async enter(name: string, { phone = false, copy = '', watches = false, isListed = true } = {}): Promise<Page> {
     const joinUrl = phone ? await scanQrCode(this.projector) : copy === '' ? `${this.server.url}/` : copy
-    const student = await openIn(this.#contexts, joinUrl, phone ? AWAKE_PHONE : {}, 'unseen')
+    const student = await openIn(this.#contexts, joinUrl, phone ? PHONE : {}, 'unseen')
     this.students.push(student)
     if (copy !== '') await this.asStudent(student, async () => this.#typeClassCode(student))
     await this.asStudent(student, async () => {
@@ -92,11 +89,12 @@ export class Classroom {
     await student.waitForURL(`${this.server.url}/**`)
   }
 
-  /** Makes the student's tab visible, runs `action`, and hides the tab again. */
+  /** Shows the student's tab during `action`. Then a laptop's tab is hidden, and a phone's screen stays on. */
   async asStudent<T>(student: Page, action: () => Promise<T>): Promise<T> {
     await showTab(student)
     const done = await action()
-    await hideTab(student)
+    if (await hasTouchScreen(student)) await stopDrawing(student)
+    else await hideTab(student)
     return done
   }
 
@@ -164,7 +162,7 @@ export async function tabTo(page: Page, target: ReturnType<Page['locator']>): Pr
 
 export async function press(page: Page, name: string | RegExp): Promise<void> {
   const button = page.getByRole('button', { name, disabled: false }).first()
-  if (await page.evaluate(() => matchMedia('(pointer: coarse)').matches)) return button.tap()
+  if (await hasTouchScreen(page)) return button.tap()
   await tabTo(page, button)
   await page.keyboard.press('Enter')
 }

@@ -24,17 +24,22 @@ const HIDE_TAB_SCRIPT = `{
   const nothing = new CSSStyleSheet()
   nothing.replaceSync('html { display: none !important }')
   let hidden = false
+  let drawn = true
   let asked = 0
   Object.defineProperties(document, { hidden: { get: () => hidden }, visibilityState: { get: () => (hidden ? 'hidden' : 'visible') } })
-  window.requestAnimationFrame = callback => (hidden ? (frames.set(--asked, callback), asked) : ask(callback))
+  window.requestAnimationFrame = callback => (drawn ? ask(callback) : (frames.set(--asked, callback), asked))
   window.cancelAnimationFrame = id => void (frames.delete(id) || drop(id))
-  window.setSeen = seen => {
-    hidden = !seen
-    document.adoptedStyleSheets = [...document.adoptedStyleSheets.filter(sheet => sheet !== nothing), ...(hidden ? [nothing] : [])]
-    document.dispatchEvent(new Event('visibilitychange'))
-    if (hidden) return
+  window.setDrawn = isDrawn => {
+    drawn = isDrawn
+    document.adoptedStyleSheets = [...document.adoptedStyleSheets.filter(sheet => sheet !== nothing), ...(drawn ? [] : [nothing])]
+    if (!drawn) return
     // A held frame stays in the map until it runs, so that the page can still cancel it.
     for (const [id, callback] of frames) ask(now => frames.delete(id) && callback(now))
+  }
+  window.setSeen = seen => {
+    hidden = !seen
+    window.setDrawn(seen)
+    document.dispatchEvent(new Event('visibilitychange'))
   }
   window.setSeen(false)
 }`
@@ -43,6 +48,7 @@ declare global {
   interface Window {
     /** Shows or hides the tab. Defined only in tabs opened as `unseen`. */
     setSeen?: (seen: boolean) => void
+    setDrawn?: (isDrawn: boolean) => void
   }
 }
 
@@ -71,6 +77,12 @@ export async function openPage(
 export const showTab = (page: Page): Promise<void> => page.evaluate(() => window.setSeen!(true))
 
 export const hideTab = (page: Page): Promise<void> => page.evaluate(() => window.setSeen!(false))
+
+/**
+ * Saves the CPU time of drawing until `showTab` is called. Unlike with `hideTab`, the page still takes
+ * itself to be visible, so a phone keeps voting.
+ */
+export const stopDrawing = (page: Page): Promise<void> => page.evaluate(() => window.setDrawn!(false))
 
 const consoleLines = new WeakMap<Page, string[]>()
 

@@ -57,6 +57,11 @@ export async function freezeWorkers(page: Page): Promise<() => Promise<void>> {
  */
 export async function lockPhone(page: Page): Promise<() => Promise<void>> {
   await hideTab(page)
+  return freezePhone(page)
+}
+
+/** Like `lockPhone`, but the page gets no notice, so its node cannot say goodbye. */
+export async function freezePhone(page: Page): Promise<() => Promise<void>> {
   const resumeWorkers = await freezeWorkers(page)
   const session = await page.context().newCDPSession(page)
   await session.send('Debugger.enable')

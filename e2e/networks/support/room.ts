@@ -1,10 +1,10 @@
 /** Joins students to a class on a test host, and checks that their room works. */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { AWAKE_PHONE } from '../../support/classroom'
+import { PHONE } from '../../support/classroom'
 import { hashAt, status } from '../../support/node'
 import type { NodeStatus } from '../../support/node'
-import { hideTab, showTab } from '../../support/page'
+import { stopDrawing, showTab } from '../../support/page'
 import { scanQrCode } from '../../support/qrScanner'
 import { reporter } from '../../support/report'
 import { waitFor } from '../../support/wait'
@@ -36,9 +36,9 @@ export interface Student {
 /** Does what opening the projector view does: from now on the page asks visitors for their name. */
 export const openClass = (server: Server): Promise<unknown> => server.api('class?wall')
 
-/** Opens the URL on a phone and joins the class. The tab then goes into the background. */
+/** Opens the URL on a phone and joins the class. Its screen then stays on. */
 export async function joinClass(host: Host, url: string, name: string): Promise<Student> {
-  const page = await host.open(url, 'unseen', AWAKE_PHONE)
+  const page = await host.open(url, 'unseen', PHONE)
   await showTab(page)
   await page.getByLabel('Your name, shown to the class').fill(name)
   await page.getByRole('button', { name: /^Join as/ }).tap()
@@ -48,7 +48,7 @@ export async function joinClass(host: Host, url: string, name: string): Promise<
     ({ agentId }) => agentId !== '',
     SETTLE_MS
   )
-  await hideTab(page)
+  await stopDrawing(page)
   return { name, host, page }
 }
 
