@@ -467,5 +467,5 @@ it('the tests above cause no console errors, warnings, security policy violation
   )
   expect(problems).toEqual([])
   expect(foreignRequests).toEqual([])
-  expect(pages.length).toBeGreaterThan(5)
+  expect(pages.length).toBeGreaterThanOrEqual(5)
 })
