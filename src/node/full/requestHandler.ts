@@ -13,6 +13,7 @@ import type { NodeContext } from '../base/nodeContext'
 import type { LightService } from '../lightServer/lightService'
 import type { ReplyName, RequestName } from '../base/messages'
 import type { SnapshotManager } from '../storage/snapshotManager'
+import { OverlookedTransactions } from '../transactions/overlookedTransactions'
 import type { GossipHandler } from './gossipHandler'
 
 interface Parts {
@@ -25,9 +26,11 @@ interface Parts {
 
 export class RequestHandler {
   readonly #parts: Parts
+  readonly #overlooked: OverlookedTransactions
 
   constructor(parts: Parts) {
     this.#parts = parts
+    this.#overlooked = new OverlookedTransactions(parts.context)
   }
 
   answer(id: number, message: MessageOf<RequestName>, now: number): void {
@@ -68,9 +71,10 @@ export class RequestHandler {
       case 'submitRequest': {
         let accepted = 0
         for (const transaction of message.value.transactions) {
-          if (gossip.takeTransaction(transaction, now) !== null) continue
-          accepted++
-          context.publish('tx', 'transaction', transaction)
+          const isNew = gossip.takeTransaction(transaction, now) === null
+          const isOverlooked = this.#overlooked.noteSubmitted(transaction)
+          if (isNew) accepted++
+          if (isNew || isOverlooked) context.publish('tx', 'transaction', transaction)
         }
         return reply('submitReply', { accepted })
       }
