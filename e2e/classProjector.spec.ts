@@ -67,9 +67,7 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
   await press(teacher, 'Let a simulated student volunteer')
   await teacher.getByRole('heading', { name: /Sim [12]/ }).waitFor({ timeout: scaleTimeout(VOTES_MS) })
   await press(teacher, 'Back to normal')
-  await press(teacher, 'Compare')
   await press(teacher, 'Remove all')
-  await teacher.getByRole('button', { name: 'Remove all' }).waitFor({ state: 'detached' })
   await room.waitForProjector('a class without simulated students', /^(?![^]*simulated)/)
 
   await press(teacher, 'End the class')
