@@ -50,7 +50,7 @@ const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench(Faults|Scenario|Tex
 const ASSIGNMENT = '^src/bridge/assignment[.]ts$'
 /** The types that the page and the node share: display data, transaction requests and replies. */
 const BRIDGE_TYPES = [
-  '^src/bridge/(views/[a-z]+|api|blockVotes|audit|channels|hex|intents|lookups|outbox|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|persuasion|contest|standings|transactionFields)[.]ts$'
+  '^src/bridge/(views/[a-z]+|api|apps|blockVotes|audit|channels|hex|intents|lookups|outbox|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|persuasion|contest|standings|transactionFields)[.]ts$'
 ]
 /** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
 const CAST = '^src/bridge/(practiceNodes|faces)[.]ts$'
@@ -333,9 +333,12 @@ module.exports = {
     ),
     ...layer(
       'library',
-      'The handles of the library run in Node.js and in a page, so they may import only the bridge.',
+      'The handles of the library run in Node.js and in a page, so they may import only the bridge, a hash function and Valibot.',
       { path: '^src/library/', pathNot: ['^src/library/discovery/'] },
-      { to: ['^src/library/(?!discovery/)', '^src/bridge/'], types: ['^src/library/discovery/'] }
+      {
+        to: ['^src/library/(?!discovery/)', '^src/bridge/', ...npm('@noble/hashes/', 'valibot/')],
+        types: ['^src/library/discovery/']
+      }
     ),
     ...layer(
       'discovery',
@@ -351,19 +354,20 @@ module.exports = {
     ),
     ...layer(
       'app',
-      'The page may import only the bridge, the agent configuration schema, core types and its UI libraries. A single file connects the WebRTC bridge.',
+      'The page may import only the bridge, the host of applications, the agent configuration schema, core types and its UI libraries. A single file connects the WebRTC bridge.',
       { path: '^src/app/', pathNot: [RTC_WIRE] },
       {
         to: [
           '^src/app/',
           '^src/bridge/',
+          '^src/library/host/',
           '^src/agent/config/',
           SCRIPT_VIEW,
           '^src/core/(classroom/(hall|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|social/(memeText|personalities)|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
           '[.]css$'
         ],
-        types: ['^src/core/']
+        types: ['^src/core/', '^src/library/']
       }
     ),
     ...layer(

@@ -1,4 +1,4 @@
-/** Runs the first application of docs/APPS.md and the two examples that a server offers. */
+/** Runs the first application of docs/APPS.md and the examples as pages of their own. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { programFile } from '../scripts/build/testPrograms.mjs'
+import { releasedExample } from './support/apps'
 import { audit } from './support/axe'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { firstApplication } from './support/libraryGuide'
@@ -192,11 +193,24 @@ describe('the pixel wall', () => {
     expect(firstVisit - meter.bytes()).toBeGreaterThan((strokes.length * padding.length) / 2)
   })
 
+  it('still runs as a copy that was downloaded from release 0.6.0', async () => {
+    const server = await serve()
+    const served = await enter(`${server.url}/examples/pixels.html`, 'Ada', /empty/)
+    const copy = await enter(saveToDisk(releasedExample('pixels', server.url)), 'Bob', /empty/)
+    await copy.locator('#wall').tap()
+    await showsPixels(served, { final: 1, pending: 0 })
+    await enter(saveToDisk(releasedExample('auction', server.url)), 'Cy', /Nothing is on sale/)
+  })
+
   it.each(['kept', 'stripped'])('can be downloaded below /%s of a proxy, changed and opened from disk', async path => {
     const proxy = await startReverseProxy((await serve()).port)
     onTestFinished(() => proxy.stop())
     const served = await enter(`http://127.0.0.1:${proxy.port}/${path}/examples/pixels.html`, 'Ada', /empty/)
-    const [download] = await Promise.all([served.waitForEvent('download'), press(served, 'Download')])
+    const link = served.getByRole('link', { name: 'Download' })
+    const list = await visit(await link.evaluate((anchor: HTMLAnchorElement) => anchor.href))
+    const [download] = await Promise.all([list.waitForEvent('download'), press(list, 'Download: Pixel wall')])
+    await download.path()
+    await list.goto('about:blank')
     const html = readFileSync(await download.path(), 'utf8')
     const copy = await enter(saveToDisk(html.replace('The wall is empty', 'My wall is empty')), 'Bob', /^My wall/)
     await copy.locator('#wall').tap()
@@ -223,7 +237,7 @@ describe('the auction', () => {
     await net.heal()
 
     const bids = async (page: Page) => {
-      await page.getByText('Refused: bid 1 offered 20 first').waitFor()
+      await page.getByText(/Refused: .(Ada|<b>Bob<\/b>). offered 20 first/).waitFor()
       return (await page.locator('#bids li').allTextContents()).map(text => text.replace(' (you)', ''))
     }
     expect(await bids(pages[0]!)).toEqual(await bids(pages[1]!))
@@ -257,14 +271,6 @@ describe('the examples', () => {
     const auction = await enter(`${server.url}/examples/auction.html`, 'Ada', /Nothing is on sale/)
     await server.stop()
     await says(auction, /^No server is reachable/)
-  })
-
-  it('are offered by the projector view at the address of the class', async () => {
-    const server = await serve({ args: ['--public-url', 'https://school.example/room/'] })
-    await (await visit(await teacherUrlOf(server))).getByRole('link', { name: 'Projector view' }).waitFor()
-    const projector = await visit(`${server.url}/#/class`)
-    await press(projector, 'Example applications')
-    expect(await scanQrCode(projector)).toBe('https://school.example/room/examples/pixels.html')
   })
 
   it('are not offered in a room of older rules, and say why they cannot run there', async () => {

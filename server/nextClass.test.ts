@@ -45,8 +45,15 @@ async function startClass(open: OpenNode = openNode) {
     return { status: response.status, body: await response.json() }
   }
   expect((await teach(QUESTION)).status).toBe(200)
-  return { teach, firstRoom: server.networkId }
+  return { url, teach, firstRoom: server.networkId }
 }
+
+it('has the next class open before the teacher’s screen asks again', async () => {
+  const { url, teach, firstRoom } = await startClass()
+  await teach({ kind: 'next' })
+  const { board } = await (await fetch(`${url}/class`)).json()
+  expect(board).toMatchObject({ question: null, networkId: expect.not.stringMatching(firstRoom) })
+})
 
 it('starts the next class although the room’s folder is locked for a moment', async () => {
   const { teach, firstRoom } = await startClass()

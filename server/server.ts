@@ -20,6 +20,9 @@ import {
   storeDirectory
 } from './node/dataDirectory'
 import { AdvertisedAddress } from './address/advertisedAddress'
+import { appCommandRoute } from './apps/appCommandRoute'
+import { addAppFiles } from './apps/appOption'
+import { HostedApps } from './apps/hostedApps'
 import { ClassFile } from './classroom/classFile'
 import { ClassService } from './classroom/classService'
 import { ServerStudentPool } from './classroom/simulated/studentPool'
@@ -161,6 +164,7 @@ export async function startServer(
   const address = new AdvertisedAddress(options)
   const publicHosts = options.publicUrl === undefined ? [] : [new URL(options.publicUrl).hostname]
   const classFile = new ClassFile(options.dataDirectory)
+  const apps = new HostedApps(options.dataDirectory)
   const classroom = new ClassService({
     node,
     controls: () => opened?.controls ?? null,
@@ -169,6 +173,7 @@ export async function startServer(
     address,
     now: () => Date.now(),
     next: () => changeRoom(nextRoomOptions(options), () => setRoomAside(options.dataDirectory, new Date())),
+    shownApp: networkId => apps.shownIn(networkId),
     file: classFile
   })
   const classAccess = new ClassAccess({
@@ -186,6 +191,8 @@ export async function startServer(
       now: () => Date.now(),
       classroom,
       classAccess,
+      apps,
+      appCommands: appCommandRoute(apps, credential => classroom.identify(credential)),
       iceServers,
       practice: () => practice
     })
@@ -195,6 +202,8 @@ export async function startServer(
   let unlock: Unlock | undefined
   try {
     unlock = await lockDataDirectory(options.dataDirectory)
+    await apps.load()
+    await addAppFiles(apps, options.appFiles ?? [])
     await address.start(port)
     started = await openNodeOrCloseStore(await openStore(options), options, openOnPort)
     secret = await loadOrCreateTeacherSecret(options.dataDirectory).catch(async (error: unknown) => {
@@ -223,6 +232,7 @@ export async function startServer(
       await closeRoom()
       await front.close()
       await classFile.settled
+      await apps.settled
       await unlock()
     }
   }

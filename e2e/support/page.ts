@@ -17,7 +17,7 @@ export type TabVisibility = 'seen' | 'unseen'
  * reports that it is hidden, gets no animation frames and renders nothing. The code is a string so
  * that the test runner does not transform it.
  */
-const HIDE_TAB_SCRIPT = `{
+const HIDE_TAB_SCRIPT = `if (window === top) {
   const frames = new Map()
   const ask = requestAnimationFrame.bind(window)
   const drop = cancelAnimationFrame.bind(window)

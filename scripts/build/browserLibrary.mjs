@@ -27,7 +27,7 @@ const withoutSecp256k1 = {
  * @param {Record<string, string>} constants the strings that replace global names
  * @param {import('vite').Plugin} plugin
  */
-async function bundle(source, format, constants, plugin) {
+export async function bundle(source, format, constants, plugin) {
   const entry = fileURLToPath(new URL(`../../${source}`, import.meta.url))
   const result = await build({
     configFile: false,

@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto'
 import { fileURLToPath } from 'node:url'
 import { build } from 'vite'
+import { APP_FRAME_FILE } from './appFrame.mjs'
 
 const SOURCE = fileURLToPath(new URL('../../workers/offline.worker.ts', import.meta.url))
 /** It lies beside index.html, because a service worker controls only its own folder. */
@@ -45,6 +46,8 @@ export function offlineWorker() {
         const documents = {}
         for (const file of Object.values(bundle)) {
           if (file.type !== 'asset' || !file.fileName.endsWith('.html')) continue
+          // Browsers do not ask a service worker for a sandboxed frame.
+          if (file.fileName === APP_FRAME_FILE) continue
           hash.update(file.source)
           documents[file.fileName] =
             ENTRY_SCRIPT.exec(String(file.source))?.[1] ?? this.error(`${file.fileName} names no entry script.`)

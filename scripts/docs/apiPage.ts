@@ -2,13 +2,15 @@
  * Generates docs/reference/API.md, which describes each HTTP endpoint and shows a response from a
  * real server.
  */
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { format } from 'prettier'
 import { ENDPOINTS } from '../../server/http/endpoints'
 import type { Endpoint } from '../../server/http/endpoints'
 import { ROOM_DIGITS } from '../../server/http/blockStream'
+import { CREDENTIAL_HEADER } from '../../src/bridge/apps'
+import type { RoomApp } from '../../src/bridge/apps'
 import type { BlockDetail } from '../../src/bridge/views/chain'
 import { newKey, signTransaction, startNode } from '../../server/library/library'
 import { openNode } from '../../server/node/openNode'
@@ -43,7 +45,9 @@ export async function collectApiExamples(
   others: readonly [Endpoint['id'], path: string][] = []
 ): Promise<ApiExample[]> {
   const root = await mkdtemp(join(tmpdir(), 'quorumble-api-'))
-  const options = { ...readOptions(['--data', root, '--block-interval', '500'], {})!, port: 0 }
+  const appFile = join(root, 'vote.html')
+  await writeFile(appFile, '<title>Vote</title><script type="module"></script>')
+  const options = { ...readOptions(['--data', root, '--app', appFile, '--block-interval', '500'], {})!, port: 0 }
   const server = await startServer(options, openNode, join(root, 'no page'))
   const url = `http://127.0.0.1:${server.port}`
   const peer = await startNode({ join: url, name: 'Robo' })
@@ -84,13 +88,15 @@ export async function collectApiExamples(
     })
     await peer.until(({ mempool, finalHeight }) => mempool === 0 && finalHeight > 6)
     await peer.waitForTransaction(ids.at(-1)!)
-    const values: Record<string, string> = { '<key>': agent, '<id>': ids[0]! }
+    const apps = (await (await fetch(`${url}/api/apps`)).json()) as { items: [RoomApp] }
+    const values: Record<string, string> = { '<key>': agent, '<id>': ids[0]!, '<app>': apps.items[0].id }
     const request = async (endpoint: Endpoint, path = endpoint.example): Promise<ApiExample> => {
       const isSubmission = endpoint.id === 'submitTransaction'
-      const body = isSubmission ? await signRegistration(networkId) : JSON.stringify({ teacher: server.secret })
+      const message = endpoint.id === 'sendAppCommand' ? { kind: 'list' } : { teacher: server.secret }
+      const body = isSubmission ? await signRegistration(networkId) : JSON.stringify(message)
       const response = await fetch(
         url + path.replace(/<.*>/, name => values[name]!),
-        endpoint.method === 'POST' ? { method: 'POST', body } : {}
+        endpoint.method === 'POST' ? { method: 'POST', body, headers: { [CREDENTIAL_HEADER]: server.secret } } : {}
       )
       const type = response.headers.get('content-type')!.split(';')[0]!
       const text = type === EVENTS ? await firstEventData(response) : await response.text()

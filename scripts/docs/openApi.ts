@@ -35,6 +35,7 @@ const REQUEST_BODIES: Partial<Record<Endpoint['id'], object>> = {
       'text/plain': { schema: { type: 'string', pattern: '^\\s*([0-9a-f]{2})+\\s*$' } }
     }
   },
+  sendAppCommand: { required: true, content: { 'application/json': { schema: { type: 'object' } } } },
   sendClassMessage: { required: true, content: { 'application/json': { schema: { type: 'object' } } } }
 }
 

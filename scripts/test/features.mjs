@@ -60,6 +60,10 @@ export const FEATURES = {
     specs: ['applications', 'pixelWallRestart'],
     slowTests: ['server/testnet/apps.', 'server/testnet/forgedMessages.', 'src/sim/scenarios/channels.']
   },
+  'applications in the room': {
+    sources: [`${PAGE}/apps/`, `${PAGE}/classroom/apps/`, 'src/library/frame/', 'src/library/host/', 'server/apps/'],
+    specs: ['classApps', 'appTrial', 'appsInRoom']
+  },
   class: {
     sources: [
       `${PAGE}/classroom/`,

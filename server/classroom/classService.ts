@@ -36,7 +36,10 @@ const UNKNOWN_ADDRESS = errorReply(
 
 const logClassError = (error: unknown): void => console.error('The class failed with an internal error:', error)
 
-export type ClassServiceInit = Pick<ClassInit, 'file' | 'controls' | 'next' | 'node' | 'now' | 'simulated'> & {
+export type ClassServiceInit = Pick<
+  ClassInit,
+  'file' | 'controls' | 'next' | 'node' | 'now' | 'simulated' | 'shownApp'
+> & {
   address: Pick<AdvertisedAddress, 'seenFrom' | 'choices' | 'choose'>
   /** The secret in the teacher's URL, or null until the server has read it. */
   secret: () => string | null
@@ -88,6 +91,11 @@ export class ClassService {
       logClassError(error)
       return INTERNAL_ERROR
     }
+  }
+
+  /** Returns who holds this secret or session token, or null. */
+  identify(credential: string): 'teacher' | ClassStudent | null {
+    return isTeacher(this.init.secret(), credential) ? 'teacher' : this.#host.studentWith(credential)
   }
 
   end(): void {

@@ -45,6 +45,8 @@ export interface ServerOptions {
   printsTeacherUrl?: boolean | undefined
   /** Further host names under which the class is served over plain http. */
   allowedHosts?: readonly string[]
+  /** The HTML files to add to the applications that the server hosts. */
+  appFiles?: readonly string[] | undefined
   /** The STUN and TURN servers that pages use for direct links. */
   iceServers?: readonly IceServerSetting[]
   dataDirectory: string
@@ -167,6 +169,7 @@ export function readOptions(
     publicUrl: readPublicUrl(flags['public-url']),
     printsTeacherUrl: flags['teacher-url'],
     allowedHosts: readAllowedHosts(flags['allow-host']),
+    appFiles: flags.app?.split(',').flatMap(path => path.trim() || []),
     iceServers: readIceServers(flags['ice-server'], env),
     dataDirectory: flags.data || requireUserFolder(dataDirectory),
     newNetwork: flags['new-network'] ?? false,

@@ -40,6 +40,12 @@ export const SERVER_FLAGS = {
     env: 'QUORUMBLE_DATA',
     help: `folder for keys and blocks (default: ${DEFAULT_DATA_DIRECTORY})`
   },
+  app: {
+    value: '<file,...>',
+    repeatable: true,
+    env: 'QUORUMBLE_APP',
+    help: 'host this HTML file on the Apps screen; it stays until the teacher withdraws it'
+  },
   'new-network': { env: 'QUORUMBLE_NEW_NETWORK', help: 'set the current room aside and create a new one' },
   reopen: { value: '<folder name>', help: 'set the current room aside and return to one that was set aside earlier' },
   'auto-new-room': {

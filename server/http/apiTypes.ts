@@ -1,5 +1,6 @@
 /** The bodies of the API's responses. The schemas in docs/openapi.json are generated from them. */
 import type { AllianceView } from '../../src/bridge/alliances'
+import type { AppFile, ClassApps, RoomApp } from '../../src/bridge/apps'
 import type { BlockCheck } from '../../src/bridge/audit'
 import type { ChannelPage } from '../../src/bridge/channels'
 import type { ClassFrame, ClassUpdate } from '../../src/bridge/classroom'
@@ -81,6 +82,8 @@ export interface ApiResponses {
   listDisputes: DisputeList
   getCustom: CustomState
   getChannel: ChannelPage
+  listApps: { items: RoomApp[] }
+  getApp: AppFile
   listPeers: Page<PeerView>
   listMemes: Page<MemeView>
   listAlliances: Page<AllianceView>
@@ -98,6 +101,7 @@ export interface ApiResponses {
   addPracticeNodes: PracticeNodesView
   getClass: ClassUpdate
   sendClassMessage: ClassUpdate
+  sendAppCommand: ClassApps
   getClassHistory: ClassFrame[]
   getOpenApi: Record<string, unknown>
   getHealth: { ok: true; height: number; finalHeight: number; paused: boolean }

@@ -2,6 +2,7 @@
  * The route table. The server routes requests by it, and docs/reference/API.md and
  * docs/openapi.json are generated from it. A test sends each example to a real server.
  */
+import { CREDENTIAL_HEADER } from '../../src/bridge/apps'
 import { MAX_INDEXED_BLOCKS, MAX_INDEXED_TRANSACTIONS } from '../../src/node/runtime/lookups/finalIndex'
 import { MAX_REMEMBERED_DROPS } from '../../src/node/runtime/lookups/transactionTracker'
 import type { ApiResponses } from './apiTypes'
@@ -68,8 +69,9 @@ const CLASS_REFUSALS = ['cross-origin', 'unknown-host', 'bad-host']
 const SUBMIT_PATH = '/api/transactions'
 const PRACTICE_PATH = '/api/practice-nodes'
 export const CLASS_PATH = '/api/class'
+const CLASS_APPS_PATH = '/api/class/apps'
 /** The paths that accept POST requests. */
-export const POST_PATHS: readonly string[] = [SUBMIT_PATH, PRACTICE_PATH, CLASS_PATH]
+export const POST_PATHS: readonly string[] = [SUBMIT_PATH, PRACTICE_PATH, CLASS_PATH, CLASS_APPS_PATH]
 
 export const ENDPOINTS: readonly Endpoint[] = [
   {
@@ -149,6 +151,26 @@ export const ENDPOINTS: readonly Endpoint[] = [
 
 To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#post-apitransactions). An application’s action is JSON in \`text\`, and is listed even if the application refuses it. \`/api/proof/transaction/<height>/<position>\` returns the proof file of a message.`,
     example: '/api/channels/auction-1'
+  },
+  {
+    id: 'listApps',
+    method: 'GET',
+    path: '/api/apps',
+    summary: 'List the applications',
+    description:
+      'Lists the [applications that run in the room](../APPS.md#share-it): those that the teacher or the operator has accepted, and the examples. The channel `votes` of an application is `<launch>.votes` on the chain.',
+    example: '/api/apps'
+  },
+  {
+    id: 'getApp',
+    method: 'GET',
+    path: '/api/apps/<app>',
+    summary: 'Get the file of an application',
+    parameters: [{ name: 'app', in: 'path', description: 'The id of an accepted application.' }],
+    errors: { 404: ['unknown-app'] },
+    description:
+      'Returns an accepted file inside JSON, so that a browser never runs it with this server’s origin. The examples are at `/examples/<id>.html` instead.',
+    example: '/api/apps/<app>'
   },
   {
     id: 'listPeers',
@@ -375,6 +397,23 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     description:
       'Carries a JSON message from a student’s or the teacher’s page, and returns the board. Only this server’s own page is meant to call it.',
     example: CLASS_PATH
+  },
+  {
+    id: 'sendAppCommand',
+    method: 'POST',
+    path: CLASS_APPS_PATH,
+    summary: 'Offer or manage an application',
+    parameters: [{ name: CREDENTIAL_HEADER, in: 'header', description: 'The teacher’s secret or a student’s token.' }],
+    errors: {
+      400: ['malformed', 'bad-app-file'],
+      403: [...CLASS_REFUSALS, 'not-in-class', 'not-teacher'],
+      404: ['unknown-app'],
+      409: ['too-many-apps', 'too-many-offers', 'no-channels', 'not-saved'],
+      413: ['body-too-large']
+    },
+    description:
+      'Carries a student’s offer of a file, or the teacher’s command to add, show, reset or withdraw one. Only this server’s own page is meant to call it.',
+    example: CLASS_APPS_PATH
   },
   {
     id: 'getClassHistory',

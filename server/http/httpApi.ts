@@ -2,6 +2,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Registry } from 'prom-client'
 import type { IceServer } from '../../src/bridge/iceServers'
+import type { AppCommandRoute } from '../apps/appCommandRoute'
+import type { HostedApps } from '../apps/hostedApps'
 import type { ClassService } from '../classroom/classService'
 import type { PracticeNodes } from '../node/practiceNodes'
 import type { ServerNode } from '../node/serverNode'
@@ -33,6 +35,9 @@ export interface HttpApiInit {
   classroom?: ClassService
   /** Decides which requests reach the class. If omitted, all do. */
   classAccess?: ClassAccess
+  /** If omitted, the room has only the example applications. */
+  apps?: HostedApps
+  appCommands?: AppCommandRoute
   /** Returns the STUN and TURN servers, with current credentials. If omitted, there are none. */
   iceServers?: () => IceServer[]
   /** If omitted or null, the server runs no practice nodes. */
@@ -46,7 +51,7 @@ const RETRY_SOON = { 'retry-after': '1' }
 
 /** Creates the handler for /api/…, /metrics and /healthz. */
 export function createHttpApi(init: HttpApiInit): Handler {
-  const routes = createNodeRoutes(init.iceServers ?? (() => []), init.practice ?? (() => null))
+  const routes = createNodeRoutes(init.iceServers ?? (() => []), init.practice ?? (() => null), init.apps)
 
   async function answer(
     request: IncomingMessage,
@@ -65,12 +70,16 @@ export function createHttpApi(init: HttpApiInit): Handler {
     const isEventSource = wantsEvents(request) && endpoint.produces?.includes('text/event-stream') === true
     if (node === null && isEventSource) return askToReconnect(response, CORS_HEADERS)
     if (node === null) return sendError(request, response, 503, STARTING, { ...CORS_HEADERS, ...RETRY_SOON })
-    if (id === 'getClass' || id === 'getClassHistory' || id === 'sendClassMessage') {
+    if (id === 'getClass' || id === 'getClassHistory' || id === 'sendClassMessage' || id === 'sendAppCommand') {
       if (init.classroom === undefined) return sendError(request, response, 404, NO_SUCH_ENDPOINT, CORS_HEADERS)
       const refusal = await init.classAccess?.refusalOf(request)
       // The body of a refused request may be unread, so the connection cannot be reused.
       if (refusal) return sendError(request, response, 403, refusal, { connection: 'close' })
-      return init.classroom.answer(request, response, endpoint.path, node)
+      if (id !== 'sendAppCommand') return init.classroom.answer(request, response, endpoint.path, node)
+      if (init.appCommands === undefined) return sendError(request, response, 404, NO_SUCH_ENDPOINT)
+      const result = await init.appCommands(request, node)
+      if (result.ok) return sendJson(request, response, 200, result.value)
+      return sendError(request, response, errorStatus(endpoint, result.code), result, { connection: 'close' })
     }
     const query = new URLSearchParams(request.url!.split('?')[1])
     const reply = await routes[id]({ request, response, node, parameter, query })

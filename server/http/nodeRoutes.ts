@@ -1,8 +1,11 @@
 /** The handlers of the endpoints that query the node or submit to it. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { Failure } from '../../src/bridge/api'
+import { EXAMPLE_APPS } from '../../src/bridge/apps'
 import type { IceServer } from '../../src/bridge/iceServers'
 import type { ListName } from '../../src/bridge/views/lists'
+import { UNKNOWN_APP } from '../apps/hostedApps'
+import type { HostedApps } from '../apps/hostedApps'
 import { PRACTICE_DISABLED } from '../node/practiceNodes'
 import type { PracticeNodes } from '../node/practiceNodes'
 import type { ServerNode } from '../node/serverNode'
@@ -48,7 +51,7 @@ type Refusal = Failure & { status?: number; headers?: OutgoingHttpHeaders }
 type Reply<Body> = { ok: true; value: Body } | Refusal | null
 type NodeOperation = Exclude<
   keyof ApiResponses,
-  'getHealth' | 'getMetrics' | 'getOpenApi' | 'getClass' | 'getClassHistory' | 'sendClassMessage'
+  'getHealth' | 'getMetrics' | 'getOpenApi' | 'getClass' | 'getClassHistory' | 'sendClassMessage' | 'sendAppCommand'
 >
 type Route<Id extends NodeOperation> = (
   context: RouteContext
@@ -63,7 +66,8 @@ const BAD_BLOCK_ID = refuse(
 
 export function createNodeRoutes(
   iceServers: () => IceServer[],
-  practice: () => PracticeNodes | null
+  practice: () => PracticeNodes | null,
+  apps: HostedApps | undefined
 ): { [Id in NodeOperation]: Route<Id> } {
   const blockStreams = new EventStreams(MAX_BLOCK_STREAMS)
   const miningStreams = new EventStreams(MAX_STATUS_STREAMS)
@@ -80,6 +84,8 @@ export function createNodeRoutes(
     listDisputes: ({ node }) => node.disputes(),
     getCustom: ({ node, parameter }) => node.custom(parameter),
     getChannel: channelPage,
+    listApps: () => ({ ok: true, value: { items: apps?.list() ?? [...EXAMPLE_APPS] } }),
+    getApp: ({ parameter }) => apps?.file(parameter) ?? UNKNOWN_APP,
     submitTransaction,
     getTransaction: ({ node, parameter }) => node.transaction(parameter),
     streamBlocks: context => streamBlocks(context, blockStreams),

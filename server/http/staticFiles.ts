@@ -7,6 +7,7 @@ import { readdir, readFile, stat } from 'node:fs/promises'
 import { extname, join, relative, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { brotliCompress, constants, gzip } from 'node:zlib'
+import { APP_FRAME_FILE, APP_POLICY, APP_SANDBOX } from '../../src/bridge/appSandbox'
 import { declareClass, declareServer, OWN_SERVER } from '../../src/bridge/serverUrl'
 import { isHiddenFile } from '../../src/platform/server/systemFiles'
 import { MIN_COMPRESSED_BYTES } from './compression'
@@ -87,7 +88,7 @@ export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<strin
       throw new Error(
         `${folder} is too large to be the built page: it has over ${MAX_FILES} files or ${MAX_BYTES} bytes.`
       )
-    files.set(url, (url === '/index.html' ? pageFile : EXAMPLE.test(url) ? exampleFile : staticFile)(url, content))
+    files.set(url, fileAt(url, content))
   }
   const index = files.get('/index.html')
   if (index) files.set('/', index)
@@ -107,6 +108,13 @@ async function listFiles(folder: string): Promise<string[]> {
     visible.filter(entry => entry.isDirectory()).map(entry => listFiles(join(folder, entry.name)))
   )
   return [...visible.filter(entry => entry.isFile()).map(entry => join(folder, entry.name)), ...nested.flat()]
+}
+
+function fileAt(url: string, bytes: Buffer): StaticFile {
+  if (url === '/index.html') return pageFile(url, bytes)
+  if (url === `/${APP_FRAME_FILE}`)
+    return { ...staticFile(url, bytes), policy: `sandbox ${APP_SANDBOX}; ${APP_POLICY}` }
+  return EXAMPLE.test(url) ? exampleFile(url, bytes) : staticFile(url, bytes)
 }
 
 /** Marks the page as coming from a server, so that it waits for this server whenever it is away. */

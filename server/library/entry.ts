@@ -27,5 +27,5 @@ function loadLibrary(): typeof Library {
   }
 }
 
-export const { startNode, startTestnet, signTransaction, newKey, checkProtocol } =
+export const { startNode, startTestnet, signTransaction, newKey, checkProtocol, sha256 } =
   outside.Object === Object ? library : (copyIntoSandbox(library) as typeof Library)

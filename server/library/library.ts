@@ -43,7 +43,15 @@ export type { FinalHead } from '../../src/bridge/views/light'
 export type { ConnectionView, Status } from '../../src/bridge/views/status'
 export type { Update } from '../../src/bridge/views/update'
 export type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '../../src/bridge/workbench'
-export type { AcceptedAction, ActionContext, App, AppOptions } from '../../src/library/app/types'
+export type {
+  AcceptedAction,
+  ActionContext,
+  App,
+  AppOptions,
+  AppSnapshot,
+  FinalAction
+} from '../../src/library/app/types'
+export { sha256 } from '../../src/library/sha256'
 export type { NodeWaitOptions, PaymentOptions } from '../../src/library/runningNode'
 export type {
   Address,

@@ -1,6 +1,7 @@
 /** Finds the first action at which two copies of an application differ, and says how. */
 import { createHash } from 'node:crypto'
 import type { ChannelMessage } from '../../src/bridge/channels'
+import { stateToJson } from '../../src/library/app/stateJson'
 import { TestnetError } from './testnetError'
 
 /** A state whose JSON is longer than this is recorded only now and then, or a long channel would take quadratic time. */
@@ -26,20 +27,6 @@ export interface History {
   state(): unknown
 }
 
-/** Also writes what JSON would drop, refuse or repeat. */
-function toJson(state: unknown): string {
-  const numbers = new Map<object, number>()
-  return JSON.stringify(state, (_, value: unknown) => {
-    if (typeof value === 'object' && value !== null) {
-      if (numbers.has(value)) return `the same object as number ${numbers.get(value)}`
-      numbers.set(value, numbers.size)
-    }
-    if (value instanceof Map || value instanceof Set) return [...value] as unknown[]
-    const isLost = typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value))
-    return isLost ? String(value) : value
-  })
-}
-
 function shorten(json: string): string {
   if (json.length <= MAX_RECORDED_CHARS) return json
   return JSON.stringify(`a large state with the hash ${createHash('sha256').update(json).digest('hex').slice(0, 16)}`)
@@ -50,7 +37,7 @@ export function outcomeRecorder(): (message: ChannelMessage, refusal: string | n
   let nextRecorded = 0
   return (message, refusal, state) => {
     if (message.index < nextRecorded) return { message, refusal, state: null }
-    const json = toJson(state)
+    const json = stateToJson(state)
     if (json.length > MAX_EXACT_CHARS) nextRecorded = message.index + json.length / CHARS_PER_MESSAGE
     return { message, refusal, state: shorten(json) }
   }
@@ -90,7 +77,7 @@ export function firstDifference(channel: string, histories: readonly History[], 
     const outcomeIn = (history: History): Outcome => {
       const outcome = history.outcomes[index]!
       const isNewest = outcome.state === null && history.outcomes.length === index + 1
-      return isNewest ? { ...outcome, state: shorten(toJson(history.state())) } : outcome
+      return isNewest ? { ...outcome, state: shorten(stateToJson(history.state())) } : outcome
     }
     const own = outcomeIn(first)
     const other = others.find(history => differ(own, outcomeIn(history)))

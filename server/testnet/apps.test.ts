@@ -170,3 +170,28 @@ it('compares copies of a state that holds itself, and prints a bug in apply with
   expect(report).toMatch(/^In ring, action 1 .*\n {4}TypeError.*\n {4}at .*apps\.test\.ts:\d+/)
   expect(report).not.toContain('\u001b')
 })
+
+it('reports each final action once with its verdict, to a reader that was there and to a latecomer', async () => {
+  const net = await testnet({ nodes: 1 })
+  const [seen, replayed] = [[], []]
+  const app = await net.nodes[0].app({ ...AUCTION, onAction: final => seen.push(final) })
+  for (const price of [5, 4]) await app.send({ price })
+  expect(seen).toMatchObject([
+    { index: 0, action: { price: 5 }, refusal: null, sender: net.nodes[0].publicKey },
+    { index: 1, action: { price: 4 }, refusal: 'The bid is too low.' }
+  ])
+  await net.nodes[0].app({ ...AUCTION, onAction: final => replayed.push(final) })
+  expect(replayed).toEqual(seen)
+})
+
+it('has a store that changes with the pending actions, and otherwise keeps its value', async () => {
+  const net = await testnet({ nodes: 1 })
+  const { store, send } = await net.nodes[0].app(LOG)
+  const before = store.getSnapshot()
+  expect(get(store)).toBe(before)
+  const sending = send('a')
+  expect(get(store)).toEqual({ state: [], pending: ['a'], pendingState: ['a'], failure: null })
+  expect(before.pending).toEqual([])
+  await sending
+  expect(store.getSnapshot()).toMatchObject({ state: ['a'], pending: [] })
+})

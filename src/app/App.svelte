@@ -18,6 +18,7 @@
   import SectionTabs from './shell/SectionTabs.svelte'
   import StatusBar from './shell/StatusBar.svelte'
   import ThemeButton from './shell/ThemeButton.svelte'
+  import { acceptAppDrop } from './features/apps/droppedFile.svelte'
   import { openClass } from './features/classroom/openClass.svelte'
   import LiveScreen from './features/live/LiveScreen.svelte'
   import JoinPanel from './features/room/JoinPanel.svelte'
@@ -69,6 +70,8 @@
 
   function announceEvents(events: readonly EventView[]) {
     if (isStudying || isCutOff(session.node.peers)) return
+    // A toast would cover a part of the application.
+    if (route.screen === 'apps') return
     // The testnet's summary knows the faults that one node's events can only guess at.
     if (route.screen === 'testnet' && session.settings.isInTestnet) return
     const showsAlliances = ['now', 'alliances', 'agent'].includes(route.screen)
@@ -134,6 +137,8 @@
   onvisibilitychange={() => session.setVisible(!document.hidden)}
 />
 <svelte:window
+  ondragover={event => acceptAppDrop(event, app.router)}
+  ondrop={event => acceptAppDrop(event, app.router)}
   onpagehide={event => (event.persisted ? session.tab.suspend() : void session.tab.leave())}
   onpageshow={event => {
     if (event.persisted) void session.tab.resume()

@@ -22,8 +22,10 @@ import type { ArrivalHistory } from './arrivalHistory'
 import type { DiscardedHistory, ResubmissionReport } from './resubmission'
 import type { SpaceView, SpaceCommand } from './space'
 import type { ConflictRule } from './views/room'
-import type { CreatedTestnet, TestnetChoice } from './testnet'
-import type { OwnTransaction, TransactionStatus } from './lookups'
+import type { ChannelCursor, ChannelStep } from './channels'
+import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from './outbox'
+import type { CreatedTestnet, TestnetChoice, TrialNode } from './testnet'
+import type { AgentAccount, OwnTransaction, TransactionStatus } from './lookups'
 import type { Hex } from './hex'
 import type { DryRunRow } from './views/agents'
 import type { BlockDetail } from './views/chain'
@@ -111,6 +113,8 @@ export interface StartOptions {
   conflicts?: ConflictRule
   /** Runs as this worker node of the browser's testnet, whose identity no tab takes otherwise. */
   testnetWorker?: number
+  /** Runs as a validator of a testnet on which an application is tried. Set `temporary` too. */
+  trial?: TrialNode
   /** Peers whose traffic the node drops from the start, as after `NodeApi.cut`. */
   cut?: string[]
   /** Runs as a new agent in memory and leaves this browser's storage untouched. */
@@ -191,7 +195,16 @@ export type ClassroomRequest =
   | { leaveThrough: string }
 export type ClassroomResponse = SignedPayload | StudentReport | null
 
-export interface NodeApi {
+/** The calls with which the page runs applications. `NodeCalls` in src/library has their contracts. */
+interface ApplicationCalls {
+  account(publicKey: Hex): Promise<Result<AgentAccount>>
+  readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<Result<ChannelStep>>
+  sign(requests: readonly SigningRequest[], lowestNonce: number): Promise<Result<(Result<SignedTransaction> | null)[]>>
+  adopt(adoptions: readonly Adoption[], unusedNonce: number | null): Promise<Result<boolean>>
+  journalled(): Promise<Result<JournalledTransaction[]>>
+}
+
+export interface NodeApi extends ApplicationCalls {
   /**
    * Opens the store and the network and starts the node. Progress is reported as events through
    * `subscribe`.

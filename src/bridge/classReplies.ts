@@ -5,6 +5,7 @@
 import * as v from 'valibot'
 import type { Headcount } from '../core/classroom/hall'
 import type { Obstacle } from '../core/classroom/readiness'
+import type { ShownApp } from './apps'
 import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
 import { unpackFrames } from './classFrames'
 import { AnsweredQuestionSchema, AskedQuestion } from './classQuestions'
@@ -176,6 +177,14 @@ const Committee = objectOf<Class.ClassCommittee>({
   change: v.optional(v.object({ from: v.nullable(Text), to: Text }))
 })
 
+const App = objectOf<ShownApp>({
+  id: Text,
+  title: Text,
+  author: v.nullable(Text),
+  launch: Text,
+  waiting: v.optional(v.object({ left: Finite, right: Finite, neither: Finite }))
+})
+
 /** Older hosts and saved classes have only the deprecated names, so these are the ones that are read. */
 const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   networkId: Text,
@@ -207,6 +216,7 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
     objectOf<Class.ClassPause>({ missing: Texts, returned: v.optional(Texts), votesToResume: v.optional(Finite) })
   ),
   simulated: v.optional(Simulation),
+  app: v.optional(App),
   experiment: v.nullable(Experiment),
   outcome: v.nullable(Outcome),
   question: v.nullable(Question),

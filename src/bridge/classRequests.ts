@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot'
 import type { ExperimentName } from '../core/classroom/readiness'
+import { MAX_APP_PENDING_ACTIONS } from './apps'
 import { Finite, hexOf, Integer, oneOf } from './parse'
 
 /** A public key or a hash. Upper-case digits must not make one key look like two. */
@@ -56,6 +57,8 @@ export const StudentMessage = v.object({
   since: Since,
   brief: Brief,
   report: v.optional(StudentReport),
+  /** The number of the student's actions in the application on show that are not final yet. */
+  pendingActions: v.optional(v.pipe(Integer, v.toMaxValue(MAX_APP_PENDING_ACTIONS))),
   /** Sent in every message while the student's node cannot connect to the room. */
   blocked: v.optional(WebSocketBlockSchema),
   name: v.optional(v.string()),

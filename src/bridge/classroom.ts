@@ -5,6 +5,7 @@
  */
 import type { Headcount } from '../core/classroom/hall'
 import type { ExperimentName, Obstacle } from '../core/classroom/readiness'
+import type { ShownApp } from './apps'
 import type { ClassAddress } from './classAddress'
 import type { OwnQuestion } from './classRequests'
 import type { Hex } from './hex'
@@ -343,6 +344,8 @@ export interface ClassBoard {
   paused?: ClassPause | null
   /** Classes saved by older versions do not have this field. */
   simulated?: SimulationView
+  /** Set while the teacher shows an application on the students' devices and the projector. */
+  app?: ShownApp
   experiment: Experiment | null
   outcome: Outcome | null
   question: ClassQuestion | null

@@ -1,5 +1,5 @@
 /** What the library's outbox and a node say to each other. */
-import type { TransactionIntent } from './api'
+import type { TransactionIntent } from './intents'
 import type { Hex } from './hex'
 import type { DroppedTransaction, FinalTransaction } from './lookups'
 

@@ -36,3 +36,17 @@ export interface CreatedTestnet {
    */
   workers: TestnetMember[]
 }
+
+/**
+ * One node of a testnet that is never stored. Its validators derive their keys and the genesis from the same
+ * values, so nothing needs to be created first or erased afterwards.
+ */
+export interface TrialNode {
+  /** 32 random bytes. */
+  seed: Uint8Array
+  /** The time of the genesis, in Unix ms. */
+  time: number
+  /** The names of all validators, and the one that this node is. */
+  names: string[]
+  ownName: string
+}

@@ -53,6 +53,9 @@ export interface NodeCalls {
   transaction(id: string): Promise<Result<TransactionStatus>>
 }
 
+/** What an outbox needs from its node. */
+export type SendingNode = NodeFeed & Pick<NodeCalls, 'account' | 'submit' | 'sign' | 'adopt' | 'journalled'>
+
 export interface LightNodeCalls extends NodeCalls {
   prove(subject: string): Promise<Result<string>>
   /** Waits for verified final blocks above the height, or for the newest one if the height is null. */

@@ -2,6 +2,8 @@
 import type { Failure, Result } from '../bridge/api'
 import type { TransactionStatus } from '../bridge/lookups'
 import type { Status } from '../bridge/views/status'
+import { followChannel } from './app/followChannel'
+import type { FollowChannel } from './app/followChannel'
 import { openApp } from './app/openApp'
 import type { AppWatcher } from './app/openApp'
 import type { NodeListeners } from './nodeListeners'
@@ -64,6 +66,7 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     const isUnknown = !found.ok && found.code === 'unknown-transaction'
     return isUnknown && (await outbox.recall(run, id)) ? run.transaction(id) : found
   }
+  const follow: FollowChannel = (...args) => followChannel(listeners, ...args)
   const methods: Omit<SharedNode, 'stop'> = {
     status: () => current().status(),
     subscribe: listener => whileRunning().subscribe(listener),
@@ -72,7 +75,8 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     waitForTransaction: async (id, options) =>
       waitForTransaction(whileRunning(), run => queue.run(() => findTransaction(run, id)), options ?? {}),
     payments: options => paymentStream(whileRunning(), { ...options, to: options?.to ?? ownKey() }),
-    app: async options => openApp({ listeners: whileRunning(), node: methods, outbox, watcher: host.watcher }, options),
+    app: async options =>
+      openApp({ listeners: whileRunning(), node: methods, follow, outbox, watcher: host.watcher }, options),
     transaction: id => read(run => findTransaction(run, id)),
     transactions: () => current().transactions(),
     account: async (key = ownKey()) => readAgent(key, run => run.account(key)),

@@ -279,6 +279,15 @@ export class NodeService implements NodeApi {
     this.#node?.runtime.cut(peerIds)
   }
 
+  // ---------------------------------------------------------------------------------- Applications
+
+  readonly account: NodeApi['account'] = (...args) => this.#withNode(({ runtime }) => runtime.account(...args))
+  readonly readChannel: NodeApi['readChannel'] = (...args) =>
+    this.#withNode(({ runtime }) => runtime.readChannel(...args))
+  readonly sign: NodeApi['sign'] = (...args) => this.#withNode(({ runtime }) => runtime.sign(...args))
+  readonly adopt: NodeApi['adopt'] = (...args) => this.#withNode(({ runtime }) => runtime.adopt(...args))
+  readonly journalled: NodeApi['journalled'] = (...args) => this.#withNode(({ runtime }) => runtime.journalled(...args))
+
   // --------------------------------------------------------------------------------- Subscriptions
 
   async subscribe(listen: Listener): Promise<number> {

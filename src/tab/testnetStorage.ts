@@ -4,22 +4,16 @@
  */
 import { CONFLICT_RULES } from '../bridge/views/room'
 import { FACE_SHAPES, faceOf } from '../bridge/faces'
-import { CHAOS_ROOM, practiceNodeName } from '../bridge/practiceNodes'
-import { MAX_TESTNET_WORKERS, TESTNET_HEARTBEAT_TTL } from '../bridge/testnet'
+import { practiceNodeName } from '../bridge/practiceNodes'
+import { MAX_TESTNET_WORKERS } from '../bridge/testnet'
 import type { CreatedTestnet, TestnetChoice, TestnetMember } from '../bridge/testnet'
-import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '../core/chain/genesis'
 import { publicKeyOf } from '../core/crypto/ed25519'
 import { networkIdOf } from '../core/crypto/signing'
 import { toHex } from '../core/encoding/bytes'
 import { encode } from '../core/encoding/codec'
-import { familyModule } from '../core/families/registry'
 import { Genesis } from '../core/schema'
-import type { ChainConfig } from '../core/schema'
-import { RULES_VERSION } from '../core/state/version'
-import { CONFLICT_STRATEGIES } from '../node/base/conflictStrategies'
 import { peerIdOfPublicKey } from '../node/peerIds'
 import type { Identity } from '../node/ports'
-import { foundersPlot } from '../node/production/foundersPlot'
 import { watermarkFilePrefix } from '../node/storage/watermarkFileName'
 import { removeExternalFiles } from '../platform/browser/externalFiles'
 import { databaseExists, deleteDatabase } from '../platform/browser/idbOpen'
@@ -30,6 +24,7 @@ import { createIdentity } from './identity'
 import { removePlots } from './plots/openPlots'
 import { StartFailure } from './startFailure'
 import { openSlotStore } from './storage/openStore'
+import { testnetGenesis } from './testnetGenesis'
 
 /**
  * @param name the name of the tab's agent, or null to derive one from its key
@@ -46,23 +41,8 @@ export async function createTestnet(
   const identities = [createIdentity(name)]
   while (identities.length < size)
     identities.push(hasBots ? createIdentity(practiceNodeName(identities.length)) : identityUnlike(identities))
-  const founders = identities.map(identity => ({ publicKey: publicKeyOf(identity.secretKey), name: identity.name }))
-  const genesis = createGenesis({
-    name: 'Testnet',
-    config: configOf(rules),
-    time: Date.now(),
-    salt: crypto.getRandomValues(new Uint8Array(32)),
-    founders,
-    plots: rules.family === 'spacetime' ? founders.map(({ publicKey }) => foundersPlot(publicKey, RULES_VERSION)) : [],
-    conflictStrategy: CONFLICT_STRATEGIES[conflicts],
-    // No checkpoint can restart a chain that runs out of decided validator sets, so look as far
-    // ahead as the other rooms without recovery do.
-    epochLength: LEGACY_PARAMETERS.epochLength,
-    lookahead: LEGACY_PARAMETERS.lookahead,
-    heartbeatTtl: TESTNET_HEARTBEAT_TTL,
-    // With a higher minimum, the first node would vote alone once few others are left.
-    minCommittee: 1
-  })
+  const salt = crypto.getRandomValues(new Uint8Array(32))
+  const genesis = testnetGenesis(identities, { rules, conflicts, time: Date.now(), salt })
   const networkId = toHex(networkIdOf(genesis))
   try {
     await rememberNetwork(networkId, encode(Genesis, genesis), Date.now())
@@ -85,14 +65,6 @@ export async function eraseTestnet(networkId: string): Promise<void> {
     if (await databaseExists(databaseName(networkId, slot))) await eraseSlot(networkId, slot)
   await removeExternalFiles(watermarkFilePrefix(networkId))
   await forgetKnownNetwork(networkId)
-}
-
-function configOf(rules: TestnetChoice['rules']): ChainConfig {
-  const module = familyModule(rules.family)
-  const mode = module?.modes.indexOf(rules.mode) ?? -1
-  if (module === null || mode < 0)
-    throw new StartFailure('bad-config', `There are no rules named “${rules.family}:${rules.mode}”. Choose others.`)
-  return { ...playgroundConfig(module.defaultConfig(mode)), ...(rules.family === 'chaos' && CHAOS_ROOM) }
 }
 
 /** Returns an identity whose default name gives it a shape, and so a name, that none of the others has. */

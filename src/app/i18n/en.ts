@@ -28,6 +28,7 @@ export const en = {
       blocks: 'Blocks',
       memes: 'Memes',
       allies: 'Allies',
+      apps: 'Apps',
       course: 'Course',
       reference: 'Reference',
       teach: 'Teach',

@@ -34,6 +34,7 @@ export const studentText = {
   fullName: (onChainNote: string) => `The class sees your full name. ${onChainNote}`,
   join: (name: string) => (name === '' ? 'Join' : `Join as ${isolate(abbreviate(name, 32))}`),
   keep: 'That’s me',
+  openApp: (title: string) => `Back to ${title}`,
   changeName: 'Change my name',
   halves: (half: string, n: number, all: number) =>
     `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,

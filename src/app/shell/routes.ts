@@ -31,6 +31,8 @@ export type Route =
    */
   | { screen: 'memes'; view: 'studio' | 'gallery' | 'meme'; meme: Hex | null }
   | { screen: 'alliances' }
+  /** `id` is one of the room's applications, or `try` for the file that the user has opened. Null lists them. */
+  | { screen: 'apps'; id: string | null }
   /**
    * `shared` is an agent's compressed configuration and script, as carried by the link (see
    * `packAgent`).
@@ -88,6 +90,7 @@ export function parseRoute(hash: string): Route {
   if (parts[0] === 'agent' && parts.length === 1) return { screen: 'agent', shared: null }
   if (parts[0] === 'agent' && parts[1] === 'shared' && parts.length === 3)
     return SHARED_AGENT_PATTERN.test(parts[2]!) ? { screen: 'agent', shared: parts[2]! } : unknown('no-such-screen')
+  if (parts[0] === 'apps' && parts.length <= 2) return { screen: 'apps', id: parts[1] ?? null }
   if (parts[0] === 'learn') return learnRoute(parts.slice(1)) ?? unknown('no-such-screen')
   if (parts[0] === 'memes') return memesRoute(parts.slice(1)) ?? unknown('no-such-screen')
   if (parts[0] === 'room')
@@ -113,6 +116,8 @@ function memesRoute([view, id, ...more]: string[]): Route | null {
   return view === 'remix' ? { screen: 'memes', view: 'studio', meme: id } : null
 }
 
+export const TRIAL_ID = 'try'
+export const appHref = (id: string) => `#/apps/${id}`
 export const GALLERY_HREF = '#/memes/gallery'
 export const memeHref = (id: Hex) => `#/memes/meme/${id}`
 export const remixHref = (id: Hex) => `#/memes/remix/${id}`

@@ -10,6 +10,7 @@ export const SCREEN_LOADERS = {
   block: () => import('../features/chain/BlockScreen.svelte'),
   memes: () => import('../features/memes/MemesScreen.svelte'),
   alliances: () => import('../features/alliances/AlliancesScreen.svelte'),
+  apps: () => import('../features/apps/AppsScreen.svelte'),
   you: () => import('../features/account/AccountScreen.svelte'),
   agent: () => import('../features/agent/AgentScreen.svelte'),
   node: () => import('../features/node/NodeScreen.svelte'),

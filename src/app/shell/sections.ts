@@ -7,6 +7,7 @@ export const TAB_HREFS = {
   blocks: '#/chain',
   memes: '#/memes',
   allies: '#/alliances',
+  apps: '#/apps',
   course: '#/learn',
   reference: '#/learn/concepts',
   teach: '#/learn/teach',
@@ -33,7 +34,7 @@ export const SECTIONS: readonly Section[] = [
   {
     name: 'room',
     icon: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Zm0 4v5l3.2 2',
-    tabs: ['live', 'blocks', 'memes', 'allies']
+    tabs: ['live', 'blocks', 'memes', 'allies', 'apps']
   },
   {
     name: 'learn',
@@ -79,6 +80,7 @@ export function tabOf(route: Route): Tab | null {
       return 'account'
     case 'check':
       return 'node'
+    case 'apps':
     case 'memes':
     case 'testnet':
     case 'agent':

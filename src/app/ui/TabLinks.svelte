@@ -42,10 +42,15 @@
       padding-inline: var(--gap-2);
     }
   }
-  @media (max-width: 359px) {
+  @media (max-width: 389px) {
     nav {
       gap: 0;
       font-size: 0.875rem;
+    }
+  }
+  @media (max-width: 359px) {
+    a {
+      padding-inline: var(--gap-1);
     }
   }
   @media (forced-colors: active) {

@@ -1,7 +1,6 @@
 /** An application's view of the outbox: its agent's pending actions in one channel, and their results. */
 import type { Failure, Result } from '../../bridge/api'
 import type { ChannelMessage } from '../../bridge/channels'
-import type { NodeCalls, NodeFeed } from '../nodeSource'
 import type { Outbox } from '../outbox/outbox'
 import { isQueued, keyOf } from '../outbox/outboxStore'
 import type { OutboxEntry } from '../outbox/outboxStore'
@@ -34,12 +33,15 @@ interface PendingAction {
 /** What `apply` made of a final message. */
 export type Verdict = Pick<ChannelMessage, 'text' | 'index' | 'height' | 'position'> & { refusal: string | null }
 
-interface SenderHost<Run extends NodeFeed & NodeCalls> {
-  outbox: Outbox<Run>
+/** What an application needs of an outbox. */
+export type ActionOutbox = Pick<Outbox, 'tab' | 'open' | 'refresh' | 'subscribe' | 'enqueue'>
+
+interface SenderHost {
+  outbox: ActionOutbox
   node: Pick<SharedNode, 'status'>
 }
 
-export class ActionSender<Run extends NodeFeed & NodeCalls> {
+export class ActionSender {
   /** By the keys of their entries. An action stays until the application has applied it, or it has failed. */
   readonly #pending = new Map<string, PendingAction>()
   /** The verdicts on this key's messages since the last `settle`, by nonce. */
@@ -51,7 +53,7 @@ export class ActionSender<Run extends NodeFeed & NodeCalls> {
 
   constructor(
     private readonly channel: string,
-    private readonly host: SenderHost<Run>,
+    private readonly host: SenderHost,
     private readonly onChange: () => void
   ) {}
 

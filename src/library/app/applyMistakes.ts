@@ -71,20 +71,20 @@ export class ApplyMistakes {
     this.#warn(action, `apply() failed, so the action is refused.\n${describeError(error)}`)
   }
 
-  noteUnsteadyCall(action: ReportedAction, call: string): void {
+  noteUnsteadyCall(action: ReportedAction, call: string, stack = ''): void {
     const remedy = call.includes('Date') ? 'time' : 'random()'
     const advice = `Readers can then reach different states. Use ${remedy} from the third argument of apply() instead.`
-    this.#warn(action, `apply() called ${call}. ${advice}`)
+    this.#warn(action, `apply() called ${call}. ${advice}`, `\n${stack.replace(/^Error:? ?\n/, '')}`)
   }
 
   noteDroppedKey(action: ReportedAction): void {
     this.#warn(action, 'apply() set a property of an array that is no index, so it is lost. Use an object or a Map.')
   }
 
-  #warn({ index, name, text, isPending }: ReportedAction, problem: string): void {
+  #warn({ index, name, text, isPending }: ReportedAction, problem: string, stack = ''): void {
     if (this.#reported.has(problem) || this.#reported.size >= MAX_REPORTS) return
     this.#reported.add(problem)
     const which = isPending === true ? 'a pending action' : `action ${index}`
-    this.report(`${which} from ${JSON.stringify(name)}, ${text}: ${problem}`)
+    this.report(`${which} from ${JSON.stringify(name)}, ${text}: ${problem}${stack}`)
   }
 }

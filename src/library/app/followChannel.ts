@@ -25,12 +25,19 @@ const UNCHECKED: Failure = {
     'No connected node supplies the senders’ signatures for this channel, and requireSignatures is set. Upgrade the server from release 0.6.0, or leave the option out.'
 }
 
+/** `followChannel` for a given node. */
+export type FollowChannel = (
+  channel: string,
+  signal: AbortSignal,
+  requireSignatures?: boolean
+) => AsyncGenerator<Result<ChannelStep>, Failure>
+
 /**
  * Each step's `cursor.signaturesChecked` says whether all messages so far have had their signatures checked.
  * @param requireSignatures whether a step without that counts as the failure `signatures-unavailable`
  * @returns the failure that has ended it. One that it yields instead may pass.
  */
-export async function* followChannel<Run extends NodeFeed & NodeCalls>(
+export async function* followChannel<Run extends NodeFeed & Pick<NodeCalls, 'readChannel'>>(
   listeners: NodeListeners<Run>,
   channel: string,
   signal: NodeWaitOptions['signal'],

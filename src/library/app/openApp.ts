@@ -3,15 +3,15 @@ import type { Failure, Result } from '../../bridge/api'
 import type { ChannelMessage, ChannelStep } from '../../bridge/channels'
 import { badOption, describeError, errorOf, STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
-import type { NodeCalls, NodeFeed } from '../nodeSource'
-import type { Outbox } from '../outbox/outbox'
+import type { NodeFeed } from '../nodeSource'
 import type { NodeWaitOptions, SharedNode } from '../runningNode'
 import { lastingFailure, withDeadline } from '../waits'
 import { ActionSender } from './actionSender'
+import type { ActionOutbox } from './actionSender'
 import { encodeAction } from './actionText'
-import { followChannel } from './followChannel'
-import { StateMachine } from './stateMachine'
-import type { AcceptedAction, App, AppOptions } from './types'
+import type { FollowChannel } from './followChannel'
+import { parseAction, StateMachine } from './stateMachine'
+import type { AcceptedAction, App, AppOptions, AppSnapshot } from './types'
 
 /** The number of messages after which a long catch-up lets the page respond. */
 const MESSAGES_PER_TASK = 2000
@@ -30,24 +30,26 @@ export interface AppWatcher {
   ): (message: ChannelMessage, refusal: string | null, machine: StateMachine<unknown, unknown>) => void
 }
 
-interface AppHost<Run extends NodeFeed & NodeCalls> {
+interface AppHost<Run extends NodeFeed> {
   listeners: NodeListeners<Run>
-  outbox: Outbox<Run>
+  follow: FollowChannel
+  outbox: ActionOutbox
   node: Pick<SharedNode, 'status'>
   watcher?: AppWatcher | undefined
 }
 
 function checkOptions(options: Partial<AppOptions<unknown, unknown>> | null | undefined): Failure | null {
-  const { channel, apply, initial, requireSignatures } = options ?? {}
+  const { channel, apply, initial, requireSignatures, onAction } = options ?? {}
   if (typeof channel !== 'string') return badOption('channel', 'a name such as "auction-1"', channel)
   if (typeof apply !== 'function') return badOption('apply', 'a function (state, action, context)', apply)
   if (requireSignatures != null && typeof requireSignatures !== 'boolean')
     return badOption('requireSignatures', 'true or false', requireSignatures)
+  if (onAction != null && typeof onAction !== 'function') return badOption('onAction', 'a function', onAction)
   return initial === undefined ? badOption('initial', 'the state before the first action', initial) : null
 }
 
 /** Resolves once the application has caught up. */
-export async function openApp<State, Action, Run extends NodeFeed & NodeCalls>(
+export async function openApp<State, Action, Run extends NodeFeed>(
   host: AppHost<Run>,
   options: AppOptions<State, Action>
 ): Promise<App<State, Action>> {
@@ -60,10 +62,10 @@ export async function openApp<State, Action, Run extends NodeFeed & NodeCalls>(
   throw errorOf(opened)
 }
 
-class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
+class AppCopy<State, Action, Run extends NodeFeed> {
   readonly handle: App<State, Action>
   readonly #machine: StateMachine<State, Action>
-  readonly #sender: ActionSender<Run>
+  readonly #sender: ActionSender
   readonly #subscribers = new Set<(state: State) => void>()
   readonly #stopping = new AbortController()
   readonly #publicKey: string
@@ -75,6 +77,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
   #failure: Failure | null = null
   /** Computed when first read, and then the same object until the next change, as React requires. */
   #pendingView: { pending: readonly Action[]; state?: { value: State } } | null = null
+  #snapshot: AppSnapshot<State, Action> | null = null
 
   constructor(
     private readonly host: AppHost<Run>,
@@ -91,6 +94,10 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
       send: (action, wait) => this.#send(action, wait ?? {}),
       preview: action => this.#previewAction(action),
       subscribe: listener => this.#subscribe(listener),
+      store: {
+        subscribe: listener => this.#subscribe(() => listener(this.#getSnapshot())),
+        getSnapshot: () => this.#getSnapshot()
+      },
       stop: () => this.#end(STOPPED)
     }
     this.handle = Object.defineProperties(calls as App<State, Action>, {
@@ -132,7 +139,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
     const { signal } = this.#stopping
     await this.#sender.start()
     const { channel, requireSignatures } = this.options
-    const steps = followChannel(this.host.listeners, channel, signal, requireSignatures)
+    const steps = this.host.follow(channel, signal, requireSignatures)
     for (let isOpen = false; ;) {
       const { done, value: step } = await steps.next()
       if (step.ok && step.value.messages.some(({ sender }) => sender === this.#publicKey))
@@ -164,18 +171,34 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
 
   /** Publishes the state before it returns, because pending actions are tried on the machine's own state. */
   #takeAtOnce(messages: readonly ChannelMessage[]): void {
-    const verdicts: Parameters<ActionSender<Run>['noteVerdict']>[] = []
-    for (const message of messages) {
+    const applied = messages.map(message => {
       const refusal = this.#machine.take(message)
       this.#onMessage?.(message, refusal, this.#machine)
-      if (message.sender === this.#publicKey) verdicts.push([message.nonce, { ...message, refusal }])
-    }
+      return { message, refusal }
+    })
     const hasChanged = messages.length > 0 || this.#failure !== null
     this.#state = this.#machine.state
     this.#length += messages.length
     this.#failure = null
-    for (const verdict of verdicts) this.#sender.noteVerdict(...verdict)
+    for (const { message, refusal } of applied)
+      if (message.sender === this.#publicKey) this.#sender.noteVerdict(message.nonce, { ...message, refusal })
     if (this.#sender.settle() || hasChanged) this.#notify()
+    for (const { message, refusal } of applied) this.#announce(message, refusal)
+  }
+
+  #announce({ text, sender, name, index, height, time }: ChannelMessage, refusal: string | null): void {
+    if (this.options.onAction == null || this.#stopping.signal.aborted) return
+    const action = parseAction(text)?.action as Action
+    try {
+      this.options.onAction({ action, refusal, sender, name, index, height, time })
+    } catch (error) {
+      this.#report(`onAction() failed: ${describeError(error)}`)
+    }
+  }
+
+  #getSnapshot(): AppSnapshot<State, Action> {
+    const { state, pending, pendingState, failure } = this.handle
+    return (this.#snapshot ??= Object.freeze({ state, pending, pendingState, failure }))
   }
 
   get #pending(): { pending: readonly Action[]; state?: { value: State } } {
@@ -226,6 +249,7 @@ class AppCopy<State, Action, Run extends NodeFeed & NodeCalls> {
 
   #notify(): void {
     this.#pendingView = null
+    this.#snapshot = null
     for (const subscriber of [...this.#subscribers])
       try {
         if (this.#subscribers.has(subscriber)) subscriber(this.#state)

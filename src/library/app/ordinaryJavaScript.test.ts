@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { START_CURSOR } from '../../bridge/channels'
 import { NodeListeners } from '../nodeListeners'
 import { Outbox } from '../outbox/outbox'
+import { followChannel } from './followChannel'
 import { openApp } from './openApp'
 
 const KEYS = ['a', 'b', 'c', '2', '10']
@@ -170,7 +171,7 @@ async function openOnScriptedChannel(size: number) {
   const listeners = new NodeListeners(() => undefined)
   listeners.follow(node)
   const app = await openApp(
-    { listeners, node, outbox: new Outbox(listeners) },
+    { listeners, node, follow: (...args) => followChannel(listeners, ...args), outbox: new Outbox(listeners) },
     { channel: 'test', initial: initialState(size), apply }
   )
   async function finalise(actions: unknown[]) {

@@ -34,7 +34,8 @@ function contextOf(input: Input): ActionContext {
   return { sender, name, index, height, time, isPending, random: () => (random ??= randomOf(input))() }
 }
 
-function parseAction(text: string): { action: unknown } | null {
+/** @returns null if the text is not JSON */
+export function parseAction(text: string): { action: unknown } | null {
   try {
     return { action: JSON.parse(text) }
   } catch {
@@ -103,8 +104,10 @@ export class StateMachine<State, Action> {
   #apply(state: State, input: Input, hiddenNames: ReadonlySet<string>, record: Readonly<ActionRecord>): State {
     // Each run gets its own copy, because an earlier one may have changed it.
     const action = JSON.parse(input.text) as Action
-    const unsteadyCalls = new Set<string>()
-    const globals = { hiddenNames, onUnsteadyCall: (call: string) => void unsteadyCalls.add(call) }
+    // Each error only records where its call was first made.
+    const unsteadyCalls = new Map<string, Error>()
+    const onUnsteadyCall = (call: string): void => void unsteadyCalls.set(call, unsteadyCalls.get(call) ?? new Error())
+    const globals = { hiddenNames, onUnsteadyCall }
     try {
       const value: unknown = withApplyGlobals(globals, () => this.rules.apply(state, action, contextOf(input)))
       if (record.droppedKey !== null) this.#mistakes.noteDroppedKey(input)
@@ -113,7 +116,7 @@ export class StateMachine<State, Action> {
       this.#mistakes.checkReturned(input, { state, value, hasWritten })
       return value as State
     } finally {
-      for (const call of unsteadyCalls) this.#mistakes.noteUnsteadyCall(input, call)
+      for (const [call, { stack }] of unsteadyCalls) this.#mistakes.noteUnsteadyCall(input, call, stack)
     }
   }
 }

@@ -23,6 +23,14 @@ export interface ActionContext {
   readonly isPending: boolean
 }
 
+/** A final action of any sender, and what `apply` made of it. */
+export interface FinalAction<Action = unknown> extends Omit<ActionContext, 'random' | 'isPending'> {
+  /** A refused action can be any JSON value, or undefined if its message was not JSON. */
+  readonly action: Action
+  /** The message that `apply` threw, or null if it accepted the action. */
+  readonly refusal: string | null
+}
+
 export interface AppOptions<State, Action> extends Pick<NodeWaitOptions, 'signal'> {
   /** Up to 64 English letters, digits, dots, hyphens and underscores. */
   channel: string
@@ -42,6 +50,11 @@ export interface AppOptions<State, Action> extends Pick<NodeWaitOptions, 'signal
   requireSignatures?: boolean | undefined
   /** Is called while the application catches up, with the number of new messages that have arrived. */
   onProgress?: ((progress: { done: number; total: number }) => void) | undefined
+  /**
+   * Is called once for each final action, in order. It gets the channel's earlier actions before `app()`
+   * resolves. Unlike `apply`, it may have effects. `state` includes the action, and perhaps later ones.
+   */
+  onAction?(final: FinalAction<NoInfer<Action>>): void
 }
 
 /** An action that is final, and that `apply` has accepted. */
@@ -53,6 +66,12 @@ export interface AcceptedAction {
   height: number
   position: number
 }
+
+/** All that a screen draws of an application, at one moment. */
+export type AppSnapshot<State = unknown, Action = unknown> = Pick<
+  App<State, Action>,
+  'state' | 'pending' | 'pendingState' | 'failure'
+>
 
 /** One reader's copy of an application. Its functions can be passed on without their object. */
 export interface App<State = unknown, Action = unknown> {
@@ -82,6 +101,16 @@ export interface App<State = unknown, Action = unknown> {
    * @returns a function that unsubscribes
    */
   readonly subscribe: (listener: (state: State) => void) => () => void
+  /**
+   * A store for Svelte and React whose value includes the pending actions. The value is the same object
+   * until something changes.
+   * @example
+   * const { pendingState } = useSyncExternalStore(app.store.subscribe, app.store.getSnapshot)
+   */
+  readonly store: {
+    readonly subscribe: (listener: (snapshot: AppSnapshot<State, Action>) => void) => () => void
+    readonly getSnapshot: () => AppSnapshot<State, Action>
+  }
   /** Stops reading the channel. The node keeps running. */
   readonly stop: () => void
 }

@@ -6,6 +6,8 @@ import { errorOf } from '../failures'
 import { lightNodeHandle } from '../lightNodeHandle'
 import type { RunningLightNode } from '../runningLightNode'
 import { startWorker, workerObstacle } from './inlineWorker'
+import { showJoinForm } from './joinForm'
+import type { JoinFormOptions } from './joinForm'
 import { readOptions } from './options'
 import type { LightNodeOptions } from './options'
 import { RemoteNode } from './remoteNode'
@@ -30,9 +32,12 @@ export type { TransactionView } from '../../bridge/views/chain'
 export type { FinalHead } from '../../bridge/views/light'
 export type { ConnectionView, Status } from '../../bridge/views/status'
 export type { Update } from '../../bridge/views/update'
-export type { AcceptedAction, ActionContext, App, AppOptions } from '../app/types'
+export type { AcceptedAction, ActionContext, App, AppOptions, AppSnapshot, FinalAction } from '../app/types'
 export type { NodeWaitOptions, PaymentOptions } from '../runningNode'
-export type { LightNodeOptions, RunningLightNode }
+export type { RoomDescription } from './describeRoom'
+export type { JoinFormOptions, LightNodeOptions, RunningLightNode }
+export { sha256 } from '../sha256'
+export { describeRoom } from './describeRoom'
 
 const IN_MEMORY =
   'The browser does not let this site store data, so the node’s key and pending transactions are lost on reload. Allow site data for this address.'
@@ -90,4 +95,14 @@ export async function startNode(options: LightNodeOptions): Promise<RunningLight
   })
   stopHandle = () => node.stop()
   return node
+}
+
+/**
+ * Asks the visitor for a name, remembers it, and then does what `startNode` does. In the room's own page,
+ * the visitor has a name already, so no form appears.
+ * @example
+ * const node = await joinWithForm({ join: 'http://127.0.0.1:8080', within: '#join' })
+ */
+export function joinWithForm(options: JoinFormOptions): Promise<RunningLightNode> {
+  return showJoinForm(options, startNode)
 }

@@ -4,7 +4,7 @@
  */
 import type { Failure } from '../../bridge/api'
 import type { Status } from '../../bridge/views/status'
-import type { NodeCalls, NodeFeed } from '../nodeSource'
+import type { SendingNode } from '../nodeSource'
 
 /** The final blocks within which a pending transaction gets into the chain, including those already proposed. */
 const SETTLING_BLOCKS = 3
@@ -45,7 +45,7 @@ export class EarlierRun {
   }
 
   /** Call this after each update of the node, until `lowestNonce` is known. */
-  async check(run: NodeFeed & NodeCalls, onKnown: () => void): Promise<void> {
+  async check(run: SendingNode, onKnown: () => void): Promise<void> {
     if (this.#isChecking || this.#lowestNonce !== null) return
     this.#isChecking = true
     try {
@@ -56,7 +56,7 @@ export class EarlierRun {
     if (this.#lowestNonce !== null) onKnown()
   }
 
-  async #findLowestNonce(run: NodeFeed & NodeCalls): Promise<number | null> {
+  async #findLowestNonce(run: SendingNode): Promise<number | null> {
     const { finalHeight, isCurrent, publicKey, registration, room } = run.status()
     if (isCurrent) this.#startHeight ??= finalHeight
     if (this.#startHeight === null) return null

@@ -11,7 +11,7 @@ import type { Submission } from '../../bridge/intents'
 import type { Post } from '../../bridge/outbox'
 import { STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
-import type { NodeCalls, NodeFeed } from '../nodeSource'
+import type { SendingNode } from '../nodeSource'
 import { EarlierRun } from './earlierRun'
 import type { AskNextNonce } from './earlierRun'
 import { adoptionsOf, missingFrom, pendingOnlyIn, receiptsFrom } from './journalSync'
@@ -34,7 +34,7 @@ export interface OutboxOptions {
 
 type EntryListener = (changed: readonly OutboxEntry[]) => void
 
-export class Outbox<Run extends NodeFeed & NodeCalls = NodeFeed & NodeCalls> {
+export class Outbox<Run extends SendingNode = SendingNode> {
   readonly tab: string
   readonly #owner = randomId()
   readonly #store: OutboxStore

@@ -9,7 +9,7 @@ import type { SigningRequest } from '../../bridge/outbox'
 import type { Status } from '../../bridge/views/status'
 import { STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
-import type { NodeCalls, NodeFeed } from '../nodeSource'
+import type { SendingNode } from '../nodeSource'
 import { lastingFailure } from '../waits'
 import { NONCE_UNKNOWN } from './earlierRun'
 import type { EarlierRun } from './earlierRun'
@@ -26,7 +26,7 @@ import type { WaitingSubmission, WaitingSubmissions } from './submissions'
  */
 const MAX_SIGNED_ACTIONS = 32
 
-type Run = NodeFeed & NodeCalls
+type Run = SendingNode
 
 interface SignerHost {
   readonly listeners: Pick<NodeListeners<Run>, 'run'>

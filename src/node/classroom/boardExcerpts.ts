@@ -87,6 +87,7 @@ function sharedPartOf(board: ClassBoard): ClassBoard {
     tentative: undefined,
     formerProposers: undefined,
     tally: undefined,
+    app: board.app && { ...board.app, waiting: undefined },
     experiment: experiment && {
       ...experiment,
       halves: experiment.halves && [withoutBlocks(experiment.halves[0]), withoutBlocks(experiment.halves[1])]

@@ -42,6 +42,7 @@ import type { SavedClass } from './savedClass'
 import { SeatingChart } from './seatingChart'
 import { countVotes } from './voteTally'
 import type { CountedVotes } from './voteTally'
+import { WaitingActions } from './waitingActions'
 
 /**
  * The delay that the slow-node experiment adds to a node's messages. It is long enough for the node
@@ -64,6 +65,7 @@ type AskedQuestion = NonNullable<SavedClass['question']>
 
 export class ClassState {
   readonly roster: Roster
+  readonly waitingActions = new WaitingActions()
   readonly #finals = new FinalBlockLog()
   readonly #seats = new SeatingChart()
   #experiment: ExperimentRun | null = null
@@ -557,8 +559,14 @@ export class ClassState {
    * result is the previous board `before`. Otherwise it is a new board with a higher serial number,
    * which shares the objects of its unchanged students with `before`.
    */
-  refreshBoard(now: number, before: ClassBoard | null, simulated?: ClassBoard['simulated']): ClassBoard {
+  refreshBoard(
+    now: number,
+    before: ClassBoard | null,
+    simulated?: ClassBoard['simulated'],
+    app?: ClassBoard['app']
+  ): ClassBoard {
     const board = { ...this.board(now), simulated }
+    board.app = this.waitingActions.shownOn(board, app)
     const earlier = new Map(before?.pupils.map(student => [student.publicKey, student]))
     board.pupils = board.pupils.map(student => {
       const known = earlier.get(student.publicKey)

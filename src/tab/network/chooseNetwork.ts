@@ -13,6 +13,7 @@ import { refuseNewerRules } from './newerRoom'
 import type { ChosenNetwork } from './originNetwork'
 import { openOriginNetwork } from './originNetwork'
 import type { StorageWait } from '../storage/storageWait'
+import { trialNetwork } from '../testnetGenesis'
 
 /** @throws StartFailure if this page is too old for the network */
 export async function chooseNetwork(
@@ -20,6 +21,7 @@ export async function chooseNetwork(
   limitations: Limitation[],
   wait: StorageWait
 ): Promise<ChosenNetwork> {
+  if (options.trial !== undefined) return trialNetwork(options.trial)
   refuseNewerRules(options.rules)
   const givenGenesis = options.genesis === null ? null : fromHex(options.genesis)
   if (givenGenesis !== null) refuseNewerRules(newerRulesOf(givenGenesis))

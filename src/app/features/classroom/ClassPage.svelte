@@ -3,7 +3,6 @@
   import { classText as c } from '../../i18n/classroom'
   import { answerText } from '../../i18n/answers'
   import { keepScreenOn } from '../../ui/wakeLock'
-  import ProjectedExamples from './ProjectedExamples.svelte'
   import ProjectorView from './ProjectorView.svelte'
   import { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
@@ -63,12 +62,12 @@
 {:else if shownBoard}
   <ProjectorView
     board={shownBoard}
+    app={rewoundTo === null ? client?.board?.app : undefined}
     {remainingMs}
     advertised={client?.advertised ?? null}
     isLost={client?.error != null}
     notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
   />
-  {#if client?.advertised && !client.error}<ProjectedExamples advertised={client.advertised} />{/if}
 {:else}
   <main class="message stack far">
     <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>

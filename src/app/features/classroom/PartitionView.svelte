@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ClassBoard, PartitionSide } from '../../../bridge/classroom'
+  import { classAppText } from '../../i18n/classApps'
   import { classText as c } from '../../i18n/classroom'
   import { isQuorumAsleep } from './boardText'
   import ClassChain from './ClassChain.svelte'
@@ -10,7 +11,9 @@
    * have a quorum.
    */
   let { board, halves }: { board: ClassBoard; halves: readonly [PartitionSide, PartitionSide] } = $props()
-  const CHAIN_SLOTS = 4
+  const waiting = $derived(board.app?.waiting)
+  /** An application takes nearly half of the screen. */
+  const chainSlots = $derived(waiting ? 3 : 4)
   /** Where votes have different weights, a missing vote is not a missing student. */
   const hasEqualVotes = $derived(board.pupils.every(({ weight }) => weight === undefined))
   /** The most empty seats that are drawn, which is a quorum of the largest validator set. */
@@ -23,10 +26,11 @@
     {@const missing = half.finals > 0 ? 0 : Math.max(0, board.needed - half.voters)}
     <section>
       <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>
-      <ClassChain {board} blocks={half.blocks} slots={CHAIN_SLOTS} shared={{ height: half.sharedHeight }} />
+      <ClassChain {board} blocks={half.blocks} slots={chainSlots} shared={{ height: half.sharedHeight }} />
       <p class="note">{c.tentative}</p>
       <StudentGrid {board} {students} emptySeats={hasEqualVotes && missing <= MAX_EMPTY_SEATS ? missing : 0} isHalf />
       <div>
+        {#if waiting}<p class="waiting">{classAppText.waiting(i === 0 ? waiting.left : waiting.right)}</p>{/if}
         {#if isQuorumAsleep(board, i)}
           <p class="cannot"><span aria-hidden="true">✕</span> {c.cannotFinal}</p>
           <p class="why">{c.quorumAsleep(board.needed)}</p>
@@ -69,6 +73,11 @@
     font-size: 1.9em;
     font-weight: 700;
     line-height: 1.2;
+  }
+  .waiting {
+    margin-bottom: 0.2em;
+    color: var(--warn);
+    font-size: 3em;
   }
   .note {
     color: var(--muted);

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ClassAddress } from '../../../bridge/classAddress'
   import type { ClassBoard } from '../../../bridge/classroom'
+  import { classAppText } from '../../i18n/classApps'
   import { classText as c } from '../../i18n/classroom'
   import { pauseText } from '../../i18n/pausedRoom'
   import HallCrowd from './HallCrowd.svelte'
@@ -18,16 +19,19 @@
   /**
    * The projector view of a class. The question, the join instructions and the students keep fixed
    * positions. `remainingMs` is the time left in the running experiment, and `notice` explains why
-   * the board is not live. `isLost` means that the host has stopped responding.
+   * the board is not live. `isLost` means that the host has stopped responding. `app` runs beside
+   * the class, which a replay leaves out.
    */
   let {
     board,
+    app,
     remainingMs = null,
     notice = null,
     advertised,
     isLost
   }: {
     board: ClassBoard
+    app?: ClassBoard['app']
     remainingMs?: number | null
     notice?: string | null
     advertised: ClassAddress | null
@@ -35,8 +39,11 @@
   } = $props()
   const warning = $derived(addressWarning(advertised))
   const hasNoAddress = $derived(advertised !== null && (isLost || advertised.offline !== undefined))
-  const title = $derived(headline(board))
   const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
+  const title = $derived.by(() => {
+    if (app === undefined || !isIdle) return headline(board)
+    return { ...headline(board), heading: classAppText.credit(app.title, board.namesHidden ? null : app.author) }
+  })
   const isEmpty = $derived(isIdle && board.pupils.length === 0)
   /** While a hall fills, or the teacher asks for it, the QR code must be large enough for the back rows. */
   const isInviting = $derived(
@@ -61,9 +68,14 @@
       ? c.everyoneAnswers
       : `${c.everyoneAnswers} ${voterCountText(board)}`
   })
+  const isAboutQuestion = $derived(
+    question !== null && experiment === null && (outcome === null || question.counts !== null)
+  )
+  /** A question, its answers and the large QR code need the whole screen. */
+  const showsApp = $derived(app !== undefined && !isInviting && !isAboutQuestion)
 </script>
 
-<div class="projector">
+<div class={['projector', { 'with-app': showsApp }]}>
   <header>
     <div>
       <h1 tabindex="-1" class={{ long: title.heading.length > MAX_LARGE_HEADING_LENGTH }}>{title.heading}</h1>
@@ -82,6 +94,13 @@
         size={isIdle ? 'roomy' : 'compact'}
       />{/if}
   </header>
+  {#if app}
+    <aside hidden={!showsApp} aria-label={app.title}>
+      {#await import('./apps/WatchedApp.svelte') then { default: WatchedApp }}
+        {#key app.launch}<WatchedApp {app} {board} place="projector" />{/key}
+      {/await}
+    </aside>
+  {/if}
   <main>
     {#if board.paused}<p class="warning" role="status">
         <strong>{pauseText.heading}</strong>
@@ -117,6 +136,9 @@
         <StudentGrid {board} students={board.pupils} showsServer={experiment !== null && board.tally !== undefined} />
       {/if}
     </div>
+    {#if board.app?.waiting?.neither}<p class="outside">
+        {classAppText.waitingOutside(board.app.waiting.neither)}
+      </p>{/if}
     {#if !experiment?.halves && !showsResult && !isEmpty && !isInviting && board.blocks.length > 0}<LiveChain
         {board}
       />{/if}
@@ -182,6 +204,12 @@
     color: var(--accent);
     font-weight: 700;
   }
+  .outside {
+    color: var(--warn);
+    font-size: 2.2em;
+    font-weight: 700;
+    text-align: center;
+  }
   .warning {
     max-width: none;
     padding: 0.25em 0.7em;
@@ -217,7 +245,22 @@
   .inviting > :global(:last-child) {
     align-content: center;
   }
+  @media (min-width: 720px) {
+    .with-app {
+      grid-template-columns: 32em minmax(0, 1fr);
+      column-gap: 2em;
+    }
+    .with-app header {
+      grid-column: 1 / -1;
+    }
+    .with-app main {
+      font-size: 0.7em;
+    }
+  }
   @media (max-width: 719px) {
+    aside {
+      height: 28rem;
+    }
     .inviting {
       container-type: normal;
       grid-template: none / minmax(0, 1fr);

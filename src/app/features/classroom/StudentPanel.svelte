@@ -15,6 +15,8 @@
   import { allowAwakeVideoOnTap } from '../../ui/awakeVideo'
   import { hasWakeLock, keepScreenOn } from '../../ui/wakeLock'
   import Avatar from '../../ui/avatars/Avatar.svelte'
+  import { appHref } from '../../shell/routes'
+  import { followShownApp, isAppOpen } from './apps/followShownApp.svelte'
   import { findClass } from './findClass'
   import { getNamedRoom, rememberNamedRoom } from './namedRoom'
   import { StudentClient } from './studentClient.svelte'
@@ -40,7 +42,7 @@
    * sets `hidesBanner` during an experiment or a pause, and after the student has been removed from the class.
    */
   let { hidesBanner = $bindable() }: { hidesBanner: boolean } = $props()
-  const { announcer, session, clock } = useApp()
+  const { announcer, session, clock, router } = useApp()
   const client = new StudentClient(session.tab, () => {
     session.settings.change({ name: null })
     void session.tab.restart()
@@ -52,6 +54,9 @@
 
   const board = $derived(client.board)
   const me = $derived(board?.pupils.find(({ publicKey }) => publicKey === session.node.status?.publicKey) ?? null)
+  followShownApp(router, () => me && board)
+  /** An application needs most of a phone's screen, so the panel then keeps to the essentials. */
+  const isBesideApp = $derived(isAppOpen(router, board?.app?.id))
   const running = $derived(board?.experiment ?? null)
   const half = $derived(running?.halves && me?.part ? (me.part === 'left' ? 0 : 1) : null)
   const remainingMs = $derived(running === null ? 0 : Math.max(0, running.until - clock.seconds - client.aheadMs))
@@ -59,6 +64,7 @@
   const isQuestionOpen = $derived(
     question !== null && question.counts === null && running === null && board?.outcome === null
   )
+  const isCompact = $derived(isBesideApp && !isQuestionOpen && question?.counts == null)
   /** How long the server must be silent before the page offers to look for it at a new address. */
   const OFFER_NEW_ADDRESS_MS = 8000
   const mayHaveMoved = $derived(
@@ -162,7 +168,7 @@
       {vote}
       {mayLock}
       lost={lostTurn.current}
-      isBrief={running !== null || isQuestionOpen}
+      isBrief={running !== null || isQuestionOpen || isBesideApp}
     />{/if}
 {/snippet}
 
@@ -178,6 +184,7 @@
     class={[
       'card',
       'class',
+      isCompact && 'compact',
       !running && !question && !board.outcome && !needsName && !mayHaveMoved && !board.isOver && !isPenalised && 'slim'
     ]}
     aria-label={c.title}
@@ -245,9 +252,15 @@
         {/if}
         <span class="small muted">{c.left(remainingMs)}</span>
       </p>
+    {:else if board.outcome && isCompact}
+      <!-- The waiting actions become final now, which the full result would push out of sight. -->
+      <h2>{headline(board).heading}</h2>
+      <p>{headline(board).more}</p>
     {:else if question || board.outcome}
       <StudentQuestion {client} {board} {me} isOpen={isQuestionOpen} />
-    {:else if !needsName && !board.isOver}
+    {:else if board.app && !isBesideApp}
+      <a class="button" href={appHref(board.app.id)}>{s.openApp(board.app.title)}</a>
+    {:else if !needsName && !board.isOver && !isBesideApp}
       <p class="small muted">
         {rulesText(board)}
         {s.teacherCan}
@@ -257,7 +270,7 @@
       </p>
     {/if}
     {#if isQuestionOpen && !awaitsRestart}{@render pauseNotice()}{/if}
-    {#if isVoteBelow}{@render voteStatus()}{/if}
+    {#if isVoteBelow && !isBesideApp}{@render voteStatus()}{/if}
   </section>
 {:else if board && client.isHost}
   {#await import('./HostPanel.svelte') then { default: HostPanel }}<HostPanel {board} />{/await}
@@ -314,5 +327,12 @@
   }
   h2 {
     font-size: var(--step-2);
+  }
+  .compact {
+    gap: var(--gap-1) var(--gap-5);
+    padding-block: var(--gap-2);
+  }
+  .compact h2 {
+    font-size: var(--step-0);
   }
 </style>

@@ -13,6 +13,7 @@
   import { connectionLostText, rulesText, voterCountText } from './boardText'
   import { presentStudents } from './presentStudents'
   import AddressPicker from './AddressPicker.svelte'
+  import TeacherApps from './apps/TeacherApps.svelte'
   import LessonCard from './LessonCard.svelte'
   import PausedRoom from './PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
@@ -219,6 +220,10 @@
       <summary><strong>{q.own}</strong></summary>
       <OwnQuestionForm onask={askOwn} />
     </details>
+
+    {#if client.advertised && client.secret}
+      <TeacherApps {board} secret={client.secret} onfailure={message => (rejection = message)} />
+    {/if}
 
     <section class="card">
       <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>

@@ -15,6 +15,7 @@ import type {
 import type { Hex } from '../../../bridge/hex'
 import type { Status } from '../../../bridge/views/status'
 import type { TabNode } from '../../session/node/tabNode.svelte'
+import { studentLink } from '../apps/studentLink'
 import { reportedBlock } from '../connection/serverLink.svelte'
 import { askClass, onTabClassEvent, setHasServer } from './classTransport'
 import { getPlaceClaim, setPlaceClaim } from './placeClaim'
@@ -142,6 +143,7 @@ export class StudentClient {
       if (event === 'next') onnext()
       else void this.#sync()
     })
+    studentLink.token = () => this.#token
     void this.#poll()
   }
 
@@ -217,8 +219,9 @@ export class StudentClient {
     // Ask the worker, whose view of the chain stays current even while the page is hidden.
     const result = await this.tab.ask(api => api.classroom({ tell: 'blocks' }))
     const report = result.ok && result.value !== null && 'blocks' in result.value ? result.value : undefined
+    const pendingActions = this.board?.app && studentLink.pendingActions(this.board.app.launch)
     const reply = await request(
-      toClassCall({ token, since: this.#since, report, blocked: reportedBlock(), ...message })
+      toClassCall({ token, since: this.#since, report, pendingActions, blocked: reportedBlock(), ...message })
     )
     if (reply.status === 200) await this.#applyUpdate(reply.body as ClassUpdate)
     else if (reply.status === 400) return reply.body as Rejection

@@ -17,7 +17,7 @@
 <style>
   .example-code {
     overflow: hidden;
-    width: min(100%, var(--qr-size, 40vh));
+    width: min(100%, 40vh);
     margin-inline: auto;
     border-radius: var(--radius-small);
   }

@@ -4,5 +4,5 @@ import { examplesFor } from './examples'
 
 it('offers the examples only in a room that has channels', () => {
   expect(examplesFor(FIRST_VERSION.channels - 1)).toEqual([])
-  expect(examplesFor(FIRST_VERSION.channels).map(([example]) => example)).toEqual(['pixels', 'auction'])
+  expect(examplesFor(FIRST_VERSION.channels).map(([example]) => example)).toEqual(['pixels', 'auction', 'dice'])
 })

@@ -2,10 +2,12 @@
 import { exampleText } from '../../i18n/examples'
 
 /** The page may not import the core's constant, so a test compares the two. */
-const CHANNEL_RULES = 9
+export const CHANNEL_RULES = 9
 
-export type Example = 'pixels' | 'auction'
+export type Example = 'pixels' | 'auction' | 'dice'
 
 /** Returns the examples that work in a room of these rules, each with its name. */
 export const examplesFor = (rules: number): (readonly [Example, string])[] =>
-  rules < CHANNEL_RULES ? [] : (['pixels', 'auction'] as const).map(example => [example, exampleText[example].name])
+  rules < CHANNEL_RULES
+    ? []
+    : (['pixels', 'auction', 'dice'] as const).map(example => [example, exampleText[example].name])

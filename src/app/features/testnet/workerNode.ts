@@ -1,6 +1,6 @@
 /** Runs one testnet node in a worker of this tab, and keeps it in the state that the plan asks for. */
 import type { PresetName } from '../../../agent/config/presets'
-import type { NodeApi, StartOptions } from '../../../bridge/api'
+import type { NodeApi } from '../../../bridge/api'
 import type { Backend, Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
 import { practiceNodeName } from '../../../bridge/practiceNodes'
@@ -9,28 +9,11 @@ import type { Status } from '../../../bridge/views/status'
 import { testnetText } from '../../i18n/testnet'
 import type { NodeReport } from './nodeReports'
 import { fetchPresetProgram } from './presetProgram'
+import { testnetStartOptions } from './startOptions'
 import type { WorkerPlan } from './testnetPlan'
 
 /** How long a node may take to close its store before its worker is terminated. */
 const STOP_TIMEOUT_MS = 3000
-
-const startOptions = (networkId: Hex, testnetWorker: number, cut: string[]): StartOptions => ({
-  networkId,
-  testnetWorker,
-  cut,
-  role: 'full',
-  transports: { tab: true, webrtc: false, relay: false },
-  relays: [],
-  iceServers: [],
-  genesis: null,
-  checkpoint: null,
-  rules: null,
-  name: null,
-  passphrase: null,
-  forget: null,
-  afresh: false,
-  page: { secureContext: isSecureContext, origin: location.origin }
-})
 
 export class WorkerNode {
   #phase: NodeReport['phase'] = 'stopped'
@@ -102,7 +85,9 @@ export class WorkerNode {
       connection = this.#connection = this.backend.openNode(null)
       connection.onFailure(message => this.#fail(connection, testnetText.crashed(message)))
       const started = await connection.api.start({
-        ...startOptions(this.networkId, this.index, cut),
+        ...testnetStartOptions(this.networkId),
+        testnetWorker: this.index,
+        cut,
         ...(isBot && { isUnattended: true, name: practiceNodeName(this.index + 1) })
       })
       if (!started.ok) return this.#fail(connection, started.message)

@@ -107,6 +107,8 @@ export interface ClassInit {
   next: () => Promise<string | null>
   /** Returns the runner of simulated students. A host that cannot run any omits it. */
   simulated?: () => StudentPool | null
+  /** Returns the application that the teacher shows in this room. A host that keeps none omits it. */
+  shownApp?: (networkId: Hex) => ClassBoard['app']
 }
 
 export class ClassHost {
@@ -162,6 +164,12 @@ export class ClassHost {
   admitSimulated({ name, publicKey }: Pick<ClassStudent, 'name' | 'publicKey'>): void {
     const isAdmitted = this.#state?.roster.checkIn(publicKey, this.init.now(), { called: name, isSimulated: true })
     if (isAdmitted !== true) this.#simulated.pool()?.dismiss(publicKey)
+  }
+
+  /** Returns the student whose page holds this session token, unless the teacher has removed them. */
+  studentWith(token: string): ClassStudent | null {
+    const publicKey = this.#state && this.#sessions.checkIn(this.#state, token, this.init.now())
+    return this.#board?.pupils.find(student => student.publicKey === publicKey) ?? null
   }
 
   async answer(call: ClassCall, node: HostNode): Promise<ClassReply> {
@@ -237,6 +245,7 @@ export class ClassHost {
     // A removed student's page keeps polling, so that it notices when the teacher brings it back.
     if (state.roster.isRemoved(publicKey)) return reply(this.#updateFor(publicKey, message))
     state.roster.recordBlock(publicKey, message.blocked)
+    state.waitingActions.report(publicKey, message.pendingActions ?? 0)
     if (message.report !== undefined) state.report(publicKey, readStudentReport(message.report))
     if (message.follows !== undefined) state.setParticipation(publicKey, message.follows)
     if (message.answer !== undefined) state.answer(publicKey, message.answer.question, message.answer.option)
@@ -302,8 +311,10 @@ export class ClassHost {
   async #startNextClass({ saved }: ClassState): Promise<CommandFailure | null> {
     this.forget()
     const message = await this.init.next()
-    if (!message) return null
     const node = this.init.node()
+    // A student can arrive before the teacher's next request, and would find no class to bring their name to.
+    if (node !== null && node.networkId !== saved.networkId) this.#keepOpen(node)
+    if (!message) return null
     if (node?.networkId === saved.networkId) this.#open(node, saved)
     return { code: 'room-unchanged', message }
   }
@@ -391,7 +402,8 @@ export class ClassHost {
     const now = this.init.now()
     this.#setSuspended(state.shouldSuspendHost)
     this.#simulated.forgetDeparted(state)
-    this.#board = state.refreshBoard(now, this.#board, this.#simulated.view(state))
+    const app = this.init.shownApp?.(state.snapshot.networkId)
+    this.#board = state.refreshBoard(now, this.#board, this.#simulated.view(state), app)
     this.#simulated.follow(state, this.#board)
     this.#excerpts.update(this.#board)
     this.#history.record(this.#board, now)

@@ -1,0 +1,152 @@
+/** Offers, accepts and hosts applications through the HTTP API of a real server. */
+import '../../src/platform/server/polyfills'
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { CREDENTIAL_HEADER, MAX_APP_BYTES, MAX_HOSTED_APPS } from '../../src/bridge/apps'
+import { classMessageHash } from '../../src/core/classroom/classSigning'
+import { toHex } from '../../src/core/encoding/bytes'
+import { signerAt } from '../../src/core/testing/network'
+import { readOptions } from '../cli/options'
+import { openNode } from '../node/openNode'
+import { startServer } from '../server'
+import { scratchFolder } from '../testing/released'
+import { ClassAppCommands, MAX_OFFERED_BYTES } from './classApps'
+import { HostedApps, newApp } from './hostedApps'
+
+const fileOf = (title: string, fileName = 'vote.html') => ({
+  fileName,
+  html: `<title>${title}</title><script></script>`
+})
+const LARGEST = { fileName: 'large.html', html: '<script>'.padEnd(MAX_APP_BYTES, '"') }
+
+async function serve(data = scratchFolder(), ...args: string[]) {
+  const server = await startServer(
+    { ...readOptions(['--data', data, ...args], {})!, port: 0 },
+    openNode,
+    join(data, 'none')
+  )
+  let stopping
+  const stop = () => (stopping ??= server.stop())
+  onTestFinished(stop)
+  async function call(path: string, body?: object, headers = {}) {
+    const init = body && { method: 'POST', body: JSON.stringify(body), headers }
+    const response = await fetch(`http://127.0.0.1:${server.port}/api/${path}`, init)
+    return { status: response.status, type: response.headers.get('content-type'), ...(await response.json()) }
+  }
+  const as =
+    (credential: string) =>
+    (command: object, headers = {}) =>
+      call('class/apps', command, { [CREDENTIAL_HEADER]: credential, ...headers })
+  const command = async (given: object) => (await call('class', { teacher: server.secret, do: given })).board
+  async function student(number: number, name: string) {
+    await command({ kind: 'clear' })
+    const signer = signerAt(number)
+    const text = JSON.stringify({ at: Date.now(), name })
+    const signature = toHex(signer.sign(classMessageHash(server.networkId, text)))
+    return as((await call('class', { text, publicKey: toHex(signer.publicKey), signature })).token)
+  }
+  const files = async () => (await call('apps')).items.slice(0, -3)
+  const shown = async () => (await command({ kind: 'clear' })).app
+  return { stop, call, as, command, student, files, shown, teacher: as(server.secret) }
+}
+
+it('hosts a student’s file only once the teacher shows it, and keeps it over a restart', async () => {
+  const data = scratchFolder()
+  const first = await serve(data)
+  const ada = await first.student(5, 'Ada')
+  await ada({ kind: 'offer', file: fileOf('Tried') })
+  const [tried] = (await first.teacher({ kind: 'list' })).offers
+  expect(await ada({ kind: 'offer', file: fileOf('Swapped') })).toMatchObject({ status: 200, offers: [] })
+  expect(await first.teacher({ kind: 'show', id: tried.id })).toMatchObject({ code: 'unknown-app' })
+
+  const { offers } = await first.teacher({ kind: 'list' })
+  expect(offers).toMatchObject([{ title: 'Swapped', author: 'Ada' }])
+  const [{ id }] = offers
+  expect([await first.files(), (await first.call(`apps/${id}`)).status]).toEqual([[], 404])
+  expect((await first.teacher({ kind: 'read', id })).file).toEqual(fileOf('Swapped'))
+  await first.teacher({ kind: 'show', id })
+  const shown = await first.shown()
+  await first.stop()
+
+  const second = await serve(data)
+  expect(await second.shown()).toEqual({ ...offers[0], launch: shown.launch })
+  expect(await second.call(`apps/${id}`)).toEqual({ status: 200, type: 'application/json', ...fileOf('Swapped') })
+  await second.teacher({ kind: 'reset', id })
+  expect((await second.shown()).launch).not.toBe(shown.launch)
+  await second.teacher({ kind: 'withdraw', id })
+  expect([await second.files(), await second.shown()]).toEqual([[], undefined])
+})
+
+it('lets students only offer, and strangers, removed students and other sites do nothing', async () => {
+  const { as, command, student, teacher } = await serve()
+  const ada = await student(5, 'Ada')
+  const offer = { kind: 'offer', file: fileOf('Vote') }
+  for (const kind of ['list', 'read', 'add', 'show', 'hide', 'reset', 'withdraw'])
+    expect(await ada({ ...offer, kind, id: 'pixels' })).toMatchObject({ status: 403, code: 'not-teacher' })
+  expect(await as('')(offer)).toMatchObject({ status: 403, code: 'not-in-class' })
+  expect(await teacher(offer, { origin: 'http://other.example' })).toMatchObject({ code: 'cross-origin' })
+  expect(await ada({ ...offer, file: LARGEST })).toMatchObject({ status: 200 })
+  expect((await ada({ ...offer, file: { ...LARGEST, html: `${LARGEST.html} ` } })).message).toContain('at most 256 KiB')
+  await command({ kind: 'remove', who: toHex(signerAt(5).publicKey) })
+  expect(await ada(offer)).toMatchObject({ code: 'not-in-class' })
+})
+
+it('shows nothing after the end of a class, and starts the next without its offers', async () => {
+  const { command, shown, student, teacher } = await serve()
+  await (
+    await student(5, 'Ada')
+  )({ kind: 'offer', file: fileOf('Vote') })
+  await teacher({ kind: 'show', id: 'pixels' })
+  expect(await shown()).toMatchObject({ title: 'Pixel wall' })
+  expect((await command({ kind: 'end' })).app).toBeUndefined()
+  await command({ kind: 'next' })
+  expect([await shown(), (await teacher({ kind: 'list' })).offers]).toEqual([undefined, []])
+})
+
+it('adds the file of --app once, and gives it fresh channels only when it has been edited', async () => {
+  const data = scratchFolder()
+  const path = join(data, 'my vote.html')
+  await expect(serve(data, '--app', path)).rejects.toThrow(/--app: .*my vote.html cannot be read \(ENOENT\)/)
+  const lists = []
+  for (const title of ['Café', 'Café', 'Edited']) {
+    writeFileSync(path, `\ufeff${fileOf(title).html}`, 'utf16le')
+    const { files, stop } = await serve(data, '--app', path)
+    lists.push(await files())
+    await stop()
+  }
+  expect(lists).toMatchObject([[{ title: 'Café' }], lists[0], [{ title: 'Edited' }]])
+  expect(lists[2][0].launch).not.toBe(lists[0][0].launch)
+})
+
+it('refuses to show anything in a room without channels', async () => {
+  const { teacher } = await serve(scratchFolder(), '--rules', '8')
+  expect(await teacher({ kind: 'show', id: 'pixels' })).toMatchObject({ status: 409, code: 'no-channels' })
+})
+
+it('gives two students’ equal files different channels, and limits the files and the offers', async () => {
+  const hosted = new HostedApps(scratchFolder())
+  const studentAt = (number: number) => ({ publicKey: String(number), name: 'Ada' })
+  const add = (number: number) => hosted.add(newApp(fileOf('Vote'), studentAt(number)))
+  await Promise.all(Array.from({ length: MAX_HOSTED_APPS }, (_, number) => add(number)))
+  expect(new Set(hosted.list().map(({ launch }) => launch)).size).toBe(MAX_HOSTED_APPS + 3)
+  expect([await add(0), await add(-1)]).toMatchObject([null, { code: 'too-many-apps' }])
+
+  const commands = new ClassAppCommands(hosted)
+  const offer = (number: number) => commands.offer(LARGEST, studentAt(number), { networkId: '00' })
+  for (let number = 0; number < MAX_OFFERED_BYTES / MAX_APP_BYTES; number++) expect(offer(number).ok).toBe(true)
+  expect(offer(-1)).toMatchObject({ code: 'too-many-offers' })
+})
+
+it('sets a damaged file aside, and changes nothing that it cannot store', async () => {
+  const errors = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  onTestFinished(() => errors.mockRestore())
+  const data = scratchFolder()
+  writeFileSync(join(data, 'apps.json'), '{"version":1')
+  const hosted = new HostedApps(data)
+  await hosted.load()
+  expect(readdirSync(data)).toEqual(['apps.json.damaged'])
+  mkdirSync(join(data, 'apps.json.new'))
+  expect(await hosted.add(newApp(fileOf('Vote'), null))).toMatchObject({ code: 'not-saved' })
+  expect(hosted.list()).toHaveLength(3)
+})

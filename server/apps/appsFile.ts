@@ -1,0 +1,51 @@
+/** Reads and writes `apps.json`, which holds the applications that a server hosts. */
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as v from 'valibot'
+import { AppFileSchema, AppId, RoomAppSchema } from '../../src/bridge/appSchemas'
+import { parseJson } from '../../src/bridge/parse'
+import { renameWithRetry } from '../../src/platform/server/lockedFiles'
+import { printError } from '../../src/platform/server/output'
+
+const FILE_NAME = 'apps.json'
+/** Increment this when the file's contents change, and migrate the earlier ones. */
+const VERSION = 1
+
+/** `authorKey` is null for a file from the teacher or the operator. */
+const HostedApp = v.object({ ...RoomAppSchema.entries, ...AppFileSchema.entries, authorKey: v.nullable(v.string()) })
+export type HostedApp = v.InferOutput<typeof HostedApp>
+
+const AppsRecord = v.object({
+  version: v.literal(VERSION),
+  apps: v.array(HostedApp),
+  /** The launches of the examples that have been reset, by id. */
+  exampleLaunches: v.record(AppId, AppId),
+  /** What the teacher shows, and to which room's class. */
+  shown: v.nullable(v.object({ id: AppId, networkId: v.string() }))
+})
+export type AppsRecord = v.InferOutput<typeof AppsRecord>
+
+export const NO_APPS: AppsRecord = { version: VERSION, apps: [], exampleLaunches: {}, shown: null }
+
+/** A file that cannot be used is reported and set aside, because it must not stop the room. */
+export async function readAppsFile(dataDirectory: string): Promise<AppsRecord> {
+  const path = join(dataDirectory, FILE_NAME)
+  try {
+    const record = parseJson(AppsRecord, await readFile(path, 'utf8'))
+    if (record.ok) return record.value
+    throw new Error(record.problem)
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return NO_APPS
+    printError(
+      `${path} is damaged or from a newer version (${(error as Error).message}), so only the examples are hosted. It is set aside as ${FILE_NAME}.damaged.`
+    )
+    await renameWithRetry(path, `${path}.damaged`).catch(() => undefined)
+    return NO_APPS
+  }
+}
+
+export async function writeAppsFile(dataDirectory: string, record: AppsRecord): Promise<void> {
+  const path = join(dataDirectory, FILE_NAME)
+  await writeFile(`${path}.new`, JSON.stringify(record), { mode: 0o600, flush: true })
+  await renameWithRetry(`${path}.new`, path)
+}

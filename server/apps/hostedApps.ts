@@ -1,0 +1,124 @@
+/** The applications that the teacher or the operator has accepted, beside the examples. */
+import { randomBytes } from 'node:crypto'
+import type { Failure, Result } from '../../src/bridge/api'
+import { titleOf } from '../../src/bridge/appFile'
+import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '../../src/bridge/apps'
+import type { AppFile, RoomApp } from '../../src/bridge/apps'
+import { NO_APPS, readAppsFile, writeAppsFile } from './appsFile'
+import type { AppsRecord, HostedApp } from './appsFile'
+
+/** Enough random bytes that two ids or launches of one room never collide. */
+const ID_BYTES = 6
+
+export const UNKNOWN_APP: Failure = {
+  ok: false,
+  code: 'unknown-app',
+  message: 'The server has no such application. It may have been withdrawn, or replaced by a newer version.'
+}
+const TOO_MANY_APPS: Failure = {
+  ok: false,
+  code: 'too-many-apps',
+  message: `The server hosts ${MAX_HOSTED_APPS} applications, which is the maximum. Withdraw one on the teacher’s screen first.`
+}
+
+export interface Author {
+  publicKey: string
+  name: string
+}
+
+const randomId = (): string => randomBytes(ID_BYTES).toString('hex')
+
+/** Each version of a file gets its own id, so the teacher shows exactly the version that they have tried. */
+export function newApp(file: AppFile, author: Author | null): HostedApp {
+  const credit = { author: author?.name ?? null, authorKey: author?.publicKey ?? null }
+  return { ...file, ...credit, title: titleOf(file), id: randomId(), launch: randomId() }
+}
+
+export class HostedApps {
+  #record = NO_APPS
+  /** Resolves when the latest change has ended. It never rejects. */
+  settled: Promise<unknown> = Promise.resolve()
+
+  constructor(private readonly dataDirectory: string) {}
+
+  /** The caller must have locked the data folder. */
+  async load(): Promise<void> {
+    this.#record = await readAppsFile(this.dataDirectory)
+  }
+
+  /** The newest file comes first, and the examples last. */
+  list(): RoomApp[] {
+    const { apps, exampleLaunches } = this.#record
+    return [
+      ...apps.map(({ id, title, author, launch }) => ({ id, title, author, launch })),
+      ...EXAMPLE_APPS.map(example => ({ ...example, launch: exampleLaunches[example.id] ?? example.launch }))
+    ]
+  }
+
+  file(id: string): Result<AppFile> {
+    const app = this.#record.apps.find(each => each.id === id)
+    return app === undefined ? UNKNOWN_APP : { ok: true, value: { fileName: app.fileName, html: app.html } }
+  }
+
+  shownIn(networkId: string): RoomApp | undefined {
+    const { shown } = this.#record
+    return shown?.networkId === networkId ? this.list().find(({ id }) => id === shown.id) : undefined
+  }
+
+  /** Replaces its author's earlier file of the same name. An unchanged file keeps its launch, and so its state. */
+  add(app: HostedApp): Promise<Failure | null> {
+    return this.#change(({ apps, shown }) => {
+      const earlier = apps.find(each => each.authorKey === app.authorKey && each.fileName === app.fileName)
+      const others = apps.filter(each => each !== earlier)
+      if (others.length >= MAX_HOSTED_APPS) return TOO_MANY_APPS
+      const isUnchanged = earlier?.html === app.html
+      // The operator's file is added at every start, and its address must last.
+      if (isUnchanged && app.authorKey === null) return {}
+      const wasShown = shown !== null && shown.id === earlier?.id
+      return {
+        apps: [isUnchanged ? { ...app, launch: earlier.launch } : app, ...others],
+        shown: wasShown ? { ...shown, id: app.id } : shown
+      }
+    })
+  }
+
+  show(id: string, networkId: string): Promise<Failure | null> {
+    return this.#change(() => (this.list().some(app => app.id === id) ? { shown: { id, networkId } } : UNKNOWN_APP))
+  }
+
+  hide(): Promise<Failure | null> {
+    return this.#change(() => ({ shown: null }))
+  }
+
+  /** Starts an application again on fresh channels. */
+  reset(id: string): Promise<Failure | null> {
+    return this.#change(({ apps, exampleLaunches }) => {
+      if (isExampleApp(id)) return { exampleLaunches: { ...exampleLaunches, [id]: randomId() } }
+      if (!this.file(id).ok) return UNKNOWN_APP
+      return { apps: apps.map(app => (app.id === id ? { ...app, launch: randomId() } : app)) }
+    })
+  }
+
+  withdraw(id: string): Promise<Failure | null> {
+    return this.#change(({ apps }) => (this.file(id).ok ? { apps: apps.filter(app => app.id !== id) } : UNKNOWN_APP))
+  }
+
+  /** Changes take turns, and each takes effect only once it is stored. */
+  #change(edit: (record: AppsRecord) => Partial<AppsRecord> | Failure): Promise<Failure | null> {
+    const change = this.settled.then(async (): Promise<Failure | null> => {
+      const changed = edit(this.#record)
+      if ('code' in changed) return changed
+      const record = { ...this.#record, ...changed }
+      try {
+        await writeAppsFile(this.dataDirectory, record)
+      } catch (error) {
+        const message = `The applications cannot be saved (${(error as NodeJS.ErrnoException).code}). Check the permissions and the free space of the server’s data folder.`
+        return { ok: false, code: 'not-saved', message }
+      }
+      this.#record = record
+      return null
+    })
+    this.settled = change
+    return change
+  }
+}

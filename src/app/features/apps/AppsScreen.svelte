@@ -1,0 +1,147 @@
+<script lang="ts" module>
+  import type { AppFile } from '../../../bridge/apps'
+
+  /** The file in the trial. It outlasts this screen, because the teacher's application can interrupt a trial. */
+  let tried = $state.raw<AppFile | null>(null)
+</script>
+
+<script lang="ts">
+  import { t } from '../../i18n'
+  import { appText as text } from '../../i18n/apps'
+  import { useApp } from '../../shell/appContext'
+  import { appHref, TRIAL_ID, type Route } from '../../shell/routes'
+  import { TAB_HREFS } from '../../shell/sections'
+  import { openClass } from '../classroom/openClass.svelte'
+  import { CHANNEL_RULES } from '../room/examples'
+  import AppCard from './AppCard.svelte'
+  import { readAppFile } from './appRequests'
+  import { dropped } from './droppedFile.svelte'
+  import FileButton from './FileButton.svelte'
+  import OfferButton from './OfferButton.svelte'
+  import { RoomApps } from './roomApps.svelte'
+  import RunningApp from './RunningApp.svelte'
+  import Trial from './Trial.svelte'
+
+  /** The Apps screen, which lists the room's applications, runs one, or tries a file. */
+  let { route }: { route: Extract<Route, { screen: 'apps' }> } = $props()
+  const { session, router } = useApp()
+  const apps = new RoomApps(session)
+  let problem = $state('')
+  let isDragging = $state(false)
+
+  // The class's board hears of a change before the list does.
+  const running = $derived([openClass.board?.app, ...(apps.items ?? [])].find(app => app?.id === route.id))
+  const hasChannels = $derived((session.node.status?.room.rules ?? CHANNEL_RULES) >= CHANNEL_RULES)
+  const canOffer = $derived(openClass.board !== null && openClass.board.address !== '')
+
+  function tryFile(file: AppFile): void {
+    tried = file
+    problem = ''
+    router.go(appHref(TRIAL_ID))
+  }
+
+  async function openFile(picked: File): Promise<void> {
+    const file = await readAppFile(picked)
+    if (file.ok) tryFile(file.value)
+    else problem = file.message
+  }
+
+  $effect(() => {
+    if (dropped.file !== null) void openFile(dropped.file)
+    dropped.file = null
+  })
+</script>
+
+<svelte:window
+  ondragenter={event => (isDragging = event.dataTransfer?.types.includes('Files') === true)}
+  ondrop={() => (isDragging = false)}
+  onpointermove={() => (isDragging = false)}
+/>
+
+{#snippet heading(title: string, author: string | null = null)}
+  <header class="flow">
+    <h1 tabindex="-1" dir="auto">{title}</h1>
+    {#if author !== null}<span class="muted">{text.by(author)}</span>{/if}
+    <a href={TAB_HREFS.apps}>{text.all}</a>
+  </header>
+{/snippet}
+
+{#if problem && !running}<p class="caution" role="alert">{problem}</p>{/if}
+{#if route.id === TRIAL_ID && tried}
+  {@render heading(tried.fileName)}
+  <Trial file={tried}>
+    <FileButton label={text.own.again} onfile={openFile} />
+    {#if canOffer}{#key tried}<OfferButton file={tried} />{/key}{/if}
+  </Trial>
+  {#if !canOffer}<p class="muted">{text.share.alone} <code>--app {tried.fileName}</code>.</p>{/if}
+{:else if running}
+  <div class="stack">
+    {@render heading(running.title, running.author)}
+    {#key running.launch}<RunningApp app={running} />{/key}
+  </div>
+{:else}
+  <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.apps}</h1>
+  {#if apps.isServerLost}
+    <p class="caution" role="status">{text.listLost}</p>
+  {:else if apps.items !== null && route.id !== null && route.id !== TRIAL_ID}
+    <p class="caution" role="status">{text.gone}</p>
+  {/if}
+  <section class="stack wide">
+    <h2>{text.inRoom}</h2>
+    <p class={hasChannels ? 'muted' : 'caution'}>{hasChannels ? text.intro : text.oldRules}</p>
+    <ul>
+      {#each apps.items ?? [] as app (app.id)}
+        <AppCard {app} canOpen={hasChannels} ontry={tryFile} />
+      {:else}
+        <li class="muted">{t.loadingScreen}</li>
+      {/each}
+    </ul>
+  </section>
+  <section class="own stack wide">
+    <h2>{text.own.heading}</h2>
+    <p class="muted">{text.own.more}</p>
+    <div class="actions">
+      <FileButton label={text.own.choose} onfile={openFile} />
+      {#if tried}<a class="button" href={appHref(TRIAL_ID)}>{text.own.resume(tried.fileName)}</a>{/if}
+    </div>
+  </section>
+{/if}
+<!-- It covers the frames, which would otherwise get the dropped file. -->
+{#if isDragging}<p class="drop" ondragleave={() => (isDragging = false)}>{text.own.drop}</p>{/if}
+
+<style>
+  h1 {
+    font-size: var(--step-1);
+    overflow-wrap: anywhere;
+  }
+  header a {
+    margin-inline-start: auto;
+  }
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 20rem), 1fr));
+    gap: var(--gap-3);
+  }
+  .own {
+    justify-items: center;
+    padding: var(--gap-6) var(--gap-4);
+    border: 2px dashed var(--edge);
+    border-radius: var(--radius);
+    text-align: center;
+    overflow-wrap: anywhere;
+  }
+  .own p {
+    max-width: 38rem;
+  }
+  .drop {
+    position: fixed;
+    inset: 0;
+    z-index: 8;
+    display: grid;
+    place-items: center;
+    border: 4px dashed var(--accent);
+    background: color-mix(in oklab, var(--accent-soft), transparent 10%);
+    font-size: var(--step-2);
+    font-weight: 650;
+  }
+</style>

@@ -1,0 +1,58 @@
+/** Gets applications from the room's server, the page's own folder or the user's disk. No call rejects. */
+import type { GenericSchema } from 'valibot'
+import type { Failure, Result } from '../../../bridge/api'
+import { checkAppSize, decodeAppFile } from '../../../bridge/appFile'
+import { CREDENTIAL_HEADER, isExampleApp } from '../../../bridge/apps'
+import type { AppFile, ClassApps, RoomApp } from '../../../bridge/apps'
+import { AppFileSchema, AppListSchema, ClassAppsSchema } from '../../../bridge/appSchemas'
+import type { AppCommand } from '../../../bridge/appSchemas'
+import { ClassRefusal } from '../../../bridge/classReplies'
+import { parse } from '../../../bridge/parse'
+import { appText } from '../../i18n/apps'
+import { declaredServer } from '../../session/declaredServer'
+
+/** Long enough for the largest file while a whole class downloads it. */
+const REQUEST_TIMEOUT_MS = 30_000
+
+const UNREACHABLE: Failure = { ok: false, code: 'server-unreachable', message: appText.unreachable }
+
+async function request<T>(path: string, schema: GenericSchema<unknown, T>, init: RequestInit = {}): Promise<Result<T>> {
+  try {
+    const url = new URL(path, declaredServer().folder)
+    const response = await fetch(url, { ...init, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
+    const body: unknown = await response.json()
+    const reply = parse(schema, body)
+    if (response.ok && reply.ok) return reply
+    const refusal = parse(ClassRefusal, body)
+    return refusal.ok ? { ...refusal.value, ok: false } : UNREACHABLE
+  } catch {
+    return UNREACHABLE
+  }
+}
+
+export const fetchAppList = (): Promise<Result<{ items: RoomApp[] }>> => request('api/apps', AppListSchema)
+
+export async function fetchAppFile(id: string): Promise<Result<AppFile>> {
+  if (!isExampleApp(id)) return request(`api/apps/${id}`, AppFileSchema)
+  const fileName = `${id}.html`
+  try {
+    const response = await fetch(`examples/${fileName}`, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
+    return response.ok ? { ok: true, value: { fileName, html: await response.text() } } : UNREACHABLE
+  } catch {
+    return UNREACHABLE
+  }
+}
+
+/** @param credential the teacher's secret or a student's session token */
+export function sendAppCommand(credential: string, command: AppCommand): Promise<Result<ClassApps>> {
+  const headers = { [CREDENTIAL_HEADER]: credential, 'x-requested-with': 'quorumble' }
+  return request('api/class/apps', ClassAppsSchema, { method: 'POST', headers, body: JSON.stringify(command) })
+}
+
+export async function readAppFile(file: File): Promise<Result<AppFile>> {
+  try {
+    return checkAppSize(file.name, file.size) ?? decodeAppFile(file.name, new Uint8Array(await file.arrayBuffer()))
+  } catch {
+    return { ok: false, code: 'bad-app-file', message: appText.own.unreadable(file.name) }
+  }
+}

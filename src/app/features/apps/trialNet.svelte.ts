@@ -1,0 +1,64 @@
+/** A browser testnet in memory, with one validator for each player of a trial. The tab's own node stays in its room. */
+import type { NodeApi } from '../../../bridge/api'
+import type { Backend, Connection } from '../../../bridge/client'
+import { messageOf } from '../../../bridge/errorMessage'
+import type { TrialNode } from '../../../bridge/testnet'
+import { WorkerSource } from '../../../library/host/workerSource'
+import { testnetStartOptions } from '../testnet/startOptions'
+
+interface Player {
+  name: string
+  api: NodeApi
+  source: WorkerSource
+}
+
+export class TrialNet {
+  /** Empty until all nodes have started. */
+  players = $state.raw<Player[]>([])
+  /** The number of pending actions, by player. */
+  readonly pending = $state<Record<string, number>>({})
+  isSplit = $state(false)
+  /** Why a node has stopped, or ''. */
+  failure = $state('')
+  readonly #connections: Connection<NodeApi>[] = []
+  readonly #sources: WorkerSource[] = []
+
+  constructor(private readonly backend: Backend) {}
+
+  async start(names: string[]): Promise<void> {
+    const network = { seed: crypto.getRandomValues(new Uint8Array(32)), time: Date.now(), names }
+    try {
+      this.players = await Promise.all(names.map(ownName => this.#startPlayer({ ...network, ownName })))
+    } catch (error) {
+      this.failure = messageOf(error)
+    }
+  }
+
+  setSplit(isSplit: boolean): void {
+    this.isSplit = isSplit
+    for (const player of this.players) {
+      const others = this.players.filter(other => other !== player).map(({ source }) => source.facts.status.peerId)
+      void player.api.cut(isSplit ? others : [])
+    }
+  }
+
+  close(): void {
+    for (const source of this.#sources) source.close()
+    for (const connection of this.#connections) connection.close()
+  }
+
+  async #startPlayer(trial: TrialNode): Promise<Player> {
+    const connection = this.backend.openNode(null)
+    this.#connections.push(connection)
+    connection.onFailure(message => (this.failure = `${message}.`))
+    const { api } = connection
+    const started = await api.start({ ...testnetStartOptions(null), trial, temporary: true })
+    if (!started.ok) throw new Error(started.message)
+
+    const source = new WorkerSource(api, started.value)
+    this.#sources.push(source)
+    source.outbox.subscribe(() => (this.pending[trial.ownName] = source.outbox.open.length))
+    await api.subscribe(({ slices }) => source.take(slices))
+    return { name: trial.ownName, api, source }
+  }
+}

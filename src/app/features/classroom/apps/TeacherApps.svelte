@@ -1,0 +1,126 @@
+<script lang="ts">
+  import type { Result } from '../../../../bridge/api'
+  import { isExampleApp, type AppFile, type AppSummary, type ClassApps } from '../../../../bridge/apps'
+  import type { AppCommand } from '../../../../bridge/appSchemas'
+  import type { ClassBoard } from '../../../../bridge/classroom'
+  import { onMount } from 'svelte'
+  import { t } from '../../../i18n'
+  import { classAppText as text } from '../../../i18n/classApps'
+  import { fetchAppFile, readAppFile, sendAppCommand } from '../../apps/appRequests'
+  import FileButton from '../../apps/FileButton.svelte'
+  import TeacherAppRow from './TeacherAppRow.svelte'
+
+  /**
+   * Lets the teacher try, show, reset and withdraw applications. Nobody's code runs on this screen until the
+   * teacher asks for it, so a reload always brings the controls back.
+   */
+  let { board, secret, onfailure }: { board: ClassBoard; secret: string; onfailure: (message: string) => void } =
+    $props()
+  /** How often the list is fetched, so that an offer appears while its student watches. */
+  const POLL_MS = 2000
+
+  let apps = $state.raw<ClassApps>({ hosted: [], offers: [] })
+  /** The application below the list. It is tried if it has a file, and otherwise watched. */
+  let opened = $state.raw<{ app: AppSummary; file: AppFile | null } | null>(null)
+  const watched = $derived(opened?.file === null ? apps.hosted.find(({ id }) => id === opened?.app.id) : undefined)
+
+  function valueOf<T>(result: Result<T>): T | undefined {
+    onfailure(result.ok ? '' : result.message)
+    return result.ok ? result.value : undefined
+  }
+
+  async function send(command: AppCommand): Promise<void> {
+    apps = valueOf(await sendAppCommand(secret, command)) ?? apps
+    // A trial's two nodes would keep the teacher's device busy for the rest of the lesson.
+    if (opened?.file && 'id' in command && command.id === opened.app.id) opened = null
+  }
+
+  async function tryApp(app: AppSummary): Promise<void> {
+    const file = isExampleApp(app.id)
+      ? valueOf(await fetchAppFile(app.id))
+      : valueOf(await sendAppCommand(secret, { kind: 'read', id: app.id }))?.file
+    if (file !== undefined) opened = { app, file }
+  }
+
+  async function add(picked: File): Promise<void> {
+    const file = valueOf(await readAppFile(picked))
+    if (file !== undefined) await send({ kind: 'add', file })
+  }
+
+  /** The lesson card reports a lost server. */
+  async function poll(): Promise<void> {
+    const before = apps
+    const list = await sendAppCommand(secret, { kind: 'list' })
+    if (list.ok && apps === before) apps = list.value
+  }
+
+  onMount(() => {
+    void poll()
+    const timer = setInterval(() => void poll(), POLL_MS)
+    return () => clearInterval(timer)
+  })
+
+  function bringIntoView(heading: HTMLElement): void {
+    heading.focus()
+    heading.scrollIntoView({ block: 'center' })
+  }
+</script>
+
+{#snippet panelHeading(title: string)}
+  <div class="flow apart">
+    <h3 tabindex="-1" {@attach bringIntoView}>{title}</h3>
+    <button class="button" type="button" onclick={() => (opened = null)}>{t.close}</button>
+  </div>
+{/snippet}
+
+<section class="card stack wide" aria-label={text.heading}>
+  <h2>{text.heading}</h2>
+  <p class="muted">{text.more}</p>
+  <ul>
+    {#each apps.hosted as app (app.id)}
+      <TeacherAppRow
+        {app}
+        {send}
+        status={app.id === board.app?.id ? 'shown' : 'hosted'}
+        ontry={() => tryApp(app)}
+        onwatch={() => (opened = { app, file: null })}
+      />
+    {/each}
+  </ul>
+  <p class="flow"><FileButton label={text.add} onfile={add} /> <span class="small muted">{text.noOffers}</span></p>
+  {#if apps.offers.length > 0}
+    <h3>{text.offers}</h3>
+    <ul class="offers">
+      {#each apps.offers as app (app.id)}
+        <TeacherAppRow {app} {send} status="offered" ontry={() => tryApp(app)} />
+      {/each}
+    </ul>
+  {/if}
+  {#if opened?.file}
+    {@const { app, file } = opened}
+    {@render panelHeading(text.trying(text.credit(app.title, app.author)))}
+    {#await import('../../apps/Trial.svelte') then { default: Trial }}
+      <Trial {file} />
+    {:catch}
+      <p class="error" role="alert">{t.screenFailed}</p>
+    {/await}
+  {:else if watched}
+    {@render panelHeading(text.watching(watched.title))}
+    {#await import('./WatchedApp.svelte') then { default: WatchedApp }}
+      {#key watched.launch}<WatchedApp app={watched} {board} place="teacher" />{/key}
+    {:catch}
+      <p class="error" role="alert">{t.screenFailed}</p>
+    {/await}
+  {/if}
+</section>
+
+<style>
+  .offers {
+    overflow-y: auto;
+    max-height: 24rem;
+  }
+  h3 {
+    overflow-wrap: anywhere;
+    outline: none;
+  }
+</style>

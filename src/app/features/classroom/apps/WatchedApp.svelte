@@ -1,0 +1,55 @@
+<script lang="ts">
+  import type { RoomApp } from '../../../../bridge/apps'
+  import type { ClassBoard } from '../../../../bridge/classroom'
+  import { ServerSource } from '../../../../library/host/serverSource'
+  import { onDestroy } from 'svelte'
+  import { classAppText } from '../../../i18n/classApps'
+  import { declaredServer } from '../../../session/declaredServer'
+  import ActionList from '../../apps/ActionList.svelte'
+  import { ActionLog } from '../../apps/actionLog.svelte'
+  import AppFrame from '../../apps/AppFrame.svelte'
+  import HostedFile from '../../apps/HostedFile.svelte'
+
+  /** Shows one launch on a screen without a node. The teacher also gets the list of its actions. */
+  let { app, board, place }: { app: RoomApp; board: ClassBoard; place: 'projector' | 'teacher' } = $props()
+  const watching = new AbortController()
+  const opening = ServerSource.open(declaredServer().folder, watching.signal)
+  const log = new ActionLog()
+  onDestroy(() => watching.abort())
+
+  const hidesNames = $derived(place === 'projector' && board.namesHidden)
+  const names = $derived.by(() => {
+    const earlierKeys = board.pupils.flatMap(({ otherKeys = [], name }) =>
+      otherKeys.map(publicKey => ({ publicKey, name }))
+    )
+    const students = [...board.pupils, ...earlierKeys, ...board.removed]
+    return students.map(({ publicKey, name }) => ({ publicKey, name: hidesNames ? classAppText.hiddenName : name }))
+  })
+</script>
+
+<HostedFile id={app.id}>
+  {#snippet children(html)}
+    {#await opening then source}
+      {#if source}
+        {@const frame = { title: app.title, html, launch: app.launch, source, place, names }}
+        {#if place === 'projector'}
+          <AppFrame {...frame} />
+        {:else}
+          <div>
+            <AppFrame {...frame} onevent={event => log.take(place, event)} />
+            <ActionList {log} {html} {names} />
+          </div>
+        {/if}
+      {/if}
+    {/await}
+  {/snippet}
+</HostedFile>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
+    grid-auto-rows: 28rem;
+    gap: var(--gap-3);
+  }
+</style>

@@ -1,0 +1,31 @@
+/** The schemas of the requests, replies and stored records about applications. */
+import * as v from 'valibot'
+
+/** File systems allow no longer name. */
+const MAX_FILE_NAME_LENGTH = 255
+
+/** An id or a launch. It has no dot, so that one launch is never the start of another's channels. */
+export const AppId = v.pipe(v.string(), v.regex(/^[a-z0-9]{1,12}$/, 'must be up to 12 letters and digits'))
+
+export const AppFileSchema = v.object({
+  fileName: v.pipe(v.string(), v.maxLength(MAX_FILE_NAME_LENGTH, 'is too long')),
+  html: v.string()
+})
+
+const Summary = v.object({ id: AppId, title: v.string(), author: v.nullable(v.string()) })
+export const RoomAppSchema = v.object({ ...Summary.entries, launch: AppId })
+export const AppListSchema = v.object({ items: v.array(RoomAppSchema) })
+
+export const ClassAppsSchema = v.object({
+  hosted: v.array(RoomAppSchema),
+  offers: v.array(Summary),
+  file: v.optional(AppFileSchema)
+})
+
+/** A student may only `offer`. The teacher's `show` also accepts an offer, and `withdraw` also declines one. */
+export const AppCommand = v.variant('kind', [
+  v.object({ kind: v.picklist(['offer', 'add']), file: AppFileSchema }),
+  v.object({ kind: v.picklist(['read', 'show', 'reset', 'withdraw']), id: AppId }),
+  v.object({ kind: v.picklist(['list', 'hide']) })
+])
+export type AppCommand = v.InferOutput<typeof AppCommand>

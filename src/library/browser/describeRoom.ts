@@ -1,0 +1,43 @@
+/** Puts a node's status into the sentences that an application's page shows. */
+import type { Status } from '../../bridge/views/status'
+
+export interface RoomDescription {
+  /** Why nothing that this node sends can become final now, or null. */
+  obstacle: string | null
+  /** Who made the newest block final. It is empty until the node has seen a block become final. */
+  finality: string
+  /** False while the room admits only invited members, and this agent is not one. */
+  canSend: boolean
+}
+
+/**
+ * Says in English how the room is doing.
+ * @example
+ * node.subscribe(() => (output.value = describeRoom(node.status()).obstacle ?? ''))
+ */
+export function describeRoom(status: Status): RoomDescription {
+  return { obstacle: obstacleOf(status), finality: finalityOf(status), canSend: !isUninvited(status) }
+}
+
+const isUninvited = ({ room, registration, isCurrent }: Status): boolean =>
+  isCurrent && room.membership === 'invited' && registration.registeredAt === null
+
+function finalityOf({ finalisedBy, finalHeight }: Status): string {
+  if (!finalisedBy) return ''
+  const { signers, validators, isAuthorityAlone } = finalisedBy
+  const noun = validators === 1 ? 'validator' : 'validators'
+  const who = isAuthorityAlone ? 'The server alone' : `${signers} of ${validators} ${noun}`
+  return `${who} made block ${finalHeight} final.`
+}
+
+function obstacleOf(status: Status): string | null {
+  const { connection, finalHeight, finalisedBy, publicKey, stalledSince } = status
+  const isReconnecting = connection?.state === 'connecting' && finalisedBy != null
+  // A class's server keeps silent while the teacher splits or pauses the room.
+  if (connection?.state === 'server-silent' || isReconnecting)
+    return 'No new block reaches this device. The room may be split or paused, or the server may be out of reach.'
+  if (connection !== null && connection.state !== 'connected') return connection.message
+  if (isUninvited(status)) return `You can only watch until the room’s administrator invites ${publicKey}.`
+  if (stalledSince === null) return null
+  return `No block has become final since block ${finalHeight}. Too few votes are arriving, as in a split.`
+}

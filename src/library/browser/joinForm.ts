@@ -1,0 +1,67 @@
+/** The form in which a visitor of an application's own page chooses a name. It has no styles, so the page's apply. */
+import { messageOf } from '../../bridge/errorMessage'
+import { badOption, errorOf } from '../failures'
+import type { RunningLightNode } from '../runningLightNode'
+import type { LightNodeOptions } from './options'
+import { withStorage } from './webStorage'
+
+export interface JoinFormOptions extends Omit<LightNodeOptions, 'name' | 'key'> {
+  /** The selector of an empty element. It shows the form, and afterwards who has joined. */
+  within: string
+}
+
+function element<Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  properties: Partial<HTMLElementTagNameMap[Tag]>,
+  ...children: (Node | string)[]
+): HTMLElementTagNameMap[Tag] {
+  const created = Object.assign(document.createElement(tag), properties)
+  created.append(...children)
+  return created
+}
+
+/** Resolves once a start has succeeded. The form shows why one has failed, and lets the visitor try again. */
+export async function showJoinForm(
+  { within, data = 'default', ...options }: JoinFormOptions,
+  startNode: (options: LightNodeOptions) => Promise<RunningLightNode>
+): Promise<RunningLightNode> {
+  const container = document.querySelector(within)
+  if (container === null) throw errorOf(badOption('within', 'the selector of an element on the page', within))
+  const nameKey = `${data}-name`
+  const knownName = withStorage('localStorage', storage => storage.getItem(nameKey))
+
+  const field = element('input', { value: knownName ?? '', dir: 'auto', placeholder: 'Leave empty for a made-up one' })
+  const button = element('button', {}, 'Join')
+  const progress = element('output', {})
+  const form = element('form', {}, element('label', {}, 'Your name ', field), button, progress)
+  form.onsubmit = event => event.preventDefault()
+  container.replaceChildren(form)
+  const submission = () => new Promise(resolve => form.addEventListener('submit', resolve, { once: true }))
+
+  if (knownName === null) await submission()
+  for (;;) {
+    const name = field.value.trim()
+    button.disabled = true
+    progress.value = 'Connecting…'
+    try {
+      // Each name has its own stored key.
+      const node = await startNode({ ...options, ...(name !== '' && { name }), data: `${data}/${name}` })
+      withStorage('localStorage', storage => storage.setItem(nameKey, name))
+      container.replaceChildren(joinedAs(node.status().name, nameKey))
+      return node
+    } catch (error) {
+      button.disabled = false
+      progress.value = messageOf(error)
+      await submission()
+    }
+  }
+}
+
+function joinedAs(name: string, nameKey: string): HTMLElement {
+  const onclick = (): void => {
+    withStorage('localStorage', storage => storage.removeItem(nameKey))
+    location.reload()
+  }
+  const change = element('button', { type: 'button', onclick }, 'Join as someone else')
+  return element('p', {}, 'You are ', element('bdi', {}, name), '. ', change)
+}

@@ -1,0 +1,38 @@
+/** Prepares an application's file for its frame, so that its import of the library gets the bridge. */
+
+/** The global through which the bridge hands its exports to the module that the file imports. */
+export const BRIDGE_GLOBAL = '__quorumble'
+
+const BRIDGE_MODULE = `data:text/javascript,export const { startNode, joinWithForm, describeRoom, sha256 } = ${BRIDGE_GLOBAL}`
+const USUAL_SPECIFIERS = ['quorumble', 'quorumble/browser', '/quorumble.js', './quorumble.js', '../quorumble.js']
+const QUOTED_ADDRESS = /(?<=['"`])(?:https?:\/|\.{0,2})\/[^\s'"`<>\\]*(?=['"`])/g
+
+/** A file may compute the address from its server's, so every address that it quotes counts as a server. */
+function librarySpecifiers(html: string): string[] {
+  const quoted = (html.match(QUOTED_ADDRESS) ?? []).map(address =>
+    /\/quorumble\.js(\?|$)/.test(address) ? address : `${address.replace(/\/$/, '')}/quorumble.js`
+  )
+  return [...USUAL_SPECIFIERS, ...quoted]
+}
+
+/**
+ * Puts the import map and the bridge in front of the file. They add no line, so errors name the file's own
+ * lines. The doctype may come late, because a frame's `srcdoc` is never in quirks mode.
+ */
+export function framedDocument(html: string, bridgeCode: string): string {
+  const forScript = (value: unknown): string =>
+    JSON.stringify(value).replaceAll(/[<\u2028\u2029]/g, unsafe => {
+      return `\\u${unsafe.charCodeAt(0).toString(16).padStart(4, '0')}`
+    })
+  const imports = Object.fromEntries(librarySpecifiers(html).map(specifier => [specifier, BRIDGE_MODULE]))
+  const namedBridge = `${bridgeCode}\n//# sourceURL=quorumble.js`
+  return `<script type="importmap">${forScript({ imports })}</script><script>eval(${forScript(namedBridge)})</script>${html}`
+}
+
+/** Separates an error's report from its stack, and finds the innermost line of the file there. */
+export function locateProblem(report: string): { text: string; line: number | null } {
+  const lineNumber = /about:srcdoc[^\s:]*:(\d+)/.exec(report)?.[1]
+  const isStackFrame = (line: string): boolean => /^\s+at |^[^@]*@(about:|quorumble\.js|\[native|$)/.test(line)
+  const sentences = report.split('\n').filter(line => !isStackFrame(line))
+  return { text: sentences.join(' ').trim(), line: lineNumber === undefined ? null : Number(lineNumber) }
+}

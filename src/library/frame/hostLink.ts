@@ -1,0 +1,86 @@
+/** A frame's end of the connection to the page. It offers the page's messages as a node would. */
+import type { Failure, Result } from '../../bridge/api'
+import type { ChannelStep } from '../../bridge/channels'
+import { STOPPED } from '../failures'
+import { SliceFeed } from '../sliceFeed'
+import type { Slices } from '../sliceFeed'
+import { FrameOutbox } from './frameOutbox'
+import type { FrameMessage, FramePlace, HostMessage, RoomFacts, Welcome } from './messages'
+
+type ReaderMessage = Extract<HostMessage, { reader: number }>
+
+/** An application's `agents` have only their keys and names. */
+const slicesOf = ({ status, members }: Partial<RoomFacts>): Slices =>
+  ({ ...(status && { status }), ...(members && { agents: members }) }) as Slices
+
+export class HostLink {
+  readonly place: FramePlace
+  readonly feed: SliceFeed
+  readonly outbox: FrameOutbox
+  head: RoomFacts['head']
+  readonly #readers = new Map<number, (message: ReaderMessage) => void>()
+  #nextReader = 0
+
+  static open(port: MessagePort): Promise<HostLink> {
+    return new Promise(resolve => {
+      port.onmessage = ({ data }: MessageEvent<HostMessage>) => {
+        if (data.type === 'welcome') resolve(new HostLink(port, data))
+      }
+    })
+  }
+
+  private constructor(
+    private readonly port: MessagePort,
+    { place, owner, facts, entries }: Welcome
+  ) {
+    this.place = place
+    this.head = facts.head
+    this.feed = new SliceFeed({ ...slicesOf(facts), status: facts.status })
+    this.outbox = new FrameOutbox(owner, message => this.post(message))
+    this.outbox.take(entries)
+    port.onmessage = ({ data }: MessageEvent<HostMessage>) => this.#receive(data)
+  }
+
+  post(message: FrameMessage): void {
+    this.port.postMessage(message)
+  }
+
+  /** Yields what the page reads from a channel, like `followChannel`. */
+  async *follow(
+    channel: string,
+    signal: AbortSignal,
+    requireSignatures?: boolean
+  ): AsyncGenerator<Result<ChannelStep>, Failure> {
+    if (signal.aborted) return STOPPED
+    const reader = this.#nextReader++
+    const inbox: ReaderMessage[] = []
+    let wake = (): void => undefined
+    const deliver = (message: ReaderMessage): void => {
+      inbox.push(message)
+      wake()
+    }
+    signal.addEventListener('abort', () => {
+      this.#readers.delete(reader)
+      this.post({ type: 'unfollow', reader })
+      deliver({ type: 'end', reader, failure: STOPPED })
+    })
+    this.#readers.set(reader, deliver)
+    this.post({ type: 'follow', reader, channel, requireSignatures: requireSignatures === true })
+    for (;;) {
+      const message = inbox.shift()
+      if (message === undefined) await new Promise<void>(resolve => (wake = resolve))
+      else if (message.type === 'end') return message.failure
+      else yield message.step
+    }
+  }
+
+  #receive(message: HostMessage): void {
+    if (message.type === 'ping') this.post({ type: 'pong' })
+    else if (message.type === 'entries') this.outbox.take(message.changed)
+    else if (message.type === 'step' || message.type === 'end') this.#readers.get(message.reader)?.(message)
+    else if (message.type === 'facts') {
+      this.head = message.changed.head ?? this.head
+      this.feed.publish(slicesOf(message.changed))
+    }
+  }
+}

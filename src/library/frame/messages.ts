@@ -1,0 +1,63 @@
+/**
+ * The messages between an application's frame and the page that hosts it. The application shares a realm with
+ * the bridge and can send anything, so `FrameMessage` is the complete list of what a hostile file can ask for.
+ */
+import * as v from 'valibot'
+import type { Failure, Result } from '../../bridge/api'
+import type { ChannelStep } from '../../bridge/channels'
+import { Integer } from '../../bridge/parse'
+import type { FinalHead } from '../../bridge/views/light'
+import type { Status } from '../../bridge/views/status'
+import type { OutboxEntry } from '../outbox/outboxStore'
+
+/** The page keeps this many characters of any text from a frame. It is far more than an action can have. */
+const MAX_TEXT_LENGTH = 4096
+
+const Text = v.pipe(
+  v.string(),
+  v.transform(text => (text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text))
+)
+
+export const FrameMessage = v.variant('type', [
+  v.object({ type: v.literal('follow'), reader: Integer, channel: Text, requireSignatures: v.boolean() }),
+  v.object({ type: v.literal('unfollow'), reader: Integer }),
+  v.object({ type: v.literal('send'), number: Integer, channel: Text, text: Text }),
+  // What `apply` made of a final action. Only a trial has the state after it, as JSON and as a hash.
+  v.object({
+    type: v.literal('verdict'),
+    channel: Text,
+    index: Integer,
+    refusal: v.nullable(Text),
+    state: v.nullable(v.object({ json: Text, hash: Text }))
+  }),
+  v.object({ type: v.literal('problem'), text: Text, line: v.nullable(Integer) }),
+  v.object({ type: v.literal('alert'), text: Text }),
+  v.object({ type: v.literal('pong') })
+])
+export type FrameMessage = v.InferOutput<typeof FrameMessage>
+
+/** Where an application runs. On the projector and the teacher's screen, it can only read. */
+export type FramePlace = 'room' | 'trial' | 'projector' | 'teacher'
+
+export interface Member {
+  publicKey: string
+  name: string
+}
+
+/** What an application may know of its room. */
+export interface RoomFacts {
+  status: Status
+  members: Member[]
+  head: FinalHead | null
+}
+
+export type HostMessage =
+  /** The first message. The entries of the actions that this frame sends will have this `owner`. */
+  | { type: 'welcome'; place: FramePlace; owner: string; facts: RoomFacts; entries: OutboxEntry[] }
+  | { type: 'facts'; changed: Partial<RoomFacts> }
+  | { type: 'entries'; changed: OutboxEntry[] }
+  | { type: 'step'; reader: number; step: Result<ChannelStep> }
+  | { type: 'end'; reader: number; failure: Failure }
+  | { type: 'ping' }
+
+export type Welcome = Extract<HostMessage, { type: 'welcome' }>

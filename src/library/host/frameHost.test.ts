@@ -1,0 +1,101 @@
+/** Connects the bridge to its host through a real message channel. The node has an empty chain and signs nothing. */
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { problemOf } from '../../app/features/apps/frameProblems'
+import { MAX_APP_CHANNELS, MAX_APP_PENDING_ACTIONS } from '../../bridge/apps'
+import { START_CURSOR } from '../../bridge/channels'
+import { frameNode } from '../frame/frameNode'
+import { HostLink } from '../frame/hostLink'
+import { FrameHost } from './frameHost'
+import { LaunchChannels } from './launchChannels'
+import { WorkerSource } from './workerSource'
+
+const STATUS = {
+  publicKey: 'aa',
+  name: 'Ada',
+  isCurrent: true,
+  divergence: null,
+  finalHeight: 1,
+  registration: { registeredAt: 0 }
+}
+const EMPTY = { ok: true, value: { messages: [], cursor: START_CURSOR, progress: null, finalHeight: 1 } }
+const counter = (channel: string) => ({ channel, initial: 0, apply: count => count + 1 })
+
+function openSource(refusal: object | null = null) {
+  const api = {
+    status: () => Promise.resolve(STATUS),
+    transactions: () => Promise.resolve({ ok: true, value: [] }),
+    journalled: () => Promise.resolve({ ok: true, value: [] }),
+    sign: vi.fn(requests => Promise.resolve({ ok: true, value: requests.map(() => refusal) })),
+    readChannel: vi.fn((_channel, cursor) => new Promise(resolve => cursor ?? resolve(EMPTY)))
+  }
+  const source = new WorkerSource(api, STATUS)
+  onTestFinished(() => source.close())
+  return { api, source }
+}
+
+async function openFrame(source: WorkerSource, launch = 'one') {
+  const { port1, port2 } = new MessageChannel()
+  const events = []
+  const names = () => [{ publicKey: 'aa', name: 'Ada Lovelace', answered: true }]
+  const onEvent = event => events.push(event)
+  const host = new FrameHost(port1, { source, channels: new LaunchChannels(launch), place: 'room', names, onEvent })
+  onTestFinished(() => host.close())
+  return { node: frameNode(await HostLink.open(port2)), port: port2, events }
+}
+
+it('signs only posts to the launch’s channels, whatever the frame sends', async () => {
+  const { api, source } = openSource()
+  const { port } = await openFrame(source)
+  const send = { type: 'send', number: 0, text: '1', kind: 'transfer', fee: '9' }
+  for (const message of [null, { type: 'submit' }, { ...send, channel: ['a'] }, { ...send, channel: '../a' }])
+    port.postMessage(message)
+  port.postMessage({ ...send, channel: 'two.a' })
+  await vi.waitFor(() => expect(api.sign).toHaveBeenCalled(), 10_000)
+  expect(api.sign.mock.calls[0][0].map(({ intent }) => intent)).toEqual([
+    { kind: 'post', channel: 'one.two.a', text: '1' }
+  ])
+})
+
+it('limits the channels, and shortens a name that would not fit', async () => {
+  const { api, source } = openSource()
+  const { node } = await openFrame(source, 'twelveletter')
+  for (let i = 0; i < MAX_APP_CHANNELS; i++) await node.app(counter(`${'x'.repeat(63)}${i}`))
+  await expect(node.app(counter('another'))).rejects.toThrow(`at most ${MAX_APP_CHANNELS} channels`)
+  const names = new Set(api.readChannel.mock.calls.map(([channel]) => channel))
+  expect([...names].filter(name => name.length <= 64)).toHaveLength(MAX_APP_CHANNELS)
+})
+
+it('limits the pending actions, and shows them to a reloaded frame but not to another launch', async () => {
+  const { source } = openSource()
+  const open = async (launch: string) => (await openFrame(source, launch)).node.app(counter('a'))
+  const app = await open('one')
+  for (let i = 0; i < MAX_APP_PENDING_ACTIONS; i++) void app.send(i)
+  expect(await app.send('more')).toMatchObject({ code: 'busy' })
+  const copies = [app, await open('one'), await open('on')]
+  expect(copies.map(copy => copy.pendingState)).toEqual([MAX_APP_PENDING_ACTIONS, MAX_APP_PENDING_ACTIONS, 0])
+})
+
+it.each([
+  ['too-many-channels', /used up its channels.*Next class/],
+  ['channel-full', /“Reset”/]
+])('tells the application and its user of %s', async (code, remedy) => {
+  const { node, events } = await openFrame(openSource({ ok: false, code, message: 'No.' }).source)
+  expect(await (await node.app(counter('a'))).send(1)).toMatchObject({ code })
+  expect(events.map(problemOf)).toEqual([{ line: null, text: expect.stringMatching(remedy) }])
+})
+
+it('gives the application the members’ names and nothing else about them', async () => {
+  const { source } = openSource()
+  source.take({
+    agents: [
+      { publicKey: 'aa', name: 'Ada' },
+      { publicKey: 'bb', name: 'Ben', balance: '5' }
+    ]
+  })
+  const { node } = await openFrame(source)
+  const { slices } = await new Promise(resolve => node.subscribe(resolve))
+  expect(slices.agents).toEqual([
+    { publicKey: 'aa', name: 'Ada Lovelace' },
+    { publicKey: 'bb', name: 'Ben' }
+  ])
+})

@@ -1,0 +1,183 @@
+/**
+ * The page's end of the connection to an application's frame, and the boundary of trust. The page reads and signs
+ * on the frame's behalf, so no cursor, nonce or kind of transaction ever comes from the application.
+ */
+import type { Failure } from '../../bridge/api'
+import { MAX_APP_PENDING_ACTIONS } from '../../bridge/apps'
+import type { ChannelMessage } from '../../bridge/channels'
+import { parse } from '../../bridge/parse'
+import { FrameMessage } from '../frame/messages'
+import type { FramePlace, HostMessage, Member, RoomFacts } from '../frame/messages'
+import { keyOf, randomId } from '../outbox/outboxStore'
+import type { OutboxEntry } from '../outbox/outboxStore'
+import type { AppSource } from './appSource'
+import type { LaunchChannels } from './launchChannels'
+
+/** The most copies of applications in one frame. Each makes the node read its channel at every block. */
+const MAX_READERS = 16
+
+const TOO_MANY_READERS: Failure = {
+  ok: false,
+  code: 'busy',
+  message: `node.app() has been called ${MAX_READERS} times. Call it once for each channel, or stop() the earlier copies.`
+}
+const TOO_MANY_PENDING: Failure = {
+  ok: false,
+  code: 'busy',
+  message: `${MAX_APP_PENDING_ACTIONS} actions are pending already. Wait for some, or put several changes into one action.`
+}
+const READ_ONLY: Failure = {
+  ok: false,
+  code: 'read-only',
+  message: 'This screen only watches. Join the room on another device or tab to take part.'
+}
+
+type Message<Type> = Extract<FrameMessage, { type: Type }>
+
+/** What the screen around a frame is told. Only `actions` and `unsent` come from the node and can be trusted. */
+export type FrameEvent =
+  | Message<'verdict' | 'problem' | 'alert' | 'pong'>
+  | { type: 'actions'; channel: string; messages: readonly ChannelMessage[] }
+  | { type: 'unsent'; failure: Failure }
+
+export interface FrameHostInit {
+  source: AppSource
+  /** It outlives the host, so that a frame which reloads itself gets no further channels. */
+  channels: LaunchChannels
+  place: FramePlace
+  /** Returns the names that replace or add to the source's, such as those in a class. */
+  names: () => readonly Member[]
+  onEvent: (event: FrameEvent) => void
+}
+
+export class FrameHost {
+  readonly #owner = randomId()
+  readonly #readers = new Map<number, AbortController>()
+  /** The frame's number for each of its open actions, by the key of the outbox's entry. */
+  readonly #numbers = new Map<string, number>()
+  readonly #subscriptions: (() => void)[] = []
+  #sentMembers = ''
+  #isClosed = false
+
+  constructor(
+    private readonly port: MessagePort,
+    private readonly init: FrameHostInit
+  ) {
+    void this.#welcome()
+  }
+
+  /** A frame that still runs answers with a `pong` event. */
+  ping(): void {
+    this.#post({ type: 'ping' })
+  }
+
+  /** The outbox still sends the actions that it has accepted. */
+  close(): void {
+    this.#isClosed = true
+    this.port.close()
+    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    for (const reader of this.#readers.values()) reader.abort()
+  }
+
+  async #welcome(): Promise<void> {
+    const { source, channels, place } = this.init
+    await source.outbox?.refresh()
+    if (this.#isClosed) return
+    const entries = channels.ownEntries(source.outbox?.open ?? [])
+    this.#post({ type: 'welcome', place, owner: this.#owner, facts: this.#facts(), entries })
+    this.#subscriptions.push(source.onFacts(() => this.#postFacts()))
+    if (source.outbox !== null) this.#subscriptions.push(source.outbox.subscribe(changed => this.#postEntries(changed)))
+    this.port.onmessage = ({ data }: MessageEvent<unknown>) => {
+      const message = parse(FrameMessage, data)
+      if (message.ok && !this.#isClosed) this.#receive(message.value)
+    }
+  }
+
+  #receive(message: FrameMessage): void {
+    if (message.type === 'follow') void this.#follow(message)
+    else if (message.type === 'unfollow') this.#readers.get(message.reader)?.abort()
+    else if (message.type === 'send') this.#send(message)
+    else this.init.onEvent(message)
+  }
+
+  #post(message: HostMessage): void {
+    this.port.postMessage(message)
+  }
+
+  #facts(): RoomFacts {
+    const { facts } = this.init.source
+    const named = [...facts.members, ...this.init.names()]
+    const members = new Map(named.map(({ publicKey, name }) => [publicKey, { publicKey, name }]))
+    return { ...facts, members: [...members.values()] }
+  }
+
+  #postFacts(): void {
+    const { members, ...others } = this.#facts()
+    const membersText = JSON.stringify(members)
+    this.#post({ type: 'facts', changed: membersText === this.#sentMembers ? others : { ...others, members } })
+    this.#sentMembers = membersText
+  }
+
+  /** A reader counts until its last read has returned, so that stopping readers cannot pile up reads. */
+  async #follow({ reader, channel, requireSignatures }: Message<'follow'>): Promise<void> {
+    if (this.#readers.has(reader)) return
+    const name = this.#readers.size < MAX_READERS ? this.init.channels.claim(channel) : TOO_MANY_READERS
+    if (!name.ok) return this.#post({ type: 'end', reader, failure: name })
+    const stopping = new AbortController()
+    this.#readers.set(reader, stopping)
+    const steps = this.init.source.follow(name.value, stopping.signal, requireSignatures)
+    let next = await steps.next()
+    while (next.done !== true && !stopping.signal.aborted) {
+      const step = next.value
+      if (step.ok && step.value.messages.length > 0)
+        this.init.onEvent({ type: 'actions', channel, messages: step.value.messages })
+      this.#post({ type: 'step', reader, step })
+      next = await steps.next()
+    }
+    if (next.done === true) this.#post({ type: 'end', reader, failure: next.value })
+    this.#readers.delete(reader)
+  }
+
+  #send(message: Message<'send'>): void {
+    const { source, channels } = this.init
+    if (source.outbox === null) return this.#refuse(message, READ_ONLY)
+    const name = channels.claim(message.channel)
+    if (!name.ok) return this.#refuse(message, name)
+    const pending = channels.ownEntries(source.outbox.open)
+    if (pending.length >= MAX_APP_PENDING_ACTIONS) return this.#refuse(message, TOO_MANY_PENDING)
+    const entry = source.outbox.enqueue({ channel: name.value, text: message.text })
+    this.#numbers.set(keyOf(entry), message.number)
+  }
+
+  #refuse({ number, channel, text }: Message<'send'>, failure: Failure): void {
+    const entry: OutboxEntry = {
+      ...this.#frameKey(number),
+      acceptedAt: Date.now(),
+      action: { channel, text },
+      signed: null,
+      outcome: { status: 'refused', failure }
+    }
+    this.#post({ type: 'entries', changed: [entry] })
+    this.init.onEvent({ type: 'unsent', failure })
+  }
+
+  #frameKey(number: number): Pick<OutboxEntry, 'owner' | 'tab' | 'number'> {
+    return { owner: this.#owner, tab: this.#owner, number }
+  }
+
+  #postEntries(entries: readonly OutboxEntry[]): void {
+    const changed: OutboxEntry[] = []
+    for (const entry of this.init.channels.ownEntries(entries)) {
+      const { signed, outcome } = entry
+      const number = this.#numbers.get(keyOf(entry))
+      // `enqueue` announces a new entry before it returns the key. The frame has that one already.
+      if (number === undefined && signed === null && outcome === null) continue
+      changed.push(number === undefined ? entry : { ...entry, ...this.#frameKey(number) })
+      if (outcome !== null) this.#numbers.delete(keyOf(entry))
+      if (outcome?.status === 'refused') this.init.onEvent({ type: 'unsent', failure: outcome.failure })
+      if (outcome?.status === 'dropped')
+        this.init.onEvent({ type: 'unsent', failure: { ok: false, code: 'dropped', message: outcome.message } })
+    }
+    if (changed.length > 0) this.#post({ type: 'entries', changed })
+  }
+}

@@ -1,0 +1,102 @@
+/**
+ * Lets the projector and the teacher's screen, which run no node, watch an application. They read the HTTP API of
+ * the server that their own code came from, whose full node has checked every signature.
+ */
+import type { Failure, Result } from '../../bridge/api'
+import { START_CURSOR } from '../../bridge/channels'
+import type { ChannelPage, ChannelStep } from '../../bridge/channels'
+import type { BlockView } from '../../bridge/views/chain'
+import type { Status } from '../../bridge/views/status'
+import { STOPPED } from '../failures'
+import type { RoomFacts } from '../frame/messages'
+import { headOf, withConnection } from './appSource'
+import type { AppSource } from './appSource'
+
+/** How often the server is asked, so that the projector is hardly behind the phones. */
+const POLL_MS = 300
+/** A request without an answer is repeated after this long. */
+const REQUEST_TIMEOUT_MS = 10_000
+
+/** The failures that asking again cannot mend. */
+const FINAL_CODES = ['bad-channel', 'no-channels', 'channel-pruned']
+
+const pause = () => new Promise(resolve => setTimeout(resolve, POLL_MS))
+
+async function get<T>(server: URL, path: string): Promise<Result<T>> {
+  try {
+    const response = await fetch(new URL(`api/${path}`, server), { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
+    const body: unknown = await response.json()
+    return response.ok ? { ok: true, value: body as T } : { ...(body as Failure), ok: false }
+  } catch (error) {
+    return { ok: false, code: 'server-unreachable', message: String(error) }
+  }
+}
+
+export class ServerSource implements AppSource {
+  readonly outbox = null
+  readonly #listeners = new Set<() => void>()
+
+  /**
+   * Waits for the server, and follows it until the signal aborts.
+   * @returns null if the signal aborts first
+   */
+  static async open(server: URL, signal: AbortSignal): Promise<ServerSource | null> {
+    while (!signal.aborted) {
+      const status = await get<Status>(server, 'status')
+      if (status.ok) {
+        const source = new ServerSource(server, { status: withConnection(status.value), members: [], head: null })
+        void source.#poll(signal)
+        return source
+      }
+      await pause()
+    }
+    return null
+  }
+
+  private constructor(
+    private readonly server: URL,
+    public facts: RoomFacts
+  ) {}
+
+  onFacts(listener: () => void): () => void {
+    this.#listeners.add(listener)
+    return () => void this.#listeners.delete(listener)
+  }
+
+  async *follow(channel: string, signal: AbortSignal): AsyncGenerator<Result<ChannelStep>, Failure> {
+    let from = 0
+    let messages: ChannelStep['messages'] = []
+    while (!signal.aborted) {
+      const page = await get<ChannelPage>(this.server, `channels/${encodeURIComponent(channel)}?from=${from}`)
+      if (!page.ok && FINAL_CODES.includes(page.code)) return page
+      if (page.ok) {
+        const { height, length, openedAt, next } = page.value
+        messages.push(...page.value.messages)
+        from = next
+        if (next < length) continue
+        const cursor = { ...START_CURSOR, height, length, openedAt }
+        yield { ok: true, value: { messages, cursor, progress: null, finalHeight: height } }
+        messages = []
+      }
+      await pause()
+    }
+    return STOPPED
+  }
+
+  async #poll(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      const status = await get<Status>(this.server, 'status')
+      if (status.ok) {
+        this.facts = { ...this.facts, status: withConnection(status.value), head: await this.#headAt(status.value) }
+        for (const listener of this.#listeners) listener()
+      }
+      await pause()
+    }
+  }
+
+  async #headAt({ finalHash, stateRoot }: Status): Promise<RoomFacts['head']> {
+    if (this.facts.head?.hash === finalHash) return this.facts.head
+    const block = await get<BlockView>(this.server, `blocks/${finalHash}`)
+    return block.ok ? headOf(block.value, stateRoot) : this.facts.head
+  }
+}

@@ -1,0 +1,87 @@
+/** Runs applications on a node in one of the page's workers, whether full or light. */
+import type { NodeApi } from '../../bridge/api'
+import type { Status } from '../../bridge/views/status'
+import { followChannel } from '../app/followChannel'
+import type { FollowChannel } from '../app/followChannel'
+import type { RoomFacts } from '../frame/messages'
+import { NodeListeners } from '../nodeListeners'
+import type { NodeCalls, SendingNode } from '../nodeSource'
+import { Outbox } from '../outbox/outbox'
+import type { OutboxStore } from '../outbox/outboxStore'
+import { SliceFeed } from '../sliceFeed'
+import type { Slices } from '../sliceFeed'
+import { headOf, withConnection } from './appSource'
+import type { AppSource } from './appSource'
+
+type Run = SendingNode & Pick<NodeCalls, 'readChannel'>
+
+/** How often the node is asked about pending actions while it sends no updates, as in a hidden tab. */
+const POLL_MS = 2000
+
+// oxlint-disable-next-line no-console -- the outbox works on while no screen shows an application
+const reportError = (text: string): void => console.error(`Quorumble: ${text}`)
+
+export class WorkerSource implements AppSource {
+  facts: RoomFacts
+  readonly outbox: Outbox<Run>
+  readonly #feed: SliceFeed
+  readonly #listeners = new NodeListeners<Run>(reportError)
+  #updatedAt = Date.now()
+
+  /** @param store keeps the pending actions. Without one, they are lost with the page. */
+  constructor(api: NodeApi, initial: Status, store?: OutboxStore) {
+    this.facts = { status: withConnection(initial), members: [], head: null }
+    this.#feed = new SliceFeed({ status: this.facts.status })
+    const { status, transactions, subscribe, unsubscribe } = this.#feed
+    this.#listeners.follow({
+      status,
+      transactions,
+      subscribe,
+      unsubscribe,
+      account: publicKey => api.account(publicKey),
+      submit: intent => api.submit(intent),
+      sign: (...args) => api.sign(...args),
+      adopt: (...args) => api.adopt(...args),
+      journalled: () => api.journalled(),
+      readChannel: (...args) => api.readChannel(...args)
+    })
+    this.outbox = new Outbox(this.#listeners, { store })
+    void this.#pollWhileSilent(api)
+  }
+
+  readonly follow: FollowChannel = (...args) => followChannel(this.#listeners, ...args)
+
+  onFacts(listener: () => void): () => void {
+    return this.#listeners.subscribe(listener)
+  }
+
+  /** Call this with each of the node's updates. */
+  take({ status: newStatus, agents, chain, transactions }: Slices): void {
+    const status = newStatus === undefined ? this.facts.status : withConnection(newStatus)
+    const finalBlock = chain?.blocks.find(({ hash }) => hash === status.finalHash)
+    this.facts = {
+      status,
+      members: agents?.map(({ publicKey, name }) => ({ publicKey, name })) ?? this.facts.members,
+      head: finalBlock === undefined ? this.facts.head : headOf(finalBlock, status.stateRoot)
+    }
+    this.#updatedAt = Date.now()
+    this.#feed.publish({ status, ...(transactions && { transactions }) })
+  }
+
+  close(): void {
+    this.#listeners.follow(null)
+    void this.outbox.close()
+  }
+
+  async #pollWhileSilent(api: NodeApi): Promise<void> {
+    while (this.#listeners.run !== null) {
+      const isSilent = Date.now() - this.#updatedAt >= POLL_MS
+      if (isSilent && this.outbox.open.length > 0) {
+        // `status` rejects once the node has stopped.
+        const [status, transactions] = await Promise.all([api.status().catch(() => null), api.transactions()])
+        if (status !== null && transactions.ok) this.take({ status, transactions: transactions.value })
+      }
+      await new Promise(resolve => setTimeout(resolve, POLL_MS))
+    }
+  }
+}
