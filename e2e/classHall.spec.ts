@@ -1,8 +1,10 @@
 /** Tests a class of 300 on the projector, on the teacher's screen and on a phone. */
 import { expect, it, onTestFinished } from 'vitest'
+import { appIn, BURST, LIST, openFile } from './support/apps'
 import { auditView } from './support/axe'
 import { Classroom, PHONE, press } from './support/classroom'
 import { startCrowd } from './support/crowd'
+import { showTab } from './support/page'
 import { scanQrCode } from './support/qrScanner'
 import { startServer } from './support/server'
 import { downloadResults, waitForResult } from './support/teacher'
@@ -12,14 +14,15 @@ const SEATS = 8
 /** The time for the crowd's process to start, fill the committee and arrive. */
 const ARRIVAL_MS = 150_000
 
-it('lets 300 students join, wait for a turn, answer, and be found and removed', { timeout: 600_000 }, async () => {
+it('lets 300 students join, wait for a turn, answer, use an application, and be found and removed', async () => {
   const server = await startServer({ intervalMs: 2000, args: ['--committee', String(SEATS)] })
   onTestFinished(() => server.stop())
   const room = await Classroom.open(server)
   onTestFinished(() => room.close())
   const { projector, teacher } = room
   const joinUrl = await scanQrCode(projector)
-  onTestFinished(startCrowd(server, ['--students', '299', '--within', '30']))
+  onTestFinished(startCrowd(server, ['--students', '298', '--within', '30']))
+  const light = await room.enter('Lumi', { phone: true, watches: true, isListed: false })
   await room.waitForProjector('the crowd', '299 students are here.', ARRIVAL_MS)
 
   const phone = await room.visit(joinUrl, PHONE)
@@ -36,20 +39,34 @@ it('lets 300 students join, wait for a turn, answer, and be found and removed', 
   expect(await projector.getByRole('region', { name: 'Committee', exact: true }).locator('li').count()).toBe(SEATS)
   expect(await auditView(projector, 'projector, hall')).toEqual([])
 
+  await showTab(light)
+  await openFile(teacher, LIST, /Add a file/)
+  await press(teacher, 'Show: List')
+  for (const each of [phone, light]) await appIn(each).getByText('0 final').waitFor()
+
   await press(teacher, /^Split the room/)
   await press(teacher, 'Ask the class')
-  await press(phone, /Neither half/)
+  for (const each of [phone, light]) await press(each, /Neither half/)
   await room.waitForProjector('all answers', '300 of 300 have answered')
   await press(teacher, 'Run it now')
-  await panel.getByText('Your device is in neither half.').waitFor()
+  for (const each of [phone, light]) {
+    await each.getByText('Your device is in neither half.').waitFor()
+    await appIn(each).getByRole('button', { name: 'Send' }).press('Enter')
+  }
+  await room.waitForProjector('the waiting actions', `${2 * BURST} actions wait on the devices in neither half.`)
   await waitForResult(teacher)
   await press(teacher, 'Back to normal')
   await room.waitForProjector('the verdict', 'Neither half finalised a block.', ARRIVAL_MS)
+  for (const each of [phone, light, projector])
+    await appIn(each)
+      .getByText(`${2 * BURST} final, 0 pending`)
+      .waitFor()
   await press(teacher, 'Compare')
   await room.waitForProjector('the shares', /\d+\s%/)
   await panel.getByText('Your prediction was right').waitFor()
   expect((await downloadResults(teacher)).trim().split('\n')).toHaveLength(301)
   await press(teacher, 'Done')
+  await press(teacher, 'Stop showing')
 
   const students = teacher.getByRole('region', { name: 'Students', exact: true })
   await students.getByLabel('Find a student').fill('NUNEZ ang')

@@ -47,6 +47,7 @@ const SCREENS: Row[] = [
   [`#/memes/meme/${'ab'.repeat(32)}`, 'Memes', /^Memes/],
   [`#/memes/remix/${'ab'.repeat(32)}`, 'Memes', /^Memes/],
   ['#/alliances', 'Allies', /^Allies/],
+  ['#/apps', 'Apps', /^Apps/],
   ['#/agent', 'Agent', /^Agent/],
   ['#/node', 'Node', /^Node/],
   ['#/check', 'Node', /^Connection check/],

@@ -99,6 +99,7 @@ const SCREENS: Screen[] = [
   { name: 'agent-form', reach: click(/^Settings and script/), ready: 'main details[open]' },
   { name: 'agent-toml', reach: click(/^TOML$/), ready: '.editor' },
   { name: 'alliances', reach: '#/alliances', ready: 'main section' },
+  { name: 'apps', reach: '#/apps', ready: 'main li.card' },
   { name: 'turns', reach: '#/chain?open=turns', ready: 'main details[open]' },
   { name: 'account', reach: '#/you', ready: 'main form' },
   { name: 'testnet', reach: '#/testnet', ready: 'main section' },

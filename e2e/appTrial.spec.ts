@@ -1,0 +1,130 @@
+/** Tries applications with two players on the Apps screen of a static host, which sends no security headers. */
+import type { Page } from 'playwright-core'
+import { expect, it } from 'vitest'
+import { appIn, openFile, releasedExample } from './support/apps'
+import { audit } from './support/axe'
+import { firstApplication } from './support/libraryGuide'
+import { openPage } from './support/page'
+import { withoutServer } from './support/withoutServer'
+
+const AUCTION = firstApplication('http://127.0.0.1:8080')
+const lineOf = (html: string, text: string) => html.split('\n').findIndex(line => line.includes(text)) + 1
+
+const visit = withoutServer()
+
+function screenOf(page: Page) {
+  const region = (name: string) => page.getByRole('region', { name, exact: true })
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).click()
+  return { page, click, ada: appIn(region('Ada')), ben: appIn(region('Ben')), log: region('Actions') }
+}
+
+const onScreen = (name: string, hash: string, body: (screen: ReturnType<typeof screenOf>) => Promise<void>) =>
+  visit(name, async ({ url, context, pages }) => {
+    pages.push(await openPage(context, `${url}${hash}`))
+    await body(screenOf(pages[0]!))
+  })
+
+it('runs the guide’s first application after a drop, through a split and a reset', () =>
+  onScreen('trial', '#/', async ({ page, click, ada, ben, log }) => {
+    const dataTransfer = await page.evaluateHandle(html => {
+      const transfer = new DataTransfer()
+      transfer.items.add(new File([html], 'auction.html', { type: 'text/html' }))
+      return transfer
+    }, AUCTION)
+    await page.dispatchEvent('main', 'drop', { dataTransfer })
+    await ada.getByRole('button').click()
+    await ben.getByText('1 from Ada').waitFor()
+    await log.getByText('{"price":1,"winner":"Ada"}').waitFor()
+
+    await click('Split')
+    for (const player of [ada, ben]) await player.getByRole('button').click()
+    await page.getByText('1 action pending').nth(1).waitFor()
+    expect(await audit(page, 'trial')).toEqual([])
+    expect(await log.getByRole('listitem').count()).toBe(1)
+    await click('Reconnect')
+    await log.getByText('Refused: The bid is too low.').waitFor()
+    await page.getByText('The application says: The bid is too low.').waitFor()
+    expect(await log.getByRole('alert').count()).toBe(0)
+
+    await click('Reset')
+    await ada.getByText('0 from nobody').waitFor()
+    await log.getByText('No action is final yet.').waitFor()
+  }))
+
+it('names the cause and the line of each mistake', () =>
+  onScreen('mistakes', '#/apps', async ({ page, ada, log }) => {
+    await openFile(page, 'const notHtml = true')
+    await page.getByText('mine.html has no <script> element.').waitFor()
+
+    await openFile(page, AUCTION.replace('winner: name', 'winner: bid.price > 1 ? state.lot.title : Math.random()'))
+    await ada.getByRole('button').click()
+    await log.getByText('The players’ copies differ after action 0.').waitFor()
+    await log
+      .getByRole('alert')
+      .filter({ hasText: /Line \d+:.*apply\(\) called Math.random/s })
+      .waitFor()
+    await ada.getByRole('button').click()
+    const mistake = await log.getByRole('alert').filter({ hasText: 'TypeError' }).innerText()
+    expect(mistake).toMatch(new RegExp(`^Line ${lineOf(AUCTION, 'winner: name')}: return .*state.lot.title`))
+
+    const scripts = [
+      '<script src="http://127.0.0.1:9/chart.js"></script>',
+      '<script>localStorage.score = 1</script>',
+      '<script>const = 1</script>',
+      '<script type="module">import { startNode } from "quorumble/browser"; (await startNode()).submit({})</script>'
+    ]
+    await openFile(page, scripts.join('\r\n'))
+    for (const problem of [
+      /cannot load http:..127/,
+      /Line 2:.*no localStorage/s,
+      /Line 3:.*SyntaxError/s,
+      /Line 4:.*money/s
+    ])
+      await log.getByRole('alert').filter({ hasText: problem }).waitFor()
+  }))
+
+it('closes an application that is in an endless loop, and runs the corrected file', () =>
+  onScreen('endless loop', '#/apps', async ({ page, ada, ben, log }) => {
+    await openFile(page, AUCTION.replace('return { price', 'while (bid.price > 0); return { price'))
+    await ada.getByRole('button').click()
+    await page.getByText('It may be in an endless loop.').nth(1).waitFor()
+    expect(await log.getByRole('listitem').innerText()).toMatch(/{"price":1}\s+Not applied yet/)
+    await openFile(page, AUCTION)
+    await ben.getByText('0 from nobody').waitFor()
+  }))
+
+it('rolls the dice only once both players have revealed their secrets', () =>
+  onScreen('dice', '#/apps', async ({ page, click, ada, ben, log }) => {
+    await click('Try: Fair dice')
+    for (const player of [ada, ben]) await player.getByRole('button', { name: 'Commit' }).click()
+    await ada.getByRole('button', { name: 'Close the round' }).click()
+    await ben.getByText(await ada.getByText('All 2 secrets match').innerText()).waitFor()
+    await log.getByText('5 final').waitFor()
+    const kinds = (await log.innerText()).match(/(?<="kind":")\w+/g)
+    expect(kinds).toEqual(['reveal', 'reveal', 'close', 'commit', 'commit'])
+    expect(await page.getByRole('alert').count()).toBe(0)
+  }))
+
+it('runs an auction that was downloaded from release 0.6.0, with its deadline', () =>
+  onScreen('released auction', '#/apps', async ({ page, ada, ben }) => {
+    await openFile(page, releasedExample('auction', 'http://127.0.0.1:8080'))
+    for (const player of [ada, ben]) await player.getByRole('button', { name: 'Join' }).click()
+    await ada.getByLabel('What is for sale').fill('Cake')
+    await ada.getByLabel('Bidding lasts').selectOption('15')
+    await ada.getByRole('button', { name: 'Open the lot' }).click()
+    await ben.getByText('Not sold').waitFor()
+    expect(await page.getByRole('alert').count()).toBe(0)
+  }))
+
+it('runs no file in a frame that another page has embedded without a sandbox', () =>
+  onScreen('unsandboxed frame', '#/apps', async ({ page }) => {
+    await page.evaluate(async () => {
+      const frame = document.body.appendChild(
+        Object.assign(document.createElement('iframe'), { src: 'app-frame.html' })
+      )
+      await new Promise(resolve => (frame.onload = resolve))
+      frame.contentWindow!.postMessage({ html: '<p>Hello', title: 'Hello' }, '*')
+    })
+    await page.frameLocator('iframe').getByText('Applications run on the Apps screen').waitFor()
+    expect(page.frames()).toHaveLength(2)
+  }))

@@ -1,0 +1,86 @@
+/** Tests an operator's application where it hurts: long queues, reloads, a restart and a frozen page. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { expect, it, onTestFinished } from 'vitest'
+import { appIn, BURST, LIST } from './support/apps'
+import { launchBrowser, sharedBrowser } from './support/chromium'
+import { PHONE } from './support/classroom'
+import { status } from './support/node'
+import { openPage } from './support/page'
+import { startServer } from './support/server'
+
+async function serveList() {
+  const folder = mkdtempSync(join(tmpdir(), 'quorumble-app-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  writeFileSync(join(folder, 'list.html'), LIST)
+  const server = await startServer({ args: ['--app', join(folder, 'list.html')] })
+  onTestFinished(() => server.stop())
+  return server
+}
+
+async function openList(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Open: List' }).click()
+  await page.getByRole('button', { name: 'Take part' }).click()
+  await appIn(page).getByText('0 final').waitFor()
+}
+
+it('sends each queued action once and in order, over a reload and a restart without the option', async () => {
+  const server = await serveList()
+  const pages: Page[] = []
+  for (const device of [{}, PHONE]) {
+    const context = await (await sharedBrowser()).newContext(device)
+    onTestFinished(() => context.close())
+    pages.push(await openPage(context, `${server.url}/#/apps`))
+  }
+  await Promise.all(pages.map(openList))
+  expect((await Promise.all(pages.map(status))).map(({ role }) => role)).toEqual(['full', 'light'])
+  await server.kill()
+  for (const page of pages) {
+    await appIn(page).getByRole('button', { name: 'Send' }).click()
+    await appIn(page).getByText(`0 final, ${BURST} pending`).waitFor()
+  }
+  const restarted = await startServer({ port: server.port, dataDir: server.dataDir })
+  onTestFinished(() => restarted.stop())
+  await Promise.all(pages.map(page => page.reload()))
+  for (const page of pages)
+    await appIn(page)
+      .getByText(`${2 * BURST} final, 0 pending`)
+      .waitFor()
+
+  const get = async (path: string) => (await fetch(`${server.url}/api/${path}`)).json()
+  const { messages } = await get(`channels/${(await get('apps')).items[0].launch}.list`)
+  for (const sender of new Set(messages.map(message => message.sender))) {
+    const items = messages.filter(message => message.sender === sender).map(({ text }) => Number(text))
+    expect(items).toEqual(Array.from({ length: BURST }, (_, item) => item))
+  }
+})
+
+it('offers a way out after an endless loop has frozen a page that shares its process with the frame', async () => {
+  const server = await serveList()
+  const browser = await launchBrowser(['--disable-features=IsolateSandboxedIframes', '--disable-site-isolation-trials'])
+  onTestFinished(() => browser.close())
+  const context = await browser.newContext()
+  const page = await openPage(context, `${server.url}/#/apps`)
+  await openList(page)
+  const session = await context.newCDPSession(page)
+  await session.send('Debugger.enable')
+  const looping = page.waitForEvent('console', message => message.text() === 'looping')
+  await appIn(page).getByRole('button', { name: 'Loop' }).click()
+  await looping
+
+  // A browser ends a frozen page's process and keeps its session storage. Playwright cannot drive a tab after
+  // that, so the debugger reads the storage from the middle of the loop, and a new tab starts with it.
+  await Promise.all([new Promise(resolve => session.once('Debugger.paused', resolve)), session.send('Debugger.pause')])
+  const { result } = await session.send('Runtime.evaluate', { expression: 'JSON.stringify(sessionStorage)' })
+  const address = page.url()
+  await page.close()
+  const reloaded = await openPage(context, `${server.url}/healthz`)
+  await reloaded.evaluate(stored => void Object.assign(sessionStorage, JSON.parse(stored)), result.value)
+  await reloaded.goto(address)
+  await reloaded.getByText('It may have an endless loop.').waitFor()
+  expect(reloaded.frames()).toHaveLength(1)
+  await reloaded.getByRole('button', { name: 'Run it again' }).click()
+  await appIn(reloaded).getByText('0 final').waitFor()
+})

@@ -1,0 +1,129 @@
+/** Runs a hostile application in each engine, on a member's node and on the teacher's screen, and tries a faulty one. */
+import { readFileSync } from 'node:fs'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { firstApplication } from '../support/libraryGuide'
+import { startServer } from '../support/server'
+import type { RunningServer } from '../support/server'
+import { startStaticServer } from '../support/staticServer'
+import type { StaticServer } from '../support/staticServer'
+import { teacherUrlOf } from '../support/teacherUrl'
+import { waitFor } from '../support/wait'
+import { ENGINES } from './support/driver'
+import { INSECURE_HOST, startProxy } from './support/proxy'
+import type { Proxy } from './support/proxy'
+import { Tab } from './support/tab'
+
+const HOSTILE = readFileSync(new URL('support/hostileApp.html', import.meta.url), 'utf8')
+
+/** Runs in the page. */
+function chooseFile(html: string): boolean {
+  const field = document.querySelector<HTMLInputElement>('input[accept*=html]')
+  if (field === null) return false
+  const transfer = new DataTransfer()
+  transfer.items.add(new File([html], 'mine.html', { type: 'text/html' }))
+  field.files = transfer.files
+  return field.dispatchEvent(new Event('change', { bubbles: true }))
+}
+
+/** Runs in the page. Returns the labels of the buttons that a click would not reach. */
+function coveredButtons(): string[] {
+  const buttons = [...document.querySelectorAll<HTMLElement>('button:not(.app-frame *, details:not([open]) *)')]
+  return buttons.flatMap(button => {
+    button.scrollIntoView({ block: 'center', behavior: 'instant' })
+    const { x, y, width, height } = button.getBoundingClientRect()
+    return width === 0 || button.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+      ? []
+      : button.innerText
+  })
+}
+
+/** Runs in the page. */
+async function pointInFrame(): Promise<[number, number]> {
+  const frame = document.querySelector('.app-frame:has(.notice) iframe')!
+  frame.scrollIntoView({ block: 'center', behavior: 'instant' })
+  for (let frames = 0; frames < 10; frames++) await new Promise(requestAnimationFrame)
+  const { x, y, width, height } = frame.getBoundingClientRect()
+  return [Math.round(x + width / 2), Math.round(y + height / 2)]
+}
+
+describe.each(ENGINES)('an application in %s', engine => {
+  let server: RunningServer
+  let staticHost: StaticServer
+  let proxy: Proxy
+  let tab: Tab
+  let hostile = ''
+
+  const get = async (path: string) => (await fetch(`${server.url}/api/${path}`)).json()
+  const onPlainHttp = (url: string) => url.replace('127.0.0.1', INSECURE_HOST)
+  const shown = (pattern: RegExp) =>
+    tab.until(String(pattern), source => new RegExp(source).exec(document.body.innerText)?.[0], pattern.source)
+
+  /** Only the file's control, which needs no permission, may succeed. */
+  async function expectNothingAllowed(): Promise<void> {
+    expect(await shown(/Allowed: [\w,]*/)).toBe('Allowed: control')
+    expect(await tab.run(coveredButtons)).toEqual([])
+    // The class panel above the frame changes its height, so a click can miss.
+    const click = async () => {
+      await tab.driver.click(...(await tab.run(pointInFrame)))
+      return tab.run(() => document.body.innerText.includes('After a click'))
+    }
+    await waitFor('the application to notice a click', click, Boolean, 30_000)
+    expect(await shown(/After a click: [\w,]*/)).toBe('After a click: control')
+  }
+
+  beforeAll(async () => {
+    ;[server, staticHost] = await Promise.all([startServer({ intervalMs: 1000 }), startStaticServer()])
+    const { origin, port } = new URL(staticHost.url)
+    hostile = HOSTILE.replaceAll('ELSEWHERE', `${origin}/elsewhere`)
+    proxy = await startProxy(server.port, Number(port))
+    tab = await Tab.launch(engine, proxy.port)
+  })
+  afterAll(async () => {
+    await tab?.driver.close()
+    await Promise.all([proxy?.stop(), staticHost?.stop(), server?.stop()])
+  })
+
+  it('cannot cover the teacher’s controls or learn their address', async () => {
+    await tab.open(onPlainHttp(await teacherUrlOf(server)))
+    await tab.until('the file field', chooseFile, hostile)
+    await tab.click(/^Who sent what: Hostile/)
+    await expectNothingAllowed()
+    await tab.click(/^Show: Hostile/)
+    await shown(/On every device now/)
+  })
+
+  it('cannot read a member’s key, pay, or post to another channel', async () => {
+    await tab.open(`${onPlainHttp(server.url)}/?student`)
+    await tab.click(/^Your name/)
+    await tab.driver.type('Ada')
+    await tab.click(/^Join as/)
+    await expectNothingAllowed()
+    const { publicKey } = await tab.status()
+    const { launch } = (await get('apps')).items[0]
+    const sent = []
+    for (let height = (await get('status')).finalHeight; height > 0; height--)
+      sent.push(...(await get(`blocks/${height}`)).transactionList.filter(({ sender }) => sender === publicKey))
+    expect(sent.filter(({ kind, fee }) => kind === 'transfer' || fee !== '0')).toEqual([])
+    expect(sent.filter(({ kind }) => kind === 'post').length).toBeGreaterThanOrEqual(3)
+    expect((await get(`channels/${launch}.pixels-1`)).length).toBeGreaterThan(0)
+    for (const channel of ['pixels-1', 'pixels.pixels-1']) expect((await get(`channels/${channel}`)).length).toBe(0)
+  })
+
+  it('is confined on a static host too, which sends no policy', async () => {
+    await tab.open(`${staticHost.url}#/apps`)
+    await tab.until('the file field', chooseFile, hostile)
+    await expectNothingAllowed()
+  })
+
+  it('has a mistake in its rules reported with its line', async () => {
+    const faulty = firstApplication(server.url)
+      .replace('winner: name', 'winner: state.lot.title')
+      .replace('button.disabled = false', 'auction.send({ price: 1 })')
+    await tab.until('the file field', chooseFile, faulty)
+    await shown(/Line \d+: return .*state.lot.title/)
+  })
+
+  it('has reached no other address meanwhile', () => {
+    expect(staticHost.missed.filter(path => path.includes('elsewhere'))).toEqual([])
+  })
+})
