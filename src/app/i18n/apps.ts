@@ -34,7 +34,8 @@ export const appText = {
     offer: 'Offer to the teacher',
     offering: 'Sending…',
     offered: 'Offered. It opens on every device when the teacher shows it.',
-    alone: 'To share it, add the file on the teacher’s screen, or start the server with'
+    alone: 'To share it, add the file on the teacher’s screen, or start the server with',
+    option: (fileName: string) => `--app ${fileName}`
   },
   frame: {
     says: 'The application says:',

@@ -73,7 +73,7 @@
     <FileButton label={text.own.again} onfile={openFile} />
     {#if canOffer}{#key tried}<OfferButton file={tried} />{/key}{/if}
   </Trial>
-  {#if !canOffer}<p class="muted">{text.share.alone} <code>--app {tried.fileName}</code>.</p>{/if}
+  {#if !canOffer}<p class="muted">{text.share.alone} <code>{text.share.option(tried.fileName)}</code>.</p>{/if}
 {:else if running}
   <div class="stack">
     {@render heading(running.title, running.author)}

@@ -124,7 +124,7 @@
       {:else if experiment?.halves}
         <PartitionView {board} halves={experiment.halves} />
       {:else if showsResult}
-        <ExperimentResult {board} {outcome} {question} />
+        <ExperimentResult {board} {outcome} question={showsApp ? null : question} />
       {:else if isEmpty}
         <div class="empty">
           <JoinInstructions {board} {advertised} {isLost} size="big" />
