@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * The unit test files that `npm test` leaves to `npm test -- --thorough`, which CI runs for every commit.
- * Together they take two fifths of the unit tests' time. Each has quicker tests of its feature beside it,
+ * Together they take about half of the unit tests' time. Each has quicker tests of its feature beside it,
  * or checks the repository rather than the product.
  */
 export const COSTLY_TESTS = [
@@ -9,6 +9,7 @@ export const COSTLY_TESTS = [
   'scripts/docs/limitsPage.test.ts',
   'scripts/test/repository/publicNames.test.ts',
   'scripts/test/repository/uiText.test.ts',
+  'server/released.test.ts',
   'server/releasedRuns.test.ts',
   'src/core/consensus/seats.test.ts',
   'src/core/crypto/verificationCache.test.ts',
@@ -29,11 +30,15 @@ export const COSTLY_TESTS = [
   'src/node/social/socialAgent.test.ts',
   'src/node/views/arrivalLog.test.ts',
   'src/node/voting/opinions.test.ts',
+  'src/platform/crypto/verifierAgreement.test.ts',
+  'src/platform/sandbox/quickjs.test.ts',
   'src/sim/checkers/mutants.test.ts',
   'src/sim/engine/simulation.test.ts',
   'src/sim/faults/roomMix.test.ts',
   'src/sim/lab/links.test.ts',
   'src/sim/scenarios/baseline.test.ts',
   'src/sim/scenarios/lockedPhones.test.ts',
-  'src/sim/scenarios/lookAhead.test.ts'
+  'src/sim/scenarios/lookAhead.test.ts',
+  'src/sim/scenarios/recovery.test.ts',
+  'src/workbench/search.test.ts'
 ]
