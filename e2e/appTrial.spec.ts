@@ -100,6 +100,8 @@ it('rolls the dice only once both players have revealed their secrets', () =>
     await ada.getByRole('button', { name: 'Close the round' }).click()
     await ben.getByText(await ada.getByText('All 2 secrets match').innerText()).waitFor()
     await log.getByText('5 final').waitFor()
+    await log.getByText('state.round: 1 → 2').waitFor()
+    await log.getByText(/nothing → {"sender":"‹Ada’s key›"/).waitFor()
     const kinds = (await log.innerText()).match(/(?<="kind":")\w+/g)
     expect(kinds).toEqual(['reveal', 'reveal', 'close', 'commit', 'commit'])
     expect(await page.getByRole('alert').count()).toBe(0)

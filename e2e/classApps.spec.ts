@@ -139,6 +139,7 @@ describe('a class with applications', () => {
       await press(author, 'Offer to the teacher')
       await author.getByText('Offered.').waitFor()
       await showScreen(author, '#/apps')
+      await teach('See 1 offered application')
       await teach('Try: <b>Bids')
       await appIn(room.teacher.getByRole('region', { name: 'Ada', exact: true }))
         .getByText('0 from nobody')

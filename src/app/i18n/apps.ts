@@ -34,8 +34,8 @@ export const appText = {
     offer: 'Offer to the teacher',
     offering: 'Sending…',
     offered: 'Offered. It opens on every device when the teacher shows it.',
-    alone: 'To share it, add the file on the teacher’s screen, or start the server with',
-    option: (fileName: string) => `--app ${fileName}`
+    alone: 'To offer it to a teacher, first join their class on the Live screen. On your own server, use the option',
+    option: (fileName: string) => `--app /path/to/${fileName}`
   },
   frame: {
     says: 'The application says:',
@@ -78,6 +78,9 @@ export const appText = {
     refused: (reason: string) => `Refused: ${reason}`,
     unapplied: 'Not applied yet',
     state: 'State after it:',
+    wholeState: 'The whole state after it',
+    unchanged: 'Nothing changed.',
+    keyOf: (player: string) => `‹${isolate(player)}’s key›`,
     differ: (index: number) =>
       `The players’ copies differ after action ${index}. The rules must use only their arguments: no Math.random(), Date.now() or variable of the page.`,
     older: 'Show older actions'

@@ -7,6 +7,7 @@ export const classAppText = {
   heading: 'Applications',
   more: 'One that you show opens on every device and on the projector. The devices keep voting, so try “Split the room”.',
   offers: 'Offered by students',
+  seeOffers: (count: number) => `See ${count} offered ${count === 1 ? 'application' : 'applications'}`,
   noOffers: 'Students can offer their own files on their Apps screen.',
   show: 'Show',
   onShow: 'On every device now',

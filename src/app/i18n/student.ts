@@ -34,6 +34,11 @@ export const studentText = {
   fullName: (onChainNote: string) => `The class sees your full name. ${onChainNote}`,
   join: (name: string) => (name === '' ? 'Join' : `Join as ${isolate(abbreviate(name, 32))}`),
   keep: 'That’s me',
+  /** An application may be a poll, so these say which vote is meant. */
+  voteBesideApp: {
+    votes: 'This device also votes on blocks.',
+    other: 'This device does not vote on blocks now, but you can play.'
+  },
   openApp: (title: string) => `Back to ${title}`,
   changeName: 'Change my name',
   halves: (half: string, n: number, all: number) =>

@@ -12,6 +12,7 @@ import { sha256 } from '../sha256'
 import { waitFor, waitUntilCurrent } from '../waits'
 import { locateProblem } from './framedDocument'
 import type { HostLink } from './hostLink'
+import { stateChanges } from './stateChanges'
 
 /** The longest channel name that leaves space for the launch in front of it. */
 const MAX_OWN_NAME_LENGTH = 48
@@ -86,17 +87,18 @@ async function* finalHeads(link: HostLink, listeners: NodeListeners): AsyncGener
 function verdictReporter(link: HostLink): AppWatcher | undefined {
   if (link.place !== 'trial' && link.place !== 'teacher') return undefined
   return {
-    watch:
-      ({ channel }) =>
-      ({ index }, refusal, machine) => {
-        const json = link.place === 'trial' ? stateToJson(machine.state) : null
-        link.post({
-          type: 'verdict',
-          channel,
-          index,
-          refusal,
-          state: json === null ? null : { json, hash: sha256(json) }
-        })
+    watch({ channel, state: initial }) {
+      let previousJson = stateToJson(initial)
+      function describe(state: unknown) {
+        const json = stateToJson(state)
+        const changes = stateChanges(previousJson, json)
+        previousJson = json
+        return { json, changes, hash: sha256(json) }
       }
+      return ({ index }, refusal, machine) => {
+        const state = link.place === 'trial' ? describe(machine.state) : null
+        link.post({ type: 'verdict', channel, index, refusal, state })
+      }
+    }
   }
 }

@@ -22,13 +22,13 @@ export const FrameMessage = v.variant('type', [
   v.object({ type: v.literal('follow'), reader: Integer, channel: Text, requireSignatures: v.boolean() }),
   v.object({ type: v.literal('unfollow'), reader: Integer }),
   v.object({ type: v.literal('send'), number: Integer, channel: Text, text: Text }),
-  // What `apply` made of a final action. Only a trial has the state after it, as JSON and as a hash.
+  // What `apply` made of a final action. Only a trial has the state after it.
   v.object({
     type: v.literal('verdict'),
     channel: Text,
     index: Integer,
     refusal: v.nullable(Text),
-    state: v.nullable(v.object({ json: Text, hash: Text }))
+    state: v.nullable(v.object({ json: Text, changes: Text, hash: Text }))
   }),
   v.object({ type: v.literal('problem'), text: Text, line: v.nullable(Integer) }),
   v.object({ type: v.literal('alert'), text: Text }),

@@ -56,7 +56,7 @@
   {/if}
   <ol>
     {#each matching.slice(-shownRows).reverse() as action (action.key)}
-      <ActionRow {action} name={nameOf(action.message)} />
+      <ActionRow {action} name={nameOf(action.message)} {nameByKey} />
     {/each}
   </ol>
   {#if matching.length > shownRows}

@@ -2,15 +2,36 @@
   import { appText } from '../../i18n/apps'
   import { copiesDiffer, type LoggedAction } from './actionLog.svelte'
 
+  interface Props {
+    action: LoggedAction
+    name: string
+    nameByKey: ReadonlyMap<string, string>
+  }
   /** One final action with its verdict and the state after it, which it shows for each player if they differ. */
-  let { action, name }: { action: LoggedAction; name: string } = $props()
+  let { action, name, nameByKey }: Props = $props()
   const text = appText.log
   /** A longer state is folded, so that the neighbouring actions stay in view. */
-  const MAX_UNFOLDED_LENGTH = 240
+  const MAX_UNFOLDED_LENGTH = 80
 
   const { channel, message } = $derived(action)
   const isDifferent = $derived(copiesDiffer(action))
   const verdicts = $derived(Object.entries(action.verdicts).slice(0, isDifferent ? undefined : 1))
+
+  /** Replaces the players' public keys, which all look alike. */
+  const withNames = (json: string) =>
+    json.replaceAll(/[0-9a-f]{64}/g, key => {
+      const player = nameByKey.get(key)
+      return player === undefined ? key : text.keyOf(player)
+    })
+
+  function indented(json: string): string {
+    try {
+      return JSON.stringify(JSON.parse(json), null, 2)
+    } catch {
+      // A very large state arrives cut off.
+      return json
+    }
+  }
 </script>
 
 <li class={{ different: isDifferent }}>
@@ -18,19 +39,20 @@
     <span><span class="muted">{message.index}</span> <strong translate="no"><bdi>{name}</bdi></strong></span>
     <span class="small muted">{text.place(channel, message.height)}</span>
   </p>
-  <code>{message.text}</code>
+  <code>{withNames(message.text)}</code>
   {#each verdicts as [player, { refusal, state }] (player)}
     <p class={['small', refusal === null ? 'accepted' : 'error']}>
       {#if isDifferent}{player}:{/if}
       {refusal === null ? text.accepted : text.refused(refusal)}
     </p>
     {#if state && state.json.length > MAX_UNFOLDED_LENGTH}
+      <pre class="small"><code>{withNames(state.changes) || text.unchanged}</code></pre>
       <details class="small muted">
-        <summary>{text.state} <code>{state.json.slice(0, MAX_UNFOLDED_LENGTH / 3)}…</code></summary>
-        <code>{state.json}</code>
+        <summary>{text.wholeState}</summary>
+        <pre><code>{withNames(indented(state.json))}</code></pre>
       </details>
     {:else if state}
-      <p class="small muted">{text.state} <code>{state.json}</code></p>
+      <p class="small muted">{text.state} <code>{withNames(state.json)}</code></p>
     {/if}
   {:else}
     <p class="small muted">{text.unapplied}</p>
@@ -42,6 +64,13 @@
     padding: var(--gap-2);
     border-top: 1px solid var(--line);
     overflow-wrap: anywhere;
+  }
+  pre {
+    margin: 0;
+    white-space: pre-wrap;
+  }
+  summary {
+    min-height: 24px;
   }
   .different {
     background: var(--warn-soft);

@@ -17,7 +17,7 @@
   }
 </script>
 
-<button class="button primary" type="button" onclick={offer}>{text.offer}</button>
+<button class={['button', { primary: result === null }]} type="button" onclick={offer}>{text.offer}</button>
 <span role="status">
   {#if result === 'sending'}{text.offering}
   {:else if result?.ok}{text.offered}

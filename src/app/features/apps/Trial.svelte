@@ -66,7 +66,9 @@
           {/if}
         </section>
       {/each}
-      <div class="log"><ActionList {log} html={tried.html} /></div>
+      <div class="log">
+        <ActionList {log} html={tried.html} names={net.players.map(({ source }) => source.facts.status)} />
+      </div>
     </div>
   {/key}
 </div>

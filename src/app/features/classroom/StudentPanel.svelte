@@ -165,7 +165,9 @@
 
 {#snippet voteStatus()}
   {#if vote && !board?.isOver && !isSilenced && !awaitsRestart && !isStranded}<VoteStatus
-      {vote}
+      vote={isBesideApp
+        ? { ...vote, heading: vote.heading ?? s.voteBesideApp[vote.state === 'votes' ? 'votes' : 'other'] }
+        : vote}
       {mayLock}
       lost={lostTurn.current}
       isBrief={running !== null || isQuestionOpen || isBesideApp}

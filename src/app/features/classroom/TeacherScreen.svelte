@@ -4,6 +4,7 @@
   import { isHall } from '../../../core/classroom/hall'
   import { DEFAULT_COMMITTEE_SIZE } from '../../../core/limits'
   import { readinessOf } from '../../../core/classroom/readiness'
+  import { classAppText } from '../../i18n/classApps'
   import { classText as c } from '../../i18n/classroom'
   import { hallText } from '../../i18n/hall'
   import { questionText as q } from '../../i18n/questions'
@@ -42,7 +43,9 @@
   let isConfirmingNewRoom = $state(false)
   let isOpening = $state(false)
   let offersPhone = $state(false)
+  let offerCount = $state(0)
   let lessonCard: LessonCard
+  let teacherApps = $state<TeacherApps>()
 
   $effect(() => {
     void classHistory.fetch()
@@ -222,7 +225,13 @@
     </details>
 
     {#if client.advertised && client.secret}
-      <TeacherApps {board} secret={client.secret} onfailure={message => (rejection = message)} />
+      <TeacherApps
+        bind:this={teacherApps}
+        bind:offerCount
+        {board}
+        secret={client.secret}
+        onfailure={message => (rejection = message)}
+      />
     {/if}
 
     <section class="card">
@@ -265,6 +274,11 @@
     </section>
   </main>
   <aside class="stack far">
+    {#if offerCount > 0}
+      <button class="button primary offers" type="button" onclick={() => teacherApps?.showOffers()}>
+        {classAppText.seeOffers(offerCount)}
+      </button>
+    {/if}
     {#if board.simulated}<SimulatedStudents {board} simulated={board.simulated} {sendCommand} />{/if}
     <div class="card students">
       <StudentList
@@ -293,6 +307,7 @@
   .hall {
     grid-template-columns: minmax(0, 1fr) 25rem;
   }
+  .offers,
   .hall .students {
     order: -1;
   }

@@ -10,12 +10,17 @@
   import FileButton from '../../apps/FileButton.svelte'
   import TeacherAppRow from './TeacherAppRow.svelte'
 
+  interface Props {
+    board: ClassBoard
+    secret: string
+    offerCount: number
+    onfailure: (message: string) => void
+  }
   /**
    * Lets the teacher try, show, reset and withdraw applications. Nobody's code runs on this screen until the
    * teacher asks for it, so a reload always brings the controls back.
    */
-  let { board, secret, onfailure }: { board: ClassBoard; secret: string; onfailure: (message: string) => void } =
-    $props()
+  let { board, secret, offerCount = $bindable(), onfailure }: Props = $props()
   /** How often the list is fetched, so that an offer appears while its student watches. */
   const POLL_MS = 2000
 
@@ -23,6 +28,15 @@
   /** The application below the list. It is tried if it has a file, and otherwise watched. */
   let opened = $state.raw<{ app: AppSummary; file: AppFile | null } | null>(null)
   const watched = $derived(opened?.file === null ? apps.hosted.find(({ id }) => id === opened?.app.id) : undefined)
+
+  let offersHeading = $state<HTMLElement>()
+  $effect(() => {
+    offerCount = apps.offers.length
+  })
+
+  export function showOffers(): void {
+    if (offersHeading) bringIntoView(offersHeading)
+  }
 
   function valueOf<T>(result: Result<T>): T | undefined {
     onfailure(result.ok ? '' : result.message)
@@ -62,7 +76,7 @@
 
   function bringIntoView(heading: HTMLElement): void {
     heading.focus()
-    heading.scrollIntoView({ block: 'center' })
+    heading.scrollIntoView()
   }
 </script>
 
@@ -89,7 +103,7 @@
   </ul>
   <p class="flow"><FileButton label={text.add} onfile={add} /> <span class="small muted">{text.noOffers}</span></p>
   {#if apps.offers.length > 0}
-    <h3>{text.offers}</h3>
+    <h3 tabindex="-1" bind:this={offersHeading}>{text.offers}</h3>
     <ul class="offers">
       {#each apps.offers as app (app.id)}
         <TeacherAppRow {app} {send} status="offered" ontry={() => tryApp(app)} />
@@ -122,5 +136,6 @@
   h3 {
     overflow-wrap: anywhere;
     outline: none;
+    scroll-margin-top: var(--gap-6);
   }
 </style>
