@@ -30,7 +30,6 @@ export const COSTLY_TESTS = [
   'src/node/social/socialAgent.test.ts',
   'src/node/views/arrivalLog.test.ts',
   'src/node/voting/opinions.test.ts',
-  'src/platform/crypto/verifierAgreement.test.ts',
   'src/platform/sandbox/quickjs.test.ts',
   'src/sim/checkers/mutants.test.ts',
   'src/sim/engine/simulation.test.ts',
