@@ -6,6 +6,7 @@ const waiting = (count: number) => (count === 1 ? '1 action waits' : `${count} a
 export const classAppText = {
   heading: 'Applications',
   more: 'One that you show opens on every device and on the projector. The devices keep voting, so try “Split the room”.',
+  classOver: 'The class has ended, so no application is shown until you continue it.',
   offers: 'Offered by students',
   seeOffers: (count: number) => `See ${count} offered ${count === 1 ? 'application' : 'applications'}`,
   noOffers: 'Students can offer their own files on their Apps screen.',

@@ -107,6 +107,10 @@
       )
     )
   })
+  const besideApp = (own: OwnVote): OwnVote => ({
+    ...own,
+    heading: own.heading ?? s.voteBesideApp[own.state === 'votes' ? 'votes' : 'other']
+  })
   const lostTurn = watchLostTurn(session)
   /** The video that replaces a wake lock costs battery and can interrupt music, so it plays only for a vote. */
   const needsScreen = $derived(
@@ -165,9 +169,7 @@
 
 {#snippet voteStatus()}
   {#if vote && !board?.isOver && !isSilenced && !awaitsRestart && !isStranded}<VoteStatus
-      vote={isBesideApp
-        ? { ...vote, heading: vote.heading ?? s.voteBesideApp[vote.state === 'votes' ? 'votes' : 'other'] }
-        : vote}
+      vote={isBesideApp ? besideApp(vote) : vote}
       {mayLock}
       lost={lostTurn.current}
       isBrief={running !== null || isQuestionOpen || isBesideApp}

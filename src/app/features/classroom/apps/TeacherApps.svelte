@@ -89,7 +89,7 @@
 
 <section class="card stack wide" aria-label={text.heading}>
   <h2>{text.heading}</h2>
-  <p class="muted">{text.more}</p>
+  <p class={board.isOver ? 'caution' : 'muted'}>{board.isOver ? text.classOver : text.more}</p>
   <ul>
     {#each apps.hosted as app (app.id)}
       <TeacherAppRow
