@@ -92,7 +92,7 @@ describe('a dispute between agents', () => {
       await disputeButton.waitFor()
       await disputeButton.press('Enter')
       const dialog = accuser.getByRole('dialog', { name: 'Open a dispute?' })
-      expect(await dialog.innerText()).toContain('final blocks are never reversed')
+      expect(await dialog.innerText()).toContain('no dispute reverses a final block')
       await dialog.getByRole('button', { name: 'Open the dispute' }).press('Enter')
 
       const card = (page: Page, decided: boolean) =>
