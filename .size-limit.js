@@ -16,9 +16,15 @@ const EDITOR = /CodeMirror\.svelte$/
 const LAB_VIEW = /features\/lab\/\w+\//
 /** The workbench adds its own viewer and the text of the reference protocols or exercises. */
 const WORKBENCH = /features\/lab\/workbench\//
+/** The projector's application is measured together with the class's page, which loads before it. */
+const CLASS_APP = /features\/classroom\/apps\//
 /** @param {string} name */
-const budgetOf = name =>
-  EDITOR.test(name) ? '170 kB' : WORKBENCH.test(name) ? '140 kB' : LAB_VIEW.test(name) ? '110 kB' : '80 kB'
+function budgetOf(name) {
+  if (EDITOR.test(name)) return '170 kB'
+  if (WORKBENCH.test(name)) return '140 kB'
+  if (LAB_VIEW.test(name)) return '110 kB'
+  return CLASS_APP.test(name) ? '90 kB' : '80 kB'
+}
 /**
  * Size Limit reads each path as a glob, which needs forward slashes on Windows too.
  * @param {string[]} files

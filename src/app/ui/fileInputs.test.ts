@@ -7,5 +7,5 @@ it('filters files only by types that iOS knows', () => {
   const filters = Object.values(components).flatMap(source =>
     [...source.matchAll(/\saccept="([^"]*)"/g)].flatMap(([, list]) => list!.split(','))
   )
-  expect(new Set(filters)).toEqual(new Set(['.json', 'application/json', 'text/plain', 'image/*']))
+  expect(new Set(filters)).toEqual(new Set(['.json', 'application/json', 'text/plain', 'text/html', 'image/*']))
 })

@@ -12,5 +12,5 @@
 
 <label class="button">
   {label}
-  <input class="visually-hidden" type="file" accept=".html,.htm,text/html" {onchange} />
+  <input class="visually-hidden" type="file" accept="text/html" {onchange} />
 </label>
