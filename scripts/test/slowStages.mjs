@@ -39,15 +39,18 @@ function nameSome(paths) {
 export function planSlowTests(changed, minutes) {
   if (changed === null) return { tests: [], needsShard: true }
   const { features, tests, unknown } = selectSlowTests(changed)
-  const { taken, leftOut, seconds } = takeWithin(tests, minutes * 60 * PARALLEL_FILES, secondsIn('all'))
+  const needsShard = unknown.length > 0
+  // A shard takes a long time itself, so the chosen files then get only half of theirs.
+  const ownMinutes = needsShard ? minutes / 2 : minutes
+  const { taken, leftOut, seconds } = takeWithin(tests, ownMinutes * 60 * PARALLEL_FILES, secondsIn('all'))
   console.log(`Changed features: ${features.join(', ') || 'none'}.`)
   if (taken.length > 0) {
     const estimate = Math.ceil(seconds / 60 / PARALLEL_FILES)
     console.log([`These slow files take about ${estimate} min:`, ...taken].join('\n  '))
   }
   if (leftOut.length > 0) console.log(`The limit of --minutes ${minutes} leaves out ${nameSome(leftOut)}.`)
-  if (unknown.length > 0) console.log(`Any feature may depend on ${nameSome(unknown)}, so one shard runs too.`)
-  return { tests: taken, needsShard: unknown.length > 0 }
+  if (needsShard) console.log(`Any feature may depend on ${nameSome(unknown)}, so one shard runs too.`)
+  return { tests: taken, needsShard }
 }
 
 /** The commit's hash chooses the shard, so that all of them run in time. */

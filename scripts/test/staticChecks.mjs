@@ -7,8 +7,10 @@ import { MAX_LISTED_FILES, projectFiles, SOURCE_FOLDERS } from './projectFiles.m
 import { scaledTimeout } from './timeouts.mjs'
 import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
 
-/** The timeout for one tool. The slowest normally needs a tenth of this time. */
-const TOOL_TIMEOUT_MS = 300_000
+/** The timeout for one tool. */
+const TOOL_TIMEOUT_MS = 60_000
+/** The timeout for a tool's second start, in case the machine was only busy. */
+const RESTART_TIMEOUT_MS = 180_000
 
 const CACHES = join(root, '.cache', 'checks')
 /**
@@ -82,6 +84,20 @@ const CHECKS = {
 export const CHECK_NAMES = Object.keys(CHECKS)
 
 /**
+ * Starts a tool once more if it gives no verdict. Node 20 can deadlock while it exits
+ * (nodejs/node#54918), which says nothing about the code. A tool that fails is never started again.
+ * @param {typeof runCommand} run
+ * @param {string[]} command
+ */
+async function runTool(run, command) {
+  const first = await run(command, { timeoutMs: scaledTimeout(TOOL_TIMEOUT_MS) })
+  if (!first.timedOut) return first
+  console.log(`This command did not end within ${first.seconds.toFixed(0)} s, and starts again: ${command.join(' ')}`)
+  const second = await run(command, { timeoutMs: scaledTimeout(RESTART_TIMEOUT_MS) })
+  return { ...second, seconds: first.seconds + second.seconds }
+}
+
+/**
  * Runs the commands of a check, and stops at the first that fails.
  * @param {string} name one of CHECK_NAMES
  * @param {{run?: typeof runCommand, scope?: Scope}} [options] `run` runs one command. Without a
@@ -92,7 +108,7 @@ export function runCheck(name, { run = runCommand, scope } = {}) {
   const runAll = async () => {
     const sum = { ok: true, seconds: 0, timedOut: false, output: '' }
     for (const command of CHECKS[name]?.(scope) ?? []) {
-      const { ok, seconds, timedOut, output } = await run(command, { timeoutMs: scaledTimeout(TOOL_TIMEOUT_MS) })
+      const { ok, seconds, timedOut, output } = await runTool(run, command)
       sum.seconds += seconds
       sum.output += output
       if (!ok) return { ...sum, ok, timedOut }
