@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import { runCheckCommand } from './cli/checkCommand'
+import { runCheckCommand } from './cli/check/checkCommand'
 import { readTryOptions, runTry } from './cli/tryCommand'
 import { verifyProofFile } from './cli/verifyCommand'
 import { checkProtocol } from './library/library'

@@ -167,9 +167,9 @@ const SECTIONS: readonly Section[] = [
       'src/bridge/assignment.ts MAX_STAGES MAX_POINTS',
       'server/library/protocolOptions.ts STEPS_PER_RUN MIN_STEP_LIMIT',
       'server/library/protocolSearch.ts RUN_CPU_SECONDS',
-      'server/cli/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',
-      'server/cli/zipArchive.ts MAX_ENTRIES',
-      'server/cli/gradedFiles.ts MAX_STUDENT_FILES MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
+      'server/cli/check/submissions/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',
+      'server/cli/check/submissions/zipArchive.ts MAX_ENTRIES',
+      'server/cli/check/submissions/gradedFiles.ts MAX_STUDENT_FILES MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
     ]
   }
 ]

@@ -53,7 +53,7 @@ async function tryAgents(): Promise<void> {
 
 async function check(): Promise<void> {
   endWithParent()
-  process.exitCode = await (await import('./checkCommand')).runCheckCommand(commandArgs)
+  process.exitCode = await (await import('./check/checkCommand')).runCheckCommand(commandArgs)
 }
 
 async function verify(): Promise<void> {

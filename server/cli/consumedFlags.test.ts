@@ -2,7 +2,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { readTestnetArguments } from '../testnet/command'
 import { readAgentOptions } from './agentCommand'
-import { runCheckCommand } from './checkCommand'
+import { runCheckCommand } from './check/checkCommand'
 import { readMineOptions } from './mineCommand'
 import { readOptions } from './options'
 import { readAllowedHosts, readFamily, readInvited } from './optionValues'

@@ -6,18 +6,18 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
-import { packText } from '../../src/bridge/packedText'
-import { formatProtocolFile, parseProtocolFile } from '../../src/bridge/protocolFile'
-import type { CheckResult } from '../../src/bridge/workbench'
-import { checkProtocol } from '../library/library'
-import { planSearch } from '../library/protocolOptions'
-import type { ProtocolOptions } from '../library/protocolOptions'
+import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
+import { packText } from '../../../src/bridge/packedText'
+import { formatProtocolFile, parseProtocolFile } from '../../../src/bridge/protocolFile'
+import type { CheckResult } from '../../../src/bridge/workbench'
+import { checkProtocol } from '../../library/library'
+import { planSearch } from '../../library/protocolOptions'
+import type { ProtocolOptions } from '../../library/protocolOptions'
 import { runCheckCommand } from './checkCommand'
-import { findSubmissions } from './submissions'
-import { onDisk, readProtocol } from './submittedFiles'
+import { findSubmissions } from './submissions/submissions'
+import { onDisk, readProtocol } from './submissions/submittedFiles'
 
-const manual = await readFile(new URL('../../docs/WORKBENCH.md', import.meta.url), 'utf8')
+const manual = await readFile(new URL('../../../docs/WORKBENCH.md', import.meta.url), 'utf8')
 /** The manual's example. It survives restarts, and its forgetful version does not. */
 const SOUND = /^```js\n([^]*?)^```$/m.exec(manual)![1]!
 const FORGETFUL = SOUND.replaceAll('node.disk', 'node.state')
@@ -350,7 +350,7 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
     ['a.js', 1, /^$/],
     ['.', 2, /^Found 2 students[^\n]*\n$/]
   ])('ends quietly and early if nobody reads its output for %s', async (name, code, printed) => {
-    const command = fileURLToPath(new URL('./command.ts', import.meta.url))
+    const command = fileURLToPath(new URL('../command.ts', import.meta.url))
     const path = join(await folderWith({ 'a.js': FORGETFUL, 'b.js': SOUND }), name)
     const args = ['check', path, '--attacks', 'restart', '--runs', '1000000']
     const child = spawn(process.execPath, ['--import', 'tsx', command, ...args])

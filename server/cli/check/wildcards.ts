@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
 import { join, parse, sep } from 'node:path'
-import { hasWildcard, isClutter } from './submittedFiles'
+import { hasWildcard, isClutter } from './submissions/submittedFiles'
 
 /** Windows accepts both kinds of slash. Elsewhere a backslash is part of a name. */
 const SEPARATOR = sep === '/' ? '/' : /[\\/]/

@@ -1,6 +1,6 @@
 /** Chooses which of one student's files to grade: first the latest attempt, and then the protocol within it. */
-import { compareText, sharedFolder } from '../../src/bridge/contestEntrants'
-import type { ProtocolFile } from '../../src/bridge/protocolFile'
+import { compareText, sharedFolder } from '../../../../src/bridge/contestEntrants'
+import type { ProtocolFile } from '../../../../src/bridge/protocolFile'
 import { UNDATED } from './layouts'
 import type { Student } from './students'
 import {

@@ -3,17 +3,17 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
-import { parseAssignment } from '../../src/bridge/assignment'
-import { readBundledProtocols } from '../bundledProtocols'
-import { checkProtocol } from '../library/library'
-import { planSearch } from '../library/protocolOptions'
-import { gradeOf } from '../library/protocolGrade'
+import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
+import { parseAssignment } from '../../../src/bridge/assignment'
+import { readBundledProtocols } from '../../bundledProtocols'
+import { checkProtocol } from '../../library/library'
+import { planSearch } from '../../library/protocolOptions'
+import { gradeOf } from '../../library/protocolGrade'
 import { runCheckCommand } from './checkCommand'
 import { gradeRecord } from './checkOutput'
 import { writeFeedback } from './feedback'
 
-const example = name => fileURLToPath(new URL(`../../public/assignments/${name}.toml`, import.meta.url))
+const example = name => fileURLToPath(new URL(`../../../public/assignments/${name}.toml`, import.meta.url))
 const solution = id => readBundledProtocols().get(`exercises/${id}.solution.js`)
 const TASK = `format = 1\ntitle = "T"\nmodel = "crash"\nnodes = 3\ngoal = "value"\nattacks = ["delay", "crash"]\nruns = 30\ntask = "T"\nstarter = "//"\n`
 const STAGED = `${TASK}stages = [{ name = "Calm", points = 2.5, attacks = [] }, { name = "All", points = 5 }]`

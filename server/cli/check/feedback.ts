@@ -1,14 +1,14 @@
 /** Writes what a student gets back from `quorumble check`: feedback files, or Gradescope's results.json. */
 import { mkdir, readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { formatProtocolFile } from '../../src/bridge/protocolFile'
-import type { WorkbenchClient } from '../../src/bridge/workbenchClient'
-import { asOneLine } from '../../src/platform/server/output'
-import type { Grade } from '../library/protocolGrade'
-import { isHiddenFile } from '../../src/platform/server/systemFiles'
+import { formatProtocolFile } from '../../../src/bridge/protocolFile'
+import type { WorkbenchClient } from '../../../src/bridge/workbenchClient'
+import { asOneLine } from '../../../src/platform/server/output'
+import type { Grade } from '../../library/protocolGrade'
+import { isHiddenFile } from '../../../src/platform/server/systemFiles'
 import { cannotWrite, reportLines, writeOutput } from './checkOutput'
-import { StartError } from './startError'
-import type { Submission } from './submissions'
+import { StartError } from '../startError'
+import type { Submission } from './submissions/submissions'
 
 /** The characters of a student's name and id in a file name. At four bytes each, they fit the usual 255 bytes. */
 const MAX_NAME_LENGTH = 55

@@ -2,11 +2,11 @@
 import { isUtf8 } from 'node:buffer'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
-import { decodeTextFile } from '../../src/bridge/fileText'
-import { parseProtocolFile } from '../../src/bridge/protocolFile'
-import type { ProtocolFile } from '../../src/bridge/protocolFile'
-import { isHiddenFile } from '../../src/platform/server/systemFiles'
-import { StartError } from './startError'
+import { decodeTextFile } from '../../../../src/bridge/fileText'
+import { parseProtocolFile } from '../../../../src/bridge/protocolFile'
+import type { ProtocolFile } from '../../../../src/bridge/protocolFile'
+import { isHiddenFile } from '../../../../src/platform/server/systemFiles'
+import { StartError } from '../../startError'
 import { listZip } from './zipArchive'
 
 /** The size of a file that `quorumble check` reads. It holds the longest protocol and its scenario in UTF-16. */

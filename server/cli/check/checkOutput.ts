@@ -1,13 +1,13 @@
 /** Words the results of `quorumble check` for a person or a spreadsheet. */
 import { writeFile } from 'node:fs/promises'
-import { shellArgument } from '../../src/bridge/contest'
-import type { CheckProgress, CheckResult, RunTrace } from '../../src/bridge/workbench'
-import { asOneLine } from '../../src/platform/server/output'
-import type { Grade } from '../library/protocolGrade'
-import { retryWhileLocked } from '../../src/platform/server/lockedFiles'
-import { allSteps, lastSteps, shorten } from './runLines'
-import { StartError } from './startError'
-import type { Submission } from './submissions'
+import { shellArgument } from '../../../src/bridge/contest'
+import type { CheckProgress, CheckResult, RunTrace } from '../../../src/bridge/workbench'
+import { asOneLine } from '../../../src/platform/server/output'
+import type { Grade } from '../../library/protocolGrade'
+import { retryWhileLocked } from '../../../src/platform/server/lockedFiles'
+import { allSteps, lastSteps, shorten } from '../runLines'
+import { StartError } from '../startError'
+import type { Submission } from './submissions/submissions'
 
 /** The files passed over that a cell names. A spreadsheet's cell holds only 32,767 characters. */
 const MAX_LISTED_FILES = 20

@@ -1,12 +1,12 @@
 /** Finds the submissions that `quorumble check` grades. Every student gets at least one row. */
 import { realpath } from 'node:fs/promises'
 import { resolve, sep } from 'node:path'
-import { compareText, sharedFolder } from '../../src/bridge/contestEntrants'
-import type { ProtocolFile } from '../../src/bridge/protocolFile'
-import { printError } from '../../src/platform/server/output'
+import { compareText, sharedFolder } from '../../../../src/bridge/contestEntrants'
+import type { ProtocolFile } from '../../../../src/bridge/protocolFile'
+import { printError } from '../../../../src/platform/server/output'
 import { chooseFiles } from './gradedFiles'
 import { isPlatform, LAYOUT_NAMES } from './layouts'
-import { StartError } from './startError'
+import { StartError } from '../../startError'
 import { findStudents } from './students'
 import type { Student } from './students'
 import {

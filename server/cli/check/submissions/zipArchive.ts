@@ -4,7 +4,7 @@
  */
 import { isUtf8 } from 'node:buffer'
 import { crc32, inflateRawSync } from 'node:zlib'
-import { StartError } from './startError'
+import { StartError } from '../../startError'
 
 /** The entries in a zip archive, enough for a class that hands in its `node_modules`. */
 const MAX_ENTRIES = 500_000
