@@ -1,5 +1,6 @@
 import { parse } from 'acorn'
 import { full } from 'acorn-walk'
+import { minifySync } from 'vite'
 import { describe, expect, it } from 'vitest'
 import { solutionCode, starterCode } from '../../src/app/features/lab/workbench/exercises/exerciseCode'
 import { EXERCISES } from '../../src/bridge/exercises'
@@ -27,10 +28,11 @@ function disguised(source: string): string {
 }
 
 describe('a copy', { tags: 'slow' }, () => {
-  it.each(EXERCISES)('of the solution of $id is recognised in disguise, and its starter is not', exercise => {
+  it.each(EXERCISES.slice(1))('of the solution of $id is recognised in disguise, and its starter is not', exercise => {
     const find = copyFinder(exercise)
     const name = exercise.id === 'replicate' ? 'reference store.js' : `solution of “${exercise.id}”`
     expect(find(`${disguised(solutionCode(exercise.id))}\nconst mine = 1`)).toContain(name)
+    expect(find(minifySync('p.mjs', solutionCode(exercise.id)).code), 'minified').toContain(name)
     const starter = starterCode(exercise)
     for (const source of [starter, disguised(starter), `${starter}\nfunction mine(node) { node.disk.a ??= [] }`])
       expect(find(source)).toBeNull()
@@ -39,11 +41,16 @@ describe('a copy', { tags: 'slow' }, () => {
   it.each([...FILES].filter(([path]) => !path.includes('/')))('of %s is recognised after edits', (path, text) => {
     const edited = disguised(`${text.replace('start(node) {', '$& console.log(node.id);')}\nconst unused = [1, 2]`)
     expect(copyFinder()(edited)).toBe(`It looks like a copy of the bundled reference ${path}.`)
+    expect(copyFinder()(minifySync('p.mjs', text).code), 'minified').toContain(path)
     expect(copyFinder(text)(edited)).toBeNull()
   })
 
   it('of a very short solution is said to be possible by chance', () => {
-    expect(copyFinder(EXERCISES[0])(solutionCode('leader'))).toContain('may be chance')
+    expect(copyFinder(EXERCISES[1])(solutionCode('backup'))).toContain('may be chance')
+  })
+
+  it('is not seen in the one sensible answer to the first exercise', () => {
+    expect(copyFinder(EXERCISES[0])(solutionCode('leader'))).toBeNull()
   })
 
   it.each(['', '`${', '/(/', '\0'])('is not seen in %j', source => {

@@ -1,5 +1,6 @@
-/** Recognises a copy of a bundled reference or solution, whatever its comments, spacing and names. */
+/** Recognises a copy of a bundled reference or solution, whatever its comments, spacing and names, or if it is minified. */
 import { tokenizer, tokTypes } from 'acorn'
+import type { TokenType } from 'acorn'
 import type { Exercise } from '../../src/bridge/exercises'
 import { readBundledProtocols } from '../bundledProtocols'
 
@@ -11,70 +12,115 @@ const COPIED_SHARE = { long: 0.7, short: 0.9 }
 const SHORT_PHRASES = 100
 /** An original that adds fewer phrases than this is as good as part of the starter code. */
 const MIN_PHRASES = 20
+/** The hints of the first exercise dictate its two lines, so every honest student writes this file. */
+const ONLY_ANSWER = 'exercises/leader.solution.js'
+/** The properties and strings in a phrase of an outline, which is about a line of code too. */
+const OUTLINE_TOKENS = 4
 /** What formatters and habits change. */
 const STYLE = /^(?:[;,(){}]|let|const|var)$/
+
+/** Returns the tokens up to the first syntax error, which the search reports. */
+function scan(source: string): { type: TokenType; text: string }[] {
+  const tokens = []
+  try {
+    for (const { type, start, end } of tokenizer(source, { ecmaVersion: 'latest', sourceType: 'module' }))
+      tokens.push({ type, text: source.slice(start, end) })
+  } catch {
+    // What came before the error can still be a copy.
+  }
+  return tokens
+}
+
+const isDot = (text?: string): boolean => text === '.' || text === '?.'
 
 /** A variable or a string begins with `$`. Keys are left out, because renaming turns `{ a }` into `{ a: b }`. */
 function tokensOf(source: string): string[] {
   const tokens: string[] = []
-  try {
-    for (const { type, start, end } of tokenizer(source, { ecmaVersion: 'latest', sourceType: 'module' })) {
-      const [text, previous] = [source.slice(start, end), tokens.at(-1)]
-      if (type === tokTypes.colon && /^[{,]$/.test(tokens.at(-2) ?? '')) tokens.pop()
-      else if (previous === '.' || previous === '?.') tokens.push(text === 'disk' ? text : 'property')
-      else if (type === tokTypes.string) tokens.push(`$'${text.slice(1, -1)}`)
-      else if (type === tokTypes.name && text !== 'let') tokens.push(`$${text}`)
-      else tokens.push(type === tokTypes.num ? '0' : text)
-    }
-  } catch {
-    // The search reports the syntax error.
+  for (const { type, text } of scan(source)) {
+    const endsKey = type === tokTypes.colon && /^[{,]$/.test(tokens.at(-2) ?? '')
+    if (endsKey) tokens.pop()
+    else if (isDot(tokens.at(-1))) tokens.push(text === 'disk' ? text : 'property')
+    else if (type === tokTypes.string) tokens.push(`$'${text.slice(1, -1)}`)
+    else if (type === tokTypes.name && text !== 'let') tokens.push(`$${text}`)
+    else tokens.push(type === tokTypes.num ? '0' : text)
   }
   return tokens.filter(token => !STYLE.test(token))
 }
 
-/** A name stands for its first place in the phrase, which renaming does not change. */
-function phrasesOf(source: string): Set<string> {
-  const tokens = tokensOf(source)
-  return new Set(
-    tokens.slice(PHRASE_TOKENS - 1).map((_, start) => {
-      const phrase = tokens.slice(start, start + PHRASE_TOKENS)
-      return phrase.map(token => (token.startsWith('$') ? `$${phrase.indexOf(token)}` : token)).join(' ')
-    })
-  )
+/** Returns every run of this many neighbouring tokens. */
+const runsOf = (tokens: string[], length: number): string[][] =>
+  tokens.slice(length - 1).map((_, start) => tokens.slice(start, start + length))
+
+/** Returns the phrases of a source in one of the two ways that are compared. */
+type Reading = (source: string) => Set<string>
+
+/** Survives renaming, because a name stands for its first place in the phrase. */
+const structureOf: Reading = source => {
+  const anonymous = (phrase: string[]): string[] =>
+    phrase.map(token => (token.startsWith('$') ? `$${phrase.indexOf(token)}` : token))
+  return new Set(runsOf(tokensOf(source), PHRASE_TOKENS).map(phrase => anonymous(phrase).join(' ')))
+}
+
+/** Survives a minifier, which rewrites the statements but must keep the properties and strings. */
+const outlineOf: Reading = source => {
+  const kept = scan(source).flatMap(({ type, text }, i, tokens) => {
+    if (type === tokTypes.string) return text.slice(1, -1)
+    return type === tokTypes.template || isDot(tokens[i - 1]?.text) ? text : []
+  })
+  return new Set(runsOf(kept, OUTLINE_TOKENS).map(phrase => phrase.join(' ')))
+}
+
+/** Returns the code that the students were given, which is no evidence of copying. */
+function startersOf(files: Map<string, string>, given: Exercise | string): string[] {
+  const isStarter = (path: string): boolean => path.startsWith('exercises/') && !path.endsWith('.solution.js')
+  const starters = [...files].flatMap(([path, text]) => (isStarter(path) ? text : []))
+  if (typeof given === 'string') return [...starters, given]
+  const store = files.get('store.js') ?? ''
+  // This exercise's starter ends with the store's Raft.
+  if (given.id === 'replicate') starters.push(store.slice(store.indexOf('function reply(')))
+  return [...starters, files.get(`exercises/${given.startsFrom}.solution.js`) ?? '']
+}
+
+/** `telling` are the phrases of a bundled file that no starter has. */
+function originalsBy(read: Reading, files: Map<string, string>, starters: string[]) {
+  const known = new Set(starters.flatMap(starter => [...read(starter)]))
+  return [...files].map(([path, text]) => {
+    const all = [...read(text)]
+    return { path, all, telling: all.filter(phrase => !known.has(phrase)) }
+  })
+}
+
+function describeCopy(path: string, isShort: boolean): string {
+  const exercise = /^exercises\/(.*)\.solution\.js$/.exec(path)?.[1]
+  const name = exercise === undefined ? `reference ${path}` : `solution of “${exercise}”`
+  const doubt = isShort ? ' That needs so little new code that it may be chance.' : ''
+  return `It looks like a copy of the bundled ${name}.${doubt}`
 }
 
 /**
- * Code that the students were given is no evidence.
  * @param given the exercise, or an assignment's starter code
  * @returns a function that gives a sentence for a copy, and otherwise null
  */
 export function copyFinder(given: Exercise | string = ''): (source: string) => string | null {
   const files = readBundledProtocols()
-  const store = files.get('store.js')!
-  const starters = [
-    typeof given === 'string' ? given : (files.get(`exercises/${given.startsFrom}.solution.js`) ?? ''),
-    // This starter ends with the store's Raft.
-    typeof given !== 'string' && given.id === 'replicate' ? store.slice(store.indexOf('function reply(')) : ''
-  ]
-  const isStarter = (path: string): boolean => path.startsWith('exercises/') && !path.endsWith('.solution.js')
-  for (const [path, text] of files) if (isStarter(path)) starters.push(text)
-  const known = new Set(starters.flatMap(starter => [...phrasesOf(starter)]))
-  const originals = [...files].flatMap(([path, text]) => {
-    const all = [...phrasesOf(text)]
-    const telling = all.filter(phrase => !known.has(phrase))
-    const name = path.replace(/^exercises\/(.*)\.solution\.js$/, 'solution of “$1”').replace(/.*\.js$/, 'reference $&')
-    return telling.length < MIN_PHRASES ? [] : { name, all, telling, isShort: telling.length < SHORT_PHRASES }
-  })
+  const starters = startersOf(files, given)
+  const structures = originalsBy(structureOf, files, starters)
+  const outlines = originalsBy(outlineOf, files, starters)
+  const addedPhrases = new Map(structures.map(({ path, telling }) => [path, telling.length]))
+  const addsFewerThan = (path: string, phrases: number): boolean => (addedPhrases.get(path) ?? 0) < phrases
+
+  function closestOf(originals: typeof structures, phrases: Set<string>): string | undefined {
+    const shareOf = (wanted: string[]): number => wanted.filter(phrase => phrases.has(phrase)).length / wanted.length
+    const copied = originals.filter(({ path, all, telling }) => {
+      if (path === ONLY_ANSWER || addsFewerThan(path, MIN_PHRASES)) return false
+      const needed = addsFewerThan(path, SHORT_PHRASES) ? COPIED_SHARE.short : COPIED_SHARE.long
+      return shareOf(all) >= COPIED_SHARE.long && shareOf(telling) >= needed
+    })
+    return copied.sort((a, b) => shareOf(b.all) - shareOf(a.all))[0]?.path
+  }
 
   return source => {
-    const phrases = phrasesOf(source)
-    const shareOf = (wanted: string[]): number => wanted.filter(phrase => phrases.has(phrase)).length / wanted.length
-    const [closest] = originals
-      .filter(({ all }) => shareOf(all) >= COPIED_SHARE.long)
-      .filter(({ telling, isShort }) => shareOf(telling) >= COPIED_SHARE[isShort ? 'short' : 'long'])
-      .sort((a, b) => shareOf(b.all) - shareOf(a.all))
-    if (closest === undefined) return null
-    const doubt = closest.isShort ? ' That needs so little new code that it may be chance.' : ''
-    return `It looks like a copy of the bundled ${closest.name}.${doubt}`
+    const path = closestOf(structures, structureOf(source)) ?? closestOf(outlines, outlineOf(source))
+    return path === undefined ? null : describeCopy(path, addsFewerThan(path, SHORT_PHRASES))
   }
 }

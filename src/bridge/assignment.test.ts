@@ -49,7 +49,7 @@ describe('an assignment', () => {
     ['model =', '[settings]\nmodel =', 'Line 7: Unknown key “settings”.'],
     ['nodes = 3', 'nodes = "3"', 'Line 8: “nodes” must be a whole number from 1 to 10, without quotes.'],
     ['nodes = 3', 'nodes = 3\nruns = 0', 'Line 9: “runs” must be a whole number'],
-    ['nodes = 3', 'nodes = 3\nattacks = ["drop"]', 'Line 9: “attacks” must be a list such as'],
+    ['nodes = 3', 'nodes = 3\nattacks = ["drop"]', 'Line 9: Unknown attack “drop”. The attacks are delay'],
     ['goal = "value"', '', '“goal” is missing. It must be "value", "log" or "store".'],
     ['"value"', '"store"\nattacks = ["twins"]', 'Line 9: A store has no Byzantine nodes.'],
     ['format = 1', 'format = 2\nhints = []', 'Line 1: Format 2 needs a newer version'],
@@ -58,9 +58,22 @@ describe('an assignment', () => {
     ["them\n'''", 'them', "A text that begins with ''' is not closed"],
     ['export const deadline = 5', '', 'Line 13: “checks” must be code'],
     ['nodes = 3', 'nodes = 3\nstages = []', 'Line 9: “stages” must be a list of 1 to 10 stages'],
-    ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = -1 }]', 'Line 9: “stages” must be'],
-    ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = nan }]', 'Line 9: “stages” must be'],
-    ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = 1, atacks = [] }]', 'Line 9: “stages” must be'],
+    ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = -1 }]', 'Line 9: Stage 1: “points” must be a number'],
+    ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = nan }]', 'Line 9: Stage 1: “points” must be a number'],
+    [
+      'nodes = 3',
+      'nodes = 3\nstages = [{ name = "A", points = 1, atacks = [] }]',
+      'key “atacks”. Did you mean “attacks”?'
+    ],
+    ...[
+      ['{ name = "B", points = 1 }', 'Line 11: A comma or a closing bracket is missing'],
+      ['{ name = "B" points = 1 },', 'Line 10: A comma is missing'],
+      ['{ name = "B", points = 2,5 },', 'Line 10: Use a point for decimals'],
+      ['{ name = B, points = 2 },', 'Line 10: Put text in quotes'],
+      ['{ name = "B" },', 'Stage 1: “points” is missing'],
+      ['{ name = "B", points = 1, attacks = "crash" },', 'Stage 1: “attacks” must be a list'],
+      ['{ name = "B", points = 1, attacks = ["crashes"] },', 'Unknown attack “crashes”. Did you mean “crash”?']
+    ].map(([stage, problem]) => ['nodes = 3', `nodes = 3\nstages = [\n${stage}\n{ name = "A", points = 1 }]`, problem]),
     ['nodes = 3', 'nodes = 3\nstages = [{ name = "A", points = 1, attacks = [] }]', 'No stage has all'],
     [
       'nodes = 3',

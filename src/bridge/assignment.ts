@@ -100,11 +100,7 @@ export function parseAssignment(file: string): Parsed<Assignment> {
     return refuseKey('format', `Format ${raw.format} needs a newer version of Quorumble. This one reads ${FORMAT}.`)
   const keys = Object.keys(EXPECTED)
   const unknown = Object.keys(raw).find(key => !keys.includes(key))
-  if (unknown !== undefined) {
-    const similar = keys.find(key => editDistance(key, unknown.toLowerCase()) <= MAX_EDITS)
-    const remedy = similar === undefined ? `The keys are ${keys.join(', ')}.` : `Did you mean “${similar}”?`
-    return refuseKey(unknown, `Unknown key “${unknown.slice(0, MAX_TITLE_LENGTH)}”. ${remedy}`)
-  }
+  if (unknown !== undefined) return refuseKey(unknown, describeUnknown('key', unknown, keys))
   const misplaced = keys.find(key => key !== 'attacks' && [raw.stages].flat().some(stage => key in Object(stage)))
   if (misplaced !== undefined)
     return refuseKey(
@@ -113,8 +109,9 @@ export function parseAssignment(file: string): Parsed<Assignment> {
     )
   const parsed = v.safeParse(FileSchema, raw)
   if (!parsed.success) {
-    const key = parsed.issues[0].path![0].key as keyof typeof EXPECTED
-    return refuseKey(key, `“${key}” ${key in raw ? '' : 'is missing. It '}must be ${EXPECTED[key]}`)
+    const path = parsed.issues[0].path?.map(step => step.key) ?? []
+    const key = path[0] as keyof typeof EXPECTED
+    return refuseKey(key, describeMistake(key, raw[key], path[1]))
   }
   const { title, task, starter, model, nodes, goal, runs, stages, attacks = MODEL_ATTACKS[model] } = parsed.output
   if (goal === 'store' && (model !== 'crash' || attacks.includes('twins') || attacks.includes('alter')))
@@ -125,6 +122,43 @@ export function parseAssignment(file: string): Parsed<Assignment> {
   const settings = { model, nodes, goal }
   const value = { text, title, task, starter, settings, attacks: [...new Set(attacks)], runs, stages, checks }
   return { ok: true, value }
+}
+
+/** @param position that of the wrong item, if the value is a list */
+function describeMistake(key: keyof typeof EXPECTED, value: unknown, position: unknown): string {
+  if (key === 'stages' && Array.isArray(value) && typeof position === 'number') {
+    const mistake = mistakeInStage(value[position])
+    if (mistake !== null) return `Stage ${position + 1}: ${mistake}`
+  }
+  const unknownAttack = key === 'attacks' ? describeUnknownAttack(value) : null
+  return unknownAttack ?? mustBe(key, value, EXPECTED[key])
+}
+
+/** @returns null if the stage is not even a table */
+function mistakeInStage(stage: unknown): string | null {
+  if (!v.is(v.record(v.string(), v.unknown()), stage) || Array.isArray(stage)) return null
+  const keys = Object.keys(StageSchema.entries)
+  const unknown = Object.keys(stage).find(key => !keys.includes(key))
+  if (unknown !== undefined) return describeUnknown('key', unknown, keys)
+  if (!v.is(Title, stage.name)) return mustBe('name', stage.name, `text of at most ${MAX_TITLE_LENGTH} characters.`)
+  if (!v.is(Points, stage.points))
+    return mustBe('points', stage.points, `a number from 0 to ${MAX_POINTS}, without quotes.`)
+  return describeUnknownAttack(stage.attacks) ?? mustBe('attacks', stage.attacks, EXPECTED.attacks)
+}
+
+const mustBe = (key: string, value: unknown, expected: string): string =>
+  `“${key}” ${value === undefined ? 'is missing. It ' : ''}must be ${expected}`
+
+function describeUnknownAttack(attacks: unknown): string | null {
+  const names = v.is(v.array(v.string()), attacks) ? attacks : []
+  const unknown = names.find(name => !ATTACKS.some(attack => attack === name))
+  return unknown === undefined ? null : describeUnknown('attack', unknown, ATTACKS)
+}
+
+function describeUnknown(kind: 'key' | 'attack', name: string, known: readonly string[]): string {
+  const similar = known.find(each => editDistance(each, name.toLowerCase()) <= MAX_EDITS)
+  const remedy = similar === undefined ? `The ${kind}s are ${known.join(', ')}.` : `Did you mean “${similar}”?`
+  return `Unknown ${kind} “${name.slice(0, MAX_TITLE_LENGTH)}”. ${remedy}`
 }
 
 /** Passing the assignment and earning every point must mean the same. */

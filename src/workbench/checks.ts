@@ -128,6 +128,26 @@ export const GUEST_CHECKS = `
     return cut(/[.!?]$/.test(verdict) ? verdict : verdict + '.', ${MAX_SENTENCE_LENGTH})
   }
 
+  // Hides what a search finds only in the text of a list or an object, such as quotes, keys and commas. A list's own
+  // strings and longer numbers stay: a check that expects the list must not pass ['a12'] for containing 'a1'.
+  function respellObject(value, text) {
+    const items = Array.isArray(value) ? value : []
+    return text?.replace(/"([^"]*)("?)|(\\d\\d+)|[^]/g, (token, string, closingQuote, number) => {
+      const isCutShort = closingQuote === ''
+      if (number !== undefined || isCutShort) return token
+      return string !== undefined && items.includes(string) ? '?' + string + '?' : '?'.repeat(token.length)
+    })
+  }
+
+  // Returns another spelling of a decision's text, which means the same to a check that expects values.
+  function respellFor(check, value, text) {
+    if (typeof value === 'string' || value === null) return text
+    // A check of termination may take a falsy decision for none, because no text was falsy.
+    if (!value && check === 'termination') return NaN
+    if (typeof value === 'number') return text.replace(/^-?/, '$&0')
+    return typeof value === 'object' ? respellObject(value, text) : '?' + text?.slice(1)
+  }
+
   function callAssignment(judgement) {
     const { value: shown, exact } = judgement.decided ?? {}
     const value = exact === undefined ? shown : copies.get(exact), text = typeof value === 'string' ? value : shown
@@ -136,9 +156,7 @@ export const GUEST_CHECKS = `
     others ??= [createChecks(), createChecks()]
     const withTexts = () => callCheck(others[0], judgement, text, each => each.texts)
     if (reading === 'texts') return withTexts()
-    // A check of termination may take a falsy decision for none, because no text was falsy.
-    const respell = (value, text) => typeof value === 'string' || value === null ? text :
-      !value && judgement.check === 'termination' ? NaN : typeof value === 'number' ? text.replace(/^-?/, '$&0') : '?' + text?.slice(1)
+    const respell = (value, text) => respellFor(judgement.check, value, text)
     const withRespelt = () => callCheck(others[1], judgement, respell(value, text), each => each.texts.map((text, slot) => respell(each.decisions[slot], text)))
     const [ofValues, ofTexts, ofRespelt] = [withValues, withTexts, withRespelt].map(call => {
       try { const sentence = call(); return { kind: sentence === null, sentence } } catch (error) { return { kind: 'error', error } }

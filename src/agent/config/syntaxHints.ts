@@ -15,7 +15,7 @@ const HINTS: readonly (readonly [pattern: RegExp, sentence: string])[] = [
     'This line has a special space character, probably from a web page or a word processor. Delete it and type a normal space.'
   ],
   [/^\s*[\w.-]+\s*:/, 'Separate a key from its value with “=”, not “:”.'],
-  [/^\s*\{/, 'This looks like JSON. Write each setting on its own line, like this: max_transactions = 100.'],
+  [/^\s*\{[^=]*$/, 'This looks like JSON. Write a setting as key = value, with “=” and without quotes around the key.'],
   [/=\s*(?:true|false)\b/i, 'Write true and false in lower case.'],
   [/=\s*(?:yes|no|on|off)\b/i, 'Write true or false here.'],
   [/=\s*[-+]?[\d.,]+\s*%/, 'Write a ratio as a number from 0 to 1: 0.7 instead of 70%.'],
@@ -25,6 +25,7 @@ const HINTS: readonly (readonly [pattern: RegExp, sentence: string])[] = [
   [/=\s*(?:#|$)/, 'The value is missing. Add one after “=”.'],
   [/=\s*["'][^"']*$/, 'This string is not closed. Add the closing quote on the same line.'],
   [/=\s*[\p{L}_]/u, 'Put text in quotes: "like this".'],
+  [/[\d\]}]\s+(?:\w+\s*=|[\d{])/, 'A comma is missing between two items on this line.'],
   [/^\s*\[[^\]]*$/, 'The bracket is not closed. Add “]”.']
 ]
 const STRING = /"(?:[^"\\]|\\.)*"|'[^']*'/g
@@ -37,8 +38,9 @@ const STRING = /"(?:[^"\\]|\\.)*"|'[^']*'/g
 export function explainSyntaxError(line: string, parserMessage: string): string {
   if (parserMessage.includes('redefine')) return 'This key or table is defined twice. Remove one of the definitions.'
   const stripped = line.replace(STRING, '0').replace(/#.*/, '')
-  return (
-    HINTS.find(([pattern]) => pattern.test(stripped))?.[1] ??
-    `This is not valid TOML: ${parserMessage === '' ? 'it cannot be parsed' : parserMessage}.`
-  )
+  const hint = HINTS.find(([pattern]) => pattern.test(stripped))?.[1]
+  if (hint !== undefined) return hint
+  if (parserMessage.includes('expected comma'))
+    return 'A comma or a closing bracket is missing, on this line or at the end of the one above.'
+  return `This is not valid TOML: ${parserMessage === '' ? 'it cannot be parsed' : parserMessage}.`
 }
