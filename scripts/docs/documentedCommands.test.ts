@@ -129,10 +129,9 @@ const WHILE_SERVER_RUNS: Record<string, Expectation> = {
     shortenedBy: '--runs 50',
     expectedOutput: /1 without a violation.* The table is in grades.csv/
   },
-  'quorumble check submission --assignment source/task.toml --seed 4711 --gradescope results/results.json': {
+  'quorumble check submissions --exercise leader --gradebook course.csv --column "Lab 1"': {
     shortenedBy: '--runs 5',
-    exitCode: 1,
-    expectedOutput: /Score: 0 of 10. The results are in results.results.json/
+    expectedOutput: /for 1 of 1 students. Upload course-graded.csv/
   },
   'node auction.test.mjs': { expectedOutput: /^All copies agree on 5\.\n$/ },
   'node grade.mjs': { expectedOutput: /^No violation in 500 runs/ },
@@ -289,10 +288,9 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
       copyFileSync(join(root, source), join(folder, name))
     const [protocol, grader, ...others] = scripts.filter(({ page }) => page === 'docs/WORKBENCH.md')
     expect(others).toEqual([])
-    for (const name of ['submissions', 'submission', 'source', 'results']) mkdirSync(join(folder, name))
-    for (const name of ['protocol.js', 'submissions/ada.js', 'submission/protocol.js'])
-      writeFileSync(join(folder, name), protocol!.text)
-    copyFileSync(join(root, 'public/assignments/two-phase-commit.toml'), join(folder, 'source/task.toml'))
+    mkdirSync(join(folder, 'submissions'))
+    for (const name of ['protocol.js', 'submissions/ada.js']) writeFileSync(join(folder, name), protocol!.text)
+    writeFileSync(join(folder, 'course.csv'), 'Student,ID,SIS Login ID,Section,Lab 1 (7)\nAda Li,1,ada,A,\n')
     writeFileSync(join(folder, 'grade.mjs'), grader!.text)
     const [appTest, ...untested] = scripts.filter(({ page }) => page === 'docs/APPS.md')
     expect(untested).toEqual([])

@@ -169,7 +169,9 @@ const SECTIONS: readonly Section[] = [
       'server/library/protocolSearch.ts RUN_CPU_SECONDS',
       'server/cli/check/submissions/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',
       'server/cli/check/submissions/zipArchive.ts MAX_ENTRIES',
-      'server/cli/check/submissions/gradedFiles.ts MAX_STUDENT_FILES MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
+      'server/cli/check/submissions/candidates.ts MAX_STUDENT_FILES',
+      'server/cli/check/gradebook/gradebookFile.ts MAX_GRADEBOOK_BYTES',
+      'server/cli/check/submissions/attempts.ts MAX_STUDENT_ARCHIVE_BYTES MAX_STUDENT_ARCHIVES'
     ]
   }
 ]

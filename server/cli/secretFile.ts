@@ -1,6 +1,6 @@
 /** Reads a secret from the first line of a file that an environment variable names. */
 import { readFileSync, statSync } from 'node:fs'
-import { decodeTextFile, notUnicodeMessage } from '../../src/bridge/fileText'
+import { plainTextOf } from '../../src/bridge/fileText'
 import { expandHome } from '../../src/platform/server/homePath'
 import { StartError } from './startError'
 
@@ -28,9 +28,9 @@ export function readSecretFile(path: string, kind: string, variable: string): { 
       `The ${kind} cannot be read from ${file} (${(error as NodeJS.ErrnoException).code}). Check ${variable}.`
     )
   }
-  const text = decodeTextFile(bytes)
-  if (text === null) throw new StartError(notUnicodeMessage(file))
-  const secret = text.split('\n', 1)[0]!
+  const text = plainTextOf(file, bytes)
+  if (!text.ok) throw new StartError(text.problem)
+  const secret = text.value.split('\n', 1)[0]!
   if (secret === '') throw new StartError(`The first line of ${file} is empty. Put the ${kind} on that line.`)
   return { secret, bytes }
 }

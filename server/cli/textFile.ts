@@ -3,7 +3,7 @@
  * encoding that editors commonly save.
  */
 import { readFile, stat } from 'node:fs/promises'
-import { decodeTextFile, notUnicodeMessage } from '../../src/bridge/fileText'
+import { plainTextOf } from '../../src/bridge/fileText'
 import { StartError } from './startError'
 
 /** The default limit on a file's size. Configurations, scripts and keys are far smaller. */
@@ -19,9 +19,9 @@ export async function readOptionalTextFile(file: string, limit = SIZE_LIMIT): Pr
       throw new StartError(
         `${file} is larger than ${limit.mebibytes} MiB, which is too large for ${limit.of}. Check the path.`
       )
-    const text = decodeTextFile(await readFile(file))
-    if (text === null) throw new StartError(notUnicodeMessage(file))
-    return text
+    const text = plainTextOf(file, await readFile(file))
+    if (!text.ok) throw new StartError(text.problem)
+    return text.value
   } catch (error) {
     if (error instanceof StartError) throw error
     const { code } = error as NodeJS.ErrnoException

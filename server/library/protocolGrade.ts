@@ -2,7 +2,7 @@
 import { scoreStages } from '../../src/bridge/stages'
 import type { Score } from '../../src/bridge/stages'
 import { CHECKS_FAILED } from '../../src/bridge/workbench'
-import type { CheckProgress, CheckResult } from '../../src/bridge/workbench'
+import type { Attack, CheckProgress, CheckResult } from '../../src/bridge/workbench'
 import type { WorkbenchClient } from '../../src/bridge/workbenchClient'
 import type { Search } from './protocolOptions'
 import { searchProtocol } from './protocolSearch'
@@ -12,19 +12,38 @@ export interface Grade extends CheckResult, Score {
   review: string[]
 }
 
-/** @param whole the result of the search with every attack */
+/** The results of searches with some of the attacks, by their names in order, joined with commas. */
+export type FinishedSearches = ReadonlyMap<string, CheckResult>
+
+/** Makes the search of a stage, which has only some of the attacks. */
+export function searchStage(
+  client: WorkbenchClient,
+  source: string,
+  search: Search,
+  attacks: readonly Attack[],
+  onProgress?: (progress: CheckProgress) => void
+): Promise<CheckResult> {
+  const options = { ...search.options, attacks, replay: undefined }
+  return searchProtocol(client, { source, scenario: null }, { ...search, options }, onProgress)
+}
+
+/**
+ * @param whole the result of the search with every attack
+ * @param finished searches that need not be made again
+ */
 export async function gradeOf(
   client: WorkbenchClient,
   source: string,
   search: Search,
   whole: CheckResult,
-  onProgress?: (progress: CheckProgress) => void
+  onProgress?: (progress: CheckProgress) => void,
+  finished?: FinishedSearches
 ): Promise<Grade> {
   const results = [whole]
   const score = await scoreStages(search.stages, whole, async attacks => {
-    const options = { ...search.options, attacks, replay: undefined }
-    results.push(await searchProtocol(client, { source, scenario: null }, { ...search, options }, onProgress))
-    return results.at(-1)!
+    const result = finished?.get(attacks.join()) ?? (await searchStage(client, source, search, attacks, onProgress))
+    results.push(result)
+    return result
   })
   const reasons = [search.findCopy(source) ?? [], ...results.map(doubtsAbout)].flat()
   return { ...whole, ...score, review: [...new Set(reasons)] }

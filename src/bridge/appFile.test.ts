@@ -14,7 +14,7 @@ it.each([
   [/save it as UTF-8/, Buffer.from(HTML, 'latin1')],
   [/formatted text/, Buffer.from(`{\\rtf1 ${HTML}}`)],
   [/formatted text/, Buffer.from('<p>&lt;script&gt;</p>')],
-  [/not a text file/, Buffer.from([0x50, 0x4b, 3, 4, 0, 0xff])],
+  [/a Word or other office document/, Buffer.from([0x50, 0x4b, 3, 4, 0, 0xff])],
   [/no <script>/, Buffer.alloc(0)]
 ])('refuses a file with the cause %s', (cause, bytes) => {
   expect(decodeAppFile('a.html', bytes)).toMatchObject({ ok: false, message: expect.stringMatching(cause) })

@@ -2,7 +2,7 @@
 import type { Failure, Result } from './api'
 import { MAX_APP_BYTES } from './apps'
 import type { AppFile } from './apps'
-import { decodeTextFile, notUnicodeMessage } from './fileText'
+import { plainTextOf } from './fileText'
 
 /** The most characters in a title, which must fit into the projector's heading. */
 const MAX_TITLE_LENGTH = 48
@@ -31,11 +31,9 @@ export function checkAppFile({ fileName, html }: AppFile): Failure | null {
 }
 
 export function decodeAppFile(fileName: string, bytes: Uint8Array): Result<AppFile> {
-  const html = decodeTextFile(bytes)
-  if (html === null) {
-    const isBinary = bytes.includes(0)
-    return badFile(isBinary ? `${fileName} is not a text file. Choose one HTML file.` : notUnicodeMessage(fileName))
-  }
+  const text = plainTextOf(fileName, bytes)
+  if (!text.ok) return badFile(text.problem)
+  const html = text.value
   return checkAppFile({ fileName, html }) ?? { ok: true, value: { fileName, html } }
 }
 

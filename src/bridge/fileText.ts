@@ -1,4 +1,5 @@
 /** Decodes text files saved by any editor, for both the page and the command line. */
+import type { Parsed } from './parse'
 
 /**
  * The number of bytes at the start of a file that are searched for zero bytes. Zero bytes indicate
@@ -39,3 +40,39 @@ export function decodeTextFile(file: ArrayBuffer | Uint8Array): string | null {
  */
 export const notUnicodeMessage = (name: string): string =>
   `${name} is saved in an old encoding (“ANSI”), so some of its characters cannot be read reliably. Open it in the editor that created it and save it as UTF-8.`
+
+export type DocumentFormat = 'document' | 'pdf' | 'rich-text'
+
+/** Office and OpenDocument files are zip archives, or compound files if they are older. */
+const SIGNATURES: readonly [string, DocumentFormat][] = [
+  ['PK\x03\x04', 'document'],
+  ['\xd0\xcf\x11\xe0', 'document'],
+  ['%PDF-', 'pdf'],
+  ['{\\rtf', 'rich-text']
+]
+const FORMAT_NAMES: Record<DocumentFormat, string> = {
+  document: 'a Word or other office document, or a zip archive',
+  pdf: 'a PDF',
+  'rich-text': 'formatted text (RTF)'
+}
+
+/** Recognises what a word processor saves, whatever the file is called. */
+export function documentFormatOf(bytes: Uint8Array): DocumentFormat | null {
+  const start = String.fromCharCode(...bytes.subarray(0, SAMPLE_BYTES))
+  return SIGNATURES.find(([signature]) => start.startsWith(signature))?.[1] ?? null
+}
+
+/** Like `decodeTextFile`, but says in full sentences what the file is if it is not plain text. */
+export function plainTextOf(name: string, file: ArrayBuffer | Uint8Array): Parsed<string> {
+  const bytes = new Uint8Array(file)
+  const format = documentFormatOf(bytes)
+  if (format !== null)
+    return {
+      ok: false,
+      problem: `${name} is ${FORMAT_NAMES[format]}. Use the original file, or save it as plain text.`
+    }
+  const text = decodeTextFile(bytes)
+  if (text !== null) return { ok: true, value: text }
+  const isBinary = bytes.includes(0)
+  return { ok: false, problem: isBinary ? `${name} is not a text file. Choose another.` : notUnicodeMessage(name) }
+}

@@ -29,7 +29,7 @@ export interface Score {
 export const sumOfPoints = (stages: readonly Stage[]): number =>
   Math.round(1e6 * stages.reduce((sum, { points }) => sum + points, 0)) / 1e6
 
-const hasFailed = ({ violation, error }: CheckResult): boolean => violation !== null || error !== null
+export const hasFailed = ({ violation, error }: CheckResult): boolean => violation !== null || error !== null
 
 /**
  * Searches only the stages that no earlier search has settled, so a protocol that passes needs no further one.

@@ -1,15 +1,11 @@
 /** The `quorumble check` command, which attacks one protocol or grades a class's submissions. */
-import { writeSync } from 'node:fs'
-import { open, readFile } from 'node:fs/promises'
-import { availableParallelism } from 'node:os'
+import { readFile } from 'node:fs/promises'
 import { shellArgument } from '../../../src/bridge/contest'
-import { toCsv, toCsvLine } from '../../../src/bridge/csv'
 import { EXERCISES } from '../../../src/bridge/exercises'
 import { printableJson } from '../../../src/bridge/printableJson'
 import { formatProtocolFile, parseProtocolFile } from '../../../src/bridge/protocolFile'
 import { ATTACKS, BEYOND_MODEL, DEFAULT_RUNS } from '../../../src/bridge/workbench'
-import type { CheckResult, Scenario } from '../../../src/bridge/workbench'
-import type { WorkbenchClient } from '../../../src/bridge/workbenchClient'
+import type { Scenario } from '../../../src/bridge/workbench'
 import { listOf } from '../../../src/bridge/workbenchText'
 import { expandHome } from '../../../src/platform/server/homePath'
 import { printError, printLine } from '../../../src/platform/server/output'
@@ -17,36 +13,19 @@ import { isLink, MIN_STEP_LIMIT, planSearch, STEPS_PER_RUN } from '../../library
 import type { Search } from '../../library/protocolOptions'
 import { searchProtocol, verifyChecks } from '../../library/protocolSearch'
 import { withWorkbench } from '../../threads/workbenchThread'
-import { retryWhileLocked } from '../../../src/platform/server/lockedFiles'
-import {
-  cannotWrite,
-  describeTotals,
-  gradeLines,
-  gradeRecord,
-  replayCommand,
-  reportLines,
-  showStatus,
-  writeOutput
-} from './checkOutput'
-import { createFeedbackFolder, feedbackOn, gradescopeResults, writeFeedback } from './feedback'
+import { checkClass } from './checkClass'
+import { EXIT, exitCodeOf, gradeLines, replayCommand, reportLines, showStatus, writeOutput } from './checkOutput'
 import { formatFlags, HELP_FLAG, readFlags } from '../flags'
 import type { FlagTable, FlagValues } from '../flags'
-import { byStudent, checkFile, gradeStudent } from './grading'
-import type { Row } from './grading'
+import { checkForGradescope } from './gradescope'
+import { checkFile } from './grading'
 import { LAYOUT_NAMES } from './submissions/layouts'
 import { splitList } from '../optionValues'
 import { StartError } from '../startError'
-import { findSubmissions } from './submissions/submissions'
-import type { Submission } from './submissions/submissions'
 import { isFolder, isZip, onDisk, readProtocol } from './submissions/submittedFiles'
 import { readTextFile } from '../textFile'
 import { expandWildcards } from './wildcards'
 import { repairWindowsQuoting } from '../windowsQuoting'
-
-/** The most submissions that are checked at once. Each has a thread and an interpreter's memory. */
-const MAX_THREADS = 64
-/** The exit codes. The highest one among several submissions applies. */
-const EXIT = { passed: 0, violation: 1, cannotRun: 2 }
 
 const CHECK_FLAGS = {
   runs: { value: '<n>', help: `number of runs (default: ${DEFAULT_RUNS})` },
@@ -90,10 +69,18 @@ const CHECK_FLAGS = {
   csv: { help: 'print a CSV table, even for one file' },
   out: { value: '<file>', help: 'write the CSV table to this file' },
   feedback: { value: '<folder>', help: "write each student's score, report and counterexample into this new folder" },
+  gradebook: {
+    value: '<file>',
+    help: 'fill in a gradebook from Canvas or a grading worksheet from Moodle, and save it with -graded added to its name'
+  },
+  column: { value: '<title>', help: "the assignment in Canvas's gradebook, if that has several" },
   gradescope: { value: '<file>', help: "grade the files as one student's, and write Gradescope's results.json" },
   help: HELP_FLAG
 } as const satisfies FlagTable
 type Flags = FlagValues<typeof CHECK_FLAGS>
+
+/** With any of these, even one file is graded as a submission. */
+const TABLE_FLAGS = ['out', 'file', 'layout', 'feedback', 'gradebook', 'gradescope'] as const
 
 const CHECK_HELP = `Searches for faults that break a consensus protocol, and shrinks the first run that fails.
 
@@ -105,9 +92,6 @@ The exports of Moodle, Canvas, Blackboard, Brightspace and Gradescope need no un
 The exit code is 0 for no violation, 1 for a violation, and 2 if a file cannot run or an option is wrong.
 
 ${formatFlags(CHECK_FLAGS)}`
-
-const exitCodeOf = ({ violation, error }: CheckResult): number =>
-  error !== null ? EXIT.cannotRun : violation !== null ? EXIT.violation : EXIT.passed
 
 /** @returns the exit code */
 export async function runCheckCommand(args: readonly string[]): Promise<number> {
@@ -125,27 +109,36 @@ export async function runCheckCommand(args: readonly string[]): Promise<number> 
       throw new StartError(
         `Name a protocol file, a folder or a zip archive. Run "${syntax.helpCommand}" for the options.`
       )
-    if (flags.json && flags.csv) throw new StartError('Give either --json or --csv, not both.')
-    if (flags.json && flags.trace) throw new StartError('Give either --json or --trace, not both.')
-    if (flags.file?.trim() === '') throw new StartError('--file is empty. Give a name such as protocol.js.')
+    refuseConflicts(flags)
     await withWorkbench(client => verifyChecks(client, search))
     const isClass = paths.length > 1 || isZip(paths[0]) || (await isFolder(paths[0]))
-    const isTable =
-      isClass ||
-      flags.csv ||
-      (flags.out ?? flags.file ?? flags.layout ?? flags.feedback ?? flags.gradescope) !== undefined
+    const isTable = isClass || flags.csv || TABLE_FLAGS.some(name => flags[name] !== undefined)
     if (isTable && (flags.save !== undefined || flags.trace))
       throw new StartError(
         `--${flags.trace ? 'trace' : 'save'} applies to one protocol. Name a single file, without --csv or --out. For a class, use --feedback.`
       )
-    if (flags.gradescope !== undefined) return await checkForGradescope(paths, search, flags, flags.gradescope)
-    return await (isTable ? checkMany(paths, search, flags) : checkOne(paths[0], search, flags))
+    if (flags.gradescope !== undefined) return await checkForGradescope(paths, search, flags.gradescope, flags.file)
+    return await (isTable ? checkClass(paths, search, flags) : checkOne(paths[0], search, flags))
   } catch (error) {
     // An uncaught exception would exit with the code of a violation.
     if (error instanceof StartError) printError(error.message)
     else console.error(error)
     return EXIT.cannotRun
   }
+}
+
+function refuseConflicts(flags: Flags): void {
+  const exclusive = [
+    ['json', ['csv', 'trace']],
+    ['gradescope', ['json', 'csv', 'out', 'feedback', 'layout', 'gradebook']]
+  ] as const
+  for (const [name, others] of exclusive) {
+    const other = others.find(each => flags[each])
+    if (flags[name] && other !== undefined) throw new StartError(`Give either --${name} or --${other}, not both.`)
+  }
+  if (flags.file?.trim() === '') throw new StartError('--file is empty. Give a name such as protocol.js.')
+  if (flags.column !== undefined && flags.gradebook === undefined)
+    throw new StartError('--column names an assignment in a gradebook. Give --gradebook too.')
 }
 
 async function readSearch(flags: Flags): Promise<Search> {
@@ -210,90 +203,4 @@ async function saveCounterexample(path: string, source: string, scenario: Scenar
   if (existing !== '' && parseProtocolFile(existing).scenario === null)
     throw new StartError(`${path} exists and is not a saved counterexample. Give --save another name.`)
   await writeOutput(path, formatProtocolFile(source, scenario))
-}
-
-/** Writes each student's rows as soon as those above are known, so an interrupted command keeps its results. */
-async function checkMany(paths: readonly string[], search: Search, flags: Flags): Promise<number> {
-  const { json, out, feedback } = flags
-  if (out !== undefined && !/\.csv$/i.test(out))
-    throw new StartError(`--out is '${out}'. Give a name that ends in .csv.`)
-  const students = byStudent(await findSubmissions(paths, flags.file, flags.layout))
-  if (feedback !== undefined) await createFeedbackFolder(feedback)
-  const table = out === undefined ? null : await retryWhileLocked(() => open(out, 'w')).catch(cannotWrite(out))
-  const results: Row[][] = []
-  let written = 0
-  const writeRows = (): void => {
-    for (; written in results; written++)
-      for (const [i, { submission, grade, counts }] of results[written]!.entries()) {
-        showStatus('')
-        const { student, path, platformId: id, passedOver } = submission
-        const record = gradeRecord(submission, grade, counts)
-        const text = (written + i === 0 ? toCsv([Object.keys(record)]) : '') + toCsvLine(Object.values(record))
-        if (table !== null) writeSync(table.fd, text)
-        if (json) console.log(printableJson({ student, file: path, ...grade, score: record.score, id, passedOver }))
-        else if (table === null) process.stdout.write(text)
-        else printLine(`${path}: ${record.result}`)
-      }
-  }
-  // The threads share one iterator, so each takes the next student as soon as it is free.
-  const queue = students.entries()
-  const work = async (client: WorkbenchClient): Promise<void> => {
-    for (const [i, submissions] of queue) {
-      const rows = await gradeStudent(client, submissions, search, text => {
-        if (i === written)
-          showStatus(`[${Object.keys(results).length}/${students.length} done] ${text} (${submissions[0]!.student})`)
-      })
-      const { submission, grade } = rows.find(({ counts }) => counts)!
-      if (feedback !== undefined)
-        await writeFeedback(
-          feedback,
-          i + 1,
-          submission,
-          grade,
-          await feedbackOn(client, submission, grade, search.options.checks)
-        )
-      results[i] = rows
-      writeRows()
-    }
-  }
-  // Once the reader has gone, only a table in a file is worth finishing.
-  const stop = ({ code }: NodeJS.ErrnoException): void => {
-    if (table !== null) return
-    if (code !== 'EPIPE') printError(`The table cannot be written (${code}).`)
-    process.exit(EXIT.cannotRun)
-  }
-  process.stdout.on('error', stop)
-  await Promise.all(Array.from({ length: Math.min(MAX_THREADS, availableParallelism()) }, () => withWorkbench(work)))
-  process.stdout.off('error', stop)
-  await table?.close()
-  const grades = results.flat().map(({ grade }) => grade)
-  const places = Object.entries({ table: out, feedback }).map(([what, path]) =>
-    path ? ` The ${what} is in ${path}.` : ''
-  )
-  printError(describeTotals(grades) + places.join(''))
-  return Math.max(...grades.map(exitCodeOf))
-}
-
-/** Grades one student's upload. Gradescope needs results even for an upload without a protocol. */
-async function checkForGradescope(
-  paths: readonly string[],
-  search: Search,
-  flags: Flags,
-  out: string
-): Promise<number> {
-  const other = (['json', 'csv', 'out', 'feedback', 'layout'] as const).find(name => flags[name])
-  if (other !== undefined) throw new StartError(`Give either --gradescope or --${other}, not both.`)
-  if (!/\.json$/i.test(out)) throw new StartError(`--gradescope is '${out}'. Give a name that ends in .json.`)
-  const submissions = await findSubmissions(paths, flags.file, 'single').catch((error: unknown): Submission[] => {
-    if (!(error instanceof StartError)) throw error
-    return [{ student: '', platformId: '', passedOver: [], path: paths[0]!, file: error.message }]
-  })
-  return withWorkbench(async client => {
-    const { submission, grade } = (await gradeStudent(client, submissions, search, showStatus)).find(row => row.counts)!
-    const results = gradescopeResults(grade, await feedbackOn(client, submission, grade, search.options.checks))
-    await writeOutput(out, `${JSON.stringify(results, null, 2)}\n`)
-    showStatus('')
-    printLine(`Score: ${grade.score} of ${grade.maxScore}. The results are in ${out}.`)
-    return exitCodeOf(grade)
-  })
 }

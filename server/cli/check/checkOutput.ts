@@ -12,6 +12,14 @@ import type { Submission } from './submissions/submissions'
 /** The files passed over that a cell names. A spreadsheet's cell holds only 32,767 characters. */
 const MAX_LISTED_FILES = 20
 
+/** The exit codes. The highest one among several submissions applies. */
+export const EXIT = { passed: 0, violation: 1, cannotRun: 2 }
+
+export function exitCodeOf({ violation, error }: CheckResult): number {
+  if (error !== null) return EXIT.cannotRun
+  return violation === null ? EXIT.passed : EXIT.violation
+}
+
 export const cannotWrite =
   (path: string) =>
   (error: unknown): never => {
@@ -115,5 +123,5 @@ export function reportLines(
 }
 
 /** @throws StartError if the file cannot be written */
-export const writeOutput = (path: string, text: string): Promise<void> =>
-  retryWhileLocked(() => writeFile(path, text)).catch(cannotWrite(path))
+export const writeOutput = (path: string, contents: string | Buffer): Promise<void> =>
+  retryWhileLocked(() => writeFile(path, contents)).catch(cannotWrite(path))

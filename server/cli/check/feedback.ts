@@ -1,4 +1,4 @@
-/** Writes what a student gets back from `quorumble check`: feedback files, or Gradescope's results.json. */
+/** Writes the report and the counterexample that a student gets back from `quorumble check`. */
 import { mkdir, readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { formatProtocolFile } from '../../../src/bridge/protocolFile'
@@ -68,26 +68,4 @@ export async function writeFeedback(
     lines.push('', `To step through the run, open the task in the workbench, choose "Open file" and pick ${stem}.js.`)
   }
   await write(`${stem}.txt`, `${lines.join('\n')}\n`)
-}
-
-/** Gradescope cannot attach a file, so the student gets the line that turns their own into the counterexample. */
-export function gradescopeResults({ score, stages, review }: Grade, { report, counterexample }: Feedback): object {
-  const replay = `\n\nTo step through the run, add this line to the end of your file, and choose "Open file" in the workbench:\n${counterexample?.trimEnd().split('\n').at(-1)}`
-  const tests = stages.map(({ name, points, failure }) => ({
-    name,
-    score: failure === null ? points : 0,
-    max_score: points,
-    status: failure === null ? 'passed' : 'failed',
-    output: asOneLine(failure?.summary ?? 'No violation.')
-  }))
-  const forStaff = { name: 'Read this submission', output: review.map(asOneLine).join('\n'), visibility: 'hidden' }
-  return {
-    score,
-    output: report + (counterexample === null ? '' : replay),
-    // Gradescope would otherwise be free to show a student's text as HTML.
-    output_format: 'text',
-    test_output_format: 'text',
-    test_name_format: 'text',
-    tests: review.length === 0 ? tests : [...tests, forStaff]
-  }
 }

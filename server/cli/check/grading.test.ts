@@ -98,7 +98,7 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     })
     const task = ['--assignment', at('t.toml')]
     const args = [at('class'), ...task, '--seed', '4711', '--out', at('g.csv'), '--feedback', at('back')]
-    expect((await check(...args)).err).toContain('Scores are out of 7.5. 1 marked for review.')
+    expect((await check(...args)).err).toMatch(/participant or group numbers[^]*out of 7.5. 1 marked for review./)
     const table = readFileSync(at('g.csv'), 'utf8')
     expect(table.trim().split('\r\n').slice(1)).toEqual([
       expect.stringMatching(/^"Ada",.*a\.js.*,,"","",""$/),
@@ -117,6 +117,32 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     expect(readFileSync(at('g.csv'), 'utf8')).toBe(table)
   })
 
+  it('fills in a gradebook for every member of a group, and never writes over it', async () => {
+    const book = (grade = '') =>
+      `Student,ID,SIS Login ID,Section,Lab (7)\nA,1,a@x.edu,S,${grade}\nB,2,b@x.edu,S,${grade}\n`
+    const at = folderWith({
+      't.toml': STAGED,
+      'book.csv': book(),
+      'class/submission_1/p.js': FRAGILE,
+      'class/submission_metadata.yml':
+        'submission_1:\n  :submitters:\n  - :name: Ada\n    :email: a@x.edu\n  - :name: Bo\n    :email: b@x.edu\n'
+    })
+    const args = [at('class'), '--assignment', at('t.toml'), '--gradebook', at('book.csv'), '--out']
+    expect((await check(...args, at('book.csv'))).err).toContain('would replace the gradebook')
+    expect((await check(...args, at('table.csv'))).err).toContain('for 2 of 2 students')
+    expect(readFileSync(at('book-graded.csv'), 'utf8')).toBe(book('2.50'))
+  })
+
+  it.each([
+    ['PK\x03\x04\xff\0', 'is a Word or other office document'],
+    ['{\\rtf1 format = 1}', 'is formatted text (RTF)'],
+    ['%PDF-1.7\n\xe2', 'is a PDF'],
+    ['\x89PNG\0', 'is not a text file']
+  ])('names the kind of the assignment %j', async (bytes, cause) => {
+    const at = folderWith({ task: Buffer.from(bytes, 'latin1') })
+    expect((await check(at('p.js'), '--assignment', at('task'))).err).toContain(cause)
+  })
+
   it('writes results for Gradescope, even for an upload without a protocol', async () => {
     const at = folderWith({ 't.toml': STAGED, 'a/x.js': FRAGILE, 'a/y.js': FRAGILE, 'b/notes.pdf': '' })
     const results = async name => {
@@ -127,7 +153,11 @@ describe('grading', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
     expect(rest).toMatchObject({
       score: 2.5,
       output_format: 'text',
-      tests: [{ name: 'Calm', score: 2.5 }, { score: 0, max_score: 5, status: 'failed' }, { visibility: 'hidden' }]
+      tests: [
+        { name: 'Calm', score: 2.5 },
+        { score: 0, max_score: 5, status: 'failed' }
+      ],
+      extra_data: { review: [expect.stringContaining('2 protocols')] }
     })
     const replayed = await checkProtocol(`${FRAGILE}\n${output.split('\n').at(-1)}`, { assignment: TASK })
     expect(replayed.replayed).toBe('failed')

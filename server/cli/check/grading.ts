@@ -3,7 +3,7 @@ import type { CheckProgress, CheckResult } from '../../../src/bridge/workbench'
 import type { WorkbenchClient } from '../../../src/bridge/workbenchClient'
 import { failedCheck } from '../../../src/bridge/workbenchScenario'
 import { gradeOf } from '../../library/protocolGrade'
-import type { Grade } from '../../library/protocolGrade'
+import type { FinishedSearches, Grade } from '../../library/protocolGrade'
 import type { Search } from '../../library/protocolOptions'
 import { searchSubmission } from '../../library/protocolSearch'
 import type { searchProtocol } from '../../library/protocolSearch'
@@ -37,7 +37,8 @@ export async function checkFile(
   { path, file }: Pick<Submission, 'path' | 'file'>,
   search: Search,
   run: typeof searchProtocol,
-  onStatus: (text: string) => void
+  onStatus: (text: string) => void,
+  finished?: FinishedSearches
 ): Promise<Grade> {
   if (typeof file === 'string')
     return gradeOf(
@@ -50,20 +51,37 @@ export async function checkFile(
   let result: CheckResult = await run(client, file, search, onProgress)
   if (result.error?.code === 'syntax' && isTypeScript(path))
     result = failedCheck({ ...result.error, message: TYPESCRIPT }, search.options)
-  return gradeOf(client, file.source, search, result, onProgress)
+  return gradeOf(client, file.source, search, result, onProgress, finished)
 }
 
-/** The best score counts, and the first among equals. */
-export async function gradeStudent(
-  client: WorkbenchClient,
-  submissions: readonly Submission[],
-  search: Search,
-  onStatus: (text: string) => void
-): Promise<Row[]> {
-  const grades: Grade[] = []
-  for (const submission of submissions)
-    grades.push(await checkFile(client, submission, search, searchSubmission, onStatus))
-  const best = grades.reduce((best, grade) => (grade.score > best.score ? grade : best))
-  if (grades.length > 1) best.review.push(`The student has ${grades.length} protocols, and the best score counts.`)
-  return grades.map((grade, i) => ({ submission: submissions[i]!, grade, counts: grade === best }))
+type GradedFile = Omit<Row, 'counts'>
+
+/**
+ * The best score counts, and the first among equals.
+ * @param files at least one
+ */
+export function rowsOfStudent(files: GradedFile[]): { rows: Row[]; best: Row } {
+  const top = files.reduce((top, file) => (file.grade.score > top.grade.score ? file : top))
+  const review = [...top.grade.review]
+  if (files.length > 1) review.push(`The student has ${files.length} protocols, and the best score counts.`)
+  const best = { submission: top.submission, grade: { ...top.grade, review }, counts: true }
+  return { rows: files.map(file => (file === top ? best : { ...file, counts: false })), best }
+}
+
+/** Searches each file once, although every member of a group has a row for it. */
+export class ClassGrader {
+  readonly #byPath = new Map<string, Promise<Grade>>()
+
+  constructor(readonly search: Search) {}
+
+  async gradeStudent(client: WorkbenchClient, submissions: readonly Submission[], onStatus: (text: string) => void) {
+    const files: GradedFile[] = []
+    for (const submission of submissions) {
+      const grading =
+        this.#byPath.get(submission.path) ?? checkFile(client, submission, this.search, searchSubmission, onStatus)
+      this.#byPath.set(submission.path, grading)
+      files.push({ submission, grade: await grading })
+    }
+    return rowsOfStudent(files)
+  }
 }

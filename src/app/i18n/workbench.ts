@@ -74,7 +74,8 @@ export const workbenchText = {
       'This link is damaged or cut short, so its code was not opened. Ask for the link again, or for a file.',
     newerLink: 'This link comes from a newer version of Quorumble. Reload the page, or ask for a file.',
     tooLarge: `This file is too large. A protocol or an assignment has at most ${count(WORKBENCH_LIMITS.sourceLength)} characters.`,
-    notText: 'This file is empty or cannot be read as text. Choose a protocol or an assignment that is saved as UTF-8.',
+    notText:
+      'This file is empty or cannot be read as text. Save the protocol or assignment as plain text in UTF-8, not as a Word, RTF or PDF document.',
     scenario: 'The code was opened without its counterexample, which is damaged or comes from a newer version.'
   },
 

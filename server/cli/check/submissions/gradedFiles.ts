@@ -1,189 +1,129 @@
 /** Chooses which of one student's files to grade: first the latest attempt, and then the protocol within it. */
-import { compareText, sharedFolder } from '../../../../src/bridge/contestEntrants'
-import type { ProtocolFile } from '../../../../src/bridge/protocolFile'
-import { UNDATED } from './layouts'
-import type { Student } from './students'
-import {
-  beginsProtocol,
-  CODE,
-  filesInZip,
-  isCodeOrZip,
-  isHelper,
-  isSupport,
-  isTypeScript,
-  isZip,
-  PROJECT_FOLDER,
-  readProtocol,
-  unreadable
-} from './submittedFiles'
+import { sharedFolder } from '../../../../src/bridge/contestEntrants'
+import { attemptToGrade, mayHoldCode } from './attempts'
+import type { Attempt, OwnFile } from './attempts'
+import { RANK, readCandidates, USUAL_NAME } from './candidates'
+import type { Candidate } from './candidates'
+import { matcherOf } from './filePattern'
+import type { Student } from './studentOfEntry'
+import { beginsProtocol, CODE, isHelper, PROJECT_FOLDER } from './submittedFiles'
 
-/** The files of one student that `quorumble check` reads in search of the protocol. */
-const MAX_STUDENT_FILES = 200
-/** The size of a student's own zip archive, inside an export or a folder. */
-const MAX_STUDENT_ARCHIVE_BYTES = 256 * 1024 * 1024
-/** The zip archives of one student that are opened. They are in memory together. */
-const MAX_STUDENT_ARCHIVES = 5
+/** A message about a missing protocol names this many of the files that are there. */
+const MAX_NAMED_FILES = 3
 
-const USUAL_NAME = /(?:^|\/)protocol\.m?js$/i
 const VERSION_FOLDER =
   /^(?:v|version|attempt|lab|part|task|draft|old|new|final|backup|starter|solution)[ _-]?\d*(?:\.zip)?$/i
 
-type OwnFile = Student['files'][number] & { name: string }
-interface Row {
-  path: string
-  file: ProtocolFile | string
+type Row = Pick<Candidate, 'path' | 'file'>
+
+interface Options {
+  /** Names the one file to grade. */
+  pattern: string | undefined
+  /** Whether the folder may hold several students, so that each protocol in it needs a row. */
+  mayBeSection: boolean
 }
-type Candidate = OwnFile & Row & { rank: number }
 
-const mayHoldCode = ({ name, problem }: OwnFile): boolean => isCodeOrZip(name) || problem !== undefined
-const folderOf = ({ path }: Row): string => sharedFolder([path])
+interface ChosenFiles {
+  /** At least one. If there is no protocol, its `file` says why. */
+  rows: Row[]
+  /** The paths of the other code files, and of archives that were not opened. */
+  passedOver: string[]
+  /** Sentences for the teacher. */
+  notes: string[]
+}
 
-/**
- * @param pattern names the one file to grade
- * @param mayBeSection whether the folder may hold several students, so that each protocol in it needs a row
- * @returns at least one row, the other code files and unopened archives, and sentences for the teacher
- */
-export async function chooseFiles(student: Student, pattern: string | undefined, mayBeSection: boolean) {
-  const all = student.files.map(file => ({ ...file, name: file.parts.join('/') }))
-  const attempts = [...new Set(all.map(({ attempt = '' }) => attempt))].sort((a, b) => compareText(b, a))
+export async function chooseFiles(student: Student, options: Options): Promise<ChosenFiles> {
+  const attempt = await attemptToGrade(student)
+  const { chosen, doubt, overLimit } = await chooseInAttempt(attempt, options)
+  const rows = typeof chosen === 'string' ? [{ path: student.path, file: chosen }] : chosen
+  const graded = new Set(rows.map(({ path }) => path))
+  const allCode = [...attempt.files.filter(mayHoldCode), ...attempt.otherCode]
+  const passedOver = allCode.filter(({ path }) => !graded.has(path))
+
   const notes: string[] = []
-  let [files, latest]: [OwnFile[], string] = [[], '']
-  // An attempt that only adds a report or tests does not replace the protocol.
-  for (latest of attempts) {
-    files = await withArchivesOpened(all.filter(({ attempt = '' }) => attempt === latest))
-    if (files.some(file => mayHoldCode(file) && !isSupport(file.name))) break
-  }
-  const others = all.filter(file => (file.attempt ?? '') !== latest && mayHoldCode(file))
-  if (attempts.length > 1 && latest !== attempts[0])
-    notes.push('The latest attempt has no protocol, so an earlier one counts.')
-
-  const matches = pattern === undefined ? null : matcherOf(pattern)
-  const isRenamed = matches !== null && others.length > 0 && !files.some(({ name }) => matches(name))
-  const { ranked, limit } = await readCandidates(files, isRenamed ? null : matches)
-  const best = ranked.filter(({ rank }) => rank === ranked[0]!.rank)
-  let rows: Row[]
-  if (attempts.length > 1 && attempts.some(attempt => attempt.startsWith(UNDATED)))
-    rows = [{ path: student.path, file: 'The dates of the attempts cannot be read. Remove all but the latest.' }]
-  else if (limit !== null && best[0]!.rank > 1) rows = [{ path: student.path, file: limit }]
-  else if (best.length === 0) rows = [{ path: student.path, file: describeMissing(files, pattern) }]
-  else if (matches === null) rows = everyProtocol(ranked, mayBeSection)
-  else {
-    rows = (mayBeSection ? bySubfolder(ranked) : [ranked]).map(likeliest)
-    if (isRenamed) notes.push(`No file of the latest attempt matches ${pattern}. Grading ${rows[0]!.path}.`)
-    else if (best.length > rows.length) notes.push(`${best.length} files match ${pattern}. Grading ${rows[0]!.path}.`)
-  }
-  if (mayBeSection && rows.length > 1)
+  if (!attempt.isLatest) notes.push('The latest attempt has no protocol, so an earlier one counts.')
+  if (doubt !== undefined) notes.push(doubt)
+  if (options.mayBeSection && rows.length > 1)
     notes.push(
       `${rows.length} files get a row. If it holds several students, give --layout sections, or name the platform.`
     )
-
-  const graded = new Set(rows.map(({ path }) => path))
-  const passedOver = [...files.filter(mayHoldCode), ...others].filter(({ path }) => !graded.has(path))
-  for (const problem of new Set([limit, ...passedOver.map(file => file.problem)]))
-    if (problem && problem !== rows[0]!.file) notes.push(`Some files were not read. ${problem}`)
+  for (const problem of new Set([overLimit, ...passedOver.map(file => file.problem)])) {
+    const isInTable = problem === rows[0]?.file
+    if (problem && !isInTable) notes.push(`Some files were not read. ${problem}`)
+  }
   return { rows, passedOver: passedOver.map(({ path }) => path), notes }
 }
 
-/** Replaces the student's own archives with their files. One that cannot be opened stays, and says why when it is read. */
-async function withArchivesOpened(files: OwnFile[]): Promise<OwnFile[]> {
-  const opened: Student['files'][] = []
-  let count = 0
-  for (const file of files) {
-    const inside = !isZip(file.name)
-      ? null
-      : ++count > MAX_STUDENT_ARCHIVES
-        ? `The submission has more than ${MAX_STUDENT_ARCHIVES} archives. Hand in one.`
-        : await filesInZip(file, MAX_STUDENT_ARCHIVE_BYTES)
-    if (inside === null) opened.push([file])
-    else if (typeof inside === 'string') opened.push([{ ...file, ...unreadable(file.path, inside) }])
-    else opened.push(inside.map(each => ({ ...each, parts: each.path.slice(file.path.length + 1).split('/') })))
-  }
-  return opened
-    .flat()
-    .filter(({ parts }) => parts.at(-1) !== '')
-    .map(file => ({ ...file, name: file.parts.join('/') }))
+interface Choice {
+  /** The files to grade, or a sentence that says why there is none. */
+  chosen: Row[] | string
+  /** Says why the choice may be wrong. */
+  doubt?: string | undefined
+  overLimit?: string | null
 }
 
-/** @returns the files that may be the protocol, likeliest first, and a sentence if there were too many to read */
-async function readCandidates(files: OwnFile[], matches: ((name: string) => boolean) | null) {
-  const candidates = files
-    .filter(
-      ({ name, problem, isNamed, isLoose }) =>
-        isZip(name) || problem !== undefined || (matches?.(name) ?? (isNamed || isLoose || CODE.test(name)))
-    )
-    .sort((a, b) => a.parts.length - b.parts.length)
-  const ranked: Candidate[] = []
-  for (const [i, candidate] of candidates.entries()) {
-    // Files with the usual name have a limit of their own, so that a copied library cannot hide them.
-    if (i >= MAX_STUDENT_FILES && !(USUAL_NAME.test(candidate.name) && ranked.length < 2 * MAX_STUDENT_FILES)) continue
-    const file = await readProtocol(candidate)
-    ranked.push({ ...candidate, file, rank: rankOf(candidate, file) })
-  }
-  const limit = `The submission has more than the limit of ${MAX_STUDENT_FILES} code files. Name the protocol with --file.`
-  return { ranked: ranked.sort((a, b) => a.rank - b.rank), limit: ranked.length < candidates.length ? limit : null }
+async function chooseInAttempt(attempt: Attempt, { pattern, mayBeSection }: Options): Promise<Choice> {
+  const { files, otherCode, isOrderKnown } = attempt
+  if (!isOrderKnown) return { chosen: 'The dates of the attempts cannot be read. Remove all but the latest.' }
+
+  const matches = pattern === undefined ? null : matcherOf(pattern)
+  const lacksMatch = matches !== null && !files.some(({ name }) => matches(name))
+  // A student who hands in `fixed.js` after `protocol.js` means the new file.
+  const isRenamed = lacksMatch && otherCode.length > 0
+  const { ranked, overLimit } = await readCandidates(files, isRenamed ? null : matches)
+  const [best] = ranked
+  if (best === undefined) return { chosen: describeMissing(files, pattern) }
+  // The protocol may be among the files that were not read.
+  if (overLimit !== null && best.rank > RANK.typeScript) return { chosen: overLimit }
+  if (matches === null) return { chosen: everyProtocol(ranked, best, mayBeSection), overLimit }
+
+  const chosen = (mayBeSection ? bySubfolder(ranked) : [ranked]).map(likeliest)
+  const grading = `Grading ${chosen[0]?.path}.`
+  if (isRenamed) return { chosen, overLimit, doubt: `No file of the latest attempt matches ${pattern}. ${grading}` }
+  const equals = ranked.filter(({ rank }) => rank === best.rank).length
+  const doubt = equals > chosen.length ? `${equals} files match ${pattern}. ${grading}` : undefined
+  return { chosen, overLimit, doubt }
 }
 
-/** Orders a student's files from the likeliest protocol, with rank 0, to the least likely. */
-function rankOf({ name, problem }: OwnFile, file: ProtocolFile | string): number {
-  const isProtocol =
-    USUAL_NAME.test(name) ||
-    (typeof file !== 'string' && [/\bexports?\b/, /\bstart\b/, /\breceive\b/].every(word => word.test(file.source)))
-  if (isProtocol) return isHelper(name) ? 2 : isTypeScript(name) ? 1 : 0
-  return isZip(name) || problem !== undefined ? 3 : !CODE.test(name) ? 5 : isHelper(name) ? 6 : 4
-}
+const folderOf = ({ path }: Row): string => sharedFolder([path])
 
-function everyProtocol(ranked: Candidate[], mayBeSection: boolean): Candidate[] {
-  const settled = new Set(ranked.filter(({ name }) => USUAL_NAME.test(name)).map(folderOf))
-  const isUnfinished = (each: Candidate): boolean =>
-    each.rank === 4 && beginsProtocol(each.file) && !settled.has(folderOf(each))
-  return ranked.filter(
-    (each, i) =>
-      i === 0 ||
-      each.isNamed ||
-      (each.rank === ranked[0]!.rank && CODE.test(each.name)) ||
-      (mayBeSection && isUnfinished(each))
-  )
+function everyProtocol(ranked: Candidate[], best: Candidate, mayBeSection: boolean): Candidate[] {
+  const foldersWithProtocol = new Set(ranked.filter(({ name }) => USUAL_NAME.test(name)).map(folderOf))
+  return ranked.filter(candidate => {
+    if (candidate === best || candidate.isNamed) return true
+    if (candidate.rank === best.rank) return CODE.test(candidate.name)
+    // In a section, an unfinished protocol is probably another student's, unless it lies beside a `protocol.js`.
+    const isUnfinished = candidate.rank === RANK.code && beginsProtocol(candidate.file)
+    return mayBeSection && isUnfinished && !foldersWithProtocol.has(folderOf(candidate))
+  })
 }
 
 /** Separates files whose subfolders may be named after students. */
 function bySubfolder(ranked: Candidate[]): Candidate[][] {
-  const start = sharedFolder(ranked.map(({ path }) => path)).length
-  const ownerOf = ({ path, name }: Candidate): string => {
-    const [folder = '', below] = path.slice(start).split('/')
-    return below === undefined || PROJECT_FOLDER.test(folder) || VERSION_FOLDER.test(folder) || isHelper(name)
-      ? ''
-      : folder
+  const sharedLength = sharedFolder(ranked.map(({ path }) => path)).length
+  const ownerOf = ({ path, name }: Candidate): string | null => {
+    const [folder = '', ...below] = path.slice(sharedLength).split('/')
+    if (below.length === 0 || isHelper(name)) return null
+    return PROJECT_FOLDER.test(folder) || VERSION_FOLDER.test(folder) ? null : folder
   }
   const owners = [...new Set(ranked.map(ownerOf))]
-  return owners.filter(Boolean).length > 1
-    ? owners.map(owner => ranked.filter(each => ownerOf(each) === owner))
-    : [ranked]
+  if (owners.filter(owner => owner !== null).length < 2) return [ranked]
+  return owners.map(owner => ranked.filter(candidate => ownerOf(candidate) === owner))
 }
 
-/** Platforms number a student's uploads in order. */
-const likeliest = (ranked: Candidate[]): Candidate =>
-  ranked.toSorted(
-    (a, b) =>
-      a.rank - b.rank || a.parts.length - b.parts.length || b.path.localeCompare(a.path, 'en', { numeric: true })
-  )[0]!
+const likeliest = (candidates: Candidate[]): Candidate =>
+  candidates.reduce((best, candidate) => (isLikelier(candidate, best) ? candidate : best))
+
+function isLikelier(a: Candidate, b: Candidate): boolean {
+  if (a.rank !== b.rank) return a.rank < b.rank
+  if (a.parts.length !== b.parts.length) return a.parts.length < b.parts.length
+  // Platforms number a student's uploads in order, so the last name is the newest.
+  return a.path.localeCompare(b.path, 'en', { numeric: true }) > 0
+}
 
 function describeMissing(files: OwnFile[], pattern?: string): string {
   const wanted = pattern === undefined ? '.js file' : `file that matches ${pattern}`
-  const found = files.slice(0, 4).map(({ name }, i) => (i < 3 ? name : 'and more'))
+  const found = files.slice(0, MAX_NAMED_FILES).map(({ name }) => name)
+  if (files.length > MAX_NAMED_FILES) found.push('and more')
   return `The submission has no ${wanted}. It has ${found.join(', ') || 'no files'}.`
-}
-
-/**
- * A pattern matches the end of a path, in any case. `*` and `?` stay within one name, and `**` does not.
- * The number that a platform or a browser adds to a second copy is ignored, and so is the kind of code.
- */
-function matcherOf(pattern: string): (path: string) => boolean {
-  const wildcards: Record<string, string> = { '**/': '(?:.*/)?', '**': '.*', '*': '[^/]*', '?': '[^/]' }
-  const plain = (path: string): string => path.normalize().replaceAll('\\', '/').replace(CODE, '.js')
-  const source = plain(pattern)
-    .replace(/^\.?\//, '')
-    .replaceAll(/\*\*\/?|[*?.+^$()[\]{}|]/g, sign => wildcards[sign] ?? `\\${sign}`)
-  const expression = new RegExp(`(?:^|/)${source}(?:\\.js)?$`, 'i')
-  return path =>
-    [plain(path), plain(path).replace(/(?:-\d+| ?\(\d+\)){1,2}(?=\.js$)/, '')].some(each => expression.test(each))
 }

@@ -6,13 +6,17 @@ import { isCodeOrZip, isSupport } from './submittedFiles'
  * chooses the rest of the name, which is `file`. Blackboard's `key` includes the title of the assignment.
  */
 const PLATFORMS = {
+  // Ada Li_12_assignsubmission_file. The id is a participant's number in this assignment, or a group's id.
   moodle: [/^(?<name>.+?)(?:_(?<id>\d+))?_assignsubmission_[a-z]+_?(?<file>.*)$/s],
+  // Lab 1_ali_attempt_2026-03-02-21-11-00_protocol.js, or a receipt that ends in the date and .txt
   blackboard: [/^(?<key>(?:[^_]*_)?(?<id>.+?))_attempt_(?<date>\d{4}(?:-\d\d){5})(?:\.txt|_(?<file>.*))$/s],
+  // 12-500 - Ada Li - Mar 2, 2026 911 PM
   brightspace: [/^(?<id>\d+)-\d+ - (?<name>.+?) ?- (?<date>[^-]{0,24}?\b20\d\d,? [^-]{3,14}?)(?: - (?<file>.*))?$/s],
   gradescope: [/^(?<name>submission_\d+)$/],
   canvas: [
+    // anon_Qx7bT_9001_protocol.js, with anonymous grading
     /^(?:LATE_)?(?<name>anon_(?<id>[a-zA-Z\d]{5}))_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.*)$/s,
-    // A group's name may end in a number, as in `team_1`.
+    // liada_LATE_12_9001_protocol.js. A group's name may end in a number, as in `team_1`.
     /^(?<name>.+?(?:_\d\d?(?=(?:_late)?_\d{3,}_\d{3,}_))?)(?:_late)?_(?<id>\d+)_(?:\d{3,}_|(?=(?:text|link)\.html$))(?<file>.*)$/is
   ]
 }
@@ -59,37 +63,59 @@ function sortableDate(date: string): string {
   return new Date(Date.UTC(Number(year), month, Number(day), hours, Number(minute))).toISOString()
 }
 
+/** How well a platform explains the names in a folder. */
+interface Fit {
+  platform: Platform
+  /** The number of names that it explains, and of the students in them. */
+  names: number
+  students: number
+  /** For each name, the length of the end that the student would have chosen. */
+  chosenLengths: number[]
+}
+
+function fitOf(platform: Platform, entries: Named[]): Fit {
+  const readings = entries.map(({ name }) => readName(platform, name))
+  const explained = readings.filter(reading => reading !== undefined)
+  return {
+    platform,
+    names: explained.length,
+    students: new Set(explained.map(({ key }) => key)).size,
+    chosenLengths: readings.map(reading => reading?.file?.length ?? 0)
+  }
+}
+
 /**
  * The real platform explains every name in its export, so a student who imitates another platform cannot outvote it.
- * If two explain equally many, the real one is that whose part of each name comes first.
- * @param entries the names in one folder
+ * If every student does so, the real platform's part still comes first, and leaves more of each name to the student.
  */
+function isBetter(fit: Fit, other: Fit): boolean {
+  if (fit.names !== other.names) return fit.names > other.names
+  return fit.chosenLengths.every((length, i) => length >= (other.chosenLengths[i] ?? 0))
+}
+
+/** @param entries the names in one folder */
 export function recognisePlatform(entries: Named[]): Platform | undefined {
-  let best: { platform: Platform; count: number; students: number; ownLengths: number[] } | undefined
-  for (const platform of PLATFORM_NAMES) {
-    const read = entries.map(({ name }) => readName(platform, name))
-    const known = read.filter(each => each !== undefined)
-    const students = new Set(known.map(({ key }) => key)).size
-    if (platform === 'canvas' && onlyResemblesCanvas(entries)) continue
-    const ownLengths = read.map(each => each?.file?.length ?? 0)
-    const comesFirst = known.length === best?.count && best.ownLengths.every((length, i) => ownLengths[i]! >= length)
-    if (known.length > (best?.count ?? 0) || comesFirst) best = { platform, count: known.length, students, ownLengths }
-  }
-  if (best === undefined) return undefined
-  // The teacher may have added a few submissions.
-  const { platform, students } = best
-  const added = entries.filter(({ name, isFolder }) => (isFolder || isCodeOrZip(name)) && !readName(platform, name))
-  return students >= added.length ? platform : undefined
+  const possible = PLATFORM_NAMES.filter(platform => platform !== 'canvas' || !onlyResemblesCanvas(entries))
+  const fits = possible.map(platform => fitOf(platform, entries))
+  const best = fits.reduce((best, fit) => (isBetter(fit, best) ? fit : best))
+  if (best.names === 0) return undefined
+  // The teacher may have added a few submissions to the export, but not most of them.
+  const submissions = entries.filter(({ name, isFolder }) => isFolder || isCodeOrZip(name))
+  const added = submissions.filter(({ name }) => readName(best.platform, name) === undefined)
+  return best.students >= added.length ? best.platform : undefined
 }
 
 /** To Canvas's pattern, `cs_425_1001_ada.js` and `cs_425_1002_ben.js` are the files of one student called cs. */
 function onlyResemblesCanvas(entries: Named[]): boolean {
-  const known = entries.flatMap(({ name }) => readName('canvas', name) ?? [])
-  const countOf = (part: (each: PlatformName) => string): number => new Set(known.map(part)).size
-  const ids = countOf(({ id }) => id)
-  if (countOf(({ id, name }) => `${id}/${name}`) > ids) return true
-  const protocols = known.filter(({ file = '' }) => isCodeOrZip(file) && !isSupport(file))
-  return (
-    countOf(({ name }) => name.toLowerCase()) === 1 && (protocols.length > ids || entries.some(each => each.isFolder))
-  )
+  const readings = entries.flatMap(({ name }) => readName('canvas', name) ?? [])
+  const countDistinct = (part: (reading: PlatformName) => string): number => new Set(readings.map(part)).size
+  const ids = countDistinct(({ id }) => id)
+  const hasIdWithTwoNames = countDistinct(({ id, name }) => `${id}/${name}`) > ids
+  if (hasIdWithTwoNames) return true
+
+  const hasOneName = countDistinct(({ name }) => name.toLowerCase()) === 1
+  if (!hasOneName) return false
+  // An export of one student would have one protocol, and Canvas exports no folders.
+  const protocols = readings.filter(({ file = '' }) => isCodeOrZip(file) && !isSupport(file))
+  return protocols.length > ids || entries.some(({ isFolder }) => isFolder)
 }

@@ -89,7 +89,7 @@ describe('an export', () => {
         'assignment_9_export/submission_metadata.yml':
           "---\nsubmission_12:\n  :submitters:\n  - :name: Bo Wu\n  - :name: 'Cy: Jr'\nsubmission_1:\n  :submitters:\n  - :name: Ada Li\n    :sid: '7'\n"
       },
-      ['Ada Li: a', 'Bo Wu, Cy: Jr: b']
+      ['Ada Li: a', 'Bo Wu: b', 'Cy: Jr: b']
     ],
     [
       'a folder of repositories',
@@ -140,7 +140,7 @@ describe('an export', () => {
         'submission_metadata.yml':
           'submission_1:\n  :submitters:\n  - :name: A\n    :email: a@x.edu\n  - :name: B\n    :email: b@x.edu\n  :results:\n    :email: c@x.edu\n'
       },
-      ['a@x.edu, b@x.edu', '']
+      ['a@x.edu', 'b@x.edu', '']
     ],
     ['repositories', { 'lab-submissions/lab-ada/p.js': '', 'lab-submissions/lab-bo/p.js': '' }, ['ada', 'bo']],
     ['students', { 'ada.js': '', 'bo/p.js': '' }, ['', '']]
@@ -148,7 +148,7 @@ describe('an export', () => {
     const path = saved(zipOf(files))
     const found = await findSubmissions([path])
     expect(found.map(({ platformId }) => platformId)).toEqual(ids)
-    expect(notes).toEqual([expect.stringContaining(`2 students in the layout "${layout}"`)])
+    expect(notes).toEqual([expect.stringContaining(`${ids.length} students in the layout "${layout}"`)])
     expect(await findSubmissions([path], undefined, layout)).toEqual(found)
   })
 
@@ -162,6 +162,44 @@ describe('an export', () => {
     const folder = folderWith({ 'ada_7_100_p.js': 'a', 'bo_8_101_p.js': 'b', 'late.js': 'c' })
     expect(await rowsIn([folder])).toEqual(['ada: a', 'bo: b', 'late: c'])
     expect(notes[0]).toContain('2 students in the layout "canvas" and 1 student in the layout "students"')
+  })
+
+  it.each([folderWith, (files: Files) => saved(zipOf(files))])(
+    'loses no name that starts with a dot (%#)',
+    async place => {
+      const moodle = {
+        'Ada_11_assignsubmission_file/p.js': 'a',
+        '. Rahul_12_assignsubmission_file/p.js': 'r',
+        '.Sari_13_assignsubmission_file_p.js': 's',
+        '._Ada_11_assignsubmission_file': ''
+      }
+      expect(await rowsIn([place(moodle)])).toEqual(['. Rahul: r', '.Sari: s', 'Ada: a'])
+      const plain = { '. Rahul/p.js': 'r', '.sari/p.js': 's', 'ada/p.js': 'a', 'ada/.env': '', '.git/HEAD': '' }
+      expect(await rowsIn([place(plain)])).toEqual(['. Rahul: r', 'ada: a'])
+      expect(notes.slice(2)).toEqual([expect.stringContaining('/.sari is hidden, and was skipped')])
+    }
+  )
+
+  it.each(['dee.js', 'dee/p.js'])('keeps its students beside the late work %s', async late => {
+    const folder = folderWith({
+      'lab/Ada_11_assignsubmission_file/p.js': 'a',
+      'lab/Ben_12_assignsubmission_file/p.js': 'b',
+      'lab/Cy_13_assignsubmission_file/notes.txt': '',
+      [late]: 'd'
+    })
+    expect(await rowsIn([folder])).toEqual(['dee: d', 'Ada: a', 'Ben: b', expect.stringMatching(/^Cy: .*no .js/)])
+  })
+
+  it.each([
+    ['raft.final.js', 'raft-1.final.js'],
+    ['raft.js', 'raft.js-1.txt'],
+    ['raft.js', 'raft (2)-1.js.txt'],
+    ['raft', 'raft-0a1b2c3d-0a1b-4c3d-8e9f-0a1b2c3d4e5f.js'],
+    ['lab-1.js', 'lab-1-2.js'],
+    ['my raft.js', 'my+raft-1.js']
+  ])('has %s although it was renamed to %s', async (pattern, name) => {
+    const folder = folderWith({ [`ada_7_100_${name}`]: 'a', 'bo_8_101_other.js': 'b' })
+    expect(await rowsIn([folder], pattern)).toEqual(['ada: a', expect.stringContaining('no file that matches')])
   })
 
   it('ignores a classmate’s id in the name of an upload', async () => {

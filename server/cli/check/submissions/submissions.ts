@@ -1,14 +1,16 @@
 /** Finds the submissions that `quorumble check` grades. Every student gets at least one row. */
 import { realpath } from 'node:fs/promises'
-import { resolve, sep } from 'node:path'
+import { dirname, resolve, sep } from 'node:path'
 import { compareText, sharedFolder } from '../../../../src/bridge/contestEntrants'
 import type { ProtocolFile } from '../../../../src/bridge/protocolFile'
 import { printError } from '../../../../src/platform/server/output'
 import { chooseFiles } from './gradedFiles'
 import { isPlatform, LAYOUT_NAMES } from './layouts'
+import type { Layout } from './layouts'
+import type { PlacedFile } from './entries'
 import { StartError } from '../../startError'
 import { findStudents } from './students'
-import type { Student } from './students'
+import type { Student } from './studentOfEntry'
 import {
   filesInFolder,
   filesInZip,
@@ -23,8 +25,13 @@ import type { SubmittedFile } from './submittedFiles'
 
 export { isTypeScript } from './submittedFiles'
 
+/** Hidden names that are certainly no student's. */
+const TOOL_NAME = /^\.(?:git|vscode|idea|DS_Store|_|~lock)/i
+
 export interface Submission {
   student: string
+  /** Says what kind of id `platformId` is. */
+  layout: Layout
   /** The platform's id, user name or e-mail address for the student, or an empty string. */
   platformId: string
   /** The paths of the student's code files that no row grades. */
@@ -49,25 +56,17 @@ export async function findSubmissions(
   const layout = LAYOUT_NAMES.find(name => name === layoutName?.toLowerCase())
   if (layoutName !== undefined && layout === undefined)
     throw new StartError(`--layout is '${layoutName}'. Give one of ${LAYOUT_NAMES.join(', ')}.`)
-  const absolute = (path: string): string => resolve(path).replaceAll(sep, '/') + (path.endsWith('/') ? '/' : '')
-  // A file that is named twice, directly or through its folder, is checked once.
-  const unique = new Map<string, SubmittedFile>()
-  for (const path of paths)
-    for (const file of await filesAt(path, paths.length === 1)) unique.set(absolute(file.path), file)
-  const files = [...unique].sort(([a], [b]) => compareText(a, b))
-  const isOneFolder = paths.length === 1 && !files[0]![1].isNamed
-  const root = isOneFolder
-    ? absolute(`${paths[0]}/`)
-    : sharedFolder(paths.map(path => absolute(path).replace(/\/$/, '')))
-  const placed = files.map(([path, file]) => ({ ...file, parts: path.slice(root.length).split('/') }))
-  const students = await findStudents(root.split('/').at(-2) ?? '', placed, layout)
-  if (students.length === 0 || (isPlatform(layout) && !students.some(student => student.layout === layout)))
+  const listings: SubmittedFile[][] = []
+  for (const path of paths) listings.push(await filesAt(path, paths.length === 1))
+  const files = listings.flat()
+  const { root, placed } = placeBelowRoot(paths, files)
+  const rootName = root.split('/').at(-2) ?? ''
+  const students = await findStudents(rootName, placed, layout)
+  const lacksPlatform = isPlatform(layout) && !students.some(student => student.layout === layout)
+  if (students.length === 0 || lacksPlatform)
     throw new StartError(`No name in ${paths[0]} fits the layout ${layout}. Check the path, or leave out --layout.`)
   printError(describeLayouts(students))
-  for (const warning of new Set(students.map(student => student.warning))) if (warning) printError(warning)
-  const garbled = placed.find(file => file.hasLegacyName)
-  if (garbled !== undefined)
-    printError(`Some names are in an old encoding and may look wrong, as in ${garbled.path}. Their files are graded.`)
+  for (const warning of warningsAbout(students, files)) printError(warning)
 
   const submissions: Submission[] = []
   for (const student of students) {
@@ -75,12 +74,48 @@ export async function findSubmissions(
     const name = hasNamesake && student.key !== student.name ? `${student.name} (${student.key})` : student.name
     const mayBeSection = layout === undefined && ['students', 'single'].includes(student.layout)
     await refuseLinksToOthers(student, root)
-    const { rows, passedOver, notes } = await chooseFiles(student, pattern, mayBeSection)
+    const { rows, passedOver, notes } = await chooseFiles(student, { pattern, mayBeSection })
     for (const note of notes) printError(`${name}: ${note}`)
     for (const { path, file } of rows)
-      submissions.push({ student: name, platformId: student.platformId, passedOver, path, file })
+      submissions.push({
+        student: name,
+        layout: student.layout,
+        platformId: student.platformId,
+        passedOver,
+        path,
+        file
+      })
   }
   return submissions
+}
+
+/** Uses `/` on every system, and keeps the one that ends a folder's path. */
+const absolute = (path: string): string => resolve(path).replaceAll(sep, '/') + (path.endsWith('/') ? '/' : '')
+
+/** Finds the folder that holds everything that the teacher named, and sorts the files by their paths below it. */
+function placeBelowRoot(paths: readonly string[], files: SubmittedFile[]): { root: string; placed: PlacedFile[] } {
+  const isOneFolder = paths.length === 1 && !files.some(({ isNamed }) => isNamed)
+  const root = isOneFolder
+    ? absolute(`${paths[0]}/`)
+    : sharedFolder(paths.map(path => absolute(path).replace(/\/$/, '')))
+  // A file that is named twice, directly or through its folder, is checked once.
+  const byPath = new Map(files.map(file => [absolute(file.path), file]))
+  const sorted = [...byPath].sort(([a], [b]) => compareText(a, b))
+  return { root, placed: sorted.map(([path, file]) => ({ ...file, parts: path.slice(root.length).split('/') })) }
+}
+
+function warningsAbout(students: Student[], files: SubmittedFile[]): Set<string> {
+  const warnings = new Set(students.flatMap(({ warning }) => warning ?? []))
+  const garbled = files.find(file => file.hasLegacyName)
+  if (garbled !== undefined)
+    warnings.add(`Some names are in an old encoding and may look wrong, as in ${garbled.path}. Their files are graded.`)
+  const classFolders = new Set(students.map(({ path }) => dirname(resolve(path))))
+  for (const { path, skipped = '' } of files) {
+    const mayBeStudent = skipped.startsWith('.') && !TOOL_NAME.test(skipped)
+    if (mayBeStudent && classFolders.has(resolve(path)))
+      warnings.add(`${path}${skipped} is hidden, and was skipped. If it is a student’s, remove the dot from its name.`)
+  }
+  return warnings
 }
 
 /** A cloned repository can hold a symbolic link to a classmate's protocol. */

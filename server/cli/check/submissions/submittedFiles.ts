@@ -5,7 +5,7 @@ import { join, sep } from 'node:path'
 import { decodeTextFile } from '../../../../src/bridge/fileText'
 import { parseProtocolFile } from '../../../../src/bridge/protocolFile'
 import type { ProtocolFile } from '../../../../src/bridge/protocolFile'
-import { isHiddenFile } from '../../../../src/platform/server/systemFiles'
+import { isSystemFile } from '../../../../src/platform/server/systemFiles'
 import { StartError } from '../../startError'
 import { listZip } from './zipArchive'
 
@@ -17,9 +17,15 @@ export const MAX_ARCHIVE_BYTES = 1024 * 1024 * 1024
 const MAX_FOLDER_DEPTH = 12
 /** Binary data, RTF, PDF or HTML, which a word processor or a browser saves under any name. */
 const OTHER_FORMAT = /\0|^\s*(?:\{\\rtf|%PDF|<!doctype|<html)/i
+/** A regular expression for what a platform or a browser may add to the name of a second copy: `-1`, ` (1)` or a UUID. */
+export const COPY_SUFFIX = String.raw`(?:-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|-\d+| ?\(\d+\)){0,3}`
 /** Notepad appends `.txt`, and Windows hides it. */
-export const CODE = /\.(?:[cm]?js|[cm]?ts)(?:\.txt)?$/i
+export const CODE = new RegExp(String.raw`\.[cm]?[jt]s(?:${COPY_SUFFIX}\.txt)?$`, 'i')
 const HELPER = /(?:^|\/)(?:tests?|specs?|__tests__|coverage)\/|(?:^|[/._-])(?:test|spec|config|d)\.\w+$/i
+/** Some universities give a person with one name the first name ".". Moodle and Blackboard keep a leading dot. */
+const NAME_WITH_DOT = /^\.[\s,]|_assignsubmission_|_attempt_\d{4}-/
+/** What editors and cloud drives put beside a file, under its name with a dot in front. */
+const SIDECAR = /\.(?:sw[a-p]|icloud)$|[#~]$/
 /** The subfolders of one project, as opposed to those of a class. */
 export const PROJECT_FOLDER = /^(?:src|lib|dist|build|docs?|scripts|examples?|specs?|tests?|__tests__)$/i
 
@@ -31,6 +37,8 @@ export interface SubmittedFile {
   /** Whether a name in the path is not Unicode, so that its characters are a guess. */
   hasLegacyName?: boolean
   isLink?: boolean
+  /** For a folder, the name of an entry in it that was skipped. The folder is listed once for each. */
+  skipped?: string | undefined
   /** Says why this folder or archive was not opened. */
   problem?: string
   /** @returns the contents, or a sentence that says why they cannot be read */
@@ -38,7 +46,11 @@ export interface SubmittedFile {
 }
 
 /** Hidden files, and what archivers, operating systems and package managers add to a folder. */
-export const isClutter = (name: string): boolean => isHiddenFile(name) || name.toLowerCase() === 'node_modules'
+export function isClutter(name: string): boolean {
+  if (isSystemFile(name) || name.toLowerCase() === 'node_modules') return true
+  const namesStudent = NAME_WITH_DOT.test(name) && !SIDECAR.test(name)
+  return name.startsWith('.') && !namesStudent
+}
 export const hasWildcard = (path: string): boolean => /[*?]/.test(path)
 export const isZip = (path: string): boolean => /\.zip$/i.test(path)
 export const isCodeOrZip = (path: string): boolean => CODE.test(path) || isZip(path)
@@ -100,13 +112,11 @@ export async function filesInFolder(
   const found = [[onDisk(`${folder}/`)]]
   for (const entry of entries) {
     const name = entry.name.toString(isUtf8(entry.name) ? 'utf8' : 'latin1')
-    if (isClutter(name)) continue
-    const [path, bytes] = [join(folder, name), Buffer.concat([location, Buffer.from(sep), entry.name])]
-    found.push(
-      entry.isDirectory()
-        ? await filesInFolder(path, bytes, depth - 1)
-        : [{ ...onDisk(path, bytes), isLink: entry.isSymbolicLink() }]
-    )
+    const path = join(folder, name)
+    const bytes = Buffer.concat([location, Buffer.from(sep), entry.name])
+    if (isClutter(name)) found.push([{ ...onDisk(`${folder}/`), skipped: name }])
+    else if (entry.isDirectory()) found.push(await filesInFolder(path, bytes, depth - 1))
+    else found.push([{ ...onDisk(path, bytes), isLink: entry.isSymbolicLink() }])
   }
   return found.flat()
 }
@@ -122,7 +132,7 @@ export async function filesInZip(archive: SubmittedFile, maxBytes: number): Prom
       // Clutter stands for its folder, which may be all that shows that a student exists.
       const path = [archive.path, ...(clutter < 0 ? parts : [...parts.slice(0, clutter), ''])].join('/')
       const read = async (max: number) => (size > max ? tooLarge(max) : Promise.resolve().then(unpack).catch(problemOf))
-      return { path, hasLegacyName, read }
+      return { path, hasLegacyName, read, skipped: parts[clutter] }
     })
   } catch (error) {
     return problemOf(error)

@@ -4,7 +4,7 @@
   import type { AgentProgram } from '../../../agent/config/config'
   import { MAX_AGENT_FILE_BYTES } from '../../../bridge/contest'
   import { agentPartOf } from '../../../bridge/contestEntrants'
-  import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
+  import { plainTextOf } from '../../../bridge/fileText'
   import type { DryRunRow } from '../../../bridge/views/agents'
   import { agentText } from '../../i18n/agent'
   import { draftText } from '../../i18n/drafts'
@@ -188,12 +188,15 @@
       const part = agentPartOf(file.name)
       const isScript = part === 'script'
       const content =
-        part === null || file.size > MAX_AGENT_FILE_BYTES ? null : decodeTextFile(await file.arrayBuffer())
+        part === null || file.size > MAX_AGENT_FILE_BYTES ? null : plainTextOf(file.name, await file.arrayBuffer())
       if (part === null) failure = text.noFile(file.name)
-      else if (file.size > MAX_AGENT_FILE_BYTES) failure = text.tooLong(file.name)
-      else if (content === null) failure = notUnicodeMessage(file.name)
+      else if (content === null) failure = text.tooLong(file.name)
+      else if (!content.ok) failure = content.problem
       else {
-        editor.replace(isScript ? { script: content, scripted: true } : { toml: content }, `import ${file.name}`)
+        editor.replace(
+          isScript ? { script: content.value, scripted: true } : { toml: content.value },
+          `import ${file.name}`
+        )
         view = isScript ? 'script' : 'toml'
         announcer.announceNow(text.imported(file.name))
       }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
+  import { plainTextOf } from '../../../bridge/fileText'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../shell/appContext'
@@ -30,10 +30,11 @@
     // Clear the field first, so that a rejected file does not leave an earlier key ready to be
     // imported.
     text = ''
-    const content = file.size > MAX_KEY_TEXT_LENGTH ? null : decodeTextFile(await file.arrayBuffer())
-    error =
-      file.size > MAX_KEY_TEXT_LENGTH ? nodeText.importTooLong : content === null ? notUnicodeMessage(file.name) : ''
-    text = content ?? ''
+    const content = file.size > MAX_KEY_TEXT_LENGTH ? null : plainTextOf(file.name, await file.arrayBuffer())
+    error = ''
+    if (content === null) error = nodeText.importTooLong
+    else if (!content.ok) error = content.problem
+    else text = content.value
   }
   async function replaceKey(event: SubmitEvent) {
     event.preventDefault()

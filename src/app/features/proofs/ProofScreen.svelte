@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import type { CheckedProof } from '../../../bridge/api'
-  import { decodeTextFile, notUnicodeMessage } from '../../../bridge/fileText'
+  import { plainTextOf } from '../../../bridge/fileText'
   import { parsePastedBlock, extractPastedJson } from '../../../core/encoding/pastedText'
   import { createBootstrap } from '../../session/bootstrap'
   import { declaredServer } from '../../session/declaredServer'
@@ -179,10 +179,10 @@
     const [first] = files ?? []
     if (!first) return
     reset()
-    const text = first.size > MAX_FILE_BYTES ? null : decodeTextFile(await first.arrayBuffer())
-    if (first.size > MAX_FILE_BYTES) problem = proofText.tooLong
-    else if (text === null) problem = notUnicodeMessage(first.name)
-    else await check([extractPastedJson(text)], true)
+    const text = first.size > MAX_FILE_BYTES ? null : plainTextOf(first.name, await first.arrayBuffer())
+    if (text === null) problem = proofText.tooLong
+    else if (!text.ok) problem = text.problem
+    else await check([extractPastedJson(text.value)], true)
   }
 
   function goToStep(step: number) {

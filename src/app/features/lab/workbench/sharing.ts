@@ -1,5 +1,5 @@
 /** Reads protocols and assignments from files and links, and writes links. A link carries the text of a file. */
-import { decodeTextFile } from '../../../../bridge/fileText'
+import { decodeTextFile, documentFormatOf } from '../../../../bridge/fileText'
 import { packText, unpackText } from '../../../../bridge/packedText'
 import { formatProtocolFile, parseProtocolFile } from '../../../../bridge/protocolFile'
 import { WORKBENCH_LIMITS, type Scenario } from '../../../../bridge/workbench'
@@ -43,7 +43,8 @@ export const fileNameOf = (title: string, extension: string): string =>
 /** An assignment becomes the address of its screen, which also reports its mistakes. */
 export async function openFile(file: Blob & { name?: string }): Promise<Opened | { address: string }> {
   if (file.size > MAX_FILE_SIZE) return 'tooLarge'
-  const content = decodeTextFile(await file.arrayBuffer().catch(() => new ArrayBuffer(0)))
+  const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)))
+  const content = documentFormatOf(bytes) === null ? decodeTextFile(bytes) : null
   if (content === null || content.trim() === '' || content.includes('\0')) return 'notText'
   // Notepad may add ".txt" to the name, and a learning platform may replace it.
   if (/\.toml(\.txt)?$/i.test(file.name ?? '') || /^starter\s*=\s*'''/m.test(content))

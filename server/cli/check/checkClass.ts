@@ -1,0 +1,141 @@
+/** Grades the submissions of a class on all cores, and writes the table, the feedback and the gradebook. */
+import { writeSync } from 'node:fs'
+import { open } from 'node:fs/promises'
+import type { FileHandle } from 'node:fs/promises'
+import { availableParallelism } from 'node:os'
+import { resolve } from 'node:path'
+import { toCsv, toCsvLine } from '../../../src/bridge/csv'
+import { printableJson } from '../../../src/bridge/printableJson'
+import { sumOfPoints } from '../../../src/bridge/stages'
+import type { WorkbenchClient } from '../../../src/bridge/workbenchClient'
+import { retryWhileLocked } from '../../../src/platform/server/lockedFiles'
+import { printError, printLine } from '../../../src/platform/server/output'
+import type { Search } from '../../library/protocolOptions'
+import { withWorkbench } from '../../threads/workbenchThread'
+import { StartError } from '../startError'
+import { cannotWrite, describeTotals, EXIT, exitCodeOf, gradeRecord, showStatus } from './checkOutput'
+import { createFeedbackFolder, feedbackOn, writeFeedback } from './feedback'
+import { fillGradebook, verifyClass } from './gradebook/fillGradebook'
+import { readGradebook } from './gradebook/gradebookFile'
+import { byStudent, ClassGrader } from './grading'
+import type { Row } from './grading'
+import { findSubmissions } from './submissions/submissions'
+import type { Submission } from './submissions/submissions'
+
+/** The most submissions that are checked at once. Each has a thread and an interpreter's memory. */
+const MAX_THREADS = 64
+
+const MOODLE_IDS =
+  'The ids from Moodle are participant or group numbers. Imported as user ids, they could grade the wrong people. Give --gradebook the assignment’s grading worksheet instead.'
+
+/** The flags of `quorumble check` that concern a class. */
+type Options = Partial<Record<'out' | 'feedback' | 'file' | 'layout' | 'gradebook' | 'column', string>> & {
+  json?: boolean
+}
+
+/** @returns the exit code */
+export async function checkClass(paths: readonly string[], search: Search, options: Options): Promise<number> {
+  const { out, feedback } = options
+  if (out !== undefined) verifyTableName(out, options.gradebook)
+  const gradebook = options.gradebook === undefined ? null : await readGradebook(options.gradebook, options.column)
+  const submissions = await findSubmissions(paths, options.file, options.layout)
+  if (gradebook !== null) verifyClass(gradebook, submissions)
+  else if (submissions.some(({ layout }) => layout === 'moodle')) printError(MOODLE_IDS)
+  if (feedback !== undefined) await createFeedbackFolder(feedback)
+  const file = out === undefined ? null : await retryWhileLocked(() => open(out, 'w')).catch(cannotWrite(out))
+
+  // Once the reader of the output has gone, only results in a file are worth finishing.
+  const onOutputError = ({ code }: NodeJS.ErrnoException): void => {
+    if (file !== null || gradebook !== null) return
+    if (code !== 'EPIPE') printError(`The table cannot be written (${code}).`)
+    process.exit(EXIT.cannotRun)
+  }
+  const table = new GradeTable(file, options.json === true)
+  process.stdout.on('error', onOutputError)
+  await gradeAll(byStudent(submissions), search, table, feedback)
+  process.stdout.off('error', onOutputError)
+  await file?.close()
+
+  const grades = table.rows.map(({ grade }) => grade)
+  const summary = [describeTotals(grades)]
+  if (out) summary.push(`The table is in ${out}.`)
+  if (feedback) summary.push(`The feedback is in ${feedback}.`)
+  printError(summary.join(' '))
+  if (gradebook !== null) {
+    const counted = table.rows.filter(({ counts }) => counts)
+    const scored = counted.map(({ submission, grade }) => ({ ...submission, score: grade.score }))
+    for (const line of await fillGradebook(gradebook, scored, sumOfPoints(search.stages))) printError(line)
+  }
+  return Math.max(...grades.map(exitCodeOf))
+}
+
+function verifyTableName(out: string, gradebook?: string): void {
+  if (!/\.csv$/i.test(out)) throw new StartError(`--out is '${out}'. Give a name that ends in .csv.`)
+  // Windows and macOS ignore the case of a name.
+  const stemOf = (path: string): string =>
+    resolve(path)
+      .toLowerCase()
+      .replace(/(?:-graded)*\.csv$/, '')
+  if (gradebook !== undefined && stemOf(out) === stemOf(gradebook))
+    throw new StartError('--out would replace the gradebook or its filled copy. Give it another name.')
+}
+
+async function gradeAll(students: Submission[][], search: Search, table: GradeTable, feedback?: string): Promise<void> {
+  const grader = new ClassGrader(search)
+  // The threads share one iterator, so each takes the next student as soon as it is free.
+  const queue = students.entries()
+  let done = 0
+  const work = async (client: WorkbenchClient): Promise<void> => {
+    for (const [position, submissions] of queue) {
+      const { rows, best } = await grader.gradeStudent(client, submissions, status => {
+        if (position === table.nextPosition)
+          showStatus(`[${done}/${students.length} done] ${status} (${submissions[0]?.student})`)
+      })
+      if (feedback !== undefined) {
+        const report = await feedbackOn(client, best.submission, best.grade, search.options.checks)
+        await writeFeedback(feedback, position + 1, best.submission, best.grade, report)
+      }
+      done++
+      table.add(position, rows)
+    }
+  }
+  const threads = Math.min(MAX_THREADS, availableParallelism())
+  await Promise.all(Array.from({ length: threads }, () => withWorkbench(work)))
+}
+
+/** Writes each student's rows as soon as those above are known, so an interrupted command keeps its results. */
+class GradeTable {
+  /** The rows that have been written. */
+  readonly rows: Row[] = []
+  /** The position of the student whom the table is waiting for. */
+  nextPosition = 0
+  readonly #byPosition = new Map<number, Row[]>()
+
+  /** @param file null to write the table to standard output */
+  constructor(
+    readonly file: FileHandle | null,
+    readonly printsJson: boolean
+  ) {}
+
+  add(position: number, rows: Row[]): void {
+    this.#byPosition.set(position, rows)
+    while (this.#byPosition.has(this.nextPosition)) {
+      for (const row of this.#byPosition.get(this.nextPosition) ?? []) this.#write(row)
+      this.nextPosition++
+    }
+  }
+
+  #write(row: Row): void {
+    const { student, path, platformId: id, passedOver } = row.submission
+    const record = gradeRecord(row.submission, row.grade, row.counts)
+    const header = this.rows.length === 0 ? toCsv([Object.keys(record)]) : ''
+    const csv = header + toCsvLine(Object.values(record))
+    this.rows.push(row)
+    showStatus('')
+    if (this.file !== null) writeSync(this.file.fd, csv)
+    if (this.printsJson)
+      console.log(printableJson({ student, file: path, ...row.grade, score: record.score, id, passedOver }))
+    else if (this.file === null) process.stdout.write(csv)
+    else printLine(`${path}: ${record.result}`)
+  }
+}

@@ -1,0 +1,116 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { collectNotes, folderWith, zipOf } from '../../../testing/submissions'
+import { findSubmissions } from '../submissions/submissions'
+import { fillGradebook, verifyClass } from './fillGradebook'
+import { readGradebook } from './gradebookFile'
+
+/** Each file's text is its score out of 10. */
+async function fill(table: string | Buffer, files, column?: string) {
+  collectNotes()
+  const folder = folderWith({ 'g.csv': table })
+  const gradebook = await readGradebook(join(folder, 'g.csv'), column)
+  const submissions = await findSubmissions([folderWith(files)])
+  verifyClass(gradebook, submissions)
+  const scored = submissions.map(each => ({ ...each, score: Number(each.file.source) }))
+  const report = (await fillGradebook(gradebook, scored, 10)).join('\n')
+  expect(readFileSync(join(folder, 'g.csv'))).toEqual(Buffer.from(table))
+  const bytes = readFileSync(join(folder, 'g-graded.csv'))
+  return { report, bytes, text: bytes.toString() }
+}
+
+describe('a gradebook from Canvas', () => {
+  const table = (ada = '', zoe = '3.00', dee = '') =>
+    [
+      'Student,ID,SIS User ID,SIS Login ID,Section,Lab 1 (71),"Lab 2, Raft (72)",Current Score (2026)',
+      ',,,,,,Manual Posting',
+      '    Points Possible,,,,,5.00,20.00,(read only)',
+      `"Li, Ada",11,007,ali,"A ""early""",4.50,${ada},90.00`,
+      `"Ng, Zoë",12,11,zng,A,,${zoe},`,
+      '"Li, Ada",13,,ali2,A,,,',
+      '"Wu, Bo",14,,bwu,A,,EX,',
+      `"O'Hara, Dee",15,,dee@x.edu,A,,${dee},`
+    ].join('\r\n')
+  const FILES = {
+    'liada_11_900_p.js': '7.5',
+    'ngzoe_LATE_12_901_p.js': '0',
+    'wubo_14_902_p.js': '1',
+    'gone_99_903_p.js': '2'
+  }
+
+  it.each([
+    ['UTF-8', text => Buffer.from(text)],
+    ['UTF-8 with a byte order mark', text => Buffer.from(`\ufeff${text}\r\n`)],
+    ['a legacy encoding', text => Buffer.from(text, 'latin1')],
+    ['semicolons and decimal commas', text => Buffer.from(text.replace(/,(?! )/g, ';').replace(/\.(?=\d)/g, ','))]
+  ])('in %s changes only in the grades', async (_, save) => {
+    const { bytes, report } = await fill(save(table()), FILES, 'lab 2, raft')
+    expect(bytes).toEqual(save(table('15.00', '0.00')))
+    expect(report).toMatch(
+      /2 of 5 students, scaled from 10 to 20[^]*gone: 2 of 10[^]*no submission.*\n {2}Li, Ada \(13\)/
+    )
+    expect(report).toMatch(/excused.*\n {2}Wu, Bo[^]*Zoë \(12\): 3.00 became 0.00/)
+  })
+
+  it('takes late files by a whole name or a login, but not by a name that two students have', async () => {
+    const { text, report } = await fill(table(), { 'Dee OHara.js': '1', 'zng.js': '2', 'Ada Li.js': '3' }, '72')
+    expect(text).toBe(table('', '4.00', '2.00'))
+    expect(report).toContain('Ada Li: 3 of 10')
+  })
+
+  it('leaves the choice between two submissions to the teacher', async () => {
+    const { text, report } = await fill(table(), { ...FILES, 'zng.js': '9' }, '72')
+    expect(text).toBe(table('15.00'))
+    expect(report).toMatch(/several submissions.*\n {2}Ng, Zoë/)
+  })
+
+  it.each([
+    [table(), undefined, 'has 2 assignments. Give --column one of "Lab 1 (71)", "Lab 2, Raft (72)".'],
+    [table(), 'Lab', 'no assignments called "Lab"'],
+    [table().slice(0, -9), '72', 'Line 8 has 4 cells instead of 8'],
+    [zipOf({ 'xl/workbook.xml': '' }), '72', 'is a workbook'],
+    [Buffer.from(table(), 'utf16le'), '72', 'UTF-16'],
+    ['', '72', 'lists no students'],
+    ['First name,Last name,Lab\nAda,Li,-', undefined, '"Download grading worksheet"']
+  ])('is refused with the cause (%#)', async (file, column, cause) => {
+    await expect(fill(file, FILES, column)).rejects.toThrow(cause)
+  })
+
+  it('does not take Moodle’s numbers for its ids', async () => {
+    await expect(fill(table(), { 'Cy_11_assignsubmission_file/p.js': '1' }, '72')).rejects.toThrow('No submission')
+  })
+})
+
+describe('a grading worksheet from Moodle', () => {
+  const sheet = (ada = '', rahul = '', cy = '') =>
+    [
+      '\ufeffIdentifier,"Full name",Status,Group,Grade,"Maximum grade","Grade can be changed","Last modified (grade)","Feedback comments"',
+      `"Participant 11","Ada Li",Submitted,Team_A,${ada},10.00,Yes,-,"Two\nlines"`,
+      `"Participant 12",". Rahul",Submitted,Team_A,${rahul},10.00,Yes,-,`,
+      `"Participant 13","Cy Tanaka",Submitted,"Default group",${cy},10.00,Yes,-,\n`
+    ].join('\n')
+  const folders = scores =>
+    Object.fromEntries(Object.entries(scores).map(([name, score]) => [`${name}_assignsubmission_file/p.js`, score]))
+
+  it.each([
+    ['students', { 'Ada Li_11': '7.5', '. Rahul_12': '10' }, ['7.50', '10.00']],
+    ['anonymous students', { Participant_11: '1', Participant_13: '2' }, ['1.00', '', '2.00']],
+    ['a group whose id is also a participant’s', { 'Team A_13': '5' }, ['5.00', '5.00']],
+    ['the default group', { 'Default group': '5' }, ['', '', '5.00']],
+    ['an older export of groups', { 'Team A-Ada Li_11': '5', 'Team A-. Rahul_12': '5' }, ['5.00', '5.00']]
+  ])('gets the grades of %s', async (_, scores, grades) => {
+    expect((await fill(sheet(), folders(scores))).text).toBe(sheet(...grades))
+  })
+
+  it('may be in another language', async () => {
+    const german = grade =>
+      `ID,Name,Status,Bewertung,Bestwertung,Änderbar\nTeilnehmer/in11,"Ada Li",Abgegeben,${grade},"100,00",Ja\n`
+    expect((await fill(german('"1,00"'), folders({ 'Ada Li_11': '2.55' }))).text).toBe(german('"25,50"'))
+  })
+
+  it('is refused if it is another assignment’s, or has a scale', async () => {
+    await expect(fill(sheet(), folders({ 'Ada Li_12': '1' }))).rejects.toThrow('its own participant numbers')
+    await expect(fill(sheet().replace('Maximum grade', 'Scale'), {})).rejects.toThrow('grade type to "Point"')
+  })
+})

@@ -1,0 +1,63 @@
+/** Reads the teacher's gradebook, and writes it again with other grades. Every other byte stays as it was. */
+import { isUtf8 } from 'node:buffer'
+import { readTable, separatorOf } from '../../../../src/bridge/csvReader'
+import type { Cell, Separator } from '../../../../src/bridge/csvReader'
+import { documentFormatOf } from '../../../../src/bridge/fileText'
+import { StartError } from '../../startError'
+import { onDisk } from '../submissions/submittedFiles'
+import { readClassList } from './platforms'
+import type { ClassList } from './platforms'
+
+/** The size of a gradebook that `quorumble check` fills in. It holds thousands of students with hundreds of grades. */
+const MAX_GRADEBOOK_BYTES = 16 * 1024 * 1024
+const BYTE_ORDER_MARK = '\ufeff'
+const USE_ORIGINAL = 'Give the .csv file as you downloaded it.'
+
+export interface Gradebook extends ClassList {
+  path: string
+  /** Returns the file with new contents in these cells. */
+  withGrades(grades: ReadonlyMap<Cell, string>): Buffer
+}
+
+/** @throws StartError if the file cannot be filled in */
+export async function readGradebook(path: string, column?: string): Promise<Gradebook> {
+  try {
+    const bytes = await onDisk(path).read(MAX_GRADEBOOK_BYTES)
+    if (typeof bytes === 'string') throw new StartError(bytes)
+    return { path, ...parseGradebook(bytes, column) }
+  } catch (error) {
+    throw error instanceof StartError ? new StartError(`The gradebook ${path} cannot be used. ${error.message}`) : error
+  }
+}
+
+function parseGradebook(bytes: Buffer, column?: string): Omit<Gradebook, 'path'> {
+  if (documentFormatOf(bytes) !== null) throw new StartError(`It is a workbook or another document. ${USE_ORIGINAL}`)
+  if (bytes.includes(0)) throw new StartError(`It is saved as UTF-16, or is not text. ${USE_ORIGINAL}`)
+  // Latin-1 gives back every byte, whichever legacy encoding a spreadsheet has used.
+  const encoding = isUtf8(bytes) ? 'utf8' : 'latin1'
+  const text = bytes.toString(encoding)
+  const mark = text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : ''
+  const table = text.slice(mark.length)
+  const separator = separatorOf(table)
+  const rows = readTable(table, separator)
+  const width = rows[0]?.cells.length
+  // Canvas's rows about the assignments begin with blanks, and may end early.
+  const ragged = rows.find(({ cells }) => cells.length !== width && /^\S/.test(cells[0]?.text ?? ''))
+  if (ragged !== undefined)
+    throw new StartError(`Line ${ragged.line} has ${ragged.cells.length} cells instead of ${width}. ${USE_ORIGINAL}`)
+  const cells = rows.map(row => row.cells)
+  return {
+    ...readClassList(cells, column),
+    withGrades: grades => Buffer.from(mark + replaceCells(table, separator, grades), encoding)
+  }
+}
+
+function replaceCells(table: string, separator: Separator, grades: ReadonlyMap<Cell, string>): string {
+  let result = ''
+  let position = 0
+  for (const [cell, grade] of [...grades].sort(([a], [b]) => a.start - b.start)) {
+    result += table.slice(position, cell.start) + (grade.includes(separator) ? `"${grade}"` : grade)
+    position = cell.end
+  }
+  return result + table.slice(position)
+}

@@ -1,0 +1,109 @@
+/**
+ * Finds the students and their grades in a table from Canvas or Moodle. The columns follow `gradebook_importer.rb` in
+ * Canvas, and `gradingtable.php` and `importgradeslib.php` in Moodle's assignment module.
+ */
+import type { Cell } from '../../../../src/bridge/csvReader'
+import { StartError } from '../../startError'
+
+export interface ListedStudent {
+  /** Canvas's user id, or Moodle's participant number. */
+  id: string
+  name: string
+  /** Moodle's name for an anonymous student, such as `Participant 12`. */
+  identifier?: string
+  /** What else the row says about the student, such as a login, an e-mail address or a group. */
+  details: string[]
+  grade: Cell
+}
+
+export interface ClassList {
+  platform: 'canvas' | 'moodle'
+  /** The heading of the grades. */
+  column: string
+  /** The highest grade as the platform wrote it, such as `10.00` or `10,00`. It is empty if there is none. */
+  maximum: string
+  students: ListedStudent[]
+}
+
+/** Canvas adds an assignment's id to its title, as in `Lab 1 (4711)`. */
+const CANVAS_ASSIGNMENT = /^(.*) \((\d+)\)$/s
+/** Moodle's `Participant 12`, in any language. */
+const PARTICIPANT = /^(\D+)(\d+)$/
+const NUMBER = /^\d[\d.,]*$/
+
+const textsOf = (cells: Cell[]): string[] => cells.map(({ text }) => text.trim())
+
+/**
+ * @param column the value of `--column`
+ * @throws StartError if the table is of another kind, or it is not clear where the grades belong
+ */
+export function readClassList([headerCells = [], ...rows]: Cell[][], column?: string): ClassList {
+  const header = textsOf(headerCells)
+  if (rows.length === 0) throw new StartError('It lists no students. Download it again, without any filter.')
+  const startsWithNames = /^(?:Student|LastName)/.test(header[0] ?? '')
+  if (startsWithNames && header.includes('ID') && header.includes('Section')) return readCanvas(header, rows, column)
+  if (rows.every(([first]) => PARTICIPANT.test(first?.text ?? ''))) return readMoodle(header, rows)
+  throw new StartError(
+    'It is neither a gradebook from Canvas (Grades › Export) nor a grading worksheet from Moodle. In Moodle, turn on the assignment’s feedback type "Offline grading worksheet", and choose "Download grading worksheet".'
+  )
+}
+
+function readCanvas(header: string[], rows: Cell[][], column?: string): ClassList {
+  const idAt = header.indexOf('ID')
+  const points = rows.map(textsOf).find(([first]) => first?.includes('Points Possible')) ?? []
+  const assignments = header.filter((title, i) => CANVAS_ASSIGNMENT.test(title) && !/read\s+only/.test(points[i] ?? ''))
+  const title = chooseAssignment(assignments, column)
+  const gradeAt = header.indexOf(title)
+  const students = rows.flatMap(cells => {
+    const texts = textsOf(cells)
+    const id = texts[idAt]
+    const grade = cells[gradeAt]
+    // The rows of the points and of the posting policy have no id.
+    if (!id || grade === undefined) return []
+    const details = texts.slice(idAt + 1, header.indexOf('Section'))
+    return { id, name: texts.slice(0, idAt).join(', '), details, grade }
+  })
+  return { platform: 'canvas', column: title, maximum: points[gradeAt] ?? '', students }
+}
+
+/** @param wanted an assignment's title, its id or both */
+function chooseAssignment(assignments: string[], wanted?: string): string {
+  if (assignments.length === 0)
+    throw new StartError('It has no assignment. Publish yours, and export the grades again.')
+  const plain = (text: string): string => text.trim().normalize().toLowerCase()
+  const namesOf = (title: string): string[] => CANVAS_ASSIGNMENT.exec(plain(title)) ?? []
+  const matching = assignments.filter(title => wanted === undefined || namesOf(title).includes(plain(wanted)))
+  const [chosen] = matching
+  if (chosen !== undefined && matching.length === 1) return chosen
+  const called = wanted === undefined ? '' : ` called "${wanted}"`
+  const choices = assignments.map(title => `"${title}"`).join(', ')
+  throw new StartError(`It has ${matching.length || 'no'} assignments${called}. Give --column one of ${choices}.`)
+}
+
+function readMoodle(header: string[], rows: Cell[][]): ClassList {
+  const maximumAt = moodleMaximumAt(header, rows.map(textsOf))
+  if (maximumAt < 0)
+    throw new StartError('It has no maximum grade. Set the assignment’s grade type to "Point", and download it again.')
+  const gradeAt = maximumAt - 1
+  const students = rows.flatMap(cells => {
+    // With anonymous submissions, Moodle leaves out the name, and the status takes its place.
+    const [identifier = '', name = '', ...details] = textsOf(cells.slice(0, gradeAt))
+    const id = PARTICIPANT.exec(identifier)?.[2] ?? ''
+    const grade = cells[gradeAt]
+    return grade === undefined ? [] : { id, name, identifier, details, grade }
+  })
+  return { platform: 'moodle', column: header[gradeAt] ?? '', maximum: rows[0]?.[maximumAt]?.text ?? '', students }
+}
+
+/**
+ * Moodle translates its headings. In another language, the maximum is the column that has the same decimal number in
+ * every row, with the grades before it and a text after it.
+ */
+function moodleMaximumAt(header: string[], rows: string[][]): number {
+  if (header[0] === 'Identifier') return header.findIndex(title => /^maximum grade$/i.test(title))
+  const [first = []] = rows
+  return first.findIndex((text, i) => {
+    const isSameDecimal = /^\d+[.,]\d+$/.test(text) && rows.every(row => row[i] === text)
+    return isSameDecimal && !NUMBER.test(first[i + 1] ?? '')
+  })
+}

@@ -1,0 +1,67 @@
+/** Finds the attempt of a student that counts, and opens the archives in it. */
+import { compareText } from '../../../../src/bridge/contestEntrants'
+import { UNDATED } from './layouts'
+import type { Student } from './studentOfEntry'
+import { filesInZip, isCodeOrZip, isSupport, isZip, unreadable } from './submittedFiles'
+
+/** The size of a student's own zip archive, inside an export or a folder. */
+const MAX_STUDENT_ARCHIVE_BYTES = 256 * 1024 * 1024
+/** The zip archives of one student that are opened. They are in memory together. */
+const MAX_STUDENT_ARCHIVES = 5
+
+/** `name` is the path that the student chose. */
+export type OwnFile = Student['files'][number] & { name: string }
+
+export interface Attempt {
+  files: OwnFile[]
+  /** The code in the student's other attempts. */
+  otherCode: OwnFile[]
+  isLatest: boolean
+  /** False if there are several attempts, and the date of one cannot be read. */
+  isOrderKnown: boolean
+}
+
+const withName = (file: Student['files'][number]): OwnFile => ({ ...file, name: file.parts.join('/') })
+const dateOf = ({ attempt = '' }: OwnFile): string => attempt
+
+/** A folder or archive that could not be opened may hold anything. */
+export const mayHoldCode = ({ name, problem }: OwnFile): boolean => isCodeOrZip(name) || problem !== undefined
+
+/** Returns the latest attempt with code. One that only adds a report or tests does not replace the protocol. */
+export async function attemptToGrade(student: Student): Promise<Attempt> {
+  const all = student.files.map(withName)
+  const newestFirst = [...new Set(all.map(dateOf))].sort((a, b) => compareText(b, a))
+  let files: OwnFile[] = []
+  let chosenDate: string | undefined
+  for (const date of newestFirst) {
+    chosenDate = date
+    files = await withArchivesOpened(all.filter(file => dateOf(file) === date))
+    if (files.some(file => mayHoldCode(file) && !isSupport(file.name))) break
+  }
+  return {
+    files,
+    otherCode: all.filter(file => dateOf(file) !== chosenDate && mayHoldCode(file)),
+    isLatest: chosenDate === newestFirst[0],
+    isOrderKnown: newestFirst.length < 2 || !newestFirst.some(date => date.startsWith(UNDATED))
+  }
+}
+
+/** Replaces the student's own archives with their files, and leaves out the folders. */
+async function withArchivesOpened(files: OwnFile[]): Promise<OwnFile[]> {
+  const tooMany = `The submission has more than ${MAX_STUDENT_ARCHIVES} archives. Hand in one.`
+  const allowed = files.filter(({ name }) => isZip(name)).slice(0, MAX_STUDENT_ARCHIVES)
+  const opened: OwnFile[][] = []
+  for (const file of files) {
+    if (!isZip(file.name)) opened.push([file])
+    else if (allowed.includes(file)) opened.push(await contentsOf(file))
+    else opened.push([{ ...file, ...unreadable(file.path, tooMany) }])
+  }
+  return opened.flat().filter(({ parts }) => parts.at(-1) !== '')
+}
+
+/** An archive that cannot be opened stays, and says why when it is read. */
+async function contentsOf(archive: OwnFile): Promise<OwnFile[]> {
+  const inside = await filesInZip(archive, MAX_STUDENT_ARCHIVE_BYTES)
+  if (typeof inside === 'string') return [{ ...archive, ...unreadable(archive.path, inside) }]
+  return inside.map(file => withName({ ...file, parts: file.path.slice(archive.path.length + 1).split('/') }))
+}
