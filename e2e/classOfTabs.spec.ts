@@ -58,7 +58,7 @@ describe('a class without a server', () => {
       )
       const names = (await Promise.all(voting)).map(each => each.name)
       const shown = await waitForProjector('the students', `${STUDENTS} students are here`)
-      await waitForProjector('the number of voters', `${STUDENTS} of ${STUDENTS} students vote`)
+      await waitForProjector('the number of voters', `${STUDENTS} of ${STUDENTS} devices vote on blocks`)
       expect(names.filter(each => !shown.includes(each))).toEqual([])
       expect(shown, 'the founder must not be listed as a student').not.toContain(`${name}\nvoting`)
 

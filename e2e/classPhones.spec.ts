@@ -83,7 +83,7 @@ describe('phones in a class', () => {
     report('voting-phones', async () => {
       for (const name of ['Omar', 'Lea']) await room.enter(name, { phone: true })
       await waitForVoters(4)
-      await waitForPanel(early, 'This device votes.')
+      await waitForPanel(early, 'This device votes on blocks.')
       await press(room.teacher, /^Byzantine node/)
       await press(room.teacher, 'Run it now')
       await waitForPanel(early, 'I volunteer')
@@ -104,7 +104,7 @@ describe('phones in a class', () => {
       await waitForVoters(5)
       await waitForStatus(early, 'the phone to catch up', each => each.finalHeight > finalHeight, VOTES_MS)
       await early.getByRole('heading', { name: /with your vote/ }).waitFor()
-      await panelOf(early).getByText('This device votes.').waitFor()
+      await panelOf(early).getByText('This device votes on blocks.').waitFor()
       await panelOf(watcher).getByText('4 students here').waitFor()
     }))
 })

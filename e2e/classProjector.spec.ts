@@ -13,13 +13,13 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
   onTestFinished(() => room.close())
   const { projector, teacher } = room
   const phone = await room.enter('Ada', { phone: true })
-  await room.waitForProjector('that no student votes', '0 of 1 student votes. The server decides alone.')
+  await room.waitForProjector('that no student votes', '0 of 1 device votes on blocks. The server decides alone.')
   await press(teacher, 'Add 2 simulated students')
   await teacher.getByRole('progressbar', { name: 'Simulated students' }).first().waitFor()
-  await room.waitForProjector('the voters', '3 of 3 students vote', VOTES_MS)
+  await room.waitForProjector('the voters', '3 of 3 devices vote on blocks', VOTES_MS)
   await teacher.getByText('2 simulated students vote.', { exact: true }).waitFor()
   await room.waitForStates('simulated', 2)
-  expect(await teacher.getByText('Too few students vote').count()).toBe(0)
+  expect(await teacher.getByText('Too few devices vote').count()).toBe(0)
   const chain = projector.getByRole('list', { name: 'The newest final blocks' })
   const { y, height } = (await chain.boundingBox())!
   expect((y + height) / projector.viewportSize()!.height, 'a small class fills the screen').toBeGreaterThan(0.9)

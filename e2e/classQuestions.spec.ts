@@ -81,10 +81,12 @@ describe('the teacher’s own questions', () => {
     report('ask', async () => {
       student = await room.enter('Maya', { phone: true })
       await showTab(student)
+      const announcement = (await student.locator('p[aria-live=assertive]').elementHandle())!
       await press(remote, 'Ask question 1')
       await teacher.getByText('1 of 7 asked').waitFor()
       await student.getByText('You can change your answer until the teacher shows the results.').waitFor()
-      await press(student, /^10$/)
+      expect(await announcement.textContent()).toContain('The teacher asks: What’s a quorum of 13 votes?')
+      await press(student, /^C 10$/)
       await room.waitForProjector('the answer', '1 of 1 have answered')
       await press(remote, 'Show the results')
       await student.getByText('You answered “10”. The right answer is “9”.').waitFor()
@@ -100,15 +102,18 @@ describe('the teacher’s own questions', () => {
   it('can be typed on the spot, with every refusal and the next step on screen', () =>
     report('own question', async () => {
       await teacher.setViewportSize({ width: 1366, height: 768 })
-      await teacher.getByText('Your own question').click()
-      await teacher.getByLabel('Question', { exact: true }).fill('Why 3f + 1?')
-      const answers = teacher.getByLabel('Answers, one per line')
-      await answers.fill(`${'Quorums overlap. '.repeat(10)}\nHabit`)
-      await press(teacher, 'Ask the class')
+      const editor = teacher.getByLabel('New questions')
+      await editor.fill(`Why 3f + 1?\n${'Quorums overlap. '.repeat(10)}\nHabit`)
+      await press(teacher, 'Ask it now')
       expect(await teacher.getByText('Shorten it to 120.').evaluate(isOnScreen)).toBe(true)
 
-      await answers.fill('*Quorums overlap\nHabit')
-      await press(teacher, 'Ask the class')
+      await editor.fill('Question\tA\tB\tCorrect\nWhy 3f + 1?\tQuorums overlap\tHabit\tA')
+      const preview = await teacher
+        .getByRole('region', { name: 'What the class will see' })
+        .getByRole('listitem')
+        .innerText()
+      expect(preview.replace(/\s+/g, ' ')).toBe('Why 3f + 1? A Quorums overlap ✓ correct B Habit')
+      await press(teacher, 'Ask it now')
       expect(await teacher.getByRole('button', { name: 'Show the results' }).evaluate(isOnScreen)).toBe(true)
       await press(student, 'Quorums overlap')
       await room.waitForProjector('the answer', '1 of 1 have answered')

@@ -63,8 +63,8 @@ describe('a lesson with phones only', () => {
       const phones = [firefox.run(isPhone), ...room.students.map(student => student.evaluate(isPhone))]
       expect(await Promise.all(phones)).toEqual([true, true, true])
       await lesson.waitForAllVotes()
-      await room.waitForProjector('the number of voters', '3 of 3 students vote')
-      await lesson.waitInFirefox('This device votes.')
+      await room.waitForProjector('the number of voters', '3 of 3 devices vote on blocks')
+      await lesson.waitInFirefox('This device votes on blocks.')
       await lesson.waitInFirefox('Keep the screen on')
     }))
 
@@ -185,9 +185,8 @@ describe('a lesson with phones only', () => {
     lesson.step('end', async () => {
       const { teacher } = lesson.room
       await teacher.getByText('Your own question').click()
-      await teacher.getByLabel('Question', { exact: true }).fill('How many of seven votes are a quorum?')
-      await teacher.getByLabel('Answers, one per line').fill('Four\n*Five')
-      await teacher.locator('form').getByRole('button', { name: 'Ask the class' }).click()
+      await teacher.getByLabel('New questions').fill('How many of seven votes are a quorum?\nFour\n*Five')
+      await teacher.getByRole('button', { name: 'Ask it now' }).click()
       await lesson.answer('Five', 'Four')
       await lesson.teach('Show the results')
       await lesson.teach('Done')

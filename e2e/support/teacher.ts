@@ -11,7 +11,7 @@ export async function waitForResult(teacher: Page, ms = VOTES_MS): Promise<void>
 
 /** Opens the card of prepared questions, unless it is open. */
 export async function showPreparedQuestions(teacher: Page): Promise<void> {
-  const summary = teacher.locator('summary', { hasText: 'Prepared questions' })
+  const summary = teacher.locator('summary', { hasText: 'Your own questions' })
   if (!(await summary.evaluate(element => element.closest('details')!.open))) await summary.click()
 }
 
@@ -21,8 +21,8 @@ export async function showPreparedQuestions(teacher: Page): Promise<void> {
  */
 export async function prepareQuestions(teacher: Page, text: string): Promise<void> {
   await showPreparedQuestions(teacher)
-  await teacher.getByLabel('Your questions').fill(text)
-  await press(teacher, 'Save the questions')
+  await teacher.getByLabel('New questions').fill(text)
+  await press(teacher, /^Save the question/)
   await teacher.getByRole('button', { name: 'Edit the questions' }).waitFor()
 }
 

@@ -214,7 +214,7 @@ describe('a student with a new key', () => {
       return { id, text: '?', options: ['a', 'b'], correct, answers: [[key, 0]] as [string, number][] }
     }
     const history = [question(1, 0, 'old'), question(2, 1, 'new'), question(3, null, 'new'), question(4, 0, 'other')]
-    expect(new QuestionHistory(history).scoreOf(['old', 'new'])).toEqual({ right: 1, all: 2 })
+    expect(new QuestionHistory(history).scoreOf(['old', 'new'])).toEqual({ right: 1, all: 2, missed: 1 })
     expect((await send(ANNA)).score).toBeUndefined()
     await teach({ kind: 'end', back: false })
     expect((await send(ANNA)).score).toEqual({ right: 0, all: 0 })

@@ -196,6 +196,7 @@ const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
   pupils: v.array(Student),
   excerpt: v.optional(objectOf<Headcount>({ here: Finite, asked: Finite, awakeVotes: v.tuple([Finite, Finite]) })),
   isFilling: Flag,
+  isOverloaded: Flag,
   showsJoinCode: Flag,
   committee: v.optional(Committee),
   everyoneVotes: Flag,
@@ -281,7 +282,7 @@ const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
     })
   ),
   advertised: v.optional(Address),
-  score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite })),
+  score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite, missed: Count })),
   saveFailure: v.optional(Text),
   answer: StudentMessage.entries.answer,
   follows: Flag

@@ -59,6 +59,8 @@ export const StudentMessage = v.object({
   report: v.optional(StudentReport),
   /** The number of the student's actions in the application on show that are not final yet. */
   pendingActions: v.optional(v.pipe(Integer, v.toMaxValue(MAX_APP_PENDING_ACTIONS))),
+  /** Set if the node has just been away for a reason of its own, such as a locked phone or a reloaded page. */
+  wasAway: v.optional(v.boolean()),
   /** Sent in every message while the student's node cannot connect to the room. */
   blocked: v.optional(WebSocketBlockSchema),
   name: v.optional(v.string()),

@@ -305,6 +305,8 @@ export interface ClassBoard {
   excerpt?: Headcount
   /** Set while students are joining a large class in quick succession. */
   isFilling?: boolean
+  /** Set while the room keeps dropping validators whose pages are in contact with the class. */
+  isOverloaded?: boolean
   /** Set while the teacher has enlarged the QR code for latecomers. A question or an experiment ends this. */
   showsJoinCode?: boolean
   /** Set while only a committee votes. */
@@ -424,6 +426,8 @@ export interface ClassUpdate {
 export interface ClassScore {
   right: number
   all: number
+  /** The number of such questions that the student did not answer, if there are any. */
+  missed?: number
 }
 
 /** The name of the channel that a browser's tabs use to reach the tab that created their room. */

@@ -71,7 +71,7 @@ const experiments: Readonly<
 /** Why an experiment has shown nothing, and what to do about it. */
 const reasons: Readonly<Record<InconclusiveReason, string>> = {
   paused: 'The room was already paused, so the experiment could not change anything.',
-  'too-few-voters': 'Too few students were voting for this experiment to show its point.',
+  'too-few-voters': 'Too few devices were voting for this experiment to show its point.',
   'voters-joining': 'Too few students had become validators yet. Try again in a few seconds.',
   'seats-absent': 'Too many on the committee were absent. Try again once their seats are refilled.',
   'no-turns': 'The room’s rules name no first proposer, so no node waits for another’s turn.',
@@ -137,8 +137,8 @@ const explanations: Readonly<Record<Finding, (votes: VoteCount) => string>> = {
 /** Why an experiment cannot show its point at the moment. */
 const obstacles: Readonly<Record<Obstacle, string>> = {
   paused: 'The room is paused, so an experiment would change nothing.',
-  'too-few-voters': 'Too few students vote for this experiment to show its point.',
-  'voters-joining': 'Enough students have joined, and they will vote within a few blocks.',
+  'too-few-voters': 'Too few devices vote for this experiment to show its point.',
+  'voters-joining': 'Enough students have joined, and their devices will vote within a few blocks.',
   'seats-absent': 'Too many on the committee are absent. Their seats will go to students who are waiting.',
   'no-turns': 'The room’s rules name no first proposer, so no node would wait for a slow one.',
   'no-vote': 'The selected student has no vote, so the room would not notice.',
@@ -168,13 +168,14 @@ export const classText = {
     n === 0 ? 'No students have joined yet.' : n === 1 ? 'One student is here.' : `${n} students are here.`,
   joined: (n: number) => (n === 1 ? 'One student has joined.' : `${n} students have joined.`),
   voting: (n: number, of: number, withServer: boolean) =>
-    `${n} of ${plural(of, 'student')} ${n === 1 || of === 1 ? 'votes' : 'vote'}${withServer && n > 0 ? ', and so does the server' : ''}`,
+    `${n} of ${plural(of, 'device')} ${n === 1 || of === 1 ? 'votes' : 'vote'} on blocks${withServer && n > 0 ? ', and so does the server' : ''}`,
   asleepCount: (n: number) => `${plural(n, 'device')} ${n === 1 ? 'is' : 'are'} asleep`,
   everyoneAnswers: 'Everyone can answer.',
   simulatedCount: (n: number) => `${n} ${n === 1 ? 'is' : 'are'} simulated`,
   serverAlone: 'The server decides alone',
   serverName: (name: string) => `${isolate(name)} (server)`,
   open: 'Open this address and type your name.',
+  unlock: 'Unlock your phone, and keep its page open.',
   anotherTab: 'Open another tab in this browser and press “Take part”.',
   tabsOnly: 'This page has no server, so only tabs of this browser can join the class.',
   openTab: 'Open another tab',
@@ -289,8 +290,10 @@ export const classText = {
   pickMore: 'The class predicts the result first. Then you run the experiment to see which prediction was right.',
   readiness: {
     obstacles,
-    general: 'Too few students vote for the experiments to show their point.',
+    general: 'Too few devices vote for the experiments to show their point.',
     missing: (n: number) => `The class needs ${plural(n, 'more student')} to take part.`,
+    unlock: (asleep: number) =>
+      `Ask the class to unlock ${asleep === 1 ? 'the phone that is' : `the ${asleep} phones that are`} asleep.`,
     running: 'This run will be inconclusive.'
   },
   hasResult: 'You can end the experiment now.',
@@ -339,7 +342,7 @@ export const classText = {
   openFile: 'Open a saved class',
   notAClass: 'This file is not a saved class. Choose a file that was saved with “Save the class as a file”.',
   endClass: 'End the class',
-  endMore: 'Each student sees a summary of what they did',
+  endMore: 'Each student sees a summary of what they did. Download the results below before you leave.',
   goOn: 'Continue the class',
   can: 'You control the experiments, and students can see what you do. You cannot use their votes, keys or balances.',
 

@@ -7,13 +7,15 @@ import {
 } from '../../bridge/classQuestions'
 import { isolate } from '../../core/text/direction'
 import { abbreviate } from '../../core/text/graphemes'
-import type { QuestionProblem } from '../features/classroom/questions/parseQuestions'
+import type { QuestionProblem } from '../features/classroom/questions/reading'
 import type { FileProblem } from '../features/classroom/questions/questionFile'
 import { plural } from './en'
 
 /** The length of the start of a line by which a message identifies it. */
 const QUOTED_LENGTH = 40
 const quote = (text: string): string => `“${isolate(abbreviate(text, QUOTED_LENGTH))}”`
+
+const HEADINGS = 'Question, A, B, C and Correct'
 
 const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProblem) => string>> = {
   'text-too-long': () =>
@@ -26,7 +28,7 @@ const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProbl
   'question-too-long': ({ count, text }) =>
     `The question ${quote(text)} has ${count} characters. Shorten it to ${MAX_QUESTION_LENGTH}.`,
   'too-few-answers': ({ count, text }) =>
-    `${quote(text)} has ${count === 0 ? 'no answers' : 'only one answer'}. A question needs at least two, each on a line of its own.`,
+    `${quote(text)} has ${count === 0 ? 'no answers' : 'only one answer'}. A question needs at least two, each on a line or in a cell of its own.`,
   'too-many-answers': ({ count, text }) =>
     `${quote(text)} has ${count} answers, and the limit is ${MAX_OPTIONS}. Remove some, or leave a blank line before another question.`,
   'answer-too-long': ({ count, text }) =>
@@ -35,7 +37,19 @@ const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProbl
     `${quote(text)} has more than one correct answer. Students choose one, so mark only one.`,
   'separate-key': () =>
     'A separate list of correct answers cannot be used. Mark each in its question, with * or “Answer: B”.',
-  'unknown-key': ({ text }) => `It is not clear which answer ${quote(text)} means. Write its letter, as in “Answer: B”.`
+  'needs-header': ({ text }) =>
+    `It is not clear what the cell ${quote(text)} is. Add a first row with headings, such as ${HEADINGS}.`,
+  'unknown-column': ({ text }) =>
+    `${quote(text)} is in a column without a known heading. Use ${HEADINGS}, or leave the column out.`,
+  'mixed-formats': () =>
+    'This is a row of a spreadsheet among other text. Add the rows and the other questions separately.',
+  'gift-syntax': ({ text }) =>
+    `${quote(text)} is not valid GIFT. Write the answers as {=right ~wrong}, with a blank line between questions, and put \\ before any other ~ = { or }.`,
+  'gift-type': ({ text }) =>
+    `${quote(text)} is neither multiple choice nor true or false. Remove it, or add wrong answers with ~.`,
+  'gift-markup': ({ text }) =>
+    `${quote(text)} has a picture, a formula or other formatting that the class would not see. Write it as plain text.`,
+  'unknown-key': ({ text }) => `It is not clear which answer ${quote(text)} means. Write its letter, such as B.`
 }
 
 const SAVE_AS_TEXT = 'Copy its text and paste it here, or save it as plain text (.txt).'
@@ -50,22 +64,24 @@ const fileProblems: Readonly<Record<FileProblem, string>> = {
 }
 
 export const questionText = {
-  own: 'Your own question',
-  question: 'Question',
-  answers: 'Answers, one per line',
-  answersHint: `2 to ${MAX_OPTIONS} answers of up to ${MAX_OPTION_LENGTH} characters. To score the question, put * before the correct one.`,
-  sendOwn: 'Ask the class',
   problem: (problem: QuestionProblem) => problems[problem.code](problem),
   reveal: 'Show the results',
   prepared: {
-    title: 'Prepared questions',
+    title: 'Your own questions',
     progress: (asked: number, all: number) => `${asked} of ${all} asked`,
-    none: 'Paste or open your questions before the lecture, and ask each with one tap. They are kept for later classes.',
-    label: 'Your questions',
-    hint: `Write a question, 2 to ${MAX_OPTIONS} answers on the lines below it, and a blank line. To score it, put * before the correct answer, or add a line such as “Answer: B”.`,
+    label: 'New questions',
+    editLabel: 'Saved questions',
+    hint: `Write a question, 2 to ${MAX_OPTIONS} answers on the lines below it, and a blank line. To score it, put * before the correct answer. You can also paste rows of a spreadsheet, or Moodle’s Aiken or GIFT.`,
     example: 'How many of 7 votes are a quorum?\nFour\n* Five\nSix\n\nHave you used a blockchain before?\nYes\nNo',
     open: 'Open a text file',
-    save: 'Save the questions',
+    askNow: 'Ask it now',
+    save: (n: number) => (n === 1 ? 'Save the question' : 'Save the questions'),
+    kept: 'Saved questions stay for later classes. You ask each with one tap.',
+    noRoom: (saved: number, added: number) =>
+      `The list holds ${MAX_PREPARED_QUESTIONS} questions and has ${saved}, so it has no room for ${added} more. Remove some first.`,
+    preview: 'What the class will see',
+    previewMore: 'The correct answer stays hidden until you show the results.',
+    unscored: 'No answer is marked as correct, so it is not scored.',
     removeAll: 'Remove all questions',
     edit: 'Edit the questions',
     cancel: 'Cancel',

@@ -14,14 +14,14 @@ export const studentText = {
   watchChoice: 'Only watch, without voting',
   watchChoiceMore: 'This uses less data and battery. You can still answer questions, and change your mind later.',
   vote: {
-    votes: 'This device votes.',
+    votes: 'This device votes on blocks.',
     soon: 'This device will vote soon.',
     waits: 'This device is joining the queue for the committee.',
     watches: 'This device only watches.',
     not: 'This device does not vote.'
   },
   returning: 'This device is rejoining the room.',
-  returningWhy: 'It was asleep. This takes a few blocks, and you need not do anything.',
+  returningWhy: 'It was asleep or out of reach. This takes a few blocks, and you need not do anything.',
   votesWhy: (validators: number) =>
     validators === 1
       ? 'It is the only validator (voting node).'
@@ -40,6 +40,8 @@ export const studentText = {
     other: 'This device does not vote on blocks now, but you can play.'
   },
   openApp: (title: string) => `Back to ${title}`,
+  newQuestion: (text: string, answers: number) =>
+    `The teacher asks: ${text} Choose one of ${answers} answers in the region “Class”.`,
   changeName: 'Change my name',
   halves: (half: string, n: number, all: number) =>
     `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,

@@ -26,7 +26,7 @@ export const teachText = {
     },
     {
       title: 'Choose an experiment,',
-      more: 'such as “Split the room”, once at least three students vote. “Ask the class” collects their predictions before you run it.'
+      more: 'such as “Split the room”, once at least three devices vote on blocks. “Ask the class” collects their predictions before you run it.'
     }
   ],
   command: (step: number) => `Command for step ${step}`,

@@ -4,6 +4,12 @@ export const teacherText = {
   shrink: 'Shrink the join code',
   notSent: 'The class did not respond. Try again when it is back.',
   dismiss: 'Dismiss',
+  overload: {
+    heading: 'The room cannot keep up.',
+    cause: 'It keeps dropping devices that are awake, because their votes arrive too late.',
+    slowDown: (intervalMs: number) => `Slow down to a block every ${intervalMs / 1000} s`,
+    atSlowest: 'Remove any simulated students, close other programs on the server, and check the Wi-Fi.'
+  },
   phone: {
     open: 'Use my phone',
     warning:

@@ -72,6 +72,36 @@ describe('ClassState', () => {
     return classState.board(now).outcome.verdict
   }
 
+  describe('whose room drops two students twice', () => {
+    const dropTwice = (meanwhile = () => {}) => {
+      for (let i = 0; i < 2; i++) {
+        run(40)
+        expect(classState.board(now).isOverloaded).toBeUndefined()
+        classState.update(snapshot(without(1, 2), classState.finalHeight + 1, now), now)
+        meanwhile()
+        run(1)
+      }
+      return classState.board(now).isOverloaded
+    }
+
+    it.each([
+      ['it has been calm for a while', () => run(180)],
+      ['the blocks are slower', () => classState.update({ ...classState.snapshot, blockIntervalMs: 4000 }, now)]
+    ])('is overloaded until %s', (_, cure) => {
+      expect(dropTwice()).toBe(true)
+      cure()
+      expect(classState.board(now).isOverloaded).toBeUndefined()
+    })
+
+    it.each([
+      ['their pages were hidden', () => [1, 2].forEach(n => classState.overload.excuse(key(n), now))],
+      ['their pages were silent', () => classState.update(classState.snapshot, (now += 10_000))],
+      ['an experiment ran', () => classState.execute({ kind: 'begin', name: 'out', who: [] }, now)]
+    ])('is not overloaded if %s', (_, reason) => {
+      expect(dropTwice(reason)).toBeUndefined()
+    })
+  })
+
   it('numbers duplicate student names, and shows a silent student first as asleep and later as gone', () => {
     for (const n of [1, 2]) expect(classState.roster.rename(key(n), ' Anna ').ok).toBe(true)
     expect(classState.roster.rename(key(3), '\u202e').ok, 'an invisible name is rejected').toBe(false)

@@ -32,6 +32,7 @@ import { pronounceableCodeOf } from './pronounceableCode'
 import { DURATIONS_MS, ExperimentRun } from './experimentRun'
 import type { Attendance } from './experimentRun'
 import { chooseTargets } from './experimentTargets'
+import { OverloadWatch } from './overloadWatch'
 import { checkQuestion } from './preparedQuestions'
 import { QuestionHistory } from './questionHistory'
 import { canRecover, totalWeight } from './roomSnapshot'
@@ -66,6 +67,7 @@ type AskedQuestion = NonNullable<SavedClass['question']>
 export class ClassState {
   readonly roster: Roster
   readonly waitingActions = new WaitingActions()
+  readonly overload = new OverloadWatch()
   readonly #finals = new FinalBlockLog()
   readonly #seats = new SeatingChart()
   #experiment: ExperimentRun | null = null
@@ -155,6 +157,8 @@ export class ClassState {
     this.snapshot = snapshot
     this.#updatedAt = now
     this.#seats.update(snapshot)
+    const present = [...this.roster.members.keys()].filter(key => this.roster.isPresent(key, now))
+    this.overload.update(snapshot, this.#running === null ? present : [], now)
     const finals = this.#finals.record(snapshot.finals)
     const affected = this.#experiment?.affected
     this.#experiment?.update(snapshot, finals, now)
@@ -511,6 +515,7 @@ export class ClassState {
       removed: allStudents.filter(isRemoved).map(({ publicKey, name }) => ({ publicKey, name })),
       isClosed: this.roster.isClosed,
       ...(now < this.#fillingUntil && { isFilling: true }),
+      ...(this.overload.isOverloaded && { isOverloaded: true }),
       ...(this.#seats.view !== undefined && { committee: this.#seats.view }),
       ...(this.#showsJoinCode && { showsJoinCode: true }),
       ...(this.snapshot.everyoneVotes && { everyoneVotes: true }),

@@ -45,7 +45,8 @@ export class QuestionHistory {
       const option = answers[Math.max(...keys.map(key => positionsOf(question).get(key) ?? -1))]?.[1]
       return correct === null || option === undefined ? [] : [option === correct]
     })
-    return { right: marks.filter(Boolean).length, all: marks.length }
+    const missed = this.all.filter(({ correct }) => correct !== null).length - marks.length
+    return { right: marks.filter(Boolean).length, all: marks.length, ...(missed > 0 && { missed }) }
   }
 
   /** Whether the correct answer to this question is known. */

@@ -19,7 +19,9 @@ const REASONS = {
   'no-seat': (seats: number, votesFrom: number | null) =>
     `Only the ${seats} members of the committee propose and vote, and this agent is waiting for a seat.${votesFrom === null ? '' : ` Its turn should come at block #${votesFrom}.`} Until then, it checks every final block.`,
   'no-quorum': (present: number, weight: number, needed: number) =>
-    `${present} of ${weight} votes are online, but ${needed} are needed. New blocks are tentative until enough validators return.`,
+    present >= needed
+      ? `${present} of ${weight} votes are online, but too few arrive in time. The devices or the network may be overloaded. Slower blocks can help.`
+      : `${present} of ${weight} votes are online, but ${needed} are needed. New blocks are tentative until enough validators return.`,
   called: (authority: string) =>
     `No block can become final until ${authority} is back. Validators have promised to stop voting while missing validators are replaced, and only ${authority} can let them vote again.`,
   left: (isRejoining: boolean) =>

@@ -93,6 +93,9 @@
               unanswered
             )}{/if}
         </p>
+      {:else if board.isOver}
+        <h2>{c.over}</h2>
+        <p class="muted">{c.endMore}</p>
       {:else}
         <h2>{c.pick}</h2>
         <p class="muted">{c.pickMore}</p>

@@ -3,13 +3,15 @@
   import type { Unready } from '../../../core/classroom/readiness'
   import { classText as c } from '../../i18n/classroom'
   import { simulatedText } from '../../i18n/simulatedStudents'
+  import { lockedCount } from './classStatus'
   import { simulatedProgress } from './simulatedProgress'
   import SimulatedProgress from './SimulatedProgress.svelte'
   import type { SendCommand } from './classClient.svelte'
 
   /**
    * Tells the teacher why an experiment cannot show its point, and how many more voters it needs.
-   * It offers to make up for them with simulated students. `isGeneral` is set while no experiment is selected.
+   * It advises unlocking phones, and offers simulated students for the rest.
+   * `isGeneral` is set while no experiment is selected.
    */
   let {
     board,
@@ -19,15 +21,18 @@
   }: { board: ClassBoard; unready: Unready; isGeneral?: boolean; sendCommand: SendCommand } = $props()
   const { missingVoters, obstacle } = $derived(unready)
   const { count, voting, starting } = $derived(simulatedProgress(board))
-  const needed = $derived(missingVoters - starting)
+  const locked = $derived(obstacle === 'too-few-voters' || obstacle === 'seats-absent' ? lockedCount(board) : 0)
+  const lacksStudents = $derived(missingVoters > locked)
+  const needed = $derived(missingVoters - locked - starting)
 </script>
 
 <div class="caution stack" role="status">
   <p>
     {isGeneral && obstacle === 'too-few-voters' ? c.readiness.general : c.readiness.obstacles[obstacle]}
-    {#if missingVoters > 0}<strong>{c.readiness.missing(missingVoters)}</strong>{/if}
+    {#if locked > 0}<strong>{c.readiness.unlock(locked)}</strong>{/if}
+    {#if lacksStudents}<strong>{c.readiness.missing(missingVoters - locked)}</strong>{/if}
   </p>
-  {#if missingVoters > 0 || obstacle === 'voters-joining'}
+  {#if lacksStudents || obstacle === 'voters-joining'}
     {#if board.simulated === undefined || needed <= 0}
       {#if voting < count}<SimulatedProgress {board} />{/if}
     {:else if board.simulated.obstacle !== null}<p class="small">{simulatedText.obstacles[board.simulated.obstacle]}</p>

@@ -7,7 +7,9 @@
   /** Shows a student whether their prediction was right, why, and the standard terms for it. */
   let { outcome, question, chosen }: { outcome: Outcome; question: ClassQuestion | null; chosen: number | null } =
     $props()
-  const feedback = $derived(predictionFeedback(outcome, question, chosen))
+  /** The teacher may want to discuss the result before anyone is marked. */
+  const isCompared = $derived(question?.counts != null)
+  const feedback = $derived(isCompared ? predictionFeedback(outcome, question, chosen) : null)
   const reason = $derived(resultText(outcome).more)
   const terms = $derived(outcome.verdict?.state === 'conclusive' ? FINDING_TERMS[outcome.verdict.finding] : [])
 </script>

@@ -3,11 +3,11 @@
   import { classText as c } from '../../i18n/classroom'
   import { FAMILIES } from '../../i18n/families'
   import { describeRules } from '../../ui/familyText'
+  import { BLOCK_INTERVALS_MS } from './blockIntervals'
   import type { SendCommand } from './classClient.svelte'
 
   /** Lets the teacher change the room's family and block interval. */
   let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()
-  const BLOCK_INTERVALS_MS = [1000, 2000, 4000, 8000]
 
   const { blockIntervalMs: currentInterval, family: currentFamily } = $derived(board)
   // The menus follow the rules in force, and keep the teacher's choice until those change.

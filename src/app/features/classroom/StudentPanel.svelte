@@ -183,6 +183,10 @@
     </p>{/if}
 {/snippet}
 
+<!-- A live region speaks only of changes, so it must exist before the question does. -->
+<p class="visually-hidden" aria-live="assertive" aria-atomic="true">
+  {#if question && isQuestionOpen}{s.newQuestion(question.text, question.options.length)}{/if}
+</p>
 {#if board && me}
   <section
     class={[

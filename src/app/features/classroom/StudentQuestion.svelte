@@ -48,7 +48,7 @@
           type="button"
           aria-pressed={chosen === i}
           onclick={() => answer(i)}
-          ><span aria-hidden="true">{letterOf(i)}</span>
+          ><span>{letterOf(i)}</span>
           <bdi>{option}</bdi>{#if chosen === i}<em>✓ {a.yours}</em>{/if}</button
         >
       </li>

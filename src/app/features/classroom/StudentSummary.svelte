@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../bridge/classroom'
+  import type { ClassBoard, ClassScore } from '../../../bridge/classroom'
   import type { MemeView } from '../../../bridge/memes'
   import { useApp } from '../../shell/appContext'
   import { classText as c } from '../../i18n/classroom'
@@ -7,7 +7,7 @@
   import MemeImage from '../memes/MemeImage.svelte'
 
   /** A printable summary of what the student did in class. */
-  let { board, score }: { board: ClassBoard; score: { right: number; all: number } } = $props()
+  let { board, score }: { board: ClassBoard; score: ClassScore } = $props()
   const { session } = useApp()
   /** This many memes fit into two rows on a printed page. */
   const MAX_MEMES_SHOWN = 8
@@ -16,6 +16,8 @@
    * creates.
    */
   const MAX_PAGES = 20
+  /** Unanswered questions count, as they do in the teacher's results. */
+  const scored = $derived(score.all + (score.missed ?? 0))
   const me = $derived(session.node.me)
   let memes = $state.raw<readonly MemeView[]>([])
 
@@ -36,7 +38,7 @@
   <h2>{s.certificate}</h2>
   <ul class="did">
     {#if session.full || me?.blocksFinal}<li>{s.made(me?.blocksFinal ?? 0)}</li>{/if}
-    {#if score.all > 0}<li>{s.guessed(score.right, score.all)}</li>{/if}
+    {#if scored > 0}<li>{s.guessed(score.right, scored)}</li>{/if}
     {#if memes.length > 0}<li>{s.memes(memes.length)}</li>{/if}
     {#if me}<li>{s.since(me.registeredAt)}</li>{/if}
   </ul>

@@ -7,18 +7,18 @@
   import { classAppText } from '../../i18n/classApps'
   import { classText as c } from '../../i18n/classroom'
   import { hallText } from '../../i18n/hall'
-  import { questionText as q } from '../../i18n/questions'
   import { teacherText } from '../../i18n/teacherScreen'
   import type { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
-  import { connectionLostText, rulesText, voterCountText } from './boardText'
+  import { connectionLostText, rulesText } from './boardText'
+  import { attendanceText, voterCountText } from './classStatus'
   import { presentStudents } from './presentStudents'
   import AddressPicker from './AddressPicker.svelte'
   import TeacherApps from './apps/TeacherApps.svelte'
   import LessonCard from './LessonCard.svelte'
   import PausedRoom from './PausedRoom.svelte'
   import PartitionEditor from './PartitionEditor.svelte'
-  import OwnQuestionForm from './questions/OwnQuestionForm.svelte'
+  import OverloadNotice from './OverloadNotice.svelte'
   import PreparedQuestions from './questions/PreparedQuestions.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
   import ResultsDownload from './ResultsDownload.svelte'
@@ -113,8 +113,8 @@
       <a class="back" href="#/">‹ {c.mainPage}</a>
       <h1 tabindex="-1" translate="no">{c.code(board.joinCode)}</h1>
       <p class="muted">
-        {c.here(present.length)}
-        {#if present.length > 0}<strong>{voterCountText(board)}</strong>{/if}
+        {attendanceText(board)}
+        {#if board.pupils.length > 0}<strong>{voterCountText(board)}</strong>{/if}
         {rulesText(board)}
       </p>
       {#if board.address === ''}<p class="small muted">
@@ -136,6 +136,9 @@
           aria-expanded={offersPhone}
           onclick={() => (offersPhone = !offersPhone)}>{teacherText.phone.open}</button
         >{/if}
+      <button class="button" type="button" onclick={() => sendCommand({ kind: 'end', back: board.isOver })}>
+        {board.isOver ? c.goOn : c.endClass}
+      </button>
       <button class="button" type="button" disabled={isOpening} onclick={() => (isConfirmingNewRoom = true)}
         >{isOpening ? c.opening : c.next}</button
       >
@@ -174,7 +177,9 @@
       onbegin={begin}
       onask={askOwn}
     >
-      {#if unready}<ReadinessNotice {board} {sendCommand} {unready} isGeneral={step === 0} />{/if}
+      <!-- More students would make an overloaded room worse, so that advice must give way. -->
+      {#if board.isOverloaded && !board.paused && !running}<OverloadNotice {board} {sendCommand} />
+      {:else if unready}<ReadinessNotice {board} {sendCommand} {unready} isGeneral={step === 0} />{/if}
       {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
     </LessonCard>
 
@@ -219,10 +224,6 @@
     </section>
 
     {#if client.prepared}<PreparedQuestions {client} questions={client.prepared.questions} onask={askOwn} />{/if}
-    <details class="card">
-      <summary><strong>{q.own}</strong></summary>
-      <OwnQuestionForm onask={askOwn} />
-    </details>
 
     {#if client.advertised && client.secret}
       <TeacherApps
@@ -264,12 +265,6 @@
         />
         {c.hideNames}</label
       >
-      <p class="flow">
-        <button class="button" type="button" onclick={() => sendCommand({ kind: 'end', back: board.isOver })}
-          >{board.isOver ? c.goOn : c.endClass}</button
-        >
-        <span class="small muted">{c.endMore}</span>
-      </p>
       <p class="small muted">{c.can}</p>
     </section>
   </main>

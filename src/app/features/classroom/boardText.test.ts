@@ -1,15 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { verdictOf } from '../../../node/classroom/verdict'
 import { classText } from '../../i18n/classroom'
-import {
-  correctAnswer,
-  headline,
-  isQuorumAsleep,
-  listedStateText,
-  resultText,
-  stateText,
-  voterCountText
-} from './boardText'
+import { correctAnswer, headline, isQuorumAsleep, listedStateText, resultText, stateText } from './boardText'
+import { voterCountText } from './classStatus'
 
 const outcome = (name, verdict) => ({ name, verdict, voters: 7, needed: 5 })
 const evidence = {
@@ -72,17 +65,22 @@ describe('the result of an experiment', () => {
 it('counts the voters among the students who are here', () => {
   const pupils = [true, true, false].map(votes => ({ state: 'here', votes }))
   expect(voterCountText({ voters: 4, pupils: [...pupils, { state: 'asleep', votes: true }] })).toBe(
-    '2 of 3 students vote. 1 device is asleep.'
+    '2 of 3 devices vote on blocks. 1 device is asleep.'
   )
   expect(voterCountText({ voters: 1, pupils: [pupils[2], pupils[2]] })).toBe(
-    '0 of 2 students vote. The server decides alone.'
+    '0 of 2 devices vote on blocks. The server decides alone.'
   )
+})
+
+it('does not count a device that is cut off as voting', () => {
+  const pupils = [null, null, 'out'].map(part => ({ state: 'here', votes: true, part }))
+  expect(voterCountText({ voters: 3, pupils })).toBe('2 of 3 devices vote on blocks.')
 })
 
 it('counts the server among the voters, so that the count agrees with a block’s votes', () => {
   const pupils = [true, true, false].map(votes => ({ state: 'here', votes, isWaiting: !votes }))
   const board = { voters: 3, otherVotes: 1, pupils, server: { publicKey: 'aa' } }
-  expect(voterCountText(board)).toBe('2 of 3 students vote, and so does the server.')
+  expect(voterCountText(board)).toBe('2 of 3 devices vote on blocks, and so does the server.')
   expect(voterCountText({ ...board, committee: { holders: ['aa'] } })).toBe(
     'The committee is 2 students and the server. 1 waits for a seat.'
   )
@@ -91,7 +89,7 @@ it('counts the server among the voters, so that the count agrees with a block’
 it('shows a class whose phones have all locked as asleep, however long ago', () => {
   const pupils = ['asleep', 'gone'].map(state => ({ state, part: null, votes: false }))
   const board = { pupils, voters: 1, question: null, experiment: null, outcome: null }
-  expect(headline(board).heading).toBe('2 students have joined.')
+  expect(headline(board)).toEqual({ heading: '2 students have joined.', more: classText.unlock })
   expect(voterCountText(board)).toBe('The server decides alone. 2 devices are asleep.')
   expect(pupils.map(student => stateText(student, board))).toEqual(['asleep', 'asleep'])
 })

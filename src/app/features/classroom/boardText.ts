@@ -9,7 +9,7 @@ import { hallText } from '../../i18n/hall'
 import { rosterText } from '../../i18n/roster'
 import { blockedStudentsText } from '../../i18n/serverLink'
 import { familyName } from '../../ui/familyText'
-import { presentStudents } from './presentStudents'
+import { attendanceText, needsUnlocking } from './classStatus'
 import { isolate } from '../../../core/text/direction'
 
 interface Headline {
@@ -72,36 +72,8 @@ export function headline(board: ClassBoard): Headline {
   if (experiment !== null) return experimentText(experiment, board)
   if (outcome !== null) return resultText(outcome)
   if (question !== null) return { heading: question.text, more: '' }
-  const { here } = headcountOf(board)
-  const heading = here < board.pupils.length ? c.joined(board.pupils.length) : c.here(here)
-  return { heading, more: board.address === '' ? c.anotherTab : c.open }
-}
-
-/** Says who votes on blocks, including the server, so that the numbers agree with a block's votes. */
-export function voterCountText(board: ClassBoard): string {
-  const { committee, otherVotes = 0, pupils, server, voters } = board
-  const present = presentStudents(board)
-  const count = (students: readonly ClassStudent[], key: 'votes' | 'isWaiting' | 'isSimulated'): number =>
-    students.filter(student => student[key] === true).length
-  const isServerAlone = voters === 1 && count(pupils, 'votes') === 0
-  const voting =
-    committee === undefined
-      ? present.length > 0 && c.voting(count(present, 'votes'), present.length, otherVotes > 0 && !isServerAlone)
-      : hallText.counts(
-          count(pupils, 'votes'),
-          committee.holders.includes(server.publicKey),
-          count(pupils, 'isWaiting')
-        )
-  const simulated = count(present, 'isSimulated')
-  const asleep = pupils.filter(({ blocked, state }) => state !== 'here' && blocked === undefined).length
-  return [
-    voting,
-    simulated > 0 && c.simulatedCount(simulated),
-    isServerAlone && c.serverAlone,
-    asleep > 0 && c.asleepCount(asleep)
-  ]
-    .flatMap(sentence => (sentence === false ? [] : `${sentence}.`))
-    .join(' ')
+  const invitation = board.address === '' ? c.anotherTab : c.open
+  return { heading: attendanceText(board), more: needsUnlocking(board) ? c.unlock : invitation }
 }
 
 export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>

@@ -16,6 +16,7 @@ import type { Hex } from '../../../bridge/hex'
 import type { Status } from '../../../bridge/views/status'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 import { studentLink } from '../apps/studentLink'
+import { wasJustAway } from './recentAbsence'
 import { reportedBlock } from '../connection/serverLink.svelte'
 import { askClass, onTabClassEvent, setHasServer } from './classTransport'
 import { getPlaceClaim, setPlaceClaim } from './placeClaim'
@@ -221,7 +222,15 @@ export class StudentClient {
     const report = result.ok && result.value !== null && 'blocks' in result.value ? result.value : undefined
     const pendingActions = this.board?.app && studentLink.pendingActions(this.board.app.launch)
     const reply = await request(
-      toClassCall({ token, since: this.#since, report, pendingActions, blocked: reportedBlock(), ...message })
+      toClassCall({
+        token,
+        since: this.#since,
+        report,
+        pendingActions,
+        blocked: reportedBlock(),
+        wasAway: wasJustAway(),
+        ...message
+      })
     )
     if (reply.status === 200) await this.#applyUpdate(reply.body as ClassUpdate)
     else if (reply.status === 400) return reply.body as Rejection

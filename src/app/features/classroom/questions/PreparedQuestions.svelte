@@ -9,14 +9,21 @@
   interface Props {
     client: ClassClient
     questions: PreparedList['questions']
-    onask: (question: OwnQuestion) => void
+    onask: (question: OwnQuestion) => Promise<boolean>
   }
-  /** The teacher's prepared questions, each with a button that asks it, or the editor of their text. */
+  /** The editor of the teacher's own questions, and the saved ones, each with a button that asks it. */
   let { client, questions, onask }: Props = $props()
   const p = q.prepared
   let isEditing = $state(false)
+  let card: HTMLElement
   let editButton = $state<HTMLButtonElement>()
   const asked = $derived(questions.filter(({ isAsked }) => isAsked).length)
+
+  async function openEditor() {
+    isEditing = true
+    await tick()
+    card.querySelector<HTMLElement>(':scope > form textarea')?.focus()
+  }
 
   async function closeEditor() {
     isEditing = false
@@ -25,20 +32,18 @@
   }
 </script>
 
-<details class="card">
+<details class="card" bind:this={card}>
   <summary>
     <strong>{p.title}</strong>
     {#if questions.length > 0}<span class="small muted">{p.progress(asked, questions.length)}</span>{/if}
   </summary>
-  {#if isEditing || questions.length === 0}
-    <!-- Typing keeps the editor open while the first questions arrive, from it or from another device. -->
-    <div class="stack wide" oninput={() => (isEditing = true)}>
-      {#if questions.length === 0}<p>{p.none}</p>{/if}
-      <QuestionEditor {client} saved={questions} onclose={closeEditor} />
-    </div>
-  {:else}
-    <p>
-      <button class="button" type="button" bind:this={editButton} onclick={() => (isEditing = true)}>{p.edit}</button>
+  <div hidden={isEditing}><QuestionEditor {client} saved={questions} {onask} onclose={closeEditor} /></div>
+  {#if isEditing}
+    <QuestionEditor {client} saved={questions} replaces onclose={closeEditor} />
+  {:else if questions.length > 0}
+    <p class="saved flow apart">
+      <strong>{p.editLabel}</strong>
+      <button class="button" type="button" bind:this={editButton} onclick={openEditor}>{p.edit}</button>
     </p>
     <ol>
       {#each questions as question, i (i)}
@@ -73,6 +78,10 @@
 <style>
   summary span {
     margin-inline-start: var(--gap-2);
+  }
+  .saved {
+    max-width: none;
+    margin-top: var(--gap-5);
   }
   ol {
     margin-top: var(--gap-3);

@@ -1,25 +1,37 @@
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { MAX_PREPARED_QUESTIONS } from '../../../../bridge/classQuestions'
   import type { OwnQuestion } from '../../../../bridge/classroom'
   import { questionText as q } from '../../../i18n/questions'
   import { pickedFiles } from '../../../ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte'
   import { formatQuestions, parseQuestions } from './parseQuestions'
   import { readQuestionFile } from './questionFile'
+  import QuestionPreview from './QuestionPreview.svelte'
 
-  /** The text of the prepared questions, which is checked as it is typed, pasted or opened. */
-  let { client, saved, onclose }: { client: ClassClient; saved: readonly OwnQuestion[]; onclose: () => void } = $props()
+  interface Props {
+    client: ClassClient
+    saved: readonly OwnQuestion[]
+    /** Whether the text starts as the saved questions and replaces them. Otherwise it adds to them. */
+    replaces?: boolean
+    /** Asks one question without saving it, and resolves to whether it was asked. */
+    onask?: (question: OwnQuestion) => Promise<boolean>
+    onclose: () => void
+  }
+  /** The text of the teacher's questions, which is checked and previewed as it is typed, pasted or opened. */
+  let { client, saved, replaces = false, onask, onclose }: Props = $props()
   const p = q.prepared
   const id = $props.id()
   /** One mistake in the layout can cause a problem in every question, so only the first are listed. */
   const MAX_PROBLEMS_SHOWN = 3
-  let text = $state(untrack(() => formatQuestions(saved)))
+  let text = $state(untrack(() => (replaces ? formatQuestions(saved) : '')))
   let field: HTMLTextAreaElement
   let failure = $state('')
   let caution = $state('')
   let isSaving = $state(false)
   const { problems, questions, skipped } = $derived(parseQuestions(text))
   const isEmpty = $derived(text.trim() === '')
+  const offersAsking = $derived(onask !== undefined && questions.length + problems.length <= 1)
 
   async function openFile(input: HTMLInputElement) {
     const [file] = pickedFiles(input)
@@ -39,26 +51,41 @@
     field.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0))
   }
 
+  async function askNow() {
+    const [question] = questions
+    if (question === undefined) return selectLine(problems[0]?.line ?? 1)
+    if (await onask?.(question)) text = caution = ''
+  }
+
   async function save(event: SubmitEvent) {
     event.preventDefault()
     if (problems[0] !== undefined) return selectLine(problems[0].line)
     if (isSaving) return
+    const kept = replaces ? [] : saved.map(({ correct, options, text }) => ({ correct, options, text }))
+    if (kept.length + questions.length > MAX_PREPARED_QUESTIONS) {
+      failure = p.noRoom(kept.length, questions.length)
+      return
+    }
     isSaving = true
-    const rejection = await client.prepare(questions)
+    const rejection = await client.prepare([...kept, ...questions])
     isSaving = false
-    if (rejection === null) onclose()
-    else failure = rejection || p.notSaved
+    if (rejection !== null) {
+      failure = rejection || p.notSaved
+      return
+    }
+    text = caution = failure = ''
+    onclose()
   }
 </script>
 
 <form class="stack" onsubmit={save}>
-  <label for={id}>{p.label}</label>
+  <label for={id}>{replaces ? p.editLabel : p.label}</label>
   <p id="{id}-hint" class="small muted">{p.hint}</p>
   <textarea
     {id}
     dir="auto"
-    rows="9"
-    required={saved.length === 0}
+    rows={replaces || saved.length === 0 ? 9 : 5}
+    required={!replaces}
     placeholder={p.example}
     aria-describedby="{id}-hint"
     aria-invalid={problems.length > 0}
@@ -86,14 +113,17 @@
       </p>{/if}
     {#if caution}<p class="caution">{caution}</p>{/if}
   </div>
+  {#if questions.length > 0}<QuestionPreview {questions} />{/if}
   {#if failure}<p class="error" role="alert">{failure}</p>{/if}
   <div class="actions">
-    <button class="button primary" type="submit">{isEmpty && saved.length > 0 ? p.removeAll : p.save}</button>
+    <button class="button primary" type="submit">{isEmpty && replaces ? p.removeAll : p.save(questions.length)}</button>
+    {#if offersAsking}<button class="button" type="button" onclick={askNow}>{p.askNow}</button>{/if}
     <label class="button"
       >{p.open}<input class="visually-hidden" type="file" onchange={event => openFile(event.currentTarget)} /></label
     >
-    {#if saved.length > 0}<button class="button" type="button" onclick={onclose}>{p.cancel}</button>{/if}
+    {#if replaces}<button class="button" type="button" onclick={onclose}>{p.cancel}</button>{/if}
   </div>
+  {#if saved.length === 0}<p class="small muted">{p.kept}</p>{/if}
 </form>
 
 <style>

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS, MAX_QUESTION_LENGTH } from '../../../../bridge/classQuestions'
-import { formatQuestions, MAX_QUESTIONS_TEXT_LENGTH, parseQuestion, parseQuestions } from './parseQuestions'
+import { formatQuestions, MAX_QUESTIONS_TEXT_LENGTH, parseQuestions } from './parseQuestions'
 
 const QUIZ = [
   { text: 'How many?', options: ['Two', 'Three', 'Four'], correct: 1 },
@@ -50,6 +50,20 @@ describe('parseQuestions', () => {
     ['a nested list', '- How many?|  - Two|  - Three <- correct|  - Four|- Tea or coffee?|  - Tea|  - Coffee'],
     ['Roman numerals', 'How many?|i. Two|ii. *Three*|iii. Four|Tea or coffee?|(i) Tea|(ii) Coffee'],
     ['answers on one line', 'How many? a) Two *b) Three c) Four|Tea or coffee?|(a) Tea (b) Coffee'],
+    ['rows with a header', 'Question\tA\tB\tC\tCorrect|How many?\tTwo\tThree\tFour\tB|Tea or coffee?\tTea\tCoffee\t\t'],
+    ['rows without a header', 'How many?\tTwo\tThree\tFour\tb|Tea or coffee?\tTea\tCoffee'],
+    ['rows with an asterisk', 'How many?,Two,*Three,Four|Tea or coffee?,Tea,Coffee,'],
+    ['a header in German', 'Frage;A;B;C;Richtig|"How|many?";Two;Three;Four;Three|Tea or coffee?;Tea;Coffee;;'],
+    [
+      'further columns',
+      'No.,Question,Answer 1,Answer 2,Answer 3,Time limit,Correct answer|1,How many?,Two,Three,Four,20,2|2,Tea or coffee?,Tea,,Coffee,20,'
+    ],
+    ['tabs between lettered answers', 'How many?|a) Two\t*b) Three\tc) Four|Tea or coffee?|a) Tea\tb) Coffee'],
+    ['GIFT', 'How many? {|~Two|=Three|~Four|}||Tea or coffee?{~Tea ~Coffee}'],
+    [
+      'an export in GIFT',
+      '// question: 0|$CATEGORY: top||::Q1::[html]<p dir\\="ltr">How&nbsp;many?<br></p>{|\t~<p>Two</p>#No|\t~%100%<p>Three</p>|\t~%-50%Four|\t####2f \\= 2|}||Tea or coffee?{~Tea ~Coffee}'
+    ],
     ['Windows line ends', '\ufeffHow many?\r\nTwo \r\n*Three\r\nFour\r\n \r\nTea or coffee?\r\nTea\r\nCoffee\r\n'],
     ['Word', '1.\tHow\u00a0many?\v(a)\tTwo|(b)\tThree – correct|© Four|2.\tTea or coffee?|\uf0b7\tTea|o\tCof\u00adfee']
   ])('reads %s', (_, text) => {
@@ -103,6 +117,26 @@ describe('parseQuestions', () => {
     expect(parse(text)).toEqual({ questions: QUIZ, problems: [], skipped: [1, 7, 9] })
   })
 
+  it.each([
+    ['Quiz 3|Name: ____|Date: ____||1. Why?|A. So|B. No|ANSWER: B', 'Why?|So|<No>'],
+    ['CS 425|Spring term|Room 12||1. Why?|So|No', 'Why?|So|No'],
+    ['Distributed Systems 101|Why?|So|* No', 'Why?|So|<No>'],
+    ['Two nodes crash.|Why?|So|No', 'Two nodes crash. Why?|So|No'],
+    ['Pick one.||Raft|Paxos|* PBFT', 'Pick one.|Raft|Paxos|<PBFT>'],
+    ['Pick one||Raft|Paxos|* PBFT', 'Pick one|Raft|Paxos|<PBFT>'],
+    ['Of a, b, c, which?|1, 2, 3|4, 5, 6', 'Of a, b, c, which?|1, 2, 3|4, 5, 6'],
+    ['Which search?|A*|BFS', 'Which search?|A*|BFS'],
+    ['Which change?|+ 1|- 1', 'Which change?|+ 1|- 1'],
+    ['Which limit?|*0|-inf', 'Which limit?|<0>|-inf'],
+    ['Who?|*Lamport|A. Turing', 'Who?|<Lamport>|A. Turing'],
+    ['Which?|a) *ptr|b) [x] y|c) **kwargs|Answer: a', 'Which?|<*ptr>|[x] y|**kwargs'],
+    ['Which? {|~C#|=n = 3f|}', 'Which?|C#|<n = 3f>'],
+    ['Raft is BFT.{F}', 'Raft is BFT.|True|<False>'],
+    ['A quorum is {~two =three} votes.', 'A quorum is _____ votes.|two|<three>']
+  ])('reads %j as %j', (text, question) => {
+    expect(read(text)).toEqual([question])
+  })
+
   it('finds no questions in blank text', () => {
     expect(parse(' |\t|')).toEqual({ questions: [], problems: [], skipped: [] })
   })
@@ -115,6 +149,18 @@ describe('parseQuestions', () => {
     ['too-few-answers', 5, 'Why?|So|No|Answer: A|Answer: B|1. How?|So|No'],
     ['separate-key', 5, 'Why?|So|No||Answer key|1. B|2. A'],
     ['several-correct', 4, 'Why?|a) So|b) No|Answer: a, b'],
+    ['separate-key', 5, 'Why?|So|No||Correct answers|1. B|2. A'],
+    ['separate-key', 5, 'Why?|So|No||Lösungen|1. B|2. A'],
+    ['needs-header', 1, 'How many?\t4\t5\t2'],
+    ['unknown-column', 1, 'Question\tA\tB\tTrap|Why?\tSo\tNo\tMaybe'],
+    ['unknown-column', 2, 'Question,A,B|Why?,So,No, never'],
+    ['unknown-key', 2, 'Question\tA\tB\tCorrect|How many?\t2\t3\t2'],
+    ['mixed-formats', 5, 'Why?|So|No||How many?\tTwo\tThree'],
+    ['gift-syntax', 3, 'Why? {=So ~No}||How? {=So ~No'],
+    ['gift-type', 1, 'How many? {#3}'],
+    ['gift-type', 1, 'Who? {=Lamport =Leslie}'],
+    ['gift-markup', 1, '[html]How many? {=n<sup>2</sup> ~n}'],
+    ['several-correct', 1, 'Why? {~%50%So ~%50%No}'],
     ['too-many-answers', 1, 'Why?|1|2|3|4|5|6|7'],
     ['question-too-long', 2, `|${'x'.repeat(MAX_QUESTION_LENGTH)}?|So|No`],
     ['answer-too-long', 3, `Why?|So|${'x'.repeat(MAX_OPTION_LENGTH + 1)}`],
@@ -129,20 +175,6 @@ describe('parseQuestions', () => {
     ['text-too-long', 1, '|'.repeat(MAX_QUESTIONS_TEXT_LENGTH + 1)]
   ])('reports %s in line %i', (code, line, text) => {
     expect(parse(text).problems).toMatchObject([{ code, line }])
-  })
-})
-
-describe('parseQuestion', () => {
-  it('reads the same marks, and takes every line for an answer', () => {
-    expect(parseQuestion(' 1. Why? ', 'a) Why not?\n\nb) So *\nc) No')).toEqual({
-      text: '1. Why?',
-      options: ['Why not?', 'So', 'No'],
-      correct: 1
-    })
-  })
-
-  it('reports a blank question', () => {
-    expect(parseQuestion(' ', 'So\nNo')).toMatchObject({ code: 'no-question' })
   })
 })
 

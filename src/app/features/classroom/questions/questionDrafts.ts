@@ -1,5 +1,5 @@
 /** Decides which lines of a text are questions, and which are their answers. */
-import { isFirstLetter, isNumber, readAnswer, readAnswerKey, readQuestion } from './textLines'
+import { asks, isFirstLetter, isNumber, readAnswer, readAnswerKey, readQuestion } from './textLines'
 import type { AnswerLine, TextLine } from './textLines'
 
 /** A question as it was typed, not yet checked. */
@@ -18,11 +18,13 @@ export interface Draft {
 /** A remark for the teacher, or a caption above the answers. */
 const REMARK = /^(?:(?:explanation|feedback|rationale|notes?) ?:|(?:answers?|options|choices) ?:$|\/\/ )/i
 
-/** A title that no blank line separates from the first question. */
-const TITLE = /^[^.?]*\b(?:quiz|lecture|lesson|week|chapter|questions)\b[^.?]*$/i
+/** A line on which a student would write, such as "Name: ____". */
+const FORM_FIELD = /^(?:(?:student )?(?:name|date|class|id|section|score)(?: ?:[ _.]*| _[ _]*))+$/i
+const isRemark = ({ text }: TextLine): boolean => REMARK.test(text) || FORM_FIELD.test(text)
 
-/** An instruction in brackets may follow the question mark. */
-const asks = (text: string): boolean => /[?？؟]["”’')*]*(?: \([^()]*\))?$/.test(text)
+/** A title that no blank line separates from the first question. */
+const TITLE = /^[^.?]*\b(?:quiz|lecture|lesson|week|chapter|part|section|questions)\b[^.?]*$/i
+
 const expectsAnswers = (text: string): boolean => asks(text) || /(?:[:…]|\.\.\.)$/.test(text)
 const hasLetter = (answer?: AnswerLine): boolean => answer?.label != null && !isNumber(answer.label)
 const isListed = (answer?: AnswerLine): boolean => answer?.label != null || answer?.hasBullet === true
@@ -30,7 +32,7 @@ const isMarked = ({ isTicked, leadingStars }: AnswerLine): boolean => isTicked |
 
 /** @returns the drafts, and the numbers of the lines that are remarks */
 export function draftsOf(allLines: readonly TextLine[]): { drafts: Draft[]; remarks: number[] } {
-  const lines = allLines.filter(({ text }) => !REMARK.test(text))
+  const lines = allLines.filter(line => !isRemark(line))
   const drafts: Draft[] = []
   for (const [i, line] of lines.entries()) {
     const open = drafts.at(-1)?.key === undefined ? drafts.at(-1) : undefined
@@ -44,15 +46,13 @@ export function draftsOf(allLines: readonly TextLine[]): { drafts: Draft[]; rema
     else if (last === undefined) extendQuestion(open!, line.text)
     else Object.assign(last, continued(last, answer))
   }
-  return { drafts, remarks: allLines.filter(({ text }) => REMARK.test(text)).map(({ number }) => number) }
+  return { drafts, remarks: allLines.filter(isRemark).map(({ number }) => number) }
 }
 
-function roleOf(
-  line: TextLine,
-  answer: AnswerLine,
-  draft: Draft,
-  following: readonly TextLine[]
-): 'question' | 'answer' | 'continuation' {
+type Role = 'question' | 'answer' | 'continuation'
+
+/** Decides whether a line begins a question, is an answer to the draft, or continues the line above. */
+function roleOf(line: TextLine, answer: AnswerLine, draft: Draft, following: readonly TextLine[]): Role {
   const last = draft.answers.at(-1)
   const [nextLine] = following
   const next = nextLine && readAnswer(nextLine.text, hasLetter(last))
@@ -67,17 +67,14 @@ function roleOf(
   if (hasLetter(answer)) return 'answer'
   if (asks(question.text) && line.text.startsWith('**')) return 'question'
   if (answer.hasBullet || isMarked(answer)) {
-    const isOuterItem =
-      next !== undefined && isListed(next) && (isFirstLetter(next.label) || nextLine!.indent > line.indent + 1)
+    const isAboveIndented = isListed(next) && (nextLine?.indent ?? 0) > line.indent + 1
+    // A lone "A. Turing" begins no list.
+    const isAboveLetters = isFirstLetter(next?.label ?? null) && hasLetter(readAnswer(following[1]?.text ?? '', true))
+    const isOuterItem = isAboveIndented || isAboveLetters
     return isOuterItem ? 'question' : 'answer'
   }
   if (draft.text === '') return 'continuation'
-  if (last === undefined) {
-    if (line.startsBlock && !draft.isAnnounced && (asks(line.text) || !expectsAnswers(draft.text))) return 'question'
-    if (asks(draft.text) && (asks(line.text) || (line.startsBlock && isListed(next)))) return 'question'
-    if (asks(line.text) && !draft.isAnnounced && TITLE.test(draft.text)) return 'question'
-    return asks(line.text) ? 'continuation' : 'answer'
-  }
+  if (last === undefined) return roleBeforeAnswers(line, draft, isListed(next))
   if (line.startsBlock) return 'question'
   if (isListed(last)) {
     const interruptsLetters = hasLetter(next) && !isFirstLetter(next!.label)
@@ -87,6 +84,22 @@ function roleOf(
   const leavesAnswers = following.length === 2 && following.every(({ startsBlock }) => !startsBlock)
   const isComplete = draft.answers.length > 1 || asks(draft.text)
   return isComplete && expectsAnswers(line.text) && leavesAnswers ? 'question' : 'answer'
+}
+
+/** Decides about a plain line below a draft that has no answers yet, and so may be only a title. */
+function roleBeforeAnswers(line: TextLine, draft: Draft, isAboveList: boolean): Role {
+  if (asks(draft.text)) return asks(line.text) || (line.startsBlock && isAboveList) ? 'question' : 'answer'
+  if (draft.isAnnounced) return asks(line.text) ? 'continuation' : 'answer'
+  if (asks(line.text)) {
+    // A sentence that leads up to a question ends in punctuation, and a wrapped one continues in lower case.
+    const startsAfresh = /[\p{L}\p{N}]$/u.test(draft.text) && /^\p{Lu}\p{Ll}/u.test(line.text)
+    return line.startsBlock || startsAfresh || TITLE.test(draft.text) ? 'question' : 'continuation'
+  }
+  if (!line.startsBlock || expectsAnswers(draft.text)) return 'answer'
+  // After a blank line, this is either a prompt below a title, or the first answer to a prompt.
+  const isOnlySentence = line.text.endsWith('.') && !draft.text.endsWith('.')
+  const isPrompt = isAboveList || expectsAnswers(line.text) || isOnlySentence
+  return isPrompt || TITLE.test(draft.text) ? 'question' : 'answer'
 }
 
 function draftOf(line: TextLine, answer: AnswerLine, previous: Draft | undefined): Draft {
@@ -109,7 +122,8 @@ function extendQuestion(draft: Draft, text: string): void {
   draft.isCertain ||= asks(text)
 }
 
-const continued = (start: AnswerLine, { endsInStar, isTicked, text }: AnswerLine): Partial<AnswerLine> => ({
+const continued = (start: AnswerLine, { endsInStar, isTicked, text, typed }: AnswerLine): Partial<AnswerLine> => ({
+  afterLabel: start.afterLabel && `${start.afterLabel} ${typed}`,
   text: `${start.text} ${text}`,
   isTicked: start.isTicked || isTicked,
   endsInStar

@@ -12,13 +12,20 @@ export interface TextLine {
 
 /** What a line says if it is an answer. */
 export interface AnswerLine {
+  /** The whole line. */
+  typed: string
+  /** The line without its label, its bullet and all marks but an asterisk at the end. */
   text: string
+  /** The bullet and the label as they were typed. */
+  prefix: string
+  /** Everything after the label, with any marks. It is null unless the line begins with a label. */
+  afterLabel: string | null
   /** The letter or number before the answer, in lower case. */
   label: string | null
   hasBullet: boolean
   /** Asterisks at the start, of which the first may be a bullet. */
   leadingStars: number
-  /** An asterisk at the end, which may belong to the answer, as in "A*". */
+  /** An asterisk at the end, which may belong to the answer, as in "char*". */
   endsInStar: boolean
   /** Whether the line has a mark that can only mean "correct". */
   isTicked: boolean
@@ -67,14 +74,21 @@ const FIRST_LETTERS = new Set(['a', 'а', 'α', 'א', 'أ', 'i'])
 const NUMBER = /^\(?(\d{1,3})(?:[)）．、]|[.:](?!\d)) ?(?=\S)/
 /** Markdown's bold type. */
 const BOLD = /^\*\*([^*]+)\*\*$/
+/** A name such as the algorithm or the grade A*. */
+const STARRED_NAME = /^\p{Lu}\*$/u
 
+/** An instruction in brackets may follow the question mark. */
+export const asks = (text: string): boolean => /[?？؟]["”’')*]*(?: \([^()]*\))?$/.test(text)
 export const isFirstLetter = (label: string | null): boolean => FIRST_LETTERS.has(label ?? '')
 export const isNumber = (label: string | null): boolean => /^\d+$/.test(label ?? '')
 
 /** @param followsLetter whether the answer before has a letter. Otherwise "L. Lamport" keeps its initial. */
 export function readAnswer(line: string, followsLetter: boolean): AnswerLine {
   const answer: AnswerLine = {
+    typed: line,
     text: line,
+    prefix: '',
+    afterLabel: null,
     label: null,
     hasBullet: false,
     leadingStars: 0,
@@ -87,22 +101,29 @@ export function readAnswer(line: string, followsLetter: boolean): AnswerLine {
     answer.text = rest
     return true
   }
+  const stripPrefix = (pattern: RegExp): boolean => {
+    const [prefix = ''] = pattern.exec(answer.text) ?? []
+    if (!strip(pattern)) return false
+    answer.prefix += prefix
+    return true
+  }
   const stripLabel = (): boolean => {
     const [, letter, dashed, copyright] = LETTER.exec(answer.text) ?? []
     const label = copyright === undefined ? ((letter ?? dashed)?.toLowerCase() ?? null) : 'c'
     const isLetter = label !== null && (followsLetter || isFirstLetter(label))
     answer.label = isLetter ? label : (NUMBER.exec(answer.text)?.[1] ?? null)
-    return strip(isLetter ? LETTER : NUMBER)
+    return stripPrefix(isLetter ? LETTER : NUMBER)
   }
   answer.isTicked = strip(TRAILING_TICK)
   for (;;) {
     if (strip(BOLD, '$1') || strip(LEADING_TICK)) answer.isTicked = true
     else if (strip(/^\*/)) answer.leadingStars++
-    else if (answer.label === null && strip(BULLET)) answer.hasBullet = true
+    else if (answer.label === null && stripPrefix(BULLET)) answer.hasBullet = true
     else if (answer.label !== null && strip(/^\[ ?\]/)) continue
     else if (answer.label !== null || !stripLabel()) break
   }
-  answer.endsInStar = /[^*]\*+$/.test(answer.text)
+  answer.endsInStar = /[^*]\*+$/.test(answer.text) && !STARRED_NAME.test(answer.text)
+  if (answer.label !== null && line.startsWith(answer.prefix)) answer.afterLabel = line.slice(answer.prefix.length)
   return answer
 }
 

@@ -1,0 +1,29 @@
+<script lang="ts">
+  import type { ClassBoard } from '../../../bridge/classroom'
+  import { classText as c } from '../../i18n/classroom'
+  import { teacherText } from '../../i18n/teacherScreen'
+  import type { SendCommand } from './classClient.svelte'
+  import { BLOCK_INTERVALS_MS } from './blockIntervals'
+
+  /** Tells the teacher that the room keeps dropping voters, and offers slower blocks. */
+  let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()
+  const text = teacherText.overload
+  const slower = $derived(BLOCK_INTERVALS_MS.find(ms => ms > board.blockIntervalMs))
+  let isRequested = $state(false)
+
+  async function slowDown(blockIntervalMs: number) {
+    isRequested = await sendCommand({ kind: 'rules', family: board.family, blockIntervalMs })
+  }
+</script>
+
+<div class="caution stack" role="status">
+  <p><strong>{text.heading}</strong> {text.cause}</p>
+  {#if slower === undefined}
+    <p>{text.atSlowest}</p>
+  {:else}
+    <p class="flow">
+      <button class="button primary" type="button" onclick={() => slowDown(slower)}>{text.slowDown(slower)}</button>
+      {#if isRequested}{c.changing}{/if}
+    </p>
+  {/if}
+</div>

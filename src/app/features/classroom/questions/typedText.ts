@@ -1,0 +1,108 @@
+/** Reads questions as people type them, with any numbers, letters, bullets and marks. */
+import { letterOf } from './letterOf'
+import { draftsOf } from './questionDrafts'
+import type { Draft } from './questionDrafts'
+import { problem } from './reading'
+import type { QuestionProblem, Reading, ReadQuestion } from './reading'
+import { isNumber, linesOf, readAnswer } from './textLines'
+
+type Answer = Draft['answers'][number]
+
+/** The heading of a list of all correct answers, which would otherwise pass for a question. */
+const KEY_HEADING = /^(?:(?:answer )?key|(?:correct |right )?answers|solutions)(?::|$)/i
+const SEVERAL_LETTERS = /^[a-f](?:(?:[,;&/+ ]|and)+[a-f])+\.?$/i
+/** Three cells with tabs between them. A short first cell is a list's number or letter instead. */
+const SPREADSHEET_ROW = /^(?!.*\b[a-f][.)]\s)[^\t]{5,}\t+[^\t]+\t+\S/i
+
+export function readTypedText(text: string): Reading {
+  const strayRow = text.split('\n').findIndex(line => SPREADSHEET_ROW.test(line.trim()))
+  if (strayRow >= 0) return { results: [problem('mixed-formats', strayRow + 1)], skipped: [] }
+
+  const { drafts, remarks } = draftsOf(linesOf(text))
+  const lastQuestion = drafts.findLastIndex(({ answers }) => answers.length > 0)
+  const isHeading = (draft: Draft, i: number): boolean => {
+    if (draft.isCertain || draft.key !== undefined || i >= lastQuestion) return false
+    // Plain lines above the numbered questions are a title block, such as a course, a term and a lecturer.
+    const isTitleBlock = i === 0 && drafts[1]?.isAnnounced === true && draft.answers.every(isPlain)
+    return draft.answers.length === 0 || isTitleBlock
+  }
+  const headingLines = drafts.filter(isHeading).flatMap(draft => [draft, ...draft.answers].map(({ line }) => line))
+  return {
+    results: drafts.filter((draft, i) => !isHeading(draft, i)).map(readDraft),
+    skipped: [...remarks, ...headingLines]
+  }
+}
+
+const isPlain = ({ text, typed, endsInStar }: Answer): boolean => text === typed && !endsInStar
+
+function readDraft(draft: Draft): ReadQuestion | QuestionProblem {
+  const { key, line, text } = draft
+  if (isListOfKeys(draft)) return problem('separate-key', line)
+  const answers = withSignsKept(draft.answers)
+  const question = { line, text, answerLines: answers.map(answer => answer.line) }
+  const { options, marked } = readMarks(answers, key !== undefined)
+  if (key === undefined || answers.length < 2)
+    return marked.length > 1
+      ? problem('several-correct', line, text)
+      : { ...question, options, correct: marked[0] ?? null }
+
+  const isAnswerText = options.includes(key.text)
+  if (SEVERAL_LETTERS.test(key.text) && !isAnswerText) return problem('several-correct', key.line, text)
+  const correct = answerNamed(key.text, answers)
+  if (correct < 0) return problem('unknown-key', key.line, key.text)
+  // The key is the only mark that is needed, so whatever follows an answer's letter is its text, as in "a) *ptr".
+  const literal = answers.map(({ afterLabel }) => afterLabel)
+  if (literal.every(option => option !== null)) return { ...question, options: literal, correct }
+  const isContradicted = marked.some(position => position !== correct)
+  return isContradicted ? problem('several-correct', line, text) : { ...question, options, correct }
+}
+
+/** Recognises "1. B", "2. A" and so on, under a heading in any language. */
+function isListOfKeys({ answers, isCertain, text }: Draft): boolean {
+  const isKey = (answer: Answer): boolean => isNumber(answer.label) && /^[a-f]\)?$/i.test(answer.text)
+  return KEY_HEADING.test(text) || (!isCertain && answers.length > 1 && answers.every(isKey))
+}
+
+/** A list has the same kind of label or bullet on every answer. Otherwise it is text, as in "I. Newton" or "+ 1". */
+function withSignsKept(answers: Answer[]): Answer[] {
+  const labelled = answers.filter(({ label }) => label !== null).length
+  const signs = new Set(answers.map(({ prefix }) => prefix.trim()))
+  const hasBothSigns = signs.has('+') && signs.has('-')
+  const allHaveBullets = answers.every(({ hasBullet }) => hasBullet)
+  return answers.map(answer => {
+    const isLoneLabel = answer.label !== null && labelled === 1
+    const isMinus = answer.prefix === '-' && !allHaveBullets
+    return isLoneLabel || isMinus || hasBothSigns ? { ...answer, text: answer.prefix + answer.text } : answer
+  })
+}
+
+/** @returns the answers without their marks, and the positions of the marked ones */
+function readMarks(answers: Answer[], hasKey: boolean): { options: string[]; marked: number[] } {
+  const bulletStars = answers.every(({ leadingStars }) => leadingStars > 0) ? 1 : 0
+  const startsWithStar = (answer: Answer): boolean => answer.leadingStars > bulletStars
+  const hasClearMark = (answer: Answer): boolean => answer.isTicked || startsWithStar(answer)
+  const isAnyMarked = answers.some(hasClearMark)
+  // Beside another kind of mark, an asterisk at the end belongs to its answer, unless it closes one as in "*Five*".
+  const endsWithMark = (answer: Answer): boolean =>
+    answer.endsInStar && !hasKey && (startsWithStar(answer) || !isAnyMarked)
+  return {
+    options: answers.map(answer => (endsWithMark(answer) ? answer.text.replace(/ ?\*+$/, '') : answer.text)),
+    marked: answers.flatMap((answer, i) => (hasClearMark(answer) || endsWithMark(answer) ? i : []))
+  }
+}
+
+/** Returns the position of the answer that a key names by letter, number or text, or -1. */
+function answerNamed(key: string, answers: Answer[]): number {
+  const comparable = (text: string): string => text.toLowerCase().replace(/^["“‘'(]|["”’').]+$|\*$/g, '')
+  const name = comparable(key)
+  const byLabel = answers.findIndex(({ label }) => label === name)
+  const byText = answers.findIndex(({ text }) => comparable(text) === name)
+  if (isNumber(name) && byLabel >= 0 && byText >= 0 && byLabel !== byText) return -1
+  if (byLabel >= 0 || byText >= 0) return byLabel >= 0 ? byLabel : byText
+  // The key repeats the whole answer, or adds a reason after its letter.
+  const repeated = readAnswer(key, true).label ?? /^(\p{L})(?: \(|, )/u.exec(name)?.[1]
+  if (repeated !== undefined) return answers.findIndex(({ label }) => label === repeated)
+  // Among answers that are numbers, a number that matches none is a mistake and not a position.
+  const isPosition = isNumber(name) && !answers.some(({ text }) => /^\d/.test(text))
+  return answers.findIndex((_, i) => (isPosition ? i + 1 === Number(name) : letterOf(i).toLowerCase() === name))
+}

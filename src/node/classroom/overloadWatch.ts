@@ -1,0 +1,69 @@
+/**
+ * Notices that a room cannot keep up with its blocks. Votes then arrive too late, so the room drops validators that
+ * never went away, admits them again, and drops them again.
+ */
+import type { Hex } from '../../bridge/hex'
+import type { RoomSnapshot } from './roomSnapshot'
+
+/** An absence or an experiment explains a drop for this long afterwards, because the room takes time to react. */
+const EXCUSED_MS = 30_000
+/** Drops that are closer together than this have one cause. */
+const SAME_INCIDENT_MS = 5000
+/** One incident can be a hiccup of the Wi-Fi. This many within so much time are a pattern. */
+const PATTERN = { incidents: 2, withinMs: 180_000 }
+
+type Room = Pick<RoomSnapshot, 'alive' | 'weights' | 'blockIntervalMs'>
+
+interface Watched {
+  excusedAt: number
+  wasVoting: boolean
+  /** Set from an unexplained drop until the student is a member again. */
+  droppedAt: number | null
+}
+
+export class OverloadWatch {
+  #students = new Map<Hex, Watched>()
+  /** The times of the recent incidents. */
+  #incidents: number[] = []
+  #blockIntervalMs = 0
+
+  get isOverloaded(): boolean {
+    return this.#incidents.length >= PATTERN.incidents
+  }
+
+  /** Records that a student had a reason not to vote, such as a locked phone or a reloaded page. */
+  excuse(publicKey: Hex, now: number): void {
+    this.#students.set(publicKey, { excusedAt: now, wasVoting: false, droppedAt: null })
+  }
+
+  /** @param expected the students who are present, and whom no experiment keeps from voting */
+  update(room: Room, expected: readonly Hex[], now: number): void {
+    // The teacher has followed the advice, and the new pace gets a fresh start.
+    if (room.blockIntervalMs !== this.#blockIntervalMs) {
+      this.#blockIntervalMs = room.blockIntervalMs
+      this.#incidents = []
+      this.#students.clear()
+    }
+    this.#incidents = this.#incidents.filter(at => now - at < PATTERN.withinMs)
+    const newcomer = (): Watched => ({ excusedAt: now, wasVoting: false, droppedAt: null })
+    this.#students = new Map(expected.map(key => [key, this.#students.get(key) ?? newcomer()]))
+
+    const alive = new Set(room.alive)
+    for (const [key, student] of this.#students) {
+      const isMember = alive.has(key)
+      const isExcused = now - student.excusedAt < EXCUSED_MS
+      if (student.wasVoting && !isMember && !isExcused) student.droppedAt = now
+      // Only the return shows that the student did not mean to leave.
+      if (isMember && student.droppedAt !== null) {
+        this.#record(student.droppedAt)
+        student.droppedAt = null
+      }
+      student.wasVoting = isMember && room.weights.has(key)
+    }
+  }
+
+  #record(droppedAt: number): void {
+    const isKnown = this.#incidents.some(at => Math.abs(at - droppedAt) < SAME_INCIDENT_MS)
+    if (!isKnown) this.#incidents.push(droppedAt)
+  }
+}
