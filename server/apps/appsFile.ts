@@ -35,10 +35,11 @@ export async function readAppsFile(dataDirectory: string): Promise<AppsRecord> {
     if (record.ok) return record.value
     throw new Error(record.problem)
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return NO_APPS
-    printError(
-      `${path} is damaged or from a newer version (${(error as Error).message}), so only the examples are hosted. It is set aside as ${FILE_NAME}.damaged.`
-    )
+    const { code, message } = error as NodeJS.ErrnoException
+    // If the data folder is no folder, the room says so when it opens its database.
+    if (code === 'ENOENT' || code === 'ENOTDIR') return NO_APPS
+    const cause = code === undefined ? `is damaged or from a newer version (${message})` : `cannot be read (${code})`
+    printError(`${path} ${cause}, so only the examples are hosted. It is set aside as ${FILE_NAME}.damaged.`)
     await renameWithRetry(path, `${path}.damaged`).catch(() => undefined)
     return NO_APPS
   }
