@@ -115,13 +115,12 @@ describe('a classroom lesson', () => {
       await at(volunteer, () => press(volunteer, 'I volunteer'))
       const agents = async () => ((await (await fetch(`${server.url}/api/agents`)).json()) as { items: Agent[] }).items
       await waitFor('a penalised agent', agents, all => all.some(({ status }) => status === 'penalised'), VOTES_MS)
-      await room.waitForStates('excluded', 1)
       await at(volunteer, async () => {
         await volunteer.getByRole('heading', { name: 'Your node was caught.' }).waitFor()
         await volunteer.getByText('You are excluded').waitFor()
       })
-      await press(teacher, 'Back to normal')
       await waitForProjector('the result of the equivocation', 'The Byzantine node was caught')
+      await room.projector.getByRole('img', { name: /signed both, Block \d+, A, #\w{6}.*B, #\w{6}/ }).waitFor()
       await at(volunteer, async () => {
         await press(volunteer, 'Rejoin as a new node')
         await room.waitForStates('excluded', 0)

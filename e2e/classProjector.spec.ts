@@ -65,8 +65,8 @@ it('shows missing votes, keeps the question and the chain in view, explains a wr
   await teacher.getByText(/^0 of 1 /).waitFor()
   await press(teacher, 'Run it now')
   await press(teacher, 'Let a simulated student volunteer')
-  await teacher.getByRole('heading', { name: /Sim [12]/ }).waitFor({ timeout: scaleTimeout(VOTES_MS) })
-  await press(teacher, 'Back to normal')
+  await teacher.getByRole('heading', { name: /Byzantine node was caught/ }).waitFor({ timeout: scaleTimeout(VOTES_MS) })
+  await projector.getByRole('img', { name: /Sim [12].* signed both/ }).waitFor()
   await press(teacher, 'Remove all')
   await room.waitForProjector('a class without simulated students', /^(?![^]*simulated)/)
 

@@ -79,33 +79,53 @@ describe('the course', () => {
     })
   )
 
-  it('keeps the picture, its sentence and Next on a phone’s screen, and hides the verdict until the last step', () =>
-    report('scene on a phone', async () => {
-      const controls = await visit('#/lab/lesson/partition', 'by touch')
-      const { page } = controls
-      await page.setViewportSize({ width: 390, height: 664 })
-      await page.emulateMedia({ reducedMotion: 'no-preference' })
-      const picture = page.locator('figure.screen').getByRole('img')
-      await picture.waitFor()
-      expect(await page.getByRole('button', { name: 'Next' }).count()).toBe(0)
-      await controls.press('In both', 'radio')
-      await controls.press('Run the simulation')
-      await watchScene(page, async () => {
-        const next = page.getByRole('button', { name: 'Next' })
-        const [top, bottom] = [(await picture.boundingBox())!, (await next.boundingBox())!]
-        const bar = (await page.getByRole('link', { name: 'Testnet' }).boundingBox())!
-        expect([top.y >= 0, bottom.y + bottom.height <= bar.y]).toEqual([true, true])
-        expect(await page.getByText('Not quite.').count()).toBe(0)
-        await next.tap()
-      })
-      await page.getByText('Not quite.').waitFor()
-      expect(await picture.getAttribute('aria-label')).not.toContain('final')
+  it.each([
+    ['a phone', { width: 390, height: 664 }],
+    ['a laptop at 200 % zoom', { width: 683, height: 330 }]
+  ])(
+    'keeps the picture, its sentence and Next on the screen of %s, and hides the verdict until both runs are over',
+    (device, viewport) =>
+      report(`scene on ${device}`, async () => {
+        const controls = await visit('#/lab/lesson/partition', 'by touch')
+        const { page } = controls
+        await page.setViewportSize(viewport)
+        await page.emulateMedia({ reducedMotion: 'no-preference' })
+        const picture = page.locator('.scene').getByRole('img')
+        await picture.waitFor()
+        expect(await page.getByRole('button', { name: 'Next' }).count()).toBe(0)
+        await controls.press('In both', 'radio')
+        await controls.press('Run the simulation')
+        await watchScene(page, async () => {
+          const next = page.getByRole('button', { name: 'Next' })
+          const [top, bottom] = [(await picture.boundingBox())!, (await next.boundingBox())!]
+          const bar = (await page.getByRole('link', { name: 'Testnet' }).boundingBox())!
+          expect([top.y >= 0, Math.max(top.y + top.height, bottom.y + bottom.height) <= bar.y]).toEqual([true, true])
+          expect(await page.getByText('Not quite.').count()).toBe(0)
+          await next.tap()
+        })
+        await page.getByText('Not quite.').waitFor()
+        expect(await picture.getAttribute('aria-label')).toMatch(
+          /^Two and three.*waits.*waits, One and four.*waits.*final$/
+        )
 
-      await controls.press('One and four', 'radio')
-      await page.getByText('split into 1 and 4').first().waitFor()
-      await watchScene(page)
-      expect((await picture.getAttribute('aria-label'))!.match(/final/g)).toHaveLength(4)
-    }))
+        await controls.press('One and four', 'radio')
+        await page.locator('.caption [aria-live]', { hasText: 'split into 1 and 4' }).waitFor()
+        await watchScene(page)
+        expect((await picture.getAttribute('aria-label'))!.match(/final/g)).toHaveLength(4)
+      })
+  )
+
+  it.each(['by touch', 'by keyboard'] as const)('lets the learner pick two quorums %s', by =>
+    report(`activity ${by}`, async () => {
+      const controls = await visit('#/lab/lesson/quorum-overlap', by)
+      await answer(controls, 0, true)
+      await controls.press('Your turn')
+      for (const move of [/^Wren votes for B/, /^Wren votes for A/, /^Fern votes for A/]) await controls.press(move)
+      await controls.page.getByText('Two quorums, but only with Fern in both.').waitFor()
+      if (by === 'by touch') expect(await audit(controls.page, 'an activity')).toEqual([])
+      else expect(await controls.page.locator(':focus').getAttribute('aria-label')).toMatch(/^Fern votes for both/)
+    })
+  )
 
   it('steps with the arrow keys, and prints every step but only after the prediction', () =>
     report('scene in print', async () => {
@@ -121,10 +141,10 @@ describe('the course', () => {
       expect(await printedPictures()).toBe(1)
       await controls.press('The same person on all five nodes', 'radio')
       await controls.press('Run the simulation')
-      await page.getByText('Step 1 of 5').waitFor()
+      await page.getByText('Step 1 of 4').waitFor()
       for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key)
-      await page.getByText('Step 2 of 5').waitFor()
-      expect(await printedPictures()).toBe(6)
+      await page.getByText('Step 2 of 4').waitFor()
+      expect(await printedPictures()).toBe(5)
     }))
 
   it('leads from the lesson on light clients to a real proof, without a node', () =>

@@ -53,11 +53,14 @@ describe('a class that loses a third of its students', () => {
         await press(teacher, new RegExp(`^${experiment}`))
         await press(teacher, 'Run it now')
         const [closing, crashing] = students.splice(0, CLASS_SIZE / 3)
-        if (experiment === 'Byzantine node') await room!.asStudent(closing!, () => press(closing!, 'I volunteer'))
         await teacher.getByText(/seconds? left\./).waitFor()
+        if (experiment === 'Byzantine node') await room!.asStudent(closing!, () => press(closing!, 'I volunteer'))
         await closing!.context().close()
         await crashTab(crashing!)
-        await press(teacher, 'Back to normal')
+        // The Byzantine experiment has ended by itself if its volunteer was caught before leaving.
+        await teacher
+          .getByRole('button', { name: 'Back to normal' })
+          .evaluateAll((found: HTMLElement[]) => found[0]?.click())
         const { finalHeight } = await serverStatus(server.url)
         await waitFor(
           'blocks finalised by the remaining nodes',

@@ -43,7 +43,7 @@ const SCREENS: Screen[] = [
     name: 'lesson',
     async reach(tab) {
       await tab.show('#/lab/lesson/quorum-overlap')
-      await tab.waitForElement('.scene canvas')
+      await tab.waitForElement('.scene svg')
       await tab.click(/^In both/)
       await tab.click(/^Run the simulation/)
     },

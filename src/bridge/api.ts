@@ -518,6 +518,8 @@ export interface FlawedRuleReport {
   figures: { label: string; expected: string; written: string; sound: string }[]
   /** The numbers behind `figures`, by the names that the rule defines. */
   measurements: Record<'written' | 'sound', Readonly<Record<string, number>>>
+  /** Random values that no message carries, by the names that the rule defines. Present if `told` was set. */
+  samples?: Record<'written' | 'sound', Readonly<Record<string, readonly number[]>>>
   /**
    * Whether the failure occurred under the flawed rule (`written`) and under its corrected version
    * (`sound`).
@@ -535,6 +537,8 @@ export interface FlawedRuleReport {
 
 /** The hashes that a light client computes from an account up to the root of a Merkle tree. */
 export interface MerkleCheck {
+  /** The position of the proved account. */
+  account: number
   claimedBalance: number
   /** `sibling` is null for the account itself. `genuine` is the hash that the true balance gives. */
   steps: { accounts: number; sibling: string | null; computed: string; genuine: string }[]

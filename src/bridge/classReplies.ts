@@ -138,6 +138,8 @@ const Outcome = objectOf<Class.Outcome>({
   afterMs: v.nullable(Finite),
   afterVotes: Count,
   convicted: Finite,
+  equivocation: v.optional(v.object({ signer: Text, height: Finite, hashes: Texts })),
+  cast: v.optional(v.object({ affected: v.array(v.object({ name: Text, face: Integer })), others: v.array(Integer) })),
   hadCheckpoint: Flag,
   resumedByCheckpoint: Flag,
   validatorsLeft: Count,

@@ -175,6 +175,20 @@ export type Verdict =
   /** `answer` is the index of the correct option, or null if the experiment has no question. */
   | { state: 'conclusive'; finding: Finding; answer: number | null }
 
+/** Two blocks of one height that one node has signed, according to the proof in a final block. */
+export interface Equivocation {
+  signer: Hex
+  height: number
+  hashes: Hex[]
+}
+
+/** Who took part in an experiment, for its picture. A student's page in a hall does not know the others. */
+export interface Cast {
+  affected: { name: string; face: number }[]
+  /** The faces of the other validators. */
+  others: number[]
+}
+
 /**
  * The observed result of a classroom fault experiment, such as a partition. It comes from blocks and
  * certificates that the host has verified.
@@ -205,6 +219,10 @@ export interface Outcome {
   afterVotes?: number
   /** The number of Byzantine nodes that the chain has penalised. */
   convicted: number
+  /** The proof against the Byzantine node, if it consists of two blocks. */
+  equivocation?: Equivocation
+  /** Classes saved by release 0.6.0 or earlier do not have this field. */
+  cast?: Cast
   /** Whether a recovery checkpoint replaced the validator set during the experiment. */
   hadCheckpoint?: boolean
   /** Set if the room resumed only by a checkpoint, as when too few nodes reconnect after a split. */

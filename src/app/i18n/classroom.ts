@@ -263,6 +263,14 @@ export const classText = {
   overMore: 'The page on your own device shows a summary of what you did.',
   replayNotice: (time: string) => `Replay: the class as it was ${time}`,
 
+  drawings: {
+    signedBoth: (name: string) => `${name === '' ? 'One node' : isolate(name)} signed both`,
+    allWait: 'all wait for its block',
+    tooLate: 'too late',
+    nextBest: 'next proposer’s block',
+    quorum: 'quorum',
+    noQuorum: 'no quorum'
+  },
   results: {
     findings,
     explanations,
@@ -324,7 +332,8 @@ export const classText = {
   change: 'Change',
   changing: 'The change takes effect within the next few blocks.',
   changed: 'The change is in force.',
-  rulesInForce: (family: string, intervalMs: number) => `Rules: ${family}, a block every ${intervalMs / 1000} s.`,
+  rulesInForce: (family: string, intervalMs: number) =>
+    `Rules: ${family.toLowerCase()}, with a block every ${intervalMs / 1000} s.`,
   orderTitle: 'Moderation',
   lockStudio: 'No new memes',
   memes: 'Memes',

@@ -334,7 +334,7 @@ export class ClassState {
 
   #end(now: number): void {
     if (this.shouldSuspendHost) this.#reconnectedAt = now + RECONNECT_MS
-    this.#experiment!.end(now)
+    this.#experiment!.end(now, [...this.roster.list(this.snapshot.agents, now), this.#server(null)])
     this.#commandSerial++
   }
 

@@ -2,7 +2,16 @@
  * One run of a classroom experiment. It collects the evidence for the verdict from the host's own
  * node and from verified certificates.
  */
-import type { Experiment, ExperimentName, Outcome, StudentReport, Verdict } from '../../bridge/classroom'
+import type {
+  Cast,
+  ClassBoard,
+  Equivocation,
+  Experiment,
+  ExperimentName,
+  Outcome,
+  StudentReport,
+  Verdict
+} from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 import type { Obstacle } from '../../core/classroom/readiness'
 import { isQuorum, quorumWeight } from '../../core/state/worldState'
@@ -87,6 +96,8 @@ export class ExperimentRun {
   #blocksAfter = 0
   #afterMs: number | null = null
   #afterVotes: number | undefined
+  #equivocation: Equivocation | undefined
+  #cast: Cast | undefined
   /** A conclusive verdict, which later events do not change. */
   #conclusion: Verdict | null = null
 
@@ -154,6 +165,8 @@ export class ExperimentRun {
   update(room: RoomSnapshot, finals: readonly VerifiedBlock[], now: number): void {
     const newCheckpoint = room.checkpoint?.height === this.#room.checkpoint?.height ? null : room.checkpoint
     this.#room = room
+    const proofs = finals.flatMap(({ equivocations = [] }) => equivocations)
+    this.#equivocation ??= proofs.find(({ signer }) => this.#volunteers.has(signer))
     if (this.#endedAt === null) this.#observe(finals, newCheckpoint, now)
     else {
       if (this.#blocksAfter === 0) this.#recordResumption(finals, newCheckpoint, this.#endedAt)
@@ -163,7 +176,16 @@ export class ExperimentRun {
     if (this.isOver && this.#verdict.state === 'conclusive') this.#conclusion = this.#verdict
   }
 
-  end(now: number): void {
+  /** @param members the students and the server, with the names and faces that they have now */
+  end(now: number, members: readonly ClassBoard['server'][]): void {
+    const named = members.map(({ publicKey, name, place, face = place }) => ({ publicKey, name, face }))
+    const isAffected = (key: Hex): boolean => this.affected.has(key) && !this.attendance.hasOptedOut(key)
+    this.#cast = {
+      affected: named.filter(({ publicKey }) => isAffected(publicKey)).map(({ name, face }) => ({ name, face })),
+      others: named
+        .filter(({ publicKey }) => !isAffected(publicKey) && this.weights.has(publicKey))
+        .map(({ face }) => face)
+    }
     this.#endedAt ??= now
     this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
   }
@@ -186,6 +208,8 @@ export class ExperimentRun {
     this.#canRecover = canRecover(this.#room, this.#unaffectedWeight(weights), totalWeight(weights))
     if (this.#hasLostSeats && isIntact) this.#recordLostSeats(now)
     if (this.name === 'lie') this.#reviewVolunteer()
+    // Once the volunteer is caught, there is nothing more to see.
+    if (this.#convictedCount > 0) this.until = Math.min(this.until, now)
     for (const block of finals) {
       this.#finals++
       this.#longestMs = Math.max(this.#longestMs, now - this.#lastFinalAt)
@@ -349,6 +373,8 @@ export class ExperimentRun {
       longestMs: this.#longestMs,
       afterMs: this.#afterMs,
       afterVotes: this.#afterVotes,
+      equivocation: this.#equivocation,
+      cast: this.#cast,
       convicted: this.#convictedCount,
       hadCheckpoint: this.#checkpointDuring !== null,
       resumedByCheckpoint: this.#checkpointAfter !== null,

@@ -2,18 +2,21 @@
  * Describes the blocks and votes that a full node has verified itself. The host of a class takes
  * everything that it presents as fact from this view.
  */
+import type { Equivocation } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { rotationPeriod } from '../../core/consensus/seatTiming'
 import { committeeTurns } from '../../core/consensus/committeeTurns'
 import type { CommitteeTurn } from '../../core/consensus/committeeTurns'
+import { blockHash } from '../../core/crypto/signing'
+import { decode } from '../../core/encoding/codec'
 import { cachedHex } from '../../core/encoding/bytes'
-import { AGENT_PENALISED, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
-import type { Certificate, Header } from '../../core/schema'
+import { AGENT_PENALISED, EvidencePayload, VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
+import type { Certificate, Header, Transaction } from '../../core/schema'
 import { seatingOf } from '../../core/state/seating'
 import { isAlive } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
-import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
+import { TX_CHECKPOINT, TX_EVIDENCE } from '../../core/transactions/dispatcher'
 import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
 import type { NodeCore } from '../full/nodeCore'
 import { PRESENCE_SLOTS } from '../network/peerContact'
@@ -38,6 +41,8 @@ export interface VerifiedBlock {
   signers: Hex[] | null
   /** Whether a recovery checkpoint finalised the block or is included in it. */
   isRecovery: boolean
+  /** The proofs of equivocation in the block. */
+  equivocations?: Equivocation[]
 }
 
 export interface FinalityView {
@@ -161,7 +166,17 @@ function verifiedBlock(core: NodeCore, entry: BlockEntry): VerifiedBlock {
     voters: [...new Set(votes.map(({ voter }) => cachedHex(voter)))],
     weights: core.rounds.setAt(height)?.weights ?? NO_WEIGHTS,
     signers: signatures?.map(({ voter }) => cachedHex(voter)) ?? null,
+    equivocations: entry.transactions?.flatMap(transaction => equivocationIn(core, transaction) ?? []),
     isRecovery:
       entry.checkpointHeight !== undefined || (entry.transactions ?? []).some(({ kind }) => kind === TX_CHECKPOINT)
   }
+}
+
+function equivocationIn({ rules }: NodeCore, { kind, payload }: Transaction): Equivocation | null {
+  if (kind !== TX_EVIDENCE) return null
+  const evidence = decode(EvidencePayload, payload)
+  if (!evidence.ok) return null
+  const { first, second } = evidence.value
+  const hashes = [first, second].map(({ header }) => cachedHex(blockHash(rules.networkId, header)))
+  return { signer: cachedHex(first.header.proposer), height: first.header.height, hashes }
 }

@@ -29,7 +29,15 @@ export interface Measure {
   expected?: string
 }
 
+/** Random values of a run that no message carries, by name. The lessons draw them. */
+export type Samples = Readonly<Record<string, readonly number[]>>
+
+/** Returns where a hash lies among all hashes, from 0 to 1. */
+export const positionOf = ([first = 0, second = 0, third = 0]: Uint8Array): number =>
+  (first + (second + third / 256) / 256) / 256
+
 export interface Outcome {
+  samples?: Samples
   measurements: Measurements
   /** Whether the rule's characteristic failure occurred. */
   failed: boolean
@@ -77,7 +85,7 @@ export function defineFlawedRule<F extends Measurements>(
       isSound: boolean,
       seed: number,
       environment: TrialEnvironment
-    ) => { measurements: F; violation: string | null }
+    ) => { measurements: F; violation: string | null; samples?: Samples }
     failed: (measurements: F) => boolean
   }
 ): FlawedRule {
@@ -86,8 +94,8 @@ export function defineFlawedRule<F extends Measurements>(
     ...description,
     shipped,
     run(isSound, seed, environment) {
-      const { measurements, violation } = run(isSound, seed, environment)
-      return { measurements, failed: failed(measurements), violation }
+      const result = run(isSound, seed, environment)
+      return { ...result, failed: failed(result.measurements) }
     }
   }
 }

@@ -15,7 +15,7 @@ import type { ChainConfig, Genesis, Header, Vote } from '../../core/schema'
 import { VOTE_FINALISE } from '../../core/schema'
 import { blockHash, networkIdOf } from '../../core/crypto/signing'
 import { isQuorum } from '../../core/state/worldState'
-import { defineFlawedRule } from './flawedRule'
+import { defineFlawedRule, positionOf } from './flawedRule'
 import { grindingRounds } from './grinding'
 import { useBaseFamily, startTrial } from './trial'
 import { rankByTicket, plainFamily, rankSeedOf } from './plainFamily'
@@ -133,17 +133,23 @@ export const lowestBlockHash = defineFlawedRule({
     heights: { label: 'final blocks in 120 s', unit: '' }
   },
   run(isSound, seed, platform) {
+    /** The hashes of the variants of the grinder's first block. */
+    const variants: number[] = []
     const trial = startTrial(
       {
         seed,
         nodes: 10,
         family: (config, genesis) => contestFamily(config, genesis, !isSound),
         rounds: room =>
-          grindingRounds(room.signers[GRINDER]!, VARIANTS, (header, { networkId }) => blockHash(networkId, header))
+          grindingRounds(room.signers[GRINDER]!, VARIANTS, (header, { networkId }) => {
+            const hash = blockHash(networkId, header)
+            if (variants.length < VARIANTS) variants.push(positionOf(hash))
+            return hash
+          })
       },
       platform
     ).runUntil(120_000)
-    return trial.result({ share: trial.shareOf(GRINDER), heights: trial.topHeight() })
+    return { ...trial.result({ share: trial.shareOf(GRINDER), heights: trial.topHeight() }), samples: { variants } }
   },
   failed: ({ share }) => share > 75
 })

@@ -12,7 +12,7 @@ import { fail } from '../../core/result'
 import { Header } from '../../core/schema'
 import type { ChainConfig, Genesis } from '../../core/schema'
 import type { WorldState } from '../../core/state/worldState'
-import { defineFlawedRule } from './flawedRule'
+import { defineFlawedRule, positionOf } from './flawedRule'
 import { grindingRounds } from './grinding'
 import { startTrial } from './trial'
 import type { TrialRoom } from './trial'
@@ -217,12 +217,24 @@ const FORGED_LEAVES = 1000
 
 /** Makes up leaves for a challenge and returns the one with the lowest score. */
 function forgeLeaf(challenge: Uint8Array): Uint8Array {
-  let best = taggedHash('lab-invented', u32le(0), challenge)
+  let best = inventedLeaf(challenge, 0)
   for (let i = 1; i < FORGED_LEAVES; i++) {
-    const leaf = taggedHash('lab-invented', u32le(i), challenge)
+    const leaf = inventedLeaf(challenge, i)
     if (compareBytes(scoreOf(challenge, leaf), scoreOf(challenge, best)) < 0) best = leaf
   }
   return best
+}
+
+const inventedLeaf = (challenge: Uint8Array, index: number): Uint8Array =>
+  taggedHash('lab-invented', u32le(index), challenge)
+
+/** The block whose challenge a lesson draws. No stored leaf is close to it, which the sound rule must cope with too. */
+const SAMPLED_HEIGHT = 2
+
+/** Returns the score of every leaf that a node stores or invents. */
+function allScores(challenge: Uint8Array, owner: Uint8Array, isForger: boolean): number[] {
+  const leafAt = (index: number) => (isForger ? inventedLeaf(challenge, index) : leafOf(owner, index))
+  return Array.from({ length: isForger ? FORGED_LEAVES : LEAVES }, (_, i) => positionOf(scoreOf(challenge, leafAt(i))))
 }
 
 /**
@@ -231,8 +243,15 @@ function forgeLeaf(challenge: Uint8Array): Uint8Array {
  * have a single leaf, so any leaf passes. Under the sound rule (`isBound`), the proof is an index
  * into the owner's registered plot, and the verifier computes the leaf. The forger has no
  * registered plot.
+ * @param samples receives each node's scores at `SAMPLED_HEIGHT`, under its number
  */
-function plotFamily(config: ChainConfig, genesis: Genesis, room: TrialRoom, isBound: boolean): Family {
+function plotFamily(
+  config: ChainConfig,
+  genesis: Genesis,
+  room: TrialRoom,
+  isBound: boolean,
+  samples: Record<string, number[]>
+): Family {
   const forger = room.signers[FORGER]!.publicKey
   const leafIn = (proposer: Uint8Array, proof: Uint8Array): Uint8Array | null => {
     if (!isBound)
@@ -249,6 +268,7 @@ function plotFamily(config: ChainConfig, genesis: Genesis, room: TrialRoom, isBo
     let claim = cache.get(owner)
     if (claim === undefined) {
       const challenge = rankSeedOf(parent)
+      if (parent.height + 1 === SAMPLED_HEIGHT) samples[owner] ??= allScores(challenge, self, owner === FORGER)
       const { index } = bestLeaf(challenge, self)
       const leaf = owner === FORGER ? forgeLeaf(challenge) : leafOf(self, index)
       const proof = isBound ? Uint8Array.of(index) : concat(leaf, taggedHash('lab-root', leaf))
@@ -297,11 +317,12 @@ export const plotNotBound = defineFlawedRule({
     heights: { label: 'final blocks in 120 s', unit: '' }
   },
   run(isSound, seed, platform) {
+    const samples = {}
     const trial = startTrial(
-      { seed, nodes: 4, family: (config, genesis, room) => plotFamily(config, genesis, room, isSound) },
+      { seed, nodes: 4, family: (config, genesis, room) => plotFamily(config, genesis, room, isSound, samples) },
       platform
     ).runUntil(120_000)
-    return trial.result({ share: trial.shareOf(FORGER), heights: trial.topHeight() })
+    return { ...trial.result({ share: trial.shareOf(FORGER), heights: trial.topHeight() }), samples }
   },
   failed: ({ share }) => share > 50
 })

@@ -153,7 +153,13 @@ export const localPool = defineFlawedRule({
     behind: { label: 'blocks that an affected node is behind', unit: '', expected: 'nearly all' }
   },
   run(isSound, seed, platform) {
-    const base = { replacement: false, rotations: true }
+    /** The number that chooses the leader of each block. */
+    const draws: number[] = []
+    const seedOf = (parent: WorldState): Uint8Array => {
+      draws[parent.height] ??= drawUint32(rankSeedOf(parent), 0)
+      return rankSeedOf(parent)
+    }
+    const base = { replacement: false, rotations: true, seed: seedOf }
     const family = (config: ChainConfig, genesis: Genesis): Family => slotFamily(config, genesis, base)
     const trial = startTrial(
       {
@@ -176,11 +182,12 @@ export const localPool = defineFlawedRule({
       platform
     ).runUntil(60_000)
     const heights = trial.heights()
-    return trial.result({
+    const result = trial.result({
       agree: agreement(isSound),
       heights: Math.max(...heights),
       behind: Math.max(...heights) - heights[UNLINKED[0]]!
     })
+    return { ...result, samples: { draws } }
   },
   failed: ({ agree, behind }) => agree < 50 && behind > 5
 })

@@ -96,6 +96,7 @@ export function compareFlawedRule(
     seen: symptom,
     figures: comparison,
     measurements: { written: flawed.measurements, sound: sound.measurements },
+    ...(withRecording && { samples: { written: flawed.samples ?? {}, sound: sound.samples ?? {} } }),
     failed,
     violation: flawed.violation,
     runs

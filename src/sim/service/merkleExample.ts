@@ -27,5 +27,5 @@ export function checkMerkleProof({
     computed: hashAt(level, claimedBalance),
     genuine: hashAt(level, balance)
   }))
-  return { claimedBalance, steps }
+  return { account: PROVED_ACCOUNT, claimedBalance, steps }
 }

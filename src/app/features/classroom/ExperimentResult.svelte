@@ -18,6 +18,22 @@
   const shareOf = (votes: number) => `${(100 * votes) / fullWidthVotes}%`
 </script>
 
+{#snippet voteBars(outcome: Outcome)}
+  {#if lanes.length > 0}
+    <div class="lanes">
+      {#each lanes as { isFinal, label, note, votes } (label)}
+        <div class={{ right: isFinal }}>
+          <p class="label">
+            <strong>{label}</strong>{#if note}&ensp;<span class="note">{note}</span>{/if}
+          </p>
+          <div class="lane"><span class={{ none: votes === 0 }} style:width={shareOf(votes)}>{votes}</span></div>
+        </div>
+      {/each}
+      <div class="line" style:left={shareOf(outcome.needed)}><span>{c.votesNeeded(outcome.needed)}</span></div>
+    </div>
+  {/if}
+{/snippet}
+
 <div class={['result', question !== null && outcome !== null && 'both']}>
   {#if question}
     <section class="answers">
@@ -32,19 +48,11 @@
   {#if outcome}
     <section class="happened">
       <h2>{c.happened}</h2>
-      {#if lanes.length > 0}
-        <div class="lanes">
-          {#each lanes as { isFinal, label, note, votes } (label)}
-            <div class={{ right: isFinal }}>
-              <p class="label">
-                <strong>{label}</strong>{#if note}&ensp;<span class="note">{note}</span>{/if}
-              </p>
-              <div class="lane"><span class={{ none: votes === 0 }} style:width={shareOf(votes)}>{votes}</span></div>
-            </div>
-          {/each}
-          <div class="line" style:left={shareOf(outcome.needed)}><span>{c.votesNeeded(outcome.needed)}</span></div>
-        </div>
-      {/if}
+      {#await import('./ResultPicture.svelte') then { default: ResultPicture }}
+        <ResultPicture {outcome} namesHidden={board.namesHidden}>{@render voteBars(outcome)}</ResultPicture>
+      {:catch}
+        {@render voteBars(outcome)}
+      {/await}
       {#if facts.length > 0}<div>
           {#each facts as fact (fact)}<p class="fact">{fact}</p>{/each}
         </div>{/if}

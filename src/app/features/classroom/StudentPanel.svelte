@@ -7,6 +7,7 @@
   import { classText as c } from '../../i18n/classroom'
   import { hallText } from '../../i18n/hall'
   import { studentText as s } from '../../i18n/student'
+  import { volunteerText } from '../../i18n/volunteer'
   import { pauseText } from '../../i18n/pausedRoom'
   import { serverLinkText } from '../../i18n/serverLink'
   import { serverLink } from '../connection/serverLink.svelte'
@@ -224,6 +225,7 @@
         <ReturnChoice {name} students={others} bind:choice lookUp={board.excerpt && lookUp} />
       </NameForm>
     {/if}
+    {#if isPenalised && board.outcome?.name === 'lie'}<h2>{volunteerText.caught}</h2>{/if}
     {#if isPenalised && !(running && isCaught)}<RejoinButton {client} {me} />{/if}
     {#if running && (me.part === 'liar' || needsVolunteer(board))}
       <ByzantineVolunteer {client} {board} {me} {isCaught} {remainingMs} isVoting={vote?.state === 'votes'} />

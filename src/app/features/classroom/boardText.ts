@@ -8,7 +8,7 @@ import { classText as c } from '../../i18n/classroom'
 import { hallText } from '../../i18n/hall'
 import { rosterText } from '../../i18n/roster'
 import { blockedStudentsText } from '../../i18n/serverLink'
-import { familyName } from '../../ui/familyText'
+import { familyText } from '../../ui/familyText'
 import { attendanceText, needsUnlocking } from './classStatus'
 import { isolate } from '../../../core/text/direction'
 
@@ -77,7 +77,7 @@ export function headline(board: ClassBoard): Headline {
 }
 
 export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>
-  c.rulesInForce(familyName(family), blockIntervalMs)
+  c.rulesInForce(familyText({ family, mode: '' }).summary, blockIntervalMs)
 
 /** Says how many students have answered, of those who are here or answered before they left. */
 export const answeredText = (board: ClassBoard): string =>

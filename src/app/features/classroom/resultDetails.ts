@@ -59,8 +59,10 @@ function experimentFacts(outcome: Outcome): string[] {
       ...(reconnectionLane(outcome) === null ? [resumptionFact(outcome)] : [])
     ]
   if (verdict?.state === 'conclusive' && verdict.finding === 'recovered') return [c.withoutAuthority]
+  // Only a slow node is about time. Beside the other drawings, the gaps would distract.
+  if (convicted > 0) return [c.convicted(convicted)]
+  if (outcome.name === 'out' && verdict?.state === 'conclusive') return [c.finals(finals, lastedMs)]
   return [
-    ...(convicted > 0 ? [c.convicted(convicted)] : []),
     lostTurns > 0 ? c.results.lostTurns(lostTurns) : c.finals(finals, lastedMs),
     ...(usualMs === null ? [] : [c.usual(usualMs)]),
     c.longest(longestMs)

@@ -5,7 +5,7 @@ export const agreementText = {
   'double-spending': {
     prediction: {
       setup:
-        'Five computers, called nodes, each keep a copy of a ledger. Alice owns one coin and tries to spend it twice. She gives the node Otter a payment to Bob, and the node Wren a payment to Carol. Each of the two puts its payment into a block, a batch of transactions, and sends it to the other nodes at the same instant.',
+        'Five computers, called nodes, each keep a ledger that says who owns a coin. Alice pays her one coin to both Bob and Carol, and the nodes pass both payments on.',
       question: 'Suppose each node accepts the payment that reaches it first. Who owns the coin?',
       answers: {
         same: 'The same person on all five nodes',
@@ -14,16 +14,16 @@ export const agreementText = {
       },
       expected: 'disagree',
       reason:
-        'Messages take different times on different links, so there is no single “first”. Each node accepts a payment that is valid when it arrives, and the copies of the ledger no longer match, as step 2 shows. The steps after it show the remedy.'
+        'Messages take different times on different links, so there is no single “first”. Each node accepts a payment that is valid when it arrives, and the copies of the ledger no longer match.'
     },
     explanation: [
       'Every payment carries a digital signature, which only its owner’s secret key can make and any node can check. That prevents theft, but not this: Alice really signed both payments. What the nodes lack is an agreed order. Reaching that agreement although messages are slow and some nodes fail, with no node in charge, is called consensus.',
-      'These nodes do not go by first arrival. Before they act on a block, they vote on it, and all five choose the same one. If every node starts from the same ledger and applies the same blocks in the same order, every copy stays the same. This is state machine replication. It does not matter whether Bob or Carol wins, as long as all nodes agree.'
+      'Nodes collect payments in batches, called blocks, and agree on the order of the blocks. The next lessons show how. If every node starts from the same ledger and applies the same blocks in the same order, every copy stays the same. This is state machine replication. It does not matter whether Bob or Carol wins, as long as all nodes agree.'
     ],
     terms: ['consensus', 'double-spend', 'block', 'hash', 'state-machine-replication'],
     transfer: {
       setup:
-        'The nodes now vote on every block. Fern is switched off before Alice pays, so it receives neither payment. Eight seconds later it restarts with an empty disk.',
+        'The nodes now agree on the order before they act. Fern is switched off before Alice pays, so it receives neither payment. Eight seconds later it restarts with an empty disk.',
       question: 'Who owns the coin in Fern’s ledger once it is running again?',
       answers: {
         same: 'The same owner as on the other nodes',
@@ -32,7 +32,7 @@ export const agreementText = {
       },
       expected: 'same',
       reason:
-        'Fern downloads the agreed blocks, checks the votes for them and applies them in order. The same blocks in the same order give the same ledger, whenever they are applied.',
+        'Fern downloads the agreed blocks and applies them in order. The same blocks in the same order give the same ledger, whenever they are applied.',
       moment: 'Watch Fern catch up'
     },
     inPractice:

@@ -207,7 +207,7 @@ export const proposersText = {
       moment: 'Compare: see the flawed rule wait for an answer'
     },
     inPractice:
-      'Chia combines proofs of space with a verifiable delay function, which keeps producing challenges as time passes. Filecoin’s storage providers commit to their data on the chain and answer challenges about it. In Quorumble, the spacetime rules use real plots, which your own node can create.',
+      'Chia combines proofs of space with a verifiable delay function, which keeps producing challenges as time passes. Filecoin’s storage providers commit to their data on the chain and answer challenges about it. Quorumble’s own proof of space uses real plots, which your own node can create.',
     sources: ['proofsOfSpace'],
     teacher: {
       goal: 'explain why a commitment must come before the challenge.',

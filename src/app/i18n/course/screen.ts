@@ -85,7 +85,12 @@ const describeChip = ({ block, text, seats }: Chip) =>
 
 /** Text that every scene has. */
 export const sceneText = {
-  loading: 'Setting the scene …',
+  /** The simulator's names for its nodes, which an opening picture needs before any run. */
+  nodeNames: ['Moth', 'Fern', 'Otter', 'Wren', 'Quartz', 'Comet', 'Maple', 'Heron', 'Basil', 'Ember'],
+  compare: 'Compare',
+  run: (number: number, all: number, name: string) => `Run ${number} of ${all}: ${name}`,
+  sideBySide: 'Side by side',
+  yourTurn: 'Your turn',
   back: 'Back',
   next: 'Next',
   again: 'Play again',
@@ -93,14 +98,12 @@ export const sceneText = {
   place: (step: number, steps: number) => (step === 0 ? 'Start' : `Step ${step} of ${steps}`),
   change: 'Now change it.',
   lab: 'See every message of this run in the lab',
-  title: (height: number, ms: number) => `Block ${height} · ${seconds(ms, 1)}`,
   clock: (ms: number) => seconds(ms, 1),
   legend: { block: 'block', vote: 'vote', final: 'commit vote', proof: 'proof', lost: 'lost' },
   roles: { down: 'off', byzantine: 'Byzantine', slow: 'slow' },
   final: 'final',
   commits: 'commits',
   notFinal: 'waiting',
-  finalChain: (name: string) => `Final blocks, with ${name}’s in colour`,
   list: (names: string[]) => listed(names, 0),
   describe: ({ creatures }: Frame) =>
     creatures.map(({ name, role, chips }) => [name, role ?? [], chips.map(describeChip)].flat().join(', ')).join('. ')

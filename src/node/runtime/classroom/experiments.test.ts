@@ -380,10 +380,13 @@ it('slows the room down only on the slow node’s turn', async () => {
 })
 
 describe('a Byzantine node', () => {
-  it('is convicted by a final block', async () => {
+  it('is convicted by a final block, which ends the experiment', async () => {
     await begin('lie')
     await room.follow(4, true)
-    await room.run(60, hasResult)
+    await room.run(60, board => board.outcome !== null)
+    const { cast, equivocation } = room.board.outcome!
+    expect([cast.affected.length, cast.others.length, equivocation.signer]).toEqual([1, 5, keyOf(4)])
+    expect(new Set(equivocation.hashes).size).toBe(2)
     expect(room.board.tally, 'the set was decided before the conviction').toMatchObject({ total: 6, excluded: 1 })
     await room.run(20, board => board.tally!.total < 6)
     expect(room.board.tally).toMatchObject({ votes: 5, total: 5 })
@@ -400,8 +403,8 @@ describe('a Byzantine node', () => {
     const ranked = candidates.map(({ proposer }) => proposer)
     const last = [...room.tokens.keys()].toSorted((a, b) => ranked.indexOf(keyOf(a)) - ranked.indexOf(keyOf(b))).at(-1)!
     await room.follow(last, true)
-    await room.run(10, hasResult)
-    expect(room.board.experiment).toMatchObject({ convicted: 1 })
+    await room.run(10, board => board.outcome !== null)
+    expect(room.board.outcome).toMatchObject({ convicted: 1 })
     expect(room.nodes[0]!.status().finalHeight).toBeLessThanOrEqual(height + 2)
   })
 

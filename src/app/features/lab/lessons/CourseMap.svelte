@@ -108,7 +108,7 @@
   }
   li a {
     display: grid;
-    grid-template-columns: 1.5rem minmax(0, 1fr);
+    grid-template-columns: 2.1rem minmax(0, 1fr);
     align-items: baseline;
     gap: var(--gap-2);
     min-height: var(--target);

@@ -46,7 +46,7 @@
     if (scene?.isCurrent !== false) runFailure = await attempt.run(api)
     isRunning = false
     if (!hasRun) return
-    if (scene !== undefined) scene.index = 1
+    scene?.start()
     // The button disappears, so the focus moves on.
     await tick()
     if (scene === undefined) showResult()
@@ -188,13 +188,7 @@
   h3:focus-visible {
     outline: none;
   }
-  .stage {
-    width: 100%;
-    /* In a low window or frame, the picture shrinks so that its sentence and buttons stay in view. */
-    max-width: clamp(17rem, 100dvh - 15rem, 27rem);
-    margin-inline: auto;
-  }
-  @media screen and (min-width: 760px) {
+  @media screen and (min-width: 760px) and (min-height: 521px) {
     .hasScene {
       display: grid;
       grid-template: repeat(4, auto) 1fr / minmax(0, 1fr) minmax(0, 1fr);
@@ -208,9 +202,6 @@
     }
   }
   @media print {
-    .stage {
-      max-width: none;
-    }
     /* A frame cannot be split across pages, and a question stays with its answers. */
     section {
       display: block;

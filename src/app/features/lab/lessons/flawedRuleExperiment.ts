@@ -36,10 +36,12 @@ async function reportOf(api: SimApi, id: string): Promise<FlawedRuleReport> {
 }
 
 /** Returns the run of a flawed rule, or of its replacement if `option` is `sound`. */
-export async function trialRun(api: SimApi, id: string, option: string): Promise<Trial & { href: string }> {
-  const [report, side] = [await reportOf(api, id), option === 'sound' ? 'sound' : 'written'] as const
+export async function trialRun(api: SimApi, id: string, option: string) {
+  const report = await reportOf(api, id)
+  const side = option === 'sound' ? 'sound' : 'written'
+  const samples = report.samples?.[side] ?? {}
   const { traces, script } = new TrialPlayback(report)
-  return { script, trace: traces[side], measured: report.measurements[side], href: `#/lab/rule/${id}` }
+  return { script, trace: traces[side], measured: report.measurements[side], samples, href: `#/lab/rule/${id}` }
 }
 
 /** Shows both runs of a trial, but reads the answer only from the run on `side`. */

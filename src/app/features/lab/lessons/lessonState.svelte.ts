@@ -4,6 +4,7 @@ import { messageOf } from '../../../../bridge/errorMessage'
 import type { QuestionText } from '../../../i18n/course/lessonText'
 import { courseText } from '../../../i18n/course/screen'
 import type { Experiment, Lesson, Outcome, Step } from './lesson'
+import { COMPARE } from './scenes/comparison'
 import type { Scene, Story } from './scenes/story'
 
 export class Attempt {
@@ -40,6 +41,8 @@ export class Attempt {
 /** The option of a scene's control, its story, and how far the student has watched. */
 export class SceneState {
   readonly control: Scene['control']
+  readonly opening: Scene['opening']
+  readonly activity: Scene['activity']
   option = $state('')
   story = $state.raw<Story | null>(null)
   failure = $state<string | null>(null)
@@ -49,10 +52,14 @@ export class SceneState {
   isWatched = $state(false)
   #index = $state(0)
   readonly #scene: Scene
+  /** The simulator plays one run at a time, so each story waits for the one before it. */
+  #loading: { api: SimApi; done: Promise<void> } | null = null
 
   constructor(scene: Scene) {
     this.#scene = scene
     this.control = scene.control
+    this.opening = scene.opening
+    this.activity = scene.activity
     this.option = this.firstOption
   }
 
@@ -69,10 +76,17 @@ export class SceneState {
     if (index + 1 === this.story?.steps.length) this.isWatched = true
   }
 
-  async load(api: SimApi, option: string): Promise<void> {
+  load(api: SimApi, option: string): Promise<void> {
     this.option = option
     this.isCurrent = false
     this.failure = null
+    const earlier = this.#loading?.api === api ? this.#loading.done : Promise.resolve()
+    this.#loading = { api, done: earlier.then(() => this.#tell(api, option)) }
+    return this.#loading.done
+  }
+
+  async #tell(api: SimApi, option: string): Promise<void> {
+    if (option !== this.option || this.isCurrent) return
     try {
       const story = await this.#scene.tell(api, option)
       if (option !== this.option) return
@@ -82,6 +96,11 @@ export class SceneState {
     } catch (error) {
       if (option === this.option) this.failure = messageOf(error)
     }
+  }
+
+  /** The opening picture has shown the situation of a single run, but not that of the first among several. */
+  start(): void {
+    this.index = this.option === COMPARE ? 0 : 1
   }
 
   clear(api: SimApi): void {

@@ -10,10 +10,7 @@ export const miningText = {
   race: 'The two branches (dashed blocks are secret)',
   blocks: (blocks: number) => plural(blocks, 'block'),
   share,
-  shareOf: (isAttacker: boolean, { hits, total }: Tally) => [
-    { text: `${share(isAttacker ? hits / total : 1 - hits / total)} of blocks` }
-  ],
-  minutes: (ms: number) => `${Math.round(ms / 60_000)} min`,
+  searching: 'mining',
   racers: (percent: number) => [
     { name: 'Attacker', role: share(percent / 100) },
     { name: 'Honest', role: share(1 - percent / 100) }
@@ -23,7 +20,7 @@ export const miningText = {
 export const longestChainScenes = {
   forks: {
     control: { label: 'Average time between blocks', options: { usual: '0.5 s', faster: '0.2 s', slower: '1 s' } },
-    stretch: '30 heights of this run (✕ is stale)',
+    latest: 'latest block',
     opening: 'Five honest miners each search for a block to put on top of the longest chain that they know.',
     found: (miner: string) => `${miner} finds block A and sends it to the others, which takes a moment.`,
     rival: (miner: string, ms: number) =>
@@ -55,12 +52,12 @@ export const attackScenes = {
   confirmations: {
     control: { label: 'The attacker’s hash power', options: { usual: '30 %', weak: '10 %', strong: '45 %' } },
     confirmed: (blocks: number) => plural(blocks, 'confirmation'),
+    legend: 'P pays a merchant. S secretly takes the coin back.',
     givesUp: 'gives up',
     hasCoin: 'has the coin',
-    wins: (wins: number, attempts: number) => `wins ${wins} of ${attempts}`,
     opening: (percent: number) =>
       `An attacker with ${share(percent / 100)} of the hash power has mined a secret block S, which pays a coin back to itself.`,
-    paid: 'It pays a merchant with the same coin, and the honest miners put that payment in block P.',
+    paid: 'The attacker’s secret block S spends a coin, but it also pays a merchant with it, and the honest miners put that payment in block P.',
     delivered: (confirmations: number, secret: number) =>
       `The merchant delivers when P has ${confirmations} confirmations, and by then the secret branch has ${plural(secret, 'block')}.`,
     gaveUp: (secret: number, honest: number) =>
@@ -78,7 +75,7 @@ export const attackScenes = {
     opening: (percent: number) =>
       `A selfish attacker has ${share(percent / 100)} of the hash power, and each block that stays on the chain earns a reward.`,
     hidden: (blocks: number) =>
-      `It finds ${blocks} blocks and keeps them secret, so the honest miners go on building on an old block.`,
+      `The attacker finds ${blocks} blocks and keeps them secret, so the honest miners go on building on an old block.`,
     overrode: (blocks: number) =>
       `When they find one, it publishes its ${blocks}, and the longer branch makes their block stale.`,
     lostTie:
@@ -93,11 +90,9 @@ export const attackScenes = {
       label: 'Quartz’s keys, and what the lottery counts',
       options: { many: '16 keys', few: '4 keys', byPower: '4 keys, by power' }
     },
-    chain: 'Blocks in the colours of the people behind them',
-    keys: (keys: number) => plural(keys, 'key'),
     opening: (keys: number) =>
       `Five people have one computer each, but Quartz has created ${keys} keys, each of which looks like a separate node.`,
-    first: (key: string) => `The key called ${key} wins a block, and the others cannot tell that it belongs to Quartz.`,
+    first: 'One of the keys wins a block, and the others cannot tell that it belongs to Quartz.',
     count: (byPower: boolean, keys: number, own: number, all: number) =>
       `${byPower ? 'Chances now follow computing power, which Quartz’s keys must share' : `Each of the ${keys} keys has the same chance`}, and Quartz gets ${own} of the first ${all} blocks.`,
     rate: (byPower: boolean, { hits, total }: Tally) =>

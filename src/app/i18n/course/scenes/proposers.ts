@@ -2,15 +2,10 @@
 import { seconds } from '../../../ui/format'
 
 export const proposersScenes = {
-  wins: (blocks: number) => `${blocks} won`,
-  rank: (place: number) => `rank ${place}`,
   share: (name: string, wins: number, blocks: number, nodes: number) =>
     `${name} wins ${wins === 0 ? 'none' : wins} of these ${blocks} blocks, where an equal share would be about ${Math.round(blocks / nodes)}.`,
   'same-leader': {
     control: { label: 'The list of names comes from', options: { written: 'A node’s own links', sound: 'The chain' } },
-    names: (names: number) => `${names} names`,
-    stance: (hasVoted: boolean) => (hasVoted ? 'votes' : 'rejects'),
-    blocks: (blocks: number) => `${blocks} final`,
     opening: (unlinked: string, isSound: boolean) =>
       `${unlinked} have no link to each other, ${isSound ? 'but every node reads the same list of names from the chain' : 'so each is missing from the other’s list of names'}.`,
     draw: (nodes: number, name: string) =>
@@ -19,40 +14,35 @@ export const proposersScenes = {
       `${names} draw from shorter lists, which gives them an unrelated leader, so they reject that block.`,
     accept: (nodes: number) =>
       `All ${nodes} vote for it, because the draw needs no messages, but only blocks that they all have.`,
-    behind: (blocks: number, names: string) => `The others have soon finalised ${blocks} blocks, and ${names} none.`,
-    together: (blocks: number) =>
-      `All nodes have soon finalised the same ${blocks} blocks, because they always draw the same leader.`
+    repeated: (same: number, draws: number, percent: number) =>
+      `Moth’s list gives the same leader in ${same} of these ${draws} draws, and in ${Math.round(percent)}\u00A0% of 20,000.`
   },
   grinding: {
     control: { label: 'The lottery compares', options: { written: 'Hashes of blocks', sound: 'Tickets' } },
-    tries: (isGrinder: boolean) => (isGrinder ? '1,000 tries' : '1 try'),
-    opening: (nodes: number, isSound: boolean) =>
-      `Moth builds 1,000 versions of its block, and the other ${nodes} nodes one each${isSound ? ', but now ranks come from a shared random number, the beacon' : ''}.`,
-    hashes:
-      'Every version has a different hash, shown here as a number, and Moth proposes only the one with the smallest.',
+    opening: (nodes: number) => `Moth builds 1,000 versions of its block, and the other ${nodes} nodes one each.`,
+    hashes: 'Every version has a different hash, and Moth proposes only the one with the smallest.',
     tickets: (place: number) =>
-      `Each beacon is a VRF of the last: one valid output, whatever the block holds, so no version changes Moth’s rank of ${place} or the next draw.`,
+      `A ticket depends on the node’s key and a shared random number, not on its block, so every version has Moth’s rank of ${place}.`,
     winner: (name: string, isSound: boolean) =>
       `${name} has the ${isSound ? 'best rank' : 'smallest hash'}, so its block becomes final.`
   },
   fairness: {
     control: {
       label: 'Validators prefer',
-      options: { firstToQuorum: 'The first to arrive', lowestHash: 'The smallest ticket' }
+      options: { lowestHash: 'Smallest ticket', firstToQuorum: 'First to arrive' }
     },
-    held: (blocks: number) => `has ${blocks} of 5`,
-    opening: 'All five nodes propose a block at the same moment, but Otter’s messages take 0.4 s longer.',
-    race: 'The other blocks have reached Moth while Otter’s is still on its way.',
+    race: 'All five nodes propose at the same moment, and Otter’s block is still on its way when the others have arrived.',
     tooLate: (name: string) =>
       `Validators vote for blocks in order of arrival, so ${name}’s gets a quorum, and Otter’s only its own vote.`,
     awaited: (ms: number) =>
-      `Otter has the smallest ticket, so the others wait for its block, but for 1.2 s at most, and it arrives after ${seconds(ms, 1)}.`,
-    inTime: 'That is before the timeout, so they vote for Otter’s block and not for the next best.'
+      `Otter has the smallest ticket, so the others wait up to 1.2 s for its block, which arrives after ${seconds(ms, 1)} and wins.`,
+    summary: (hasTickets: boolean, wins: number, blocks: number) =>
+      `By ${hasTickets ? 'ticket' : 'order of arrival'}, Otter wins ${wins} of ${blocks} blocks.`
   },
   'proof-of-space': {
     control: { label: 'A fingerprint is', options: { written: 'Taken on trust', sound: 'Registered first' } },
-    stores: (hasDisk: boolean) => (hasDisk ? 'full disk' : 'no disk'),
-    rejects: 'rejected',
+    stored: (name: string) =>
+      `Each node with a disk compares its values with the challenge, and one of ${name}’s comes closest.`,
     opening: (storers: string) =>
       `There is a new challenge, and ${storers} search their disks for a match, but Wren stores nothing.`,
     invent: 'Wren invents 1,000 values after seeing the challenge, and the best of them beats every stored value.',

@@ -4,36 +4,30 @@ const count = (value: number) => value.toLocaleString('en-GB')
 export const realSystemsScenes = {
   'light-clients': {
     control: { label: 'Accounts in the ledger', options: { large: '1,024', medium: '64', small: '8' } },
-    title: 'Real SHA-256 hashes, shortened',
-    path: 'The phone’s hashes, and below them the server’s',
-    server: 'Server',
-    phone: 'Phone',
     realProof: 'See a real proof of an account',
-    accounts: (accounts: number) => `${count(accounts)} accounts`,
-    balance: (balance: number) => `“Alice: ${count(balance)}”`,
-    root: (hash: string) => `root ${hash.slice(0, 6)}`,
-    result: (hash: string) => `result ${hash.slice(0, 6)}`,
     opening: (accounts: number) =>
       `The server has all ${count(accounts)} accounts, while the phone knows only their root and asks for Alice’s balance.`,
     claim: (balance: number) =>
       `The server says ${count(balance)}, and the phone computes a hash of that, a fingerprint that any other balance would change.`,
     neighbour:
       'The server sends the hash of the neighbouring account, and the phone hashes the two together, which covers 2 accounts.',
+    doubling: (hashes: number, accounts: number) =>
+      `Each further hash from the server doubles the accounts that are covered, so ${hashes} hashes cover ${accounts}.`,
     climb: (hashes: number, accounts: number) =>
-      `Each result goes into the next hash and covers twice as many accounts, so the server sends just ${hashes} hashes for all ${count(accounts)}.`,
+      `On the whole way to the root, the server sends just ${hashes} hashes for all ${count(accounts)} accounts.`,
     accepted: 'The last result equals the root that the phone already knew, so it accepts the balance.',
     rejected: (wrong: number) =>
       `All ${wrong} results differ from the true ones, so the last is not the root, and the phone rejects the balance.`
   },
   'forced-recovery': {
     control: { label: 'After a long pause, the server', options: { written: 'Carries on', sound: 'Keeps waiting' } },
-    server: 'server',
     opening: (quorum: number) =>
       `The server, Moth, is cut off together with Fern, and ${quorum} of the 7 votes are a quorum.`,
     five: 'The other five are a quorum, so they finalise block A.',
     two: (votes: number) =>
       `The server’s side has only ${votes} votes for block B, and cannot tell whether the five have left or are cut off.`,
-    fork: 'The server gives up on the five and declares B final, although A is final already: the chain has forked.',
+    checkpoint: 'After a long pause, the server signs a checkpoint that removes the five from the validators.',
+    fork: 'The checkpoint declares B final, although A is final already: the chain has forked.',
     waiting: (blocks: number) =>
       `The five finalise ${blocks} blocks and the two none, so the two are behind, but have nothing to undo.`
   },
@@ -48,6 +42,8 @@ export const realSystemsScenes = {
       final: (ms: number) =>
         `The commit votes must wait for that quorum, so the last node finalises the block ${ms} ms later than usual.`
     },
+    published:
+      'PBFT and Tendermint take the same three steps under other names, while Raft, which trusts its leader, takes two.',
     offline: 'Otter proposes the best block while three of the five nodes are off.',
     reached: 'The block reaches only Moth.',
     noQuorum: (votes: number) => `It gets ${votes} votes, which are no quorum, so no commit vote follows.`,

@@ -14,6 +14,8 @@ export const safetyScenes = {
       `The side of ${nodes} votes for it, and ${votes} votes are ${votes < quorum ? 'a majority of five, but not' : 'more than two thirds of five:'} a quorum.`,
     smaller: (nodes: string, votes: number, quorum: number) =>
       `After a timeout, another block gets ${plural(votes, 'vote')} from ${nodes}, which is ${quorum - votes} too few.`,
+    summary: (nodes: number, isFinal: boolean) =>
+      `A side of ${nodes} ${isFinal ? 'is a quorum, and carries on' : 'is no quorum, and must wait'}.`,
     bothWait: 'Neither side finalises a block while the split lasts, so the two cannot contradict each other.',
     oneSide: (nodes: number, cutOff: string) =>
       `The side of ${nodes} finalises its block, while ${cutOff} waits and contradicts nobody.`
@@ -54,23 +56,21 @@ export const safetyScenes = {
     reconnected: (block: string) => `Only after they reconnect does ${block} get a quorum, and all four finalise it.`
   },
   'quorum-overlap': {
-    control: { label: 'Byzantine nodes', options: { one: 'One of four', two: 'Two of four' } },
-    voted: 'voted',
+    control: { label: 'The four nodes', options: { one: 'One Byzantine', two: 'Two Byzantine' } },
     opening: (byzantine: string, quorum: number, nodes: number) =>
       `A partition splits the honest nodes, but ${byzantine} can reach both sides, and ${quorum} of the ${nodes} votes are a quorum.`,
     count: (node: string, block: string, voters: string, isQuorum: boolean) =>
       `${node} counts votes for block ${block} from ${voters}, which is ${isQuorum ? 'a' : 'no'} quorum.`,
-    overlap: (quorum: number, nodes: number, both: string, count: number) =>
-      `Any two groups of ${quorum} out of ${nodes} share ${quorum} + ${quorum} − ${nodes} = ${2 * quorum - nodes} nodes, ${count < 2 * quorum - nodes ? 'but only' : 'and'} ${both} voted for both blocks.`,
-    safe: (block: string) => `A second quorum would need an honest node to vote twice, so only ${block} becomes final.`,
-    fork: 'The Byzantine nodes fill the whole overlap, so one honest node finalises A, and another finalises B.'
+    safe: (shared: number, both: string, block: string) =>
+      `Two quorums would have to share ${shared} nodes, but only ${both} votes twice, so only ${block} becomes final.`,
+    fork: (both: string) => `${both} fill the whole overlap, so one honest node finalises A, and another finalises B.`,
+    summary: (byzantine: number, isFork: boolean) =>
+      `With ${plural(byzantine, 'Byzantine node')}, ${isFork ? 'two conflicting blocks are' : 'one block is'} final.`
   },
   accountability: {
     control: { label: 'Quartz', options: { two: 'Signs two blocks', cut: 'Loses its connection' } },
-    signed: 'by Quartz',
-    cheated: 'caught',
     opening: 'Quartz signs two different blocks, A and B, for the same place in the chain.',
-    sent: (a: string, b: string) => `It sends A to ${a}, and B to ${b}.`,
+    sent: (a: string, b: string) => `Quartz sends A to ${a}, and B to ${b}.`,
     votes: (witness: string) => `Meanwhile it signs a commit vote for each block, and both of those reach ${witness}.`,
     proof: (witness: string) =>
       `Only Quartz can make its signature, and no honest node signs both, so ${witness} can show the pair to anyone as proof.`,

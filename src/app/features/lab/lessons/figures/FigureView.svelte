@@ -14,7 +14,7 @@
 {#if figure.kind === 'runs'}
   <RunComparison runs={figure.runs.map(run => ({ ...run, note: '' }))} {at} onseek={time => (at = time)} />
 {:else if figure.kind === 'flawedRule'}<FlawedRuleFigure report={figure.report} />
-{:else if figure.kind === 'story'}<div class="story stack"><StoryPlayer story={figure.story} /></div>
+{:else if figure.kind === 'story'}<StoryPlayer story={figure.story} />
 {:else}
   {#await import('./MiningFigure.svelte')}
     <p class="muted">{t.loadingScreen}</p>
@@ -24,11 +24,3 @@
     <p role="alert">{t.screenFailed}</p>
   {/await}
 {/if}
-
-<style>
-  @media screen {
-    .story {
-      max-width: 27rem;
-    }
-  }
-</style>

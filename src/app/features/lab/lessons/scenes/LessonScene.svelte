@@ -4,6 +4,7 @@
   import { courseText, sceneText as text } from '../../../../i18n/course/screen'
   import SegmentedControl from '../../../../ui/SegmentedControl.svelte'
   import type { SceneState } from '../lessonState.svelte'
+  import ScenePicture from './ScenePicture.svelte'
   import StoryPlayer from './StoryPlayer.svelte'
 
   /** A lesson's scene. It shows the situation until the prediction is made, and its control once it has been watched. */
@@ -15,29 +16,25 @@
     onend
   }: { scene: SceneState; api: SimApi; workerFailure: string | null; isLocked: boolean; onend: () => void } = $props()
 
-  let element: HTMLElement
   let player = $state<StoryPlayer>()
   const { label, options } = $derived(scene.control)
   const failure = $derived(workerFailure ?? scene.failure)
   onMount(() => void (scene.isCurrent || scene.load(api, scene.option)))
 
-  export function play() {
-    player?.focus()
-    element.scrollIntoView({ block: 'nearest' })
-  }
+  export const play = () => player?.focus()
 </script>
 
-<div class="scene stack" bind:this={element} aria-busy={!scene.isCurrent}>
-  {#if scene.story !== null}
+<div class="scene stack" aria-busy={!isLocked && !scene.isCurrent}>
+  {#if isLocked || scene.story === null}
+    <div class="opening"><ScenePicture picture={scene.opening} /></div>
+  {:else}
     <StoryPlayer
       bind:this={player}
       story={scene.story}
       bind:index={scene.index}
-      {isLocked}
+      activity={scene.activity}
       onend={scene.option === scene.firstOption ? onend : undefined}
     />
-  {:else if failure === null}
-    <p class="waiting muted" role="status">{text.loading}<progress aria-label={text.loading}></progress></p>
   {/if}
   {#if failure !== null}<p class="caution" role="alert">{courseText.failed(failure)}</p>{/if}
   {#if scene.isWatched && scene.story !== null}
@@ -57,16 +54,8 @@
 </div>
 
 <style>
-  .scene {
-    scroll-margin-block: var(--gap-2) calc(var(--bottom-bar, 3.6rem) + var(--gap-2));
-  }
-  .waiting {
-    display: grid;
-    place-content: center;
-    gap: var(--gap-2);
-    aspect-ratio: 340 / 360;
-    border-radius: var(--radius-small);
-    background: var(--ground);
+  .opening {
+    --picture-height: clamp(13rem, 100dvh - 16.5rem, 24rem);
   }
   progress {
     accent-color: var(--accent);

@@ -1,101 +1,146 @@
 <script lang="ts">
+  import { tick } from 'svelte'
   import { Tween, prefersReducedMotion } from 'svelte/motion'
   import { sceneText as text } from '../../../../i18n/course/screen'
+  import { nonBreaking } from '../nonBreaking'
+  import { heightOf } from './paintScene'
   import ScenePicture from './ScenePicture.svelte'
-  import { timeAt, type Story } from './story'
+  import { timeAt, type Position, type Scene, type Story } from './story'
 
-  /**
-   * Plays a story one step at a time, with the sentence directly below the picture. A printout has all
-   * steps. `isLocked` shows only the situation, and `onend` replaces starting again after the last step.
-   */
-  let {
-    story,
-    index = $bindable(0),
-    isLocked = false,
-    onend
-  }: { story: Story; index?: number; isLocked?: boolean; onend?: (() => void) | undefined } = $props()
+  interface Props {
+    story: Story
+    index?: number
+    /** Follows the last step. */
+    activity?: Scene['activity']
+    /** Replaces starting again at the end. */
+    onend?: (() => void) | undefined
+  }
+  /** Plays a story one step at a time, with its sentence and buttons next to the picture. A printout has all steps. */
+  let { story, index = $bindable(0), activity, onend }: Props = $props()
 
   /** How long the messages of one step take to play. */
   const STEP_MS = 1800
 
-  let next = $state<HTMLElement>()
+  let player: HTMLElement
+  let nextButton: HTMLElement
+  /** Set while the learner is playing the activity. */
+  let position = $state.raw<Position | null>(null)
   const last = $derived(story.steps.length - 1)
   const step = $derived(story.steps[index]!)
+  const height = $derived(Math.max(...story.steps.map(each => heightOf(each.frameAt(each.to)))))
   /** Each step gets a playback of its own, which starts at its beginning. */
   const progress = $derived(
     new Tween(step.from < step.to && !prefersReducedMotion.current ? 0 : 1, { duration: STEP_MS })
   )
+  const time = $derived(timeAt(step, progress.current))
   $effect(() => {
     const playing = progress
+    position = null
     void playing.set(1)
     return () => void playing.set(1, { duration: 0 })
   })
 
-  export const focus = () => next?.focus({ preventScroll: true })
+  const next = $derived.by(() => {
+    if (index < last) return { label: text.next, go: () => index++ }
+    if (activity !== undefined && position === null) return { label: text.yourTurn, go: startActivity }
+    return onend === undefined ? { label: text.again, go: () => (index = 0) } : { label: text.verdict, go: onend }
+  })
+
+  export function focus() {
+    nextButton.focus({ preventScroll: true })
+    player.scrollIntoView({ block: 'nearest' })
+  }
+
+  async function startActivity() {
+    position = activity?.() ?? null
+    await tick()
+    player.querySelector<HTMLElement>('.move')?.focus({ preventScroll: true })
+  }
+
+  function back() {
+    if (position === null) index = Math.max(0, index - 1)
+    position = null
+  }
 
   function onkeydown(event: KeyboardEvent) {
-    const change = { ArrowLeft: -1, ArrowRight: 1 }[event.key]
-    if (change === undefined || event.altKey || event.metaKey) return
+    if (!['ArrowLeft', 'ArrowRight'].includes(event.key) || event.altKey || event.metaKey) return
     event.preventDefault()
-    index = Math.min(last, Math.max(0, index + change))
+    if (event.key === 'ArrowLeft') back()
+    else index = Math.min(last, index + 1)
   }
 </script>
 
-<figure class="stack screen">
-  <ScenePicture {story} {step} time={timeAt(step, progress.current)} />
-  <figcaption>
-    <p aria-live="polite">{step.sentence}</p>
-    <!-- The longest sentence sets the height, so that the buttons stay where they are. -->
-    {#if !isLocked}{#each story.steps as { sentence }, i (i)}<p class="sizer" aria-hidden="true">
-          {sentence}
-        </p>{/each}{/if}
-  </figcaption>
-</figure>
-{#if !isLocked}
-  <div class="steps screen">
-    <button
-      class="button"
-      type="button"
-      aria-disabled={index === 0}
-      {onkeydown}
-      onclick={() => (index = Math.max(0, index - 1))}>{text.back}</button
-    >
-    <span class="muted small">{text.place(index, last)}</span>
-    <button
-      class="button primary"
-      type="button"
-      bind:this={next}
-      {onkeydown}
-      onclick={() => (index < last ? index++ : onend === undefined ? (index = 0) : onend())}
-      >{index < last ? text.next : onend === undefined ? text.again : text.verdict}</button
-    >
+<div class="player" bind:this={player}>
+  <div class="picture">
+    <ScenePicture
+      picture={position ?? step.frameAt(time)}
+      flights={step.flights}
+      {time}
+      {height}
+      moves={position?.moves ?? []}
+      onmove={move => (position = move.play())}
+    />
   </div>
-{/if}
+  <div class="caption">
+    <p aria-live="polite">
+      {#if step.runName && position === null}<b class="small">{step.runName}</b>{/if}
+      {nonBreaking((position ?? step).sentence)}
+    </p>
+    <!-- The longest sentence sets the height, so that the buttons stay where they are. -->
+    {#each story.steps as { runName, sentence }, i (i)}
+      <p class="sizer" aria-hidden="true">
+        {#if runName}<b class="small">{runName}</b>{/if}
+        {nonBreaking(sentence)}
+      </p>
+    {/each}
+  </div>
+  <div class="steps">
+    <button class="button" type="button" aria-disabled={index === 0} {onkeydown} onclick={back}>{text.back}</button>
+    <span class="muted small">{position === null ? text.place(index, last) : text.yourTurn}</span>
+    <button class="button primary" type="button" bind:this={nextButton} {onkeydown} onclick={next.go}>
+      {next.label}
+    </button>
+  </div>
+</div>
 <div class="printed">
-  {#each isLocked ? story.steps.slice(0, 1) : story.steps as each, i (i)}
+  {#each story.steps as each, i (i)}
     <figure>
-      <ScenePicture {story} step={each} />
+      <ScenePicture picture={each.frameAt(each.to)} flights={each.flights} time={each.to} />
       <figcaption>{each.sentence}</figcaption>
     </figure>
   {/each}
 </div>
 
 <style>
-  figcaption {
+  .player {
+    /* In a low window or frame, the picture shrinks so that its sentence and buttons stay in view. */
+    --picture-height: max(13rem, 100dvh - 16.5rem);
+    display: grid;
+    gap: var(--gap-2) var(--gap-3);
+    width: 100%;
+    max-width: 27rem;
+    margin-inline: auto;
+    scroll-margin-block: var(--gap-2) calc(var(--bottom-bar, 3.6rem) + var(--gap-2));
+  }
+  .caption {
     display: grid;
     font-size: 1.0625rem;
     font-weight: 550;
     line-height: 1.35;
   }
-  figcaption p {
+  .caption p {
     grid-area: 1 / 1;
+  }
+  b {
+    display: block;
+    color: var(--accent);
   }
   .sizer {
     visibility: hidden;
   }
   .steps {
     display: grid;
-    grid-template-columns: auto 1fr minmax(9.5rem, auto);
+    grid-template-columns: auto 1fr minmax(7.5rem, auto);
     align-items: center;
     gap: var(--gap-2);
     text-align: center;
@@ -103,21 +148,30 @@
   .printed {
     display: none;
   }
+  /* A zoomed laptop or a phone on its side has room only beside the picture. */
+  @media (max-height: 520px) and (min-width: 560px) {
+    .player {
+      --picture-height: calc(100dvh - var(--bottom-bar, 3.6rem) - 1.25rem);
+      grid-template: 1fr auto / minmax(0, 1fr) minmax(16rem, 0.8fr);
+      max-width: none;
+    }
+    .picture {
+      grid-row: 1 / -1;
+    }
+  }
   @media print {
-    .screen {
+    .player {
       display: none;
     }
     .printed {
       display: block;
     }
-    .printed figure {
+    figure {
       display: inline-block;
       width: 33%;
       padding: var(--gap-1);
-      vertical-align: top;
-    }
-    figcaption {
       font-size: var(--step-small);
+      vertical-align: top;
     }
   }
 </style>

@@ -32,26 +32,16 @@ checkScene('double-spending', [
       expect([reachedFirst(run, 'Bob'), reachedFirst(run, 'Carol')]).toEqual([run.nodes(bob), run.nodes(carol)])
   ],
   [
-    /Bob would own the coin on (\d) nodes? and Carol on (\d)/,
+    /Bob owns the coin on (\d) nodes? and Carol on (\d)/,
     (run, bob, carol) =>
       expect(['Bob', 'Carol'].map(payee => 1 + reachedFirst(run, payee).length)).toEqual([+bob, +carol])
   ],
   [
-    /Bob’s is number (\d), and Carol’s number (\d)/,
-    (run, ...places) =>
-      expect(['Bob', 'Carol'].map(payee => run.trace.blocks[payment(run, payee)].rank + 1)).toEqual(places.map(Number))
-  ],
-  [
-    /^(All|Bob’s block misses a deadline, so) (\d) nodes vote for (\w+)’s, .* where 4 are enough/,
-    (run, start, votes, payee) => {
-      expect([run.trace.room.quorum, start === 'All']).toEqual([
-        4,
-        run.heldBy(FERN, { block: payment(run, 'Bob') }).length > 0
-      ])
-      expect(run.senders({ kind: 'vote', block: payment(run, payee) })).toHaveLength(+votes)
-      const [{ sentAt, block }] = run.sent({ kind: 'vote', from: FERN })
-      const inTime = run.sent({ kind: 'block', to: FERN }).filter(({ arriveAt }) => arriveAt <= sentAt)
-      expect(run.trace.blocks[block].rank).toBe(Math.min(...inTime.map(m => run.trace.blocks[m.block].rank)))
+    /^Each node accepts the payment that came first/,
+    run => {
+      for (const payee of ['Bob', 'Carol'])
+        for (const node of reachedFirst(run, payee))
+          expect(run.words.join()).toContain(`${run.trace.room.names[node]}’s ledger,${payee}`)
     }
   ],
   [/all 5 ledgers say that (\w+) owns/, (run, payee) => expect(run.finalisers(1, payment(run, payee))).toHaveLength(5)]
@@ -68,13 +58,7 @@ it('says only what happens to the node that missed both payments', async () => {
       /other 4 nodes agree .* pays (\w+)/,
       (run, payee) => expect(run.finalisers(1, payment(run, payee))).toEqual([0, 2, 3, 4])
     ],
-    [
-      /at ([\d.]+) s its ledger also says (\w+)/,
-      (run, time, payee) => {
-        const { at, block } = run.trace.heights.get(1).final.get(FERN)
-        expect([(at / 1000).toFixed(1), block]).toEqual([time, payment(run, payee)])
-      }
-    ]
+    [/its ledger also says (\w+)/, (run, payee) => expect(run.finalisers(1, payment(run, payee))).toContain(FERN)]
   ])
 })
 
@@ -138,13 +122,6 @@ const blockOf = (run, name) => run.blockBy(run.nodes(name)[0], GREEDY_HEIGHT)
 
 checkScene('validity', [
   [/^Wren proposes a block/, run => expect(run.trace.blocks[greedy(run)].madeAt).toBe(run.at)],
-  [
-    /ranks Wren’s block first/,
-    run => {
-      expect(greedy(run)).toBe(bestAt(run, GREEDY_HEIGHT))
-      expectEverywhere(run, greedy(run))
-    }
-  ],
   [/all four vote for it/, run => expect(run.senders({ kind: 'vote', block: greedy(run) })).toHaveLength(4)],
   [
     /Wren keeps the money/,

@@ -84,8 +84,15 @@ checkScene('leader-or-lottery', [
     }
   ],
   [
-    /vote for (\w+)’s block .* (\d) × (\d) = (\d+)/,
-    (run, name, ...numbers) => expectMessages(run, { kind: 'vote', block: blockOf(run, name) }, ...numbers)
+    /^(With one leader|If all propose), it takes (\S+)\ss/,
+    (run, protocol, time) => {
+      const [{ at }] = run.trace.heights.get(heightOf(run)).final.values()
+      expect([inSeconds(at - dueAt(run, heightOf(run))), run.script.mode === 'leader']).toEqual([
+        time,
+        protocol.includes('leader')
+      ])
+      expect(run.words.at(-1)).toContain(`final after ${time}`)
+    }
   ],
   [
     /final (\S+)\ss after it was due, (and most|because)/,
@@ -99,38 +106,33 @@ checkScene('leader-or-lottery', [
 
 checkScene('fault-threshold', [
   [
-    /of (\d) validators, with (.+) (crashed|Byzantine)/,
-    (run, nodes, names, fault) =>
-      expect([run.trace.nodes, faulty(run, fault === 'crashed' ? 'off' : 'lie')]).toEqual([+nodes, run.nodes(names)])
-  ],
-  [
-    /^(\w+) proposes a block, but no vote will come from (.+)/,
-    (run, name, silent) => {
-      const lost = run.sent({ kind: 'block', block: blockOf(run, name) }).filter(({ fate }) => fate !== 'arrived')
-      expect(lost.map(({ to }) => to)).toEqual(run.nodes(silent))
+    /^With (.+) (crashed|signing conflicting blocks), a block still needs (\d) of the 4/,
+    (run, names, fault, quorum) => {
+      expect([run.trace.nodes, run.trace.room.quorum, faulty(run, fault === 'crashed' ? 'off' : 'lie')]).toEqual([
+        4,
+        +quorum,
+        run.nodes(names)
+      ])
+      expect(run.trace.blocks.filter(({ height, proposer }) => height === 3 && proposer === FERN)).toHaveLength(
+        fault === 'crashed' ? 0 : 2
+      )
     }
   ],
   [
-    /^Fern signs two different blocks, and sends one to (.+) and the other to (.+)/,
-    (run, ...names) => {
-      const sent = run.sent({ kind: 'block', height: 3, from: FERN })
-      const blocks = [...new Set(sent.map(({ block }) => block))]
-      expect(blocks.map(block => sent.flatMap(m => (m.block === block ? m.to : [])))).toEqual(names.map(run.nodes))
+    /^The other (\d) are (a|no) quorum/,
+    (run, votes, article) => {
+      const voters = run.senders({ kind: 'vote', height: 3 }).filter(node => node !== FERN)
+      expect([voters.length, run.finalisers(3).length >= 3]).toEqual([+votes, article === 'a'])
+      expect(run.words).toContain(`${votes} votes, 3 needed`)
     }
   ],
   [
-    /quorum is still (\d), .* the (\d) nodes without a fault vote for (\w+)/,
-    (run, quorum, votes, name) => {
-      const voters = run.senders({ kind: 'vote', block: blockOf(run, name) }).filter(node => node !== FERN)
-      expect([run.trace.room.quorum, voters.length, 4 - run.script.acts.length]).toEqual([+quorum, +votes, +votes])
-    }
-  ],
-  [
-    /^(It|No block) becomes final, because (\d) faults? in 4 is (less|not less)/,
-    (run, subject, faults, share) => {
-      expect(run.script.acts).toHaveLength(+faults)
-      expect([run.finalisers(3).length >= 3, share === 'less']).toEqual([subject === 'It', 3 * faults < 4])
-    }
+    /^(One|Two) (crash|Byzantine).* (tolerated|too many)/,
+    (run, count, fault, verdict) =>
+      expect([faulty(run, fault === 'crash' ? 'off' : 'lie').length, run.finalisers(3).length > 0]).toEqual([
+        count === 'One' ? 1 : 2,
+        verdict === 'tolerated'
+      ])
   ]
 ])
 
@@ -155,10 +157,7 @@ checkScene('slow-or-dead', [
       expect([inSeconds(sentAt - dueAt(run, height)), fromFern(run)]).toEqual([time, []])
     }
   ],
-  [
-    /^(\w+)’s block becomes final instead/,
-    (run, name) => expect([run.finalisers(4, blockOf(run, name)), run.trace.broken]).toEqual([[0, 2, 3, 4], null])
-  ],
+  [/^A (slow|crashed) node causes/, (run, fault) => expect(fromFern(run).length > 0).toBe(fault === 'slow')],
   [
     /^Only at (\S+)\ss does a delayed block/,
     (run, time) =>

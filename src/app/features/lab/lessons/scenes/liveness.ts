@@ -1,138 +1,224 @@
 /** The scenes of part 3: liveness. */
 import { livenessScenes } from '../../../../i18n/course/scenes/liveness'
-import { finalBlockAt } from '../../finalBlocks'
+import { EMPTY, member, portrait, stopwatch } from '../../../../ui/drawing/figures'
+import { arrow, fractionOf, label, MIDDLE, placeInGrid } from '../../../../ui/drawing/marks'
+import type { Marks } from '../../../../ui/drawing/marks'
 import { dueAt } from '../../runDifference'
-import { FERN, MOTH, WREN, crash, equivocate, slow } from '../../scriptedFaults'
-import { finalSinceFault, momentHref, simulate } from '../experiments'
+import { crash, equivocate, FERN, MOTH, OTTER, QUARTZ, slow, WREN } from '../../scriptedFaults'
+import { finalSinceFault, messageRecords, momentHref, simulate } from '../experiments'
 import { trialRun } from '../flawedRuleExperiment'
+import { colourOf, CRASHED, memberOf, situation, TIMEOUT_MS } from './cast'
+import { comparing, panels } from './comparison'
+import { chooseFaults, faultyVote, smallFaults } from './drawings/faults'
+import type { Faults } from './drawings/faults'
+import { inbox, smallWait, waitForBlock } from './drawings/waiting'
+import type { Wait } from './drawings/waiting'
 import { FAULTY_HEIGHT, Round } from './round'
-import { defineScene, type StoryStep } from './story'
+import { defineScene, drawnStep } from './story'
+import type { StoryStep } from './story'
 
-const { roles, waited } = livenessScenes
+const { roles } = livenessScenes
 
-/** Shows a stopwatch beside each node that is waiting for a block of `absent`, and any spare block that it holds. */
-function waitStep(round: Round, absent: number, at: number, say: (ms: number) => string, spare?: number): StoryStep {
+/** Shows a stopwatch in the ring, which runs from when the round's block was due. */
+function waitStep(round: Round, at: number, say: (ms: number) => string): StoryStep {
   const from = dueAt(round.trace, round.timeline)
-  return round.step(say(at - from), {
-    from,
-    at,
-    show: (node, time) =>
-      node === absent ? [] : [{ text: waited(time - from), ...(spare !== undefined && { block: round.look(spare) }) }]
-  })
+  const step = round.step(say(at - from), { from, at })
+  const watch = (waited: number): Marks => [
+    stopwatch([MIDDLE, 176], waited / TIMEOUT_MS, 28),
+    label([MIDDLE, 217], livenessScenes.waited(waited, waited >= TIMEOUT_MS), { isBold: true })
+  ]
+  return { ...step, frameAt: time => ({ ...step.frameAt(time), marks: watch(time - from) }) }
 }
 
 const firstVoteAt = (round: Round, block: number): number => round.messages({ kind: 'vote', block })[0]!.sentAt
 
-export const leaderFailure = defineScene(livenessScenes['leader-failure'], async (api, option, text) => {
-  const hasCrashed = option === 'crashed'
-  const run = await simulate(api, '', { mode: 'leader', acts: [hasCrashed ? crash(MOTH) : slow(MOTH, 600)] }, 8500)
-  const round = new Round(run, FAULTY_HEIGHT, { roles: { [MOTH]: roles.leader } })
-  const [due, proposer] = [dueAt(run.trace, round.timeline), round.proposerOf(round.winners[0]!)]
-  const name = round.name(proposer)
-  const later = new Round(run, FAULTY_HEIGHT, { roles: { [proposer]: roles.backup, [MOTH]: roles.leader } })
-  const proposal = later.blockStep(text.backup(name), round.winners[0]!)
-  const steps = [
-    round.step(text.opening(round.height, hasCrashed), { at: due }),
-    waitStep(round, MOTH, hasCrashed ? proposal.from : (proposal.from + proposal.to) / 2, text.silence),
-    proposer === MOTH ? { ...proposal, sentence: text.inTime(proposal.to - due) } : proposal,
-    later.voteStep(text.quorum(name, round.quorum), round.winners[0]!),
-    later.finalStep(text.final(name))
-  ]
-  return { steps, href: momentHref(run, proposal.from) }
-})
+const crashedLeader = situation(5, node =>
+  node === MOTH ? { role: roles.leader, isDown: true, chips: [CRASHED] } : {}
+)
 
-export const leaderOrLottery = defineScene(livenessScenes['leader-or-lottery'], async (api, option, text) => {
-  const hasCrashed = option !== 'healthy'
-  const mode = option === 'leader' ? 'leader' : 'lowestHash'
-  const run = await simulate(api, '', { nodes: 4, mode, acts: hasCrashed ? [crash(FERN)] : [] }, 20_000)
-  const { height, proposer, waitMs } = finalSinceFault(run.trace).find(({ rank }) => rank > 0 === hasCrashed)!
-  const first = hasCrashed ? FERN : proposer
-  const round = new Round(run, height, { roles: { [first]: roles.first } })
-  const [winner, others] = [round.blockBy(proposer), round.nodes.length - 1]
-  const proposals = round.step(text.propose(round.ranking.length, others), {
-    send: { kind: 'block' }
-  })
-  const spare = mode === 'leader' ? undefined : winner
-  const wait = waitStep(round, FERN, firstVoteAt(round, winner), ms => text.wait(ms, spare !== undefined), spare)
-  const steps = [
-    round.step(text.opening(round.name(first), height, hasCrashed), { at: wait.from }),
-    ...(!hasCrashed ? [proposals] : mode === 'leader' ? [wait, proposals] : [proposals, wait]),
-    round.voteStep(text.vote(round.senders({ kind: 'vote' }).length, others, round.name(proposer)), winner),
-    round.finalStep(text.final(waitMs, hasCrashed))
-  ]
-  return { steps, href: momentHref(run, wait.to) }
-})
+export const leaderFailure = defineScene(
+  livenessScenes['leader-failure'],
+  { opening: crashedLeader },
+  async (api, option, text) => {
+    const hasCrashed = option === 'crashed'
+    const run = await simulate(api, '', { mode: 'leader', acts: [hasCrashed ? crash(MOTH) : slow(MOTH, 600)] }, 8500)
+    const round = new Round(run, FAULTY_HEIGHT, { roles: { [MOTH]: roles.leader } })
+    const [due, proposer] = [dueAt(run.trace, round.timeline), round.proposerOf(round.winners[0]!)]
+    const name = round.name(proposer)
+    const later = new Round(run, FAULTY_HEIGHT, { roles: { [proposer]: roles.backup, [MOTH]: roles.leader } })
+    const proposal = later.blockStep(text.backup(name), round.winners[0]!)
+    const steps = [
+      round.step(text.opening(round.height, hasCrashed), { at: due }),
+      waitStep(round, hasCrashed ? proposal.from : (proposal.from + proposal.to) / 2, text.silence),
+      proposer === MOTH ? { ...proposal, sentence: text.inTime(proposal.to - due) } : proposal,
+      later.voteStep(text.quorum(name, round.quorum), round.winners[0]!),
+      later.finalStep(text.final(name))
+    ]
+    return { steps, href: momentHref(run, proposal.from) }
+  }
+)
 
-export const faultThreshold = defineScene(livenessScenes['fault-threshold'], async (api, option, text) => {
-  const isByzantine = option === 'byzantine'
-  const faulty: number[] = option === 'two' ? [FERN, WREN] : [FERN]
-  const run = await simulate(api, '', {
-    nodes: 4,
-    acts: faulty.map(node => (isByzantine ? equivocate : crash)(node))
-  })
-  const round = new Round(run, FAULTY_HEIGHT)
-  const [best, size] = [round.ranking[0]!, round.nodes.length]
-  const [name, nodes] = [round.name(round.proposerOf(best)), round.nodes.filter(node => !faulty.includes(node))]
-  const twins = round.ranking.filter(block => round.proposerOf(block) === FERN)
-  const receivers = (block?: number) => round.name(round.messages({ kind: 'block', block: block! }).map(m => m.to))
-  const votes = { kind: 'vote', block: best, from: nodes, to: nodes } as const
-  const steps = [
-    round.step(text.opening(size, round.name(faulty), isByzantine), { at: round.timeline.proposedAt }),
-    isByzantine
-      ? round.blockStep(text.equivocate(receivers(twins[0]), receivers(twins[1])), ...twins)
-      : round.blockStep(text.propose(name, round.name(faulty)), best),
-    round.step(text.vote(size, round.quorum, round.senders(votes).length, name), {
-      send: votes,
-      show: 'vote',
-      blocks: [best],
-      nodes
-    }),
-    round.step(text.result(faulty.length, size, round.winners.length > 0), {
-      at: round.settledAt,
-      show: 'finalised',
-      nodes
+const protocolNames = livenessScenes['leader-or-lottery'].control.options
+const withoutFern = { order: [FERN, MOTH, OTTER, WREN], hasCrashed: true }
+const twoProtocols = panels('rows', [
+  [protocolNames.leader, smallWait({ ...withoutFern, proposers: [] })],
+  [protocolNames.all, smallWait({ ...withoutFern, proposers: [MOTH, OTTER, WREN] })]
+])
+
+const proposalRuns = defineScene(
+  livenessScenes['leader-or-lottery'],
+  { opening: { marks: twoProtocols } },
+  async (api, option, text) => {
+    const hasCrashed = option !== 'healthy'
+    const hasLeader = option === 'leader'
+    const mode = hasLeader ? 'leader' : 'lowestHash'
+    const run = await simulate(api, '', { nodes: 4, mode, acts: hasCrashed ? [crash(FERN)] : [] }, 20_000)
+    const { height, proposer, waitMs } = finalSinceFault(run.trace).find(({ rank }) =>
+      hasCrashed ? rank > 0 : rank === 0
+    )!
+    const round = new Round(run, height)
+    const first = hasCrashed ? FERN : proposer
+    const due = dueAt(run.trace, round.timeline)
+    const timeout = hasCrashed ? TIMEOUT_MS : 0
+    const proposers = round.ranking.map(round.proposerOf)
+    const atEnd = { order: [first, ...round.nodes.filter(node => node !== first)], hasCrashed, proposers }
+    const atStart = hasLeader ? { ...atEnd, proposers: [] } : atEnd
+    const after = (elapsed: number): Wait => ({ elapsed, timeout, final: waitMs })
+    const votes = { proposer, voters: round.senders({ kind: 'vote', block: round.blockBy(proposer) }) }
+
+    const proposing = drawnStep(
+      text.propose(proposers.length, round.nodes.length - 1),
+      round.arrivalOf({ kind: 'block' }),
+      () => waitForBlock(atEnd, after(hasLeader ? timeout : 0))
+    )
+    const waiting = drawnStep(text.wait(timeout, !hasLeader), firstVoteAt(round, round.blockBy(proposer)), progress =>
+      waitForBlock(atStart, after(progress * timeout))
+    )
+    const inTurn = hasLeader ? [waiting, proposing] : [proposing, waiting]
+    const steps = [
+      drawnStep(text.opening(round.name(first), height, hasCrashed), due, () =>
+        waitForBlock({ ...atEnd, proposers: [] }, after(0))
+      ),
+      ...(hasCrashed ? inTurn : [proposing]),
+      drawnStep(text.final(waitMs, hasCrashed), round.settledAt, progress =>
+        waitForBlock(atEnd, after(timeout + fractionOf(progress, 0, 0.3) * (waitMs - timeout)), votes)
+      )
+    ]
+    const summary = drawnStep(text.summary(hasLeader, waitMs), round.settledAt, () => smallWait(atStart, after(waitMs)))
+    return { steps, summary, href: momentHref(run, waiting.to) }
+  }
+)
+export const leaderOrLottery = comparing(proposalRuns, ['leader', 'all'], 'rows')
+
+const FAULTS: Record<string, Faults> = {
+  one: [undefined, 'crashed'],
+  byzantine: [undefined, 'byzantine'],
+  two: [undefined, 'crashed', undefined, 'crashed']
+}
+const faultNames = Object.entries(livenessScenes['fault-threshold'].control.options)
+const threeNetworks = panels(
+  'columns',
+  faultNames.map(([option, name]) => [name, smallFaults(FAULTS[option] ?? [])])
+)
+
+const faultRuns = defineScene(
+  livenessScenes['fault-threshold'],
+  { opening: { marks: threeNetworks }, activity: chooseFaults },
+  async (api, option, text) => {
+    const faults = FAULTS[option] ?? []
+    const isByzantine = faults.includes('byzantine')
+    const faulty = faults.flatMap((fault, node) => (fault === undefined ? [] : node))
+    const run = await simulate(api, '', {
+      nodes: 4,
+      acts: faulty.map(node => (isByzantine ? equivocate(node) : crash(node)))
     })
-  ]
-  return { steps, href: momentHref(run, steps[2]!.to) }
+    const round = new Round(run, FAULTY_HEIGHT)
+    const honest = round.nodes.filter(node => !faulty.includes(node))
+    const votes = { kind: 'vote', block: round.ranking[0]!, from: honest, to: honest } as const
+    const voters = round.senders(votes)
+    const isFinal = round.winners.length > 0
+    const steps = [
+      drawnStep(text.opening(round.name(faulty), isByzantine, round.quorum), round.timeline.proposedAt, () =>
+        faultyVote(faults, [], 1)
+      ),
+      drawnStep(text.result(voters.length, isFinal, isByzantine), round.settledAt, progress =>
+        faultyVote(faults, voters, fractionOf(progress, 0, 0.7), progress < 1 ? undefined : isFinal)
+      )
+    ]
+    const summary = drawnStep(text.summary(faulty.length, isByzantine, isFinal), round.settledAt, () =>
+      smallFaults(faults, { voters, isFinal })
+    )
+    return { steps, summary, href: momentHref(run, round.arrivalOf(votes)) }
+  }
+)
+export const faultThreshold = comparing(faultRuns, Object.keys(FAULTS), 'columns')
+
+/** The period in which the two runs of "Slow or dead?" are compared. It ends after Fern's first late messages. */
+const COMPARED_MS = { from: 4000, to: 12_500 }
+const fernNames = livenessScenes['slow-or-dead'].control.options
+const fernAmongOthers = (fault: 'crashed' | 'slow'): Marks => [
+  member([0, -76], memberOf(FERN, fault), 46),
+  arrow([0, -14], [0, 24], EMPTY),
+  [MOTH, OTTER, WREN, QUARTZ].map((node, i) =>
+    portrait(placeInGrid([0, 74], { count: 4, columns: 2, pitch: [50, 46] }, i), memberOf(node), 34)
+  )
+]
+const twoFerns = panels('columns', [
+  [fernNames.crashed, fernAmongOthers('crashed')],
+  [fernNames.slow, fernAmongOthers('slow')]
+])
+
+const silenceRuns = defineScene(
+  livenessScenes['slow-or-dead'],
+  { opening: { marks: twoFerns } },
+  async (api, option, text) => {
+    const hasCrashed = option === 'crashed'
+    const run = await simulate(api, '', { acts: [hasCrashed ? crash(FERN) : slow(FERN, 6000)] })
+    const round = new Round(run, FAULTY_HEIGHT, { hasClock: true })
+    const turn = new Round(run, FAULTY_HEIGHT + 1, { hasClock: true })
+    const nodes = round.nodes.filter(node => node !== FERN)
+    const late = round.messages({ kind: 'block', from: FERN })
+    const endAt = late.length > 0 ? Math.max(...late.map(({ arriveAt }) => arriveAt)) : run.trace.until
+    const steps = [
+      round.step(text.opening(hasCrashed), { at: round.timeline.proposedAt }),
+      round.step(text.missing(round.height), {
+        send: { kind: 'vote', from: nodes, to: nodes },
+        show: (node, time) => [{ seats: { voters: round.received('vote', round.winners[0]!, node, time), needed: 5 } }],
+        nodes
+      }),
+      waitStep(turn, firstVoteAt(turn, turn.winners[0]!), ms => text.timeout(turn.height, ms)),
+      round.step((late.length > 0 ? text.alive : text.unknown)(endAt), {
+        send: { kind: 'block', from: FERN },
+        at: endAt,
+        show: (node, time) => [{ text: text.verdict(late.some(m => m.to === node && m.arriveAt <= time)) }],
+        nodes
+      })
+    ]
+    const { from, to } = COMPARED_MS
+    const received = messageRecords(run.trace).filter(
+      m => m.to === MOTH && m.fate === 'arrived' && m.arriveAt >= from && m.arriveAt <= to
+    )
+    const summary = drawnStep(text.summary(late.length > 0), endAt, () => inbox(received, from, to))
+    return { steps, summary, href: momentHref(run, endAt) }
+  }
+)
+export const slowOrDeadScene = comparing(silenceRuns, ['crashed', 'slow'], 'rows')
+
+const dislikedBlock = situation(4, node => {
+  const block = { colour: colourOf(WREN) }
+  if (node === WREN) return { chips: [{ block, text: livenessScenes.veto.best }] }
+  return node === OTTER
+    ? {}
+    : { role: roles.critic, chips: [{ block, text: livenessScenes.veto.dislikes, tone: 'bad' }] }
 })
 
-export const slowOrDeadScene = defineScene(livenessScenes['slow-or-dead'], async (api, option, text) => {
-  const hasCrashed = option === 'crashed'
-  const run = await simulate(api, '', { acts: [hasCrashed ? crash(FERN) : slow(FERN, 6000)] })
-  const [round, turn] = [new Round(run, FAULTY_HEIGHT), new Round(run, FAULTY_HEIGHT + 1)]
-  const nodes = round.nodes.filter(node => node !== FERN)
-  const late = round.messages({ kind: 'block', from: FERN })
-  const endAt = late.length > 0 ? Math.max(...late.map(({ arriveAt }) => arriveAt)) : run.trace.until
-  const { proposer, timeline } = finalBlockAt(run.trace, turn.height)!
-  const steps = [
-    round.step(text.opening(hasCrashed), { at: round.timeline.proposedAt }),
-    round.step(text.missing(round.height), {
-      send: { kind: 'vote', from: nodes, to: nodes },
-      show: (node, time) => [{ seats: { voters: round.received('vote', round.winners[0]!, node, time), needed: 5 } }],
-      nodes
-    }),
-    waitStep(turn, FERN, firstVoteAt(turn, turn.winners[0]!), ms => text.timeout(turn.height, ms)),
-    turn.step(text.final(turn.name(proposer)), {
-      at: Math.max(...nodes.map(node => timeline.final.get(node)!.at)),
-      show: 'finalised'
-    }),
-    round.step((late.length > 0 ? text.alive : text.unknown)(endAt), {
-      send: { kind: 'block', from: FERN },
-      at: endAt,
-      show: (node, time) => [{ text: text.verdict(late.some(m => m.to === node && m.arriveAt <= time)) }],
-      nodes
-    })
-  ]
-  return { steps, href: momentHref(run, endAt) }
-})
-
-export const vetoScene = defineScene(livenessScenes.veto, async (api, option, text) => {
+export const vetoScene = defineScene(livenessScenes.veto, { opening: dislikedBlock }, async (api, option, text) => {
   const run = await trialRun(api, 'veto-for-ever', option)
   const round = new Round(run, 1)
   const [best, second] = round.ranking as [number, number]
   const [name, critics] = [round.name(round.proposerOf(best)), round.senders({ kind: 'vote', block: second })]
   const loyal = round.nodes.filter(node => !critics.includes(node))
-  round.options = { roles: Object.fromEntries(critics.map(node => [node, roles.critic])) }
+  round.options = { hasClock: true, roles: Object.fromEntries(critics.map(node => [node, roles.critic])) }
   const votes = (sentence: string, block: number, from: number[]): StoryStep =>
     round.step(sentence, { send: { kind: 'vote', block, from }, show: 'vote' })
   const [givingIn] = round.messages({ kind: 'vote', block: best, from: critics })

@@ -208,7 +208,7 @@ checkScene(
   [
     [/^A selfish attacker has (\d+)\s%/, (run, percent) => expect(powerOf(run, [0])).toBe(+percent)],
     [
-      /^It finds (\d) blocks and keeps them secret/,
+      /^The attacker finds (\d) blocks and keeps them secret/,
       (run, blocks) => expect([secretOf(run).length, secretOf(run)[0].parent]).toEqual([+blocks, run.tipOf(1)])
     ],
     [
@@ -248,13 +248,7 @@ checkScene(
   'sybil',
   [
     [/Quartz has created (\d+) keys/, (run, keys) => expect(keysOf(run)).toHaveLength(+keys)],
-    [
-      /^The key called (.+) wins a block/,
-      (run, key) => {
-        expect(run.names[run.mined.at(-1).miner]).toBe(key)
-        expect(keysOf(run).slice(1)).toContain(run.mined.at(-1).miner)
-      }
-    ],
+    [/^One of the keys wins a block/, run => expect(keysOf(run).slice(1)).toContain(run.mined.at(-1).miner)],
     [
       /^(?:Chances now follow|Each of the (\d+) keys).* gets (\d+) of the first (\d+) blocks/,
       (run, keys, own, all) => {

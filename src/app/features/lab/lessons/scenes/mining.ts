@@ -1,7 +1,6 @@
 /** Turns a longest-chain run into the steps of a story. Everything that it draws comes from the trace. */
 import type { ChainMessage, ChainTrace } from '../../../../../bridge/longestChain'
 import { miningText as text } from '../../../../i18n/course/scenes/longestChain'
-import { sceneText } from '../../../../i18n/course/screen'
 import { UNKNOWN_AVATAR, simulatedAvatarAt } from '../../../../ui/avatars/avatars'
 import { chainMomentAt } from '../../longestChain/chainStats'
 import { treeRows } from '../../longestChain/treeLayout'
@@ -19,14 +18,15 @@ export interface MiningOptions {
   /** Gives each creature's blocks a row. By default the chain that wins in the end is the first row. */
   hasRowEach?: boolean
   caption?: string
-  title?: (time: number) => string
+  /** The rows of some blocks, by id, where the default would reveal the winner. */
+  rows?: Readonly<Record<number, number>>
   /** Selects the messages to draw, among those that are sent during the step. */
   send?: (message: ChainMessage) => boolean
   /** What each creature knows. The default is the last block of its chain, and the chain's length. */
   show?: (creature: number, tip: number, time: number) => Chip[]
 }
 
-type StepChanges = Partial<Pick<MiningOptions, 'heights' | 'caption' | 'send' | 'show'>>
+type StepChanges = Partial<Pick<MiningOptions, 'send' | 'show'>>
 
 /** The rows of the picture. A branch above the first row is drawn in the last. */
 const ROWS = 3
@@ -38,7 +38,7 @@ export function miningSteps(trace: ChainTrace, defaults: MiningOptions) {
   const outcome = chainMomentAt(trace, trace.until).status
   const creatureOf = (node: number): number => Math.min(node, creatures.length - 1)
   const rows = hasRowEach ? blocks.map(({ miner }) => Math.max(0, creatureOf(miner))) : treeRows(blocks, outcome)
-  const rowOf = (block: number): number => ((rows[block] ?? 0) + ROWS) % ROWS
+  const rowOf = (block: number): number => ((defaults.rows?.[block] ?? rows[block] ?? 0) + ROWS) % ROWS
   const look = (block: number): BlockLook => ({
     colour: (block === 0 ? UNKNOWN_AVATAR : simulatedAvatarAt(creatureOf(blocks[block]!.miner))).fill,
     ...(block in names && { name: names[block]! })
@@ -46,7 +46,7 @@ export function miningSteps(trace: ChainTrace, defaults: MiningOptions) {
   const showTip = (_: number, tip: number): Chip[] => [{ block: look(tip), text: text.blocks(blocks[tip]!.height) }]
 
   function frameAt(time: number, options: MiningOptions): Frame {
-    const { heights, caption = text.tree, title = sceneText.clock, show = showTip } = options
+    const { heights, caption = text.tree, show = showTip } = options
     const { tips, best, status } = chainMomentAt(trace, time)
     const links = status.flatMap((now, id): ChainLink[] => {
       const { height, parent } = blocks[id]!
@@ -58,7 +58,6 @@ export function miningSteps(trace: ChainTrace, defaults: MiningOptions) {
     })
     const left = partitionAt(trace.script, time)?.left
     return {
-      title: title(time),
       creatures: creatures.map((each, i) => ({ ...each, isDown: false, chips: show(i, tips[i]!, time) })),
       sides: left === undefined ? null : [left, firstNodes(creatures.length).filter(node => !left.includes(node))],
       chain: { caption, columns: heights[1] - heights[0] + 1, links }

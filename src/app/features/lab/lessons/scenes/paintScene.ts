@@ -1,18 +1,15 @@
 /** Places a scene's creatures in a ring, and paints what lies between them with the lab's shapes. */
 import { LAB_MESSAGE_KINDS } from '../../../../../bridge/lab'
+import { HEIGHT, WIDTH } from '../../../../ui/drawing/marks'
 import type { Point } from '../../diagram/layout'
 import type { Palette } from '../../diagram/palette'
 import { bead, cross, FULL_TURN, interpolate, line, zigzag } from '../../diagram/shapes'
 import { BLOCK } from '../../moment'
-import type { BlockLook, Flight, Frame } from './story'
+import type { BlockLook, Flight, Frame, Picture } from './story'
 
-/** A scene is drawn in these units, which are pixels on a phone, and then scaled as a whole. */
-export const WIDTH = 340
 const [RING_HEIGHT, CHAIN_HEIGHT, PAIR_HEIGHT] = [330, 80, 270]
 export const CENTRE: Point = { x: WIDTH / 2, y: 174 }
 const RADIUS: Point = { x: 112, y: 69 }
-/** More creatures than `CROWD` need a wider ring, which leaves room for only one short chip each. */
-const [CROWD, CROWD_RADIUS] = [8, { x: 140, y: 102 }]
 /** A message starts and rests this far from a creature's centre. */
 const CLEARANCE = 34
 /** A partition's line comes at least this close to the centre, as a fraction of the radius. */
@@ -23,12 +20,11 @@ const angleOf = (position: number, count: number): number => FULL_TURN * (1 / 4 
 /** Returns a point of the ring, which is stretched so that its creatures fill the picture. */
 function pointAt(angle: number, count: number, distance = 1): Point {
   const angles = Array.from({ length: count }, (_, position) => angleOf(position, count))
-  const radius = count > CROWD ? CROWD_RADIUS : RADIUS
   const across = Math.max(...angles.map(Math.cos))
   const [top, bottom] = count === 2 ? [-1, 1] : [Math.min(...angles.map(Math.sin)), Math.max(...angles.map(Math.sin))]
   return {
-    x: CENTRE.x + (radius.x * distance * Math.cos(angle)) / across,
-    y: CENTRE.y + (radius.y * (2 * distance * Math.sin(angle) - top - bottom)) / (bottom - top)
+    x: CENTRE.x + (RADIUS.x * distance * Math.cos(angle)) / across,
+    y: CENTRE.y + (RADIUS.y * (2 * distance * Math.sin(angle) - top - bottom)) / (bottom - top)
   }
 }
 
@@ -108,6 +104,8 @@ export function layoutOf({ chain, creatures }: Frame): { height: number; chainTo
   return { height: RING_HEIGHT + (chain === undefined ? 0 : CHAIN_HEIGHT), chainTop: RING_HEIGHT - 4, rowGap: 0 }
 }
 
+export const heightOf = (picture: Picture): number => ('creatures' in picture ? layoutOf(picture).height : HEIGHT)
+
 function paintChain(context: CanvasRenderingContext2D, frame: Frame, palette: Palette): void {
   const { columns, links } = frame.chain!
   const { chainTop, rowGap } = layoutOf(frame)
@@ -160,7 +158,7 @@ export function paintScene(
   for (const { flight, at, isStuck } of paths)
     if (isStuck) cross(context, at, palette)
     else {
-      const size = flight.kind === 'block' ? 8 : order.length > 5 ? 5.5 : 7
+      const size = flight.kind === 'block' ? 8 : 7
       paintBead(context, at, LAB_MESSAGE_KINDS.indexOf(flight.kind), flight, palette, size)
     }
   if (chain !== undefined) paintChain(context, frame, palette)

@@ -1,151 +1,177 @@
 /** The scenes of part 4: who proposes. */
 import { proposersScenes } from '../../../../i18n/course/scenes/proposers'
+import { fractionOf } from '../../../../ui/drawing/marks'
+import type { Marks } from '../../../../ui/drawing/marks'
 import { finalBlocks } from '../../finalBlocks'
-import { GRINDER, LAST_OF_FOUR } from '../../flawedRules/flaws'
-import { FERN, MOTH, OTTER, slow } from '../../scriptedFaults'
+import { FERN, firstNodes, MOTH, OTTER, slow, WREN } from '../../scriptedFaults'
 import { momentHref, simulate } from '../experiments'
 import { trialRun } from '../flawedRuleExperiment'
+import { comparing } from './comparison'
+import { leaderFor, nameLists, repeatedDraws } from './drawings/lists'
+import { challenge } from './drawings/plots'
+import type { Answers } from './drawings/plots'
+import { raceLanes } from './drawings/race'
+import type { Lane } from './drawings/race'
+import { winsByNode, winsOfOne } from './drawings/shares'
+import { attempts, sortedByHash } from './drawings/tickets'
 import { Round } from './round'
-import { defineScene, type Chip, type StoryStep } from './story'
+import { defineScene, drawnStep } from './story'
+import type { StoryStep } from './story'
 
 /** The virtual length of a run that measures a node's share, which is about twenty blocks. */
 export const SHARE_RUN_MS = 43_500
+/** The draws of a leader that fit beside each other. */
+const SHOWN_DRAWS = 10
 
-/** Plays on until the chain below the creatures is full, and counts the blocks that each node wins. */
-function shareStep(round: Round): StoryStep {
-  const { columns, of } = round.options.chain!
-  const blocks = finalBlocks(round.trace).slice(round.height - 1, round.height - 1 + columns)
-  const wins = (node: number, time = Infinity) => blocks.filter(b => b.proposer === node && b.finalAt <= time).length
-  return round.step(proposersScenes.share(round.name(of), wins(of), blocks.length, round.nodes.length), {
-    from: round.settledAt,
-    at: blocks.at(-1)!.finalAt,
-    show: (node, time) => [{ text: proposersScenes.wins(wins(node, time)) }]
-  })
+/** Plays on from this round, and counts the blocks that each node wins. */
+function shareStep(round: Round, node: number, count = Infinity): StoryStep {
+  const blocks = finalBlocks(round.trace)
+    .slice(round.height - 1)
+    .slice(0, count)
+  const winners = blocks.map(({ proposer }) => proposer)
+  const wins = winners.filter(winner => winner === node).length
+  const sentence = proposersScenes.share(round.name(node), wins, blocks.length, round.nodes.length)
+  return drawnStep(sentence, Math.max(...blocks.map(({ finalAt }) => finalAt)), progress =>
+    winsByNode(round.nodes.length, winners, progress)
+  )
 }
 
-/** Labels each node with the place of its block in an order, and marks the first. */
-const placesIn =
-  (round: Round, order: number[], label = (_block: number, place: number) => proposersScenes.rank(place)) =>
-  (node: number): Chip[] => {
-    const place = order.indexOf(round.blockBy(node)) + 1
-    return [{ text: label(round.blockBy(node), place), ...(place === 1 && { tone: 'good' }) }]
+/** Counts from 1. */
+const rankOf = (round: Round, node: number): number => round.ranking.indexOf(round.blockBy(node)) + 1
+
+export const sameLeader = defineScene(
+  proposersScenes['same-leader'],
+  { opening: { marks: nameLists(false) } },
+  async (api, option, text) => {
+    const isSound = option === 'sound'
+    const run = await trialRun(api, 'local-pool', option)
+    const round = new Round(run, 1)
+    const numbers = run.samples['draws']?.slice(0, SHOWN_DRAWS) ?? []
+    const [number = 0] = numbers
+    const block = round.winners[0]!
+    const voters = round.senders({ kind: 'vote', block })
+    const behind = round.name(round.nodes.filter(node => !voters.includes(node)))
+    const same = numbers.filter(each => leaderFor(MOTH, isSound, each) === leaderFor(null, isSound, each)).length
+    const steps = [
+      drawnStep(text.opening(round.name([MOTH, FERN]), isSound), round.timeline.proposedAt, () => nameLists(isSound)),
+      drawnStep(text.draw(voters.length, round.name(round.proposerOf(block))), round.timeline.proposedAt, progress =>
+        nameLists(isSound, { number, progress })
+      ),
+      drawnStep(behind === '' ? text.accept(voters.length) : text.reject(behind), round.settledAt, () =>
+        nameLists(isSound, { number, progress: 1, voters })
+      ),
+      drawnStep(text.repeated(same, numbers.length, run.measured['agree'] ?? 0), run.trace.until, progress =>
+        repeatedDraws(isSound, numbers, progress)
+      )
+    ]
+    return { steps, href: run.href }
   }
+)
 
-export const sameLeader = defineScene(proposersScenes['same-leader'], async (api, option, text) => {
-  const isSound = option === 'sound'
-  const run = await trialRun(api, 'local-pool', option)
-  const [round, later] = [new Round(run, 1), new Round(run, 10)]
-  const [block, unlinked]: [number, number[]] = [round.winners[0]!, [MOTH, FERN]]
-  const [leader, voters] = [round.proposerOf(block), round.senders({ kind: 'vote', block })]
-  const behind = round.name(round.nodes.filter(node => !voters.includes(node)))
-  const chip = (words: string, isBad: boolean): Chip[] => [{ text: words, ...(isBad && { tone: 'bad' }) }]
-  const steps = [
-    round.step(text.opening(round.name(unlinked), isSound), {
-      at: round.timeline.proposedAt,
-      show: node => {
-        const isShort = !isSound && unlinked.includes(node)
-        return chip(text.names(round.nodes.length - Number(isShort)), isShort)
-      }
-    }),
-    round.blockStep(text.draw(voters.length, round.name(leader)), block),
-    round.step(behind === '' ? text.accept(voters.length) : text.reject(behind), {
-      send: { kind: 'vote', block, to: leader },
-      show: node => chip(text.stance(voters.includes(node)), !voters.includes(node))
-    }),
-    later.step(behind === '' ? text.together(later.height) : text.behind(later.height, behind), {
-      from: round.settledAt,
-      at: later.settledAt,
-      show: (node, time) => {
-        const blocks = run.trace.timelines.filter(({ final }) => (final.get(node)?.at ?? Infinity) <= time).length
-        return chip(text.blocks(blocks), blocks === 0)
-      }
-    })
-  ]
-  return { steps, href: run.href }
-})
+export const grinding = defineScene(
+  proposersScenes.grinding,
+  { opening: { marks: attempts() } },
+  async (api, option, text) => {
+    const isSound = option === 'sound'
+    const run = await trialRun(api, 'lowest-block-hash', option)
+    const round = new Round(run, 1)
+    const { proposedAt } = round.timeline
+    const winner = round.proposerOf(round.winners[0]!)
+    const ranks = round.nodes.map(node => rankOf(round, node))
+    const hashes = round.nodes.map(
+      node => Number.parseInt(run.trace.blocks[round.blockBy(node)]!.hash.slice(0, 6), 16) / 16 ** 6
+    )
+    const lottery = (progress: number, marked?: number): Marks =>
+      isSound ? attempts(ranks, marked) : sortedByHash(run.samples['variants'] ?? [], hashes, progress, marked)
+    const steps = [
+      drawnStep(text.opening(round.nodes.length - 1), proposedAt, () => attempts()),
+      drawnStep(isSound ? text.tickets(rankOf(round, MOTH)) : text.hashes, proposedAt, lottery),
+      drawnStep(text.winner(round.name(winner), isSound), round.settledAt, () => lottery(1, winner)),
+      shareStep(round, MOTH, 30)
+    ]
+    return { steps, href: run.href }
+  }
+)
 
-export const grinding = defineScene(proposersScenes.grinding, async (api, option, text) => {
-  const isSound = option === 'sound'
-  const run = await trialRun(api, 'lowest-block-hash', option)
-  const round = new Round(run, 1, { chain: { columns: 30, of: GRINDER } })
-  const [winner, at] = [round.winners[0]!, round.timeline.proposedAt]
-  const hash = (block: number): number => Number.parseInt(run.trace.blocks[block]!.hash.slice(0, 4), 16)
-  const byHash = round.ranking.toSorted((a, b) => hash(a) - hash(b))
-  const steps = [
-    round.step(text.opening(round.nodes.length - 1, isSound), {
-      at,
-      show: node => [{ text: text.tries(node === GRINDER), ...(node === GRINDER && { tone: 'bad' }) }]
-    }),
-    round.step(isSound ? text.tickets(round.ranking.indexOf(round.blockBy(GRINDER)) + 1) : text.hashes, {
-      send: { kind: 'block', block: winner },
-      show: isSound ? placesIn(round, round.ranking) : placesIn(round, byHash, block => String(hash(block)))
-    }),
-    round.finalStep(text.winner(round.name(round.proposerOf(winner)), isSound)),
-    shareStep(round)
-  ]
-  return { steps, href: run.href }
-})
+const startOfRace = raceLanes(firstNodes(5).map(() => ({ fraction: 0 })))
 
-export const fairness = defineScene(proposersScenes.fairness, async (api, mode, text) => {
-  const run = await simulate(api, '', { mode, acts: [slow(OTTER, 400, 0)] }, SHARE_RUN_MS)
-  const round = new Round(run, 1, { chain: { columns: finalBlocks(run.trace).length, of: OTTER } })
-  const [winner, own, start] = [round.winners[0]!, round.blockBy(OTTER), round.timeline.proposedAt]
-  const arrivals = round.messages({ kind: 'block', to: MOTH, where: ({ from }) => from !== OTTER })
-  const awaited = round.blockStep('', own)
-  const outvoted = round.step(text.tooLate(round.name(round.proposerOf(winner))), {
-    send: { kind: 'vote', block: [winner, own], to: MOTH },
-    show: 'vote',
-    blocks: [winner, own],
-    nodes: [MOTH]
-  })
-  const steps = [
-    round.step(text.opening, { at: start, show: 'block' }),
-    round.step(text.race, {
-      send: { kind: 'block', to: MOTH },
-      at: Math.max(...arrivals.map(({ arriveAt }) => arriveAt)),
-      show: (node, time) => [
-        {
-          text: text.held(round.ranking.filter(block => round.received('block', block, node, time).length > 0).length)
-        }
-      ],
-      nodes: [MOTH]
-    }),
-    ...(winner === own
-      ? [{ ...awaited, sentence: text.awaited(awaited.to - start) }, round.voteStep(text.inTime, own)]
-      : [outvoted]),
-    shareStep(round)
-  ]
-  return { steps, href: momentHref(run, awaited.to) }
-})
+const fairnessRuns = defineScene(
+  proposersScenes.fairness,
+  { opening: { marks: startOfRace } },
+  async (api, mode, text) => {
+    const run = await simulate(api, '', { mode, acts: [slow(OTTER, 400, 0)] }, SHARE_RUN_MS)
+    const round = new Round(run, 1)
+    const hasTickets = mode === 'lowestHash'
+    const winner = round.proposerOf(round.winners[0]!)
+    const others = round.nodes.filter(node => node !== OTTER)
+    const arrivals = round.nodes.map(from => round.arrivalOf({ kind: 'block', from, to: others }))
+    const start = round.timeline.proposedAt
+    const othersAt = round.arrivalOf({ kind: 'block', from: others, to: others })
+    const otterAt = Math.max(...arrivals)
+    const lanesAt = (time: number): Lane[] =>
+      arrivals.map((arrival, node) => ({
+        fraction: fractionOf(time, start, arrival),
+        rank: hasTickets ? rankOf(round, node) : undefined
+      }))
+    const decided = lanesAt(otterAt).map((lane, node) => ({
+      ...lane,
+      hasWon: node === winner
+    }))
+    const steps = [
+      drawnStep(text.race, othersAt, progress => raceLanes(lanesAt(start + progress * (othersAt - start)))),
+      drawnStep(
+        winner === OTTER ? text.awaited(otterAt - start) : text.tooLate(round.name(winner)),
+        round.arrivalOf({ kind: 'vote', block: round.blockBy(winner) }),
+        progress => raceLanes(progress < 1 ? lanesAt(othersAt + progress * (otterAt - othersAt)) : decided)
+      ),
+      shareStep(round, OTTER)
+    ]
+    const winners = finalBlocks(run.trace).map(({ proposer }) => proposer)
+    const wins = winners.filter(node => node === OTTER).length
+    const summary = drawnStep(text.summary(hasTickets, wins, winners.length), run.trace.until, () =>
+      winsOfOne(OTTER, winners)
+    )
+    return { steps, summary, href: momentHref(run, otterAt) }
+  }
+)
+export const fairness = comparing(fairnessRuns, ['lowestHash', 'firstToQuorum'], 'rows')
 
-export const proofOfSpace = defineScene(proposersScenes['proof-of-space'], async (api, option, text) => {
-  const run = await trialRun(api, 'plot-not-bound', option)
-  // At the second height no stored value is a close match, which the sound rule must cope with too.
-  const round = new Round(run, 2, { chain: { columns: 20, of: LAST_OF_FOUR } })
-  const [winner, forged, at] = [round.winners[0]!, round.blockBy(LAST_OF_FOUR), round.timeline.proposedAt]
-  const storers = round.nodes.filter(node => node !== LAST_OF_FOUR)
-  const invented = round.step(text.invent, {
-    send: { kind: 'block', block: forged },
-    show: placesIn(round, round.ranking)
-  })
-  const waitMs = round.messages({ kind: 'vote', block: winner })[0]!.sentAt - at
-  const steps = [
-    round.step(text.opening(round.name(storers)), {
-      at,
-      show: node => [{ text: text.stores(storers.includes(node)) }]
-    }),
-    invented,
-    ...(winner === forged
-      ? [round.voteStep(text.accepted, forged)]
-      : [
-          round.step(text.rejected, {
-            at: invented.to,
-            show: () => [{ block: round.look(forged), text: text.rejects, tone: 'bad' }],
-            nodes: storers
-          }),
-          round.voteStep(text.late(waitMs, round.name(round.proposerOf(winner))), winner)
-        ]),
-    shareStep(round)
-  ]
-  return { steps, href: run.href }
-})
+export const proofOfSpace = defineScene(
+  proposersScenes['proof-of-space'],
+  { opening: { marks: challenge() } },
+  async (api, option, text) => {
+    const run = await trialRun(api, 'plot-not-bound', option)
+    // The trial has sampled the scores of this block.
+    const round = new Round(run, 2)
+    const { proposedAt } = round.timeline
+    const winner = round.winners[0]!
+    const scores = round.nodes.map(node => run.samples[node] ?? [])
+    const storers = firstNodes(WREN)
+    const bestOf = (node: number): number => Math.min(...(scores[node] ?? []))
+    const closest = storers.reduce((best, node) => (bestOf(node) < bestOf(best) ? node : best))
+    const target = (node: number, fate: Answers['best']['fate'], progress = 1): Marks =>
+      challenge({
+        scores,
+        best: { node, fate },
+        stored: node === WREN ? 1 : progress,
+        invented: node === WREN ? progress : 0
+      })
+    const votedAt = round.arrivalOf({ kind: 'vote', block: winner })
+    const steps = [
+      drawnStep(text.opening(round.name(storers)), proposedAt, () => challenge()),
+      drawnStep(text.stored(round.name(closest)), proposedAt, progress => target(closest, 'closest', progress)),
+      drawnStep(text.invent, proposedAt, progress => target(WREN, 'closest', progress))
+    ]
+    if (round.proposerOf(winner) === WREN) steps.push(drawnStep(text.accepted, votedAt, () => target(WREN, 'wins')))
+    else {
+      const waitMs = round.messages({ kind: 'vote', block: winner })[0]!.sentAt - proposedAt
+      steps.push(
+        drawnStep(text.rejected, votedAt, () => target(WREN, 'rejected')),
+        drawnStep(text.late(waitMs, round.name(round.proposerOf(winner))), votedAt, () =>
+          target(round.proposerOf(winner), 'wins')
+        )
+      )
+    }
+    return { steps: [...steps, shareStep(round, WREN, 20)], href: run.href }
+  }
+)

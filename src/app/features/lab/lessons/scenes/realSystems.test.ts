@@ -31,6 +31,13 @@ const proofClaims = [
     ({ path, top }, hashes, accounts) =>
       expect([path.filter(({ sibling }) => sibling !== null).length, top.accounts]).toEqual([+hashes, number(accounts)])
   ],
+  [
+    /so (\d) hashes cover (\d)/,
+    ({ path, words }, hashes, accounts) => {
+      expect(path[hashes].accounts).toBe(+accounts)
+      for (const { sibling } of path.slice(1, +hashes + 1)) expect(words).toContain(`#${sibling.slice(0, 4)}`)
+    }
+  ],
   [/equals the root/, ({ top }) => expect(top.computed).toBe(top.genuine)],
   [
     /^All (\d+) results differ/,
@@ -58,6 +65,14 @@ checkScene('forced-recovery', [
   [
     /only (\d) votes for block B/,
     (run, votes) => expect(run.heldBy(MOTH, { kind: 'vote', block: votedBy(run, MOTH) })).toHaveLength(+votes)
+  ],
+  [
+    /^After a long pause, the server signs a checkpoint/,
+    run => {
+      const { final, proposedAt } = run.trace.heights.get(3)
+      expect(final.get(MOTH).at - proposedAt).toBeGreaterThan(10_000)
+      expect(run.sent({ kind: 'final', height: 3, from: MOTH }), 'it finalises without commit votes').toEqual([])
+    }
   ],
   [
     /declares B final/,
@@ -99,6 +114,15 @@ checkScene('real-protocols', [
       const { trace } = await simulate(api, '', {}, 3000)
       expect([MILESTONES[milestone](run.trace), MILESTONES[milestone](trace) + +ms]).toEqual([run.at, run.at])
     }
+  ],
+  [
+    /take the same three steps/,
+    run =>
+      expect([...new Set(run.sent({ block: ottersBlock(run) }).map(({ kind }) => kind))]).toEqual([
+        'block',
+        'vote',
+        'final'
+      ])
   ],
   [
     /reaches only Moth/,

@@ -1,139 +1,134 @@
 /** The scenes of part 6: real systems. */
-import type { MerkleCheck } from '../../../../../bridge/api'
+import type { MerkleCheck, SimApi } from '../../../../../bridge/api'
 import { realSystemsScenes } from '../../../../i18n/course/scenes/realSystems'
 import { finalBlocks, inOrder } from '../../finalBlocks'
-import { FERN, MOTH, OTTER, QUARTZ, WREN, crash, firstNodes, slow } from '../../scriptedFaults'
+import { crash, FERN, firstNodes, OTTER, QUARTZ, slow, WREN } from '../../scriptedFaults'
 import { momentHref, simulate } from '../experiments'
 import { trialRun } from '../flawedRuleExperiment'
+import { recovery } from './drawings/checkpoint'
+import { HOPS, oneMessage, protocolSteps, twoNetworks } from './drawings/delays'
+import { aliceCorner, DRAWN_LEVELS, forgeBalances, ledgerAndPhone, wholePath } from './drawings/merkleTree'
 import { rivals } from './rivals'
 import { Round } from './round'
-import { defineScene, type ChainLink, type Chip, type Story, type StoryStep } from './story'
+import { defineScene, drawnStep } from './story'
+import type { Story } from './story'
 
-const HASH_COLOURS = { sent: '#ffc46b', computed: '#a9b4ff', wrong: '#ff9c94' }
-/** A proof has no clock. Its hashes set off one tick apart and travel for this many, so all ten are in view. */
-const JOURNEY = 10
-
-/** Tells how a phone checks a Merkle proof. The path is drawn above the neighbours that the server sent. */
-export function merkleStory({ claimedBalance, steps: path }: MerkleCheck): Story {
+/** Tells how a phone checks a Merkle proof. A proof has no clock, so every step is at time 0. */
+export function merkleStory(check: MerkleCheck): Story {
   const text = realSystemsScenes['light-clients']
-  const { accounts, computed: result, genuine: root } = path.at(-1)!
-  const hashes = path.length - 1
-  const step = (sentence: string, known: number, sent: number, isChecked = false): StoryStep => {
-    const links = path.slice(0, known).flatMap(({ sibling, computed, genuine }, column): ChainLink[] => {
-      const colour = HASH_COLOURS[isChecked && computed !== genuine ? 'wrong' : 'computed']
-      const link = { column, row: 0, colour, name: computed.slice(0, 2) }
-      if (sibling === null) return [link]
-      const neighbour = {
-        column: column - 1,
-        row: 1.5,
-        parentRow: null,
-        colour: HASH_COLOURS.sent,
-        name: sibling.slice(0, 2)
-      }
-      return [link, { ...link, parentRow: neighbour.row }, neighbour]
-    })
-    const verdict: Chip = { text: text.result(result), tone: result === root ? 'good' : 'bad' }
-    const server = [{ text: text.accounts(accounts) }, ...(known > 0 ? [{ text: text.balance(claimedBalance) }] : [])]
-    const creatures = [
-      { name: text.server, isDown: false, chips: server },
-      {
-        name: text.phone,
-        face: WREN,
-        isDown: false,
-        chips: [{ text: text.root(root) }, ...(isChecked ? [verdict] : [])]
-      }
-    ]
-    const flight = { kind: 'proof', from: 0, to: 1, colour: HASH_COLOURS.sent, isLost: false } as const
-    return {
-      sentence,
-      from: sent === 0 ? JOURNEY : 0,
-      to: JOURNEY,
-      flights: firstNodes(sent).map(sentAt => ({ ...flight, sentAt, arriveAt: sentAt + JOURNEY })),
-      frameAt: () => ({
-        title: text.title,
-        creatures,
-        sides: null,
-        chain: { caption: known > 0 ? text.path : '', columns: path.length, links }
-      })
-    }
-  }
-  const wrong = path.filter(({ computed, genuine }) => computed !== genuine).length
+  const { accounts, computed: result, genuine: root } = check.steps.at(-1)!
+  const hashes = check.steps.length - 1
+  const wrong = check.steps.filter(({ computed, genuine }) => computed !== genuine).length
+  const climbing = (from: number, to: number, progress: number): number => Math.round(from + (to - from) * progress)
   const steps = [
-    step(text.opening(accounts), 0, 0),
-    step(text.claim(claimedBalance), 1, 0),
-    step(text.neighbour, 2, 1),
-    step(text.climb(hashes, accounts), path.length, hashes - 1),
-    step(result === root ? text.accepted : text.rejected(wrong), path.length, 0, true)
+    drawnStep(text.opening(accounts), 0, () => ledgerAndPhone(accounts)),
+    drawnStep(text.claim(check.claimedBalance), 0, () => aliceCorner(check, 0)),
+    drawnStep(text.neighbour, 0, () => aliceCorner(check, 1)),
+    drawnStep(text.doubling(DRAWN_LEVELS, 2 ** DRAWN_LEVELS), 0, progress =>
+      aliceCorner(check, climbing(1, DRAWN_LEVELS, progress))
+    ),
+    drawnStep(text.climb(hashes, accounts), 0, progress =>
+      wholePath(check, climbing(DRAWN_LEVELS, hashes, progress), false)
+    ),
+    drawnStep(result === root ? text.accepted : text.rejected(wrong), 0, () => wholePath(check, hashes, true))
   ]
   return { steps, href: '#/proof/example', hrefLabel: text.realProof }
 }
 
-export const lightClientsScene = defineScene(realSystemsScenes['light-clients'], async (api, option) => {
-  const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 25 })
-  // The start of a proof is the whole proof for a smaller ledger.
-  const size = { large: Infinity, medium: 64, small: 8 }[option]!
-  return merkleStory({ ...check, steps: check.steps.filter(({ accounts }) => accounts <= size) })
-})
+export const lightClientsScene = defineScene(
+  realSystemsScenes['light-clients'],
+  { opening: { marks: ledgerAndPhone(1024) }, activity: forgeBalances },
+  async (api, option) => {
+    const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 25 })
+    // The start of a proof is the whole proof for a smaller ledger.
+    const size = { large: Infinity, medium: 64, small: 8 }[option]!
+    return merkleStory({ ...check, steps: check.steps.filter(({ accounts }) => accounts <= size) })
+  }
+)
 
-export const forcedRecoveryScene = defineScene(realSystemsScenes['forced-recovery'], async (api, option, text) => {
-  const run = await trialRun(api, 'forced-restart', option)
-  const { round, sides, split } = rivals(run)
-  const [five, two] = sides.map(({ block }) => block) as [number, number]
-  round.options.roles = { [MOTH]: text.server }
-  const missed = finalBlocks(run.trace, { since: split.at }).length
-  const steps = [
-    round.step(text.opening(round.quorum), { at: round.timeline.proposedAt }),
-    round.step(text.five, {
-      send: { kind: 'final', block: five, from: sides[0]!.nodes, to: OTTER },
-      at: Math.max(...sides[0]!.nodes.map(node => round.timeline.final.get(node)!.at)),
-      show: 'finalised'
-    }),
-    round.step(text.two(round.senders({ kind: 'vote', block: two }).length), {
-      send: { kind: 'vote', block: two, where: ({ from, to }) => from === MOTH || to === MOTH },
-      show: (node, time) => round.chips(node, time, { show: node === MOTH ? 'vote' : 'finalised' })
-    }),
-    round.finalStep(round.winners.length > 1 ? text.fork : text.waiting(missed), run.trace.until)
-  ]
-  return { steps, href: run.href }
-})
+export const forcedRecoveryScene = defineScene(
+  realSystemsScenes['forced-recovery'],
+  { opening: { marks: recovery({}) } },
+  async (api, option, text) => {
+    const run = await trialRun(api, 'forced-restart', option)
+    const { round, sides, split } = rivals(run)
+    const five = round.senders({ kind: 'vote', block: sides[0].block })
+    const two = round.senders({ kind: 'vote', block: sides[1].block })
+    const end = run.trace.until
+    const fiveDoneAt = Math.max(...five.map(node => round.timeline.final.get(node)?.at ?? end))
+    const steps = [
+      drawnStep(text.opening(round.quorum), round.timeline.proposedAt, () => recovery({})),
+      drawnStep(text.five, fiveDoneAt, () => recovery({ five })),
+      drawnStep(text.two(two.length), round.arrivalOf({ kind: 'vote', block: sides[1].block }), () =>
+        recovery({ five, two })
+      )
+    ]
+    if (round.winners.length > 1)
+      steps.push(
+        drawnStep(text.checkpoint, end, () => recovery({ five, two, hasCheckpoint: true })),
+        drawnStep(text.fork, end, () => recovery({ five, two, hasCheckpoint: true, ending: 'fork' }))
+      )
+    else {
+      const missed = finalBlocks(run.trace, { since: split.at }).length
+      steps.push(drawnStep(text.waiting(missed), end, () => recovery({ five, two, ending: 'waits' })))
+    }
+    return { steps, href: run.href }
+  }
+)
 
-/** When the last node has the best block, a quorum of votes for it, and has finalised it. */
-const milestonesOf = (round: Round): number[] => [
-  Math.max(...round.messages({ kind: 'block', block: round.ranking[0]! }).map(({ arriveAt }) => arriveAt)),
-  inOrder(round.timeline.notarised).at(-1)!.at,
-  round.settledAt
-]
+/** Runs the first block with every message delayed by `extraMs`. */
+async function hopsWith(api: SimApi, extraMs: number) {
+  const acts = extraMs === 0 ? [] : firstNodes(5).map(node => slow(node, extraMs, 0))
+  const round = new Round(await simulate(api, '', { acts }, 3500), 1)
+  const block = round.blockBy(OTTER)
+  const start = round.timeline.proposedAt
+  const doneAt = {
+    block: round.arrivalOf({ kind: 'block', block }),
+    vote: Math.max(...inOrder(round.timeline.notarised).map(({ at }) => at)),
+    final: round.settledAt
+  }
+  const hops = HOPS.map(kind => ({
+    messages: round
+      .messages({ kind, block })
+      .map(m => ({ ...m, sentAt: m.sentAt - start, arriveAt: m.arriveAt - start })),
+    doneAt: doneAt[kind] - start
+  }))
+  return { hops, doneAt, start, href: momentHref(round, start) }
+}
 
-export const messageDelaysScene = defineScene(realSystemsScenes['real-protocols'], async (api, option, text) => {
-  const extraMs = { slower: 100, slowest: 250 }[option]
-  const run = await (extraMs === undefined
-    ? simulate(api, '', { acts: [FERN, WREN, QUARTZ].map(node => crash(node, 0)) })
-    : simulate(api, '', { acts: firstNodes(5).map(node => slow(node, extraMs, 0)) }, 3500))
+async function offlineStory(api: SimApi): Promise<Story> {
+  const text = realSystemsScenes['real-protocols']
+  const run = await simulate(api, '', { acts: [FERN, WREN, QUARTZ].map(node => crash(node, 0)) })
   const round = new Round(run, 1)
   const block = round.blockBy(OTTER)
-  const hop = (kind: 'block' | 'vote' | 'final') => ({ send: { kind, block }, show: kind, blocks: [block] })
-  const start = { at: round.timeline.proposedAt, show: 'block', blocks: [block] } as const
-  if (extraMs === undefined) {
-    const built = run.trace.timelines.length - 1
-    const steps = [
-      round.step(text.offline, start),
-      round.step(text.reached, hop('block')),
-      round.step(text.noQuorum(round.senders({ kind: 'vote', block }).length), hop('vote')),
-      round.step(text.tentative(built), {
-        at: run.trace.until,
-        show: () => text.chains(built).map(each => ({ text: each }))
-      })
-    ]
-    return { steps, href: momentHref(run, steps[3]!.to) }
-  }
-  const usual = milestonesOf(new Round(await simulate(api, '', {}, 3500), 1))
-  const hops = milestonesOf(round).map((at, i) => {
-    const kind = (['block', 'vote', 'final'] as const)[i]!
-    return round.step(text.hops[kind](at - usual[i]!), {
-      ...hop(kind),
-      at,
-      ...(kind === 'final' && { show: 'finalised' })
+  const built = run.trace.timelines.length - 1
+  const steps = [
+    round.step(text.offline, { at: round.timeline.proposedAt, show: 'block', blocks: [block] }),
+    round.blockStep(text.reached, block),
+    round.voteStep(text.noQuorum(round.senders({ kind: 'vote', block }).length), block),
+    round.step(text.tentative(built), {
+      at: run.trace.until,
+      show: () => text.chains(built).map(each => ({ text: each }))
     })
-  })
-  return { steps: [round.step(text.opening(extraMs), start), ...hops], href: momentHref(run, start.at) }
-})
+  ]
+  return { steps, href: momentHref(run, run.trace.until) }
+}
+
+export const messageDelaysScene = defineScene(
+  realSystemsScenes['real-protocols'],
+  { opening: { marks: oneMessage(100) } },
+  async (api, option, text) => {
+    const extraMs = { slower: 100, slowest: 250 }[option]
+    if (extraMs === undefined) return offlineStory(api)
+    const usual = await hopsWith(api, 0)
+    const slower = await hopsWith(api, extraMs)
+    const hops = HOPS.map((kind, i) =>
+      drawnStep(text.hops[kind](slower.doneAt[kind] - usual.doneAt[kind]), slower.doneAt[kind], progress =>
+        twoNetworks(extraMs, usual.hops, slower.hops, i + 1, progress)
+      )
+    )
+    const steps = [drawnStep(text.opening(extraMs), slower.start, () => oneMessage(extraMs)), ...hops]
+    if (option === 'slower') steps.push(drawnStep(text.published, slower.doneAt.final, protocolSteps))
+    return { steps, href: slower.href }
+  }
+)

@@ -2,12 +2,13 @@
 import type { LabMessageKind, LabScript } from '../../../../../bridge/lab'
 import { sceneText as text } from '../../../../i18n/course/screen'
 import { simulatedAvatarAt } from '../../../../ui/avatars/avatars'
-import { finalBlocks, inOrder } from '../../finalBlocks'
+import { inOrder } from '../../finalBlocks'
 import { isActiveAt, outageAt, partitionAt } from '../../moment'
 import { firstNodes } from '../../scriptedFaults'
 import type { HeightTimeline, Trace } from '../../trace'
 import { byzantineAt } from '../../voters'
 import { messageRecords } from '../experiments'
+import { CRASHED } from './cast'
 import type { BlockLook, Chip, Frame, StoryStep } from './story'
 
 type Message = ReturnType<typeof messageRecords>[number]
@@ -37,20 +38,17 @@ export interface StepOptions {
 export interface RoundOptions {
   /** The names of blocks, by their index in the trace. */
   names?: Readonly<Record<number, string>>
-  /** By default a block has its proposer's colour. */
-  colours?: Readonly<Record<number, string>>
   /** By default a node's role is its fault, if it has one. */
   roles?: Readonly<Record<number, string>>
   /** The number of seats, if the rule does not use the room's quorum. */
   quorum?: number
-  /** Draws the final blocks from this height on, with those `of` one proposer in its colour. */
-  chain?: { columns: number; of: number }
+  /** Whether the ring shows the time. */
+  hasClock?: boolean
 }
 
 /** The first height that is proposed after a fault has begun at its usual time. */
 export const FAULTY_HEIGHT = 3
-/** The colour of a second block by one proposer, and of the chain's other blocks. */
-const TWIN_COLOUR = '#fffefb'
+/** A creature has room for this many chips. */
 const MAX_CHIPS = 2
 
 const isIn = (value: number, set?: number | readonly number[]): boolean =>
@@ -100,6 +98,9 @@ export class Round {
     )
   }
 
+  /** When the last of these messages has arrived or been lost, apart from any that were sent again. */
+  arrivalOf = (selection: Selection): number => this.step('', { send: selection }).to
+
   senders = (selection: Selection): number[] => [...new Set(this.messages(selection).map(m => m.from))].sort()
 
   /** Returns the senders whose message for the block the node has by this time, in order of arrival. */
@@ -125,8 +126,7 @@ export class Round {
 
   look(block: number): BlockLook {
     const [proposer, name] = [this.proposerOf(block), this.options.names?.[block]]
-    const isTwin = this.timeline.blocks.includes(block) && this.blockBy(proposer) !== block
-    const colour = this.options.colours?.[block] ?? (isTwin ? TWIN_COLOUR : simulatedAvatarAt(proposer).fill)
+    const colour = simulatedAvatarAt(proposer).fill
     return { colour, ...(name !== undefined && { name }) }
   }
 
@@ -189,8 +189,8 @@ export class Round {
   }
 
   #frameAt(time: number, options: StepOptions): Frame {
-    const { script, trace, nodes } = this
-    const { roles, chain } = this.options
+    const { script, nodes } = this
+    const { roles, hasClock } = this.options
     const split = partitionAt(script, time)
     const side = (isLeft: boolean): number[] =>
       nodes.filter(
@@ -199,23 +199,10 @@ export class Round {
     const creatures = nodes.map(node => {
       const [isDown, role] = [outageAt(script, node, time) !== null, roles?.[node] ?? this.#faultOf(node, time)]
       const chips = isDown || !isIn(node, options.nodes) ? [] : this.chips(node, time, options)
+      // A role takes the place beside the name, where the fault would be.
+      if (isDown && roles?.[node] !== undefined) chips.push(CRASHED)
       return { name: this.name(node), ...(role !== undefined && { role }), isDown, chips }
     })
-    const frame = {
-      title: text.title(this.height, time),
-      creatures,
-      sides: split && ([side(true), side(false)] as const)
-    }
-    if (chain === undefined) return frame
-    const { columns, of } = chain
-    const links = finalBlocks(trace, { until: time })
-      .slice(this.height - 1, this.height - 1 + columns)
-      .map(({ proposer }, column) => ({
-        column,
-        row: 0,
-        colour: proposer === of ? simulatedAvatarAt(of).fill : TWIN_COLOUR
-      }))
-    const caption = links.length > 0 ? text.finalChain(this.name(of)) : ''
-    return { ...frame, title: text.clock(time), chain: { caption, columns, links } }
+    return { clock: hasClock ? text.clock(time) : undefined, creatures, sides: split && [side(true), side(false)] }
   }
 }

@@ -43,6 +43,11 @@ checkScene('partition', [
       expect([votesAt(run, 0).length, run.trace.room.quorum - votes]).toEqual([+votes, +missing])
     }
   ],
+  [
+    /^A side of (\d) is (a|no) quorum/,
+    (run, nodes, article) =>
+      expect([sidesOf(run)[1].length, run.finalisers(3).length > 0]).toEqual([+nodes, article === 'a'])
+  ],
   [/^Neither side finalises/, run => expect(run.finalisers(3)).toEqual([])],
   [
     /side of (\d) finalises its block, while (.+) waits/,
@@ -60,7 +65,7 @@ checkScene('two-phases', [
   [
     /^Four honest nodes have each proposed a block, and (\d) votes/,
     (run, quorum) =>
-      expect([run.script.acts, run.senders({ kind: 'block' }), run.trace.room.quorum]).toEqual([
+      expect([run.script.acts, [0, 1, 2, 3].filter(node => run.blockBy(node, 1) >= 0), run.trace.room.quorum]).toEqual([
         [],
         [0, 1, 2, 3],
         +quorum
@@ -164,6 +169,12 @@ const rival = (run, letter) =>
     'AB'.indexOf(letter)
   ]
 
+const finalAtThree = run => new Set([...run.trace.heights.get(3).final.values()].map(({ block }) => block))
+function votedTwice(run) {
+  const [a, b] = ['A', 'B'].map(letter => run.senders({ kind: 'vote', block: rival(run, letter) }))
+  return a.filter(node => b.includes(node))
+}
+
 const overlapClaims = [
   [
     /honest nodes, but (.+) can reach both sides, and (\d) of the (\d)/,
@@ -178,29 +189,24 @@ const overlapClaims = [
     }
   ],
   [
-    /= (\d) nodes, (but only|and) (.+) voted for both/,
-    (run, shared, word, names) => {
-      const [a, b] = ['A', 'B'].map(letter => run.senders({ kind: 'vote', block: rival(run, letter) }))
-      const both = a.filter(node => b.includes(node))
-      expect([both, both.length >= shared, +shared]).toEqual([
-        run.nodes(names),
-        word === 'and',
-        2 * run.trace.room.quorum - run.trace.nodes
-      ])
+    /share (\d) nodes, but only (.+) votes twice, so only (\w) becomes final/,
+    (run, shared, names, letter) => {
+      expect([votedTwice(run), +shared]).toEqual([run.nodes(names), 2 * run.trace.room.quorum - run.trace.nodes])
+      expect(finalAtThree(run)).toEqual(new Set([rival(run, letter)]))
+      expect(run.words).toContain(`${letter} is final`)
     }
   ],
   [
-    /so only (\w) becomes final/,
-    (run, letter) =>
-      expect(new Set([...run.trace.heights.get(3).final.values()].map(({ block }) => block))).toEqual(
-        new Set([rival(run, letter)])
-      )
-  ],
-  [
-    /one honest node finalises A, and another finalises B/,
-    run => {
+    /^(.+) fill the whole overlap, so one honest node finalises A, and another finalises B/,
+    (run, names) => {
+      expect(votedTwice(run)).toEqual(run.nodes(names))
       for (const letter of 'AB') expect(honest(run, run.finalisers(3, rival(run, letter)))).not.toEqual([])
     }
+  ],
+  [
+    /^With (\d) Byzantine nodes?, (one|two)/,
+    (run, count, blocks) =>
+      expect([liars(run).length, finalAtThree(run).size]).toEqual([+count, blocks === 'one' ? 1 : 2])
   ]
 ]
 
@@ -218,7 +224,7 @@ const expectUnheard = (run, kind) =>
 checkScene('accountability', [
   [/^Quartz signs two different blocks/, run => expect(byQuartz(run)).toHaveLength(2)],
   [
-    /^It sends A to (.+), and B to (.+)/,
+    /^Quartz sends A to (.+), and B to (.+)/,
     (run, ...names) =>
       expect(byQuartz(run).map(block => run.sent({ kind: 'block', block }).map(({ to }) => to))).toEqual(
         names.map(run.nodes)

@@ -1,6 +1,7 @@
 /** A lesson's scene as data: the steps in which one simulated run is told, and what each step shows. */
 import type { SimApi } from '../../../../../bridge/api'
 import type { LabMessageKind } from '../../../../../bridge/lab'
+import type { Marks, Point, Size } from '../../../../ui/drawing/marks'
 
 /** How a block is drawn. Its votes have the same colour. */
 export interface BlockLook {
@@ -30,8 +31,6 @@ export interface Chip {
 
 export interface Creature {
   name: string
-  /** The node whose avatar it has. The default is its own index. */
-  face?: number
   /** A word such as "leader", drawn beside the name. */
   role?: string
   isDown: boolean
@@ -47,8 +46,12 @@ export interface ChainLink extends BlockLook {
   state?: 'dropped' | 'secret'
 }
 
+/** A picture of the nodes in a ring, which suits a lesson about the messages between them. */
 export interface Frame {
-  title: string
+  /** The time, where it matters. */
+  clock?: string | undefined
+  /** Drawn over the ring. */
+  marks?: Marks
   creatures: readonly Creature[]
   /** The two sides of a partition. A creature that is on neither reaches both. */
   sides: readonly [readonly number[], readonly number[]] | null
@@ -56,39 +59,79 @@ export interface Frame {
   chain?: { caption: string; columns: number; links: readonly ChainLink[] }
 }
 
+/** Either a ring, or a drawing of the lesson's own object. */
+export type Picture = Frame | { marks: Marks }
+
 /** The step plays the run from `from` to `to`, and then rests there with its messages still drawn. */
 export interface StoryStep {
   sentence: string
   from: number
   to: number
   flights: readonly Flight[]
-  frameAt(time: number): Frame
+  /** Says which run this is, in a story that compares several. */
+  runName?: string
+  frameAt(time: number): Picture
 }
 
+/**
+ * A step with a drawing instead of the ring.
+ * @param at the time of the run at which the sentence holds
+ * @param draw gets the fraction of the step that has been played, and rests at 1
+ */
+export const drawnStep = (sentence: string, at: number, draw: (progress: number) => Marks): StoryStep => ({
+  sentence,
+  from: at - 1,
+  to: at,
+  flights: [],
+  frameAt: time => ({ marks: draw(time - at + 1) })
+})
+
 export interface Story {
-  /** The first step is the situation. It is shown before the prediction, and must not answer it. */
+  /** The first step is the situation. */
   steps: readonly StoryStep[]
-  /** The creatures clockwise from the bottom left. The default is their own order. */
-  order?: readonly number[]
+  /** What stands for this run beside others: a short sentence, and a small drawing around the origin. */
+  summary?: StoryStep
   /** Opens the same run in the lab. */
   href: string
   /** The link's text, if it leads elsewhere. */
   hrefLabel?: string
 }
 
+/** One state of a picture that the learner plays with. */
+export interface Position {
+  marks: Marks
+  /** Sets the task, or says what the last move has done. */
+  sentence: string
+  /** A move keeps its index from one position to the next, so that it keeps the keyboard's focus. */
+  moves: readonly Move[]
+}
+
+/** A part of the picture that can be tapped. */
+export interface Move {
+  label: string
+  at: Point
+  size: Size
+  play(): Position
+}
+
 export interface Scene {
-  /** The one thing that the learner can change. The first option is the question's situation. */
+  /** The situation of the question, which must not answer it. It needs no simulation, so it appears at once. */
+  opening: Picture
+  /** The one thing that the learner can change. The first option is what the question asks about. */
   control: { label: string; options: Readonly<Record<string, string>> }
   /** Simulates one option of the control. It rejects if the simulator fails. */
   tell(api: SimApi, option: string): Promise<Story>
+  /** Starts what the learner can do in the picture after watching. */
+  activity?: () => Position
 }
 
 /** Makes a scene from its text, which holds the control and is passed on to `tell`. */
 export function defineScene<Text extends Pick<Scene, 'control'>>(
   text: Text,
+  pictures: Pick<Scene, 'opening' | 'activity'>,
   tell: (api: SimApi, option: string, text: Text) => Promise<Story>
 ): Scene {
-  return { control: text.control, tell: (api, option) => tell(api, option, text) }
+  return { ...pictures, control: text.control, tell: (api, option) => tell(api, option, text) }
 }
 
 /** A pause plays no longer than a message's usual journey. */

@@ -12,6 +12,8 @@ import { parseLabPath } from '../../../labRoutes'
 import { messageRecords, simulate } from '../../experiments'
 import { trialRun } from '../../flawedRuleExperiment'
 import { loadLesson } from '../../loadLesson'
+import { wordsOf } from '../../../../../ui/drawing/marks'
+import { COMPARE } from '../comparison'
 
 export const api = new SimService(
   async () => ({ fastVerify: null, trustOwn: true, cache: new VerificationCache() }),
@@ -21,11 +23,13 @@ export const api = new SimService(
 /** A sentence must fit below the picture on a phone. */
 const MAX_SENTENCE = 140
 
+const stepsOf = ({ steps, summary }) => (summary === undefined ? steps : [...steps, summary])
+
 /** Opens the link of a voting run, and returns ways to ask about it up to the end of a step. */
 export async function votingRun(story, option) {
   const { path, query } = parseRoute(story.href)
   const page = parseLabPath(path)
-  const until = Math.max(...story.steps.map(({ to }) => to))
+  const until = Math.max(...stepsOf(story).map(({ to }) => to))
   const run =
     page.show === 'rule'
       ? await trialRun(api, page.id, option)
@@ -59,23 +63,28 @@ export async function votingRun(story, option) {
 }
 
 /**
- * @param claims pairs of a pattern and a check, which gets the facts at the step's end and the pattern's
- *   groups. Each sentence must match exactly one pattern, and each check must assert something.
+ * @param claims pairs of a pattern and a check, which gets the facts at the step's end, with the `words` of its
+ *   drawing, and the pattern's groups. Each sentence must match exactly one pattern, and each check must assert something.
  */
 export async function checkStory(story, factsAt, claims) {
-  for (const step of story.steps) {
+  for (const step of stepsOf(story)) {
     const { sentence, from, to } = step
     expect(sentence).toMatch(/^\P{Ll}(?:(?![.?!] ).)*\.$/u)
     expect(sentence).not.toMatch(/undefined|NaN|Infinity|null/)
     expect(sentence.length, sentence).toBeLessThanOrEqual(MAX_SENTENCE)
     expect(Number.isFinite(from + to) && from <= to, sentence).toBe(true)
-    expect(JSON.stringify([step.frameAt(from), step.frameAt(to)]), sentence).not.toMatch(/undefined|NaN/)
+    expect(JSON.stringify([step.frameAt(from), step.frameAt((from + to) / 2), step.frameAt(to)]), sentence).not.toMatch(
+      /undefined|NaN/
+    )
     const matching = claims.filter(([pattern]) => pattern.test(sentence))
     expect(matching, sentence).toHaveLength(1)
     const [[pattern, check]] = matching
     const assertions = expect.getState().assertionCalls
     try {
-      await check({ ...factsAt(step), step }, ...pattern.exec(sentence).slice(1))
+      await check(
+        { ...factsAt(step), step, words: wordsOf(step.frameAt(to).marks) },
+        ...pattern.exec(sentence).slice(1)
+      )
     } catch (error) {
       error.message = `“${sentence}” ${error.message}`
       throw error
@@ -89,9 +98,11 @@ export function checkScene(slug, claims, open = votingRun) {
   describe(`the scene of ${slug}`, async () => {
     const { scene } = await loadLesson(slug)
     const told = new Set()
-    it.each(Object.keys(scene.control.options))('says only what happens with the option %s', async option => {
+    // A comparison only joins the stories of other options.
+    const options = Object.keys(scene.control.options).filter(option => option !== COMPARE)
+    it.each(options)('says only what happens with the option %s', async option => {
       const story = await scene.tell(api, option)
-      expect(story.steps.length - 1).toSatisfy(steps => steps >= 3 && steps <= 6)
+      expect(stepsOf(story).length - 1).toSatisfy(steps => steps >= 2 && steps <= 6)
       await checkStory(story, await open(story, option), claims)
       const sentences = story.steps.map(({ sentence }) => sentence).join()
       expect(told).not.toContain(sentences)

@@ -1,0 +1,55 @@
+/** Plays several runs of a scene one after the other, and ends with all of them in one picture. */
+import { sceneText as text } from '../../../../i18n/course/screen'
+import { box, COLOUR, group, HEIGHT, label, MIDDLE, moved, placeInGrid, WIDTH } from '../../../../ui/drawing/marks'
+import type { Marks, Size } from '../../../../ui/drawing/marks'
+import { drawnStep } from './story'
+import type { Scene, Story } from './story'
+
+/** The option that `comparing` puts first in a scene's control. */
+export const COMPARE = 'compare'
+
+/** Rows suit drawings that share an axis of time. */
+type Arrangement = 'columns' | 'rows'
+
+/** Puts each drawing, whose origin is its centre, into a panel with a heading. */
+export function panels(
+  arrangement: Arrangement,
+  contents: readonly (readonly [heading: string, marks: Marks])[]
+): Marks {
+  const count = contents.length
+  const columns = arrangement === 'columns' ? count : 1
+  const pitch: Size = [(WIDTH - 6) / columns, ((HEIGHT - 6) * columns) / count]
+  return contents.map(([heading, marks], i) => {
+    const centre = placeInGrid([MIDDLE, HEIGHT / 2], { count, columns, pitch }, i)
+    return [
+      box(centre, [pitch[0] - 6, pitch[1] - 6], { stroke: COLOUR.line }, 10),
+      label(moved(centre, 0, 19 - pitch[1] / 2), heading, { isBold: true, size: 14 }),
+      group(moved(centre, 0, 12), marks)
+    ]
+  })
+}
+
+/** @param options those that the question compares, in its order. Their stories need a summary. */
+export function comparing(scene: Scene, options: readonly string[], arrangement: Arrangement): Scene {
+  const names = options.map(option => scene.control.options[option] ?? option)
+  return {
+    ...scene,
+    control: { ...scene.control, options: { [COMPARE]: text.compare, ...scene.control.options } },
+    async tell(api, chosen) {
+      if (chosen !== COMPARE) return scene.tell(api, chosen)
+      const stories = []
+      for (const option of options) stories.push(await scene.tell(api, option))
+      return joined(stories, names, arrangement)
+    }
+  }
+}
+
+function joined(stories: Story[], names: string[], arrangement: Arrangement): Story {
+  const steps = stories.flatMap((story, i) =>
+    story.steps.map(step => ({ ...step, runName: text.run(i + 1, stories.length, names[i] ?? '') }))
+  )
+  const summaries = stories.flatMap(({ summary }) => summary ?? [])
+  const drawings = summaries.map((summary, i) => [names[i] ?? '', summary.frameAt(summary.to).marks] as const)
+  const ending = drawnStep(summaries.map(({ sentence }) => sentence).join(' '), 0, () => panels(arrangement, drawings))
+  return { steps: [...steps, { ...ending, runName: text.sideBySide }], href: stories.at(-1)?.href ?? '' }
+}

@@ -1,0 +1,109 @@
+/** Draws the messages of one block along an axis of time, as papers do, for a usual and a slower network. */
+import { pictureText } from '../../../../../i18n/course/pictures'
+import { block, portrait, solid, tinted } from '../../../../../ui/drawing/figures'
+import {
+  arrow,
+  bar,
+  between,
+  COLOUR,
+  face,
+  group,
+  label,
+  line,
+  MIDDLE,
+  moved,
+  note,
+  path
+} from '../../../../../ui/drawing/marks'
+import type { Marks, Point } from '../../../../../ui/drawing/marks'
+import { firstNodes, MOTH, OTTER } from '../../../scriptedFaults'
+import { avatarOf, memberOf } from '../cast'
+
+const text = pictureText.delays
+
+export const HOPS = ['block', 'vote', 'final'] as const
+const HOP_COLOURS = ['#3d8bee', '#e8801a', '#2fa36b']
+const NODES = firstNodes(5)
+
+/** The messages of one kind, and when the last node has what it needs of them. Times count from the proposal. */
+export interface Hop {
+  messages: readonly { from: number; to: number; sentAt: number; arriveAt: number }[]
+  doneAt: number
+}
+
+function diagram(top: number, heading: string, hops: readonly Hop[], axisMs: number, progress: number): Marks {
+  const at = (node: number, time: number): Point => [32 + (290 * time) / axisMs, top + 22 + 15 * node]
+  const drawn = hops.map(({ messages, doneAt }, i) => {
+    const colour = HOP_COLOURS[i] ?? ''
+    const grown = i === hops.length - 1 ? progress : 1
+    const start = at(5.2, hops[i - 1]?.doneAt ?? 0)
+    const end = at(5.2, doneAt)
+    return [
+      messages.map(({ from, to, sentAt, arriveAt }) =>
+        line(at(from, sentAt), between(at(from, sentAt), at(to, arriveAt), grown), { stroke: colour, width: 1.1 })
+      ),
+      bar(start, [grown * (end[0] - start[0]), 16], tinted(colour)),
+      grown === 1 && label(between(start, end, 0.5), String(i + 1), { isBold: true })
+    ]
+  })
+  const last = hops.at(-1)
+  return [
+    label([10, top], heading, { anchor: 'start', isBold: true }),
+    last && progress === 1 && label([330, top], text.ms(last.doneAt), { anchor: 'end', isBold: true }),
+    NODES.map(node => [
+      face(moved(at(node, 0), -14, 0), avatarOf(node), 14),
+      line(at(node, 0), at(node, axisMs), { stroke: COLOUR.line })
+    ]),
+    drawn
+  ]
+}
+
+/** @param count the number of hops to draw, of which the last is being played */
+export function twoNetworks(
+  extraMs: number,
+  usual: readonly Hop[],
+  slower: readonly Hop[],
+  count: number,
+  progress = 1
+): Marks {
+  const axisMs = Math.max(1, ...slower.flatMap(({ messages }) => messages.map(({ arriveAt }) => arriveAt)))
+  const legend = HOPS.slice(0, count).map((kind, i) => [
+    block([36 + 86 * i, 284], HOP_COLOURS[i] ?? '', String(i + 1), 17),
+    label([50 + 86 * i, 284], text.hops[kind], { anchor: 'start' })
+  ])
+  return [
+    diagram(16, text.usual, usual.slice(0, count), axisMs, progress),
+    diagram(150, text.slower(extraMs), slower.slice(0, count), axisMs, progress),
+    legend
+  ]
+}
+
+/** One message on each network, which does not say how many follow one another. */
+export const oneMessage = (extraMs: number): Marks =>
+  [text.usual, text.slower(extraMs)].map((heading, row) => {
+    const y = 90 + 134 * row
+    const end = 130 + 130 * row
+    return [
+      label([20, y - 48], heading, { anchor: 'start', isBold: true, size: 15 }),
+      portrait([38, y], memberOf(OTTER)),
+      arrow([62, y], [end, y], { width: 2 }),
+      group([(58 + end) / 2, y], path('M-14-9h28v18h-28zl14 11 14-11', solid(COLOUR.paper))),
+      portrait([end + 26, y], memberOf(MOTH))
+    ]
+  })
+
+/** The steps of this run above those of published protocols. */
+export function protocolSteps(): Marks {
+  const rows = Object.entries({ [text.thisRun]: Object.values(text.hops), ...text.protocols }).map(
+    ([name, steps], row) => [
+      label([12, 50 + 62 * row], name, { anchor: 'start', isBold: true }),
+      steps.map((step, i) =>
+        group(
+          [62 + 107 * i, 76 + 62 * row],
+          [path('M-50-14H42l11 14-11 14H-50z', tinted(HOP_COLOURS[i] ?? '')), label([-2, 0], step)]
+        )
+      )
+    ]
+  )
+  return [note([MIDDLE, 18], text.heading, { size: 13 }), rows]
+}

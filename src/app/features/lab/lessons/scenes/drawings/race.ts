@@ -1,0 +1,44 @@
+/** Draws five blocks that race to the validators, each in a lane. Otter's connection is slow. */
+import { pictureText } from '../../../../../i18n/course/pictures'
+import { drawingText } from '../../../../../i18n/drawings'
+import { block, EMPTY, member, tag } from '../../../../../ui/drawing/figures'
+import { between, COLOUR, line, note } from '../../../../../ui/drawing/marks'
+import type { Marks } from '../../../../../ui/drawing/marks'
+import { OTTER } from '../../../scriptedFaults'
+import { colourOf, memberOf } from '../cast'
+import { GREY, ticket } from './things'
+
+const text = pictureText.lottery
+
+export interface Lane {
+  /** How much of its way the block has come. */
+  fraction: number
+  /** The node's ticket, if the rule uses one. */
+  rank?: number | undefined
+  /** Set once the nodes have voted. */
+  hasWon?: boolean
+}
+
+export function raceLanes(lanes: readonly Lane[]): Marks {
+  const finish = 244
+  const rows = lanes.map(({ fraction, rank, hasWon }, node) => {
+    const y = 52 + 52 * node
+    const at = between([122, y], [finish, y], fraction)
+    return [
+      member([30, y - 6], memberOf(node), 28),
+      rank !== undefined && ticket([78, y], rank === 1 ? colourOf(node) : GREY, String(rank)),
+      line([108, y], [finish, y], EMPTY),
+      line([108, y], at, { width: 2.5 }),
+      block(at, colourOf(node)),
+      node === OTTER && note([180, y + 18], drawingText.faults.slow, { colour: COLOUR.bad, isBold: true }),
+      hasWon && tag([300, y], text.wins, 'good'),
+      hasWon === false && node === OTTER && tag([300, y], text.tooLate, 'bad')
+    ]
+  })
+  return [
+    lanes[0]?.rank !== undefined && note([78, 16], text.ticket),
+    note([finish, 16], text.arrived),
+    line([finish, 28], [finish, 286], { stroke: COLOUR.text, width: 3 }),
+    rows
+  ]
+}

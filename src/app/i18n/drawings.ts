@@ -1,0 +1,11 @@
+/** The words in the drawings that lessons and classes share. */
+export const drawingText = {
+  faults: { crashed: 'crashed', byzantine: 'Byzantine', slow: 'slow', cutOff: 'cut off' },
+  final: 'final',
+  waits: 'waits',
+  signed: 'signed',
+  timeout: 'timeout',
+  block: (name: string | number) => `Block ${name}`,
+  votes: (votes: number, needed: number) => `${votes} ${votes === 1 ? 'vote' : 'votes'}, ${needed} needed`,
+  proofOfCheating: 'proof of cheating'
+}
