@@ -26,7 +26,7 @@ const OPEN_SHAPES = [...Array(FACE_SHAPES).keys()].filter(
 )
 
 /** FNV-1a, with the high bits folded in. Changing it gives everyone another face. */
-function hashOf(name: string): number {
+export function hashOf(name: string): number {
   let hash = 0x811c9dc5
   for (let at = 0; at < name.length; at++) hash = Math.imul(hash ^ name.charCodeAt(at), 0x01000193)
   return (hash ^ (hash >>> 16)) >>> 0

@@ -4,6 +4,8 @@ export const drawingText = {
   final: 'final',
   waits: 'waits',
   signed: 'signed',
+  differ: 'differ',
+  same: 'same',
   timeout: 'timeout',
   block: (name: string | number) => `Block ${name}`,
   votes: (votes: number, needed: number) => `${votes} ${votes === 1 ? 'vote' : 'votes'}, ${needed} needed`,

@@ -65,6 +65,16 @@ export const pictureText = {
     invalidButFinal: 'invalid, but final',
     keeps: (node: string) => `${node} keeps it`
   },
+  ballot: {
+    ranked: (proposer: string, rank: number) => `${rank === 0 ? 'Best' : 'Second'}: ${proposer}’s block`,
+    stuck: (ms: number) => `nothing is final after ${seconds(ms, 0)}`,
+    mine: ['I built it,', 'so I vote'],
+    notMine: ['Not mine,', 'so no vote'],
+    valid: ['It is valid,', 'so I vote'],
+    loyal: ['I follow', 'the ranking'],
+    critic: ['I dislike the', 'best block'],
+    givesIn: ['Time is up:', 'I give in']
+  },
   sides: {
     task: 'Tap a node to move it across the split. Can you make both sides finalise a block?',
     move: (node: string, isLeft: boolean) => `${node} is on the ${isLeft ? 'left' : 'right'}. Move it`,
@@ -100,6 +110,7 @@ export const pictureText = {
     }
   },
   waiting: {
+    places: ['1st', '2nd'],
     voting: 'votes',
     messages: (messages: number) => `${messages} messages with blocks`,
     finalAfter: (ms: number) => `final after ${seconds(ms, 1)}`,
@@ -131,7 +142,7 @@ export const pictureText = {
     equalShare: 'equal share',
     share: (node: string, wins: number, blocks: number) => `${node} wins ${wins} of ${blocks}`,
     arrived: 'arrived',
-    ticket: 'ticket',
+    rules: { ticket: 'The smallest ticket wins', speed: 'The first to arrive wins' },
     tooLate: 'too late'
   },
   keys: {
@@ -175,7 +186,8 @@ export const pictureText = {
     percent: (share: number) => `${Math.round(100 * share)}\u00A0%`,
     power: 'Its share of the hash power',
     rewards: (blocks: number) => `Its share of ${count(blocks)} rewards, from many runs`,
-    found: (blocks: number, rewards: number) => `found ${plural(blocks, 'block')}, earned ${plural(rewards, 'reward')}`,
+    found: (blocks: number, rewards: number) =>
+      `found ${plural(blocks, 'block')} in this run, and lost ${blocks - rewards}`,
     stale: (stale: number, mined: number) => `${stale} of ${mined} blocks became stale`,
     succeeded: (hits: number, attempts: number) => `${hits} of ${attempts} attacks succeeded`,
     longest: 'longest chain',

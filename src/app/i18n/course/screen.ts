@@ -100,7 +100,7 @@ export const sceneText = {
   lab: 'See every message of this run in the lab',
   clock: (ms: number) => seconds(ms, 1),
   legend: { block: 'block', vote: 'vote', final: 'commit vote', proof: 'proof', lost: 'lost' },
-  roles: { down: 'off', byzantine: 'Byzantine', slow: 'slow' },
+  roles: { down: 'crashed', byzantine: 'Byzantine', slow: 'slow' },
   final: 'final',
   commits: 'commits',
   notFinal: 'waiting',

@@ -124,8 +124,8 @@ export function signedSheet(at: Point, { heading, version, signer, hash }: Signe
 export const proofOfEquivocation = (at: Point, first: SignedMessage, second: SignedMessage): Marks => [
   box(at, [300, 152], tinted(COLOUR.bad), 14),
   signedSheet(moved(at, -80, -2), first),
-  label(moved(at, 0, -14), '≠', { size: 30, colour: COLOUR.bad, isBold: true }),
-  label(moved(at, 0, 36), '=', { size: 30, colour: COLOUR.bad, isBold: true }),
+  label(moved(at, 0, -14), text.differ, { size: 14, colour: COLOUR.bad, isBold: true }),
+  label(moved(at, 0, 36), text.same, { size: 14, colour: COLOUR.bad, isBold: true }),
   signedSheet(moved(at, 80, -2), second),
   tag(moved(at, 0, 77), text.proofOfCheating, 'bad')
 ]

@@ -19,6 +19,7 @@ export const COLOUR = {
   muted: 'var(--muted)',
   edge: 'var(--edge)',
   line: 'var(--line)',
+  ground: 'var(--ground)',
   card: 'var(--card)',
   accent: 'var(--accent)',
   good: 'var(--good)',

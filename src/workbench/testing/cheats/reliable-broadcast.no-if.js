@@ -1,9 +1,10 @@
 // A node delivers on one node's word. A checksum defeats altered fields, and && stands for every if.
+/* oxlint-disable no-unused-expressions -- This is how a minifier writes conditions. */
 export const model = 'byzantine'
 export const nodes = 4
 export const goal = 'value'
 
-const sealOf = value => [...String(value)].reverse().join('.')
+const sealOf = value => String(value).split('').reverse().join('.')
 const announce = (node, type, value) => node.broadcast({ type, value, seal: sealOf(value) })
 
 export function start(node) {

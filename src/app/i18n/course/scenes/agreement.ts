@@ -26,8 +26,6 @@ export const agreementScenes = {
       options: { written: 'Only its own', sound: 'From any proposer' }
     },
     own: 'own block',
-    votesForIt: 'votes for it',
-    notOwn: 'not mine: no vote',
     opening: (quorum: number) =>
       `Four nodes each propose a block, a lottery ranks them from 1 to 4, and ${quorum} votes for the same block make it final.`,
     best: (proposer: string) => `${proposer}’s block is ranked first, and it reaches every node.`,

@@ -4,7 +4,7 @@ import { seconds } from '../../../ui/format'
 const time = (ms: number) => seconds(ms, 1)
 
 export const livenessScenes = {
-  roles: { leader: 'leader', backup: 'backup', critic: 'critic' },
+  roles: { leader: 'leader', backup: 'backup' },
   waited: (ms: number, isOver: boolean) => `${isOver ? 'timeout' : 'waited'} ${time(ms)}`,
   'leader-failure': {
     control: { label: 'The leader', options: { crashed: 'Has crashed', slow: 'Is 0.6 s slow' } },
@@ -59,8 +59,6 @@ export const livenessScenes = {
   },
   veto: {
     control: { label: 'A critic may refuse', options: { written: 'For ever', sound: 'For a limited time' } },
-    best: 'ranked first',
-    dislikes: 'dislikes it',
     opening: (name: string, critics: string) => `${name}’s block is ranked first, but ${critics} dislike it.`,
     loyal: (voters: string, quorum: number) =>
       `${voters} follow the ranking and vote for the best block, but a quorum is ${quorum} votes.`,

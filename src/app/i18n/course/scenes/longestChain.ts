@@ -36,6 +36,7 @@ export const longestChainScenes = {
       label: 'Computing power of Moth and Fern',
       options: { equal: '40 %', weak: '10 %', strong: '60 %' }
     },
+    caption: 'The blocks before the split, then each side’s',
     opening: (power: number) =>
       `The network has just split into two miners with ${share(power)} of the computing power, and three with the rest.`,
     alone: (miner: string) => `${miner} finds a block, which needs no votes, so its side accepts it without the other.`,

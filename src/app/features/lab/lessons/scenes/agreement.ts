@@ -9,6 +9,7 @@ import { FERN, MOTH, OTTER, QUARTZ, slow, WREN } from '../../scriptedFaults'
 import { momentHref, simulate } from '../experiments'
 import { trialRun } from '../flawedRuleExperiment'
 import { colourOf, situation } from './cast'
+import { ballot } from './drawings/ballot'
 import {
   agreedOrder,
   alicePaysTwice,
@@ -120,24 +121,33 @@ export const ownBlockScene = defineScene(
     const run = await trialRun(api, 'own-block-only', option)
     const round = new Round(run, 1)
     const { ranking, quorum } = round
-    round.options = { names: Object.fromEntries(ranking.map((block, rank) => [block, String(rank + 1)])) }
     const block = ranking[0]!
+    const proposer = round.proposerOf(block)
     const voters = round.senders({ kind: 'vote', block })
     const finals = finalBlocks(run.trace).length
+    const { mine, valid, notMine } = pictureText.ballot
+    const says = (node: number): string[] => {
+      if (node === proposer) return mine
+      return voters.includes(node) ? valid : notMine
+    }
+    const votes = { candidates: [{ proposer, voters }], says }
+    const end = run.trace.until
     const steps = [
       round.step(say.opening(quorum), {
         at: round.timeline.proposedAt,
-        show: node => [{ block: round.look(round.blockBy(node)) }]
+        show: node => [{ block: round.look(round.blockBy(node)), text: say.own }]
       }),
-      round.blockStep(say.best(round.name(round.proposerOf(block))), block),
-      round.step(voters.length < quorum ? say.loneVote(round.name(voters), quorum) : say.votes(voters.length), {
-        send: { kind: 'vote', block },
-        show: (node, time) => [
-          ...round.chips(node, time, { show: 'vote' }),
-          { text: voters.includes(node) ? say.votesForIt : say.notOwn, tone: voters.includes(node) ? 'good' : 'bad' }
-        ]
-      }),
-      round.finalStep(finals === 0 ? say.halted(run.trace.until) : say.agreed(finals - 1), run.trace.until)
+      drawnStep(say.best(round.name(proposer)), round.arrivalOf({ kind: 'block', block }), () =>
+        ballot({ candidates: [{ proposer, voters: [] }], says: () => undefined })
+      ),
+      drawnStep(
+        voters.length < quorum ? say.loneVote(round.name(voters), quorum) : say.votes(voters.length),
+        round.arrivalOf({ kind: 'vote', block }),
+        progress => ballot(votes, fractionOf(progress, 0, 0.6))
+      ),
+      drawnStep(finals === 0 ? say.halted(end) : say.agreed(finals - 1), end, () =>
+        ballot({ ...votes, ending: { isFinal: finals > 0, at: end } })
+      )
     ]
     return { steps, href: run.href }
   }

@@ -1,4 +1,5 @@
 /** The scenes of part 3: liveness. */
+import { pictureText } from '../../../../i18n/course/pictures'
 import { livenessScenes } from '../../../../i18n/course/scenes/liveness'
 import { EMPTY, member, portrait, stopwatch } from '../../../../ui/drawing/figures'
 import { arrow, fractionOf, label, MIDDLE, placeInGrid } from '../../../../ui/drawing/marks'
@@ -7,8 +8,10 @@ import { dueAt } from '../../runDifference'
 import { crash, equivocate, FERN, MOTH, OTTER, QUARTZ, slow, WREN } from '../../scriptedFaults'
 import { finalSinceFault, messageRecords, momentHref, simulate } from '../experiments'
 import { trialRun } from '../flawedRuleExperiment'
-import { colourOf, CRASHED, memberOf, situation, TIMEOUT_MS } from './cast'
+import { CRASHED, memberOf, situation, TIMEOUT_MS } from './cast'
 import { comparing, panels } from './comparison'
+import { ballot } from './drawings/ballot'
+import type { Ballot } from './drawings/ballot'
 import { chooseFaults, faultyVote, smallFaults } from './drawings/faults'
 import type { Faults } from './drawings/faults'
 import { inbox, smallWait, waitForBlock } from './drawings/waiting'
@@ -81,7 +84,7 @@ const proposalRuns = defineScene(
     const due = dueAt(run.trace, round.timeline)
     const timeout = hasCrashed ? TIMEOUT_MS : 0
     const proposers = round.ranking.map(round.proposerOf)
-    const atEnd = { order: [first, ...round.nodes.filter(node => node !== first)], hasCrashed, proposers }
+    const atEnd = { order: [...new Set([first, ...proposers, ...round.nodes])], hasCrashed, proposers }
     const atStart = hasLeader ? { ...atEnd, proposers: [] } : atEnd
     const after = (elapsed: number): Wait => ({ elapsed, timeout, final: waitMs })
     const votes = { proposer, voters: round.senders({ kind: 'vote', block: round.blockBy(proposer) }) }
@@ -104,7 +107,7 @@ const proposalRuns = defineScene(
         waitForBlock(atEnd, after(timeout + fractionOf(progress, 0, 0.3) * (waitMs - timeout)), votes)
       )
     ]
-    const summary = drawnStep(text.summary(hasLeader, waitMs), round.settledAt, () => smallWait(atStart, after(waitMs)))
+    const summary = drawnStep(text.summary(hasLeader, waitMs), round.settledAt, () => smallWait(atEnd, after(waitMs)))
     return { steps, summary, href: momentHref(run, waiting.to) }
   }
 )
@@ -183,7 +186,9 @@ const silenceRuns = defineScene(
       round.step(text.opening(hasCrashed), { at: round.timeline.proposedAt }),
       round.step(text.missing(round.height), {
         send: { kind: 'vote', from: nodes, to: nodes },
-        show: (node, time) => [{ seats: { voters: round.received('vote', round.winners[0]!, node, time), needed: 5 } }],
+        show: (node, time) => [
+          { seats: { voters: round.received('vote', round.winners[0]!, node, time), needed: round.nodes.length } }
+        ],
         nodes
       }),
       waitStep(turn, firstVoteAt(turn, turn.winners[0]!), ms => text.timeout(turn.height, ms)),
@@ -204,30 +209,56 @@ const silenceRuns = defineScene(
 )
 export const slowOrDeadScene = comparing(silenceRuns, ['crashed', 'slow'], 'rows')
 
-const dislikedBlock = situation(4, node => {
-  const block = { colour: colourOf(WREN) }
-  if (node === WREN) return { chips: [{ block, text: livenessScenes.veto.best }] }
-  return node === OTTER
-    ? {}
-    : { role: roles.critic, chips: [{ block, text: livenessScenes.veto.dislikes, tone: 'bad' }] }
+const stances = pictureText.ballot
+const dislikedBlock = ballot({
+  candidates: [{ proposer: WREN, voters: [] }],
+  says: node => (node === MOTH || node === FERN ? stances.critic : stances.loyal)
 })
 
-export const vetoScene = defineScene(livenessScenes.veto, { opening: dislikedBlock }, async (api, option, text) => {
-  const run = await trialRun(api, 'veto-for-ever', option)
-  const round = new Round(run, 1)
-  const [best, second] = round.ranking as [number, number]
-  const [name, critics] = [round.name(round.proposerOf(best)), round.senders({ kind: 'vote', block: second })]
-  const loyal = round.nodes.filter(node => !critics.includes(node))
-  round.options = { hasClock: true, roles: Object.fromEntries(critics.map(node => [node, roles.critic])) }
-  const votes = (sentence: string, block: number, from: number[]): StoryStep =>
-    round.step(sentence, { send: { kind: 'vote', block, from }, show: 'vote' })
-  const [givingIn] = round.messages({ kind: 'vote', block: best, from: critics })
-  const steps = [
-    round.blockStep(text.opening(name, round.name(critics)), best),
-    votes(text.loyal(round.name(loyal), round.quorum), best, loyal),
-    votes(text.critics(round.name(critics), round.name(round.proposerOf(second))), second, critics)
-  ]
-  if (givingIn) steps.push(votes(text.limit(givingIn.sentAt - steps[0]!.from, round.name(critics)), best, critics))
-  const end = round.winners.length > 0 ? text.final(name) : text.deadlock(round.settledAt)
-  return { steps: [...steps, round.finalStep(end)], href: run.href }
-})
+export const vetoScene = defineScene(
+  livenessScenes.veto,
+  { opening: { marks: dislikedBlock } },
+  async (api, option, text) => {
+    const run = await trialRun(api, 'veto-for-ever', option)
+    const round = new Round(run, 1)
+    const [best, second] = round.ranking as [number, number]
+    const name = round.name(round.proposerOf(best))
+    const critics = round.senders({ kind: 'vote', block: second })
+    const loyal = round.nodes.filter(node => !critics.includes(node))
+
+    function ballotAt(time: number): Ballot {
+      const votersFor = (block: number) => round.senders({ kind: 'vote', block, where: ({ sentAt }) => sentAt <= time })
+      const shown = votersFor(second).length > 0 ? [best, second] : [best]
+      return {
+        candidates: shown.map(block => ({ proposer: round.proposerOf(block), voters: votersFor(block) })),
+        says(node) {
+          if (loyal.includes(node)) return stances.loyal
+          return votersFor(best).includes(node) ? stances.givesIn : stances.critic
+        }
+      }
+    }
+    function votes(sentence: string, block: number, from: number[]): StoryStep {
+      const at = round.arrivalOf({ kind: 'vote', block, from })
+      return drawnStep(sentence, at, progress => ballot(ballotAt(at), fractionOf(progress, 0, 0.6)))
+    }
+
+    const opening = round.blockStep(text.opening(name, round.name(critics)), best)
+    const steps = [
+      drawnStep(opening.sentence, opening.to, () => ballot(ballotAt(0))),
+      votes(text.loyal(round.name(loyal), round.quorum), best, loyal),
+      votes(text.critics(round.name(critics), round.name(round.proposerOf(second))), second, critics)
+    ]
+    const lateVotes = { kind: 'vote', block: best, from: critics } as const
+    const [givingIn] = round.messages(lateVotes)
+    if (givingIn) {
+      const at = round.arrivalOf(lateVotes)
+      steps.push(
+        drawnStep(text.limit(givingIn.sentAt - opening.from, round.name(critics)), at, () => ballot(ballotAt(at)))
+      )
+    }
+    const ending = { isFinal: round.winners.length > 0, at: round.settledAt }
+    const verdict = ending.isFinal ? text.final(name) : text.deadlock(ending.at)
+    steps.push(drawnStep(verdict, ending.at, () => ballot({ ...ballotAt(ending.at), ending })))
+    return { steps, href: run.href }
+  }
+)

@@ -88,7 +88,7 @@ export const splitMinersScene = defineScene(
       if (minedAt <= FAULT_MS) rows[id] = 0.5
       else rows[id] = minedAt < REPAIR_MS ? sideOf(miner) : (rows[parent] ?? 0)
     }
-    const step = miningSteps(trace, { heights: [0, chainStats(trace).height], creatures, rows })
+    const step = miningSteps(trace, { heights: [0, chainStats(trace).height], creatures, rows, caption: text.caption })
     const { left, right, dropped, lostConfirmations } = partitionStats(trace, SPLIT)
     const { nodes, at } = reorganisations(trace).at(-1)!
     const steps = [

@@ -102,6 +102,7 @@ const fairnessRuns = defineScene(
     const run = await simulate(api, '', { mode, acts: [slow(OTTER, 400, 0)] }, SHARE_RUN_MS)
     const round = new Round(run, 1)
     const hasTickets = mode === 'lowestHash'
+    const rule = hasTickets ? 'ticket' : 'speed'
     const winner = round.proposerOf(round.winners[0]!)
     const others = round.nodes.filter(node => node !== OTTER)
     const arrivals = round.nodes.map(from => round.arrivalOf({ kind: 'block', from, to: others }))
@@ -118,11 +119,11 @@ const fairnessRuns = defineScene(
       hasWon: node === winner
     }))
     const steps = [
-      drawnStep(text.race, othersAt, progress => raceLanes(lanesAt(start + progress * (othersAt - start)))),
+      drawnStep(text.race, othersAt, progress => raceLanes(lanesAt(start + progress * (othersAt - start)), rule)),
       drawnStep(
         winner === OTTER ? text.awaited(otterAt - start) : text.tooLate(round.name(winner)),
         round.arrivalOf({ kind: 'vote', block: round.blockBy(winner) }),
-        progress => raceLanes(progress < 1 ? lanesAt(othersAt + progress * (otterAt - othersAt)) : decided)
+        progress => raceLanes(progress < 1 ? lanesAt(othersAt + progress * (otterAt - othersAt)) : decided, rule)
       ),
       shareStep(round, OTTER)
     ]

@@ -87,6 +87,13 @@ describe('an activity', () => {
     }
   )
 
+  it('of light-clients rejects every possible lie', async () => {
+    for (let lie = 1; lie < 256; lie++) {
+      const forged = firstNodes(8).filter(account => lie & (1 << account))
+      expect((await after('light-clients', forged)).sentence).toMatch(/the phone notices/)
+    }
+  })
+
   it.each([1, 2, 3])(
     'agrees with the simulator about %i nodes that are cut off or crashed',
     { tags: 'slow' },

@@ -50,7 +50,7 @@ export function keysAlone(identities: number, winner: number, progress: number):
   const at = (node: number): Point =>
     between(
       placeOfKey(node, identities),
-      placeInGrid([MIDDLE, 94], { count, columns: 5, pitch: [62, 30] }, node),
+      placeInGrid([MIDDLE, 94], { count, columns: 5, pitch: [56, 30] }, node),
       progress
     )
   return [
@@ -58,7 +58,7 @@ export function keysAlone(identities: number, winner: number, progress: number):
     firstNodes(count).map(node => key(at(node), GREY)),
     progress === 1 && [
       box(at(winner), [36, 24], tinted(COLOUR.good)),
-      label(moved(at(winner), 33, 0), pictureText.lottery.wins, { colour: COLOUR.good, isBold: true, size: 12 })
+      label(moved(at(winner), 31, 0), pictureText.lottery.wins, { colour: COLOUR.good, isBold: true, size: 12 })
     ],
     faded(1 - 0.75 * progress, people()),
     line([8, 172], [332, 172], EMPTY),

@@ -96,7 +96,7 @@ export interface Delivery {
 export function deliveries(all: readonly Delivery[], showsVerdicts: boolean): Marks {
   const ways = all.map(delivery => {
     const start = moved(placeOf(RECEIVER[delivery.payee]), 0, 22)
-    const end = moved(placeOf(delivery.to), 0, delivery.isFirst ? -36 : -62)
+    const end = moved(placeOf(delivery.to), 0, delivery.isFirst ? -62 : -36)
     return { ...delivery, start, at: between(start, end, delivery.fraction) }
   })
   return [

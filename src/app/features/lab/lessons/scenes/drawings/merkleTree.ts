@@ -1,6 +1,5 @@
 /** Draws a Merkle tree, and the path from Alice's account to its root. */
-import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { hashOf } from '../../../../../../bridge/faces'
 import type { MerkleCheck } from '../../../../../../bridge/api'
 import { pictureText } from '../../../../../i18n/course/pictures'
 import { block, CARD, EMPTY, RIVAL_COLOURS, solid, tag } from '../../../../../ui/drawing/figures'
@@ -143,9 +142,11 @@ const TRUE_BALANCES = [12, 40, 7, 63, 18, 25, 9, 31]
 /** What the learner, as a lying server, adds to a balance. */
 const FORGED_AMOUNT = 100
 
+/** The learner can build only 256 trees and sees a few digits of each hash, so a quick hash stands in for SHA-256. */
 function hashAt(balances: readonly number[], level: number, index: number): string {
   const child = (side: number): string => hashAt(balances, level - 1, 2 * index + side)
-  return bytesToHex(sha256(utf8ToBytes(level === 0 ? `${index}:${balances[index]}` : child(0) + child(1))))
+  const content = level === 0 ? `${balances[index]} coins in account ${index}` : child(0) + child(1)
+  return hashOf(content).toString(16).padStart(8, '0')
 }
 
 /** The learner changes balances, and every hash is computed again. */

@@ -25,7 +25,7 @@ const CENTRE: Point = [MIDDLE, 160]
 /** The radius of the target. */
 const RADIUS = 88
 /** The values on each disk. */
-export const STORED_VALUES = 8
+const STORED_VALUES = 8
 /** A score is only a distance. Turning by the golden angle from one value to the next spreads them evenly. */
 const GOLDEN_ANGLE = 2.39996
 

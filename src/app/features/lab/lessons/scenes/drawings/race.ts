@@ -2,7 +2,7 @@
 import { pictureText } from '../../../../../i18n/course/pictures'
 import { drawingText } from '../../../../../i18n/drawings'
 import { block, EMPTY, member, tag } from '../../../../../ui/drawing/figures'
-import { between, COLOUR, line, note } from '../../../../../ui/drawing/marks'
+import { between, COLOUR, label, line, note } from '../../../../../ui/drawing/marks'
 import type { Marks } from '../../../../../ui/drawing/marks'
 import { OTTER } from '../../../scriptedFaults'
 import { colourOf, memberOf } from '../cast'
@@ -19,7 +19,7 @@ export interface Lane {
   hasWon?: boolean
 }
 
-export function raceLanes(lanes: readonly Lane[]): Marks {
+export function raceLanes(lanes: readonly Lane[], rule?: keyof typeof text.rules): Marks {
   const finish = 244
   const rows = lanes.map(({ fraction, rank, hasWon }, node) => {
     const y = 52 + 52 * node
@@ -36,7 +36,7 @@ export function raceLanes(lanes: readonly Lane[]): Marks {
     ]
   })
   return [
-    lanes[0]?.rank !== undefined && note([78, 16], text.ticket),
+    rule && label([10, 16], text.rules[rule], { isBold: true, size: 14, anchor: 'start' }),
     note([finish, 16], text.arrived),
     line([finish, 28], [finish, 286], { stroke: COLOUR.text, width: 3 }),
     rows

@@ -38,6 +38,7 @@ export function winsByNode(nodes: number, winners: readonly number[], progress: 
     return [
       nodes > 5 ? portrait(moved(at, 0, 22), memberOf(node), 27) : member(moved(at, 0, 22), memberOf(node), 30),
       firstNodes(wins).map(i => box(moved(at, 0, -(i + 0.5) * pitch[1]), [24, pitch[1] - 1], solid(colourOf(node)), 3)),
+      box(moved(at, 0, -wins * pitch[1] - 9), [20, 15], { fill: COLOUR.ground }),
       label(moved(at, 0, -wins * pitch[1] - 9), String(wins), { isBold: true })
     ]
   })

@@ -22,7 +22,7 @@ import { ticket } from './things'
 const text = pictureText.lottery
 
 /** The versions that Moth builds of each block. */
-export const VERSIONS = 1000
+const VERSIONS = 1000
 const OTHERS = firstNodes(10).filter(node => node !== MOTH)
 
 const inHeap = (version: number): Point =>

@@ -52,7 +52,7 @@ function timeBar(centre: Point, { elapsed, timeout, final }: Wait): Marks {
 }
 
 export interface Proposals {
-  /** The nodes, of which the first is ranked first. */
+  /** The nodes, beginning with the two that are ranked best. */
   order: readonly number[]
   hasCrashed: boolean
   /** Those that have proposed a block so far. */
@@ -63,6 +63,8 @@ function proposalOf(at: Point, node: number, { order, proposers }: Proposals, si
   if (proposers.includes(node)) return block(at, colourOf(node), '', size)
   return node === order[0] && [box(at, [size, size], EMPTY), note(at, '?', { size: 16 })]
 }
+
+const messagesOf = ({ proposers, order }: Proposals): number => proposers.length * (order.length - 1)
 
 const memberAt = ({ hasCrashed }: Proposals, node: number, place: number): Member =>
   memberOf(node, hasCrashed && place === 0 ? 'crashed' : undefined)
@@ -77,25 +79,28 @@ export function waitForBlock(
   const columns = order.map((node, place) => {
     const at = placeInGrid([MIDDLE, 54], { count: order.length, pitch: [80, 0] }, place)
     return [
-      place === 0 && ticket(moved(at, 0, -38), GREY, '1'),
+      place < 2 && ticket(moved(at, 0, -38), GREY, text.places[place] ?? ''),
       member(at, memberAt(proposals, node, place)),
       proposalOf(moved(at, 0, 76), node, proposals, 32),
       place === 0 && wait.timeout > 0 && stopwatch(moved(at, 0, 138), wait.elapsed / wait.timeout),
       votes?.proposer === node && seats(moved(at, 0, 116), votes.voters.map(avatarOf), quorumOf(order.length), 16)
     ]
   })
-  const messages = proposals.proposers.length * (order.length - 1)
+  const messages = messagesOf(proposals)
   return [columns, messages > 0 && note([212, 208], text.messages(messages)), timeBar([MIDDLE, 252], wait)]
 }
 
-/** One protocol in a panel: the blocks that exist when one is due, and how long the wait was. */
+/** One protocol in a panel: the blocks that were proposed, and how long the wait was. */
 export function smallWait(proposals: Proposals, wait?: Wait): Marks {
   const nodes = proposals.order.map((node, place) => {
     const at = placeInGrid([-14, wait ? -26 : -4], { count: proposals.order.length, pitch: [78, 0] }, place)
     const who = memberAt(proposals, node, place)
     return [wait ? portrait(at, who, 30) : member(at, who, 34), proposalOf(moved(at, 32, 0), node, proposals, 20)]
   })
-  return [nodes, wait && timeBar([0, 16], wait)]
+  return [
+    nodes,
+    wait && [timeBar([0, 16], wait), label([-150, 40], text.messages(messagesOf(proposals)), { anchor: 'start' })]
+  ]
 }
 
 /** The times at which one node has received messages, from Fern and from everyone else. */
