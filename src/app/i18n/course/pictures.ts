@@ -67,7 +67,7 @@ export const pictureText = {
   },
   ballot: {
     ranked: (proposer: string, rank: number) => `${rank === 0 ? 'Best' : 'Second'}: ${proposer}’s block`,
-    stuck: (ms: number) => `nothing is final after ${seconds(ms, 0)}`,
+    stuck: (ms: number) => `still stuck after ${seconds(ms, 0)}`,
     mine: ['I built it,', 'so I vote'],
     notMine: ['Not mine,', 'so no vote'],
     valid: ['It is valid,', 'so I vote'],

@@ -36,7 +36,7 @@ export const longestChainScenes = {
       label: 'Computing power of Moth and Fern',
       options: { equal: '40 %', weak: '10 %', strong: '60 %' }
     },
-    caption: 'The blocks before the split, then each side’s',
+    caption: 'Each side extends its own branch',
     opening: (power: number) =>
       `The network has just split into two miners with ${share(power)} of the computing power, and three with the rest.`,
     alone: (miner: string) => `${miner} finds a block, which needs no votes, so its side accepts it without the other.`,
@@ -53,7 +53,7 @@ export const attackScenes = {
   confirmations: {
     control: { label: 'The attacker’s hash power', options: { usual: '30 %', weak: '10 %', strong: '45 %' } },
     confirmed: (blocks: number) => plural(blocks, 'confirmation'),
-    legend: 'P pays a merchant. S secretly takes the coin back.',
+    legend: 'Block P pays a merchant. Block S takes the coin back.',
     givesUp: 'gives up',
     hasCoin: 'has the coin',
     opening: (percent: number) =>

@@ -26,7 +26,7 @@ export interface MiningOptions {
   show?: (creature: number, tip: number, time: number) => Chip[]
 }
 
-type StepChanges = Partial<Pick<MiningOptions, 'send' | 'show'>>
+type StepChanges = Partial<Pick<MiningOptions, 'send' | 'show' | 'heights'>>
 
 /** The rows of the picture. A branch above the first row is drawn in the last. */
 const ROWS = 3

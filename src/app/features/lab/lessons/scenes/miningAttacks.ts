@@ -45,12 +45,15 @@ async function race(api: SimApi, attack: Attack & { percent: number }, run: numb
   return { trace, events, tally, step, minedBy, tallies, rate: sumOf(tallies) }
 }
 
+/** The heights that a picture of an attack's start has room for. */
+const START_COLUMNS = 8
+
 /** The attacker beside the honest miners, with a first secret block. */
 const startOfAttack = (percent: number, name = ''): Frame => ({
   ...situation(2, side => miningText.racers(percent)[side] ?? {}),
   chain: {
     caption: miningText.race,
-    columns: 8,
+    columns: START_COLUMNS,
     links: [
       { column: 0, row: 0, colour: GREY },
       { column: 1, row: 0, colour: colourOf(ATTACKER), name, state: 'secret' }
@@ -124,12 +127,14 @@ export const selfishScene = defineScene(
     const [wonAt, end] = [overrideAt + trace.latencyMs[1], trace.until]
     const outcome = chainMomentAt(trace, end).status
     const kept = [true, false].map(isAttacker => minedBy(isAttacker).map(({ id }) => outcome[id] === 'main'))
+    // Only the start of the run is played, so its blocks can be drawn large.
+    const heights = [0, START_COLUMNS - 1] as const
     const lead = minedBy(true, hiddenAt).length
     const steps = [
-      step(text.opening(percent), 0, 0, { show }),
-      step(text.hidden(lead), 0, hiddenAt, { show }),
-      step(text.overrode(lead), overrideAt, wonAt, { show, send: m => m.from === ATTACKER }),
-      step(text.lostTie, wonAt, lostAt, { show }),
+      step(text.opening(percent), 0, 0, { show, heights }),
+      step(text.hidden(lead), 0, hiddenAt, { show, heights }),
+      step(text.overrode(lead), overrideAt, wonAt, { show, heights, send: m => m.from === ATTACKER }),
+      step(text.lostTie, wonAt, lostAt, { show, heights }),
       drawnStep(text.total(minedBy(true).length, trace.blocks.length - 1, tally), end, () => earnings(kept)),
       drawnStep(text.rate(percent, rate), end, () =>
         shareBars({ avatar: avatarOf(ATTACKER), name: pictureText.mining.attacker }, [

@@ -38,10 +38,11 @@ export function ballot({ candidates, says, ending }: Ballot, progress = 1): Mark
       label(moved(at, 0, -94), text.ranked(nameOf(proposer), rank), { isBold: true }),
       block(moved(at, 0, -62), colourOf(proposer), '', 34),
       note(moved(at, 0, -31), drawingText.votes(seated.length, QUORUM)),
-      voters.map(node => {
-        const start = moved(placeOf(node), 0, -24)
-        return arrow(start, between(start, moved(at, 14 * node - 21, 24), travelled))
-      }),
+      ending === undefined &&
+        voters.map(node => {
+          const start = moved(placeOf(node), 0, -24)
+          return arrow(start, between(start, moved(at, 14 * node - 21, 24), travelled))
+        }),
       seats(at, seated.map(avatarOf), QUORUM, 28),
       rank === 0 && ending?.isFinal && tag(moved(at, 48, -62), drawingText.final, 'good')
     ]
