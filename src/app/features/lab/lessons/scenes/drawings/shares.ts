@@ -1,6 +1,6 @@
 /** Draws who gets how much. Every number in these pictures counts what is drawn beside it. */
 import { pictureText } from '../../../../../i18n/course/pictures'
-import { CARD, EMPTY, member, portrait, solid, tinted } from '../../../../../ui/drawing/figures'
+import { CARD, EMPTY, member, portrait, solid } from '../../../../../ui/drawing/figures'
 import type { Member } from '../../../../../ui/drawing/figures'
 import {
   bar,
@@ -51,13 +51,13 @@ export function winsByNode(nodes: number, winners: readonly number[], progress: 
   ]
 }
 
-/** A run's blocks in a panel, with those of one node marked. */
+/** A run's chain in a panel, with the blocks of one node marked. */
 export const winsOfOne = (node: number, winners: readonly number[]): Marks => [
+  line([-146, 6], [146, 6]),
   winners.map((winner, i) => {
-    const at = placeInGrid([0, -8], { count: winners.length, columns: 11, pitch: [28, 28] }, i)
-    return winner === node
-      ? [box(at, [24, 24], tinted(COLOUR.accent)), face(at, avatarOf(node), 19)]
-      : box(at, [24, 24], CARD)
+    const at = placeInGrid([0, 6], { count: winners.length, pitch: [312 / winners.length, 0] }, i)
+    if (winner !== node) return box(at, [11, 11], CARD, 3)
+    return [box(at, [13, 13], solid(colourOf(node)), 3), face(moved(at, 0, -22), avatarOf(node), 24)]
   }),
   label([0, 38], text.share(nameOf(node), winners.filter(each => each === node).length, winners.length), {
     isBold: true
