@@ -6,9 +6,9 @@ export const teacherText = {
   dismiss: 'Dismiss',
   overload: {
     heading: 'The room cannot keep up.',
-    cause: 'It keeps dropping devices that are awake, because their votes arrive too late.',
+    cause: 'Devices are awake, but their votes arrive too late to count.',
     slowDown: (intervalMs: number) => `Slow down to a block every ${intervalMs / 1000} s`,
-    atSlowest: 'Remove any simulated students, close other programs on the server, and check the Wi-Fi.'
+    lightenLoad: 'Remove any simulated students, close other programs on the server, and check the Wi-Fi.'
   },
   phone: {
     open: 'Use my phone',

@@ -95,11 +95,27 @@ describe('ClassState', () => {
 
     it.each([
       ['their pages were hidden', () => [1, 2].forEach(n => classState.overload.excuse(key(n), now))],
-      ['their pages were silent', () => classState.update(classState.snapshot, (now += 10_000))],
       ['an experiment ran', () => classState.execute({ kind: 'begin', name: 'out', who: [] }, now)]
     ])('is not overloaded if %s', (_, reason) => {
       expect(dropTwice(reason)).toBeUndefined()
     })
+
+    it('is overloaded although their pages were late too', () => {
+      expect(dropTwice(() => classState.update(classState.snapshot, (now += 10_000)))).toBe(true)
+    })
+  })
+
+  it.each([
+    ['is overloaded', 'still checks in', true],
+    ['is not overloaded', 'has gone', undefined]
+  ])('%s if it stays paused for a student who %s', (_verdict, _student, isOverloaded) => {
+    run(40)
+    for (let seconds = 0; seconds < 30; seconds++) {
+      now += 1000
+      if (isOverloaded) classState.checkIn(key(1), now)
+      classState.update({ ...classState.snapshot, missing: [{ publicKey: key(1), name: 'Ada' }] }, now)
+    }
+    expect(classState.board(now).isOverloaded).toBe(isOverloaded)
   })
 
   it('numbers duplicate student names, and shows a silent student first as asleep and later as gone', () => {

@@ -157,8 +157,9 @@ export class ClassState {
     this.snapshot = snapshot
     this.#updatedAt = now
     this.#seats.update(snapshot)
-    const present = [...this.roster.members.keys()].filter(key => this.roster.isPresent(key, now))
-    this.overload.update(snapshot, this.#running === null ? present : [], now)
+    const expected =
+      this.#running === null ? [...this.roster.members.keys()].filter(key => !this.roster.isRemoved(key)) : []
+    this.overload.update(snapshot, expected, key => this.roster.isPresent(key, now), now)
     const finals = this.#finals.record(snapshot.finals)
     const affected = this.#experiment?.affected
     this.#experiment?.update(snapshot, finals, now)

@@ -1,6 +1,6 @@
 /**
  * Notices that a room cannot keep up with its blocks. Votes then arrive too late, so the room drops validators that
- * never went away, admits them again, and drops them again.
+ * never went away, admits them again, and drops them again. At worst it pauses for lack of their votes.
  */
 import type { Hex } from '../../bridge/hex'
 import type { RoomSnapshot } from './roomSnapshot'
@@ -9,10 +9,12 @@ import type { RoomSnapshot } from './roomSnapshot'
 const EXCUSED_MS = 30_000
 /** Drops that are closer together than this have one cause. */
 const SAME_INCIDENT_MS = 5000
+/** A pause counts as a further incident each time that it has lasted this much longer. */
+const SAME_PAUSE_MS = 20_000
 /** One incident can be a hiccup of the Wi-Fi. This many within so much time are a pattern. */
 const PATTERN = { incidents: 2, withinMs: 180_000 }
 
-type Room = Pick<RoomSnapshot, 'alive' | 'weights' | 'blockIntervalMs'>
+type Room = Pick<RoomSnapshot, 'alive' | 'weights' | 'blockIntervalMs' | 'missing'>
 
 interface Watched {
   excusedAt: number
@@ -36,8 +38,12 @@ export class OverloadWatch {
     this.#students.set(publicKey, { excusedAt: now, wasVoting: false, droppedAt: null })
   }
 
-  /** @param expected the students who are present, and whom no experiment keeps from voting */
-  update(room: Room, expected: readonly Hex[], now: number): void {
+  /**
+   * @param expected the students whom no experiment keeps from voting
+   * @param isPresent whether a student's page has just been heard from. An overloaded page is often late, so its
+   *   silence is no excuse.
+   */
+  update(room: Room, expected: readonly Hex[], isPresent: (key: Hex) => boolean, now: number): void {
     // The teacher has followed the advice, and the new pace gets a fresh start.
     if (room.blockIntervalMs !== this.#blockIntervalMs) {
       this.#blockIntervalMs = room.blockIntervalMs
@@ -51,19 +57,27 @@ export class OverloadWatch {
     const alive = new Set(room.alive)
     for (const [key, student] of this.#students) {
       const isMember = alive.has(key)
-      const isExcused = now - student.excusedAt < EXCUSED_MS
-      if (student.wasVoting && !isMember && !isExcused) student.droppedAt = now
+      if (student.wasVoting && !isMember && !this.#isExcused(key, now)) student.droppedAt = now
       // Only the return shows that the student did not mean to leave.
-      if (isMember && student.droppedAt !== null) {
-        this.#record(student.droppedAt)
+      if (isMember && isPresent(key) && student.droppedAt !== null) {
+        this.#record(student.droppedAt, SAME_INCIDENT_MS)
         student.droppedAt = null
       }
       student.wasVoting = isMember && room.weights.has(key)
     }
+
+    const missing = room.missing ?? []
+    const areAllAwake = missing.every(({ publicKey }) => isPresent(publicKey) && !this.#isExcused(publicKey, now))
+    if (missing.length > 0 && areAllAwake) this.#record(now, SAME_PAUSE_MS)
   }
 
-  #record(droppedAt: number): void {
-    const isKnown = this.#incidents.some(at => Math.abs(at - droppedAt) < SAME_INCIDENT_MS)
-    if (!isKnown) this.#incidents.push(droppedAt)
+  #isExcused(key: Hex, now: number): boolean {
+    const student = this.#students.get(key)
+    return student === undefined || now - student.excusedAt < EXCUSED_MS
+  }
+
+  #record(time: number, sameWithinMs: number): void {
+    const isKnown = this.#incidents.some(at => Math.abs(at - time) < sameWithinMs)
+    if (!isKnown) this.#incidents.push(time)
   }
 }

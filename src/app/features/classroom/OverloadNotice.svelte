@@ -18,8 +18,9 @@
 
 <div class="caution stack" role="status">
   <p><strong>{text.heading}</strong> {text.cause}</p>
-  {#if slower === undefined}
-    <p>{text.atSlowest}</p>
+  <!-- A change of pace needs a final block, so it cannot end a pause. -->
+  {#if slower === undefined || board.paused}
+    <p>{text.lightenLoad}</p>
   {:else}
     <p class="flow">
       <button class="button primary" type="button" onclick={() => slowDown(slower)}>{text.slowDown(slower)}</button>

@@ -178,7 +178,7 @@
       onask={askOwn}
     >
       <!-- More students would make an overloaded room worse, so that advice must give way. -->
-      {#if board.isOverloaded && !board.paused && !running}<OverloadNotice {board} {sendCommand} />
+      {#if board.isOverloaded && !running}<OverloadNotice {board} {sendCommand} />
       {:else if unready}<ReadinessNotice {board} {sendCommand} {unready} isGeneral={step === 0} />{/if}
       {#if client.error}<p class="caution">{connectionLostText(board)}</p>{/if}
     </LessonCard>

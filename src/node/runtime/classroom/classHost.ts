@@ -245,7 +245,7 @@ export class ClassHost {
     // A removed student's page keeps polling, so that it notices when the teacher brings it back.
     if (state.roster.isRemoved(publicKey)) return reply(this.#updateFor(publicKey, message))
     state.roster.recordBlock(publicKey, message.blocked)
-    if (message.wasAway === true) state.overload.excuse(publicKey, this.init.now())
+    if (message.wasAway === true || message.blocked !== undefined) state.overload.excuse(publicKey, this.init.now())
     state.waitingActions.report(publicKey, message.pendingActions ?? 0)
     if (message.report !== undefined) state.report(publicKey, readStudentReport(message.report))
     if (message.follows !== undefined) state.setParticipation(publicKey, message.follows)
