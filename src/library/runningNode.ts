@@ -45,6 +45,8 @@ export interface SharedNode {
   /**
    * Resolves as soon as the status meets the condition. Rejects if the condition throws, or if the
    * node stops first or has already stopped.
+   * @example
+   * await node.until(status => status.finalHeight >= 10)
    */
   until(condition: (status: Status) => boolean): Promise<Status>
   /** Waits until the node has caught up with the newest final block that its peers show, by default for 30 s. */
@@ -54,6 +56,9 @@ export interface SharedNode {
    * waits up to 15 s for the room, and then fails with `not-current` on a full node and `no-peer` on a
    * light node. So do `trust`, `disputes` and `custom`. A testnet's validator answers from what it has.
    * @param publicKey defaults to this node's own key. A full node also accepts an agent id.
+   * @example
+   * const account = await node.account()
+   * console.log(account.ok ? account.value.balance : account.message)
    */
   account(publicKey?: string): Promise<Result<AgentAccount>>
   /**
@@ -68,11 +73,18 @@ export interface SharedNode {
    * new node first waits up to 15 s for its registration. A node with a `key` but no `data` waits until it
    * has seen three final blocks, in case an earlier run has a transaction pending. In a paused room it asks its
    * servers instead, and fails with `nonce-unknown` if none answers.
+   * @example
+   * const sent = await node.submit({ kind: 'transfer', to: friendKey, amount: '1500' })
+   * if (sent.ok) await node.waitForTransaction(sent.value.id)
    */
   submit(intent: TransactionIntent): Promise<Result<Submission>>
   /**
    * Waits until a transaction is final, by default without a timeout. It fails with `dropped` only if the
    * transaction can never execute. After any other failure it may still do so.
+   * @example
+   * const final = await node.waitForTransaction(id, { timeoutMs: 30_000 })
+   * if (final.ok) console.log('Final in block', final.value.height)
+   * else if (final.code === 'dropped') console.log('It is safe to send it again.')
    */
   waitForTransaction(id: string, options?: NodeWaitOptions): Promise<Result<FinalTransaction>>
   /**
@@ -88,12 +100,21 @@ export interface SharedNode {
    * Yields every final payment to an account once and in order, until the node stops. It waits while the
    * room is out of reach, and throws `history-unavailable` if no peer supplies a block. A light node
    * downloads and verifies every block of the range.
+   * @example
+   * for await (const payment of node.payments({ after: lastHandled })) {
+   *   console.log(payment.amount)
+   *   lastHandled = payment
+   * }
    */
   payments(options?: PaymentOptions): AsyncIterable<Payment>
   /**
    * Opens an application: a state that every reader computes from the same messages of a channel.
    * It resolves once it has caught up, and waits for as long as the room is out of reach. It rejects with
    * `channel-pruned` if no peer still has the messages, and with `no-channels` in a room of rules 8 or older.
+   * @example
+   * const counter = await node.app({ channel: 'clicks', initial: 0, apply: count => count + 1 })
+   * counter.subscribe(count => console.log(count))
+   * await counter.send('click')
    */
   // oxlint-disable-next-line typescript/no-explicit-any -- an action without a declared type is any JSON value
   app<State, Action = any>(options: AppOptions<State, Action>): Promise<App<State, Action>>
@@ -121,6 +142,8 @@ export interface RunningNode extends SharedNode {
    * Yields every final block once and in order, until the node stops. It throws if neither this
    * node nor a peer still has a block, or if the room is replaced.
    * @param from the height of the first block; the default is the next one that becomes final
+   * @example
+   * for await (const block of node.finalBlocks(1)) console.log(block.height, block.hash)
    */
   finalBlocks(from?: number): AsyncIterable<BlockDetail>
   /**

@@ -92,6 +92,9 @@ export interface App<State = unknown, Action = unknown> {
    * Sends an action, which must fit into 512 bytes of JSON, and waits until it is final and `state`
    * includes it. It fails with `refused` and the error's message if `apply` has thrown. After `timeout`,
    * `aborted`, `interrupted` or `stopped`, the action may still become final.
+   * @example
+   * const bid = await auction.send({ price: 12 })
+   * if (!bid.ok) alert(bid.message)
    */
   readonly send: (action: Action, options?: NodeWaitOptions) => Promise<Result<AcceptedAction>>
   /** Tries an action on `pendingState` without sending it. Others' actions may still come first. */
