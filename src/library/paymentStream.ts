@@ -12,7 +12,7 @@ import { waitFor, waitUntilCurrent } from './waits'
 const MAX_ATTEMPTS = 4
 /** The pause after the first failure. Each further one adds as much again. */
 const RETRY_MS = 500
-/** The failures that a working connection does not explain. */
+/** The failures that end the stream if they persist while the node is connected. */
 const REPORTED_CODES: ReadonlySet<string> = new Set(['history-unavailable', 'bad-signature'])
 
 type Position = Pick<Payment, 'height' | 'index'>
@@ -59,17 +59,22 @@ async function findStart<Run extends NodeFeed & NodeCalls>(
 
 const startAt = (height: number): Result<Start> => ({ ok: true, value: { position: { height, index: 0 }, height } })
 
-/** A new room may need hours to reach the height of an old cursor, but its newest block already disproves it. */
+/**
+ * Starts at the cursor's own block, so that `contradicts` can check it. If the cursor is from a room that has been
+ * replaced, the new room may need hours to reach that height. The stream then starts at the newest block instead, whose
+ * time shows the mistake at once.
+ */
 function startAfter<Run extends NodeFeed & NodeCalls>(
   listeners: NodeListeners<Run>,
   cursor: Cursor,
   signal: PaymentOptions['signal']
 ): Promise<Result<Start>> {
   const position = { height: cursor.height, index: cursor.index + 1 }
-  const check = ({ finalHeight, isCurrent }: Status): Result<Start> | null =>
-    isCurrent || finalHeight >= cursor.height
-      ? { ok: true, value: { position, height: Math.min(finalHeight, cursor.height) } }
-      : null
+  function check({ finalHeight, isCurrent }: Status): Result<Start> | null {
+    const isCatchingUp = !isCurrent && finalHeight < cursor.height
+    if (isCatchingUp) return null
+    return { ok: true, value: { position, height: Math.min(finalHeight, cursor.height) } }
+  }
   return waitFor(listeners, check, { signal })
 }
 
@@ -100,13 +105,22 @@ async function* read<Run extends NodeFeed & NodeCalls>(
   const start = await starting
   if (!start.ok) return throwUnlessEnded(start)
   let height = Math.max(1, start.value.height)
-  for (let failures = 0; ;) {
-    const check = (status: Status, run: Run): Result<Run> | null =>
-      // A full node can read the blocks that it stores without a peer.
-      status.finalHeight >= height && (status.isCurrent || (failures === 0 && status.role !== 'light'))
-        ? { ok: true, value: run }
-        : null
-    const ready = await waitFor(listeners, check, { signal })
+  /** The attempts in a row that have brought no blocks. */
+  let failures = 0
+
+  function canRead(status: Status): boolean {
+    if (status.finalHeight < height) return false
+    if (status.isCurrent) return true
+    // Without a peer, a full node can still read the blocks that it stores. Once that fails, it waits for a peer too.
+    return status.role !== 'light' && failures === 0
+  }
+
+  for (;;) {
+    const ready = await waitFor<Run, Run>(
+      listeners,
+      (status, run) => (canRead(status) ? { ok: true, value: run } : null),
+      { signal }
+    )
     if (!ready.ok) return throwUnlessEnded(ready)
     const page = await ready.value.paymentsFrom(to, height)
     if (page.ok) {
@@ -118,11 +132,12 @@ async function* read<Run extends NodeFeed & NodeCalls>(
       height = page.value.nextHeight
       failures = 0
     } else {
-      const isBlameless = !REPORTED_CODES.has(page.code) || listeners.run?.status().isCurrent !== true
-      failures = isBlameless ? 1 : failures + 1
+      // An outage may last any time, so a failure that it could explain starts the count again.
+      const isUnexplained = REPORTED_CODES.has(page.code) && listeners.run?.status().isCurrent === true
+      failures = isUnexplained ? failures + 1 : 1
       if (failures >= MAX_ATTEMPTS) throw errorOf(page)
     }
-    // Even without a failure, the node must get a turn between the pages of a long history.
+    // This wait only pauses. Even without a failure, the node must get a turn between the pages of a long history.
     await waitFor(listeners, () => null, { timeoutMs: failures * RETRY_MS, signal })
   }
 }

@@ -24,23 +24,41 @@ const replacedRoom = (status: Status): Failure | null =>
 
 type Read<Run> = <T>(call: (run: Run) => Promise<Result<T>>) => Promise<Result<T>>
 
+interface Host extends Pick<HandleHost, 'inspectIntent'> {
+  watcher?: AppWatcher | undefined
+  outbox?: OutboxOptions | undefined
+}
+
+interface SharedParts<Run extends NodeFeed & NodeCalls> {
+  methods: Omit<SharedNode, 'stop'>
+  /** Runs a call when the queue of reads has room for it. A kind of node builds its own reads on this or the next. */
+  read: Read<Run>
+  /** Like `read`, but first lets a full node catch up, so that it does not answer from an old state. */
+  readState: Read<Run>
+  /** The node must close it when it stops. */
+  outbox: Outbox<Run>
+}
+
 /**
+ * A *run* is a node from one start to the next stop or crash. The methods outlast a restart, so each asks for the
+ * current run when it is called. Many are `async` only so that they reject, and do not throw, if there is none.
  * @param current returns the node's current run, or throws if it has none
- * @returns the methods, the functions with which a kind of node adds reads of its own, and the outbox,
- *   which the node must close when it stops
  */
 export function sharedMethods<Run extends NodeFeed & NodeCalls>(
   current: () => Run,
   listeners: NodeListeners<Run>,
-  host: Pick<HandleHost, 'inspectIntent'> & { watcher?: AppWatcher | undefined; outbox?: OutboxOptions | undefined }
-): { methods: Omit<SharedNode, 'stop'>; read: Read<Run>; readState: Read<Run>; outbox: Outbox<Run> } {
+  host: Host
+): SharedParts<Run> {
   const outbox = new Outbox(listeners, host.outbox)
   const queue = new ReadQueue()
   const ownKey = (): string => current().status().publicKey
+
+  /** Returns the listeners, or throws if the node is not running. */
   const whileRunning = (): NodeListeners<Run> => {
     current()
     return listeners
   }
+
   const read: Read<Run> = async call => queue.run(() => call(current()))
   const readState: Read<Run> = async call => {
     const status = current().status()
@@ -52,20 +70,38 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     if (ready.ok) return read(call)
     return ready.code === 'timeout' ? { ...ready, code: 'not-current' } : ready
   }
-  const registration = () =>
-    waitFor(listeners, status => (isRegistered(status) ? { ok: true, value: null } : null), {
+
+  /** Reads something about an agent. A new node's own agent is unknown at first, so it waits for its registration. */
+  async function readAgent<T>(key: string, call: (run: Run) => Promise<Result<T>>): Promise<Result<T>> {
+    const found = await readState(call)
+    if (found.ok || found.code !== 'unknown-agent') return found
+    if (key !== ownKey()) return found
+    const registration = await waitFor(listeners, status => (isRegistered(status) ? { ok: true, value: null } : null), {
       timeoutMs: REGISTRATION_TIMEOUT_MS
     })
-  const readAgent = async <T>(key: string, call: (run: Run) => Promise<Result<T>>): Promise<Result<T>> => {
-    const found = await readState(call)
-    const isEarly = !found.ok && found.code === 'unknown-agent' && key === ownKey()
-    return isEarly && (await registration()).ok ? readState(call) : found
+    return registration.ok ? readState(call) : found
   }
-  const findTransaction = async (run: Run, id: string): Promise<Result<TransactionStatus>> => {
+
+  /** The outbox may know a transaction that this run does not, because another tab or an earlier run has signed it. */
+  async function findTransaction(run: Run, id: string): Promise<Result<TransactionStatus>> {
     const found = await run.transaction(id)
-    const isUnknown = !found.ok && found.code === 'unknown-transaction'
-    return isUnknown && (await outbox.recall(run, id)) ? run.transaction(id) : found
+    if (found.ok || found.code !== 'unknown-transaction') return found
+    const isRecalled = await outbox.recall(run, id)
+    return isRecalled ? run.transaction(id) : found
   }
+
+  const submit: SharedNode['submit'] = async intent => {
+    host.inspectIntent?.(intent)
+    const run = current()
+    const failure = replacedRoom(run.status())
+    if (failure !== null) return failure
+    // The intent has not been validated yet, and a caller without types may pass anything.
+    const isRegistration = (intent as { kind?: unknown } | undefined)?.kind === 'register'
+    // The outbox holds a transaction until the agent is registered, so a registration would wait for itself.
+    if (isRegistration) return run.submit(intent)
+    return outbox.submit(run, intent)
+  }
+
   const follow: FollowChannel = (...args) => followChannel(listeners, ...args)
   const methods: Omit<SharedNode, 'stop'> = {
     status: () => current().status(),
@@ -82,12 +118,7 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
     account: async (key = ownKey()) => readAgent(key, run => run.account(key)),
     trust: async (key = ownKey()) => readAgent(key, run => run.trust(key)),
     disputes: () => readState(run => run.disputes()),
-    submit: async intent => {
-      host.inspectIntent?.(intent)
-      const run = current()
-      const isRegistration = (intent as { kind?: unknown } | undefined)?.kind === 'register'
-      return replacedRoom(run.status()) ?? (isRegistration ? run.submit(intent) : outbox.submit(run, intent))
-    }
+    submit
   }
   return { methods, read, readState, outbox }
 }

@@ -41,16 +41,17 @@ export const GUEST_DECISIONS = `
     if (!isString) reading ??= 'unknown'
   }`
 
-const sorted = (_: string, item: unknown): unknown =>
-  typeof item !== 'object' || item === null || Array.isArray(item)
-    ? item
-    : Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1)))
+/** A replacer for `JSON.stringify`. */
+function withSortedKeys(_key: string, item: unknown): unknown {
+  if (typeof item !== 'object' || item === null || Array.isArray(item)) return item
+  return Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1)))
+}
 
 /** Returns a short form that is equal for equal values, whatever the order of their keys. */
 export function normalised(exact: string): string {
   let text = exact
   try {
-    if (exact.includes('{')) text = JSON.stringify(JSON.parse(exact), sorted)
+    if (exact.includes('{')) text = JSON.stringify(JSON.parse(exact), withSortedKeys)
   } catch {
     // A value with sets or maps is not JSON.
   }
@@ -60,8 +61,12 @@ export function normalised(exact: string): string {
   return `${text.slice(0, KEPT_LENGTH)}… (checksum ${hash})`
 }
 
-export const quote = ({ value, exact }: Decided): string =>
-  value === null ? 'null' : exact === undefined || exact.startsWith('"') ? `“${value}”` : value
+/** Only a string gets quotation marks, so that a reader can tell “1” from 1. */
+export function quote({ value, exact }: Decided): string {
+  if (value === null) return 'null'
+  const isString = exact === undefined || exact.startsWith('"')
+  return isString ? `“${value}”` : value
+}
 
 /** Quotes two different values. If they begin alike, it shows the place where they differ. */
 export function quoteBoth(...pair: [Decided, Decided]): string[] {

@@ -58,15 +58,28 @@ export class Seats {
     const voters = new Map(present.filter(agent => this.weightOf(agent) > 0).map(agent => [keyOf(agent), agent]))
     const last = state.decidedSets().sets.at(-1)!
     this.seated = last.flatMap(entry => voters.get(keyOf(entry)) ?? [])
-    for (const call of seating === null ? [] : callsOf(seating)) {
-      const agent = this.#members.get(keyOf(call))
-      const isOnCall = agent !== undefined && (seating!.standby.includes(call) || this.#isReady(agent))
-      if (isOnCall && this.standby.length < MAX_STANDBY) this.standby.push(call)
-      else if (call.calledAt + awayLifetime(genesis) > height) this.hold(call)
-    }
-    // The authority coordinates recovery, for which it must follow every round anyway.
+    if (seating !== null) this.#takeOverCalls(callsOf(seating), seating.standby)
     const authority = voters.get(cachedHex(genesis.authority))
-    if (authority === undefined || this.seated.includes(authority)) return
+    if (authority !== undefined) this.#seatAuthority(authority)
+  }
+
+  /**
+   * Sorts the calls of the previous election. A member stays on standby, or comes to it from a held call once its
+   * heartbeat is recent. Every other call is held, until it is too old.
+   */
+  #takeOverCalls(calls: readonly Call[], earlierStandby: readonly Call[]): void {
+    for (const call of calls) {
+      const agent = this.#members.get(keyOf(call))
+      const isAvailable = agent !== undefined && (earlierStandby.includes(call) || this.#isReady(agent))
+      const hasExpired = call.calledAt + awayLifetime(this.genesis) <= this.height
+      if (isAvailable && this.standby.length < MAX_STANDBY) this.standby.push(call)
+      else if (!hasExpired) this.hold(call)
+    }
+  }
+
+  /** The authority needs no turn. It coordinates recovery, for which it must follow every round anyway. */
+  #seatAuthority(authority: AgentRecord): void {
+    if (this.seated.includes(authority)) return
     if (this.vacancies === 0) this.#retire(this.#nextToRetire()!)
     this.seated.push(authority)
   }
@@ -86,24 +99,30 @@ export class Seats {
   callStandby(): void {
     const needed = this.#neededWeight
     const isHeavyEnough = (member: { publicKey: Uint8Array }): boolean => this.weightOf(member) >= needed
+    // These two are functions because each call changes them.
     const called = (): number => this.standby.filter(isHeavyEnough).length
     const wanted = (): number =>
       Math.min(MAX_STANDBY - this.standby.length, STANDBY_MEMBERS + this.vacancies - called())
     const candidates = this.waiting().filter(isHeavyEnough)
-    if (called() + candidates.length > this.vacancies) {
+    const areSeatsScarce = called() + candidates.length > this.vacancies
+    if (areSeatsScarce) {
       this.callHeaviest(this.heavierThanSeated(), wanted())
       return this.callInTurn(isHeavyEnough, wanted)
     }
+    // Every candidate can have a seat, so nobody needs to queue.
     this.callHeaviest(candidates, wanted())
-    if (this.vacancies === 0 || this.genesis.membership !== MEMBERSHIP_STAKE) return
-    // Guests leave room on standby for the depositors that arrive during their turn.
-    const limit = Math.min(MAX_STANDBY - STANDBY_MEMBERS, STANDBY_MEMBERS + this.vacancies)
-    this.callInTurn(
-      agent => !isHeavyEnough(agent),
-      () => limit - this.standby.length
-    )
+    if (this.vacancies > 0 && this.genesis.membership === MEMBERSHIP_STAKE)
+      this.#callGuests(agent => !isHeavyEnough(agent))
   }
 
+  /** A *guest* has no deposit and so cannot vote. On standby it may propose blocks, whose rewards can pay for one. */
+  #callGuests(isGuest: (agent: AgentRecord) => boolean): void {
+    // Guests leave room on standby for the depositors that arrive during their turn.
+    const limit = Math.min(MAX_STANDBY - STANDBY_MEMBERS, STANDBY_MEMBERS + this.vacancies)
+    this.callInTurn(isGuest, () => limit - this.standby.length)
+  }
+
+  /** Gives the empty seats to members on standby that are ready. */
   fill(): void {
     for (const agent of this.#ready().slice(0, this.vacancies)) this.#seat(agent)
   }
@@ -112,7 +131,8 @@ export class Seats {
   rotate(): void {
     const [next] = this.#ready()
     const retiring = this.#nextToRetire()
-    if (next === undefined || retiring === undefined || this.weightOf(next) < this.weightOf(retiring)) return
+    if (next === undefined || retiring === undefined) return
+    if (this.weightOf(next) < this.weightOf(retiring)) return
     this.#retire(retiring)
     this.#seat(next)
   }
@@ -165,7 +185,9 @@ export class Seats {
   /** Calls members in the order of the lap, and then of a new lap, until `wanted` returns no more. */
   protected callInTurn(isInQueue: (agent: AgentRecord) => boolean, wanted: () => number): void {
     this.#callFromLap(isInQueue, wanted)
-    if (wanted() <= 0 || !this.waiting().some(isInQueue) || this.lap.start === this.height) return
+    if (wanted() <= 0 || !this.waiting().some(isInQueue)) return
+    // An election starts at most one lap.
+    if (this.lap.start === this.height) return
     this.lap = this.#nextLap
     this.#callFromLap(isInQueue, wanted)
   }

@@ -1,4 +1,9 @@
-/** An application's view of the outbox: its agent's pending actions in one channel, and their results. */
+/**
+ * An application's view of the outbox: its agent's pending actions in one channel, and their results.
+ *
+ * News of an action comes from two sides, in either order. The outbox reports the nonce with which it was signed, or
+ * that it has failed. The application reports its verdict on each final message of this key. The nonce matches the two.
+ */
 import type { Failure, Result } from '../../bridge/api'
 import type { ChannelMessage } from '../../bridge/channels'
 import type { Outbox } from '../outbox/outbox'
@@ -26,8 +31,8 @@ const VERDICT_MISSED: Failure = {
 interface PendingAction {
   entry: OutboxEntry
   readonly text: string
-  /** Set if this copy of the application has sent it. */
-  settle?: (result: Result<AcceptedAction>) => void
+  /** Ends the wait of `send`. It is missing if another tab or an earlier run has sent the action. */
+  resolve?: (result: Result<AcceptedAction>) => void
 }
 
 /** What `apply` made of a final message. */
@@ -72,13 +77,14 @@ export class ActionSender {
     this.#takeEntries(outbox.open)
   }
 
+  /** Queues an action, and resolves when the application has applied it or it has failed. */
   send(text: string): Promise<Result<AcceptedAction>> {
     const obstacle = this.#obstacle()
     if (obstacle !== null) return Promise.resolve(obstacle)
     const entry = this.host.outbox.enqueue({ channel: this.channel, text })
     // A subscriber has heard of the action, and may have stopped the application.
     if (this.#failure !== null) return Promise.resolve(this.#failure)
-    return new Promise(settle => this.#pending.set(keyOf(entry), { entry, text, settle }))
+    return new Promise(resolve => this.#pending.set(keyOf(entry), { entry, text, resolve }))
   }
 
   /** Call this before applying messages of this key. Another tab may have signed actions that are queued here. */
@@ -87,6 +93,7 @@ export class ActionSender {
     if (hasQueued) await this.host.outbox.refresh()
   }
 
+  /** Call this for each final message of this key, in order, and `settle` after the last of a batch. */
   noteVerdict(nonce: number, verdict: Verdict): void {
     this.#verdicts.set(nonce, verdict)
     this.#appliedNonce = nonce
@@ -102,7 +109,7 @@ export class ActionSender {
       const result = this.#resultOf(action)
       if (result === null) continue
       this.#pending.delete(key)
-      action.settle?.(result)
+      action.resolve?.(result)
     }
     this.#verdicts.clear()
     return this.#pending.size < before
@@ -112,10 +119,11 @@ export class ActionSender {
   end(failure: Failure): void {
     this.#failure ??= failure
     this.#unsubscribe?.()
-    for (const { settle } of this.#pending.values()) settle?.(failure)
+    for (const { resolve } of this.#pending.values()) resolve?.(failure)
     this.#pending.clear()
   }
 
+  /** Returns why no further action can be sent now, or null. */
   #obstacle(): Failure | null {
     const { node, outbox } = this.host
     const ownCount = [...this.#pending.values()].filter(({ entry }) => entry.tab === outbox.tab).length
@@ -128,34 +136,54 @@ export class ActionSender {
     }
   }
 
+  /** Takes in new or changed entries of the outbox, and tells the application if its pending actions may differ. */
   #takeEntries(entries: readonly OutboxEntry[]): void {
-    let hasChanged = false
-    for (const entry of entries) {
-      const known = this.#pending.get(keyOf(entry))
-      const { action } = entry
-      if (known !== undefined) known.entry = entry
-      else if (action?.channel === this.channel && entry.outcome === null && isJson(action.text))
-        this.#pending.set(keyOf(entry), { entry, text: action.text })
-      else continue
-      // With several tabs, signing can change the order of the actions.
-      hasChanged ||= known === undefined || entry.tab !== this.host.outbox.tab
-    }
-    if (this.settle() || hasChanged) this.onChange()
+    const changes = entries.map(entry => this.#takeEntry(entry))
+    const hasSettled = this.settle()
+    if (hasSettled || changes.includes(true)) this.onChange()
   }
 
-  #resultOf({ entry, text, settle }: PendingAction): Result<AcceptedAction> | null {
-    const { signed, outcome } = entry
-    const verdict = signed === null ? undefined : this.#verdicts.get(signed.nonce)
-    if (signed !== null && verdict?.text === text) {
-      const { index, height, position, refusal } = verdict
-      if (refusal !== null) return { ok: false, code: 'refused', message: refusal }
-      return { ok: true, value: { id: signed.id, index, height, position } }
+  /** @returns whether the list of pending actions may have changed */
+  #takeEntry(entry: OutboxEntry): boolean {
+    const known = this.#pending.get(keyOf(entry))
+    if (known !== undefined) {
+      known.entry = entry
+      // This tab's actions are signed in the order of sending, but another tab's may get a nonce between them.
+      return entry.tab !== this.host.outbox.tab
     }
+    const { action, outcome } = entry
+    if (action?.channel !== this.channel) return false
+    if (outcome !== null || !isJson(action.text)) return false
+    this.#pending.set(keyOf(entry), { entry, text: action.text })
+    return true
+  }
+
+  /** Returns null while the action is still pending. */
+  #resultOf(action: PendingAction): Result<AcceptedAction> | null {
+    const applied = this.#resultOfApplying(action)
+    if (applied !== null) return applied
+
+    const { signed, outcome } = action.entry
     if (outcome?.status === 'refused') return outcome.failure
     if (outcome?.status === 'dropped') return { ok: false, code: 'dropped', message: outcome.message }
-    // The application had read past it before the outbox showed its nonce. A waiting `send` needs the reason.
-    const isPassed = signed !== null && signed.nonce <= this.#appliedNonce
-    return isPassed && (settle === undefined || outcome !== null) ? VERDICT_MISSED : null
+    if (signed === null || signed.nonce > this.#appliedNonce) return null
+
+    // The application has read past this nonce without matching it. Either the action was dropped, or it was applied
+    // before the outbox showed its nonce. A caller of `send` must know which, so it waits for the outbox's outcome.
+    const isAwaited = action.resolve !== undefined
+    if (isAwaited && outcome === null) return null
+    return VERDICT_MISSED
+  }
+
+  /** Returns what `apply` made of the action, or null if there is no verdict on it. */
+  #resultOfApplying({ entry: { signed }, text }: PendingAction): Result<AcceptedAction> | null {
+    if (signed === null) return null
+    const verdict = this.#verdicts.get(signed.nonce)
+    // Another device with this key may have used the nonce for another message.
+    if (verdict?.text !== text) return null
+    const { index, height, position, refusal } = verdict
+    if (refusal !== null) return { ok: false, code: 'refused', message: refusal }
+    return { ok: true, value: { id: signed.id, index, height, position } }
   }
 }
 

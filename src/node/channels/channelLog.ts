@@ -40,7 +40,10 @@ export class ChannelLog {
     let length = 0
     this.#batches = []
     this.bytes = 0
-    for (const signed of all) this.append(signed, { ...head, length: (length += signed.batch.posts.length) })
+    for (const signed of all) {
+      length += signed.batch.posts.length
+      this.append(signed, { ...head, length })
+    }
   }
 
   /**
@@ -48,9 +51,11 @@ export class ChannelLog {
    * @returns no batches if the log does not hold that message
    */
   page(from: number, height: number): { first: number; batches: SignedBatch[] } {
-    const start = from < this.head.length ? this.#batches.findLastIndex(({ first }) => first <= from) : -1
+    if (from < this.first || from >= this.head.length) return { first: from, batches: [] }
+    const start = this.#batches.findLastIndex(({ first }) => first <= from)
     const batches: SignedBatch[] = []
-    for (let at = start, bytes = 0; bytes < PAGE_BYTES; at++) {
+    let bytes = 0
+    for (let at = start; bytes < PAGE_BYTES; at++) {
       const signed = this.#batches[at]?.signed
       if (signed === undefined || signed.batch.height > height) break
       batches.push(signed)

@@ -45,13 +45,18 @@ export class ChannelService {
       if (transactions === null) continue
       for (const [id, batch] of batchesOf(header, transactions, state!)) {
         const { head } = findChannel(state!, fromHex(id)!)!
-        const log = this.#logAt({ ...head, length: head.length - batch.posts.length })
+        const lengthBefore = head.length - batch.posts.length
+        const log = this.#logAt({ ...head, length: lengthBefore })
         log.append(withSignatures(batch, transactions), head)
         this.#evict()
       }
     }
   }
 
+  /**
+   * Answers a peer that has verified the state at `height`, and wants the messages from number `from` up to there. The
+   * reply lacks the proof if that state is not in memory, and the batches if the log has none that begins at `from`.
+   */
   answer({ channel, height, from }: ChannelRequest, done: (reply: SignedChannelReply) => void): void {
     const entry = this.#finalBlocksAbove(height - 1).at(-1)
     const proof = entry?.height === height ? [proveChannel(entry.state!, channel)] : []
@@ -68,13 +73,19 @@ export class ChannelService {
     const head = findChannel(state!, id)?.head
     if (head === undefined) return done(null)
     const log = this.#logAt(head)
+    // A map keeps the order of insertion, so this makes the log the last to be evicted.
     this.#logs.delete(cachedHex(id))
     this.#logs.set(cachedHex(id), log)
-    if (from >= log.first || height < log.searchAt) return done(log)
+    const hasMessage = from >= log.first
+    const hasSearchedRecently = height < log.searchAt
+    if (hasMessage || hasSearchedRecently) return done(log)
+
+    // All readers of a log share one search.
     const waiting = this.#waiting.get(log)
     if (waiting !== undefined) return void waiting.push(() => done(log))
     this.#waiting.set(log, [() => done(log)])
-    this.#search(log, log.batches[0]?.batch.height ?? height + 1, [])
+    const firstHeightInLog = log.batches[0]?.batch.height ?? height + 1
+    this.#search(log, firstHeightInLog, [])
   }
 
   /** Returns the final blocks in memory above a height, newest first. */
@@ -90,32 +101,47 @@ export class ChannelService {
   /** Returns the log that ends at this head. It is a new one if the node has skipped blocks. */
   #logAt(head: ChannelHead): ChannelLog {
     const id = cachedHex(head.id)
-    const known = this.#logs.get(id)?.head
-    if (known?.length !== head.length || known.openedAt !== head.openedAt) this.#logs.set(id, new ChannelLog(head))
-    return this.#logs.get(id)!
+    const known = this.#logs.get(id)
+    // A channel that has expired and been opened again has the same id, but another first block.
+    if (known?.head.length === head.length && known.head.openedAt === head.openedAt) return known
+    const log = new ChannelLog(head)
+    this.#logs.set(id, log)
+    return log
   }
 
-  /** @param found the batches found so far, newest first */
+  /**
+   * Walks back through the store, a few blocks at a time, to the channel's first block.
+   * @param found the batches found so far, newest first
+   */
   #search(log: ChannelLog, below: number, found: SignedBatch[]): void {
     const id = cachedHex(log.head.id)
     this.readStored(id, below, stored => {
       const blocks = stored.filter(({ header }) => header.height >= log.head.openedAt)
       for (const { header, transactions } of blocks) {
+        // The store returns only blocks that post to this channel.
         const batch = batchesOf(header, transactions, this.tree.final.state!).get(id)!
         found.push(withSignatures(batch, transactions))
       }
-      if (blocks.length > 0) return this.#search(log, blocks.at(-1)!.header.height, found)
-      // A node that has pruned or skipped blocks lacks some, which only the digest shows.
-      const digest = [...found.reverse(), ...log.batches].map(({ batch }) => batch).reduce(nextDigest, EMPTY_DIGEST)
-      if (equalBytes(digest, log.head.digest)) log.complete(found)
-      else log.searchAt = this.tree.final.height + SEARCH_RETRY_BLOCKS
-      const waiting = this.#waiting.get(log)!
-      this.#waiting.delete(log)
-      for (const resume of waiting) resume()
-      this.#evict()
+      const oldest = blocks.at(-1)
+      if (oldest === undefined) this.#endSearch(log, found.reverse())
+      else this.#search(log, oldest.header.height, found)
     })
   }
 
+  /** Adds the earlier batches to the log if none is missing, and resumes the readers either way. */
+  #endSearch(log: ChannelLog, earlier: readonly SignedBatch[]): void {
+    // A node that has pruned or skipped blocks lacks some batches, which only the digest shows.
+    const batches = [...earlier, ...log.batches].map(({ batch }) => batch)
+    const isComplete = equalBytes(batches.reduce(nextDigest, EMPTY_DIGEST), log.head.digest)
+    if (isComplete) log.complete(earlier)
+    else log.searchAt = this.tree.final.height + SEARCH_RETRY_BLOCKS
+    const waiting = this.#waiting.get(log) ?? []
+    this.#waiting.delete(log)
+    for (const resume of waiting) resume()
+    this.#evict()
+  }
+
+  /** Forgets the least recently read logs until the others fit into memory, or only one is left. */
   #evict(): void {
     let bytes = [...this.#logs.values()].reduce((sum, log) => sum + log.bytes, 0)
     for (const [id, log] of this.#logs) {

@@ -1,4 +1,7 @@
-/** Lets a light node read channels. While it follows a feed, it asks only about those that a hint names. */
+/**
+ * Lets a light node read channels. Each update of a server's feed has a *hint*, which says what its blocks have
+ * touched. The node saves requests by asking only about the channels that a hint names.
+ */
 import type { ChannelCursor } from '../../bridge/channels'
 import type { ProvedChannel } from '../../core/channels/channelProof'
 import type { Batch } from '../../core/channels/schema'
@@ -15,9 +18,16 @@ import type { TrustTracker } from './trustTracker'
 /** Hints are not proved, so a light node asks about a channel at least once in this many blocks. */
 const REFRESH_BLOCKS = 16
 
+/** What the blocks from `above + 1` to `upTo` have touched. */
+interface Hint {
+  above: number
+  upTo: number
+  touched: Uint8Array
+}
+
 export class LightChannels implements ChannelSource {
-  /** The hints of the latest updates, which describe the blocks above `above` without a gap. */
-  #hints: { above: number; upTo: number; touched: Uint8Array }[] = []
+  /** The latest hints, oldest first, with no block missing between them. */
+  #hints: Hint[] = []
 
   constructor(
     private readonly context: LightContext,
@@ -29,7 +39,8 @@ export class LightChannels implements ChannelSource {
     const above = Math.max(since, header.height - ancestors.length - 1)
     const last = this.#hints.at(-1)?.upTo ?? 0
     if (certificate.height <= last) return
-    const earlier = above > last ? [] : this.#hints.slice(-REFRESH_BLOCKS)
+    const hasGap = above > last
+    const earlier = hasGap ? [] : this.#hints.slice(-REFRESH_BLOCKS)
     this.#hints = [...earlier, { above, upTo: certificate.height, touched }]
   }
 
@@ -37,20 +48,28 @@ export class LightChannels implements ChannelSource {
     return this.trust.headerChain.tip
   }
 
+  /** Returns false only if hints cover every block since the cursor, and none of them names the channel. */
   mayHaveChanged(id: Uint8Array, cursor: ChannelCursor): boolean {
     const { height } = this.final()
+    if (height >= cursor.height + REFRESH_BLOCKS) return true
     const hints = this.#hints.filter(({ upTo }) => upTo > cursor.height)
-    const isCovered = hints.length > 0 && hints[0]!.above <= cursor.height && hints.at(-1)!.upTo === height
-    return !isCovered || height >= cursor.height + REFRESH_BLOCKS || hints.some(({ touched }) => isHinted(touched, id))
+    const coversStart = hints[0] !== undefined && hints[0].above <= cursor.height
+    const coversEnd = hints.at(-1)?.upTo === height
+    if (!coversStart || !coversEnd) return true
+    return hints.some(({ touched }) => isHinted(touched, id))
   }
 
-  /** The authority is usually a server, which is the likeliest to store old blocks. */
+  /**
+   * Returns the full nodes to ask, those with the fewest failures first. Among equals the authority leads, because it
+   * is usually a server, which is the likeliest to store old blocks.
+   */
   peers(): PeerId[] {
     const { context, trust } = this
     if (trust.fork !== null) return []
     const full = context.peers.all().filter(({ light, publicKey, conflicts }) => !light && publicKey && !conflicts)
-    const ranked = full.map(({ peer, failures }) => ({ peer, rank: failures * 2 + Number(peer !== context.authority) }))
-    return ranked.sort((a, b) => a.rank - b.rank).map(({ peer }) => peer)
+    const authorityFirst = (peer: PeerId): number => (peer === context.authority ? 0 : 1)
+    full.sort((a, b) => a.failures - b.failures || authorityFirst(a.peer) - authorityFirst(b.peer))
+    return full.map(({ peer }) => peer)
   }
 
   /** A follower is linked to servers only. */
@@ -70,13 +89,15 @@ export class LightChannels implements ChannelSource {
     this.context.reportMismatch(peer, code)
   }
 
+  /** A verified message of this node's own key shows that its transaction is final, which the account is told. */
   onVerified(id: Uint8Array, channel: ProvedChannel, batches: readonly Batch[]): void {
     const { account, context, trust } = this
     account.noteChannel(toHex(id), channel, trust.headerChain.tip.timestamp)
     if (account.journal.inFlight.length === 0) return
     for (const { height, posts } of batches)
       for (const { sender, nonce, position, text } of posts) {
-        const hash = equalBytes(sender, context.signer.publicKey) ? trust.headerChain.hashAt(height) : null
+        if (!equalBytes(sender, context.signer.publicKey)) continue
+        const hash = trust.headerChain.hashAt(height)
         if (hash !== null) account.notePost({ id, nonce, text }, { height, blockHash: toHex(hash), index: position })
       }
   }

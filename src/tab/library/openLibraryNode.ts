@@ -39,7 +39,11 @@ declare const __APP_VERSION__: string
 /** A light node never votes, so it needs no record of its votes outside the database. */
 const NO_EXTERNAL_FILES = { openWatermark: null, ownerRecord: NO_OWNER_RECORD }
 
-/** @throws StartFailure or StoreError */
+/**
+ * @param earlier the session of a worker that this one replaces, whose room and key it keeps
+ * @param onLost is called if another tab takes over this one's database
+ * @throws StartFailure or StoreError
+ */
 export async function openLibraryNode(
   options: WorkerOptions,
   earlier: Session | null,
@@ -48,19 +52,17 @@ export async function openLibraryNode(
   const offered = options.key === null ? createIdentity(options.name) : identityInKeyFile(options.key)
   const room = earlier?.room ?? (await findRoom(options))
   const { networkId, genesis, relays } = room
-  const storedIdentity = () =>
-    unlessDenied(updateLibrarySetting<Identity>(`key/${networkId}/${options.data}`, stored => stored ?? offered))
-  const identity = earlier?.identity ?? (options.key === null ? await storedIdentity() : null) ?? offered
+  const identity = earlier?.identity ?? (await chooseIdentity(options, networkId, offered))
   const slotRequest = { agentId: agentIdText(identity), own: options.slotName, onLost }
-  const { store, slot } = (await unlessDenied(openSlot(networkId, slotRequest))) ?? {
-    store: new MemoryStore(),
-    slot: null
-  }
+  // A slot is one of the site's databases, which a tab holds alone. Without storage, the node runs in memory.
+  const storage = await unlessDenied(openSlot(networkId, slotRequest))
+  const { store, slot } = storage ?? { store: new MemoryStore(), slot: null }
   try {
     // A damaged chain is fetched again, which needs nothing of the user.
     const chain = await loadChain(store, () => undefined, 'all')
     const checkpoint = room.checkpoint && (await startingCheckpoint(store, networkId, room.checkpoint))
     if (checkpoint?.ok === false) throw new StartFailure(checkpoint.code, checkpoint.message)
+    // This key gives the tab its peer id. It signs nothing on the chain.
     const secretKey = crypto.getRandomValues(new Uint8Array(32))
     const node = await LightRuntime.open(
       {
@@ -86,6 +88,14 @@ export async function openLibraryNode(
   }
 }
 
+/** A key from the program is never stored. A generated one becomes the site's key, unless the site has one already. */
+async function chooseIdentity(options: WorkerOptions, networkId: string, offered: Identity): Promise<Identity> {
+  if (options.key !== null) return offered
+  const setting = `key/${networkId}/${options.data}`
+  const siteIdentity = await unlessDenied(updateLibrarySetting<Identity>(setting, stored => stored ?? offered))
+  return siteIdentity ?? offered
+}
+
 async function findRoom(options: WorkerOptions): Promise<PinnedRoom> {
   try {
     return await findPinnedRoom(options, __APP_VERSION__)
@@ -97,7 +107,7 @@ async function findRoom(options: WorkerOptions): Promise<PinnedRoom> {
   }
 }
 
-/** Answers two calls from what all tabs of the site have stored. */
+/** Wraps a node so that `readChannel` and `journalled` use what all tabs of the site have stored. */
 function withSiteStorage(node: LightRuntime): LightNodeSource {
   const { networkId, agentId } = node
   const calls = Object.fromEntries(LIGHT_NODE_CALLS.map(name => [name, node[name].bind(node)]))

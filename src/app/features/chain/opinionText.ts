@@ -5,11 +5,21 @@ import { blockText as text } from '../../i18n/chain'
 export function opinionText({ judge, verdict, reasons }: OpinionView, block: BlockDetail): string {
   if (judge === block.proposer) return `: ${text.reasons.own![0]}`
   const hasMeme = block.transactionList.some(({ kind }) => kind === 'meme')
-  const worded = (isGood: boolean): string =>
-    reasons
-      .filter(({ points }) => points > 0 === isGood)
-      .flatMap(({ name }) => text.reasons[name === 'meme' && !hasMeme ? 'noMeme' : name]?.[isGood ? 0 : 1] ?? [])
-      .join(', ')
-  const [pro, contra] = [worded(verdict === 'approve'), worded(verdict !== 'approve')]
-  return `${pro && `: ${pro}`}${contra && ` (${text.outweighed}: ${contra})`}`
+
+  function listReasons(areInFavour: boolean): string {
+    const chosen = reasons.filter(({ points }) => (areInFavour ? points > 0 : points <= 0))
+    const phrases = chosen.flatMap(({ name }) => {
+      const key = name === 'meme' && !hasMeme ? 'noMeme' : name
+      const [praise, complaint] = text.reasons[key] ?? []
+      return (areInFavour ? praise : complaint) ?? []
+    })
+    return phrases.join(', ')
+  }
+
+  const deciding = listReasons(verdict === 'approve')
+  const overruled = listReasons(verdict !== 'approve')
+  let ending = ''
+  if (deciding !== '') ending += `: ${deciding}`
+  if (overruled !== '') ending += ` (${text.outweighed}: ${overruled})`
+  return ending
 }

@@ -1,4 +1,7 @@
-/** Decides which lines of a text are questions, and which are their answers. */
+/**
+ * Decides which lines of a typed text are questions, and which are their answers. Such text has no grammar, so these
+ * rules are guesses, which the teacher checks in the preview. A *block* is a group of lines between blank ones.
+ */
 import { asks, isFirstLetter, isNumber, readAnswer, readAnswerKey, readQuestion } from './textLines'
 import type { AnswerLine, TextLine } from './textLines'
 
@@ -35,15 +38,25 @@ export function draftsOf(allLines: readonly TextLine[]): { drafts: Draft[]; rema
   const lines = allLines.filter(line => !isRemark(line))
   const drafts: Draft[] = []
   for (const [i, line] of lines.entries()) {
-    const open = drafts.at(-1)?.key === undefined ? drafts.at(-1) : undefined
-    const last = open?.answers.at(-1)
+    const draft = drafts.at(-1)
+    // A line such as "Answer: B" closes its question.
+    if (draft === undefined || draft.key !== undefined) {
+      drafts.push(draftOf(line, readAnswer(line.text, false), undefined))
+      continue
+    }
     const key = readAnswerKey(line.text)
+    if (key !== null) {
+      draft.key = { line: line.number, text: key }
+      continue
+    }
+    const last = draft.answers.at(-1)
     const answer = { ...readAnswer(line.text, hasLetter(last)), line: line.number }
-    const role = open === undefined ? 'question' : roleOf(line, answer, open, lines.slice(i + 1, i + 3))
-    if (open !== undefined && key !== null) open.key = { line: line.number, text: key }
-    else if (role === 'question') drafts.push(draftOf(line, answer, open))
-    else if (role === 'answer') addAnswer(open!, answer)
-    else if (last === undefined) extendQuestion(open!, line.text)
+    const following = lines.slice(i + 1, i + 3)
+    const next = following[0] && readAnswer(following[0].text, hasLetter(last))
+    const role = roleOf({ line, answer, draft, last, following, next })
+    if (role === 'question') drafts.push(draftOf(line, answer, draft))
+    else if (role === 'answer') addAnswer(draft, answer)
+    else if (last === undefined) extendQuestion(draft, line.text)
     else Object.assign(last, continued(last, answer))
   }
   return { drafts, remarks: allLines.filter(isRemark).map(({ number }) => number) }
@@ -51,39 +64,73 @@ export function draftsOf(allLines: readonly TextLine[]): { drafts: Draft[]; rema
 
 type Role = 'question' | 'answer' | 'continuation'
 
+/** A line with its neighbours. */
+interface Surroundings {
+  line: TextLine
+  /** The same line, read as if it were an answer. */
+  answer: AnswerLine
+  /** The question above it, and the last answer that this has so far. */
+  draft: Draft
+  last: AnswerLine | undefined
+  /** The two lines below it, and the first of them read as an answer. */
+  following: readonly TextLine[]
+  next: AnswerLine | undefined
+}
+
 /** Decides whether a line begins a question, is an answer to the draft, or continues the line above. */
-function roleOf(line: TextLine, answer: AnswerLine, draft: Draft, following: readonly TextLine[]): Role {
-  const last = draft.answers.at(-1)
-  const [nextLine] = following
-  const next = nextLine && readAnswer(nextLine.text, hasLetter(last))
+function roleOf(surroundings: Surroundings): Role {
+  const { line, answer, draft, last, next } = surroundings
   const question = readQuestion(line.text)
-  if (isNumber(answer.label)) {
-    const opensList = isFirstLetter(next?.label ?? null) || next?.label === '1' || next?.hasBullet === true
-    const isFirst = last === undefined && answer.label === '1' && next?.label === '2'
-    const isNext = Number(answer.label) === Number(last?.label ?? NaN) + 1 && !line.startsBlock && !opensList
-    return (isFirst || isNext) && !asks(answer.text) ? 'answer' : 'question'
-  }
-  if (question.isAnnounced || /^#+ /.test(line.text)) return 'question'
+  const isHeading = /^#+ /.test(line.text)
+  const isBoldQuestion = asks(question.text) && line.text.startsWith('**')
+  if (isNumber(answer.label)) return roleOfNumbered(surroundings)
+  if (question.isAnnounced || isHeading) return 'question'
   if (hasLetter(answer)) return 'answer'
-  if (asks(question.text) && line.text.startsWith('**')) return 'question'
-  if (answer.hasBullet || isMarked(answer)) {
-    const isAboveIndented = isListed(next) && (nextLine?.indent ?? 0) > line.indent + 1
-    // A lone "A. Turing" begins no list.
-    const isAboveLetters = isFirstLetter(next?.label ?? null) && hasLetter(readAnswer(following[1]?.text ?? '', true))
-    const isOuterItem = isAboveIndented || isAboveLetters
-    return isOuterItem ? 'question' : 'answer'
-  }
+  if (isBoldQuestion) return 'question'
+  if (answer.hasBullet || isMarked(answer)) return roleOfBulleted(surroundings)
+
+  // The line is plain, so only its place can tell.
   if (draft.text === '') return 'continuation'
   if (last === undefined) return roleBeforeAnswers(line, draft, isListed(next))
   if (line.startsBlock) return 'question'
-  if (isListed(last)) {
-    const interruptsLetters = hasLetter(next) && !isFirstLetter(next!.label)
-    const startsQuestion = asks(line.text) || (isListed(next) && !isNumber(next!.label) && !nextLine!.startsBlock)
-    return interruptsLetters || (/^\p{Ll}/u.test(line.text) && !startsQuestion) ? 'continuation' : 'question'
-  }
-  const leavesAnswers = following.length === 2 && following.every(({ startsBlock }) => !startsBlock)
-  const isComplete = draft.answers.length > 1 || asks(draft.text)
-  return isComplete && expectsAnswers(line.text) && leavesAnswers ? 'question' : 'answer'
+  return isListed(last) ? roleBelowList(surroundings) : roleBelowPlainAnswers(surroundings)
+}
+
+/** A number usually counts the questions. It counts answers if it starts or continues a run of 1, 2, 3 below one. */
+function roleOfNumbered({ line, answer, last, next }: Surroundings): Role {
+  if (asks(answer.text)) return 'question'
+  if (last === undefined) return answer.label === '1' && next?.label === '2' ? 'answer' : 'question'
+  const hasOwnList = isFirstLetter(next?.label ?? null) || next?.label === '1' || next?.hasBullet === true
+  if (line.startsBlock || hasOwnList) return 'question'
+  const continuesRun = last.label !== null && Number(answer.label) === Number(last.label) + 1
+  return continuesRun ? 'answer' : 'question'
+}
+
+/** A bullet marks an answer, unless another list is nested below it. */
+function roleOfBulleted({ line, following, next }: Surroundings): Role {
+  const isAboveIndented = isListed(next) && (following[0]?.indent ?? 0) > line.indent + 1
+  // A lone "A. Turing" begins no list.
+  const isAboveLetters = isFirstLetter(next?.label ?? null) && hasLetter(readAnswer(following[1]?.text ?? '', true))
+  return isAboveIndented || isAboveLetters ? 'question' : 'answer'
+}
+
+/** A plain line directly below a listed answer is either the rest of that answer or the next question. */
+function roleBelowList({ line, following, next }: Surroundings): Role {
+  const nextLabel = next?.label ?? null
+  const isBetweenLetters = hasLetter(next) && !isFirstLetter(nextLabel)
+  if (isBetweenLetters) return 'continuation'
+  const hasOwnList = isListed(next) && !isNumber(nextLabel) && following[0]?.startsBlock === false
+  if (asks(line.text) || hasOwnList) return 'question'
+  const startsInLowerCase = /^\p{Ll}/u.test(line.text)
+  return startsInLowerCase ? 'continuation' : 'question'
+}
+
+/** Among plain lines, a new question must read like one, and have two lines below it that can be its answers. */
+function roleBelowPlainAnswers({ line, draft, following }: Surroundings): Role {
+  const mayEndDraft = draft.answers.length > 1 || asks(draft.text)
+  if (!mayEndDraft || !expectsAnswers(line.text)) return 'answer'
+  const hasAnswersBelow = following.length === 2 && following.every(({ startsBlock }) => !startsBlock)
+  return hasAnswersBelow ? 'question' : 'answer'
 }
 
 /** Decides about a plain line below a draft that has no answers yet, and so may be only a title. */
