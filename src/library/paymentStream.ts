@@ -62,7 +62,7 @@ const startAt = (height: number): Result<Start> => ({ ok: true, value: { positio
 /**
  * Starts at the cursor's own block, so that `contradicts` can check it. If the cursor is from a room that has been
  * replaced, the new room may need hours to reach that height. The stream then starts at the newest block instead, whose
- * time shows the mistake at once.
+ * time shows the mistake at once if the cursor has a timestamp.
  */
 function startAfter<Run extends NodeFeed & NodeCalls>(
   listeners: NodeListeners<Run>,
@@ -105,7 +105,7 @@ async function* read<Run extends NodeFeed & NodeCalls>(
   const start = await starting
   if (!start.ok) return throwUnlessEnded(start)
   let height = Math.max(1, start.value.height)
-  /** The attempts in a row that have brought no blocks. */
+  /** The failed attempts in a row. A whole outage counts as one, so that there is still a pause between attempts. */
   let failures = 0
 
   function canRead(status: Status): boolean {

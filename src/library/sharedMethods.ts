@@ -31,7 +31,7 @@ interface Host extends Pick<HandleHost, 'inspectIntent'> {
 
 interface SharedParts<Run extends NodeFeed & NodeCalls> {
   methods: Omit<SharedNode, 'stop'>
-  /** Runs a call when the queue of reads has room for it. A kind of node builds its own reads on this or the next. */
+  /** Runs a call when the queue of reads has room for it. Full and light nodes use it for their further reads. */
   read: Read<Run>
   /** Like `read`, but first lets a full node catch up, so that it does not answer from an old state. */
   readState: Read<Run>
@@ -41,7 +41,7 @@ interface SharedParts<Run extends NodeFeed & NodeCalls> {
 
 /**
  * A *run* is a node from one start to the next stop or crash. The methods outlast a restart, so each asks for the
- * current run when it is called. Many are `async` only so that they reject, and do not throw, if there is none.
+ * current run when it needs one. Many are `async` only so that they reject, and do not throw, if there is none.
  * @param current returns the node's current run, or throws if it has none
  */
 export function sharedMethods<Run extends NodeFeed & NodeCalls>(

@@ -82,8 +82,8 @@ function isProved(
   const entryHash = pairHash(bytes.subarray(0, 32), bytes.subarray(32))
   const root = rootOfBranch(entryHash, gindex, siblings)
   if (!root || !equalBytes(root, stateRoot)) return false
-  // Users choose the bytes of other records, such as a poll's, and could imitate an entry there. The branch passes
-  // the record's number, so the reader checks that this is one of the channels' records.
+  // Users choose the bytes of other records, such as a poll's, and could imitate an entry there. One sibling
+  // holds the record's number, so the reader checks that this is one of the channels' records.
   const number = siblings[NUMBER_SIBLING]!.subarray(0, 4)
   return CHANNEL_RECORD_NUMBERS.some(each => equalBytes(u32le(each), number))
 }

@@ -64,7 +64,7 @@ export class Seats {
   }
 
   /**
-   * Sorts the calls of the previous election. A member stays on standby, or comes to it from a held call once its
+   * Continues the calls of the previous election. A member stays on standby, or comes to it from a held call once its
    * heartbeat is recent. Every other call is held, until it is too old.
    */
   #takeOverCalls(calls: readonly Call[], earlierStandby: readonly Call[]): void {
@@ -99,7 +99,7 @@ export class Seats {
   callStandby(): void {
     const needed = this.#neededWeight
     const isHeavyEnough = (member: { publicKey: Uint8Array }): boolean => this.weightOf(member) >= needed
-    // These two are functions because each call changes them.
+    // These two are functions because they change with every member that is called.
     const called = (): number => this.standby.filter(isHeavyEnough).length
     const wanted = (): number =>
       Math.min(MAX_STANDBY - this.standby.length, STANDBY_MEMBERS + this.vacancies - called())
@@ -111,7 +111,7 @@ export class Seats {
     }
     // Every candidate can have a seat, so nobody needs to queue.
     this.callHeaviest(candidates, wanted())
-    if (this.vacancies > 0 && this.genesis.membership === MEMBERSHIP_STAKE)
+    if (this.vacancies !== 0 && this.genesis.membership === MEMBERSHIP_STAKE)
       this.#callGuests(agent => !isHeavyEnough(agent))
   }
 

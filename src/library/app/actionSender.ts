@@ -31,7 +31,7 @@ const VERDICT_MISSED: Failure = {
 interface PendingAction {
   entry: OutboxEntry
   readonly text: string
-  /** Ends the wait of `send`. It is missing if another tab or an earlier run has sent the action. */
+  /** Ends the wait of `send`. It is set only if this copy of the application has sent the action. */
   resolve?: (result: Result<AcceptedAction>) => void
 }
 
@@ -169,7 +169,7 @@ export class ActionSender {
     if (signed === null || signed.nonce > this.#appliedNonce) return null
 
     // The application has read past this nonce without matching it. Either the action was dropped, or it was applied
-    // before the outbox showed its nonce. A caller of `send` must know which, so it waits for the outbox's outcome.
+    // while failing storage hid its nonce. A caller of `send` must know which, so it waits for the outbox's outcome.
     const isAwaited = action.resolve !== undefined
     if (isAwaited && outcome === null) return null
     return VERDICT_MISSED

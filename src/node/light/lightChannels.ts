@@ -1,6 +1,6 @@
 /**
  * Lets a light node read channels. Each update of a server's feed has a *hint*, which says what its blocks have
- * touched. The node saves requests by asking only about the channels that a hint names.
+ * touched. While the node follows a feed, it rarely asks about a channel that no hint names.
  */
 import type { ChannelCursor } from '../../bridge/channels'
 import type { ProvedChannel } from '../../core/channels/channelProof'
@@ -89,7 +89,7 @@ export class LightChannels implements ChannelSource {
     this.context.reportMismatch(peer, code)
   }
 
-  /** A verified message of this node's own key shows that its transaction is final, which the account is told. */
+  /** Tells the account about this key's own messages, whose transactions are now known to be final. */
   onVerified(id: Uint8Array, channel: ProvedChannel, batches: readonly Batch[]): void {
     const { account, context, trust } = this
     account.noteChannel(toHex(id), channel, trust.headerChain.tip.timestamp)

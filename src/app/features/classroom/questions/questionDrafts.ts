@@ -96,7 +96,7 @@ function roleOf(surroundings: Surroundings): Role {
   return isListed(last) ? roleBelowList(surroundings) : roleBelowPlainAnswers(surroundings)
 }
 
-/** A number usually counts the questions. It counts answers if it starts or continues a run of 1, 2, 3 below one. */
+/** A number usually counts the questions. Only a list that runs 1, 2, 3 directly below a question holds answers. */
 function roleOfNumbered({ line, answer, last, next }: Surroundings): Role {
   if (asks(answer.text)) return 'question'
   if (last === undefined) return answer.label === '1' && next?.label === '2' ? 'answer' : 'question'
