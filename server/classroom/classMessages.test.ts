@@ -92,7 +92,7 @@ function start(): void {
   })
 }
 
-const send = (text: string) => host.answer({ ask: 'words', text }, node)
+const send = (text: string) => host.handle({ ask: 'words', text }, node)
 const teach = (command?: object) => send(JSON.stringify({ teacher: 'secret', do: command }))
 const sign = (text: string) => ({
   text,
@@ -180,7 +180,7 @@ it('stays intact after any sequence of messages with a wrong field', async () =>
     }),
     { numRuns: 300 }
   )
-  expect(parse(ClassFrames, (await host.answer({ ask: 'past', after: 0 }, node)).body).ok).toBe(true)
+  expect(parse(ClassFrames, (await host.handle({ ask: 'past', after: 0 }, node)).body).ok).toBe(true)
 })
 
 it('starts with an intact class whatever a field of the saved file holds', async () => {

@@ -74,7 +74,7 @@ export class ClassService {
   isRunning(node: ServerNode): boolean {
     // Requesting the class state (`board`) makes the class host resume any stored class
     // synchronously.
-    this.#host.answer({ ask: 'board', since: 0, wall: false }, node).catch(logClassError)
+    this.#host.handle({ ask: 'board', since: 0, wall: false }, node).catch(logClassError)
     return this.#host.isOpen
   }
 
@@ -86,7 +86,7 @@ export class ClassService {
   ): Promise<ClassReply> {
     try {
       this.#host.admitSimulated(student)
-      return await this.#host.answer({ ask: 'words', text }, node)
+      return await this.#host.handle({ ask: 'words', text }, node)
     } catch (error) {
       logClassError(error)
       return INTERNAL_ERROR
@@ -121,7 +121,7 @@ export class ClassService {
     const command = parsed?.ok === true ? parsed.value.do : undefined
     const isChoice = command?.kind === 'address'
     if (isChoice && !(await this.init.address.choose(command.address))) return UNKNOWN_ADDRESS
-    const reply = await this.#host.answer(
+    const reply = await this.#host.handle(
       isChoice ? { ask: 'words', text: JSON.stringify({ ...message, do: undefined }) } : call,
       node
     )

@@ -159,7 +159,10 @@ export const NetworkCommand = v.object({
 })
 export type NetworkCommand = v.InferOutput<typeof NetworkCommand>
 
-/** A request from a page to the host of the class. It has the same form on every transport. */
+/**
+ * A request from a page to the host of the class. It has the same form on every transport, so two released names must
+ * stay: `wall` is set by the projector, and `words` carries a message from a student or the teacher.
+ */
 const ClassCall = v.variant('ask', [
   // An excerpt lists the students who are called `name`.
   v.object({ ask: v.literal('board'), since: Finite, wall: v.boolean(), brief: Brief, name: v.optional(v.string()) }),

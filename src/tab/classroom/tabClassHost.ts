@@ -60,7 +60,7 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
     }
   })
   const answer = async (id: string, call: ClassCall): Promise<void> => {
-    const reply = await host.answer(call, runtime).catch((error: unknown) => {
+    const reply = await host.handle(call, runtime).catch((error: unknown) => {
       logError(error)
       return INTERNAL_ERROR
     })

@@ -21,7 +21,7 @@
   // svelte-ignore state_referenced_locally
   const secret = /\/teacher=([\w-]+)/.exec(hash)?.[1] ?? null
   // svelte-ignore state_referenced_locally
-  const view = secret !== null ? 'teacher' : hash.includes('/past') ? 'past' : 'wall'
+  const view = secret !== null ? 'teacher' : hash.includes('/past') ? 'past' : 'projector'
   const client = view === 'past' ? null : new ClassClient(secret)
   const classHistory = new ClassHistory()
   /** How often the clock updates. Countdowns show whole seconds, so twice a second is enough. */
@@ -40,7 +40,7 @@
   const rewoundTo = $derived(client?.board?.rewoundTo ?? null)
   $effect(() => {
     // The projector view fetches the history only when the teacher rewinds.
-    if (view === 'past' || (view === 'wall' && rewoundTo !== null)) void classHistory.fetch()
+    if (view === 'past' || (view === 'projector' && rewoundTo !== null)) void classHistory.fetch()
   })
   const lastFrameAt = $derived(classHistory.frames.at(-1)?.at ?? now)
   const shownBoard = $derived(
@@ -81,7 +81,7 @@
     <div class="actions">
       <a class="button" href="#/">{c.mainPage}</a>
       <a class="button" href="#/learn/teach">{c.howToTeach}</a>
-      {#if view === 'wall' && client?.error}<ClassCodeForm />{/if}
+      {#if view === 'projector' && client?.error}<ClassCodeForm />{/if}
     </div>
   </main>
 {/if}

@@ -172,7 +172,7 @@ export class ClassHost {
     return this.#board?.pupils.find(student => student.publicKey === publicKey) ?? null
   }
 
-  async answer(call: ClassCall, node: HostNode): Promise<ClassReply> {
+  async handle(call: ClassCall, node: HostNode): Promise<ClassReply> {
     this.#skipInterruption()
     this.#resume(node)
     if (call.ask === 'past') return reply(this.#history.after(call.after, call.packed === true))
