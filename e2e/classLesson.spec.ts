@@ -123,10 +123,11 @@ describe('a classroom lesson', () => {
       await room.projector.getByRole('img', { name: /signed both, Block \d+, A, #\w{6}.*B, #\w{6}/ }).waitFor()
       await at(volunteer, async () => {
         await press(volunteer, 'Rejoin as a new node')
+        await press(teacher, 'Done')
+        await waitForProjector('the class again', /students are here/)
         await room.waitForStates('excluded', 0)
       })
       expect(await room.projector.locator('.projector').innerText()).not.toContain('Ben 2')
-      await press(teacher, 'Done')
 
       const slider = teacher.getByRole('slider', { name: 'Rewind' })
       await slider.press('Home')

@@ -36,7 +36,7 @@ const pages = [
 ]
 
 /** Code blocks in these languages show output or configure other programs, so they are not run. */
-const NON_EXECUTABLE_LANGUAGES = ['json', 'text', 'nginx', 'ini']
+const NON_EXECUTABLE_LANGUAGES = ['mermaid', 'json', 'text', 'nginx', 'ini']
 const blocks = pages.flatMap(page =>
   [...read(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)].map(([, language, text]) => ({
     page,

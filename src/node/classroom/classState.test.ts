@@ -310,8 +310,10 @@ describe('ClassState', () => {
     classState.setParticipation(key(3), true)
     expect(classState.networkCommand(now).liars).toEqual([key(3)])
     classState.update({ ...classState.snapshot, convicted: [key(2)] }, now)
-    expect(classState.networkCommand(now).liars).toEqual([key(2)])
-    expect(verdictAtEnd()).toMatchObject({ finding: 'caught' })
+    const { experiment, outcome, pupils } = classState.board(now)
+    const { name } = pupils.find(({ publicKey }) => publicKey === key(2))
+    expect(experiment).toBeNull()
+    expect(outcome).toMatchObject({ verdict: { finding: 'caught' }, cast: { affected: [{ name }] } })
   })
 
   it('stops counting a convicted student as a voter while the validator set still lists the key', () => {

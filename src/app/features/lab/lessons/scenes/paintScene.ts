@@ -8,6 +8,7 @@ import { BLOCK } from '../../moment'
 import type { BlockLook, Flight, Frame, Picture } from './story'
 
 const [RING_HEIGHT, CHAIN_HEIGHT, PAIR_HEIGHT] = [330, 80, 270]
+/** The ring is an ellipse, which leaves room for names and chips above and below it. */
 export const CENTRE: Point = { x: WIDTH / 2, y: 174 }
 const RADIUS: Point = { x: 112, y: 69 }
 /** A message starts and rests this far from a creature's centre. */
