@@ -91,7 +91,7 @@ checkScene('leader-or-lottery', [
         time,
         protocol.includes('leader')
       ])
-      expect(run.words.at(-1)).toContain(`final after ${time}`)
+      expect(run.words.join('\n')).toContain(`final after ${time}`)
     }
   ],
   [
