@@ -43,25 +43,31 @@ export function outcomeRecorder(): (message: ChannelMessage, refusal: string | n
   }
 }
 
-/** The wording of an error may differ between copies without harm. */
-export const differ = (a: Outcome, b: Outcome): boolean =>
-  (a.refusal === null) !== (b.refusal === null) || (a.state !== null && b.state !== null && a.state !== b.state)
+/** The wording of a refusal may differ between copies without harm. */
+const verdictsDiffer = (a: Outcome, b: Outcome): boolean => (a.refusal === null) !== (b.refusal === null)
+
+export function differ(a: Outcome, b: Outcome): boolean {
+  if (verdictsDiffer(a, b)) return true
+  const areBothRecorded = a.state !== null && b.state !== null
+  return areBothRecorded && a.state !== b.state
+}
+
+const hasFields = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
 
 const show = (value: unknown): string =>
   value === undefined ? 'missing' : JSON.stringify(value).slice(0, MAX_SHOWN_CHARS)
 
 /** Descends to the first place in which two JSON values differ. */
 function narrow(a: unknown, b: unknown, path: string): [path: string, a: unknown, b: unknown] {
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return [path, a, b]
-  const [left, right] = [a, b] as Record<string, unknown>[] as [Record<string, unknown>, Record<string, unknown>]
-  const key = Object.keys({ ...a, ...b }).find(each => JSON.stringify(left[each]) !== JSON.stringify(right[each]))
-  return key === undefined
-    ? [path, a, b]
-    : narrow(left[key], right[key], Array.isArray(a) ? `${path}[${key}]` : `${path}.${key}`)
+  if (!hasFields(a) || !hasFields(b)) return [path, a, b]
+  const key = Object.keys({ ...a, ...b }).find(each => JSON.stringify(a[each]) !== JSON.stringify(b[each]))
+  if (key === undefined) return [path, a, b]
+  return narrow(a[key], b[key], Array.isArray(a) ? `${path}[${key}]` : `${path}.${key}`)
 }
 
+/** The outcomes must differ, so either their verdicts do, or both have a recorded state. */
 function describe(names: readonly [string, string], a: Outcome, b: Outcome): string {
-  if ((a.refusal === null) !== (b.refusal === null)) {
+  if (verdictsDiffer(a, b)) {
     const [accepted, refused] = a.refusal === null ? names : names.toReversed()
     return `It was accepted by ${accepted}, but refused by ${refused}: ${a.refusal ?? b.refusal}`
   }
@@ -76,6 +82,7 @@ export function firstDifference(channel: string, histories: readonly History[], 
   for (let index = 0; index < length; index++) {
     const outcomeIn = (history: History): Outcome => {
       const outcome = history.outcomes[index]!
+      // A state that was not recorded can still be read while no later message has changed it.
       const isNewest = outcome.state === null && history.outcomes.length === index + 1
       return isNewest ? { ...outcome, state: shorten(stateToJson(history.state())) } : outcome
     }

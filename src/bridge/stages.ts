@@ -59,8 +59,11 @@ export async function scoreStages(
 /** Whether the result of a search with the attacks `used` also holds for a stage with the attacks `wanted`. */
 function settles(result: CheckResult, used: readonly Attack[], wanted: readonly Attack[]): boolean {
   const { scenario, settings, error } = result
+  // A protocol that passes also passes with fewer attacks, and one that fails also fails with more.
   if (!hasFailed(result)) return wanted.every(attack => used.includes(attack))
   if (used.every(attack => wanted.includes(attack))) return true
   // Without a counterexample, the file either could not be loaded or was too expensive for these attacks.
-  return scenario === null || settings === null ? error?.code !== 'timeout' : fitsProtocol(scenario, settings, wanted)
+  if (scenario === null || settings === null) return error?.code !== 'timeout'
+  // The counterexample may happen to need only the stage's attacks.
+  return fitsProtocol(scenario, settings, wanted)
 }

@@ -61,8 +61,11 @@ export const FAULTS: { [Kind in Fault['kind']]: Descriptor<FaultOf<Kind>> } = {
   hold: {
     fields: { ...filter, releaseAt: v.nullable(Time) },
     // A Byzantine node needs no help from the network to keep a message back, or to ignore one.
-    isAllowed: ({ from, to, until, releaseAt }, allows, areByzantine) =>
-      areByzantine(from) || areByzantine(to) || (until !== null && allows(releaseAt === null ? 'loss' : 'delay')),
+    isAllowed({ from, to, until, releaseAt }, allows, areByzantine) {
+      if (areByzantine(from) || areByzantine(to)) return true
+      // The network itself must become stable in the end.
+      return until !== null && allows(releaseAt === null ? 'loss' : 'delay')
+    },
     describe(fault, { when, does, messages, senders, receivers, are, instances }) {
       const { at, from, to, releaseAt } = fault
       if (isWait(fault)) return `Until ${timeOf(at)}, the network does not count as stable, so the run continues.`
@@ -89,8 +92,12 @@ export const FAULTS: { [Kind in Fault['kind']]: Descriptor<FaultOf<Kind>> } = {
   crash: {
     fields: { node: NodeId, at: Time, until: v.nullable(Time) },
     isAllowed: ({ until }, allows) => allows(until === null ? 'crash' : 'restart'),
-    describe: ({ node, at, until }) =>
-      `At ${timeOf(at)}, node ${node} crashes and ${until === null ? 'never returns' : `restarts ${timeOf(until) === timeOf(at) ? 'at once' : `at ${timeOf(until)}`} with only its disk`}.`,
+    describe({ node, at, until }) {
+      const crash = `At ${timeOf(at)}, node ${node} crashes`
+      if (until === null) return `${crash} and never returns.`
+      const restart = timeOf(until) === timeOf(at) ? 'at once' : `at ${timeOf(until)}`
+      return `${crash} and restarts ${restart} with only its disk.`
+    },
     // A restart is to blame only if the node must lose its state. Otherwise, cutting the node off does as well.
     substitutes({ node, at, until }) {
       const cutOff = (start: number, end: number): Fault[] =>
@@ -118,6 +125,7 @@ export const FAULTS: { [Kind in Fault['kind']]: Descriptor<FaultOf<Kind>> } = {
     isAllowed: (_, allows) => allows('drift'),
     describe: ({ node, percent }, { when }) =>
       `${when}, the clock of node ${node} runs ${percent < 100 ? 'slow' : 'fast'}, at ${percent}% of the true speed.`,
+    // The candidates are the speeds between the true one and the fault's, the mildest first.
     weaker: ({ percent }) =>
       [90, 110, 75, 125, 50, 150, 25, 200].flatMap(to => ((to - 100) * (percent - to) > 0 ? { percent: to } : [])),
     shades: ({ node }, _, id) => node === id,

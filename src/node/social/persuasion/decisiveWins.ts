@@ -26,11 +26,11 @@ export interface VoteTimes {
 /** Whether the rival gets a quorum first. Nobody votes for it once the time has come for the better block. */
 export function rivalWins(voters: readonly VoteTimes[], quorum: number): boolean {
   const weightOf = (some: readonly VoteTimes[]): number => some.reduce((sum, { weight }) => sum + weight, 0)
-  return voters.some(
-    ({ rival: slot }) =>
-      weightOf(voters.filter(({ own, rival }) => rival < own && rival <= slot)) >= quorum &&
-      weightOf(voters.filter(({ own }) => own <= slot)) < quorum
-  )
+  return voters.some(({ rival: slot }) => {
+    const forRival = voters.filter(({ own, rival }) => rival < own && rival <= slot)
+    const forBlock = voters.filter(({ own }) => own <= slot)
+    return weightOf(forRival) >= quorum && weightOf(forBlock) < quorum
+  })
 }
 
 /**
@@ -43,8 +43,9 @@ function scoreOf({ tree, opinions }: NodeCore, rival: BlockEntry, judge: Uint8Ar
   const signed = opinions.find(height, rival.hash, cachedHex(judge))
   if (signed) return decodeOpinion(signed).score
   const [before, after] = [tree.get(rival.parent)?.state, tree.stateOf(rival)]
-  const record = before?.agent(judge)
-  if (!before || !after || !record || !transactions || !isBot(record)) return null
+  if (!before || !after || !transactions) return null
+  const record = before.agent(judge)
+  if (!record || !isBot(record)) return null
   const facts = {
     ...NEUTRAL_FACTS,
     ...relationFacts(before, judge, header.proposer),
@@ -58,7 +59,10 @@ function scoreOf({ tree, opinions }: NodeCore, rival: BlockEntry, judge: Uint8Ar
   return evaluateBlock(personalityOfRecord(record), facts, { judge, block: rival.hashBytes }).score
 }
 
-/** @param entry a final block */
+/**
+ * Returns one entry for each cause without which a rival would have won. `ally` is null if the cause is the meme.
+ * @param entry a final block
+ */
 export function decisiveWins(core: NodeCore, entry: BlockEntry): DecisiveWin[] {
   const { tree, rounds, opinions } = core
   const { height, header } = entry
@@ -76,9 +80,13 @@ export function decisiveWins(core: NodeCore, entry: BlockEntry): DecisiveWin[] {
     const { agent } = signed
     return { agent, key: cachedHex(agent), opinion, isAlly: facts.allianceTrust > 0, gains: gainsOf(opinion, facts) }
   })
+
+  const { weights, total } = set
+  /** How much of a judge's score for the block is due to the cause that is taken away. */
   type Loss = (judge: (typeof judges)[number]) => number
+  /** A validator whose opinion is unknown votes for the block at once, and never for the rival. */
   function beats(rival: BlockEntry, loss: Loss): boolean {
-    const voters = [...set!.weights].map(([key, weight]): VoteTimes => {
+    const voters = [...weights].map(([key, weight]): VoteTimes => {
       const judge = judges.find(each => each.key === key)
       const ofRival = judge ? scoreOf(core, rival, judge.agent) : null
       return {
@@ -87,16 +95,17 @@ export function decisiveWins(core: NodeCore, entry: BlockEntry): DecisiveWin[] {
         rival: ofRival === null ? Infinity : rival.header.rank + delaySlots(ofRival, tasteSlots)
       }
     })
-    return rivalWins(voters, quorumWeight(set!.total))
+    return rivalWins(voters, quorumWeight(total))
   }
 
-  // Without the proposer's meme, the block would be judged by any other meme in it.
-  const memes = (entry.transactions ?? []).filter(({ kind }) => kind === TX_MEME)
   const causes: { ally: string | null; loss: Loss }[] = judges
     .filter(({ isAlly }) => isAlly)
     .map(ally => ({ ally: ally.key, loss: judge => (judge === ally ? ally.gains.ties : 0) }))
-  if (memes.length > 0 && memes.every(({ sender }) => equalBytes(sender, header.proposer)))
-    causes.push({ ally: null, loss: ({ gains }) => gains.meme })
+  // Without the proposer's meme, the block would be judged by any other meme in it.
+  const memes = (entry.transactions ?? []).filter(({ kind }) => kind === TX_MEME)
+  const hasOnlyOwnMemes = memes.length > 0 && memes.every(({ sender }) => equalBytes(sender, header.proposer))
+  if (hasOnlyOwnMemes) causes.push({ ally: null, loss: ({ gains }) => gains.meme })
+
   // If a rival should have won even so, the block won by luck.
   const rivals = tree.at(height).filter(each => each.parent === entry.parent && each.header.rank > header.rank)
   if (rivals.some(rival => beats(rival, () => 0))) return []

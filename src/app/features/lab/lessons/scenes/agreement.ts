@@ -53,7 +53,7 @@ export async function twoPayments(api: SimApi, acts: LabAction[], until = 5000) 
     const final = round.timeline.final.get(node)
     return final !== undefined && final.at <= time ? payeeOf(final.block) : null
   }
-  const winner = round.winners[0]!
+  const winner = round.winner
   const agreedStep = (sentence: string, at: number): StoryStep =>
     drawnStep(sentence, at, () => [
       agreedOrder(payeeOf(winner), round.finalisers(winner, at)),
@@ -161,7 +161,7 @@ export const validityScene = defineScene(
     const { height, madeAt } = run.trace.blocks.find(({ proposer, rank }) => proposer === WREN && rank === 0)!
     const round = new Round(run, height)
     const block = round.blockBy(WREN)
-    const winner = round.winners[0]!
+    const winner = round.winner
     const checks = winner !== block
     const greedy = round.senders({ kind: 'vote', block })
     const steps = [

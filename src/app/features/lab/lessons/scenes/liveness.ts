@@ -16,6 +16,7 @@ import { chooseFaults, faultyVote, smallFaults } from './drawings/faults'
 import type { Faults } from './drawings/faults'
 import { inbox, smallWait, waitForBlock } from './drawings/waiting'
 import type { Wait } from './drawings/waiting'
+import { required } from './required'
 import { FAULTY_HEIGHT, Round } from './round'
 import { defineScene, drawnStep } from './story'
 import type { StoryStep } from './story'
@@ -33,7 +34,7 @@ function waitStep(round: Round, at: number, say: (ms: number) => string): StoryS
   return { ...step, frameAt: time => ({ ...step.frameAt(time), marks: watch(time - from) }) }
 }
 
-const firstVoteAt = (round: Round, block: number): number => round.messages({ kind: 'vote', block })[0]!.sentAt
+const firstVoteAt = (round: Round, block: number): number => round.firstMessage({ kind: 'vote', block }).sentAt
 
 const crashedLeader = situation(5, node =>
   node === MOTH ? { role: roles.leader, isDown: true, chips: [CRASHED] } : {}
@@ -46,15 +47,16 @@ export const leaderFailure = defineScene(
     const hasCrashed = option === 'crashed'
     const run = await simulate(api, '', { mode: 'leader', acts: [hasCrashed ? crash(MOTH) : slow(MOTH, 600)] }, 8500)
     const round = new Round(run, FAULTY_HEIGHT, { roles: { [MOTH]: roles.leader } })
-    const [due, proposer] = [dueAt(run.trace, round.timeline), round.proposerOf(round.winners[0]!)]
+    const due = dueAt(run.trace, round.timeline)
+    const proposer = round.proposerOf(round.winner)
     const name = round.name(proposer)
     const later = new Round(run, FAULTY_HEIGHT, { roles: { [proposer]: roles.backup, [MOTH]: roles.leader } })
-    const proposal = later.blockStep(text.backup(name), round.winners[0]!)
+    const proposal = later.blockStep(text.backup(name), round.winner)
     const steps = [
       round.step(text.opening(round.height, hasCrashed), { at: due }),
       waitStep(round, hasCrashed ? proposal.from : (proposal.from + proposal.to) / 2, text.silence),
       proposer === MOTH ? { ...proposal, sentence: text.inTime(proposal.to - due) } : proposal,
-      later.voteStep(text.quorum(name, round.quorum), round.winners[0]!),
+      later.voteStep(text.quorum(name, round.quorum), round.winner),
       later.finalStep(text.final(name))
     ]
     return { steps, href: momentHref(run, proposal.from) }
@@ -76,9 +78,9 @@ const proposalRuns = defineScene(
     const hasLeader = option === 'leader'
     const mode = hasLeader ? 'leader' : 'lowestHash'
     const run = await simulate(api, '', { nodes: 4, mode, acts: hasCrashed ? [crash(FERN)] : [] }, 20_000)
-    const { height, proposer, waitMs } = finalSinceFault(run.trace).find(({ rank }) =>
-      hasCrashed ? rank > 0 : rank === 0
-    )!
+    // A backup's block wins only at a height where the crashed node was ranked first.
+    const shown = finalSinceFault(run.trace).find(({ rank }) => (hasCrashed ? rank > 0 : rank === 0))
+    const { height, proposer, waitMs } = required(shown, 'a final block after the fault')
     const round = new Round(run, height)
     const first = hasCrashed ? FERN : proposer
     const due = dueAt(run.trace, round.timeline)
@@ -113,6 +115,7 @@ const proposalRuns = defineScene(
 )
 export const leaderOrLottery = comparing(proposalRuns, ['leader', 'all'], 'rows')
 
+/** For each option, the fault of each node by its number. */
 const FAULTS: Record<string, Faults> = {
   one: [undefined, 'crashed'],
   byzantine: [undefined, 'byzantine'],
@@ -137,7 +140,7 @@ const faultRuns = defineScene(
     })
     const round = new Round(run, FAULTY_HEIGHT)
     const honest = round.nodes.filter(node => !faulty.includes(node))
-    const votes = { kind: 'vote', block: round.ranking[0]!, from: honest, to: honest } as const
+    const votes = { kind: 'vote', block: round.bestBlock, from: honest, to: honest } as const
     const voters = round.senders(votes)
     const isFinal = round.winners.length > 0
     const steps = [
@@ -187,11 +190,11 @@ const silenceRuns = defineScene(
       round.step(text.missing(round.height), {
         send: { kind: 'vote', from: nodes, to: nodes },
         show: (node, time) => [
-          { seats: { voters: round.received('vote', round.winners[0]!, node, time), needed: round.nodes.length } }
+          { seats: { voters: round.received('vote', round.winner, node, time), needed: round.nodes.length } }
         ],
         nodes
       }),
-      waitStep(turn, firstVoteAt(turn, turn.winners[0]!), ms => text.timeout(turn.height, ms)),
+      waitStep(turn, firstVoteAt(turn, turn.winner), ms => text.timeout(turn.height, ms)),
       round.step((late.length > 0 ? text.alive : text.unknown)(endAt), {
         send: { kind: 'block', from: FERN },
         at: endAt,
@@ -221,7 +224,8 @@ export const vetoScene = defineScene(
   async (api, option, text) => {
     const run = await trialRun(api, 'veto-for-ever', option)
     const round = new Round(run, 1)
-    const [best, second] = round.ranking as [number, number]
+    const best = round.bestBlock
+    const second = required(round.ranking[1], 'a second proposal')
     const name = round.name(round.proposerOf(best))
     const critics = round.senders({ kind: 'vote', block: second })
     const loyal = round.nodes.filter(node => !critics.includes(node))

@@ -12,7 +12,8 @@ import { colourOf, situation } from './cast'
 import { mineInPartition, mineOnFork } from './drawings/branches'
 import { manyCases } from './drawings/shares'
 import { GREY } from './drawings/things'
-import { miningSteps } from './mining'
+import { blockOf, miningSteps } from './mining'
+import { required, settingsFor } from './required'
 import { defineScene, drawnStep } from './story'
 import type { Chip } from './story'
 
@@ -34,18 +35,21 @@ export const forksScene = defineScene(
   longestChainScenes.forks,
   { opening: situation(5, searching), activity: mineOnFork },
   async (api, option, text) => {
-    const pace = { usual: 500, faster: 200, slower: 1000 }[option]!
+    const pace = settingsFor(option, { usual: 500, faster: 200, slower: 1000 })
     const trace = await mineHonestly(api, pace)
-    const { nodes, previous, tip } = reorganisations(trace)[0]!
-    const c = trace.blocks[tip]!
-    const [a, b] = [trace.blocks[Math.min(previous, c.parent)]!, trace.blocks[Math.max(previous, c.parent)]!]
+    // A and B are rivals at one height, in the order of mining. C extends one of them, so `nodes` drop the other.
+    const { nodes, previous, tip } = required(reorganisations(trace)[0], 'a reorganisation')
+    const c = blockOf(trace, tip)
+    const a = blockOf(trace, Math.min(previous, c.parent))
+    const b = blockOf(trace, Math.max(previous, c.parent))
     const names = { [a.id]: 'A', [b.id]: 'B', [c.id]: 'C' }
+    const letterOf = (block: number): string => names[block] ?? ''
     // The rivals lie equally far from their parent, so the picture does not say which will win.
     const rows = Object.fromEntries(trace.blocks.slice(0, a.id).map(({ id }) => [id, 0.5]))
     Object.assign(rows, { [a.id]: 0, [b.id]: 1, [c.id]: Number(c.parent === b.id) })
     const show = (_: number, last: number): Chip[] => [
       {
-        block: { colour: last === 0 ? GREY : colourOf(trace.blocks[last]!.miner), name: names[last] ?? '' },
+        block: { colour: last === 0 ? GREY : colourOf(blockOf(trace, last).miner), name: letterOf(last) },
         text: text.latest
       }
     ]
@@ -53,15 +57,15 @@ export const forksScene = defineScene(
     const areStale = chainMomentAt(trace, trace.until)
       .status.slice(1)
       .map(status => status === 'stale')
-    const [first, second, third] = [a, b, c].map(({ miner }) => trace.names[miner]!) as [string, string, string]
+    const minerOf = ({ miner }: { miner: number }): string => namesOf(trace, [miner])
     const arrival = (id: number) => Math.max(...trace.messages.flatMap(m => (m.block === id ? m.arriveAt : [])))
     const { stale, mined } = chainStats(trace)
     const steps = [
       step(text.opening, a.minedAt - 1, a.minedAt - 1),
-      step(text.found(first), a.minedAt, b.minedAt - 1, { send: m => m.block === a.id }),
-      step(text.rival(second, b.minedAt - a.minedAt), b.minedAt, arrival(b.id), { send: m => m.block === b.id }),
-      step(text.longer(third, names[c.parent]!), c.minedAt - 1, c.minedAt),
-      step(text.undone(namesOf(trace, nodes), names[previous]!), c.minedAt, arrival(tip), {
+      step(text.found(minerOf(a)), a.minedAt, b.minedAt - 1, { send: m => m.block === a.id }),
+      step(text.rival(minerOf(b), b.minedAt - a.minedAt), b.minedAt, arrival(b.id), { send: m => m.block === b.id }),
+      step(text.longer(minerOf(c), letterOf(c.parent)), c.minedAt - 1, c.minedAt),
+      step(text.undone(namesOf(trace, nodes), letterOf(previous)), c.minedAt, arrival(tip), {
         send: m => m.block === tip
       }),
       drawnStep(text.rate(pace, stale, mined), trace.until, () =>
@@ -76,11 +80,18 @@ export const splitMinersScene = defineScene(
   longestChainScenes.partition,
   { opening: situation(5, searching, SPLIT.left), activity: mineInPartition },
   async (api, option, text) => {
-    const power = { equal: [1, 1, 1, 1, 1], weak: [5, 5, 30, 30, 30], strong: [30, 30, 13, 13, 14] }[option]!
+    const power = settingsFor(option, {
+      equal: [1, 1, 1, 1, 1],
+      weak: [5, 5, 30, 30, 30],
+      strong: [30, 30, 13, 13, 14]
+    })
     const trace = valueOf(await api.runLongestChain({ ...PARTITIONED, power }, REPAIR_MS + 500))
-    const shares = powerShares(trace.script)
-    const creatures = trace.names.map((name, node) => ({ name, role: miningText.share(shares[node]!) }))
-    const first = trace.blocks.find(({ minedAt }) => minedAt > FAULT_MS)!
+    const shareOf = (node: number): number => powerShares(trace.script)[node] ?? 0
+    const creatures = trace.names.map((name, node) => ({ name, role: miningText.share(shareOf(node)) }))
+    const first = required(
+      trace.blocks.find(({ minedAt }) => minedAt > FAULT_MS),
+      'a block during the partition'
+    )
     // Each side has a row, equally far from the blocks that they share.
     const sideOf = (miner: number): number => (SPLIT.left.includes(miner) ? 0 : 1)
     const rows: number[] = []
@@ -90,10 +101,10 @@ export const splitMinersScene = defineScene(
     }
     const step = miningSteps(trace, { heights: [0, chainStats(trace).height], creatures, rows, caption: text.caption })
     const { left, right, dropped, lostConfirmations } = partitionStats(trace, SPLIT)
-    const { nodes, at } = reorganisations(trace).at(-1)!
+    const { nodes, at } = required(reorganisations(trace).at(-1), 'a reorganisation after the repair')
     const steps = [
-      step(text.opening(shares[MOTH]! + shares[FERN]!), FAULT_MS, FAULT_MS),
-      step(text.alone(trace.names[first.miner]!), first.minedAt, first.minedAt + trace.latencyMs[1], {
+      step(text.opening(shareOf(MOTH) + shareOf(FERN)), FAULT_MS, FAULT_MS),
+      step(text.alone(namesOf(trace, [first.miner])), first.minedAt, first.minedAt + trace.latencyMs[1], {
         send: m => m.block === first.id
       }),
       step(text.grown(left, right), first.minedAt + trace.latencyMs[1], REPAIR_MS - 1),

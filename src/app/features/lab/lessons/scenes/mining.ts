@@ -6,6 +6,7 @@ import { chainMomentAt } from '../../longestChain/chainStats'
 import { treeRows } from '../../longestChain/treeLayout'
 import { partitionAt } from '../../moment'
 import { firstNodes } from '../../scriptedFaults'
+import { required } from './required'
 import type { BlockLook, ChainLink, Chip, Frame, StoryStep } from './story'
 
 export interface MiningOptions {
@@ -31,6 +32,10 @@ type StepChanges = Partial<Pick<MiningOptions, 'send' | 'show' | 'heights'>>
 /** The rows of the picture. A branch above the first row is drawn in the last. */
 const ROWS = 3
 
+/** A block's id is its index in the trace. The ids follow the order of mining, and 0 is the genesis. */
+export const blockOf = ({ blocks }: ChainTrace, id: number): ChainTrace['blocks'][number] =>
+  required(blocks[id], `block ${id}`)
+
 /** Returns a function that makes one step, which plays from `from` to `to` and may override what is shown. */
 export function miningSteps(trace: ChainTrace, defaults: MiningOptions) {
   const { blocks } = trace
@@ -40,25 +45,28 @@ export function miningSteps(trace: ChainTrace, defaults: MiningOptions) {
   const rows = hasRowEach ? blocks.map(({ miner }) => Math.max(0, creatureOf(miner))) : treeRows(blocks, outcome)
   const rowOf = (block: number): number => ((defaults.rows?.[block] ?? rows[block] ?? 0) + ROWS) % ROWS
   const look = (block: number): BlockLook => ({
-    colour: (block === 0 ? UNKNOWN_AVATAR : simulatedAvatarAt(creatureOf(blocks[block]!.miner))).fill,
-    ...(block in names && { name: names[block]! })
+    colour: (block === 0 ? UNKNOWN_AVATAR : simulatedAvatarAt(creatureOf(blockOf(trace, block).miner))).fill,
+    ...(block in names && { name: names[block] })
   })
-  const showTip = (_: number, tip: number): Chip[] => [{ block: look(tip), text: text.blocks(blocks[tip]!.height) }]
+  const showTip = (_: number, tip: number): Chip[] => [
+    { block: look(tip), text: text.blocks(blockOf(trace, tip).height) }
+  ]
 
   function frameAt(time: number, options: MiningOptions): Frame {
     const { heights, caption = text.tree, show = showTip } = options
     const { tips, best, status } = chainMomentAt(trace, time)
     const links = status.flatMap((now, id): ChainLink[] => {
-      const { height, parent } = blocks[id]!
+      const { height, parent } = blockOf(trace, id)
       if (height < heights[0] || height > heights[1]) return []
       // A block that has just been published for a tie is nobody's tip, but it has not lost yet.
-      const isDropped = now === 'stale' && outcome[id] !== 'main' && height < blocks[best]!.height
+      const isDropped = now === 'stale' && outcome[id] !== 'main' && height < blockOf(trace, best).height
       const link = { ...look(id), column: height - heights[0], row: rowOf(id), parentRow: rowOf(parent) }
-      return [now === 'private' ? { ...link, state: 'secret' } : isDropped ? { ...link, state: 'dropped' } : link]
+      if (now === 'private') return [{ ...link, state: 'secret' }]
+      return [isDropped ? { ...link, state: 'dropped' } : link]
     })
     const left = partitionAt(trace.script, time)?.left
     return {
-      creatures: creatures.map((each, i) => ({ ...each, isDown: false, chips: show(i, tips[i]!, time) })),
+      creatures: creatures.map((each, i) => ({ ...each, isDown: false, chips: show(i, tips[i] ?? 0, time) })),
       sides: left === undefined ? null : [left, firstNodes(creatures.length).filter(node => !left.includes(node))],
       chain: { caption, columns: heights[1] - heights[0] + 1, links }
     }
@@ -67,7 +75,9 @@ export function miningSteps(trace: ChainTrace, defaults: MiningOptions) {
   return (sentence: string, from: number, to: number, changes: StepChanges = {}): StoryStep => {
     const options = { ...defaults, ...changes }
     const flights = trace.messages
-      .filter(m => m.sentAt >= from && m.sentAt <= to && m.to < creatures.length && creatureOf(m.from) !== m.to)
+      .filter(m => m.sentAt >= from && m.sentAt <= to)
+      // A creature that stands for several nodes gets one copy of a message, and sends none to itself.
+      .filter(m => m.to < creatures.length && creatureOf(m.from) !== m.to)
       .filter(m => options.send?.(m))
       .map(m => ({
         ...m,

@@ -18,6 +18,7 @@ import { keysAlone, keysAndOwners, personOf } from './drawings/keys'
 import { manyCases, shareBars, winsByNode } from './drawings/shares'
 import { GREY } from './drawings/things'
 import { miningSteps } from './mining'
+import { required, settingsFor } from './required'
 import { defineScene, drawnStep } from './story'
 import type { Chip, Frame } from './story'
 
@@ -29,6 +30,10 @@ const RUNS = { doubleSpend: 500, selfishMining: 90, sybil: 30 }
 export const repeatAttack = async (api: SimApi, attack: Attack): Promise<Tally[]> =>
   valueOf(await api.runAttacks({ attack, seed: SEED, first: 1, count: RUNS[attack.kind] }))
 
+type Side = 'attacker' | 'honest'
+const SIDES: readonly Side[] = ['attacker', 'honest']
+const sideOf = (miner: number): Side => (miner === ATTACKER ? 'attacker' : 'honest')
+
 /** Plays one run as a race between the attacker and all honest miners. */
 async function race(api: SimApi, attack: Attack & { percent: number }, run: number, names = {}) {
   const { trace, events, tally } = valueOf(await api.traceAttack(attack, SEED, run))
@@ -39,8 +44,9 @@ async function race(api: SimApi, attack: Attack & { percent: number }, run: numb
     caption: attack.kind === 'doubleSpend' ? attackScenes.confirmations.legend : miningText.race,
     names
   })
-  const minedBy = (isAttacker: boolean, time = Infinity) =>
-    trace.blocks.filter(({ miner, minedAt, id }) => id > 0 && (miner === ATTACKER) === isAttacker && minedAt <= time)
+  const mined = trace.blocks.slice(1)
+  const minedBy = (side: Side, time = Infinity) =>
+    mined.filter(({ miner, minedAt }) => sideOf(miner) === side && minedAt <= time)
   const tallies = await repeatAttack(api, attack)
   return { trace, events, tally, step, minedBy, tallies, rate: sumOf(tallies) }
 }
@@ -65,26 +71,28 @@ export const confirmationsScene = defineScene(
   attackScenes.confirmations,
   { opening: startOfAttack(30, 'S') },
   async (api, option, text) => {
-    const { percent, run } = {
+    const { percent, run } = settingsFor(option, {
       usual: { percent: 30, run: 14 },
       weak: { percent: 10, run: 3 },
       strong: { percent: 45, run: 8 }
-    }[option]!
+    })
     const attack = { kind: 'doubleSpend', percent, confirmations: 6 } as const
     // In each of these runs, the payment's block is the next after the first secret one.
     const { trace, events, step, minedBy, tallies, rate } = await race(api, attack, run, { 1: 'S', 2: 'P' })
-    const [payment, end] = [minedBy(false)[0]!, trace.until]
-    const [deliveredAt, decidedAt] = events.map(({ at }) => at) as [number, number]
+    const payment = required(minedBy('honest')[0], 'an honest block')
+    const deliveredAt = required(events[0], 'the delivery of the goods').at
+    const { at: decidedAt, kind: decision } = required(events[1], 'the end of the race')
+    const end = trace.until
     const showing = (...extra: Chip[]) => ({
       show: (creature: number, tip: number, time: number): Chip[] =>
         creature === ATTACKER
-          ? [{ text: miningText.blocks(minedBy(true, time).length) }, ...extra]
+          ? [{ text: miningText.blocks(minedBy('attacker', time).length) }, ...extra]
           : [{ text: text.confirmed(confirmations(trace.blocks, tip, payment.id)) }]
     })
-    const lengths = (time: number) => [minedBy(true, time).length, minedBy(false, time).length] as const
+    const lengths = (time: number) => [minedBy('attacker', time).length, minedBy('honest', time).length] as const
     const paidAt = payment.minedAt + trace.latencyMs[1]
     const ending =
-      events[1]!.kind === 'gaveUp'
+      decision === 'gaveUp'
         ? [step(text.gaveUp(...lengths(end)), end, end, showing({ text: text.givesUp }))]
         : [
             step(text.ahead(...lengths(decidedAt)), deliveredAt, decidedAt, showing()),
@@ -111,31 +119,34 @@ export const selfishScene = defineScene(
   { opening: startOfAttack(40) },
   async (api, option, text) => {
     // In each of these runs, a lead of two blocks pays off before a tie is lost.
-    const { percent, run } = { usual: { percent: 40, run: 24 }, weak: { percent: 25, run: 153 } }[option]!
+    const { percent, run } = settingsFor(option, { usual: { percent: 40, run: 24 }, weak: { percent: 25, run: 153 } })
     const attack = { kind: 'selfishMining', percent, gammaPercent: 0 } as const
     const { trace, events, tally, step, minedBy, rate } = await race(api, attack, run)
     const show = (creature: number, _: number, time: number): Chip[] => {
       const { status } = chainMomentAt(trace, time)
-      const own = minedBy(creature === ATTACKER, time).map(({ id }) => status[id])
+      const own = minedBy(sideOf(creature), time).map(({ id }) => status[id])
       const count = (wanted: string) => own.filter(each => each === wanted).length
       const secret = count('private') > 0 ? [{ text: text.secret(count('private')) }] : []
       return [{ text: text.rewards(count('main')) }, ...secret]
     }
     const override = events.findIndex(({ kind }) => kind === 'overrode')
     const loss = events.findIndex(({ kind }, i) => kind === 'adopted' && events[i - 1]?.kind === 'tied')
-    const [hiddenAt, overrideAt, lostAt] = [events[override - 1]!.at, events[override]!.at, events[loss]!.at]
-    const [wonAt, end] = [overrideAt + trace.latencyMs[1], trace.until]
+    const hiddenAt = required(events[override - 1], 'a secret lead').at
+    const overrideAt = required(events[override], 'the publication of that lead').at
+    const lostAt = required(events[loss], 'a lost tie').at
+    const wonAt = overrideAt + trace.latencyMs[1]
+    const end = trace.until
     const outcome = chainMomentAt(trace, end).status
-    const kept = [true, false].map(isAttacker => minedBy(isAttacker).map(({ id }) => outcome[id] === 'main'))
+    const kept = SIDES.map(side => minedBy(side).map(({ id }) => outcome[id] === 'main'))
     // Only the start of the run is played, so its blocks can be drawn large.
     const heights = [0, START_COLUMNS - 1] as const
-    const lead = minedBy(true, hiddenAt).length
+    const lead = minedBy('attacker', hiddenAt).length
     const steps = [
       step(text.opening(percent), 0, 0, { show, heights }),
       step(text.hidden(lead), 0, hiddenAt, { show, heights }),
       step(text.overrode(lead), overrideAt, wonAt, { show, heights, send: m => m.from === ATTACKER }),
       step(text.lostTie, wonAt, lostAt, { show, heights }),
-      drawnStep(text.total(minedBy(true).length, trace.blocks.length - 1, tally), end, () => earnings(kept)),
+      drawnStep(text.total(minedBy('attacker').length, trace.blocks.length - 1, tally), end, () => earnings(kept)),
       drawnStep(text.rate(percent, rate), end, () =>
         shareBars({ avatar: avatarOf(ATTACKER), name: pictureText.mining.attacker }, [
           [pictureText.mining.power, percent / 100],
@@ -147,14 +158,17 @@ export const selfishScene = defineScene(
   }
 )
 
-/** The number of blocks that the Sybil attack shows, and a seed with which their shares are typical. */
-const [SYBIL_BLOCKS, SYBIL_SEED] = [20, 583]
+/** The number of blocks that the Sybil attack shows. */
+const SYBIL_BLOCKS = 20
+/** A seed with which the shares of those blocks are typical. */
+const SYBIL_SEED = 583
 
 export const sybilScene = defineScene(
   attackScenes.sybil,
   { opening: { marks: keysAndOwners(16) } },
   async (api, option, text) => {
-    const [identities, byPower] = [option === 'many' ? 16 : 4, option === 'byPower']
+    const identities = option === 'many' ? 16 : 4
+    const byPower = option === 'byPower'
     // Quartz is the fifth node, and every later node is another of its keys.
     const keys = firstNodes(SYBIL_OTHERS + identities)
     const power = keys.map(key => (byPower && key < QUARTZ ? identities : 1))
@@ -164,7 +178,7 @@ export const sybilScene = defineScene(
     const blocks = trace.blocks.slice(1, SYBIL_BLOCKS + 1)
     const winners = blocks.map(({ miner }) => personOf(miner))
     const own = blocks.filter(({ miner }) => personOf(miner) === QUARTZ)
-    const first = own[0]!
+    const first = required(own[0], 'a block by Quartz')
     const end = Math.max(...blocks.map(({ minedAt }) => minedAt))
     const people = SYBIL_OTHERS + 1
     const steps = [

@@ -7,7 +7,12 @@ import { bead, cross, FULL_TURN, interpolate, line, zigzag } from '../../diagram
 import { BLOCK } from '../../moment'
 import type { BlockLook, Flight, Frame, Picture } from './story'
 
-const [RING_HEIGHT, CHAIN_HEIGHT, PAIR_HEIGHT] = [330, 80, 270]
+/** The height of a picture that holds only the ring. */
+const RING_HEIGHT = 330
+/** What a chain below the ring adds to that height. */
+const CHAIN_HEIGHT = 80
+/** The height of a picture of two creatures with their chain. */
+const PAIR_HEIGHT = 270
 /** The ring is an ellipse, which leaves room for names and chips above and below it. */
 export const CENTRE: Point = { x: WIDTH / 2, y: 174 }
 const RADIUS: Point = { x: 112, y: 69 }
@@ -22,7 +27,10 @@ const angleOf = (position: number, count: number): number => FULL_TURN * (1 / 4 
 function pointAt(angle: number, count: number, distance = 1): Point {
   const angles = Array.from({ length: count }, (_, position) => angleOf(position, count))
   const across = Math.max(...angles.map(Math.cos))
-  const [top, bottom] = count === 2 ? [-1, 1] : [Math.min(...angles.map(Math.sin)), Math.max(...angles.map(Math.sin))]
+  // Two creatures stand level with each other, so their own heights would give the ring none.
+  const heights = count === 2 ? [-1, 1] : angles.map(Math.sin)
+  const top = Math.min(...heights)
+  const bottom = Math.max(...heights)
   return {
     x: CENTRE.x + (RADIUS.x * distance * Math.cos(angle)) / across,
     y: CENTRE.y + (RADIUS.y * (2 * distance * Math.sin(angle) - top - bottom)) / (bottom - top)
@@ -37,15 +45,22 @@ type Segment = readonly [Point, Point]
 /** Returns the lines that separate the two sides. They pass through a creature that is on neither. */
 function tearOf([left, right]: NonNullable<Frame['sides']>, order: readonly number[]): Segment[] {
   const count = order.length
-  const positions = [...order.keys()].filter(position => [...left, ...right].includes(order[position]!))
-  const ends = positions.flatMap((position, i) => {
-    const next = positions[i + 1] ?? positions[0]! + count
-    const isBorder = left.includes(order[position]!) !== left.includes(order[next % count]!)
-    return isBorder ? [pointAt(angleOf((position + next) / 2, count), count, 1.3)] : []
+  const seats = order.flatMap((node, position) =>
+    left.includes(node) || right.includes(node) ? { position, isLeft: left.includes(node) } : []
+  )
+  const [first] = seats
+  if (first === undefined) return []
+  // A line leaves the ring wherever two neighbours are on different sides. The last seat's neighbour is the first.
+  const ends = seats.flatMap((seat, i) => {
+    const next = seats[i + 1] ?? { ...first, position: first.position + count }
+    if (seat.isLeft === next.isLeft) return []
+    return pointAt(angleOf((seat.position + next.position) / 2, count), count, 1.3)
   })
   const centre = pointAt(0, count, 0)
+  // The ends come in pairs, whose two segments meet near the centre.
   return ends.map((end, i) => {
-    const middle = interpolate(end, ends[i % 2 === 0 ? i + 1 : i - 1]!, 0.5)
+    const partner = ends[i % 2 === 0 ? i + 1 : i - 1] ?? end
+    const middle = interpolate(end, partner, 0.5)
     const distance = Math.hypot((middle.x - centre.x) / RADIUS.x, (middle.y - centre.y) / RADIUS.y)
     return [end, interpolate(centre, middle, Math.min(1, BEND / distance))]
   })
@@ -53,9 +68,12 @@ function tearOf([left, right]: NonNullable<Frame['sides']>, order: readonly numb
 
 /** Returns the fraction of the first segment at which the second crosses it, or Infinity. */
 function crossing([a, b]: Segment, [c, d]: Segment): number {
+  // The sign says on which side of the line from p to q the point r lies.
   const area = (p: Point, q: Point, r: Point): number => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x)
-  const [before, after] = [area(c, d, a), area(c, d, b)]
-  return before * after <= 0 && area(a, b, c) * area(a, b, d) <= 0 ? before / (before - after) : Infinity
+  const before = area(c, d, a)
+  const after = area(c, d, b)
+  const doCross = before * after <= 0 && area(a, b, c) * area(a, b, d) <= 0
+  return doCross ? before / (before - after) : Infinity
 }
 
 /** Draws a block or a vote. A name of several letters needs a wider block, and does not fit on a vote. */
@@ -108,7 +126,8 @@ export function layoutOf({ chain, creatures }: Frame): { height: number; chainTo
 export const heightOf = (picture: Picture): number => ('creatures' in picture ? layoutOf(picture).height : HEIGHT)
 
 function paintChain(context: CanvasRenderingContext2D, frame: Frame, palette: Palette): void {
-  const { columns, links } = frame.chain!
+  if (frame.chain === undefined) return
+  const { columns, links } = frame.chain
   const { chainTop, rowGap } = layoutOf(frame)
   const pitch = Math.min(40, (WIDTH - 16) / columns)
   const size = Math.min(10, pitch * 0.38)
@@ -146,7 +165,7 @@ export function paintScene(
   time: number,
   order: readonly number[]
 ): void {
-  const { sides, chain } = frame
+  const { sides } = frame
   Object.assign(context, { lineCap: 'round', lineJoin: 'round', textAlign: 'center', textBaseline: 'middle' })
   const tear = sides === null ? [] : tearOf(sides, order)
   const paths = flights.flatMap(flight =>
@@ -162,5 +181,5 @@ export function paintScene(
       const size = flight.kind === 'block' ? 8 : 7
       paintBead(context, at, LAB_MESSAGE_KINDS.indexOf(flight.kind), flight, palette, size)
     }
-  if (chain !== undefined) paintChain(context, frame, palette)
+  paintChain(context, frame, palette)
 }

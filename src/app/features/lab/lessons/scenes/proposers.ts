@@ -48,7 +48,7 @@ export const sameLeader = defineScene(
     const round = new Round(run, 1)
     const numbers = run.samples['draws']?.slice(0, SHOWN_DRAWS) ?? []
     const [number = 0] = numbers
-    const block = round.winners[0]!
+    const block = round.winner
     const voters = round.senders({ kind: 'vote', block })
     const behind = round.name(round.nodes.filter(node => !voters.includes(node)))
     const same = numbers.filter(each => leaderFor(MOTH, isSound, each) === leaderFor(null, isSound, each)).length
@@ -76,10 +76,10 @@ export const grinding = defineScene(
     const run = await trialRun(api, 'lowest-block-hash', option)
     const round = new Round(run, 1)
     const { proposedAt } = round.timeline
-    const winner = round.proposerOf(round.winners[0]!)
+    const winner = round.proposerOf(round.winner)
     const ranks = round.nodes.map(node => rankOf(round, node))
     const hashes = round.nodes.map(
-      node => Number.parseInt(run.trace.blocks[round.blockBy(node)]!.hash.slice(0, 6), 16) / 16 ** 6
+      node => Number.parseInt(round.recordOf(round.blockBy(node)).hash.slice(0, 6), 16) / 16 ** 6
     )
     const lottery = (progress: number, marked?: number): Marks =>
       isSound ? attempts(ranks, marked) : sortedByHash(run.samples['variants'] ?? [], hashes, progress, marked)
@@ -103,7 +103,7 @@ const fairnessRuns = defineScene(
     const round = new Round(run, 1)
     const hasTickets = mode === 'lowestHash'
     const rule = hasTickets ? 'ticket' : 'speed'
-    const winner = round.proposerOf(round.winners[0]!)
+    const winner = round.proposerOf(round.winner)
     const others = round.nodes.filter(node => node !== OTTER)
     const arrivals = round.nodes.map(from => round.arrivalOf({ kind: 'block', from, to: others }))
     const start = round.timeline.proposedAt
@@ -145,7 +145,7 @@ export const proofOfSpace = defineScene(
     // The trial has sampled the scores of this block.
     const round = new Round(run, 2)
     const { proposedAt } = round.timeline
-    const winner = round.winners[0]!
+    const winner = round.winner
     const scores = round.nodes.map(node => run.samples[node] ?? [])
     const storers = firstNodes(WREN)
     const bestOf = (node: number): number => Math.min(...(scores[node] ?? []))
@@ -165,7 +165,7 @@ export const proofOfSpace = defineScene(
     ]
     if (round.proposerOf(winner) === WREN) steps.push(drawnStep(text.accepted, votedAt, () => target(WREN, 'wins')))
     else {
-      const waitMs = round.messages({ kind: 'vote', block: winner })[0]!.sentAt - proposedAt
+      const waitMs = round.firstMessage({ kind: 'vote', block: winner }).sentAt - proposedAt
       steps.push(
         drawnStep(text.rejected, votedAt, () => target(WREN, 'rejected')),
         drawnStep(text.late(waitMs, round.name(round.proposerOf(winner))), votedAt, () =>

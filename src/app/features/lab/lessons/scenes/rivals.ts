@@ -1,6 +1,7 @@
 /** Finds the round in which the two sides of a run's partition first vote for different blocks. */
 import { byzantineAt } from '../../voters'
 import type { NamedRun } from '../figures/figure'
+import { required } from './required'
 import { Round } from './round'
 
 /** The honest nodes on one side, the block for which they vote, and when the first of them does. */
@@ -12,12 +13,16 @@ export interface Side {
 
 /** The side that votes first comes first, and its block is named A. Equivocating nodes are on neither side. */
 export function rivals(run: Pick<NamedRun, 'script' | 'trace'>) {
-  const split = run.script.acts.find(act => act.do === 'split')!
-  const round = new Round(run, run.trace.timelines.find(({ proposedAt }) => proposedAt >= split.at)!.height)
+  const split = required(
+    run.script.acts.find(act => act.do === 'split'),
+    'a partition'
+  )
+  const firstAfterSplit = run.trace.timelines.find(({ proposedAt }) => proposedAt >= split.at)
+  const round = new Round(run, required(firstAfterSplit, 'a round during the partition').height)
   const byzantine = byzantineAt(run.script, 'two', split.at)
   const sideOf = (isLeft: boolean): Side => {
     const nodes = round.nodes.filter(node => split.left.includes(node) === isLeft && !byzantine.includes(node))
-    const { block, sentAt } = round.messages({ kind: 'vote', from: nodes })[0]!
+    const { block, sentAt } = round.firstMessage({ kind: 'vote', from: nodes })
     return { nodes, block, sentAt }
   }
   const sides: [Side, Side] = [sideOf(true), sideOf(false)]

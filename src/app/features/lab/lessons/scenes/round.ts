@@ -9,6 +9,7 @@ import type { HeightTimeline, Trace } from '../../trace'
 import { byzantineAt } from '../../voters'
 import { messageRecords } from '../experiments'
 import { CRASHED } from './cast'
+import { required } from './required'
 import type { BlockLook, Chip, Frame, StoryStep } from './story'
 
 type Message = ReturnType<typeof messageRecords>[number]
@@ -54,6 +55,9 @@ const MAX_CHIPS = 2
 const isIn = (value: number, set?: number | readonly number[]): boolean =>
   set === undefined || (typeof set === 'number' ? set === value : set.includes(value))
 
+const isSameDelivery = (a: Message, b: Message): boolean => a.from === b.from && a.to === b.to && a.block === b.block
+
+/** A node is named by its number, and a block by its index in the trace. */
 export class Round {
   readonly trace: Trace
   readonly script: LabScript
@@ -68,7 +72,7 @@ export class Round {
   ) {
     this.trace = run.trace
     this.script = run.script
-    this.timeline = run.trace.heights.get(height)!
+    this.timeline = required(run.trace.heights.get(height), `a round at height ${height}`)
     this.nodes = firstNodes(run.trace.nodes)
     this.#messages = messageRecords(run.trace).filter(message => message.height === height)
   }
@@ -79,7 +83,7 @@ export class Round {
 
   /** The proposed blocks, best rank first. */
   get ranking(): number[] {
-    return this.timeline.blocks.toSorted((a, b) => this.trace.blocks[a]!.rank - this.trace.blocks[b]!.rank)
+    return this.timeline.blocks.toSorted((a, b) => this.recordOf(a).rank - this.recordOf(b).rank)
   }
 
   /** The blocks that became final, in that order. There is more than one only in a fork. */
@@ -87,10 +91,29 @@ export class Round {
     return [...new Set(inOrder(this.timeline.final).map(({ block }) => block))]
   }
 
-  proposerOf = (block: number): number => this.trace.blocks[block]!.proposer
-  blockBy = (node: number): number => this.timeline.blocks.find(block => this.proposerOf(block) === node)!
+  /** The block that became final first. Use it only in a run where one does. */
+  get winner(): number {
+    return required(this.winners[0], `a final block at height ${this.height}`)
+  }
+
+  get bestBlock(): number {
+    return required(this.ranking[0], `a proposal at height ${this.height}`)
+  }
+
+  recordOf = (block: number): Trace['blocks'][number] => required(this.trace.blocks[block], `block ${block}`)
+
+  proposerOf = (block: number): number => this.recordOf(block).proposer
+
+  blockBy(node: number): number {
+    const proposed = this.timeline.blocks.find(block => this.proposerOf(block) === node)
+    return required(proposed, `a block by node ${node}`)
+  }
+
   /** Writes "Moth" or "Moth and Fern". */
-  name = (nodes: number | readonly number[]): string => text.list([nodes].flat().map(n => this.trace.room.names[n]!))
+  name = (nodes: number | readonly number[]): string =>
+    text.list([nodes].flat().map(node => required(this.trace.room.names[node], `node ${node}`)))
+
+  firstMessage = (selection: Selection): Message => required(this.messages(selection)[0], `a ${selection.kind} message`)
 
   messages({ kind, block, from, to, where = () => true }: Selection): Message[] {
     return this.#messages.filter(
@@ -105,14 +128,17 @@ export class Round {
 
   /** Returns the senders whose message for the block the node has by this time, in order of arrival. */
   received(kind: LabMessageKind, block: number, node: number, time = Infinity): number[] {
-    const sent = this.messages({ kind, block }).flatMap(({ from, to, fate, sentAt, arriveAt }) =>
-      from === node ? { from, at: sentAt } : to === node && fate === 'arrived' ? { from, at: arriveAt } : []
-    )
+    const sent = this.messages({ kind, block }).flatMap(({ from, to, fate, sentAt, arriveAt }) => {
+      // A node has its own message as soon as it sends it.
+      if (from === node) return { from, at: sentAt }
+      return to === node && fate === 'arrived' ? { from, at: arriveAt } : []
+    })
     const fetched = this.trace.fetches.filter(each => each.kind === kind && each.block === block && each.to === node)
     const known = [...sent, ...fetched].filter(({ at }) => at <= time).sort((a, b) => a.at - b.at)
     return [...new Set(known.map(({ from }) => from))]
   }
 
+  /** The nodes that have finalised this block, or any block, by this time. */
   finalisers = (block?: number, time = Infinity): number[] =>
     this.nodes.filter(node => {
       const final = this.timeline.final.get(node)
@@ -125,15 +151,15 @@ export class Round {
   }
 
   look(block: number): BlockLook {
-    const [proposer, name] = [this.proposerOf(block), this.options.names?.[block]]
-    const colour = simulatedAvatarAt(proposer).fill
+    const name = this.options.names?.[block]
+    const colour = simulatedAvatarAt(this.proposerOf(block)).fill
     return { colour, ...(name !== undefined && { name }) }
   }
 
   step(sentence: string, options: StepOptions): StoryStep {
     const selected = (options.send === undefined ? [] : this.messages(options.send))
       .filter(({ sentAt }) => sentAt <= (options.at ?? Infinity))
-      .filter((m, i, all) => all.findIndex(o => o.from === m.from && o.to === m.to && o.block === m.block) === i)
+      .filter((message, i, all) => all.findIndex(other => isSameDelivery(message, other)) === i)
     const to = options.at ?? Math.max(...selected.map(({ arriveAt }) => arriveAt))
     return {
       sentence,
@@ -170,6 +196,7 @@ export class Round {
     if (show === 'block') return held.slice(0, MAX_CHIPS).map(({ block }) => ({ block }))
     const needed = this.quorum
     if (held.length === 0) return [{ ...(show === 'final' && { text: text.commits }), seats: { voters: [], needed } }]
+    // The blocks with the most votes are shown, in a fixed order so that their chips never swap places.
     const most = held.toSorted((a, b) => b.voters.length - a.voters.length).slice(0, MAX_CHIPS)
     return held
       .filter(each => most.includes(each))
@@ -188,21 +215,26 @@ export class Round {
     return isSlow ? text.roles.slow : undefined
   }
 
+  /** The two sides of the partition at this time. An equivocating node reaches both, so it is on neither. */
+  #sidesAt(time: number): Frame['sides'] {
+    const split = partitionAt(this.script, time)
+    if (split === null) return null
+    const equivocators = byzantineAt(this.script, 'two', split.at)
+    const honest = this.nodes.filter(node => !equivocators.includes(node))
+    return [honest.filter(node => split.left.includes(node)), honest.filter(node => !split.left.includes(node))]
+  }
+
   #frameAt(time: number, options: StepOptions): Frame {
-    const { script, nodes } = this
     const { roles, hasClock } = this.options
-    const split = partitionAt(script, time)
-    const side = (isLeft: boolean): number[] =>
-      nodes.filter(
-        node => split!.left.includes(node) === isLeft && !byzantineAt(script, 'two', split!.at).includes(node)
-      )
-    const creatures = nodes.map(node => {
-      const [isDown, role] = [outageAt(script, node, time) !== null, roles?.[node] ?? this.#faultOf(node, time)]
-      const chips = isDown || !isIn(node, options.nodes) ? [] : this.chips(node, time, options)
+    const creatures = this.nodes.map(node => {
+      const isDown = outageAt(this.script, node, time) !== null
+      const role = roles?.[node] ?? this.#faultOf(node, time)
+      const showsChips = !isDown && isIn(node, options.nodes)
+      const chips = showsChips ? this.chips(node, time, options) : []
       // A role takes the place beside the name, where the fault would be.
       if (isDown && roles?.[node] !== undefined) chips.push(CRASHED)
       return { name: this.name(node), ...(role !== undefined && { role }), isDown, chips }
     })
-    return { clock: hasClock ? text.clock(time) : undefined, creatures, sides: split && [side(true), side(false)] }
+    return { clock: hasClock ? text.clock(time) : undefined, creatures, sides: this.#sidesAt(time) }
   }
 }

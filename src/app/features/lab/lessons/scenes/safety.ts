@@ -16,6 +16,7 @@ import { moveAcross, smallSides } from './drawings/sides'
 import { evidenceOf, signing } from './drawings/signatures'
 import { letterOf, voteTable } from './drawings/voteTable'
 import type { VoteTable } from './drawings/voteTable'
+import { required, settingsFor } from './required'
 import { rivals } from './rivals'
 import type { Side } from './rivals'
 import { FAULTY_HEIGHT, Round } from './round'
@@ -32,28 +33,29 @@ const partitionRuns = defineScene(
   safetyScenes.partition,
   { opening: { marks: twoSplits }, activity: moveAcross },
   async (api, option, text) => {
-    const left = firstNodes({ twoAndThree: 2, oneAndFour: 1 }[option]!)
+    const left = firstNodes(settingsFor(option, { twoAndThree: 2, oneAndFour: 1 }))
     const run = await simulate(api, '', { acts: [partition(left)] })
     const round = new Round(run, FAULTY_HEIGHT)
     const right = round.nodes.filter(node => !left.includes(node))
-    const [ours, theirs] = [right, left].map(from => round.messages({ kind: 'vote', from })[0]!.block) as [
-      number,
-      number
-    ]
-    const votes = (block: number, [node]: number[]): number => round.received('vote', block, node!).length
+    const leftBlock = round.firstMessage({ kind: 'vote', from: left }).block
+    const rightBlock = round.firstMessage({ kind: 'vote', from: right }).block
+    // All nodes of a side get the same votes, so the first stands for them.
+    const votes = (block: number, side: number[]): number =>
+      round.received('vote', block, required(side[0], 'a node on each side')).length
+    const largerSideVotes = round.step(text.larger(right.length, votes(rightBlock, right), round.quorum), {
+      send: { kind: 'vote', block: rightBlock, to: right },
+      show: 'vote'
+    })
     const winners = round.finalisers()
     const steps = [
       round.step(text.opening(left.length, right.length, round.quorum), {
         at: round.timeline.proposedAt,
         show: 'vote'
       }),
-      round.blockStep(text.proposal(round.name(round.proposerOf(ours)), round.name(left)), ours),
-      round.step(text.larger(right.length, votes(ours, right), round.quorum), {
-        send: { kind: 'vote', block: ours, to: right },
-        show: 'vote'
-      }),
-      round.step(text.smaller(round.name(left), votes(theirs, left), round.quorum), {
-        send: { kind: 'vote', block: theirs, where: ({ nth }) => nth === 0 },
+      round.blockStep(text.proposal(round.name(round.proposerOf(rightBlock)), round.name(left)), rightBlock),
+      largerSideVotes,
+      round.step(text.smaller(round.name(left), votes(leftBlock, left), round.quorum), {
+        send: { kind: 'vote', block: leftBlock, where: ({ nth }) => nth === 0 },
         show: 'vote'
       }),
       round.finalStep(
@@ -64,7 +66,7 @@ const partitionRuns = defineScene(
     const summary = drawnStep(text.summary(right.length, winners.length > 0), run.trace.until, () =>
       smallSides(left, winners)
     )
-    return { steps, summary, href: momentHref(run, steps[2]!.to) }
+    return { steps, summary, href: momentHref(run, largerSideVotes.to) }
   }
 )
 export const partitionScene = comparing(partitionRuns, ['twoAndThree', 'oneAndFour'], 'columns')
@@ -86,8 +88,11 @@ export const quorumSizeScene = defineScene(
     const ending = isFork
       ? [round.finalStep(text.fork)]
       : [
-          round.finalStep(text.waiting(round.quorum), split.until! - 1),
-          round.finalStep(text.reconnected(round.look(round.winners[0]!).name!))
+          round.finalStep(
+            text.waiting(round.quorum),
+            required(split.until ?? undefined, 'an end of the partition') - 1
+          ),
+          round.finalStep(text.reconnected(round.winner === sides[0].block ? 'A' : 'B'))
         ]
     return { steps: [round.step(text.opening, { at: round.timeline.proposedAt }), ...votes, ...ending], href: run.href }
   }
@@ -111,7 +116,8 @@ export function overlapStory(run: NamedRun): Story {
 
   /** What the first honest node of a side to reach a verdict has counted. */
   function countOn({ nodes: honest, block, sentAt }: Side, name: string) {
-    const counter = inOrder(timeline.notarised).find(({ node }) => honest.includes(node))!.node
+    const first = inOrder(timeline.notarised).find(({ node }) => honest.includes(node))
+    const counter = required(first, 'a notarised block on each side').node
     // A node's own vote can be the last that it counts.
     const at = Math.max(sentAt, round.arrivalOf({ kind: 'vote', block, to: counter, from: [...honest, ...byzantine] }))
     const voters = round.received('vote', block, counter, at).sort()
@@ -124,7 +130,8 @@ export function overlapStory(run: NamedRun): Story {
   const voters: Voters = { regions: [only(a.voters), both, only(b.voters)], byzantine, quorum }
 
   const forkAt = forkTime(run)
-  const end = forkAt ?? Math.max(...sides[1].nodes.map(node => timeline.final.get(node)!.at))
+  const finalisedAt = (node: number): number => required(timeline.final.get(node), `a final block at node ${node}`).at
+  const end = forkAt ?? Math.max(...sides[1].nodes.map(finalisedAt))
   const finals = sides.map(({ block }) => round.finalisers(block, end).length > 0)
   const grow = (progress: number): number => fractionOf(progress, 0, 0.4)
   const steps = [
@@ -182,11 +189,15 @@ export const twoPhasesScene = defineScene(
       drawnStep(text.splitVote(round.quorum), splitAt, table([], []))
     ]
 
-    const { winners } = round
-    const [winner, rival] = winners as [number, number?]
+    const { winner, winners } = round
+    // A second final block means that the flawed rule has forked.
+    const rival = winners[1]
     if (rival !== undefined) {
       for (const [i, block] of winners.entries()) {
-        const decider = inOrder(round.timeline.final).find(each => each.block === block)!
+        const decider = required(
+          inOrder(round.timeline.final).find(each => each.block === block),
+          'a finalising node'
+        )
         const again = votersFor(block).filter(node => node !== round.proposerOf(block))
         const say = i === 0 ? text.firstQuorum : text.secondQuorum
         const decided = winners.slice(0, i + 1)
@@ -211,8 +222,10 @@ export const twoPhasesScene = defineScene(
 
     const notarised = [...new Set(inOrder(round.timeline.notarised).map(({ block }) => block))]
     const revotedAt = round.arrivalOf({ kind: 'vote', block: notarised })
-    const { finalAt } = finalBlocks(run.trace)[0]!
-    const later = new Round(run, finalBlocks(run.trace, { until: finalAt }).at(-1)!.height)
+    // The first block becomes final together with a descendant, which is the one that gets the commit votes.
+    const { finalAt } = required(finalBlocks(run.trace)[0], 'a final block')
+    const descendant = required(finalBlocks(run.trace, { until: finalAt }).at(-1), 'a final descendant')
+    const later = new Round(run, descendant.height)
     const commitsOf = (each: Round) => ({ commits: { senders: each.senders({ kind: 'final' }), height: each.height } })
     steps.push(
       drawnStep(text.notarised(notarised.map(letter).sort()), revotedAt, table(notarised, [])),
@@ -253,7 +266,7 @@ export const accountabilityScene = defineScene(
     }
     const holdsBoth = (node: number): boolean =>
       blocks.every(block => round.received('final', block, node, caughtAt).includes(QUARTZ))
-    const witness = firstNodes(QUARTZ).find(holdsBoth)!
+    const witness = required(firstNodes(QUARTZ).find(holdsBoth), 'a node that holds both votes')
     const [a = '', b = ''] = receivers.map(round.name)
     const steps = [
       drawnStep(text.opening, proposedAt, () => signing('block', [[], []])),
