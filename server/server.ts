@@ -122,7 +122,8 @@ export async function startServer(
     endSupervision = supervise(room, roomOptions, { isClassRunning, replaceRoom })
   }
   const closeRoom = async (): Promise<void> => {
-    const [previous, leaving] = [opened, students]
+    const previous = opened
+    const leaving = students
     practice?.close()
     opened = students = practice = null
     endSupervision?.()

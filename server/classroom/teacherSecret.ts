@@ -59,6 +59,7 @@ export const teacherUrl = (pageUrl: string, secret: string): string => `${pageUr
 /** Compares in constant time. A missing or malformed secret matches nothing. */
 export function isTeacher(secret: string | null, given: unknown): boolean {
   if (secret === null || !SECRET_PATTERN.test(secret) || typeof given !== 'string') return false
-  const [expected, actual] = [Buffer.from(secret), Buffer.from(given)]
+  const expected = Buffer.from(secret)
+  const actual = Buffer.from(given)
   return expected.length === actual.length && timingSafeEqual(expected, actual)
 }

@@ -129,7 +129,8 @@ async function importInto(
 }
 
 async function closedHeightsNote(store: NodeStore): Promise<string> {
-  const [closedUpTo, finalHeight] = [await store.closedUpTo(), (await store.load())!.final.height]
+  const closedUpTo = await store.closedUpTo()
+  const finalHeight = (await store.load())!.final.height
   if (closedUpTo <= finalHeight) return ''
   return (
     ` The key may have signed blocks up to height ${closedUpTo} that are missing here, so it will not vote until the chain has passed that height. ` +

@@ -104,7 +104,8 @@ function readLogin(login: string, refuse: Refuse): { username: string; credentia
 
 /** The secret has no flag, because other users of the machine can see flags. */
 function readSecret(env: Environment): string | null {
-  const [secret, file] = [env.QUORUMBLE_TURN_SECRET, env.QUORUMBLE_TURN_SECRET_FILE]
+  const secret = env.QUORUMBLE_TURN_SECRET
+  const file = env.QUORUMBLE_TURN_SECRET_FILE
   if (!file) return secret || null
   if (secret)
     throw new StartError('QUORUMBLE_TURN_SECRET and QUORUMBLE_TURN_SECRET_FILE are both set. Set one of them.')

@@ -97,7 +97,8 @@ export function chooseStory(steps: ReadStep[], trace: RunTrace): ReadStep[] {
   const uses = new Map<string, number>()
   const story = new Set<ReadStep>()
   while (story.size < STORY_STEPS[hasStalled ? 'stall' : 'failure']) {
-    let [best, bestScore] = [-1, 0]
+    let best = -1
+    let bestScore = 0
     reasons.forEach((own, index) => {
       if (story.has(steps[index]!)) return
       const weight = [...own].reduce((sum, [reason, each]) => sum + each / (1 + (uses.get(reason) ?? 0)), 0)

@@ -38,10 +38,12 @@ export function describeChange({ field, from, to }: Change): string {
   if (from === null) return `${name} = ${show(to)}`
   const whole = `${name} ${show(from)} → ${show(to)}`
   if (isScalar(from) || isScalar(to) || from.length + to.length <= VALUE_LENGTH) return whole
-  const [old, next] = [itemsOf(from), itemsOf(to)]
+  const old = itemsOf(from)
+  const next = itemsOf(to)
   const only = (own: typeof old, other: typeof old): [string, string][] =>
     [...own].filter(([key, item]) => other.get(key) !== item)
-  const [lost, gained] = [only(old, next), only(next, old)]
+  const lost = only(old, next)
+  const gained = only(next, old)
   const key = lost[0]?.[0] ?? ''
   const isOneItem = lost.length === 1 && gained.length === 1
   // A record in a list, such as an entry of a log, reads better whole.

@@ -31,7 +31,8 @@ const MAX_POLL_GAP_MS = SETTLE_MS / 4
  * even after a recovery checkpoint.
  */
 export async function reopenClosedHeights(store: NodeStore): Promise<void> {
-  const [closedUpTo, stored] = [await store.closedUpTo(), await store.load()]
+  const closedUpTo = await store.closedUpTo()
+  const stored = await store.load()
   if (stored === null || closedUpTo <= stored.final.height) return
   await store.reopenHeights()
   printError(

@@ -40,7 +40,8 @@ export class TaskQueue implements Clock {
   #readAt = { system: this.#time, monotonic: performance.now() }
 
   now(): number {
-    const [system, monotonic] = [Date.now(), performance.now()]
+    const system = Date.now()
+    const monotonic = performance.now()
     const oldest = this.#first?.since ?? Infinity
     const unhindered =
       this.#time >= system + 1

@@ -68,7 +68,8 @@ export function differenceOf(one: Standing, other: Standing, measure: Measure): 
  * for the last entrant.
  */
 export function hasClearLead(standings: readonly Standing[], index: number): boolean | null {
-  const [one, next] = [standings[index]!, standings[index + 1]]
+  const one = standings[index]!
+  const next = standings[index + 1]
   if (next === undefined) return null
   return differenceOf(one, next, one.blocksWon.mean === next.blocksWon.mean ? 'influence' : 'blocksWon').isClear
 }

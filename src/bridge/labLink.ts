@@ -98,7 +98,9 @@ function parseMessageAction(actionKind: (typeof MESSAGE_ACTIONS)[number], parts:
 
 function parseNodeAction(actionKind: (typeof NODE_ACTIONS)[number], parts: readonly string[]): LabAction | null {
   if (actionKind === 'lie') {
-    const [how, node, at] = [parts[0], parseInteger(parts[1]), parseInteger(parts[2])]
+    const how = parts[0]
+    const node = parseInteger(parts[1])
+    const at = parseInteger(parts[2])
     return isOneOf(BYZANTINE_BEHAVIOURS, how) && parts.length === 3 && !Number.isNaN(node) && !Number.isNaN(at)
       ? { do: actionKind, how, node, at }
       : null
@@ -160,7 +162,8 @@ export function parseLabLink(query: string): LabLink | null {
   // Valid links never contain percent-encoding, so none is decoded.
   const values = new Map(parts.map(part => [part.slice(0, 1), part.slice(2)]))
   const [family, mode = null, ...more] = (values.get('r') ?? '').split('.')
-  const [nodes, at] = [parseInteger(values.get('n') ?? '5'), parseInteger(values.get('t') ?? '0')]
+  const nodes = parseInteger(values.get('n') ?? '5')
+  const at = parseInteger(values.get('t') ?? '0')
   const pace = values.has('p') ? parseInteger(values.get('p')) : undefined
   const seed = values.get('s') ?? ''
   const own = values.has('j') ? parseCustomRules(values.get('j')!) : undefined

@@ -118,7 +118,8 @@ export function ancestorAt(blocks: readonly ChainBlock[], tip: number, height: n
 
 /** Returns the id of the highest block that two chains share. */
 export function commonAncestor(blocks: readonly ChainBlock[], tip: number, otherTip: number): number {
-  let [a, b] = [tip, otherTip]
+  let a = tip
+  let b = otherTip
   // A parent's id is lower than its child's.
   while (a !== b) {
     if (a > b) a = blocks[a]!.parent

@@ -84,7 +84,8 @@ export function phrasesOf(
         return labels.length === 0 ? [] : [listOfNodes(labels, noun)]
       })
       .join(' and ')
-  const [start, end] = [timeOf(fault.at), fault.until === null ? null : timeOf(fault.until)]
+  const start = timeOf(fault.at)
+  const end = fault.until === null ? null : timeOf(fault.until)
   const isBrief = start === end || fault.until === fault.at + 1
   const when = isBrief ? `At ${start}` : end === null ? `From ${start} on` : `From ${start} to ${end}`
   const does = (who: number[], verb: string): string =>

@@ -131,7 +131,8 @@ export class Alterer {
       return
     }
     // A signature may travel without its data, which the receiver then builds from other fields.
-    const [old, next] = [JSON.stringify(before), JSON.stringify(field.holder[field.name])]
+    const old = JSON.stringify(before)
+    const next = JSON.stringify(field.holder[field.name])
     for (const [name, value] of Object.entries(holder)) {
       const signed = typeof value === 'string' && SIGNATURE.test(value) ? this.protocol.signedBy(value) : null
       if (signed === null || (holder === field.holder && name === field.name)) continue

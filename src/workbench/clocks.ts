@@ -10,7 +10,8 @@ export class Clocks {
 
   /** What a node's clock shows. Where two drifts overlap, the first applies, so a clock never runs backwards. */
   read(node: number, now: number): number {
-    let [shown, since] = [now, 0]
+    let shown = now
+    let since = 0
     for (const { node: drifting, at, until, percent } of this.#drifts) {
       if (drifting !== node) continue
       shown += Math.floor((Math.max(0, Math.min(now, until) - Math.max(at, since)) * (percent - 100)) / 100)
@@ -24,7 +25,8 @@ export class Clocks {
     if (!this.#drifts.some(drift => drift.node === node)) return now + ms
     const due = this.read(node, now) + ms
     // The slowest clock runs at 1 %.
-    let [low, high] = [now + 1, now + 100 * (ms + this.#drifts.length)]
+    let low = now + 1
+    let high = now + 100 * (ms + this.#drifts.length)
     while (low < high) {
       const middle = Math.floor((low + high) / 2)
       if (this.read(node, middle) >= due) high = middle

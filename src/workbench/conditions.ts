@@ -120,7 +120,9 @@ export function instrument(
   // The protocol must not be able to name these variables, or it would see which node is lying.
   let probe = '$probe'
   while (text.includes(probe) || [...names].some(name => name.startsWith(probe))) probe += '$'
-  const [forcing, path, variables] = [`${probe}Forcing`, `${probe}Path`, `${probe}Variables`]
+  const forcing = `${probe}Forcing`
+  const path = `${probe}Path`
+  const variables = `${probe}Variables`
   const declarations = `let ${forcing} = 0, ${path} = 0; `
 
   const probeFunction = `\n;function ${probe}(next) { const taken = ${path}; ${path} = 0; ${forcing} = next; return taken }

@@ -22,7 +22,8 @@ export type Edit = [start: number, end: number, text: string]
 export const invalid = (message: string, line: number | null = null): LoadError => ({ code: 'invalid', message, line })
 
 export function applyEdits(text: string, edits: Edit[]): string {
-  let [result, position] = ['', 0]
+  let result = ''
+  let position = 0
   for (const [start, end, replacement] of edits.toSorted((a, b) => a[0] - b[0])) {
     result += text.slice(position, start) + replacement
     position = end

@@ -215,7 +215,8 @@ export class Shrinker {
   /** Applies the first option that works, which is often the very first. It assumes that all later ones work too. */
   #bisect<Option>(options: Option[], apply: (option: Option) => boolean): void {
     if (options.length === 0 || apply(options[0]!)) return
-    let [low, high] = [1, options.length]
+    let low = 1
+    let high = options.length
     while (low < high) {
       const middle = (low + high) >> 1
       if (apply(options[middle]!)) high = middle
@@ -253,6 +254,7 @@ function mergers(a: Fault, b: Fault): Fault[] {
   const period = { at: Math.min(a.at, b.at), until, releaseAt }
   const stretched = [a, b].map(fault => ({ ...fault, ...period }))
   if (a.kind === 'partition' || b.kind === 'partition') return stretched.filter(fault => fault.kind === 'partition')
-  const [from, to] = [distinct([...a.from, ...b.from]), distinct([...a.to, ...b.to])]
+  const from = distinct([...a.from, ...b.from])
+  const to = distinct([...a.to, ...b.to])
   return [{ kind: 'hold', ...period, type: a.type === b.type ? a.type : null, from, to }]
 }

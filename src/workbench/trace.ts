@@ -32,7 +32,8 @@ export function recordRun(protocol: Protocol, scenario: Scenario): RunTrace {
     shown.set(step.instance, after)
   }
   // Reading a node's state and its output can run its code, which must not change the run.
-  const [plain, recorded] = [runScenario(protocol, scenario), runScenario(protocol, scenario, { record })]
+  const plain = runScenario(protocol, scenario)
+  const recorded = runScenario(protocol, scenario, { record })
   const run = courseOf(recorded) === courseOf(plain) ? recorded : plain
   const hasFields = run.steps.some(step => step.event.kind === 'receive' && Object.keys(step.changes).length > 0)
   const { paths: _, ...shared } = run

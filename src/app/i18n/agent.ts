@@ -23,7 +23,8 @@ function whatWasHeldBack({ kind, height, agent }: Restraint): string {
 function whyHeldBack({ setting, agent, found = 0, required = 0 }: Restraint): string {
   const name = agent ? isolate(agent.name) : 'The best candidate'
   // The form shows ratios from 0 to 1.
-  const [has, needs] = [found / 1000, required / 1000]
+  const has = found / 1000
+  const needs = required / 1000
   switch (setting) {
     case 'block_interval':
       return `It waits ${interval(required)} between its blocks, but this room makes one every ${interval(found)}. With 0, it uses every turn.`

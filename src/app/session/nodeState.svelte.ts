@@ -80,7 +80,8 @@ export class NodeState {
   #lastRoster: readonly AgentView[] = []
   /** Changes only when somebody registers, so that other blocks do not recompute the names and faces. */
   readonly #roster = $derived.by(() => {
-    const [last, { agents }] = [this.#lastRoster, this]
+    const last = this.#lastRoster
+    const { agents } = this
     const isSame =
       last.length === agents.length &&
       agents.every(({ publicKey, name }, i) => publicKey === last[i]!.publicKey && name === last[i]!.name)

@@ -24,7 +24,9 @@ export const interval = (ms: number): string => (ms < 90_000 ? `${ms / 1000} s` 
 export function countdown(ms: number): string {
   const totalSeconds = Math.ceil(Math.max(0, ms) / 1000)
   const pad = (n: number) => String(n).padStart(2, '0')
-  const [h, m, s] = [Math.floor(totalSeconds / 3600), Math.floor(totalSeconds / 60) % 60, totalSeconds % 60]
+  const h = Math.floor(totalSeconds / 3600)
+  const m = Math.floor(totalSeconds / 60) % 60
+  const s = totalSeconds % 60
   return h > 0 ? `${h}:${pad(m)}:${pad(s)}` : `${m}:${pad(s)}`
 }
 

@@ -113,7 +113,8 @@ export function elect(state: StateReader, members: readonly AgentRecord[], heigh
   }
   if (genesis.committeeSize === 0 || members.length <= genesis.committeeSize)
     return { set: select(present), seating: null }
-  const [isAway, memberKeys] = [awayPredicate(state, height, genesis), new Set(members.map(keyOf))]
+  const isAway = awayPredicate(state, height, genesis)
+  const memberKeys = new Set(members.map(keyOf))
   const { fairQueue } = state.features
   const away = fairQueue ? expectedAgents(state).filter(each => isAway(each) && !memberKeys.has(keyOf(each))) : []
   const seats = new (fairQueue ? Seats : SeatsOfRules8)(state, { members, present, away }, height, genesis)

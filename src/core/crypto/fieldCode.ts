@@ -34,7 +34,9 @@ const CARRY_ORDER = [0, 4, 1, 5, 2, 6, 3, 7, 4, 8, 9, 0]
  * doubles it. All inputs are read before `out` is written, so they may overlap.
  */
 function product(isSquare: boolean): FunctionCode {
-  const [f, g, h] = [3, isSquare ? 3 : 3 + LIMBS, 3 + 2 * LIMBS]
+  const f = 3
+  const g = isSquare ? 3 : 3 + LIMBS
+  const h = 3 + 2 * LIMBS
   const load = (from: number, to: number): Code => each(LIMBS, i => [...get(from), 0x34, 2, 4 * i, ...set(to + i)])
   const term = (i: number, j: number): Code => {
     if (isSquare && i > j) return []

@@ -44,7 +44,8 @@ export function checkPassphrase(passphrase: string): Failure | null {
  * @returns the random bytes, the ciphertext and the authentication tag, concatenated
  */
 export function seal(plaintext: Uint8Array, passphrase: string, random: Uint8Array): Uint8Array {
-  const [salt, nonce] = [random.slice(0, SEAL_SALT_BYTES), random.slice(SEAL_SALT_BYTES)]
+  const salt = random.slice(0, SEAL_SALT_BYTES)
+  const nonce = random.slice(SEAL_SALT_BYTES)
   return concat(random, gcm(deriveKey(passphrase, salt), nonce).encrypt(plaintext))
 }
 

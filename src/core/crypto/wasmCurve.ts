@@ -35,9 +35,11 @@ const BASE_ROWS = 32
  * WebAssembly memory permanently. `HAS_WASM_FIELD` must be true.
  */
 export function createWasmCurve(): PublicCurve {
-  const [left, right] = [newPoint(), newPoint()]
+  const left = newPoint()
+  const right = newPoint()
   const base = new MultiplesTable(BASE_ROWS).fill(decodeBasePoint(left))
-  const [first, second] = [new MultiplesTable(1), new MultiplesTable(1)]
+  const first = new MultiplesTable(1)
+  const second = new MultiplesTable(1)
   /** The precomputed table of each public key, ordered from least to most recently used. */
   const keyTables = new Map<string, MultiplesTable>()
 

@@ -13,11 +13,9 @@ function createSimdScorer(): BatchScorer {
   const { memory, run } = instantiate(scoreModule())
   const { buffer } = memory
   fillConstants(buffer)
-  const [challengeWords, leafBuffer, scores] = [
-    new Uint32Array(buffer, SCORE_OFFSETS.challenge, 8),
-    new Uint8Array(buffer, SCORE_OFFSETS.leaves),
-    new Uint32Array(buffer, SCORE_OFFSETS.scores, RUN_LEAVES)
-  ]
+  const challengeWords = new Uint32Array(buffer, SCORE_OFFSETS.challenge, 8)
+  const leafBuffer = new Uint8Array(buffer, SCORE_OFFSETS.leaves)
+  const scores = new Uint32Array(buffer, SCORE_OFFSETS.scores, RUN_LEAVES)
   return (challenge, leaves) => {
     const view = new DataView(challenge.buffer, challenge.byteOffset)
     for (let word = 0; word < challengeWords.length; word++) challengeWords[word] = view.getUint32(4 * word)

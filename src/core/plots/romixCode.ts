@@ -119,7 +119,10 @@ function blockMix({ bytes, type, load, store, add, xor, rotate }: WordOps): {
   locals: [number, number][]
   body: Code
 } {
-  const [from, to, round, first] = [0, 1, 2, 3]
+  const from = 0
+  const to = 1
+  const round = 2
+  const first = 3
   const temp = first + CHUNK_WORDS
   const words = Array.from({ length: CHUNK_WORDS }, (_, word) => word)
   const at = (chunk: number, word: number): number => (chunk * CHUNK_WORDS + word) * bytes
@@ -169,7 +172,11 @@ const UNROLLED_WORDS = 8
  * writes the result to `out`. Each lane selects its own row.
  */
 function xorSelectedRow(word: WordOps): { parameters: number; locals: [number, number][]; body: Code } {
-  const [page, cost, out, at, rows] = [0, 1, 2, 3, 4]
+  const page = 0
+  const cost = 1
+  const out = 2
+  const at = 3
+  const rows = 4
   const lanes = word.bytes / 4
   const rowBytes = PAGE_WORDS * word.bytes
   const step = UNROLLED_WORDS * word.bytes
@@ -224,7 +231,9 @@ function gather(rows: number, offset: number): Code {
  * must be a power of two.
  */
 function romixMain(word: WordOps): { parameters: number; locals: [number, number][]; body: Code } {
-  const [cost, step, row] = [0, 1, 2]
+  const cost = 0
+  const step = 1
+  const row = 2
   const rowBytes = PAGE_WORDS * word.bytes
   const table = constant(rowBytes)
   /** The address of the spare row after the table. */

@@ -274,7 +274,8 @@ export function fillConstants(memory: ArrayBuffer): void {
   words[BLOCK_WORDS - 1] = 512
   const rotate = (value: number, bits: number): number => (value >>> bits) | (value << (32 - bits))
   for (let i = BLOCK_WORDS; i < ROUNDS; i++) {
-    const [early, late] = [words[i - 15]!, words[i - 2]!]
+    const early = words[i - 15]!
+    const late = words[i - 2]!
     words[i] =
       words[i - 16]! +
       (rotate(early, 7) ^ rotate(early, 18) ^ (early >>> 3)) +

@@ -121,7 +121,8 @@ function messageOf({ kind, sender, payload }: Transaction, block: FileBlock): Pi
   const post = kind === TX_POST ? valueOr(decode(PostPayload, payload)) : null
   const header = valueOr(decodeHex(Header, block.header))
   if (post === null || header === null) return {}
-  const [channel, text] = [fromUtf8(post.channel), fromUtf8(post.text)]
+  const channel = fromUtf8(post.channel)
+  const text = fromUtf8(post.text)
   if (channel === null || text === null) return {}
   return { message: { sender: toHex(sender), channel, text, height: header.height } }
 }

@@ -41,7 +41,8 @@ export function newOffer(
   offer: AllianceOffer,
   height: number
 ): Omit<AllianceRecord, 'next'> {
-  const [until, brokenBy] = [height + OFFER_BLOCKS, new Uint8Array(32)]
+  const until = height + OFFER_BLOCKS
+  const brokenBy = new Uint8Array(32)
   return { id, number, status: ALLIANCE_OFFERED, offer, signed: 0, offeredAt: height, formedAt: 0, until, brokenBy }
 }
 

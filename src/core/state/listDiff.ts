@@ -22,7 +22,8 @@ export function visitChanges(
   visit: (position: number, before: MerkleNode | null, after: MerkleNode | null) => void
 ): void {
   const lengthOf = (list: MerkleNode | null): number => (list === null ? 0 : type.tree_getLength(list))
-  const [oldLength, newLength] = [lengthOf(before), lengthOf(after)]
+  const oldLength = lengthOf(before)
+  const newLength = lengthOf(after)
   const descend = (old: MerkleNode | null, updated: MerkleNode | null, depth: number, position: number): void => {
     if (old === updated || position * 2 ** depth >= Math.max(oldLength, newLength)) return
     if (depth === 0) return visit(position, position < oldLength ? old : null, position < newLength ? updated : null)

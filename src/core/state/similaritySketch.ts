@@ -51,7 +51,10 @@ function hashesOf(sketch: Uint8Array): number[] {
 export function overlap(one: Uint8Array, other: Uint8Array): number {
   const a = hashesOf(one)
   const b = hashesOf(other)
-  let [i, j, seen, common] = [0, 0, 0, 0]
+  let i = 0
+  let j = 0
+  let seen = 0
+  let common = 0
   while (seen < SKETCH_SIZE && (i < a.length || j < b.length)) {
     const left = a[i] ?? Infinity
     const right = b[j] ?? Infinity

@@ -67,7 +67,8 @@ function compare(
   const field = type as FieldType
   const read = (node: MerkleNode | null): unknown =>
     node === null ? null : field.isBasic ? basicValue(field, node) : field.tree_toValue(node)
-  const [old, updated] = [read(before), read(after)]
+  const old = read(before)
+  const updated = read(after)
   if (!isSame(field, old, updated)) into.push({ path, before: old, after: updated })
 }
 
@@ -97,7 +98,8 @@ function compareFields(
 ): void {
   for (const { fieldName, fieldType } of type.fieldsEntries) {
     const name = String(fieldName)
-    const [before, after] = [old?.[name] ?? null, updated?.[name] ?? null]
+    const before = old?.[name] ?? null
+    const after = updated?.[name] ?? null
     if (!isSame(fieldType as FieldType, before, after)) into.push({ path: [...path, name], before, after })
   }
 }

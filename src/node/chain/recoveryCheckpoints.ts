@@ -327,7 +327,8 @@ export class RecoveryCheckpoints {
   /** Lets the checkpoint that `submit` has signed take effect on this node, if it has not yet. */
   applySigned(): void {
     const { context } = this
-    const [signed, id] = [this.#signed, this.#requestId]
+    const signed = this.#signed
+    const id = this.#requestId
     if (signed === null) return
     this.#signed = this.#requestId = null
     this.#activate(signed, context.now)

@@ -46,7 +46,8 @@ export class BoardExcerpts {
 
   /** @returns null if nothing that this student sees has changed since the board `since` */
   forStudent(publicKey: Hex, since: number): ClassBoard | null {
-    const [board, shared] = [this.#board, this.#shared]
+    const board = this.#board
+    const shared = this.#shared
     if (board === null || board.serial === since) return null
     if (shared === null) return board
     const own = this.#entries.get(publicKey)

@@ -439,7 +439,8 @@ export class ClassState {
   /** Lists all students, including removed ones. */
   #students(weights: RoomSnapshot['weights'], counted: CountedVotes | null, now: number): ClassStudent[] {
     const { agents, committee, hasEqualVotes } = this.snapshot
-    const [alive, convicted] = [new Set(this.snapshot.alive), new Set(this.snapshot.convicted)]
+    const alive = new Set(this.snapshot.alive)
+    const convicted = new Set(this.snapshot.convicted)
     const experiment = this.#running
     return this.roster.list(agents, now).map(entry => {
       const { publicKey } = entry

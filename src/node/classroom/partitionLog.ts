@@ -117,7 +117,8 @@ export class PartitionLog {
 
   /** Returns null unless the proof is new and holds valid finalisation votes of a quorum. */
   #verify(sender: Hex, proof: NonNullable<StudentReport['proof']>): CertifiedBlock | null {
-    const [header, certificate] = [decodeHex(Header, proof.header), decodeHex(Certificate, proof.certificate)]
+    const header = decodeHex(Header, proof.header)
+    const certificate = decodeHex(Certificate, proof.certificate)
     if (header === null || certificate?.kind !== VOTE_FINALISE || inspectCertificate(certificate) !== null) return null
     const { height } = certificate
     const hash = toHex(certificate.hash)

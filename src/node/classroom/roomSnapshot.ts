@@ -82,7 +82,8 @@ export function roomSnapshotOf(
 /** Returns the least weight that either is a quorum, or lets the authority replace the others (R14). */
 export function votesToResume(recovery: RecoveryMode, total: number): number {
   // Weights can be deposits, which are too large to count through.
-  let [tooFew, enough] = [0, quorumWeight(total)]
+  let tooFew = 0
+  let enough = quorumWeight(total)
   while (enough - tooFew > 1) {
     const middle = Math.floor((tooFew + enough) / 2)
     if (blocksQuorum(recovery, middle, total)) enough = middle

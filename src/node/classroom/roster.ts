@@ -204,7 +204,8 @@ export class Roster {
 
   /** Gives the place of `into` to `publicKey`, for a student who is on the list twice. */
   merge(publicKey: Hex, into: Hex): Result<null> {
-    const [newer, older] = [this.#members.get(publicKey), this.#members.get(into)]
+    const newer = this.#members.get(publicKey)
+    const older = this.#members.get(into)
     if (newer === undefined || older === undefined) return UNKNOWN_STUDENT
     if (newer === older || [newer, older].some(({ isRemoved, isSimulated }) => isRemoved || isSimulated))
       return fail('cannot-merge', 'choose two different students who are neither removed nor simulated')
@@ -226,7 +227,8 @@ export class Roster {
     if (member === undefined) return UNKNOWN_STUDENT
     if (member.keys === undefined || member.isRemoved)
       return fail('cannot-separate', 'only an entry that is marked as being on a new device can be separated')
-    const [kept, newest] = [member.keys.slice(0, -1), member.keys.at(-1)!]
+    const kept = member.keys.slice(0, -1)
+    const newest = member.keys.at(-1)!
     const absentSince = now - ASLEEP_AFTER_MS - 1
     const called = member.chosen ?? member.called
     const split = { ...newMember(now), called, seenAt: absentSince, hasNode: this.#nodeKeys.has(newest) }

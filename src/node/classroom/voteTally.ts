@@ -25,7 +25,8 @@ export function countVotes(room: RoomSnapshot, latest: VerifiedBlock | null, now
   const block = isOverdue && room.leading !== null && room.leading.voters.length > 0 ? room.leading : latest
   if (block === null || block.weights.size === 0) return null
   const total = totalWeight(block.weights)
-  const [votes, needed] = [totalWeight(block.weights, block.voters), quorumWeight(total)]
+  const votes = totalWeight(block.weights, block.voters)
+  const needed = quorumWeight(total)
   const status = block !== latest ? 'waiting' : votes >= needed ? 'final' : block.isRecovery ? 'checkpoint' : null
   if (status === null) return null
   const excluded = totalWeight(

@@ -51,7 +51,8 @@ export function buildRoundsReply(
   const current = heights.filter(height => height === rounds.round)
   const votes = new Map<number, Vote[]>()
   const certificates = new Map<number, Certificate[]>()
-  let [votesLeft, certificatesLeft] = [MAX_ROUND_VOTES, MAX_ROUND_CERTIFICATES]
+  let votesLeft = MAX_ROUND_VOTES
+  let certificatesLeft = MAX_ROUND_CERTIFICATES
   for (const height of [...current, ...decided.reverse(), ...later]) {
     const record = rounds.peek(height)
     if (record === undefined) continue

@@ -36,7 +36,8 @@ export function digestOf(tree: BlockTree, rounds: RankedRounds): RoundDigest {
 
 /** Lists the certificates first and then the largest ballots, because a Byzantine voter can open many. */
 function ballotsAt(rounds: RankedRounds, height: number): BallotDigest[] {
-  const [record, set] = [rounds.peek(height), rounds.setAt(height)]
+  const record = rounds.peek(height)
+  const set = rounds.setAt(height)
   if (record === undefined || set === null) return []
   const certificates = [
     ...record.notarisations.values(),
@@ -103,7 +104,8 @@ export class PeerGaps {
         ? record.notarisations.has(hash)
         : record.finalisation !== null && cachedHex(record.finalisation.hash) === hash
     if (isCertified) return []
-    const [known, set] = [this.#ballots.get(keyOf(first)), this.rounds.setAt(first.height)]
+    const known = this.#ballots.get(keyOf(first))
+    const set = this.rounds.setAt(first.height)
     if (known === undefined || set === null) return votes
     const indices = voterIndicesOf(set.weights)
     return votes.filter(({ voter }) => {

@@ -13,7 +13,8 @@ import type { NodeCore } from '../full/nodeCore'
 export function holdoutsOf({ opinions, rounds }: NodeCore, entry: BlockEntry): Uint8Array[] {
   const critics = opinions.forBlock(entry.height, entry.hash).filter(({ verdict }) => verdict === VERDICT_REJECT)
   if (critics.length === 0) return []
-  const [set, record] = [rounds.setAt(entry.height), rounds.peek(entry.height)]
+  const set = rounds.setAt(entry.height)
+  const record = rounds.peek(entry.height)
   // A recovery checkpoint discards the votes of a round.
   if (set === null || record === undefined || record.notarise.size === 0) return []
   const ballot = record.ballot(VOTE_NOTARISE, entry.hash)

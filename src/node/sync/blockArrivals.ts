@@ -20,7 +20,8 @@ export class BlockArrivals {
     this.#samples = [...this.#samples, { timestamp, ahead: timestamp - own }].slice(-SAMPLES)
     if (this.#samples.length < SAMPLES) return null
     const offsets = this.#samples.map(({ ahead }) => ahead)
-    const [lowest, highest] = [Math.min(...offsets), Math.max(...offsets)]
+    const lowest = Math.min(...offsets)
+    const highest = Math.max(...offsets)
     return 2 * (highest - lowest) < timestamp - this.#samples[0]!.timestamp ? highest : null
   }
 }

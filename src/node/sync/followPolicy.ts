@@ -111,7 +111,8 @@ export class FollowPolicy {
     if (!this.#mayFollow) return Infinity
     const { context, wantsFeed: wantedFeed } = this
     const { height } = context.tree.final
-    const [hasSlept, hasDuty] = [this.#noteSleep(now), this.#hasDuty()]
+    const hasSlept = this.#noteSleep(now)
+    const hasDuty = this.#hasDuty()
     this.#state = nextState(this.#state, {
       hasSlept,
       hasDuty,

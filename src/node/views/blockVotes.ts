@@ -50,7 +50,8 @@ export function validatorVotes(core: NodeCore, found: FoundBlock): ValidatorVote
         ...(certificates.find(each => each.kind === kind)?.signatures ?? [])
       ].map(({ voter }) => toHex(voter))
     )
-  const [committed, notarised] = [votersOf(VOTE_FINALISE), votersOf(VOTE_NOTARISE)]
+  const committed = votersOf(VOTE_FINALISE)
+  const notarised = votersOf(VOTE_NOTARISE)
   const ballots = [...(record?.notarise.values() ?? [])]
   const voteOf = (voter: string): ValidatorVotes['vote'] => {
     if (committed.has(voter)) return 'commit'

@@ -42,7 +42,8 @@ function transactionStatement(file: ProofFile, block: NonNullable<ProofFile['blo
     return isShared ? `${quoted(name)} (${digits})` : quoted(name)
   }
   function describe(): string {
-    const [sender, where] = [isolate(nameOf(transaction.sender)), `final block #${height}`]
+    const sender = isolate(nameOf(transaction.sender))
+    const where = `final block #${height}`
     const payment = transferPayloadOf(transaction)
     // A block with a transaction that fails is invalid, so a final payment has taken effect.
     if (payment) return `${sender} paid ${isolate(nameOf(payment.to))} ${formatAmount(payment.amount)} in ${where}.`

@@ -146,7 +146,9 @@ class Storyteller {
     const alliance = this.room.alliance(subject)
     if (alliance === null) return null
     const others = alliance.members.map(({ publicKey }) => publicKey).filter(key => key !== this.sender)
-    const [actor, names, offer] = [this.#actor, this.#names(others), `${this.#whose(alliance.proposer)} offer`]
+    const actor = this.#actor
+    const names = this.#names(others)
+    const offer = `${this.#whose(alliance.proposer)} offer`
     const about = { subject, others }
     if (isSignature)
       return alliance.formedAt === this.height

@@ -210,7 +210,8 @@ export function relationFacts(
   judge: Uint8Array,
   proposer: Uint8Array
 ): Pick<EvaluationFacts, 'social' | 'standing'> | null {
-  const [from, to] = [parentState.positionOf(judge), parentState.positionOf(proposer)]
+  const from = parentState.positionOf(judge)
+  const to = parentState.positionOf(proposer)
   if (from === null || to === null) return null
   const trust = trustIn(parentState, from, to, parentState.height)
   const allied = activeAlliances(parentState, parentState.agentAt(from)).some(

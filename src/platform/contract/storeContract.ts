@@ -496,7 +496,8 @@ export function storeContract(name: string, harness: StoreHarness): void {
         'accepts exactly one of two conflicting votes from different handles on one database',
         async () => {
           const database = newDatabaseName()
-          const [a, b] = [await open(database), await open(database)]
+          const a = await open(database)
+          const b = await open(database)
           for (let height = 1; height <= 20; height++) {
             const outcomes = await Promise.all([
               a.castVote(row('finalise', height), []),
@@ -625,7 +626,8 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it('two databases that use one key concurrently accept at most one vote per height and report that the key is in use', async () => {
-        const [first, second] = [newDatabaseName(), newDatabaseName()]
+        const first = newDatabaseName()
+        const second = newDatabaseName()
         const owner = key(databaseCount)
         const stores = [await open(first), await open(second)]
         for (const store of stores) {
@@ -933,7 +935,8 @@ export function storeContract(name: string, harness: StoreHarness): void {
     it('keeps the encrypted key, the genesis and all vote records when the chain is discarded (R6)', async () => {
       const database = newDatabaseName()
       // Use a unique key, because other tests have already voted with the common ones.
-      const [own, sealed] = [key(databaseCount), sealedKey(databaseCount)]
+      const own = key(databaseCount)
+      const sealed = sealedKey(databaseCount)
       const first = await open(database)
       await first.identity(
         () => own,

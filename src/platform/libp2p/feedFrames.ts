@@ -64,7 +64,8 @@ function bodyOf(frame: FollowerFrame | ServerFrame): Uint8Array {
 export function decodeFeedFrame({ kind: number, body }: Frame): FollowerFrame | ServerFrame | null {
   const kind = KINDS[number]
   const [first = -1, second = 0] = body
-  const [feed, topic] = [FEEDS[first], TOPICS[first]]
+  const feed = FEEDS[first]
+  const topic = TOPICS[first]
   switch (kind) {
     case undefined:
       return null

@@ -237,7 +237,8 @@ export class FeedServer {
    * the committee's messages are handled in between.
    */
   #fanOut(): void {
-    let [writes, bytesWritten] = [0, 0]
+    let writes = 0
+    let bytesWritten = 0
     for (const [follower, frames] of this.#outboxes) {
       if (writes++ >= FAN_OUT_WRITES_PER_TASK || bytesWritten >= FAN_OUT_BYTES_PER_TASK) break
       this.#outboxes.delete(follower)

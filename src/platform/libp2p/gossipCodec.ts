@@ -157,7 +157,8 @@ export class GossipDecompressor {
 
   /** Checks the header of the current frame, and returns the size of the whole frame. */
   #frameBytes(): number {
-    const [bodyBytes, contentBytes] = [this.#fields.getUint16(0), this.#fields.getUint16(2)]
+    const bodyBytes = this.#fields.getUint16(0)
+    const contentBytes = this.#fields.getUint16(2)
     const maxContentBytes = Math.min(MAX_CONTENT_BYTES, MAX_EXPANSION * bodyBytes)
     if (bodyBytes > MAX_BODY_BYTES || contentBytes === 0 || contentBytes > maxContentBytes)
       throw new MalformedGossipError(`a body of ${bodyBytes} bytes cannot hold ${contentBytes} bytes of content`)

@@ -106,7 +106,8 @@ export class LinkManager {
       if (this.#hasConnectedRelay())
         for (const connection of this.#connections(peer)) void this.#closeIfDead(connection, LIVENESS_TIMEOUT_MS)
     }
-    const [open, links] = [connectionsByPeer(this.#init.libp2p), this.#linkedPeers().size]
+    const open = connectionsByPeer(this.#init.libp2p)
+    const links = this.#linkedPeers().size
     for (const [peer, relays] of shuffled([...known]))
       this.#dialIfDue(peer, relays[0]!, open.get(peer) ?? [], links, now)
     this.#closeDuplicates(open, now)

@@ -237,7 +237,8 @@ export class RelayManager {
       if (relay.membership === null) void this.#join(relay, connection)
       return
     }
-    const [status, refusal] = [feeds.statusOf(connection), feeds.refusalOf(connection)]
+    const status = feeds.statusOf(connection)
+    const refusal = feeds.refusalOf(connection)
     if (relay.membership !== null) {
       this.#leave(relay)
       this.#init.reservations.forget()

@@ -28,7 +28,8 @@ function nextLoopAfter(lines: readonly string[], start: number): number | null {
   /** The indentation of a function that is only declared here. Its body does not run. */
   let declaredAt = Infinity
   for (let i = start + 1; i < lines.length; i++) {
-    const [line, indent] = [lines[i]!, indentOf(lines[i]!)]
+    const line = lines[i]!
+    const indent = indentOf(lines[i]!)
     if (indent < 0 || indent > declaredAt) continue
     declaredAt = DECLARATION.test(line) && indent >= indentOf(lines[start]!) ? indent : Infinity
     if (declaredAt === indent) continue

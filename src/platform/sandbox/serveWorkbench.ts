@@ -26,7 +26,8 @@ export async function serveWorkbench(post: (note: WorkbenchNote) => void): Promi
   const fail = (code: ProtocolError['code'], message: string): void =>
     post({ type: 'failed', error: { code, message, line: null, step: null } })
   const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
-  const [report, beat] = [throttled(post, PROGRESS_EVERY_MS), throttled(post, HEARTBEAT_EVERY_MS)]
+  const report = throttled(post, PROGRESS_EVERY_MS)
+  const beat = throttled(post, HEARTBEAT_EVERY_MS)
   try {
     const interpreter = await openProtocolSandbox(() => beat({ type: 'heartbeat' }))
     return job => {

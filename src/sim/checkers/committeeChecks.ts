@@ -59,7 +59,8 @@ export class CommitteeChecks {
     if (committeeSize === 0) return
     const largest = Math.max(...state.sets.map(({ weights }) => weights.size))
     if (largest > committeeSize) fail(state, `a set has ${largest} validators, but there are ${committeeSize} seats`)
-    const [before, after] = [seatingOf(parent), seatingOf(state)]
+    const before = seatingOf(parent)
+    const after = seatingOf(state)
     if (before !== null) this.#checkProposers(parent, before, header)
     if (after === null || transactions.some(({ kind }) => kind === TX_CHECKPOINT)) this.#seatedAt.clear()
     if (after === null || state.height % epochLength !== 0) return

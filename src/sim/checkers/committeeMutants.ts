@@ -35,7 +35,8 @@ function patchElections(change: (sound: SoundElection) => Partial<Election>): No
   return () => ({
     elect(state, members, height, genesis) {
       const { set, seating } = elect(state, members, height, genesis)
-      const [last, lastSeating] = [state.decidedSets().sets.at(-1)!, seatingOf(state)]
+      const last = state.decidedSets().sets.at(-1)!
+      const lastSeating = seatingOf(state)
       if (seating === null || lastSeating === null) return { set, seating }
       return { set, seating, ...change({ set, seating, last, lastSeating, members, height }) }
     }

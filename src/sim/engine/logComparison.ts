@@ -103,7 +103,8 @@ export class LogComparison {
       this.#noteDifference(saved, 'the run has ended')
     // A run file without a log.
     if (this.#events === 0 && !this.#hasPartialLine) return { lines: [], isAccepted: true }
-    const [savedMs, replayedMs] = [this.#saved.endMs, this.#replayed.endMs]
+    const savedMs = this.#saved.endMs
+    const replayedMs = this.#replayed.endMs
     const ends = `the file ends at line ${this.#lineNumber}, after ${seconds(savedMs)} of the run’s ${seconds(replayedMs)}`
     const cutShort = `${CUT_SHORT}: ${ends}. Export the run again.`
     if (this.#difference === null)
@@ -120,7 +121,8 @@ export class LogComparison {
   }
 
   #compareChains(): string[] {
-    const [saved, replayed] = [this.#saved, this.#replayed]
+    const saved = this.#saved
+    const replayed = this.#replayed
     let shared = 0
     while (saved.finals.has(shared + 1) && saved.finals.get(shared + 1) === replayed.finals.get(shared + 1)) shared++
     if (shared === saved.finalHeight && shared === replayed.finalHeight)

@@ -50,7 +50,8 @@ export interface HallMixOptions extends RoomMixOptions {
 
 export function hallMixRun(options: HallMixOptions): Run {
   const random = new Random(options.seed, streams.hallMix)
-  const [drawnSeats, perSeat] = [random.between(...SMALL_SEATS), random.between(...MEMBERS_PER_SEAT)]
+  const drawnSeats = random.between(...SMALL_SEATS)
+  const perSeat = random.between(...MEMBERS_PER_SEAT)
   const isLarge = (options.nodes ?? 0) > DEFAULT_COMMITTEE_SIZE
   const committeeSize = options.committeeSize ?? (isLarge ? DEFAULT_COMMITTEE_SIZE : drawnSeats)
   const nodes = options.nodes ?? 2 + perSeat * (committeeSize || drawnSeats)
@@ -177,7 +178,8 @@ class HallPlanner {
   #groupAbsence(): void {
     const { random, endMs } = this
     const { at, until } = this.#span([15_000, 90_000])
-    const [permille, locks] = [random.pick([250, 500, 800]), random.chance(500)]
+    const permille = random.pick([250, 500, 800])
+    const locks = random.chance(500)
     const spread = (time: number): number => Math.min(endMs, time + random.below(GROUP_SPREAD_MS))
     for (let node = 1; node < this.nodes; node++) {
       const span = { at: spread(at), until: spread(until) }

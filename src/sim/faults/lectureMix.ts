@@ -93,7 +93,8 @@ export function lectureRun({ seed, students, lectureMs, lostPermille }: Lecture,
 /** A lecture with every kind of lock, in which the server may restart and the Wi-Fi may fail. */
 export function lectureMixRun({ nodes, committeeSize, byzantine: _, ...options }: HallMixOptions): Run {
   const random = new Random(options.seed, streams.lecture)
-  const [students, seats] = [random.between(...SMALL_STUDENTS), random.between(...SMALL_SEATS)]
+  const students = random.between(...SMALL_STUDENTS)
+  const seats = random.between(...SMALL_SEATS)
   const size = committeeSize ?? (nodes === null ? seats : null)
   const endMs = Math.floor(options.virtualMs * FAULTY_SHARE)
   const scenario = lectureScenario(

@@ -116,7 +116,10 @@ export class LabRecorder {
 
   /** Returns and clears everything recorded since the last call. */
   drain(): Pick<LabPiece, 'messages' | 'marks' | 'blocks' | 'fetches'> {
-    const [m, e, blocks, fetches] = [this.#messages, this.#events, this.#blocks, this.#fetches]
+    const m = this.#messages
+    const e = this.#events
+    const blocks = this.#blocks
+    const fetches = this.#fetches
     this.#messages = emptyMessages()
     this.#events = emptyEvents()
     this.#blocks = []

@@ -119,7 +119,8 @@ export class ChainRun {
   #mine(node: number): void {
     this.#scheduleBlock()
     if (!this.#network.isOnline(node)) return
-    const [strategy, miner] = [this.#strategyOf(node), this.#miners[node]!]
+    const strategy = this.#strategyOf(node)
+    const miner = this.#miners[node]!
     strategy.onMined(miner, this.#createBlock(node, strategy.parent(miner)))
   }
 

@@ -16,7 +16,9 @@ const UINT32_RANGE = 0x1_0000_0000
 export function drawExponential(random: Random): number {
   for (let whole = 0; ; whole++) {
     const first = random.uint32()
-    let [last, next, length] = [first, random.uint32(), 1]
+    let last = first
+    let next = random.uint32()
+    let length = 1
     for (; next < last; length++) [last, next] = [next, random.uint32()]
     if (length % 2 === 1) return whole + first / UINT32_RANGE
   }

@@ -73,7 +73,8 @@ export function compareFlawedRule(
   }
   const startedAt = clock.now()
   const runSeed = seed ?? (family === undefined ? rule.storedSeed : rule.shipped[family]!)
-  const [recorder, soundRecorder] = [new TrialRecorder(), new TrialRecorder()]
+  const recorder = new TrialRecorder()
+  const soundRecorder = new TrialRecorder()
   const run = (isSound: boolean, { createObserver }: TrialRecorder) =>
     rule.run(isSound, runSeed, {
       fastVerify: null,

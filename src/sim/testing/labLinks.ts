@@ -23,7 +23,9 @@ export function randomLabLink(seed: number): string {
   const below = (limit: number): number => random.uint32() % limit
   const nodes = 3 + below(4)
   const randomAction = (): LabAction => {
-    const [node, other, at] = [below(nodes), 1 + below(nodes - 1), below(ACTION_WINDOW_MS)]
+    const node = below(nodes)
+    const other = 1 + below(nodes - 1)
+    const at = below(ACTION_WINDOW_MS)
     const until = below(2) === 0 ? null : at + below(MAX_ACTION_MS)
     const message: LabMessageId = {
       kind: LAB_MESSAGE_KINDS[below(LAB_MESSAGE_KINDS.length)]!,

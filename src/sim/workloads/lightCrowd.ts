@@ -167,7 +167,8 @@ export class LightCrowd {
 
   #checkHead(light: SimLightNode): void {
     const { head } = light.core
-    const [hash, stateRoot] = [cachedHex(head.hash), cachedHex(head.stateRoot)]
+    const hash = cachedHex(head.hash)
+    const stateRoot = cachedHex(head.stateRoot)
     this.report.heads++
     const members = [...head.sets[0]!.weights.keys()].sort().join()
     if (light.members !== '' && light.members !== members) this.report.changes++

@@ -92,7 +92,8 @@ export class LibraryService implements Omit<WorkerCalls, keyof LightNodeCalls> {
 
   #snapshot(): Partial<Snapshot> {
     if (this.#opened === null) return {}
-    const [status, transactions] = [this.#node.status(), this.#node.transactions()]
+    const status = this.#node.status()
+    const transactions = this.#node.transactions()
     const sent = this.#sentTransactions
     // The node returns the same object for a transaction once it has an outcome.
     if (transactions.length === sent?.length && transactions.every((each, i) => each === sent[i])) return { status }

@@ -79,7 +79,8 @@ export function prefixAt(index: number, run: RunResult): Prefix {
   const links = new Map<string, Prefix['lastCauses'][number]>()
   for (const { from, to, sentAt } of causes)
     links.set(`${from} ${to}`, { from, to, sentAt: Math.max(sentAt, links.get(`${from} ${to}`)?.sentAt ?? 0) })
-  const [isDecision, isContested] = [decisions.length > 0, values.size > 1]
+  const isDecision = decisions.length > 0
+  const isContested = values.size > 1
   return { scenario, instance, at, isDecision, phase, lastCauses: [...links.values()], isContested }
 }
 

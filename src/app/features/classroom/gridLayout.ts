@@ -35,7 +35,8 @@ export function fitGrid(
     }
     return best
   }
-  const [above, beside] = [fit(cells.above, false), fit(cells.beside, true)]
+  const above = fit(cells.above, false)
+  const beside = fit(cells.beside, true)
   const isReadable = above.fontPx >= maxFontPx / 2
   return !isReadable && beside.fontPx > MIN_GAIN_BESIDE * above.fontPx ? beside : above
 }

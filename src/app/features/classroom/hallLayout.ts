@@ -30,7 +30,8 @@ export function ringLayout(count: number, hasNames: boolean): RingLayout {
   const labelRadius = RING_RADIUS + faceEm / 2 + 0.9
   const seats = Array.from({ length: count }, (_, i) => {
     const angle = (2 * Math.PI * (i + 0.5)) / count
-    const [across, down] = [Math.sin(angle), -Math.cos(angle)]
+    const across = Math.sin(angle)
+    const down = -Math.cos(angle)
     return { x: RING_RADIUS * across, y: RING_RADIUS * down, label: { x: labelRadius * across, y: labelRadius * down } }
   })
   // In each quarter, names are pushed from the middle towards the top or the bottom.

@@ -40,7 +40,8 @@ export function answerFeedback(
   chosen: number | null
 ): { isRight: boolean; text: string } | null {
   const { none, right, unscored, wrong } = answerText.feedback
-  const [answer, own] = [options[correct ?? -1], options[chosen ?? -1]]
+  const answer = options[correct ?? -1]
+  const own = options[chosen ?? -1]
   if (answer === undefined) return own === undefined ? null : { isRight: false, text: unscored(own) }
   if (chosen === correct) return { isRight: true, text: right(answer) }
   return { isRight: false, text: own === undefined ? none(answer) : wrong(own, answer) }

@@ -38,7 +38,8 @@ export async function probePage(base: string, hasServer: boolean): Promise<PageP
   const elapsed = (): number => Math.round(performance.now() - startedAt)
   try {
     const response = await request(new URL('api/bootstrap', base))
-    const [elapsedMs, clockAheadMs] = [elapsed(), clockAheadOf(response)]
+    const elapsedMs = elapsed()
+    const clockAheadMs = clockAheadOf(response)
     const outcome = await classify(response, base, hasServer)
     return { outcome, elapsedMs, clockAheadMs: outcome === 'portal' ? null : clockAheadMs }
   } catch {

@@ -79,7 +79,8 @@ export function describeDelivery(trace: Trace, script: LabScript, { at: time, le
     const block = m.block[i]!
     const isCompeting =
       leadingBlock !== null && block !== leadingBlock && blocks[block]?.height === blocks[leadingBlock]!.height
-    const [from, to] = [room.names[m.from[i]!]!, room.names[m.to[i]!]!]
+    const from = room.names[m.from[i]!]!
+    const to = room.names[m.to[i]!]!
     return text.event.delivery(from, LAB_MESSAGE_KINDS[m.kind[i]!]!, to, fate, isCompeting)
   }
   return ''

@@ -116,7 +116,8 @@ class VoteTally {
 
   /** Returns the block with the most received votes, summed over all nodes. */
   leadingBlock(): number | null {
-    let [best, maxVotes] = [null as number | null, 0]
+    let best = null as number | null
+    let maxVotes = 0
     for (const [block, table] of this.#known) {
       const votes = table.reduce((sum, each) => sum + each, 0)
       if (votes > maxVotes) [best, maxVotes] = [block, votes]
@@ -153,7 +154,8 @@ export function momentAt(
 ): Moment {
   const { messages: m, nodes } = trace
   const end = trace.sentBy(time)
-  const [votes, finalVotes] = [new VoteTally(nodes), new VoteTally(nodes)]
+  const votes = new VoteTally(nodes)
+  const finalVotes = new VoteTally(nodes)
   /** For each block, the nodes that have it. */
   const holders = new Map(timeline?.blocks.map(block => [block, new Uint8Array(nodes)]))
   const starts = Array.from({ length: nodes }, (_, node) => startedAt(script, node, time))

@@ -15,7 +15,8 @@ export function keepRunInAddress(lab: Pick<Lab, 'script'>, hashOf: () => string 
   let written: { hash: string; script: Lab['script'] } | null = null
   let writtenAt = -Infinity
   $effect(() => {
-    const [hash, { script }] = [hashOf(), lab]
+    const hash = hashOf()
+    const { script } = lab
     if (hash === null) return undefined
     written ??= { hash, script }
     if (hash === written.hash) return undefined

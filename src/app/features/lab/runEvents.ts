@@ -65,9 +65,13 @@ export function faultTime(trace: Trace, act: LabAction): number | null {
 /** Finds the first announcement of each block, and each node's first vote for it. */
 function sendingEvents({ messages: m, length, nodes, blocks }: Trace): BlockEvent[] {
   const events: BlockEvent[] = []
-  const [announced, voted] = [new Set<number>(), new Set<number>()]
+  const announced = new Set<number>()
+  const voted = new Set<number>()
   for (let i = 0; i < length; i++) {
-    const [kind, block, node, at] = [m.kind[i]!, m.block[i]!, m.from[i]!, m.sentAt[i]!]
+    const kind = m.kind[i]!
+    const block = m.block[i]!
+    const node = m.from[i]!
+    const at = m.sentAt[i]!
     if (kind === BLOCK && !announced.has(block)) {
       announced.add(block)
       events.push({ kind: 'proposed', at, node: blocks[block]!.proposer, block })

@@ -59,7 +59,8 @@ export class TimeScale {
 
   /** Returns the index of the last entry that is not greater than `value`, or -1. */
   #find(values: readonly number[], value: number): number {
-    let [low, high] = [0, values.length]
+    let low = 0
+    let high = values.length
     while (low < high) {
       const middle = (low + high) >> 1
       if (values[middle]! <= value) low = middle + 1

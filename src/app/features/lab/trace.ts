@@ -105,7 +105,9 @@ export class Trace {
     this.#append(messages)
     for (const fetch of fetches) this.fetches.push(fetch)
     for (let i = 0; i < events.at.length; i++) {
-      const [kind, at, offender] = [TRACE_EVENT_KINDS[events.mark[i]!]!, events.at[i]!, events.offender[i]!]
+      const kind = TRACE_EVENT_KINDS[events.mark[i]!]!
+      const at = events.at[i]!
+      const offender = events.offender[i]!
       if (kind !== 'evidence')
         this.#addMilestone(kind, events.node[i]!, events.height[i]!, { at, block: events.block[i]! })
       else if (!this.convicted.has(offender)) this.convicted.set(offender, at)
@@ -145,7 +147,8 @@ export class Trace {
     for (const [name, column] of Object.entries(more))
       this.messages[name as keyof MessageColumns].set(column as Uint8Array, this.length)
     for (let i = 0; i < added; i++) {
-      const [sentAt, arriveAt] = [more.sentAt[i]!, more.arriveAt[i]!]
+      const sentAt = more.sentAt[i]!
+      const arriveAt = more.arriveAt[i]!
       this.#timelineFor(more.height[i]!, sentAt).firstMessage = Math.min(
         this.heights.get(more.height[i]!)!.firstMessage,
         this.length + i
@@ -165,7 +168,8 @@ export class Trace {
   /** Returns the number of messages sent up to and including this time. */
   sentBy(time: number): number {
     const { sentAt } = this.messages
-    let [low, high] = [0, this.length]
+    let low = 0
+    let high = this.length
     while (low < high) {
       const middle = (low + high) >> 1
       if (sentAt[middle]! <= time) low = middle + 1

@@ -138,7 +138,8 @@ export function liveNodes(
     !status || agents.some(({ mine }) => mine)
       ? agents
       : [...agents, { publicKey: status.publicKey, name: status.name, mine: true } as AgentView]
-  const [isDeaf, hasQueue] = [status !== null && hearsNoVotes(status), isHall(status)]
+  const isDeaf = status !== null && hearsNoVotes(status)
+  const hasQueue = isHall(status)
   function standingOf(agent: AgentView): RingNode['standing'] {
     if (agent.mine || status === null) return undefined
     if (agent.lightNodeSeenAt !== undefined) {

@@ -57,7 +57,8 @@ export function ringTies(
 function lineBetween(from: RingPosition, to: RingPosition, radius: number): Pick<Tie, 'path' | 'symbol'> {
   const point = ({ x, y }: RingPosition): string => `${x.toFixed(1)} ${y.toFixed(1)}`
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
-  const [distance, length] = [Math.hypot(middle.x, middle.y), Math.hypot(to.x - from.x, to.y - from.y)]
+  const distance = Math.hypot(middle.x, middle.y)
+  const length = Math.hypot(to.x - from.x, to.y - from.y)
   const bend = MIN_BEND_PX - ((Math.hypot(from.x, from.y) + Math.hypot(to.x, to.y)) / 2 - distance)
   if (bend > 0) {
     const inwards = (px: number) => ({ x: middle.x * (1 - px / distance), y: middle.y * (1 - px / distance) })

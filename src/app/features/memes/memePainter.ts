@@ -134,7 +134,8 @@ export function contrastingColour(colour: number): number {
 /** Returns a stroke's points in canvas units, relative to its first point. */
 export function strokePointsOf(steps: readonly number[]): [number, number][] {
   const points: [number, number][] = [[0, 0]]
-  let [x, y] = [0, 0]
+  let x = 0
+  let y = 0
   for (let i = 0; i + 1 < steps.length; i += 2) {
     x += steps[i]! * GRID_STEP_UNITS
     y += steps[i + 1]! * GRID_STEP_UNITS
@@ -154,7 +155,8 @@ function paintStroke(context: Context, layer: Extract<MemeLayer, { kind: 'stroke
   // Smooth the line with curves that run between the segments' midpoints and use the recorded
   // points as control points.
   for (let i = 1; i < points.length - 1; i++) {
-    const [[x, y], [nextX, nextY]] = [points[i]!, points[i + 1]!]
+    const [x, y] = points[i]!
+    const [nextX, nextY] = points[i + 1]!
     context.quadraticCurveTo(x, y, (x + nextX) / 2, (y + nextY) / 2)
   }
   context.lineTo(...points.at(-1)!)
@@ -261,8 +263,12 @@ export function extentOf(context: Context, layer: MemeLayer): { x: number; y: nu
     return { x: layer.x, y: layer.y, w: width / 2 + 12, h: height / 2 + 8 }
   }
   const points = strokePointsOf(layer.steps)
-  const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)]
-  const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)]
+  const xs = points.map(([x]) => x)
+  const ys = points.map(([, y]) => y)
+  const left = Math.min(...xs)
+  const right = Math.max(...xs)
+  const top = Math.min(...ys)
+  const bottom = Math.max(...ys)
   const half = layer.size / 2
   return {
     x: layer.x + (left + right) / 2,
@@ -277,8 +283,10 @@ export function layerAt(context: Context, layers: readonly MemeLayer[], x: numbe
   return layers.findLastIndex(layer => {
     const extent = extentOf(context, layer)
     const angle = (-layer.turn * Math.PI) / 180
-    const [dx, dy] = [x - extent.x, y - extent.y]
-    const [u, v] = [dx * Math.cos(angle) - dy * Math.sin(angle), dx * Math.sin(angle) + dy * Math.cos(angle)]
+    const dx = x - extent.x
+    const dy = y - extent.y
+    const u = dx * Math.cos(angle) - dy * Math.sin(angle)
+    const v = dx * Math.sin(angle) + dy * Math.cos(angle)
     // Enlarge the hit area of small layers so that a finger can select them.
     return Math.abs(u) <= Math.max(extent.w, 36) && Math.abs(v) <= Math.max(extent.h, 36)
   })

@@ -36,7 +36,8 @@ function piecesOf(run: string): string[] {
   const byDictionary = dictionary !== null && NEEDS_DICTIONARY.test(run)
   const wordStarts = new Set(byDictionary ? Array.from(dictionary.segment(run), ({ index }) => index) : [])
   const pieces: string[] = []
-  let [previous, index] = ['', 0]
+  let previous = ''
+  let index = 0
   for (const grapheme of graphemes(run)) {
     const isBoundary = wordStarts.has(index) || BREAKS_ANYWHERE.test(previous + grapheme)
     if (index === 0 || (isBoundary && !NEVER_STARTS_LINE.test(grapheme) && !NEVER_ENDS_LINE.test(previous)))
@@ -53,7 +54,8 @@ function wrap(paragraphs: readonly string[][], width: number, measure: Measure) 
   const lines: string[] = []
   let hasBrokenWord = false
   for (const pieces of paragraphs) {
-    let [line, used] = ['', 0]
+    let line = ''
+    let used = 0
     for (const piece of pieces) {
       const isTooWide = measure(piece) * MIN_CONDENSED > width
       hasBrokenWord ||= isTooWide

@@ -31,7 +31,8 @@ export function summariseFinality(rows: readonly NodeRow[], isAdvancing: boolean
   // Every validator of a testnet has one vote.
   const { weight, needed } = newest.quorum
   const votesOn = (side: NodeRow['side']) => running.filter(node => node.validator && node.side === side).length
-  const [a, b] = [Math.min(weight, votesOn('a')), Math.min(weight, votesOn('b'))]
+  const a = Math.min(weight, votesOn('a'))
+  const b = Math.min(weight, votesOn('b'))
   const isPartitioned = rows.some(({ side }) => side === 'b')
   if (Math.max(a, b) < needed) {
     if (starting > 0) return progress

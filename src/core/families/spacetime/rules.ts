@@ -432,7 +432,8 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     },
     compare(a, b) {
       if (a.rank !== b.rank) return a.rank - b.rank
-      const [mine, other] = [claimedScore(a), claimedScore(b)]
+      const mine = claimedScore(a)
+      const other = claimedScore(b)
       if (mine === null || other === null) return Number(mine === null) - Number(other === null)
       const difference = scoreNumber(mine) - scoreNumber(other)
       return difference < 0n ? -1 : Number(difference > 0n)

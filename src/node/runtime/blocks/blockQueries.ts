@@ -161,10 +161,8 @@ export class BlockQueries {
     const block = await (typeof id === 'string' ? this.stored(id) : finalBlockAt(store, id))
     if (block === null) return null
     const { height, parent } = block.header
-    const [notarisation, finalisation] = [
-      await store.certificate('notarise', height),
-      await store.certificate('finalise', height)
-    ]
+    const notarisation = await store.certificate('notarise', height)
+    const finalisation = await store.certificate('finalise', height)
     return { block, parent: await store.block(toHex(parent)), notarisation, finalisation }
   }
 }

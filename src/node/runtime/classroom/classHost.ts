@@ -418,7 +418,9 @@ export class ClassHost {
 
   /** All students get the same command, so it is built and signed once however many ask. */
   #signedCommand(): SignedPayload | null {
-    const [state, controls, now] = [this.#state, this.init.controls(), this.init.now()]
+    const state = this.#state
+    const controls = this.init.controls()
+    const now = this.init.now()
     if (state === null || controls === null) return null
     const cached = this.#cachedCommand
     if (cached?.serial === state.commandSerial && Math.abs(now - cached.at) < SIGN_EVERY_MS) return cached.message

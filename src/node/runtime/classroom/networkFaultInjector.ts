@@ -82,7 +82,8 @@ export class NetworkFaultInjector {
       return true
     }
     const { networkId } = this.node.runtime
-    const [publicKey, signature] = [fromHex(signed.publicKey), fromHex(signed.signature)]
+    const publicKey = fromHex(signed.publicKey)
+    const signature = fromHex(signed.signature)
     if (publicKey?.length !== KEY_BYTES || signature === null || !isHost(publicKey)) return false
     if (!this.verify({ publicKey, message: classMessageHash(networkId, signed.text), signature })) return false
     const command = parseJson(NetworkCommand, signed.text)

@@ -328,7 +328,8 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     const peers = this.links.view(this.timers.now(), core.peers, publicKey =>
       core.agents.get(publicKey) === null ? null : lightNameOf(core, fromHex(publicKey)!)
     )
-    const [firstHeadMs, newestHeadMs] = [this.#firstHeadMs, this.#newestHeadMs]
+    const firstHeadMs = this.#firstHeadMs
+    const newestHeadMs = this.#newestHeadMs
     const status = this.status()
     return {
       status,

@@ -111,7 +111,8 @@ export class TransactionTracker {
   }
 
   #unknown(): Result<never> {
-    const [from, to] = [this.#openIndex().oldestHeight, this.core.tree.final.height]
+    const from = this.#openIndex().oldestHeight
+    const to = this.core.tree.final.height
     const searched = from > to ? '' : ` or in final blocks ${from} to ${to}`
     const older = from > 1 ? ', or it may be in an older block' : ''
     return {

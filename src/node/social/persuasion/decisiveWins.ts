@@ -42,7 +42,8 @@ function scoreOf({ tree, opinions }: NodeCore, rival: BlockEntry, judge: Uint8Ar
   const { height, header, transactions } = rival
   const signed = opinions.find(height, rival.hash, cachedHex(judge))
   if (signed) return decodeOpinion(signed).score
-  const [before, after] = [tree.get(rival.parent)?.state, tree.stateOf(rival)]
+  const before = tree.get(rival.parent)?.state
+  const after = tree.stateOf(rival)
   if (!before || !after || !transactions) return null
   const record = before.agent(judge)
   if (!record || !isBot(record)) return null
@@ -66,7 +67,8 @@ function scoreOf({ tree, opinions }: NodeCore, rival: BlockEntry, judge: Uint8Ar
 export function decisiveWins(core: NodeCore, entry: BlockEntry): DecisiveWin[] {
   const { tree, rounds, opinions } = core
   const { height, header } = entry
-  const [parent, set] = [tree.get(entry.parent), rounds.setAt(height)]
+  const parent = tree.get(entry.parent)
+  const set = rounds.setAt(height)
   if (parent?.state == null || set === null) return []
   // Delays fade when two rounds in a row end without finality (R8).
   const isCertified = (block: BlockEntry | undefined): boolean =>
@@ -75,7 +77,8 @@ export function decisiveWins(core: NodeCore, entry: BlockEntry): DecisiveWin[] {
 
   const { tasteSlots } = core.rules.familyOf(parent.state)
   const judges = opinions.forBlock(height, entry.hash).flatMap(signed => {
-    const [opinion, facts] = [decodeOpinion(signed), factsOf(core, entry, signed.agent)]
+    const opinion = decodeOpinion(signed)
+    const facts = factsOf(core, entry, signed.agent)
     if (facts === null || equalBytes(signed.agent, header.proposer)) return []
     const { agent } = signed
     return { agent, key: cachedHex(agent), opinion, isAlly: facts.allianceTrust > 0, gains: gainsOf(opinion, facts) }

@@ -25,7 +25,8 @@ export function factsOf(core: NodeCore, entry: BlockEntry, judge: Uint8Array): S
   const { state, transactions, header } = entry
   const before = core.tree.get(entry.parent)?.state ?? null
   if (before === null || state === null || transactions === null) return null
-  const [from, to] = [before.positionOf(judge), before.positionOf(header.proposer)]
+  const from = before.positionOf(judge)
+  const to = before.positionOf(header.proposer)
   if (from === null || to === null) return null
   const record = before.agentAt(from)
   const alliance = activeAlliances(before, record).find(({ offer }) =>

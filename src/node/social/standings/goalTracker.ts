@@ -120,7 +120,8 @@ export class GoalTracker {
   }
 
   #trustOf(state: WorldState, judge: Uint8Array): number {
-    const [from, to] = [state.positionOf(judge), state.positionOf(this.self)]
+    const from = state.positionOf(judge)
+    const to = state.positionOf(this.self)
     return from === null || to === null ? 0 : trustIn(state, from, to, state.height)
   }
 

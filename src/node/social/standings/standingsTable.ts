@@ -48,7 +48,8 @@ export function standingRows(entries: readonly LedgerEntry[], heights: readonly 
         ? ownRank.rank
         : 1 + current.filter(([, other]) => other.influence > influence).length
     const history: StandingView['history'] = { influence: [], blocks: [], rewards: [] }
-    let [blocks, rewards] = [0, 0]
+    let blocks = 0
+    let rewards = 0
     entries.forEach((entry, i) => {
       if (i > 0 && entry.proposer === publicKey) blocks++
       if (i > 0) rewards += entry.earned.get(publicKey) ?? 0

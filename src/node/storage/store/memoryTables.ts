@@ -84,7 +84,8 @@ class MemoryTable {
 
   /** Finds, by bisection, how many rows at the start of `sorted` satisfy the condition. */
   #countWhile(isBefore: (row: Row) => boolean): number {
-    let [low, high] = [0, this.sorted.length]
+    let low = 0
+    let high = this.sorted.length
     while (low < high) {
       const middle = (low + high) >> 1
       if (isBefore(this.sorted[middle]!)) low = middle + 1

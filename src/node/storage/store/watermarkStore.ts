@@ -150,7 +150,8 @@ const covers = (a: SigningWatermark, b: SigningWatermark): boolean => a.height >
 
 /** Returns the offset of the invalid or older record, which the next write replaces. */
 function nextWriteOffset(contents: Uint8Array): number {
-  const [first, second] = [recordAt(contents, 0), recordAt(contents, SECOND_RECORD_OFFSET)]
+  const first = recordAt(contents, 0)
+  const second = recordAt(contents, SECOND_RECORD_OFFSET)
   if (first === null) return 0
   return second === null || covers(first, second) ? SECOND_RECORD_OFFSET : 0
 }
@@ -167,7 +168,8 @@ export function encodeWatermark({ height, promises, writer }: WatermarkRecord): 
 
 /** @returns the newest valid record in the file, or one with EMPTY_WATERMARK if there is none */
 export function newestRecord(file: Uint8Array): WatermarkRecord {
-  const [first, second] = [recordAt(file, 0), recordAt(file, SECOND_RECORD_OFFSET)]
+  const first = recordAt(file, 0)
+  const second = recordAt(file, SECOND_RECORD_OFFSET)
   if (first === null || second === null) return first ?? second ?? { ...EMPTY_WATERMARK, writer: 0 }
   return covers(second, first) ? second : first
 }

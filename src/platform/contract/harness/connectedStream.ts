@@ -39,7 +39,8 @@ interface ConnectedStream {
 }
 
 export async function connectStream(): Promise<ConnectedStream> {
-  const [listener, dialler] = [await startBareNode(['/ip4/127.0.0.1/tcp/0/ws']), await startBareNode()]
+  const listener = await startBareNode(['/ip4/127.0.0.1/tcp/0/ws'])
+  const dialler = await startBareNode()
   const accepted = Promise.withResolvers<Stream>()
   await listener.libp2p.handle(STREAM_PROTOCOL, stream => accepted.resolve(stream))
   const connection = await dialler.libp2p.dial(listener.libp2p.getMultiaddrs())

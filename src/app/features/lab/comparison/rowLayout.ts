@@ -56,7 +56,9 @@ export function layOutRow(trace: Trace, x: (time: number) => number, chipPx: num
   const endOf = (chip: Span | undefined) => (chip === undefined ? 0 : chip.left + chip.width + GAP_PX)
   for (const { height, dueAt, finalAt, proposer, ...block } of blocksOf(trace)) {
     if (finalAt === null) continue
-    const [last, right, isForked] = [chips.at(-1), x(finalAt), block.isForked || height === forkHeight]
+    const last = chips.at(-1)
+    const right = x(finalAt)
+    const isForked = block.isForked || height === forkHeight
     if (last !== undefined && right - endOf(last) < Math.max(MIN_CHIP_PX, 0.6 * chipPx)) {
       const end = Math.max(right, last.left + last.width)
       last.left = Math.max(endOf(chips.at(-2)), Math.min(last.left, end - 1.2 * chipPx))

@@ -57,7 +57,8 @@ export class SharedAxis {
   time(position: number): number {
     const next = this.#positions.findIndex(start => start > position)
     if (next <= 0) return next === 0 ? this.period.from : this.period.to
-    const [start, end] = [this.#positions[next - 1]!, this.#positions[next]!]
+    const start = this.#positions[next - 1]!
+    const end = this.#positions[next]!
     return Math.round(this.period.from + (next - 1 + (position - start) / (end - start)) * this.#binMs)
   }
 

@@ -15,7 +15,8 @@ export const drawing =
     const context = canvas.getContext('2d')
     if (context === null || width === 0 || height === 0) return
     const scale = devicePixelRatio || 1
-    const [across, down] = [Math.round(width * scale), Math.round(height * scale)]
+    const across = Math.round(width * scale)
+    const down = Math.round(height * scale)
     // Setting the size allocates the bitmap again, which is too slow for every frame.
     if (canvas.width !== across || canvas.height !== down) [canvas.width, canvas.height] = [across, down]
     context.clearRect(0, 0, across, down)

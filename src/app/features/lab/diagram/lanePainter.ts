@@ -58,7 +58,8 @@ export function paintLanes(context: CanvasRenderingContext2D, scene: Scene): voi
   paintRails(context, scene, visible)
   paintDividers(context, scene, visible)
   const { messages: m } = trace
-  const [begin, stop] = [trace.sentBy(first - trace.maxLatencyMs - 1), trace.sentBy(last)]
+  const begin = trace.sentBy(first - trace.maxLatencyMs - 1)
+  const stop = trace.sentBy(last)
   const hasBeads = stop - begin <= MAX_BEADS
   const fraction = MAX_LANE_MESSAGES / (stop - begin)
   for (let i = begin; i < stop; i++)
@@ -117,7 +118,8 @@ function paintDividers(
   for (const act of script.acts) {
     if (act.do !== 'split') continue
     const across = dividerOf(layout, act.left)?.lanes
-    const [from, to] = [Math.max(first, act.at), Math.min(last, act.until ?? last)]
+    const from = Math.max(first, act.at)
+    const to = Math.min(last, act.until ?? last)
     if (across === undefined || to <= from) continue
     const place = (position: number): Point => pointOf(layout, position, across)
     if (from < moment.at) zigzag(context, place(along(from)), place(Math.min(layout.from, along(to))), palette.text)
@@ -136,10 +138,8 @@ function paintRails(context: CanvasRenderingContext2D, scene: Scene, { along, fi
     const lane = layout.lanes[node]!
     const rail = (from: number, to: number, isPast: boolean): void => {
       if (to <= from) return
-      const [a, b] = [
-        pointOf(layout, along(from), lane),
-        pointOf(layout, isPast && to === moment.at ? layout.from : along(to), lane)
-      ]
+      const a = pointOf(layout, along(from), lane)
+      const b = pointOf(layout, isPast && to === moment.at ? layout.from : along(to), lane)
       if (outageAt(script, node, (from + to) / 2) !== null) {
         context.setLineDash([2, 5])
         line(context, a, b, palette.edge, 2)
@@ -176,7 +176,8 @@ function paintLaneMessage(
 ): void {
   const { trace, layout, moment, palette, avatars, chosen } = scene
   const { from, to, sentAt, arriveAt, kind, block } = trace.messages
-  const [a, b] = [layout.lanes[from[i]!]!, layout.lanes[to[i]!]!]
+  const a = layout.lanes[from[i]!]!
+  const b = layout.lanes[to[i]!]!
   const fraction = (time: number): number => (time - sentAt[i]!) / Math.max(1, arriveAt[i]! - sentAt[i]!)
   const travelled = travelledFraction(scene, i, 'lanes')
   const isLost = travelled < 1

@@ -75,7 +75,8 @@ function ringOf(centre: Point, radius: number, count: number, isTall: boolean): 
   const step = (2 * Math.PI) / count
   const startAngle = Math.PI + (count % 2 === 0 ? step / 4 : step)
   return Array.from({ length: count }, (_, i) => {
-    const [a, b] = [Math.cos(startAngle + i * step) * radius, Math.sin(startAngle + i * step) * radius]
+    const a = Math.cos(startAngle + i * step) * radius
+    const b = Math.sin(startAngle + i * step) * radius
     return isTall ? { x: centre.x + b, y: centre.y + a } : { x: centre.x + a, y: centre.y + b }
   })
 }

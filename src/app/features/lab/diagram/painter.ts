@@ -93,7 +93,8 @@ function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, 
 function paintRingMessage(context: CanvasRenderingContext2D, scene: Scene, index: number): void {
   const { trace, layout, moment, palette, avatars, chosen } = scene
   const { from, to, kind, block } = trace.messages
-  const [a, b] = [layout.nodes[from[index]!]!, layout.nodes[to[index]!]!]
+  const a = layout.nodes[from[index]!]!
+  const b = layout.nodes[to[index]!]!
   const { fraction, isStuck } = progressOf(scene, index)
   const place = interpolate(a, b, fraction)
   const isCompact = avatars.length >= COMPACT_NODE_COUNT
@@ -184,7 +185,8 @@ function paintHalo(
   const step = FULL_TURN / avatars.length
   const gap = 0.12
   avatars.forEach(({ fill }, voter) => {
-    const [begin, end] = [voter * step + gap, (voter + 1) * step - gap]
+    const begin = voter * step + gap
+    const end = (voter + 1) * step - gap
     if (!counted.includes(voter)) return ring(radius, palette.edge, 1.3, begin, end)
     if (!palette.isDark) ring(radius, palette.ink, 7.5, begin - 0.03, end + 0.03)
     ring(radius, isCommitting ? palette.good : fill, 5, begin, end)

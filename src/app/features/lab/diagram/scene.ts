@@ -46,7 +46,8 @@ export function travelledFraction(
   if (divider === null) return LOST_FRACTION
   const across = (node: number): number =>
     where === 'lanes' ? layout.lanes[node]! : layout.nodes[node]![layout.isTall ? 'x' : 'y']
-  const [a, b] = [across(m.from[index]!), across(m.to[index]!)]
+  const a = across(m.from[index]!)
+  const b = across(m.to[index]!)
   const fraction = (divider[where] - a) / (b - a)
   return fraction > 0 && fraction < 1 ? fraction : LOST_FRACTION
 }

@@ -79,7 +79,8 @@ export function zigzag(context: CanvasRenderingContext2D, a: Point, b: Point, co
   const length = Math.hypot(b.x - a.x, b.y - a.y)
   if (length < 1) return
   const teeth = Math.max(2, Math.round(length / TOOTH_PX))
-  const [nx, ny] = [-(b.y - a.y) / length, (b.x - a.x) / length]
+  const nx = -(b.y - a.y) / length
+  const ny = (b.x - a.x) / length
   context.beginPath()
   context.moveTo(a.x, a.y)
   for (let i = 1; i < teeth; i++) {

@@ -123,7 +123,8 @@ export class ChainLab {
 
   /** Opens a script as a change that can be undone. */
   async change(script: SharedScript, at?: number): Promise<void> {
-    const [undoStack, redoStack] = [this.#undoStack, this.#redoStack]
+    const undoStack = this.#undoStack
+    const redoStack = this.#redoStack
     this.#undoStack = [...undoStack, this.script].slice(-MAX_UNDO_STEPS)
     this.#redoStack = []
     if (!(await this.open(script, at))) [this.#undoStack, this.#redoStack] = [undoStack, redoStack]

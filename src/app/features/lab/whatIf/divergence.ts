@@ -78,12 +78,14 @@ function unmatched(runs: Runs, side: Side, index: number, isCopy: boolean): Firs
 
 /** Compares a message that both runs have. Returns null if they handle it alike. */
 function compareMessage(runs: Runs, was: number, index: number, isSameBlock: boolean): FirstDifference | null {
-  const [a, b] = [runs.before.trace.messages, runs.now.trace.messages]
+  const a = runs.before.trace.messages
+  const b = runs.now.trace.messages
   const atSender = { side: 'now', index, node: b.from[index]!, at: Math.min(a.sentAt[was]!, b.sentAt[index]!) } as const
   if (a.sentAt[was] !== b.sentAt[index])
     return { ...atSender, what: 'sendingMoved', ms: b.sentAt[index]! - a.sentAt[was]! }
   if (!isSameBlock) return { ...atSender, what: 'otherBlock', ms: 0 }
-  const [arrived, arrives] = [a.fate[was] === ARRIVED, b.fate[index] === ARRIVED]
+  const arrived = a.fate[was] === ARRIVED
+  const arrives = b.fate[index] === ARRIVED
   const atReceiver = { side: 'now', index, node: b.to[index]!, ms: b.arriveAt[index]! - a.arriveAt[was]! } as const
   if (arrived && !arrives)
     return { ...atReceiver, what: b.fate[index] === CORRUPTED ? 'corrupted' : 'lost', at: a.arriveAt[was]! }
@@ -114,7 +116,8 @@ function* progressDifferences(one: Trace, other: Trace): Generator<FirstDifferen
 }
 
 export function divergenceOf(runs: Runs): Divergence {
-  const [before, now] = [runs.before.trace, runs.now.trace]
+  const before = runs.before.trace
+  const now = runs.now.trace
   const until = Math.min(before.until, now.until)
   let first: FirstDifference | null = null
   const consider = (found: FirstDifference): void => {
@@ -122,7 +125,9 @@ export function divergenceOf(runs: Runs): Divergence {
   }
   for (const found of outageDifferences(runs)) consider(found)
 
-  const [remaining, namesBefore, namesNow] = [indexMessages(before, until), blockNames(before), blockNames(now)]
+  const remaining = indexMessages(before, until)
+  const namesBefore = blockNames(before)
+  const namesNow = blockNames(now)
   for (const [key, index] of indexMessages(now, until)) {
     const was = remaining.get(key)
     remaining.delete(key)

@@ -29,7 +29,8 @@ function majorResult({ before, now }: Runs, until: number): { result: Result; he
   )
   if (forks && !forked) return { result: 'forks', height: forks.height }
   if (forked && !forks) return { result: 'preventsFork', height: forked.height }
-  const [halted, halts] = [haltOf(before.trace, until), haltOf(now.trace, until)]
+  const halted = haltOf(before.trace, until)
+  const halts = haltOf(now.trace, until)
   if (halts && halts.height < (halted?.height ?? Infinity) && isFinalBy(before, halts.height, until))
     return { result: halted ? 'haltsSooner' : 'halts', height: halts.height }
   if (halted && isFinalBy(now, halted.height, until))
@@ -54,9 +55,11 @@ function minorResult(runs: Runs): { result: Result; height: number } | null {
 function describeChange({ before, now }: Runs): string {
   const only = (acts: readonly LabAction[], others: readonly LabAction[]) =>
     acts.filter(act => !others.some(other => JSON.stringify(other) === JSON.stringify(act)))
-  const [added, removed] = [only(now.script.acts, before.script.acts), only(before.script.acts, now.script.acts)]
+  const added = only(now.script.acts, before.script.acts)
+  const removed = only(before.script.acts, now.script.acts)
   const name = (node: number) => now.trace.room.names[node]!
-  const [[fault], [old]] = [added, removed]
+  const [fault] = added
+  const [old] = removed
   if (added.length > 1 || removed.length > 1) return text.change
   if (fault !== undefined && old === undefined) return text.added(fault, name)
   if (old !== undefined && fault === undefined) return text.removed(old, name)
@@ -80,7 +83,8 @@ function explain({ runs, result, focus, first, until }: Omit<Effect, 'headline' 
   if (result === 'halts' || result === 'haltsSooner') return text.haltNote(haltOf(trace, until)!.since, until)
   const convicted = [...trace.convicted].find(([node, at]) => at <= until && !runs.before.trace.convicted.has(node))
   if (convicted !== undefined) return text.evidenceNote(names[convicted[0]]!)
-  const [was, is] = [focus.before.proposer, focus.now.proposer]
+  const was = focus.before.proposer
+  const is = focus.now.proposer
   if (was !== null && is !== null && was !== is) return text.proposerNote(focus.height, names[was]!, names[is]!)
   if (result === 'noDelay') return text.noDelayNote(until)
   if (result === 'nothing') return first === null ? text.identicalNote(until) : text.nothingNote(until)

@@ -105,7 +105,8 @@ export class ProtocolDraft {
   }
 
   #save(source: string, keepsCurrent: boolean, isCopy: boolean): void {
-    const [stored, current] = [parseDraft(loadJson(this.#storage, this.#key)), this.#current()]
+    const stored = parseDraft(loadJson(this.#storage, this.#key))
+    const current = this.#current()
     // A tab that was frozen, or could not save, may have missed another tab's change.
     const displaced = [...(keepsCurrent ? [current] : []), ...(stored.source === this.#lastStored ? [] : [stored])]
     const added = displaced.flatMap(each =>

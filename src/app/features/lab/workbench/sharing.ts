@@ -22,7 +22,8 @@ export async function formatQuery(source: string, scenario: Scenario | null): Pr
 /** @returns null if the query carries no code */
 export async function openQuery(query: string): Promise<Opened | null> {
   const values = new URLSearchParams(query)
-  const [version, code] = [values.get('v'), values.get('code')]
+  const version = values.get('v')
+  const code = values.get('code')
   if (code === null) return null
   if (version !== LINK_VERSION) return version === null ? 'damagedLink' : 'newerLink'
   const file = await unpackText(code, MAX_FILE_SIZE)

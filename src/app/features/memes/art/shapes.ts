@@ -155,7 +155,8 @@ function mouth(x: number, y: number, r: number, mood: Mood): Shape {
 export function creature(body: Body, x: number, y: number, r: number, ink: Ink, mood: Mood, gaze = 0): Shape[] {
   const eye = r * 0.22
   const eyeY = y - r * 0.1
-  const [left, right] = [x - r * 0.34, x + r * 0.34]
+  const left = x - r * 0.34
+  const right = x + r * 0.34
   const legs = line(
     `M${x - r * 0.4} ${y + r * 0.8}v${r * 0.5}h${-r * 0.16}M${x + r * 0.4} ${y + r * 0.8}v${r * 0.5}h${r * 0.16}`,
     INK,
@@ -196,7 +197,8 @@ export function creature(body: Body, x: number, y: number, r: number, ink: Ink, 
 
 /** Draws a block as an isometric cube. */
 export function block(x: number, y: number, r: number, top: Ink, left: Ink, right: Ink): Shape[] {
-  const [w, h] = [r, r * 0.55]
+  const w = r
+  const h = r * 0.55
   return [
     inked(polygon([x, y - h], [x + w, y], [x, y + h], [x - w, y]), top, INK, OUTLINE),
     inked(polygon([x - w, y], [x, y + h], [x, y + h + r], [x - w, y + r]), left, INK, OUTLINE),

@@ -32,7 +32,8 @@ function parseList(text: string): { memes: string[]; creators: string[] } | null
   try {
     const raw = JSON.parse(extractPastedJson(text)) as { format?: unknown; memes?: unknown; creators?: unknown } | null
     if (raw?.format !== FORMAT) return null
-    const [memes, creators] = [stringsOf(raw.memes), stringsOf(raw.creators)]
+    const memes = stringsOf(raw.memes)
+    const creators = stringsOf(raw.creators)
     return [...memes, ...creators].every(key => KEY_PATTERN.test(key)) ? { memes, creators } : null
   } catch {
     return null

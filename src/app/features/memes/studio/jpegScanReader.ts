@@ -11,7 +11,8 @@ const MAX_CODE_BITS = 16
  */
 export function huffmanLookup(definition: Uint8Array): Uint16Array {
   const lookup = new Uint16Array(1 << MAX_CODE_BITS)
-  let [filled, symbol] = [0, MAX_CODE_BITS]
+  let filled = 0
+  let symbol = MAX_CODE_BITS
   for (let length = 1; length <= MAX_CODE_BITS; length++)
     for (let code = 0; code < definition[length - 1]!; code++) {
       const start = filled

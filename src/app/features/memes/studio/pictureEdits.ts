@@ -116,19 +116,20 @@ export function strokeFromPoints(
 ): Extract<MemeLayer, { kind: 'stroke' }> | null {
   const first = points[0]
   if (!first) return null
-  const [x, y] = [
-    clamp(first[0], -MAX_OVERHANG_UNITS, CANVAS_UNITS + MAX_OVERHANG_UNITS),
-    clamp(first[1], -MAX_OVERHANG_UNITS, CANVAS_UNITS + MAX_OVERHANG_UNITS)
-  ]
+  const x = clamp(first[0], -MAX_OVERHANG_UNITS, CANVAS_UNITS + MAX_OVERHANG_UNITS)
+  const y = clamp(first[1], -MAX_OVERHANG_UNITS, CANVAS_UNITS + MAX_OVERHANG_UNITS)
   const steps: number[] = []
-  let [atX, atY] = [0, 0]
+  let atX = 0
+  let atY = 0
   for (const [px, py] of simplifyPath(points)) {
-    let [dx, dy] = [Math.round((px - x) / GRID_STEP_UNITS) - atX, Math.round((py - y) / GRID_STEP_UNITS) - atY]
+    let dx = Math.round((px - x) / GRID_STEP_UNITS) - atX
+    let dy = Math.round((py - y) / GRID_STEP_UNITS) - atY
     atX += dx
     atY += dy
     while (dx !== 0 || dy !== 0) {
       const segments = Math.max(1, Math.abs(dx) / MAX_SEGMENT_STEPS, Math.abs(dy) / MAX_SEGMENT_STEPS)
-      const [sx, sy] = [Math.round(dx / segments), Math.round(dy / segments)]
+      const sx = Math.round(dx / segments)
+      const sy = Math.round(dy / segments)
       steps.push(sx, sy)
       dx -= sx
       dy -= sy
@@ -155,9 +156,11 @@ function simplifyPath(points: readonly (readonly [number, number])[]): (readonly
   const pendingSpans: [number, number][] = [[0, points.length - 1]]
   for (let span = pendingSpans.pop(); span; span = pendingSpans.pop()) {
     const [from, to] = span
-    const [[ax, ay], [bx, direction]] = [points[from]!, points[to]!]
+    const [ax, ay] = points[from]!
+    const [bx, direction] = points[to]!
     const length = Math.hypot(bx - ax, direction - ay)
-    let [farthest, distance] = [-1, GRID_STEP_UNITS]
+    let farthest = -1
+    let distance = GRID_STEP_UNITS
     for (let i = from + 1; i < to; i++) {
       const [px, py] = points[i]!
       const deviation =

@@ -149,7 +149,8 @@ const LIGHT_DRAWING_THRESHOLD = 200
  * @param pixels The picture's RGBA values.
  */
 export function backgroundFor(pixels: ArrayLike<number>): string {
-  let [lightnessSum, alphaSum] = [0, 0]
+  let lightnessSum = 0
+  let alphaSum = 0
   for (let i = 0; i < pixels.length; i += 4) {
     const alpha = pixels[i + 3]!
     // Weight the channels by perceived brightness (ITU-R BT.601).
@@ -161,7 +162,8 @@ export function backgroundFor(pixels: ArrayLike<number>): string {
 
 async function encodeSmall(decoded: ImageBitmap): Promise<LocalPicture | PictureError> {
   const square = Math.min(decoded.width, decoded.height)
-  const [left, top] = [(decoded.width - square) / 2, (decoded.height - square) / 2]
+  const left = (decoded.width - square) / 2
+  const top = (decoded.height - square) / 2
   const sample = new OffscreenCanvas(SAMPLE_SIDE, SAMPLE_SIDE).getContext('2d')!
   sample.drawImage(decoded, left, top, square, square, 0, 0, SAMPLE_SIDE, SAMPLE_SIDE)
   const background = backgroundFor(sample.getImageData(0, 0, SAMPLE_SIDE, SAMPLE_SIDE).data)

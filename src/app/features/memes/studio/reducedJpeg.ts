@@ -90,12 +90,14 @@ function readFrame({ marker, body }: Segment): Frame | null {
   const components = Array.from({ length: count }, (_, i): Component => {
     // Sampling factors have no effect if there is only one component.
     const sampling = count === 1 ? 0x11 : body[7 + 3 * i]!
-    const [id, quantisationTable] = [body[6 + 3 * i]!, body[8 + 3 * i]!]
+    const id = body[6 + 3 * i]!
+    const quantisationTable = body[8 + 3 * i]!
     return { id, across: sampling >> 4, down: sampling & 15, quantisationTable, means: null }
   })
   const factors = components.flatMap(({ across, down }) => [across, down])
   if (factors.some(factor => factor < 1 || factor > MAX_SAMPLING_FACTOR)) return null
-  const [width, height] = [viewOf(body).getUint16(3), viewOf(body).getUint16(1)]
+  const width = viewOf(body).getUint16(3)
+  const height = viewOf(body).getUint16(1)
   const maxAcross = Math.max(...components.map(({ across }) => across))
   const maxDown = Math.max(...components.map(({ down }) => down))
   return {
@@ -128,11 +130,13 @@ interface Channel {
 async function readScan(bytes: Uint8Array, { body, end }: Segment, frame: Frame, tables: Tables): Promise<boolean> {
   const count = body[0] ?? 0
   if (count === 0 || body.length !== 4 + 2 * count) return false
-  const [firstCoefficient, approximation] = [body[1 + 2 * count]!, body[3 + 2 * count]!]
+  const firstCoefficient = body[1 + 2 * count]!
+  const approximation = body[3 + 2 * count]!
   // Later scans of a progressive file only add detail.
   if (frame.isProgressive && (firstCoefficient > 0 || approximation >> 4 > 0)) return true
   const channels: Channel[] = []
-  let [columns, rows] = [frame.mcuColumns, frame.mcuRows]
+  let columns = frame.mcuColumns
+  let rows = frame.mcuRows
   for (let i = 0; i < count; i++) {
     const component = frame.components.find(({ id, means }) => id === body[1 + 2 * i] && means === null)
     const channel = component && openChannel(frame, component, body[2 + 2 * i]!, tables)
@@ -205,7 +209,8 @@ function readBlocks(reader: ScanReader, channel: Channel, row: number, column: n
 }
 
 function toPixels(frame: Frame): Pixels {
-  const [width, height] = [Math.ceil(frame.width / BLOCK_SIDE), Math.ceil(frame.height / BLOCK_SIDE)]
+  const width = Math.ceil(frame.width / BLOCK_SIDE)
+  const height = Math.ceil(frame.height / BLOCK_SIDE)
   const rgba = new Uint8ClampedArray(4 * width * height).fill(255)
   const sample = (component: Component | undefined, x: number, y: number): number => {
     if (component === undefined) return 128

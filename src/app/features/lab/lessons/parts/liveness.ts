@@ -55,7 +55,8 @@ const leaderOrAll: Experiment = async api => {
   const script = { nodes: 4, acts: [crash(FERN)] }
   const leader = await simulate(api, runNames.withLeader, { ...script, mode: 'leader' }, 21_500)
   const all = await simulate(api, runNames.allPropose, script, 21_500)
-  const [a, b] = [firstByBackup(leader)!, firstByBackup(all)!]
+  const a = firstByBackup(leader)!
+  const b = firstByBackup(all)!
   return {
     answer: answerWhere({
       leader: a.waitMs < b.waitMs * FAR_SHORTER,
@@ -83,7 +84,9 @@ const kindsOfFault: Experiment = async api => {
   const byzantine = await simulate(api, runNames.byzantine(1, 4), { nodes: 4, acts: [equivocate(FERN)] })
   const two = await simulate(api, runNames.crashed(2, 4), { nodes: 4, acts: [crash(FERN), crash(WREN)] })
   const runs = [one, byzantine, two]
-  const [a, b, c] = [hasProgress(one), hasProgress(byzantine), hasProgress(two)]
+  const a = hasProgress(one)
+  const b = hasProgress(byzantine)
+  const c = hasProgress(two)
   return {
     answer: answerWhere({ all: a && b && c, oneFault: a && b, crashes: a && c, crashOnly: a }),
     facts: runs.map(progressFact)
@@ -93,7 +96,9 @@ const kindsOfFault: Experiment = async api => {
 const sizeForTwoFaults: Experiment = async api => {
   const withTwoCrashes = (nodes: number) =>
     simulate(api, runNames.crashed(2, nodes), { nodes, acts: [crash(FERN), crash(WREN)] })
-  const [five, six, seven] = [await withTwoCrashes(5), await withTwoCrashes(6), await withTwoCrashes(7)]
+  const five = await withTwoCrashes(5)
+  const six = await withTwoCrashes(6)
+  const seven = await withTwoCrashes(7)
   return {
     answer: answerWhere({ five: hasProgress(five), six: hasProgress(six), seven: hasProgress(seven) }),
     facts: [five, six, seven].map(progressFact),
@@ -111,7 +116,8 @@ const receivedByOthers = ({ trace }: NamedRun) =>
 const slowOrDead: Experiment = async api => {
   const dead = await simulate(api, runNames.crashedNode, { acts: [crash(FERN)] })
   const alive = await simulate(api, runNames.slowNode, { acts: [slow(FERN, 6000)] })
-  const [ifDead, ifAlive] = [receivedByOthers(dead), receivedByOthers(alive)]
+  const ifDead = receivedByOthers(dead)
+  const ifAlive = receivedByOthers(alive)
   const same = ifAlive.findIndex(({ key }, i) => key !== ifDead[i]?.key)
   const { from, arriveAt } = ifAlive[same]!
   return {
@@ -121,7 +127,8 @@ const slowOrDead: Experiment = async api => {
 }
 
 const slowNetwork: Experiment = async api => {
-  const [extraMs, recoversAt] = [1500, 14_000]
+  const extraMs = 1500
+  const recoversAt = 14_000
   const acts = firstNodes(5).map(node => slow(node, extraMs, FAULT_MS, recoversAt))
   const run = await simulate(api, runNames.slower(extraMs), { acts }, 21_500)
   const blocks = finalBlocks(run.trace)

@@ -27,7 +27,8 @@ const naturalForks: Experiment = async api => {
 }
 
 const longerInterval: Experiment = async api => {
-  const [fast, slow] = [chainStats(await mineHonestly(api, FAST_MS)), chainStats(await mineHonestly(api, SLOW_MS))]
+  const fast = chainStats(await mineHonestly(api, FAST_MS))
+  const slow = chainStats(await mineHonestly(api, SLOW_MS))
   const ratio = slow.stale / slow.mined / (fast.stale / fast.mined)
   const trace = valueOf(await api.runLongestChain(EARLY_FORK, chainHorizonMs(EARLY_FORK)))
   const { at } = reorganisations(trace)[0]!
@@ -86,7 +87,8 @@ const minorityAttack: Experiment = async api => {
 }
 
 const majorityAttack: Experiment = async api => {
-  const [percent, confirmations] = [55, 10]
+  const percent = 55
+  const confirmations = 10
   const results = valueOf(await measureDoubleSpend(api, { percent }, { runs: 200 }))
   const { measured, exact, successes } = results.points[confirmations]!
   return {
@@ -120,7 +122,8 @@ const losingTies: Experiment = async api =>
   selfishOutcome(40, 0, shareOf(await repeatAttack(api, { kind: 'selfishMining', percent: 40, gammaPercent: 0 })))
 
 const winningTies: Experiment = async api => {
-  const [percent, gammaPercent] = [20, 100]
+  const percent = 20
+  const gammaPercent = 100
   const results = valueOf(await measureSelfishMining(api, { gammaPercent }, { runs: 90 }))
   const { measured } = results.points.find(point => point.percent === percent)!
   const run = await typicalRun(api, { kind: 'selfishMining', percent, gammaPercent }, measured.rate)

@@ -41,7 +41,8 @@ const lotteryOrRace: Experiment = async api => {
   const acts = [slow(OTTER, 400, 0)]
   const lottery = await simulate(api, runNames.smallestTicket, { acts }, SHARE_RUN_MS)
   const race = await simulate(api, runNames.orderOfArrival, { acts, mode: 'firstToQuorum' }, SHARE_RUN_MS)
-  const [byTicket, byArrival] = [blocksOfOtter(lottery), blocksOfOtter(race)]
+  const byTicket = blocksOfOtter(lottery)
+  const byArrival = blocksOfOtter(race)
   return {
     answer: answerWhere({ arrival: 2 * byArrival < byTicket, ticket: 2 * byTicket < byArrival, neither: true }),
     facts: [lottery, race].map(shareFact)

@@ -31,7 +31,8 @@ const VOTES_ARRIVED_MS = 6400
 const twoPartitions: Experiment = async api => {
   const first = await simulate(api, runNames.split(2, 3), { acts: [partition([MOTH, FERN])] })
   const second = await simulate(api, runNames.split(1, 4), { acts: [partition([MOTH])] })
-  const [a, b] = [hasProgress(first), hasProgress(second)]
+  const a = hasProgress(first)
+  const b = hasProgress(second)
   return {
     answer: answerWhere({ both: a && b, first: a, second: b, neither: true }),
     facts: [first, second].map(progressFact)
@@ -67,7 +68,8 @@ const reallyCrashed: Experiment = async api => {
 const forkFact = (run: NamedRun): string => facts.fork(run.name, forkTime(run))
 
 const overlapOfFour: Experiment = async api => {
-  const [one, two] = [await attack(api, 4, 1), await attack(api, 4, 2)]
+  const one = await attack(api, 4, 1)
+  const two = await attack(api, 4, 2)
   return {
     answer: answerWhere({ both: forkTime(one) !== null, second: forkTime(two) !== null, neither: true }),
     facts: [one, two].map(forkFact)
@@ -75,7 +77,8 @@ const overlapOfFour: Experiment = async api => {
 }
 
 const overlapOfSeven: Experiment = async api => {
-  const [two, three] = [await attack(api, 7, 2), await attack(api, 7, 3)]
+  const two = await attack(api, 7, 2)
+  const three = await attack(api, 7, 3)
   const story = overlapStory(three)
   return {
     answer: answerWhere({ two: forkTime(two) !== null, three: forkTime(three) !== null, more: true }),

@@ -105,7 +105,8 @@ function paintBead(
 
 /** Returns where a message starts and where it is now. A lost one stops at the partition, or just short of its receiver. */
 function pathOf(flight: Flight, time: number, order: readonly number[], tear: readonly Segment[]) {
-  const [a, b] = [placeOf(flight.from, order), placeOf(flight.to, order)]
+  const a = placeOf(flight.from, order)
+  const b = placeOf(flight.to, order)
   const length = Math.hypot(b.x - a.x, b.y - a.y)
   // Messages keep to the right, so that those in opposite directions do not hide each other.
   const aside = ({ x, y }: Point): Point => ({ x: x - (4 * (b.y - a.y)) / length, y: y + (4 * (b.x - a.x)) / length })

@@ -57,7 +57,8 @@ export const DESIGN_CHECKS = {
 
   noWaiting({ trace, script, until }) {
     const blocks = finalBlocks(trace, { until }).filter(({ height }) => height >= CRASH_NOTICED_HEIGHT)
-    const [first, last] = [blocks[0], blocks.at(-1)]
+    const first = blocks[0]
+    const last = blocks.at(-1)
     if (first === undefined || last === undefined) return unsolved(verdictText.notFinal(CRASH_NOTICED_HEIGHT))
     const crashed = nameOf(trace, script.acts.flatMap(act => (act.do === 'off' ? act.node : []))[0]!)
     const late = blocks.find(({ waitMs }) => waitMs >= LATE_MS)
@@ -108,7 +109,8 @@ export const DESIGN_CHECKS = {
     const fork = trace.broken?.isFork === true ? firstFork(trace, byzantine) : null
     const overlap = 2 * quorum - trace.nodes
     if (fork !== null) {
-      const [one, other] = [nameOf(trace, fork.first.node), nameOf(trace, fork.second.node)]
+      const one = nameOf(trace, fork.first.node)
+      const other = nameOf(trace, fork.second.node)
       return solved(text.forked(one, other, fork.height), text.forkedWhy(quorum, trace.nodes, overlap), fork.second.at)
     }
     const honest = firstNodes(trace.nodes).filter(node => !byzantine.includes(node))

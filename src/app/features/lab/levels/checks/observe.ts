@@ -44,7 +44,8 @@ export const OBSERVE_CHECKS = {
     const place = order.findIndex(each => each.node === node)
     const own = order[place]
     if (own === undefined) return unsolved(verdictText.chooseNode)
-    const [name, first] = [nameOf(trace, own.node), order[0]!]
+    const name = nameOf(trace, own.node)
+    const first = order[0]!
     if (place < order.length - 1) return unsolved(text.notLast(name, own.at, order.length - 1 - place), own.at)
     return solved(
       text.last(name, own.at - first.at, nameOf(trace, first.node)),
@@ -58,7 +59,8 @@ export const OBSERVE_CHECKS = {
     const vote = droppedVote(attempt)
     if (vote === null) return unsolved(text.dropVote(HEIGHT))
     if (outageAt(script, vote.to, vote.sentAt) !== null) return unsolved(text.toCrashed(vote.receiver), vote.sentAt)
-    const [now, before] = [finalBlockAt(trace, HEIGHT), finalBlockAt(baseline, HEIGHT)!]
+    const now = finalBlockAt(trace, HEIGHT)
+    const before = finalBlockAt(baseline, HEIGHT)!
     if (now === undefined) return unsolved(verdictText.notFinal(HEIGHT))
     if (now.waitMs <= before.waitMs + NOTICEABLE_DELAY_MS)
       return unsolved(text.onlyReceiverWaits(vote.receiver, now.waitMs), now.finalAt)

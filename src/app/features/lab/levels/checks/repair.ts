@@ -50,9 +50,11 @@ export const REPAIR_CHECKS = {
   sentTwice({ trace, baseline, script }) {
     const copy = script.acts.find(act => act.do === 'twice')
     if (copy === undefined || !('message' in copy)) return unsolved(text.sendTwice)
-    const [now, before] = [finalBlockAt(trace, HEIGHT), finalBlockAt(baseline, HEIGHT)!]
+    const now = finalBlockAt(trace, HEIGHT)
+    const before = finalBlockAt(baseline, HEIGHT)!
     if (now === undefined) return unsolved(verdictText.notFinal(HEIGHT))
-    const [sender, receiver] = [nameOf(trace, copy.message.from), nameOf(trace, copy.message.to)]
+    const sender = nameOf(trace, copy.message.from)
+    const receiver = nameOf(trace, copy.message.to)
     if (now.waitMs < ON_TIME_MS)
       return solved(text.saved(HEIGHT, now.waitMs, before.waitMs), text.savedWhy(sender, receiver), now.finalAt)
     const sentAt = trace.messages.sentAt[findMessageIndex(trace, copy.message) ?? 0]!
@@ -63,7 +65,8 @@ export const REPAIR_CHECKS = {
   liar({ trace, answer: { node } }) {
     if (node === undefined) return unsolved(verdictText.chooseNode)
     const name = nameOf(trace, node)
-    const [proposals, provedAt] = [conflictingProposals(trace, node), trace.convicted.get(node)]
+    const proposals = conflictingProposals(trace, node)
+    const provedAt = trace.convicted.get(node)
     if (proposals === null || provedAt === undefined) return unsolved(text.honest(name))
     const [one = [], other = []] = proposals.receivers
     return solved(text.caught(name, proposals.height), text.caughtWhy(name, one, other, provedAt), provedAt)

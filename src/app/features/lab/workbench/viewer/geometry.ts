@@ -40,7 +40,8 @@ export class Geometry {
     const rowEnds: number[] = []
     this.faults = []
     for (const [i, { at, until }] of [...trace.scenario.faults.entries()].sort((a, b) => a[1].at - b[1].at)) {
-      const [from, to] = [at === 0 ? 0 : axis.position(at - 0.5), axis.position(until ?? Infinity)]
+      const from = at === 0 ? 0 : axis.position(at - 0.5)
+      const to = axis.position(until ?? Infinity)
       const free = rowEnds.findIndex(end => end <= from)
       const row = free >= 0 ? free : rowEnds.length < MAX_FAULT_ROWS ? rowEnds.length : i % MAX_FAULT_ROWS
       rowEnds[row] = Math.max(to, from + axis.length / 16)

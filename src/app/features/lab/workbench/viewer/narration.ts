@@ -34,7 +34,8 @@ export function describeStep(run: RunModel, step: number): string {
 
 /** Lays out a message's JSON with one field on each line, and marks those that differ in `other`. */
 export function messageLines(json: string, other: string = json): { line: string; isChanged: boolean }[] {
-  const [own, others] = [unsigned(json), unsigned(other)]
+  const own = unsigned(json)
+  const others = unsigned(other)
   return Object.entries(JSON.parse(json) as object).map(([key, value]) => ({
     line: `${key}: ${notation(value)}`,
     isChanged: JSON.stringify(own[key]) !== JSON.stringify(others[key])
@@ -51,7 +52,8 @@ export function changedPart(
   if (Math.max(from.length, to.length) <= WHOLE_VALUE_LENGTH) return { before: '', removed: from, added: to, after: '' }
   const [old, next] = [from, to].map(text => [...(text.match(/\w+|./gsu) ?? [])]) as [string[], string[]]
   const shorter = Math.min(old.length, next.length)
-  let [start, end] = [0, 0]
+  let start = 0
+  let end = 0
   while (start < shorter && old[start] === next[start]) start++
   while (start + end < shorter && old.at(-1 - end) === next.at(-1 - end)) end++
   const middle = (tokens: string[]) => head(tokens.slice(start, tokens.length - end).join(''), MAX_CHANGE_LENGTH)

@@ -120,7 +120,8 @@ function paintAxis(scene: Scene): void {
   steps.forEach(({ at }, step) => {
     const pause = at - (steps[step - 1]?.at ?? at)
     if (pause < QUIET_MS) return
-    const [from, to] = [geometry.pointOf(step - 1).x, geometry.pointOf(step).x]
+    const from = geometry.pointOf(step - 1).x
+    const to = geometry.pointOf(step).x
     if (!isVisible(scene, from, to)) return
     box(scene, from, top, to - from, bottom - top, palette.muted, 0.1)
     label(scene, viewerText.quiet(pause), [{ x: (from + to) / 2, y }], palette.text)
@@ -129,7 +130,8 @@ function paintAxis(scene: Scene): void {
   const gap = TICK_PX / unit
   let previous = ''
   for (let position = Math.ceil(view.left / gap) * gap; position < view.left + view.span; position += gap) {
-    const [x, time] = [geometry.x(position), viewerText.time(run.axis.time(position))]
+    const x = geometry.x(position)
+    const time = viewerText.time(run.axis.time(position))
     if (time === previous) continue
     previous = time
     line(context, { x, y: top }, { x, y: bottom }, palette.edge, 1)
@@ -145,8 +147,11 @@ function paintFaults(scene: Scene): void {
   run.trace.scenario.faults.forEach((fault, index) => {
     const bar = geometry.faults[index]!
     if (!isVisible(scene, bar.from, bar.to)) return
-    const [from, to] = [Math.max(0, bar.from), Math.min(width, bar.to)]
-    const [y, length, isChosen] = [bar.row * FAULT_ROW_PX + 3, Math.max(17, to - from), index === chosen.fault]
+    const from = Math.max(0, bar.from)
+    const to = Math.min(width, bar.to)
+    const y = bar.row * FAULT_ROW_PX + 3
+    const length = Math.max(17, to - from)
+    const isChosen = index === chosen.fault
     if (isChosen) box(scene, from, top, to - from, bottom - top, palette.accent, 0.1)
     box(scene, from, y, length, 17, isChosen ? palette.accent : palette.warn, 0.18, 8.5)
     box(scene, from, y, 17, 17, isChosen ? palette.accent : palette.warn, 1, 8.5)
@@ -215,10 +220,8 @@ function paintLanes({ context, run, geometry, palette, width }: Scene): void {
     if (isClient) return line(context, { x: 0, y }, { x: width, y }, palette.edge, 1)
     let from = geometry.x(0)
     const rail = (to: number, isDown: boolean): void => {
-      const [a, b] = [
-        { x: Math.max(0, from), y },
-        { x: Math.min(width, to), y }
-      ]
+      const a = { x: Math.max(0, from), y }
+      const b = { x: Math.min(width, to), y }
       from = to
       if (b.x <= a.x) return
       context.setLineDash(isDown ? [1, 6] : [])
@@ -319,7 +322,8 @@ function paintLabels(scene: Scene, selected: TracedMessage[]): void {
   if (field === null) return
   // Of values that would overlap, the last is drawn, because it is the one that lasts.
   for (const [step, { changes }] of [...run.trace.steps.entries()].reverse()) {
-    const [value, point] = [changes[field], geometry.pointOf(step)]
+    const value = changes[field]
+    const point = geometry.pointOf(step)
     if (value != null && isVisible(scene, point.x)) label(scene, value, around(point, 15), palette.text)
   }
 }

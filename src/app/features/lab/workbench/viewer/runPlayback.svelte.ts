@@ -67,7 +67,8 @@ export class RunPlayback {
 
   /** Zooms around the current step if it is in view, and otherwise around the middle. */
   zoom(factor: number): void {
-    const [position, centre] = [this.run.axis.positions[this.current]!, this.left + this.span / 2]
+    const position = this.run.axis.positions[this.current]!
+    const centre = this.left + this.span / 2
     this.#centre = Math.abs(position - centre) <= this.span / 2 ? position : centre
     this.#span = this.span / factor
   }

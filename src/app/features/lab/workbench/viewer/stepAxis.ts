@@ -17,7 +17,8 @@ const MARGIN_SHARE = 0.25
 
 /** Interpolates between the points (from[i], to[i]). Both lists ascend. */
 function interpolated(from: readonly number[], to: readonly number[], value: number): number {
-  let [low, high] = [0, from.length - 1]
+  let low = 0
+  let high = from.length - 1
   while (low < high) {
     const middle = (low + high + 1) >> 1
     if (from[middle]! <= value) low = middle
@@ -35,7 +36,8 @@ export class StepAxis {
 
   constructor({ steps, messages, endedAt, isTruncated }: RunTrace, isCause: (step: number) => boolean) {
     const lanes = new Map<number, number>()
-    let [position, time] = [0, 0]
+    let position = 0
+    let time = 0
     steps.forEach(({ at, instance, event }, step) => {
       const share = isCause(step) ? 1 : MINOR_SHARE
       const sender = event.kind === 'receive' ? messages[event.message]! : null
