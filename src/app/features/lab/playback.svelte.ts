@@ -3,6 +3,7 @@ import type { LabAction, LabScript, LabMessageId } from '../../../bridge/lab'
 import { findMessageIndex, momentAt, messageNameOf } from './moment'
 import type { Moment } from './moment'
 import { narrateMoment, sentences, type Narration } from './narration'
+import { Playhead } from './playhead.svelte'
 import { eventsOf } from './runEvents'
 import { stepTarget } from './stepping'
 import type { Trace } from './trace'
@@ -16,7 +17,7 @@ const PLAYBACK_MS_PER_SECOND = 95
 export type Chosen = { node: number } | { message: LabMessageId }
 export type StepBy = 'moment' | 'message' | 'block'
 
-export class Playback {
+export class Playback extends Playhead<StepBy> {
   script = $state.raw<LabScript>(null!)
   trace = $state.raw<Trace | null>(null)
   /**
@@ -24,8 +25,6 @@ export class Playback {
    * there is a trace.
    */
   version = $state(0)
-  at = $state(0)
-  isPlaying = $state(false)
   chosen = $state.raw<Chosen | null>(null)
   /** The faults that the user has to discover, which the narration and the slider leave out. */
   hiddenFaults = $state.raw<readonly LabAction[]>([])
@@ -80,17 +79,10 @@ export class Playback {
     if (next !== undefined) this.chosen = { message: messageNameOf(trace!, next) }
   }
 
-  goTo(time: number): void {
-    if (this.trace !== null) this.at = Math.max(0, Math.min(Math.round(time), this.trace.until))
+  protected get end(): number | null {
+    return this.trace?.until ?? null
   }
 
-  /** Pauses at a time. */
-  seek(time: number): void {
-    this.isPlaying = false
-    this.goTo(time)
-  }
-
-  /** @param ms the real time that has elapsed */
   advance(ms: number): void {
     const { trace } = this
     if (trace === null) return
@@ -112,20 +104,4 @@ export class Playback {
     const next = forward ? proposalTimes.find(time => time > this.at) : proposalTimes.findLast(time => time < this.at)
     this.goTo(next ?? (forward ? this.trace!.until : 0))
   }
-}
-
-/**
- * Advances the playback on every animation frame if `isPlaying` is set. Call it inside an effect.
- * @returns the effect's cleanup function
- */
-export function startPlaybackLoop(playback: Pick<Playback, 'isPlaying' | 'advance'>): (() => void) | undefined {
-  if (!playback.isPlaying) return undefined
-  let before = performance.now()
-  let frame = requestAnimationFrame(function next(now) {
-    // Limit the step so that a suspended tab resumes where it stopped.
-    playback.advance(Math.min(100, now - before))
-    before = now
-    frame = requestAnimationFrame(next)
-  })
-  return () => cancelAnimationFrame(frame)
 }

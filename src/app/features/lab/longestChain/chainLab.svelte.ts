@@ -9,6 +9,7 @@ import { MAX_CHAIN_INTERVALS, chainHorizonMs } from '../../../../bridge/longestC
 import type { ChainTrace } from '../../../../bridge/longestChain'
 import type { SharedScript } from '../../../../bridge/longestChainLink'
 import type { StepBy } from '../playback.svelte'
+import { Playhead } from '../playhead.svelte'
 import { TimeScale } from '../timeScale'
 import { bothHorizonMs, simulateBoth, type BothRuns } from './bothRuns'
 import { simulateChain } from './chainRuns'
@@ -28,14 +29,12 @@ interface Runs {
   fingerprint: string
 }
 
-export class ChainLab {
+export class ChainLab extends Playhead<StepBy> {
   /** The newest script. While it is being simulated, `trace` still shows the previous one. */
   script = $state.raw<SharedScript>(null!)
   runs = $state.raw<Runs | null>(null)
   failure = $state<string | null>(null)
   isSimulating = $state(false)
-  at = $state(0)
-  isPlaying = $state(false)
   chosen = $state.raw<{ node: number } | { block: number } | null>(null)
   #undoStack = $state.raw<readonly SharedScript[]>([])
   #redoStack = $state.raw<readonly SharedScript[]>([])
@@ -57,6 +56,7 @@ export class ChainLab {
     readonly cast: Cast | null,
     readonly withBft: boolean
   ) {
+    super()
     connection.onFailure(message => (this.failure = message))
   }
 
@@ -150,13 +150,8 @@ export class ChainLab {
     await this.open(script)
   }
 
-  goTo(time: number): void {
-    if (this.trace !== null) this.at = Math.max(0, Math.min(Math.round(time), this.trace.until))
-  }
-
-  seek(time: number): void {
-    this.isPlaying = false
-    this.goTo(time)
+  protected get end(): number | null {
+    return this.trace?.until ?? null
   }
 
   /** Plays on, and pauses at the end. Playing from the end starts again from the beginning. */

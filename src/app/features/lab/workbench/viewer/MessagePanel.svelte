@@ -16,7 +16,7 @@
 <Panel
   title={text.title(message.type, run.nameOf(message.from), run.nameOf(message.to))}
   node={run.trace.instances[message.from]!.id}
-  onclose={() => onleave(playback.current)}
+  onclose={() => onleave(playback.at)}
 >
   <MessageText {message} />
   {#if message.fault !== null}

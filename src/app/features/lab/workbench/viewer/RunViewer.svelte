@@ -4,7 +4,7 @@
   import { capitalise } from '../../../../ui/format'
   import { viewerText as text } from '../../../../i18n/workbenchViewer'
   import { isDiagramKey } from '../../keyboard'
-  import { startPlaybackLoop } from '../../playback.svelte'
+  import { startPlaybackLoop } from '../../playhead.svelte'
   import PlaybackControls from '../../PlaybackControls.svelte'
   import TimeTrack from '../../TimeTrack.svelte'
   import '../../workspace.css'
@@ -24,7 +24,7 @@
   const playback = $derived(new RunPlayback(run))
   const { violation, error, steps, messages } = $derived(trace)
   const { cause: _cause, ...stepsWithoutCause } = text.steps
-  const description = $derived(describeStep(run, playback.current))
+  const description = $derived(describeStep(run, playback.at))
   const timeOfStep = (step: number) => (step in steps ? text.time(steps[step]!.at) : text.afterRecording)
   let viewer: HTMLElement
   let details = $state<HTMLElement>()
@@ -49,7 +49,7 @@
       ['End', () => playback.goTo(steps.length - 1)],
       ['+', () => playback.zoom(2)],
       ['-', () => playback.zoom(0.5)],
-      ['Escape', () => show(playback.current)]
+      ['Escape', () => show(playback.at)]
     ]).get(event.key)
     if (handler === undefined) return
     event.preventDefault()
@@ -97,7 +97,7 @@
       <TimeTrack
         until={run.axis.time(run.axis.length)}
         scale={run.axis}
-        at={steps[playback.current]!.at}
+        at={steps[playback.at]!.at}
         formatTime={text.time}
         valueText={description}
         onseek={time => playback.seek(time)}
@@ -123,7 +123,7 @@
     <div class="panels">
       <div tabindex="-1" bind:this={details}>
         {#if playback.chosen.message === undefined}
-          <StepPanel {playback} onmessage={message => show(playback.current, message)} />
+          <StepPanel {playback} onmessage={message => show(playback.at, message)} />
         {:else}
           <MessagePanel {playback} index={playback.chosen.message} onleave={show} />
         {/if}

@@ -21,7 +21,7 @@
   let width = $state(0)
   $effect(() => void (playback.width = Math.max(1, width - 2 * INSET_PX)))
   const geometry = $derived(new Geometry(run, { left: playback.left, span: playback.span, width: playback.width }))
-  const states = $derived(run.stateAfter(playback.current))
+  const states = $derived(run.stateAfter(playback.at))
   const legend = $derived.by(() => {
     const isUsed: Record<keyof typeof MARKS, boolean> = {
       timeout: steps.some(({ event }) => event.kind === 'timeout'),

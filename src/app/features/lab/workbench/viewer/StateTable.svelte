@@ -10,7 +10,7 @@
   /** A longer value may scroll in the narrowest column, so the keyboard must be able to reach it. */
   const FITTING_LENGTH = 24
 
-  const { run, current } = $derived(playback)
+  const { run, at: current } = $derived(playback)
   const step = $derived(run.trace.steps[current]!)
   const states = $derived(run.stateAfter(current))
   /** Three columns just fit a phone. More must scroll there anyway, so they get room for a whole word. */

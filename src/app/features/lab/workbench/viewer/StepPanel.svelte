@@ -9,7 +9,7 @@
   let { playback, onmessage }: { playback: RunPlayback; onmessage: (index: number) => void } = $props()
 
   const { step: text } = viewerText
-  const { run, current } = $derived(playback)
+  const { run, at: current } = $derived(playback)
   const { steps, messages, instances, error } = $derived(run.trace)
   const { at, instance, event, timers, output, changes } = $derived(steps[current]!)
   const before = $derived(run.stateAfter(current - 1)[instance]!.fields)

@@ -24,7 +24,9 @@ const QUIET_MS = 10_000
 /** The height of an operation's bar. */
 const OPERATION_PX = 18
 
-interface Scene extends Pick<RunPlayback, 'current' | 'chosen' | 'field'> {
+interface Scene extends Pick<RunPlayback, 'chosen' | 'field'> {
+  /** The index of the step at the cursor. */
+  current: number
   context: CanvasRenderingContext2D
   run: RunModel
   geometry: Geometry
@@ -40,7 +42,7 @@ export function paintRun(
   context: CanvasRenderingContext2D,
   geometry: Geometry,
   palette: Palette,
-  { current, chosen, field }: RunPlayback
+  { at: current, chosen, field }: RunPlayback
 ): void {
   const { run, top, bottom, unit } = geometry
   const width = geometry.view.width + 2 * INSET_PX

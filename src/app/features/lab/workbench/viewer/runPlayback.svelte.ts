@@ -1,4 +1,5 @@
 /** The viewer's position in a run: the current step, the selection and the visible part of the axis. */
+import { Playhead } from '../../playhead.svelte'
 import type { RunModel, StepSize } from './runModel'
 
 /** A run opens whole if that leaves each step at least this width. */
@@ -14,35 +15,33 @@ const STEP_MS = 450
 
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
 
-export class RunPlayback {
-  current = $state(0)
+export class RunPlayback extends Playhead<StepSize> {
   stepBy = $state<StepSize>('event')
   chosen = $state.raw<{ message?: number; fault?: number }>({})
   /** The field whose values label the lanes. */
   field = $state<string | null>(null)
   /** The width of the lanes in px. */
   width = $state(1)
-  #isPlaying = $state(false)
   #centre = $state(0)
   #span = $state<number | null>(null)
   #waitedMs = 0
 
   constructor(readonly run: RunModel) {
+    super()
     const { positions } = run.axis
-    this.current = run.openingStep
+    this.at = run.openingStep
     this.stepBy = run.hasCauses ? 'cause' : 'event'
     this.field = run.roundField
-    this.#centre = ((run.failureEnds[0] ?? positions[this.current]!) + positions[this.current]!) / 2
+    this.#centre = ((run.failureEnds[0] ?? positions[this.at]!) + positions[this.at]!) / 2
   }
 
-  get isPlaying(): boolean {
-    return this.#isPlaying
+  protected get end(): number {
+    return this.run.trace.steps.length - 1
   }
 
   /** Playing from the end starts again. */
-  set isPlaying(isPlaying: boolean) {
-    if (isPlaying && this.current === this.run.trace.steps.length - 1) this.goTo(0)
-    this.#isPlaying = isPlaying
+  protected override beforePlaying(): void {
+    if (this.at === this.end) this.goTo(0)
   }
 
   /** The length of the visible part of the axis. At first it includes all the steps that show a failure. */
@@ -67,16 +66,17 @@ export class RunPlayback {
 
   /** Zooms around the current step if it is in view, and otherwise around the middle. */
   zoom(factor: number): void {
-    const position = this.run.axis.positions[this.current]!
+    const position = this.run.axis.positions[this.at]!
     const centre = this.left + this.span / 2
     this.#centre = Math.abs(position - centre) <= this.span / 2 ? position : centre
     this.#span = this.span / factor
   }
 
-  goTo(step: number, chosen: RunPlayback['chosen'] = {}): void {
-    this.current = step
+  /** Pauses at a step, and brings it into view. */
+  override goTo(step: number, chosen: RunPlayback['chosen'] = {}): void {
+    this.at = step
     this.chosen = chosen
-    this.#isPlaying = false
+    this.isPlaying = false
     const position = this.run.axis.positions[step]!
     const reach = this.span * (0.5 - EDGE_FRACTION)
     const centre = this.left + this.span / 2
@@ -84,26 +84,21 @@ export class RunPlayback {
   }
 
   /** Goes to the last step at or before a time. */
-  seek(time: number): void {
-    this.goTo(
-      Math.max(
-        0,
-        this.run.trace.steps.findLastIndex(({ at }) => at <= time)
-      )
-    )
+  override seek(time: number): void {
+    const step = this.run.trace.steps.findLastIndex(({ at }) => at <= time)
+    this.goTo(Math.max(0, step))
   }
 
   step(by: StepSize, forward: boolean): void {
-    this.goTo(this.run.stepFrom(this.current, by, forward))
+    this.goTo(this.run.stepFrom(this.at, by, forward))
   }
 
-  /** @param ms the real time that has elapsed */
   advance(ms: number): void {
     this.#waitedMs += ms
     if (this.#waitedMs < STEP_MS) return
     this.#waitedMs = 0
-    const from = this.current
+    const from = this.at
     this.step(this.stepBy, true)
-    this.#isPlaying = this.current !== from && this.current < this.run.trace.steps.length - 1
+    this.isPlaying = this.at !== from && this.at < this.end
   }
 }

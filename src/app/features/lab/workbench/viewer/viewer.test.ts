@@ -189,8 +189,8 @@ describe('playback', () => {
   it('plays from the start when at the end, skips what is not a cause, and stops', () => {
     const playback = new RunPlayback(run)
     const visited = []
-    for (playback.isPlaying = true; playback.isPlaying; playback.advance(1000)) visited.push(playback.current)
-    expect([...visited, playback.current]).toEqual([0, 1, 2, 4, 5, 6])
+    for (playback.isPlaying = true; playback.isPlaying; playback.advance(1000)) visited.push(playback.at)
+    expect([...visited, playback.at]).toEqual([0, 1, 2, 4, 5, 6])
   })
 })
 
