@@ -29,10 +29,10 @@ import { processesOf, threadTimes } from './threads'
 const SIZES = (process.env['QUORUMBLE_CLASS'] ?? '6,8,16').split(',').map(Number)
 /**
  * The target times, from opening the class address, until a student appears on the projector
- * (`wall`), may propose a block (`turn`) and votes (`vote`).
+ * (`projector`), may propose a block (`turn`) and votes (`vote`).
  */
-const TARGETS_MS = { wall: 3_000, turn: 10_000, vote: 20_000 } as const
-const MILESTONE_LABELS = { wall: 'shown on the projector', turn: 'may propose a block', vote: 'votes' } as const
+const TARGETS_MS = { projector: 3_000, turn: 10_000, vote: 20_000 } as const
+const MILESTONE_LABELS = { projector: 'shown on the projector', turn: 'may propose a block', vote: 'votes' } as const
 const PROJECTOR_TARGET_CORES = 0.25
 const PROJECTOR_STUDENTS = 30
 /**
@@ -105,7 +105,7 @@ async function joinClass(
     await page.getByLabel('Your name, shown to the class').fill(name)
     await page.getByRole('button', { name: /^Join as/ }).click()
     await projector.getByText(name, { exact: true }).first().waitFor({ timeout })
-    recordMilestone(student, 'wall')
+    recordMilestone(student, 'projector')
     await hideTab(page)
   } catch (error) {
     if (!(error instanceof errors.TimeoutError)) throw error

@@ -92,7 +92,7 @@ function start(): void {
   })
 }
 
-const send = (text: string) => host.handle({ ask: 'words', text }, node)
+const send = (text: string) => host.handle({ ask: 'message', text }, node)
 const teach = (command?: object) => send(JSON.stringify({ teacher: 'secret', do: command }))
 const sign = (text: string) => ({
   text,

@@ -35,7 +35,7 @@ function start(): void {
 }
 
 async function post(body: object): Promise<ClassUpdate & { code?: string }> {
-  return (await host.handle({ ask: 'words', text: JSON.stringify(body) }, node)).body as ClassUpdate
+  return (await host.handle({ ask: 'message', text: JSON.stringify(body) }, node)).body as ClassUpdate
 }
 const teach = (command?: TeacherCommand) => post({ teacher: 'secret', do: command })
 const ask = (question: OwnQuestion) => teach({ kind: 'ask', about: null, ...question })
@@ -102,7 +102,7 @@ describe('the correct answer', () => {
     const replies = [
       await greet(),
       await post({ token: 'token', answer: { question, option: 0 } }),
-      await host.handle({ ask: 'board', since: 0, wall: true }, node),
+      await host.handle({ ask: 'board', since: 0, isProjector: true }, node),
       await host.handle({ ask: 'past', after: 0 }, node)
     ]
     expect(JSON.stringify(replies)).not.toMatch(/correct|prepared|score|Tea/)

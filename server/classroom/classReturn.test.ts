@@ -36,7 +36,7 @@ function start(): void {
 }
 
 async function post(body: object): Promise<ClassUpdate & { code?: string }> {
-  return (await host.handle({ ask: 'words', text: JSON.stringify(body) }, node)).body as ClassUpdate
+  return (await host.handle({ ask: 'message', text: JSON.stringify(body) }, node)).body as ClassUpdate
 }
 const teach = (command?: TeacherCommand) => post({ teacher: 'secret', do: command })
 const keyOf = (student: number): string => toHex(signerAt(student).publicKey)

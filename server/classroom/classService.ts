@@ -74,7 +74,7 @@ export class ClassService {
   isRunning(node: ServerNode): boolean {
     // Requesting the class state (`board`) makes the class host resume any stored class
     // synchronously.
-    this.#host.handle({ ask: 'board', since: 0, wall: false }, node).catch(logClassError)
+    this.#host.handle({ ask: 'board', since: 0, isProjector: false }, node).catch(logClassError)
     return this.#host.isOpen
   }
 
@@ -86,7 +86,7 @@ export class ClassService {
   ): Promise<ClassReply> {
     try {
       this.#host.admitSimulated(student)
-      return await this.#host.handle({ ask: 'words', text }, node)
+      return await this.#host.handle({ ask: 'message', text }, node)
     } catch (error) {
       logClassError(error)
       return INTERNAL_ERROR
@@ -115,19 +115,19 @@ export class ClassService {
 
   /** Answers a call, and gives the reply the address and the join code that this page should show. */
   async #answerPage(call: ClassCall, pageUrl: string, node: ServerNode): Promise<ClassReply> {
-    const message = call.ask === 'words' ? parseJsonObject(call.text) : null
+    const message = call.ask === 'message' ? parseJsonObject(call.text) : null
     const isFromTeacher = isTeacher(this.init.secret(), message?.['teacher'])
     const parsed = isFromTeacher ? parse(TeacherMessage, message) : null
     const command = parsed?.ok === true ? parsed.value.do : undefined
     const isChoice = command?.kind === 'address'
     if (isChoice && !(await this.init.address.choose(command.address))) return UNKNOWN_ADDRESS
     const reply = await this.#host.handle(
-      isChoice ? { ask: 'words', text: JSON.stringify({ ...message, do: undefined }) } : call,
+      isChoice ? { ask: 'message', text: JSON.stringify({ ...message, do: undefined }) } : call,
       node
     )
     if (call.ask === 'past' || reply.status !== 200) return reply
     const update = reply.body as ClassUpdate
-    const isFromProjector = call.ask === 'board' && call.wall
+    const isFromProjector = call.ask === 'board' && call.isProjector
     if (update.board === null && !isFromTeacher && !isFromProjector) return reply
     const seen = this.init.address.seenFrom(pageUrl)
     const { address } = seen
@@ -160,10 +160,10 @@ async function readClassCall(request: IncomingMessage, path: string): Promise<Cl
     return {
       ask: 'board',
       since: Number(query.get('since') ?? 0),
-      wall: query.has('wall'),
+      isProjector: query.has('wall'),
       brief: query.has('brief'),
       name: query.get('name') ?? ''
     }
   const text = await readRequestBody(request, MAX_MESSAGE_LENGTH)
-  return text === null ? null : { ask: 'words', text }
+  return text === null ? null : { ask: 'message', text }
 }

@@ -29,12 +29,14 @@ it.each([
     onError: error => expect.unreachable(String(error))
   })
   const states = async () =>
-    (await host.handle({ ask: 'board', since: 0, wall: false }, node)).body.board.pupils.map(({ state }) => state)
-  await host.handle({ ask: 'board', since: 0, wall: true }, node)
+    (await host.handle({ ask: 'board', since: 0, isProjector: false }, node)).body.board.pupils.map(
+      ({ state }) => state
+    )
+  await host.handle({ ask: 'board', since: 0, isProjector: true }, node)
   const [student, text] = [signerAt(5), JSON.stringify({ at: Date.now() })]
   const signature = toHex(student.sign(classMessageHash(fakeStatus.networkId, text)))
   await host.handle(
-    { ask: 'words', text: JSON.stringify({ text, publicKey: toHex(student.publicKey), signature }) },
+    { ask: 'message', text: JSON.stringify({ text, publicKey: toHex(student.publicKey), signature }) },
     node
   )
 

@@ -159,18 +159,35 @@ export const NetworkCommand = v.object({
 })
 export type NetworkCommand = v.InferOutput<typeof NetworkCommand>
 
-/**
- * A request from a page to the host of the class. It has the same form on every transport, so two released names must
- * stay: `wall` is set by the projector, and `words` carries a message from a student or the teacher.
- */
-const ClassCall = v.variant('ask', [
-  // An excerpt lists the students who are called `name`.
+/** A request from a page to the host of the class. */
+export type ClassCall =
+  /** Asks for the board. A `brief` excerpt lists only the students who are called `name`. */
+  | { ask: 'board'; since: number; isProjector: boolean; brief?: boolean; name?: string }
+  | { ask: 'past'; after: number; packed?: boolean }
+  /** `text` is a `SignedGreeting`, a `StudentMessage` or a `TeacherMessage` in JSON. */
+  | { ask: 'message'; text: string }
+
+/** A call as it travels between tabs, which may run different releases. It keeps the names `wall` and `words`. */
+const WireCall = v.variant('ask', [
   v.object({ ask: v.literal('board'), since: Finite, wall: v.boolean(), brief: Brief, name: v.optional(v.string()) }),
   v.object({ ask: v.literal('past'), after: Finite, packed: v.optional(v.boolean()) }),
-  // `text` is a `SignedGreeting`, a `StudentMessage` or a `TeacherMessage` in JSON.
   v.object({ ask: v.literal('words'), text: v.string() })
 ])
-export type ClassCall = v.InferOutput<typeof ClassCall>
+export type WireCall = v.InferOutput<typeof WireCall>
+
+export function toWireCall(call: ClassCall): WireCall {
+  if (call.ask === 'past') return call
+  if (call.ask === 'message') return { ...call, ask: 'words' }
+  const { isProjector, ...rest } = call
+  return { ...rest, wall: isProjector }
+}
+
+export function fromWireCall(call: WireCall): ClassCall {
+  if (call.ask === 'past') return call
+  if (call.ask === 'words') return { ...call, ask: 'message' }
+  const { wall, ...rest } = call
+  return { ...rest, isProjector: wall }
+}
 
 /**
  * The reply to a class request, with an HTTP status. If the status is below 300, the body is a
@@ -181,7 +198,7 @@ export type ClassReply = v.InferOutput<typeof ClassReply>
 
 /** A message on CLASS_CHANNEL. `next` announces that a new room has replaced this one. */
 export const ClassChannelMessage = v.variant('say', [
-  v.object({ say: v.literal('ask'), id: v.string(), call: ClassCall }),
+  v.object({ say: v.literal('ask'), id: v.string(), call: WireCall }),
   v.object({ say: v.literal('answer'), id: v.string(), reply: ClassReply }),
   v.object({ say: v.picklist(['open', 'next']) })
 ])

@@ -69,7 +69,7 @@ export const ROOTS: Record<string, Record<string, Root>> = {
     httpAgents: ['data', 'src/node/runtime/lookups/listing.ts', 'agents']
   },
   classroom: {
-    call: ['data', 'src/bridge/classRequests.ts', 'ClassCall'],
+    call: ['data', 'src/bridge/classRequests.ts', 'WireCall'],
     reply: ['data', 'src/bridge/classRequests.ts', 'ClassReply'],
     news: ['data', 'src/bridge/classroom.ts', 'ClassUpdate'],
     channel: ['data', 'src/bridge/classRequests.ts', 'ClassChannelMessage'],

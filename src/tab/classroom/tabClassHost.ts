@@ -2,7 +2,7 @@
  * Hosts a classroom lesson in a room that has no server. The tab that founded the room takes the
  * place of the server's `/api/class` endpoint, and serves the other tabs of the same browser.
  */
-import { ClassChannelMessage } from '../../bridge/classRequests'
+import { ClassChannelMessage, fromWireCall } from '../../bridge/classRequests'
 import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '../../bridge/classroom'
 import type { ClassCall } from '../../bridge/classroom'
 import { parse } from '../../bridge/parse'
@@ -72,7 +72,7 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
   }
   channel.onmessage = ({ data }: MessageEvent<unknown>) => {
     const message = parse(ClassChannelMessage, data)
-    if (message.ok && message.value.say === 'ask') void answer(message.value.id, message.value.call)
+    if (message.ok && message.value.say === 'ask') void answer(message.value.id, fromWireCall(message.value.call))
   }
 }
 

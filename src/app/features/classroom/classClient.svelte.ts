@@ -115,8 +115,8 @@ export class ClassClient {
     try {
       const call =
         secret === null
-          ? ({ ask: 'board', since, wall: true } as const)
-          : ({ ask: 'words', text: requestText } as const)
+          ? ({ ask: 'board', since, isProjector: true } as const)
+          : ({ ask: 'message', text: requestText } as const)
       const { body, status } = await askClass(
         call,
         command?.kind === 'next' ? 6 * REQUEST_TIMEOUT_MS : REQUEST_TIMEOUT_MS

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { CLASS_CHANNEL } from '../../../bridge/classroom'
 
-const BOARD = { ask: 'board', since: 3, wall: true }
+const BOARD = { ask: 'board', since: 3, isProjector: true }
 const UPDATE = { now: 1, board: null, signedCommand: null, wish: null }
 const json = (body, status = 200) =>
   new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } })

@@ -4,7 +4,7 @@
  */
 import { PAGE_URL_HEADER } from '../../../bridge/classAddress'
 import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '../../../bridge/classReplies'
-import { ClassChannelMessage } from '../../../bridge/classRequests'
+import { ClassChannelMessage, toWireCall } from '../../../bridge/classRequests'
 import { CLASS_CHANNEL } from '../../../bridge/classroom'
 import type { ClassCall, ClassReply } from '../../../bridge/classroom'
 import { parse } from '../../../bridge/parse'
@@ -75,13 +75,13 @@ async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boo
     url.search = `${call.packed ? 'packed&' : ''}after=${call.after}`
   }
   if (call.ask === 'board') {
-    url.search = `${call.wall ? 'wall&' : ''}${call.brief ? 'brief&' : ''}since=${call.since}`
+    url.search = `${call.isProjector ? 'wall&' : ''}${call.brief ? 'brief&' : ''}since=${call.since}`
     if (call.name) url.searchParams.set('name', call.name)
   }
   const { origin, pathname } = new URL('.', document.baseURI)
   const headers = { [PAGE_URL_HEADER]: `${origin}${pathname}` }
   const init =
-    call.ask === 'words'
+    call.ask === 'message'
       ? { method: 'POST', body: call.text, headers: { ...headers, ...SAME_ORIGIN_PROOF } }
       : { headers }
   const response = await fetch(url, { ...init, signal: AbortSignal.timeout(timeoutMs) })
@@ -107,7 +107,7 @@ function requestOverChannel(call: ClassCall, timeoutMs: number): Promise<ClassRe
       clearTimeout(timer)
       resolve(message.value.reply)
     }
-    channel.postMessage({ say: 'ask', id, call } satisfies ClassChannelMessage)
+    channel.postMessage({ say: 'ask', id, call: toWireCall(call) } satisfies ClassChannelMessage)
   }).finally(() => channel.close())
 }
 

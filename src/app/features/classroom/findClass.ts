@@ -19,8 +19,9 @@ export async function findClass(typed = ''): Promise<ClassUpdate | null> {
   if (declaredServer().kind === 'default-room') return null
   const checked = checkDisplayName(typed)
   const name = checked.ok ? checked.value.slice(0, MAX_QUERY_UNITS) : ''
-  const reply = await askClass({ ask: 'board', since: 0, wall: false, brief: true, name }, REQUEST_TIMEOUT_MS).catch(
-    () => null
-  )
+  const reply = await askClass(
+    { ask: 'board', since: 0, isProjector: false, brief: true, name },
+    REQUEST_TIMEOUT_MS
+  ).catch(() => null)
   return reply?.status === 200 ? (reply.body as ClassUpdate) : null
 }

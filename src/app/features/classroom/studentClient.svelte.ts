@@ -95,7 +95,7 @@ export async function announceName(tab: TabNode, name: string, replaces?: Hex): 
 }
 
 const toClassCall = (body: StudentMessage | SignedPayload): ClassCall => ({
-  ask: 'words',
+  ask: 'message',
   text: JSON.stringify({ ...body, brief: true })
 })
 
@@ -244,7 +244,7 @@ export class StudentClient {
   async #pollAsHost(): Promise<boolean> {
     await this.tab.ask(api => api.classroom({ host: true }))
     this.#isStarting = false
-    const { body } = await request({ ask: 'board', since: this.#since, wall: false })
+    const { body } = await request({ ask: 'board', since: this.#since, isProjector: false })
     const { board, now } = body as ClassUpdate
     this.aheadMs = now - Date.now()
     if (board !== null) {
@@ -260,7 +260,7 @@ export class StudentClient {
    */
   async #register({ name, networkId }: Status): Promise<string | null> {
     if (discovered === null) {
-      const { body, status } = await request({ ask: 'board', since: 0, wall: false, brief: true })
+      const { body, status } = await request({ ask: 'board', since: 0, isProjector: false, brief: true })
       if (status === 200) rememberDiscoveredClass(body as ClassUpdate)
     }
     const target = discovered

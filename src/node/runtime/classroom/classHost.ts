@@ -177,7 +177,7 @@ export class ClassHost {
     this.#resume(node)
     if (call.ask === 'past') return reply(this.#history.after(call.after, call.packed === true))
     if (call.ask === 'board') {
-      if (call.wall) this.#keepOpen(node)
+      if (call.isProjector) this.#keepOpen(node)
       return reply(this.#update(call.brief ? this.#excerpts.forVisitor(call.name ?? '') : this.#board, call.since))
     }
     if (call.text.length > MAX_MESSAGE_LENGTH) return BODY_TOO_LARGE

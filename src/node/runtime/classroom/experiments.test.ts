@@ -126,7 +126,7 @@ class LiveClass {
   }
 
   async post(message: object): Promise<ClassUpdate> {
-    const { body, status } = await this.host.handle({ ask: 'words', text: JSON.stringify(message) }, this.nodes[0]!)
+    const { body, status } = await this.host.handle({ ask: 'message', text: JSON.stringify(message) }, this.nodes[0]!)
     expect(status, JSON.stringify(body)).toBe(200)
     this.board = (body as ClassUpdate).board!
     return body as ClassUpdate
