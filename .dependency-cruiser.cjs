@@ -50,7 +50,7 @@ const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench(Faults|Scenario|Tex
 const ASSIGNMENT = '^src/bridge/assignment[.]ts$'
 /** The types that the page and the node share: display data, transaction requests and replies. */
 const BRIDGE_TYPES = [
-  '^src/bridge/(views/[a-z]+|api|apps|blockVotes|audit|channels|hex|intents|lookups|outbox|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|persuasion|contest|standings|transactionFields)[.]ts$'
+  '^src/bridge/(views/[a-z]+|api|apiResult|apps|blockVotes|audit|channels|hex|intents|lookups|outbox|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|persuasion|contest|standings|transactionFields)[.]ts$'
 ]
 /** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
 const CAST = '^src/bridge/(practiceNodes|faces)[.]ts$'

@@ -1,6 +1,6 @@
 /** Serves `POST /api/class/apps`. Its bodies are large, so it reads only those of the teacher and the students. */
 import type { IncomingMessage } from 'node:http'
-import type { Failure, Result } from '../../src/bridge/api'
+import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
 import { CREDENTIAL_HEADER, MAX_APP_BYTES } from '../../src/bridge/apps'
 import type { ClassApps } from '../../src/bridge/apps'
 import { AppCommand } from '../../src/bridge/appSchemas'
@@ -13,19 +13,19 @@ import type { Author, HostedApps } from './hostedApps'
 /** JSON doubles each quote and line break of a file, and adds its name. */
 const MAX_COMMAND_BYTES = 2 * MAX_APP_BYTES + 2048
 
-const NOT_IN_CLASS: Failure = {
+const NOT_IN_CLASS: ApiFailure = {
   ok: false,
   code: 'not-in-class',
   message: 'Only the teacher and the students of an open class can do this. Join the class, and try again.'
 }
-const NOT_TEACHER: Failure = { ok: false, code: 'not-teacher', message: 'A student can only offer a file.' }
-const TOO_LARGE: Failure = {
+const NOT_TEACHER: ApiFailure = { ok: false, code: 'not-teacher', message: 'A student can only offer a file.' }
+const TOO_LARGE: ApiFailure = {
   ok: false,
   code: 'body-too-large',
   message: `An application can have at most ${MAX_APP_BYTES / 1024} KiB.`
 }
 
-export type AppCommandRoute = (request: IncomingMessage, node: ServerNode) => Promise<Result<ClassApps>>
+export type AppCommandRoute = (request: IncomingMessage, node: ServerNode) => Promise<ApiResult<ClassApps>>
 
 /** @param identify returns who holds this secret or session token, or null */
 export function appCommandRoute(
@@ -39,7 +39,7 @@ export function appCommandRoute(
     const text = await readRequestBody(request, MAX_COMMAND_BYTES)
     if (text === null) return TOO_LARGE
     const command = parseJson(AppCommand, text)
-    if (!command.ok) return { ok: false, code: 'malformed', message: `The command is malformed: ${command.problem}.` }
+    if (!command.ok) return { ok: false, code: 'malformed', message: `The command is malformed: ${command.detail}.` }
     if (caller === 'teacher') return commands.fromTeacher(command.value, node.status())
     return command.value.kind === 'offer' ? commands.offer(command.value.file, caller, node.status()) : NOT_TEACHER
   }

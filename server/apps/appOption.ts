@@ -1,7 +1,7 @@
 /** Hosts the files that `--app` names. */
 import { readFile, stat } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
-import type { Result } from '../../src/bridge/api'
+import type { ApiResult } from '../../src/bridge/apiResult'
 import { checkAppSize, decodeAppFile } from '../../src/bridge/appFile'
 import type { AppFile } from '../../src/bridge/apps'
 import { expandHome } from '../../src/platform/server/homePath'
@@ -9,7 +9,7 @@ import { StartError } from '../cli/startError'
 import { newApp } from './hostedApps'
 import type { HostedApps } from './hostedApps'
 
-async function readAppFile(path: string): Promise<Result<AppFile>> {
+async function readAppFile(path: string): Promise<ApiResult<AppFile>> {
   const name = basename(path)
   try {
     return checkAppSize(name, (await stat(path)).size) ?? decodeAppFile(name, await readFile(path))

@@ -33,7 +33,7 @@ export async function readAppsFile(dataDirectory: string): Promise<AppsRecord> {
   try {
     const record = parseJson(AppsRecord, await readFile(path, 'utf8'))
     if (record.ok) return record.value
-    throw new Error(record.problem)
+    throw new Error(record.detail)
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     // If the data folder is no folder, the room says so when it opens its database.

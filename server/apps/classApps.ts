@@ -1,5 +1,5 @@
 /** Carries out the students' offers and the teacher's commands about applications. */
-import type { Failure, Result } from '../../src/bridge/api'
+import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
 import { checkAppFile } from '../../src/bridge/appFile'
 import type { AppFile, ClassApps } from '../../src/bridge/apps'
 import type { AppCommand } from '../../src/bridge/appSchemas'
@@ -12,12 +12,12 @@ import type { Author, HostedApps } from './hostedApps'
 /** The most bytes in all waiting offers. It is enough for a full hall's files of the usual size. */
 export const MAX_OFFERED_BYTES = 16 * 1024 * 1024
 
-const TOO_MANY_OFFERS: Failure = {
+const TOO_MANY_OFFERS: ApiFailure = {
   ok: false,
   code: 'too-many-offers',
   message: 'The server has no space for another offer. Ask the teacher to show or decline some, and try again.'
 }
-const NO_CHANNELS: Failure = {
+const NO_CHANNELS: ApiFailure = {
   ok: false,
   code: 'no-channels',
   message: 'This room has older rules, without the channels that applications need. Press “Next class” for a new room.'
@@ -32,7 +32,7 @@ export class ClassAppCommands {
 
   constructor(private readonly hosted: HostedApps) {}
 
-  offer(file: AppFile, student: Author, room: Room): Result<ClassApps> {
+  offer(file: AppFile, student: Author, room: Room): ApiResult<ClassApps> {
     this.#enter(room)
     const unusable = checkAppFile(file)
     if (unusable !== null) return unusable
@@ -43,7 +43,7 @@ export class ClassAppCommands {
     return { ok: true, value: { hosted: [], offers: [] } }
   }
 
-  async fromTeacher(command: AppCommand, room: Room): Promise<Result<ClassApps>> {
+  async fromTeacher(command: AppCommand, room: Room): Promise<ApiResult<ClassApps>> {
     this.#enter(room)
     if (command.kind !== 'read') return (await this.#execute(command, room)) ?? { ok: true, value: this.#lists() }
     const file = this.#read(command.id)
@@ -68,13 +68,13 @@ export class ClassAppCommands {
     this.#offers = this.#offers.filter(offer => offer.id !== id)
   }
 
-  #read(id: string): Result<AppFile> {
+  #read(id: string): ApiResult<AppFile> {
     const offer = this.#findOffer(id)
     if (offer === undefined) return this.hosted.file(id)
     return { ok: true, value: { fileName: offer.fileName, html: offer.html } }
   }
 
-  async #execute(command: AppCommand, room: Room): Promise<Failure | null> {
+  async #execute(command: AppCommand, room: Room): Promise<ApiFailure | null> {
     switch (command.kind) {
       case 'add':
       case 'offer':
@@ -95,7 +95,7 @@ export class ClassAppCommands {
     }
   }
 
-  async #show(id: string, { networkId, room }: Room): Promise<Failure | null> {
+  async #show(id: string, { networkId, room }: Room): Promise<ApiFailure | null> {
     if (!featuresOf(room.rules).channels) return NO_CHANNELS
     const offer = this.#findOffer(id)
     if (offer !== undefined) {

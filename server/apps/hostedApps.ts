@@ -1,6 +1,6 @@
 /** The applications that the teacher or the operator has accepted, beside the examples. */
 import { randomBytes } from 'node:crypto'
-import type { Failure, Result } from '../../src/bridge/api'
+import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
 import { titleOf } from '../../src/bridge/appFile'
 import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '../../src/bridge/apps'
 import type { AppFile, RoomApp } from '../../src/bridge/apps'
@@ -10,12 +10,12 @@ import type { AppsRecord, HostedApp } from './appsFile'
 /** Enough random bytes that two ids or launches of one room never collide. */
 const ID_BYTES = 6
 
-export const UNKNOWN_APP: Failure = {
+export const UNKNOWN_APP: ApiFailure = {
   ok: false,
   code: 'unknown-app',
   message: 'The server has no such application. It may have been withdrawn, or replaced by a newer version.'
 }
-const TOO_MANY_APPS: Failure = {
+const TOO_MANY_APPS: ApiFailure = {
   ok: false,
   code: 'too-many-apps',
   message: `The server hosts ${MAX_HOSTED_APPS} applications, which is the maximum. Withdraw one on the teacher’s screen first.`
@@ -55,7 +55,7 @@ export class HostedApps {
     ]
   }
 
-  file(id: string): Result<AppFile> {
+  file(id: string): ApiResult<AppFile> {
     const app = this.#record.apps.find(each => each.id === id)
     return app === undefined ? UNKNOWN_APP : { ok: true, value: { fileName: app.fileName, html: app.html } }
   }
@@ -66,7 +66,7 @@ export class HostedApps {
   }
 
   /** Replaces its author's earlier file of the same name. An unchanged file keeps its launch, and so its state. */
-  add(app: HostedApp): Promise<Failure | null> {
+  add(app: HostedApp): Promise<ApiFailure | null> {
     return this.#change(({ apps, shown }) => {
       const earlier = apps.find(each => each.authorKey === app.authorKey && each.fileName === app.fileName)
       const others = apps.filter(each => each !== earlier)
@@ -82,16 +82,16 @@ export class HostedApps {
     })
   }
 
-  show(id: string, networkId: string): Promise<Failure | null> {
+  show(id: string, networkId: string): Promise<ApiFailure | null> {
     return this.#change(() => (this.list().some(app => app.id === id) ? { shown: { id, networkId } } : UNKNOWN_APP))
   }
 
-  hide(): Promise<Failure | null> {
+  hide(): Promise<ApiFailure | null> {
     return this.#change(() => ({ shown: null }))
   }
 
   /** Starts an application again on fresh channels. */
-  reset(id: string): Promise<Failure | null> {
+  reset(id: string): Promise<ApiFailure | null> {
     return this.#change(({ apps, exampleLaunches }) => {
       if (isExampleApp(id)) return { exampleLaunches: { ...exampleLaunches, [id]: randomId() } }
       if (!this.file(id).ok) return UNKNOWN_APP
@@ -99,13 +99,13 @@ export class HostedApps {
     })
   }
 
-  withdraw(id: string): Promise<Failure | null> {
+  withdraw(id: string): Promise<ApiFailure | null> {
     return this.#change(({ apps }) => (this.file(id).ok ? { apps: apps.filter(app => app.id !== id) } : UNKNOWN_APP))
   }
 
   /** Changes take turns, and each takes effect only once it is stored. */
-  #change(edit: (record: AppsRecord) => Partial<AppsRecord> | Failure): Promise<Failure | null> {
-    const change = this.settled.then(async (): Promise<Failure | null> => {
+  #change(edit: (record: AppsRecord) => Partial<AppsRecord> | ApiFailure): Promise<ApiFailure | null> {
+    const change = this.settled.then(async (): Promise<ApiFailure | null> => {
       const changed = edit(this.#record)
       if ('code' in changed) return changed
       const record = { ...this.#record, ...changed }

@@ -36,7 +36,7 @@ export class ClassFile implements ClassStorage {
       if (record.ok) return record.value
       renameWithRetrySync(this.#path, `${this.#path}.damaged`)
       console.error(
-        `${this.#path} is damaged or from a newer version (${record.problem}), so the class starts empty. The file is now ${FILE_NAME}.damaged.`
+        `${this.#path} is damaged or from a newer version (${record.detail}), so the class starts empty. The file is now ${FILE_NAME}.damaged.`
       )
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException

@@ -29,7 +29,7 @@ export function readSecretFile(path: string, kind: string, variable: string): { 
     )
   }
   const text = plainTextOf(file, bytes)
-  if (!text.ok) throw new StartError(text.problem)
+  if (!text.ok) throw new StartError(text.message)
   const secret = text.value.split('\n', 1)[0]!
   if (secret === '') throw new StartError(`The first line of ${file} is empty. Put the ${kind} on that line.`)
   return { secret, bytes }

@@ -20,7 +20,7 @@ export async function readOptionalTextFile(file: string, limit = SIZE_LIMIT): Pr
         `${file} is larger than ${limit.mebibytes} MiB, which is too large for ${limit.of}. Check the path.`
       )
     const text = plainTextOf(file, await readFile(file))
-    if (!text.ok) throw new StartError(text.problem)
+    if (!text.ok) throw new StartError(text.message)
     return text.value
   } catch (error) {
     if (error instanceof StartError) throw error

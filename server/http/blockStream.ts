@@ -1,6 +1,6 @@
 /** Streams the final blocks as server-sent events, each once and in order. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { Failure } from '../../src/bridge/api'
+import type { ApiFailure } from '../../src/bridge/apiResult'
 import { finalBlocks } from '../node/finalBlocks'
 import type { ServerNode } from '../node/serverNode'
 import type { ApiError } from './apiTypes'
@@ -10,17 +10,17 @@ import type { EventStreams } from './eventStreams'
 /** An event id holds this many hex digits of the network id, which tell two rooms apart. */
 export const ROOM_DIGITS = 16
 
-const BAD_HEIGHT: Failure = {
+const BAD_HEIGHT: ApiFailure = {
   ok: false,
   code: 'bad-height',
   message: '"from" must be a block height, and Last-Event-ID must be a height or the id of an event of this stream.'
 }
-const OTHER_ROOM: Failure = {
+const OTHER_ROOM: ApiFailure = {
   ok: false,
   code: 'other-room',
   message: 'The server has changed to another room since that event. Open a new stream, without Last-Event-ID.'
 }
-const TOO_MANY: Failure = {
+const TOO_MANY: ApiFailure = {
   ok: false,
   code: 'too-many-listeners',
   message: 'Too many block streams are open. Close one, or poll /api/blocks/final.'
@@ -35,7 +35,7 @@ interface StreamRequest {
 }
 
 /** @returns null once the stream has ended, or the reason why it was not opened */
-export async function streamBlocks(context: StreamRequest, streams: EventStreams): Promise<Failure | null> {
+export async function streamBlocks(context: StreamRequest, streams: EventStreams): Promise<ApiFailure | null> {
   const { response, node } = context
   const room = node.networkId.slice(0, ROOM_DIGITS)
   const { finalHeight } = node.status()
@@ -59,7 +59,7 @@ export async function streamBlocks(context: StreamRequest, streams: EventStreams
 }
 
 /** @returns null if the request names no height */
-function firstHeight({ request, query }: StreamRequest, room: string): number | Failure | null {
+function firstHeight({ request, query }: StreamRequest, room: string): number | ApiFailure | null {
   const lastEventId = String(request.headers['last-event-id'] ?? '')
   if (lastEventId !== '') {
     const [, height, ofRoom = room] = /^(\d{1,10})(?:-([0-9a-f]+))?$/.exec(lastEventId) ?? []

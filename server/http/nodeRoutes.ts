@@ -1,6 +1,6 @@
 /** The handlers of the endpoints that query the node or submit to it. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
-import type { Failure } from '../../src/bridge/api'
+import type { ApiFailure } from '../../src/bridge/apiResult'
 import { EXAMPLE_APPS } from '../../src/bridge/apps'
 import type { IceServer } from '../../src/bridge/iceServers'
 import type { ListName } from '../../src/bridge/views/lists'
@@ -46,7 +46,7 @@ interface RouteContext {
 }
 
 /** A failure's status comes from the route table, unless it is given here. */
-type Refusal = Failure & { status?: number; headers?: OutgoingHttpHeaders }
+type Refusal = ApiFailure & { status?: number; headers?: OutgoingHttpHeaders }
 /** Null means that the handler has sent the response itself. */
 type Reply<Body> = { ok: true; value: Body } | Refusal | null
 type NodeOperation = Exclude<
@@ -57,7 +57,7 @@ type Route<Id extends NodeOperation> = (
   context: RouteContext
 ) => Reply<ApiResponses[Id]> | Promise<Reply<ApiResponses[Id]>>
 
-const refuse = (code: string, message: string): Failure => ({ ok: false, code, message })
+const refuse = (code: string, message: string): ApiFailure => ({ ok: false, code, message })
 
 const BAD_BLOCK_ID = refuse(
   'bad-block-id',

@@ -1,14 +1,14 @@
 /** Streams a status of the node as server-sent events: one immediately, and one after each change. */
 import type { ServerResponse } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Failure } from '../../src/bridge/api'
+import type { ApiFailure } from '../../src/bridge/apiResult'
 import { CORS_HEADERS } from './cors'
 import type { EventStreams } from './eventStreams'
 
 /** How often a stream reads its status. */
 const POLL_INTERVAL_MS = 1000
 
-const TOO_MANY: Failure = {
+const TOO_MANY: ApiFailure = {
   ok: false,
   code: 'too-many-listeners',
   message: 'Too many event streams are open. Send the request without text/event-stream.'
@@ -22,7 +22,7 @@ export async function streamStatus(
   response: ServerResponse,
   streams: EventStreams,
   read: () => Promise<string | null>
-): Promise<Failure | null> {
+): Promise<ApiFailure | null> {
   if (streams.isFull) return TOO_MANY
   await streams.serve(response, CORS_HEADERS, async ({ closed, send }) => {
     let lastSent = ''

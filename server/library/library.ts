@@ -3,7 +3,7 @@
  * join a room as a peer, run a testnet or check a protocol.
  */
 import type { ScriptMessage } from '../../src/agent/script/message'
-import type { Result } from '../../src/bridge/api'
+import type { ApiResult } from '../../src/bridge/apiResult'
 import type { Status } from '../../src/bridge/views/status'
 import type { OutboxStore } from '../../src/library/outbox/outboxStore'
 import type { Testnet, TestnetOptions } from '../testnet/types'
@@ -20,8 +20,18 @@ import type { Newcomer, Unsigned } from './signTransaction'
 import { runtimeObstacle } from './otherRuntimes'
 import { domObstacle, fakeTimersObstacle } from './testEnvironment'
 
-export type { Grade, Newcomer, ProtocolOptions, Result, RunningLightNode, RunningNode, ScriptMessage, Unsigned }
+export type {
+  Grade,
+  Newcomer,
+  ProtocolOptions,
+  ApiResult as Result,
+  RunningLightNode,
+  RunningNode,
+  ScriptMessage,
+  Unsigned
+}
 export type { TransactionIntent } from '../../src/bridge/api'
+export type { FailureCode, KnownFailureCode } from '../../src/bridge/failureCodes'
 export type { ChannelMessage } from '../../src/bridge/channels'
 export type {
   AgentAccount,
@@ -199,7 +209,7 @@ export async function startTestnet(options: TestnetOptions = {}): Promise<Testne
  * Signs a transaction with a key file, without running a node.
  * @returns the hex-encoded body for a server's `POST /api/transactions`
  */
-export async function signTransaction(unsigned: Unsigned): Promise<Result<string>> {
+export async function signTransaction(unsigned: Unsigned): Promise<ApiResult<string>> {
   return (await import('./signTransaction')).signTransaction(unsigned)
 }
 
@@ -207,7 +217,7 @@ export async function signTransaction(unsigned: Unsigned): Promise<Result<string
  * Generates the key of a new agent and returns the text of its key file. Store it safely: anyone
  * who has it can act as this agent.
  */
-export async function newKey(newcomer: Newcomer): Promise<Result<string>> {
+export async function newKey(newcomer: Newcomer): Promise<ApiResult<string>> {
   return (await import('./signTransaction')).newKey(newcomer)
 }
 

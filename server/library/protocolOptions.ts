@@ -99,7 +99,7 @@ export async function planSearch(
     if (/^\S*$/.test(text) && !isLink(text))
       throw new StartError(`${label('assignment')} is neither a link nor the text of an assignment’s file.`)
     const assignment = isLink(text) ? await readAssignmentLink(text) : parseAssignment(text)
-    if (!assignment.ok) throw new StartError(`The assignment cannot be used. ${assignment.problem}`)
+    if (!assignment.ok) throw new StartError(`The assignment cannot be used. ${assignment.message}`)
     Object.assign(options, assignmentOptions(assignment.value))
     stages = assignment.value.stages ?? stages
     starter = assignment.value.starter

@@ -3,7 +3,8 @@
  * network connection.
  */
 import { getRandomValues } from 'node:crypto'
-import type { Result as ApiResult, TransactionIntent } from '../../src/bridge/api'
+import type { TransactionIntent } from '../../src/bridge/api'
+import type { ApiResult } from '../../src/bridge/apiResult'
 import { fromHex, toHex } from '../../src/core/encoding/bytes'
 import type { BlockEntry } from '../../src/core/chain/blockTree'
 import { encode } from '../../src/core/encoding/codec'

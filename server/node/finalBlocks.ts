@@ -1,6 +1,6 @@
 /** Reads a node's final blocks in order, and waits for those that are not final yet. */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
-import type { Result } from '../../src/bridge/api'
+import type { ApiResult } from '../../src/bridge/apiResult'
 import type { BlockDetail } from '../../src/bridge/views/chain'
 import type { ServerNode } from './serverNode'
 
@@ -15,7 +15,7 @@ export async function* finalBlocks(
   node: Pick<ServerNode, 'block' | 'finalAbove'>,
   from: number,
   signal?: AbortSignal
-): AsyncGenerator<Result<BlockDetail>, void> {
+): AsyncGenerator<ApiResult<BlockDetail>, void> {
   let height = from
   while (await node.finalAbove(height - 1, signal)) {
     const found = await node.block(height)

@@ -5,7 +5,7 @@
  * goodbye, and the server could then not recover the room (R14). This way the visitor holds one of
  * four votes, and blocks become final with or without it.
  */
-import type { Failure, Result } from '../../src/bridge/api'
+import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
 import type { Hex } from '../../src/bridge/hex'
 import { practiceNodeName } from '../../src/bridge/practiceNodes'
 import type { PracticeNodesView } from '../../src/bridge/practiceNodes'
@@ -23,7 +23,7 @@ export const PRACTICE_LINGER_MS = 60_000
 /** How often the server checks whether the room still needs its practice nodes. */
 const WATCH_MS = 1000
 
-const refusal = (code: string, message: string): Failure => ({ ok: false, code, message })
+const refusal = (code: string, message: string): ApiFailure => ({ ok: false, code, message })
 
 export const PRACTICE_DISABLED = refusal(
   'practice-disabled',
@@ -65,7 +65,7 @@ export class PracticeNodes {
    * Starts the nodes, unless no other node is connected or the room is large enough. A request also
    * counts as a visit, so a script keeps the nodes by repeating it.
    */
-  request(): Result<PracticeNodesView> {
+  request(): ApiResult<PracticeNodesView> {
     const { node, isClassRunning } = this.init
     if (!this.isAvailable) return UNSUITABLE_ROOM
     if (isClassRunning()) return CLASS_RUNNING

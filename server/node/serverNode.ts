@@ -2,7 +2,7 @@
  * The interface through which the server uses a node. `NodeRuntime` satisfies it, and tests
  * substitute a fake.
  */
-import type { Result } from '../../src/bridge/api'
+import type { ApiResult } from '../../src/bridge/apiResult'
 import type { BlockCheck } from '../../src/bridge/audit'
 import type { ChannelPage } from '../../src/bridge/channels'
 import type { AgentAccount, AgentTrust, CustomState, DisputeList, TransactionStatus } from '../../src/bridge/lookups'
@@ -36,19 +36,19 @@ export interface ServerNode {
   /** Returns the verified blocks and votes above a height, from which a class takes its results. */
   finality?(above: number): FinalityView
   /** Returns the status of the node's proof-of-space plots. */
-  space(command: null): Promise<Result<SpaceView>>
-  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
+  space(command: null): Promise<ApiResult<SpaceView>>
+  block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>>
   /** Reports whether a transaction is pending, final or dropped. */
-  transaction(id: string): Promise<Result<TransactionStatus>>
+  transaction(id: string): Promise<ApiResult<TransactionStatus>>
   /** Returns an agent's account at the newest final block, by public key or agent id. */
-  account(keyOrId: string): Promise<Result<AgentAccount>>
+  account(keyOrId: string): Promise<ApiResult<AgentAccount>>
   /** Returns the other agents' trust in an agent at the newest final block. */
-  trust(keyOrId: string): Promise<Result<AgentTrust>>
-  disputes(): Promise<Result<DisputeList>>
+  trust(keyOrId: string): Promise<ApiResult<AgentTrust>>
+  disputes(): Promise<ApiResult<DisputeList>>
   /** Returns a custom transaction kind's memory at the newest final block. */
-  custom(name: string): Promise<Result<CustomState>>
+  custom(name: string): Promise<ApiResult<CustomState>>
   /** Returns a page of a channel's final messages, from the one with this index on. */
-  channel(name: string, from: number): Promise<Result<ChannelPage>>
+  channel(name: string, from: number): Promise<ApiResult<ChannelPage>>
   /**
    * Resolves with true once a block above the height is final, or with false if the node stops or
    * the signal aborts first.
@@ -58,19 +58,19 @@ export interface ServerNode {
    * Returns the text of a proof file for the subject.
    * @param queryPeers whether to ask peers for data that this node no longer has
    */
-  prove(subject: string, queryPeers: boolean): Promise<Result<string>>
+  prove(subject: string, queryPeers: boolean): Promise<ApiResult<string>>
   /**
    * Returns the encoded `BlockWitness` of a final block, and the result of verifying the block with
    * that witness alone.
    */
-  witness(heightOrHash: number | string): Promise<Result<{ check: BlockCheck; bytes: Uint8Array }>>
+  witness(heightOrHash: number | string): Promise<ApiResult<{ check: BlockCheck; bytes: Uint8Array }>>
   /**
    * Returns one page of a list.
    * @param after the `next` cursor of the previous page, or null for the first page
    */
-  list(name: ListName, after: string | null): Promise<Result<ListPage>>
+  list(name: ListName, after: string | null): Promise<ApiResult<ListPage>>
   /** Adds an encoded `Transaction` that was signed elsewhere to the mempool and broadcasts it. */
-  handIn(bytes: Uint8Array): Promise<Result<{ id: string }>>
+  handIn(bytes: Uint8Array): Promise<ApiResult<{ id: string }>>
   /** Shuts the node down and closes its network and store. */
   stop(): Promise<void>
 }

@@ -1,3 +1,4 @@
+import type { FailureCode } from '../../src/bridge/failureCodes'
 import { StartError } from '../cli/startError'
 import type { Obstacle } from '../library/testEnvironment'
 import type { TestnetFailure } from './types'
@@ -7,7 +8,7 @@ export class TestnetError extends StartError implements TestnetFailure {
   override readonly name = 'TestnetError'
 
   constructor(
-    readonly code: string,
+    readonly code: FailureCode,
     message: string
   ) {
     super(message)

@@ -3,6 +3,7 @@
  * The public types of `startTestnet`. Amounts are whole numbers of thousandths of a unit, and keys
  * and hashes are hex-encoded, as in the HTTP API.
  */
+import type { FailureCode } from '../../src/bridge/failureCodes'
 import type { TransactionIntent } from '../../src/bridge/api'
 import type { ConflictRule } from '../../src/bridge/views/room'
 import type { TransactionContent } from '../../src/bridge/transactionFields'
@@ -127,14 +128,9 @@ export interface AttachOptions extends WaitOptions {
   plotBytes?: number
 }
 
-/**
- * The error with which a testnet's calls fail. `code` is `bad-option`, `bad-data`,
- * `data-mismatch`, `cannot-listen`, `cannot-attach`, `timeout`, `stopped`, `crashed`,
- * `disagreement`, `app-disagreement`, `busy`, `fake-timers`, `dom-environment`, `unsupported-runtime`, or the
- * chain's reason for refusing a transaction, such as `insufficient-balance`.
- */
+/** The error with which a testnet's calls fail. docs/reference/FAILURES.md explains the codes. */
 export interface TestnetFailure extends Error {
-  readonly code: string
+  readonly code: FailureCode
 }
 
 export interface Testnet {

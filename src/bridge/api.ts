@@ -2,7 +2,7 @@
  * The APIs that the workers expose to the page over Comlink. The screens and `window.quorumble` use
  * the same interfaces.
  *
- * Every argument and result is plain, cloneable data. Expected failures are returned as `Failure`
+ * Every argument and result is plain, cloneable data. Expected failures are returned as `ApiFailure`
  * values, so a rejected promise indicates a bug.
  */
 import type { IceServer } from './iceServers'
@@ -33,17 +33,7 @@ import type { Checkpoint } from './views/light'
 import type { MiningStatus } from './views/production'
 import type { Status } from './views/status'
 import type { Update } from './views/update'
-
-/**
- * An expected failure, with a stable code and a message that gives the user the cause and the
- * remedy.
- */
-export interface Failure {
-  ok: false
-  code: string
-  message: string
-}
-export type Result<T> = { ok: true; value: T } | Failure
+import type { ApiFailure, ApiResult } from './apiResult'
 
 /**
  * The `type` of the first message to the node worker, sent before any Comlink call. The message is
@@ -56,7 +46,7 @@ export const RTC_PORT_MESSAGE = 'rtc-port'
  * The result of starting a node. The browser stores several node identities, and `place` identifies
  * the one that this node holds. It is null if the node is stored in memory only.
  */
-export type StartResult = Result<Status> & { place?: string | null }
+export type StartResult = ApiResult<Status> & { place?: string | null }
 
 /** Start-up options, which the page builds from its URL and from `/api/bootstrap`. */
 export interface StartOptions {
@@ -143,7 +133,7 @@ export type { TransactionIntent } from './intents'
  * Returned by `start` when the key is encrypted and the passphrase is missing (`needs-passphrase`)
  * or incorrect (`wrong-passphrase`). Storage is unchanged.
  */
-export interface LockedFailure extends Failure {
+export interface LockedFailure extends ApiFailure {
   agent: { publicKey: Hex; name: string }
 }
 
@@ -197,11 +187,14 @@ export type ClassroomResponse = SignedPayload | StudentReport | null
 
 /** The calls with which the page runs applications. `NodeCalls` in src/library has their contracts. */
 interface ApplicationCalls {
-  account(publicKey: Hex): Promise<Result<AgentAccount>>
-  readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<Result<ChannelStep>>
-  sign(requests: readonly SigningRequest[], lowestNonce: number): Promise<Result<(Result<SignedTransaction> | null)[]>>
-  adopt(adoptions: readonly Adoption[], unusedNonce: number | null): Promise<Result<boolean>>
-  journalled(): Promise<Result<JournalledTransaction[]>>
+  account(publicKey: Hex): Promise<ApiResult<AgentAccount>>
+  readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<ApiResult<ChannelStep>>
+  sign(
+    requests: readonly SigningRequest[],
+    lowestNonce: number
+  ): Promise<ApiResult<(ApiResult<SignedTransaction> | null)[]>>
+  adopt(adoptions: readonly Adoption[], unusedNonce: number | null): Promise<ApiResult<boolean>>
+  journalled(): Promise<ApiResult<JournalledTransaction[]>>
 }
 
 export interface NodeApi extends ApplicationCalls {
@@ -216,37 +209,37 @@ export interface NodeApi extends ApplicationCalls {
    * node is in sync enough to propose.
    */
   mining(): Promise<MiningStatus>
-  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
+  block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>>
   /**
    * Lists the state changes that a block made, step by step.
    * @returns `state-gone` if the block's states are no longer in memory
    */
-  audit(heightOrHash: number | string): Promise<Result<BlockAudit>>
+  audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>>
   /**
    * Re-executes a final block against a witness instead of the full state. A light node requests
    * the witness from a peer.
    * @returns a failure if no witness is available, otherwise the result of the check, which may
    *   report that the block is invalid
    */
-  checkBlock(heightOrHash: number | string): Promise<Result<BlockCheck>>
+  checkBlock(heightOrHash: number | string): Promise<ApiResult<BlockCheck>>
   /**
    * Verifies the certificate that made a block final.
    * @returns `no-certificate` if this node has none for the block
    */
-  checkCertificate(heightOrHash: number | string): Promise<Result<CertificateCheck>>
+  checkCertificate(heightOrHash: number | string): Promise<ApiResult<CertificateCheck>>
   /**
    * Returns the blocks and votes that this node received in the last ten minutes, with their
    * arrival times. Recording begins ten seconds after start-up.
    * @param since Unix time in ms. Only blocks with activity since then are returned; 0 returns all.
    * @returns the failure `light` on a light node
    */
-  past(since: number): Promise<Result<ArrivalHistory>>
+  past(since: number): Promise<ApiResult<ArrivalHistory>>
   /** Signs and sends a transaction. Success means that it is pending, not that it is final. */
-  submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
+  submit(intent: TransactionIntent): Promise<ApiResult<{ id: Hex }>>
   /** Reports whether a transaction is pending, final or dropped. A light node knows only its own. */
-  transaction(id: Hex): Promise<Result<TransactionStatus>>
+  transaction(id: Hex): Promise<ApiResult<TransactionStatus>>
   /** Lists this node's pending and latest finished transactions, newest first. */
-  transactions(): Promise<Result<OwnTransaction[]>>
+  transactions(): Promise<ApiResult<OwnTransaction[]>>
   /**
    * Builds a proof of a value and returns it as the text of a proof file (docs/PROTOCOL.md). The
    * proof refers to the latest state that has its own certificate.
@@ -254,13 +247,13 @@ export interface NodeApi extends ApplicationCalls {
    *   hash>/<index>`, `block/<height>` or `state/<path>`. A light node that has seen a fork also
    *   accepts `fork`, which returns both certificates.
    */
-  prove(subject: string): Promise<Result<string>>
+  prove(subject: string): Promise<ApiResult<string>>
   /**
    * Returns the latest block that a room link can use as its trusted checkpoint. A light node
    * cannot serve a checkpoint to peers, so it returns the checkpoint that it started from.
    * @returns `no-checkpoint` if there is none yet, or `light` on a light node that has none
    */
-  checkpoint(): Promise<Result<SharedCheckpoint>>
+  checkpoint(): Promise<ApiResult<SharedCheckpoint>>
   /**
    * Turns updates of social data (the `social` slice) on or off. That data is computed only while a
    * screen shows it, and never on a light node.
@@ -270,12 +263,12 @@ export interface NodeApi extends ApplicationCalls {
    * Manages this agent's stored proof-of-space plots.
    * @param command null to read their status without changing anything
    */
-  space(command: SpaceCommand | null): Promise<Result<SpaceView>>
+  space(command: SpaceCommand | null): Promise<ApiResult<SpaceView>>
   /**
    * Replaces the running agent program from this node's next block, without a restart. If the new
    * program cannot run, the current one stays in place.
    */
-  runAgent(program: AgentProgram): Promise<Result<{ fromHeight: number }>>
+  runAgent(program: AgentProgram): Promise<ApiResult<{ fromHeight: number }>>
   /**
    * Makes this node vote as late as the room allows for the blocks of these proposers, given by their
    * public keys (R8). An empty list ends that. It has no effect in a family without vote delays.
@@ -285,17 +278,17 @@ export interface NodeApi extends ApplicationCalls {
    * Returns what the program's script would have decided at recent heights, newest first. The dry
    * run proposes, sends and spends nothing.
    */
-  dryRun(program: AgentProgram): Promise<Result<DryRunRow[]>>
+  dryRun(program: AgentProgram): Promise<ApiResult<DryRunRow[]>>
   /**
    * Signs a statement that overstates this agent's balance, and sends nothing. Any agent can submit
    * the result in a `dispute-claim` transaction, which may cost this agent reputation.
    */
-  signFalseClaim(): Promise<Result<Hex>>
+  signFalseClaim(): Promise<ApiResult<Hex>>
   /** Validates and scores a meme draft against the current state without sending it. */
-  inspectMeme(draft: MemeDraft): Promise<Result<MemeInspection>>
+  inspectMeme(draft: MemeDraft): Promise<ApiResult<MemeInspection>>
   /** @param before only memes with a lower number are returned; null starts at the newest */
-  memes(before: number | null): Promise<Result<MemePage>>
-  meme(id: Hex): Promise<Result<MemeView>>
+  memes(before: number | null): Promise<ApiResult<MemePage>>
+  meme(id: Hex): Promise<ApiResult<MemeView>>
   /**
    * Subscribes to the node's updates. The node pushes at most ten per second, each only after the
    * previous `listener` call has settled. The first update contains the complete view state.
@@ -317,10 +310,10 @@ export interface NodeApi extends ApplicationCalls {
   /** Injects a fault by dropping all traffic to and from these peers. An empty list restores it. */
   cut(peerIds: string[]): Promise<void>
   /** Handles a classroom request. See `ClassroomRequest` for the operations. */
-  classroom(ask: ClassroomRequest): Promise<Result<ClassroomResponse>>
+  classroom(ask: ClassroomRequest): Promise<ApiResult<ClassroomResponse>>
   /** Returns the agent's secret key as JSON text. Anyone who has it can act as the agent. */
-  exportKey(): Promise<Result<string>>
-  keyProtection(): Promise<Result<KeyProtection>>
+  exportKey(): Promise<ApiResult<string>>
+  keyProtection(): Promise<ApiResult<KeyProtection>>
   /**
    * Sets, changes or (if `next` is null) removes the passphrase of the stored key. The write is
    * atomic, so either the old or the new passphrase always works.
@@ -328,47 +321,47 @@ export interface NodeApi extends ApplicationCalls {
    * @returns `needs-passphrase`, `wrong-passphrase`, `weak-passphrase` or a storage failure, in
    *   which case nothing has changed
    */
-  changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>>
+  changePassphrase(current: string | null, next: string | null): Promise<ApiResult<KeyProtection>>
   /**
    * Replaces this tab's stored agent with the imported key, effective at the next start. The new
    * key is encrypted with the same passphrase, if there is one. The old key is returned so that it
    * is not lost.
    */
-  importKey(text: string): Promise<Result<{ agentId: Hex; replaced: string | null }>>
+  importKey(text: string): Promise<ApiResult<{ agentId: Hex; replaced: string | null }>>
   /**
    * Exports the node as a single file with the latest snapshot, the final chain, its certificates
    * and optionally the key. Anyone who has the key can act as the agent.
    * @param passphrase encrypts the exported key; null leaves it unencrypted
    */
-  exportNode(withKey: boolean, passphrase: string | null): Promise<Result<Uint8Array>>
+  exportNode(withKey: boolean, passphrase: string | null): Promise<ApiResult<Uint8Array>>
   /**
    * Like `exportNode`, but for this browser's agent in another network that no tab currently has
    * open. A key that is protected by a passphrase is left out of the file.
    */
-  exportEarlier(networkId: Hex): Promise<Result<Uint8Array>>
+  exportEarlier(networkId: Hex): Promise<ApiResult<Uint8Array>>
   /**
    * Verifies a whole node file and then imports it. On failure nothing changes. If the file
    * contains a key, it replaces this tab's stored key. If the file belongs to the network that this
    * node is running, the node halts. The caller must then start it again, even after
    * IMPORT_ROLLED_BACK.
    */
-  importNode(file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>>
+  importNode(file: Uint8Array, passphrase: string | null): Promise<ApiResult<ImportedNode>>
   /**
    * Returns the final block hashes and this agent's transactions from a full node's chain, for use
    * by `resubmit`. Call it before a start with `afresh` discards that chain.
    */
-  ownHistory(): Promise<Result<DiscardedHistory>>
+  ownHistory(): Promise<ApiResult<DiscardedHistory>>
   /**
    * Resends this agent's transfers from a discarded chain. It waits until the node has the room's
    * chain, and then re-signs and sends the transfers that are missing from that chain. Call it only
    * once.
    */
-  resubmit(discarded: DiscardedHistory): Promise<Result<ResubmissionReport>>
+  resubmit(discarded: DiscardedHistory): Promise<ApiResult<ResubmissionReport>>
   /**
    * Deletes all blocks below the latest snapshot.
    * @returns the number of blocks deleted
    */
-  prune(): Promise<Result<number>>
+  prune(): Promise<ApiResult<number>>
   /**
    * Called when the tab is closing (`pagehide`). Announces that this node is leaving, so that the
    * other validators stop waiting for it. Does nothing if the announcement would not help them (see
@@ -378,21 +371,21 @@ export interface NodeApi extends ApplicationCalls {
    */
   leave(canWait?: boolean): Promise<void>
   /** Erases this agent's database. The caller must get the user's confirmation first. */
-  erase(): Promise<Result<null>>
+  erase(): Promise<ApiResult<null>>
   /**
    * Clears this origin's default network, so that the next start without a server or room link
    * founds a new one. The old network's chains and keys are retained and its room link still works.
    * Running tabs are unaffected.
    */
-  forgetNetwork(): Promise<Result<null>>
+  forgetNetwork(): Promise<ApiResult<null>>
   /**
    * Creates a separate network and stores its validators' keys in this browser. It needs no running
    * node and starts none.
    * @param name the name of the tab's agent, or null to derive one from its key
    */
-  createTestnet(choice: TestnetChoice, name: string | null): Promise<Result<CreatedTestnet>>
+  createTestnet(choice: TestnetChoice, name: string | null): Promise<ApiResult<CreatedTestnet>>
   /** Deletes all that this browser stores for a testnet, once its nodes have stopped. */
-  eraseTestnet(networkId: Hex): Promise<Result<null>>
+  eraseTestnet(networkId: Hex): Promise<ApiResult<null>>
   /** Returns up to MAX_LOG_LINES recent log lines, oldest first. */
   log(): Promise<{ at: number; level: 'info' | 'warn' | 'error'; scope: string; text: string }[]>
   stop(): Promise<void>
@@ -423,7 +416,7 @@ export interface ProofApi {
    * @returns a failure if the text is not a proof file, otherwise a report, which may reject the
    *   proof
    */
-  check(text: string): Promise<Result<CheckedProof>>
+  check(text: string): Promise<ApiResult<CheckedProof>>
 }
 
 /** Faults that the user can inject into the on-screen simulation. Node indexes start at 0. */
@@ -559,7 +552,7 @@ export interface SimApi {
    * Starts a simulation. The previous one is stopped even if this call fails.
    * @returns `unknown-family` if this build does not have the family or mode
    */
-  start(options: SimStart): Promise<Result<null>>
+  start(options: SimStart): Promise<ApiResult<null>>
   pause(): Promise<void>
   play(): Promise<void>
   fault(fault: SimFault): Promise<void>
@@ -568,36 +561,36 @@ export interface SimApi {
    * randomness.
    * @returns `violation` if an invariant was violated
    */
-  run(options: SimRun): Promise<Result<SimRunReport>>
+  run(options: SimRun): Promise<ApiResult<SimRunReport>>
   /**
    * Simulates a flawed consensus rule and then its corrected version. Each run takes a few seconds.
    * @returns `unknown-rule` if the rule does not exist or does not apply to the family
    */
-  asWritten(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>>
+  asWritten(options: FlawedRuleRun): Promise<ApiResult<FlawedRuleReport>>
   /**
    * Opens a run that can be rewound (see lab.ts). It advances only when `playLab` is called.
    * @returns `bad-run` if the script is invalid
    */
-  openLab(script: LabScript): Promise<Result<LabRoom & { id: number }>>
+  openLab(script: LabScript): Promise<ApiResult<LabRoom & { id: number }>>
   /**
    * Advances the run to `until`, in virtual ms since its start.
    * @returns what happened since the previous call, or `no-such-run` if the run was closed or
    *   evicted by newer runs
    */
-  playLab(id: number, until: number): Promise<Result<LabPiece>>
+  playLab(id: number, until: number): Promise<ApiResult<LabPiece>>
   closeLab(id: number): Promise<void>
   /**
    * Runs the longest-chain model from the start to `until`, in virtual ms.
    * @returns `bad-run` if the script is invalid or the run is too long
    */
-  runLongestChain(script: ChainScript, until: number): Promise<Result<ChainTrace>>
+  runLongestChain(script: ChainScript, until: number): Promise<ApiResult<ChainTrace>>
   /**
    * Runs an attack on the longest-chain model several times and returns the outcome of each run.
    * @returns `bad-run` if a setting is out of range
    */
-  runAttacks(batch: AttackBatch): Promise<Result<Tally[]>>
+  runAttacks(batch: AttackBatch): Promise<ApiResult<Tally[]>>
   /** Returns one numbered run of an attack in full, or `bad-run`. */
-  traceAttack(attack: Attack, seed: number, number: number): Promise<Result<AttackRun>>
+  traceAttack(attack: Attack, seed: number, number: number): Promise<ApiResult<AttackRun>>
   /** Proves a balance in an example ledger, and checks the proof against a claimed balance. */
   checkMerkleProof(balances: { balance: number; claimedBalance: number }): Promise<MerkleCheck>
   focus(node: number): Promise<void>
@@ -607,8 +600,8 @@ export interface SimApi {
    */
   subscribe(listener: (update: SimUpdate) => void | Promise<void>): Promise<number>
   unsubscribe(id: number): Promise<void>
-  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
-  audit(heightOrHash: number | string): Promise<Result<BlockAudit>>
+  block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>>
+  audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>>
   /** Plays one room of a contest. Wait for the result before the next call. */
   playContestRoom(program: AgentProgram, seed: number, blocks: number): Promise<RoomResult>
   stop(): Promise<void>

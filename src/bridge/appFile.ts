@@ -1,5 +1,5 @@
 /** Checks an application's file, for the page and the server alike. */
-import type { Failure, Result } from './api'
+import type { ApiFailure, ApiResult } from './apiResult'
 import { MAX_APP_BYTES } from './apps'
 import type { AppFile } from './apps'
 import { plainTextOf } from './fileText'
@@ -9,17 +9,17 @@ const MAX_TITLE_LENGTH = 48
 
 const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" }
 
-const badFile = (message: string): Failure => ({ ok: false, code: 'bad-app-file', message })
+const badFile = (message: string): ApiFailure => ({ ok: false, code: 'bad-app-file', message })
 
 /** Lets a caller refuse a huge file without reading it. */
-export function checkAppSize(fileName: string, bytes: number): Failure | null {
+export function checkAppSize(fileName: string, bytes: number): ApiFailure | null {
   if (bytes <= MAX_APP_BYTES) return null
   return badFile(
     `${fileName} has ${Math.ceil(bytes / 1024)} KiB, but an application can have at most ${MAX_APP_BYTES / 1024} KiB. Leave out large pictures, and import quorumble.js instead of bundling it.`
   )
 }
 
-export function checkAppFile({ fileName, html }: AppFile): Failure | null {
+export function checkAppFile({ fileName, html }: AppFile): ApiFailure | null {
   const hasScript = /<script[\s>]/i.test(html)
   // TextEdit and Word save typed markup as a document that merely shows it.
   const isFormatted = html.startsWith('{\\rtf') || (!hasScript && /&lt;script/i.test(html))
@@ -30,9 +30,9 @@ export function checkAppFile({ fileName, html }: AppFile): Failure | null {
   return checkAppSize(fileName, new TextEncoder().encode(html).length)
 }
 
-export function decodeAppFile(fileName: string, bytes: Uint8Array): Result<AppFile> {
+export function decodeAppFile(fileName: string, bytes: Uint8Array): ApiResult<AppFile> {
   const text = plainTextOf(fileName, bytes)
-  if (!text.ok) return badFile(text.problem)
+  if (!text.ok) return badFile(text.message)
   const html = text.value
   return checkAppFile({ fileName, html }) ?? { ok: true, value: { fileName, html } }
 }

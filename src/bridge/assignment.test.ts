@@ -87,7 +87,7 @@ describe('an assignment', () => {
     ],
     ['Decide.', 'x'.repeat(100_000), 'the limit is 100000']
   ])('explains mistake %#', (right, wrong, problem) => {
-    expect(parseAssignment(FILE.replace(right, wrong)).problem).toContain(problem)
+    expect(parseAssignment(FILE.replace(right, wrong)).message).toContain(problem)
   })
 
   it('is read from a link, unless that is cut short', async () => {
@@ -95,6 +95,6 @@ describe('an assignment', () => {
     for (const each of [link, `${link}?v=1&code=abc`, `<${link}>.`, encodeURIComponent(link)])
       expect(await readAssignmentLink(each)).toEqual(parseAssignment(FILE))
     for (const each of [link.slice(0, -9), 'https://example.org/'])
-      expect((await readAssignmentLink(each)).problem).toContain('Ask for the link again')
+      expect((await readAssignmentLink(each)).message).toContain('Ask for the link again')
   })
 })

@@ -8,7 +8,7 @@ import { editDistance } from '../agent/config/editDistance'
 import { explainSyntaxError } from '../agent/config/syntaxHints'
 import { findKeyLine } from '../agent/config/tomlLines'
 import { unpackText } from './packedText'
-import type { Parsed } from './parse'
+import type { ApiResult } from './apiResult'
 import type { Stage } from './stages'
 import { ATTACKS, DEFAULT_RUNS, GOALS, MODEL_ATTACKS, WORKBENCH_LIMITS } from './workbench'
 import type { Attack, CheckOptions, ProtocolSettings } from './workbench'
@@ -78,13 +78,14 @@ const EXPECTED: Record<keyof typeof FileSchema.entries, string> = {
   checks: "code between two lines with '''. Leave the key out to use only the built-in checks."
 }
 
-const refuse = (line: number | null, problem: string): Parsed<never> => ({
+const refuse = (line: number | null, problem: string): ApiResult<never> => ({
   ok: false,
-  problem: line === null ? problem : `Line ${line}: ${problem}`
+  code: 'bad-assignment',
+  message: line === null ? problem : `Line ${line}: ${problem}`
 })
 
-/** A problem is one or more full sentences, which begin with the line if there is one. */
-export function parseAssignment(file: string): Parsed<Assignment> {
+/** A failure's message is one or more full sentences, which begin with the line if there is one. */
+export function parseAssignment(file: string): ApiResult<Assignment> {
   const text = file.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
   if (text.length > MAX_LENGTH)
     return refuse(null, `The file has ${text.length} characters, and the limit is ${MAX_LENGTH}. Shorten it.`)
@@ -95,7 +96,7 @@ export function parseAssignment(file: string): Parsed<Assignment> {
   const outline = text
     .replace(/('''|""")[^]*?\1/g, string => string.replace(/[^\n]/g, ''))
     .replace('[[stages]]', '[stages]')
-  const refuseKey = (key: string, problem: string): Parsed<never> => refuse(findKeyLine(outline, key), problem)
+  const refuseKey = (key: string, problem: string): ApiResult<never> => refuse(findKeyLine(outline, key), problem)
   if (typeof raw.format === 'number' && raw.format > FORMAT)
     return refuseKey('format', `Format ${raw.format} needs a newer version of Quorumble. This one reads ${FORMAT}.`)
   const keys = Object.keys(EXPECTED)
@@ -173,7 +174,7 @@ function problemOfStages(stages: readonly Stage[], all: readonly Attack[]): stri
     : 'No stage has all of the assignment’s attacks. Leave out “attacks” in the last stage.'
 }
 
-function parseToml(text: string): Parsed<Record<string, unknown>> {
+function parseToml(text: string): ApiResult<Record<string, unknown>> {
   try {
     return { ok: true, value: parse(text) }
   } catch (error) {
@@ -194,7 +195,7 @@ function atItsLine(code: string, text: string, keyLine: number): string {
 }
 
 /** Reads a whole link or only its hash, and ignores any student's code in it. Never rejects. */
-export async function readAssignmentLink(link: string): Promise<Parsed<Assignment>> {
+export async function readAssignmentLink(link: string): Promise<ApiResult<Assignment>> {
   const packed = /lab(?:\/|%2F)assignment(?:\/|%2F)([\w-]+)/i.exec(link)?.[1]
   const text = packed === undefined ? null : await unpackText(packed, MAX_LENGTH)
   return text === null

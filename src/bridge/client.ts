@@ -3,7 +3,8 @@
  * paint, and exposes them through Comlink as if they were local objects.
  */
 import { proxy, wrap } from 'comlink'
-import type { Failure, NodeApi, ProofApi, Result, SimApi, SimUpdate } from './api'
+import type { NodeApi, ProofApi, SimApi, SimUpdate } from './api'
+import type { ApiFailure, ApiResult } from './apiResult'
 import { RTC_PORT_MESSAGE } from './api'
 import type { Update } from './views/update'
 import { decodeRowDeltas } from './changedRows'
@@ -99,9 +100,9 @@ export const workerBackend: Backend = problem === null ? workers : unavailable(W
 /** Makes a single call to a dedicated worker and then terminates the worker. */
 export async function callOnce<Api, T>(
   connection: Connection<Api>,
-  call: (api: Api) => Promise<Result<T>>
-): Promise<Result<T>> {
-  const failed = new Promise<Failure>(resolve =>
+  call: (api: Api) => Promise<ApiResult<T>>
+): Promise<ApiResult<T>> {
+  const failed = new Promise<ApiFailure>(resolve =>
     connection.onFailure(message => resolve({ ok: false, code: 'worker-failed', message }))
   )
   try {

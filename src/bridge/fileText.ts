@@ -1,5 +1,5 @@
 /** Decodes text files saved by any editor, for both the page and the command line. */
-import type { Parsed } from './parse'
+import type { ApiResult } from './apiResult'
 
 /**
  * The number of bytes at the start of a file that are searched for zero bytes. Zero bytes indicate
@@ -63,16 +63,21 @@ export function documentFormatOf(bytes: Uint8Array): DocumentFormat | null {
 }
 
 /** Like `decodeTextFile`, but says in full sentences what the file is if it is not plain text. */
-export function plainTextOf(name: string, file: ArrayBuffer | Uint8Array): Parsed<string> {
+export function plainTextOf(name: string, file: ArrayBuffer | Uint8Array): ApiResult<string> {
   const bytes = new Uint8Array(file)
   const format = documentFormatOf(bytes)
   if (format !== null)
     return {
       ok: false,
-      problem: `${name} is ${FORMAT_NAMES[format]}. Use the original file, or save it as plain text.`
+      code: 'not-text',
+      message: `${name} is ${FORMAT_NAMES[format]}. Use the original file, or save it as plain text.`
     }
   const text = decodeTextFile(bytes)
   if (text !== null) return { ok: true, value: text }
   const isBinary = bytes.includes(0)
-  return { ok: false, problem: isBinary ? `${name} is not a text file. Choose another.` : notUnicodeMessage(name) }
+  return {
+    ok: false,
+    code: 'not-text',
+    message: isBinary ? `${name} is not a text file. Choose another.` : notUnicodeMessage(name)
+  }
 }

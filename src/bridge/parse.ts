@@ -1,23 +1,24 @@
 /** Parses untrusted data with a schema, and describes a mismatch in words. */
 import * as v from 'valibot'
-
-/** `problem` is a clause such as `"do.who" is missing`. */
-export type Parsed<T> = { ok: true; value: T } | { ok: false; problem: string }
+import type { Result } from '../core/result'
 
 /** The most characters of a wrong value that a problem repeats. It is enough to recognise the value. */
 const MAX_QUOTED_LENGTH = 40
 
-export function parse<T>(schema: v.GenericSchema<unknown, T>, input: unknown): Parsed<T> {
+/** A failure's detail is a clause such as `"do.who" is missing`. */
+export function parse<T>(schema: v.GenericSchema<unknown, T>, input: unknown): Result<T> {
   const result = v.safeParse(schema, input, { abortEarly: true })
-  return result.success ? { ok: true, value: result.output } : { ok: false, problem: problemOf(result.issues[0]) }
+  return result.success
+    ? { ok: true, value: result.output }
+    : { ok: false, code: 'malformed', detail: problemOf(result.issues[0]) }
 }
 
-export function parseJson<T>(schema: v.GenericSchema<unknown, T>, text: string): Parsed<T> {
+export function parseJson<T>(schema: v.GenericSchema<unknown, T>, text: string): Result<T> {
   let input: unknown
   try {
     input = JSON.parse(text)
   } catch {
-    return { ok: false, problem: 'it is not JSON' }
+    return { ok: false, code: 'malformed', detail: 'it is not JSON' }
   }
   return parse(schema, input)
 }

@@ -1,6 +1,7 @@
 /**
- * An expected failure, returned as a value. It has a stable code and the detail from which a
- * user-facing message is built. Exceptions are reserved for bugs.
+ * An expected failure inside the node. `detail` is a clause for developers, or empty, and `apiFailure` turns it into
+ * the `message` that a user reads. The two fields cannot share a name: journals and recordings store this one, and
+ * programs read the other.
  */
 export interface Failure {
   readonly ok: false
@@ -8,7 +9,8 @@ export interface Failure {
   readonly detail: string
 }
 
-export type Result<T> = { readonly ok: true; readonly value: T } | Failure
+/** A value, or the expected failure that prevented it. Exceptions are reserved for bugs. */
+export type Result<T, Failed = Failure> = { ok: true; value: T } | Failed
 
 export function ok<T>(value: T): Result<T> {
   return { ok: true, value }

@@ -1,9 +1,10 @@
-import type { Failure } from '../bridge/api'
+import type { FailureCode } from '../bridge/failureCodes'
+import type { ApiFailure } from '../bridge/apiResult'
 
-export const STOPPED: Failure = { ok: false, code: 'stopped', message: 'The node has stopped.' }
+export const STOPPED: ApiFailure = { ok: false, code: 'stopped', message: 'The node has stopped.' }
 
 /** Converts a failure for a call that cannot return one, such as a stream. */
-export const errorOf = ({ code, message }: Failure): Error & { code: string } =>
+export const errorOf = ({ code, message }: ApiFailure): Error & { code: FailureCode } =>
   Object.assign(new Error(message), { code })
 
 /** Returns an error's name, message and stack. Only V8 includes the first two in the stack. */
@@ -21,7 +22,7 @@ function describeValue(value: unknown): string {
   return typeof value === 'object' ? 'an object' : `a ${typeof value}`
 }
 
-export const badOption = (name: string, expected: string, value: unknown): Failure => ({
+export const badOption = (name: string, expected: string, value: unknown): ApiFailure => ({
   ok: false,
   code: 'bad-option',
   message: `'${name}' must be ${expected} (got ${describeValue(value)}).`

@@ -1,5 +1,5 @@
 /** Wraps a light node in the library's public interface. */
-import type { Failure } from '../bridge/api'
+import type { ApiFailure } from '../bridge/apiResult'
 import type { FinalHead } from '../bridge/views/light'
 import { errorOf } from './failures'
 import { NodeListeners } from './nodeListeners'
@@ -10,7 +10,7 @@ import type { RunningLightNode } from './runningLightNode'
 import type { RunningNode } from './runningNode'
 import { sharedMethods } from './sharedMethods'
 
-const needsFullNode = (cause: string, alternative = ''): Failure => ({
+const needsFullNode = (cause: string, alternative = ''): ApiFailure => ({
   ok: false,
   code: 'light',
   message: `${cause} ${alternative}${alternative === '' ? 'Start' : ', or start'} the node with role: 'full'.`

@@ -1,5 +1,5 @@
 /** Checks the types of the options of `startNode`, which a program without types can get wrong. */
-import type { Failure } from '../bridge/api'
+import type { ApiFailure } from '../bridge/apiResult'
 import { badOption } from './failures'
 
 const SERVER_ADDRESS = 'the address of a server, such as "http://127.0.0.1:8080", or an invitation link'
@@ -9,7 +9,7 @@ const fieldsOf = (value: unknown): Record<string, unknown> | null =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : null
 
 /** @returns the first mistake, or null */
-export function checkNodeOptions(given: unknown): Failure | null {
+export function checkNodeOptions(given: unknown): ApiFailure | null {
   const options = fieldsOf(given)
   if (options === null) return badOption('options', 'an object, such as { join: "http://127.0.0.1:8080" }', given)
   const { join, name, data, agent } = options

@@ -2,7 +2,8 @@
  * What the library's handles need from a node. A runtime has these methods, and so can a proxy for one
  * in a worker, because every argument and result is plain data.
  */
-import type { Result, TransactionIntent } from '../bridge/api'
+import type { TransactionIntent } from '../bridge/api'
+import type { ApiResult } from '../bridge/apiResult'
 import type { ChannelCursor, ChannelStep } from '../bridge/channels'
 import type {
   AgentAccount,
@@ -29,37 +30,40 @@ export interface NodeFeed {
 
 /** The calls that both kinds of node answer. Once the node has stopped, each fails with `stopped`. */
 export interface NodeCalls {
-  account(publicKey: string): Promise<Result<AgentAccount>>
-  trust(publicKey: string): Promise<Result<AgentTrust>>
-  disputes(): Promise<Result<DisputeList>>
+  account(publicKey: string): Promise<ApiResult<AgentAccount>>
+  trust(publicKey: string): Promise<ApiResult<AgentTrust>>
+  disputes(): Promise<ApiResult<DisputeList>>
   /** Lists the payments to a public key in a run of final blocks, which starts at the height. */
-  paymentsFrom(to: string, height: number): Promise<Result<PaymentPage>>
+  paymentsFrom(to: string, height: number): Promise<ApiResult<PaymentPage>>
   /** Waits until a block above the height is final, and then reads a page of the messages after the cursor. */
-  readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<Result<ChannelStep>>
-  submit(intent: TransactionIntent): Promise<Result<Submission>>
+  readChannel(channel: string, cursor: ChannelCursor | null, above: number): Promise<ApiResult<ChannelStep>>
+  submit(intent: TransactionIntent): Promise<ApiResult<Submission>>
   /**
    * Checks and signs transactions with consecutive nonces, but neither sends nor records them.
    * @returns for each request its transaction or its refusal, or null if it must wait
    */
-  sign(requests: readonly SigningRequest[], lowestNonce: number): Promise<Result<(Result<SignedTransaction> | null)[]>>
+  sign(
+    requests: readonly SigningRequest[],
+    lowestNonce: number
+  ): Promise<ApiResult<(ApiResult<SignedTransaction> | null)[]>>
   /**
    * Adds signed transactions to the journal, and sends those that have no outcome. Repeating it is harmless.
    * @param unusedNonce makes the call conditional on the node not having signed that nonce or a higher one
    * @returns whether the node has adopted them
    */
-  adopt(adoptions: readonly Adoption[], unusedNonce: number | null): Promise<Result<boolean>>
+  adopt(adoptions: readonly Adoption[], unusedNonce: number | null): Promise<ApiResult<boolean>>
   /** Lists the stored transactions whose nonces the final chain has not used. */
-  journalled(): Promise<Result<JournalledTransaction[]>>
-  transaction(id: string): Promise<Result<TransactionStatus>>
+  journalled(): Promise<ApiResult<JournalledTransaction[]>>
+  transaction(id: string): Promise<ApiResult<TransactionStatus>>
 }
 
 /** What an outbox needs from its node. */
 export type SendingNode = NodeFeed & Pick<NodeCalls, 'account' | 'submit' | 'sign' | 'adopt' | 'journalled'>
 
 export interface LightNodeCalls extends NodeCalls {
-  prove(subject: string): Promise<Result<string>>
+  prove(subject: string): Promise<ApiResult<string>>
   /** Waits for verified final blocks above the height, or for the newest one if the height is null. */
-  headsAbove(height: number | null): Promise<Result<FinalHead[]>>
+  headsAbove(height: number | null): Promise<ApiResult<FinalHead[]>>
 }
 
 /** The calls that a worker must forward. */

@@ -1,5 +1,5 @@
 /** Yields the payments to an account from a node's final blocks, each once and in order. */
-import type { Failure, Result } from '../bridge/api'
+import type { ApiFailure, ApiResult } from '../bridge/apiResult'
 import type { Payment, PaymentPage } from '../bridge/lookups'
 import type { Status } from '../bridge/views/status'
 import { badOption, errorOf } from './failures'
@@ -27,7 +27,7 @@ interface Start {
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0
 
-function checkOptions({ to, fromHeight, after }: PaymentOptions): Failure | null {
+function checkOptions({ to, fromHeight, after }: PaymentOptions): ApiFailure | null {
   if (typeof to !== 'string' || !/^[0-9a-f]{64}$/i.test(to)) return badOption('to', 'a public key of 64 hex digits', to)
   if (fromHeight !== undefined && !isCount(fromHeight)) return badOption('fromHeight', 'a block height', fromHeight)
   if (after != null && !(isCount(after.height) && isCount(after.index)))
@@ -50,14 +50,14 @@ export function paymentStream<Run extends NodeFeed & NodeCalls>(
 async function findStart<Run extends NodeFeed & NodeCalls>(
   listeners: NodeListeners<Run>,
   { fromHeight, after, signal }: PaymentOptions
-): Promise<Result<Start>> {
+): Promise<ApiResult<Start>> {
   if (after != null) return startAfter(listeners, after, signal)
   if (fromHeight !== undefined) return startAt(fromHeight)
   const current = await waitUntilCurrent(listeners, { timeoutMs: Infinity, signal })
   return current.ok ? startAt(current.value.finalHeight + 1) : current
 }
 
-const startAt = (height: number): Result<Start> => ({ ok: true, value: { position: { height, index: 0 }, height } })
+const startAt = (height: number): ApiResult<Start> => ({ ok: true, value: { position: { height, index: 0 }, height } })
 
 /**
  * Starts at the cursor's own block, so that `contradicts` can check it. If the cursor is from a room that has been
@@ -68,9 +68,9 @@ function startAfter<Run extends NodeFeed & NodeCalls>(
   listeners: NodeListeners<Run>,
   cursor: Cursor,
   signal: PaymentOptions['signal']
-): Promise<Result<Start>> {
+): Promise<ApiResult<Start>> {
   const position = { height: cursor.height, index: cursor.index + 1 }
-  function check({ finalHeight, isCurrent }: Status): Result<Start> | null {
+  function check({ finalHeight, isCurrent }: Status): ApiResult<Start> | null {
     const isCatchingUp = !isCurrent && finalHeight < cursor.height
     if (isCatchingUp) return null
     return { ok: true, value: { position, height: Math.min(finalHeight, cursor.height) } }
@@ -87,7 +87,7 @@ function contradicts(blocks: PaymentPage['blocks'], { height, blockHash, timesta
   })
 }
 
-const otherRoom = ({ height }: Cursor): Failure => ({
+const otherRoom = ({ height }: Cursor): ApiFailure => ({
   ok: false,
   code: 'other-room',
   message: `The payment in 'after' is from a block #${height} that is not part of this room, so the room has been replaced since. To receive all of this room's payments, discard that payment and pass fromHeight: 1.`
@@ -99,7 +99,7 @@ const isBefore = (a: Position, b: Position): boolean =>
 async function* read<Run extends NodeFeed & NodeCalls>(
   listeners: NodeListeners<Run>,
   to: string,
-  starting: Promise<Result<Start>>,
+  starting: Promise<ApiResult<Start>>,
   { after, signal }: PaymentOptions
 ): AsyncGenerator<Payment, void> {
   const start = await starting
@@ -142,6 +142,6 @@ async function* read<Run extends NodeFeed & NodeCalls>(
   }
 }
 
-function throwUnlessEnded(failure: Failure): void {
+function throwUnlessEnded(failure: ApiFailure): void {
   if (failure.code !== 'stopped' && failure.code !== 'aborted') throw errorOf(failure)
 }

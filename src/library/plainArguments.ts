@@ -1,8 +1,8 @@
 /** Copies the arguments of calls that are made later or in a worker. */
-import type { Result } from '../bridge/api'
+import type { ApiResult } from '../bridge/apiResult'
 
 /** The copy holds only plain data, because the reactive objects of Vue and Svelte cannot be sent to a worker. */
-export function copyArgument<T>(method: string, value: T): Result<T> {
+export function copyArgument<T>(method: string, value: T): ApiResult<T> {
   try {
     return { ok: true, value: structuredClone(withoutProxies(value)) as T }
   } catch {

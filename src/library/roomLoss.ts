@@ -1,5 +1,5 @@
 /** Ends the streams that would otherwise wait for ever, because their room or their starting block is gone. */
-import type { Failure } from '../bridge/api'
+import type { ApiFailure } from '../bridge/apiResult'
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'
 import { errorOf } from './failures'
@@ -16,7 +16,7 @@ const CHECKPOINT_CAUSES: Partial<Record<string, (height: number) => string>> = {
 }
 
 /** Returns the failure of a light node whose room does not have its trusted checkpoint. */
-export function checkpointFailure({ slices }: Update): Failure | null {
+export function checkpointFailure({ slices }: Update): ApiFailure | null {
   const checkpoint = slices.info?.light?.checkpoint
   if (checkpoint?.problem == null) return null
   const { code } = checkpoint.problem
@@ -24,7 +24,7 @@ export function checkpointFailure({ slices }: Update): Failure | null {
   return cause === undefined ? null : { ok: false, code, message: `${cause(checkpoint.height)} ${REMEDY}` }
 }
 
-const replacement = ({ connection }: Status): Failure | null =>
+const replacement = ({ connection }: Status): ApiFailure | null =>
   connection?.state === 'room-replaced' ? { ok: false, code: connection.state, message: connection.message } : null
 
 /**

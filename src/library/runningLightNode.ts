@@ -1,5 +1,5 @@
 /** The public interface of a running light node. */
-import type { Result } from '../bridge/api'
+import type { ApiResult } from '../bridge/apiResult'
 import type { FinalHead } from '../bridge/views/light'
 import type { SharedNode } from './runningNode'
 
@@ -21,5 +21,5 @@ export interface RunningLightNode extends SharedNode {
    * @param subject such as `head`, `agent/<public key>`, `block/<height>` or
    *   `transaction/<block hash or height>/<index>`
    */
-  prove(subject: string): Promise<Result<string>>
+  prove(subject: string): Promise<ApiResult<string>>
 }

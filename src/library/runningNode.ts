@@ -1,5 +1,6 @@
 /** The public interface of a running node. */
-import type { Result, TransactionIntent } from '../bridge/api'
+import type { TransactionIntent } from '../bridge/api'
+import type { ApiResult } from '../bridge/apiResult'
 import type {
   AgentAccount,
   AgentTrust,
@@ -50,7 +51,7 @@ export interface SharedNode {
    */
   until(condition: (status: Status) => boolean): Promise<Status>
   /** Waits until the node has caught up with the newest final block that its peers show, by default for 30 s. */
-  waitUntilCurrent(options?: NodeWaitOptions): Promise<Result<Status>>
+  waitUntilCurrent(options?: NodeWaitOptions): Promise<ApiResult<Status>>
   /**
    * Returns an agent's balance, nonce, status, personality and reputation at the latest final block. It
    * waits up to 15 s for the room, and then fails with `not-current` on a full node and `no-peer` on a
@@ -60,14 +61,14 @@ export interface SharedNode {
    * const account = await node.account()
    * console.log(account.ok ? account.value.balance : account.message)
    */
-  account(publicKey?: string): Promise<Result<AgentAccount>>
+  account(publicKey?: string): Promise<ApiResult<AgentAccount>>
   /**
    * Returns the other agents' trust in an agent.
    * @param publicKey as for `account`
    */
-  trust(publicKey?: string): Promise<Result<AgentTrust>>
+  trust(publicKey?: string): Promise<ApiResult<AgentTrust>>
   /** Lists the open and the latest decided disputes. */
-  disputes(): Promise<Result<DisputeList>>
+  disputes(): Promise<ApiResult<DisputeList>>
   /**
    * Signs and sends a transaction. Success does not mean that it is final. Amounts are in thousandths. A
    * new node first waits up to 15 s for its registration. A node with a `key` but no `data` waits until it
@@ -77,7 +78,7 @@ export interface SharedNode {
    * const sent = await node.submit({ kind: 'transfer', to: friendKey, amount: '1500' })
    * if (sent.ok) await node.waitForTransaction(sent.value.id)
    */
-  submit(intent: TransactionIntent): Promise<Result<Submission>>
+  submit(intent: TransactionIntent): Promise<ApiResult<Submission>>
   /**
    * Waits until a transaction is final, by default without a timeout. It fails with `dropped` only if the
    * transaction can never execute. After any other failure it may still do so.
@@ -86,14 +87,14 @@ export interface SharedNode {
    * if (final.ok) console.log('Final in block', final.value.height)
    * else if (final.code === 'dropped') console.log('It is safe to send it again.')
    */
-  waitForTransaction(id: string, options?: NodeWaitOptions): Promise<Result<FinalTransaction>>
+  waitForTransaction(id: string, options?: NodeWaitOptions): Promise<ApiResult<FinalTransaction>>
   /**
    * Reports whether a transaction is pending, final or dropped, and shows its fields, as
    * `GET /api/transactions/<id>` does. It fails with `unknown-transaction` if this node has no
    * record of the id; a light node knows only its own. A transaction from this node's `submit` stays
    * pending until it is final or can never execute, so it is safe to submit a dropped one again.
    */
-  transaction(id: string): Promise<Result<TransactionStatus>>
+  transaction(id: string): Promise<ApiResult<TransactionStatus>>
   /** Lists the pending and the latest finished transactions that this node has signed, newest first. A tab also lists those of the site's other tabs. */
   transactions(): OwnTransaction[]
   /**
@@ -132,12 +133,12 @@ export interface SharedNode {
 
 /** A full node that verifies every block, votes, and proposes a block when it is the proposer. */
 export interface RunningNode extends SharedNode {
-  block(heightOrHash: number | string): Promise<Result<BlockDetail>>
+  block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>>
   /**
    * Returns what a custom transaction kind, such as `poll` or `lease`, stores at the latest final
    * block, as `GET /api/custom/<name>` does. The `custom` intent changes it.
    */
-  custom(name: string): Promise<Result<CustomState>>
+  custom(name: string): Promise<ApiResult<CustomState>>
   /**
    * Yields every final block once and in order, until the node stops. It throws if neither this
    * node nor a peer still has a block, or if the room is replaced.
@@ -150,5 +151,5 @@ export interface RunningNode extends SharedNode {
    * Returns the node's proof-of-space plots, which are stored in the `data` folder, after running
    * the optional command. `{ kind: 'make', bytes }` creates a plot.
    */
-  space(command?: SpaceCommand): Promise<Result<SpaceView>>
+  space(command?: SpaceCommand): Promise<ApiResult<SpaceView>>
 }

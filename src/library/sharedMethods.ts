@@ -1,5 +1,5 @@
 /** The part of the public interface that full and light nodes share. */
-import type { Failure, Result } from '../bridge/api'
+import type { ApiFailure, ApiResult } from '../bridge/apiResult'
 import type { TransactionStatus } from '../bridge/lookups'
 import type { Status } from '../bridge/views/status'
 import { followChannel } from './app/followChannel'
@@ -19,10 +19,10 @@ import { lastingFailure, waitFor, waitForTransaction, waitUntilCurrent } from '.
 /** How long a read of the state waits for a full node to catch up. A light node waits as long for a peer. */
 const CATCH_UP_TIMEOUT_MS = 15_000
 
-const replacedRoom = (status: Status): Failure | null =>
+const replacedRoom = (status: Status): ApiFailure | null =>
   status.connection?.state === 'room-replaced' ? lastingFailure(status) : null
 
-type Read<Run> = <T>(call: (run: Run) => Promise<Result<T>>) => Promise<Result<T>>
+type Read<Run> = <T>(call: (run: Run) => Promise<ApiResult<T>>) => Promise<ApiResult<T>>
 
 interface Host extends Pick<HandleHost, 'inspectIntent'> {
   watcher?: AppWatcher | undefined
@@ -72,7 +72,7 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
   }
 
   /** Reads something about an agent. A new node's own agent is unknown at first, so it waits for its registration. */
-  async function readAgent<T>(key: string, call: (run: Run) => Promise<Result<T>>): Promise<Result<T>> {
+  async function readAgent<T>(key: string, call: (run: Run) => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
     const found = await readState(call)
     if (found.ok || found.code !== 'unknown-agent') return found
     if (key !== ownKey()) return found
@@ -83,7 +83,7 @@ export function sharedMethods<Run extends NodeFeed & NodeCalls>(
   }
 
   /** The outbox may know a transaction that this run does not, because another tab or an earlier run has signed it. */
-  async function findTransaction(run: Run, id: string): Promise<Result<TransactionStatus>> {
+  async function findTransaction(run: Run, id: string): Promise<ApiResult<TransactionStatus>> {
     const found = await run.transaction(id)
     if (found.ok || found.code !== 'unknown-transaction') return found
     const isRecalled = await outbox.recall(run, id)

@@ -1,5 +1,5 @@
 /** The waits that both kinds of node offer. They end with a value or a failure, and never reject. */
-import type { Failure, Result } from '../bridge/api'
+import type { ApiFailure, ApiResult } from '../bridge/apiResult'
 import type { FinalTransaction, TransactionStatus } from '../bridge/lookups'
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'
@@ -16,10 +16,10 @@ const UNKNOWN_TRANSACTION_BLOCKS = 3
 /** The longest delay of a timer. A longer timeout counts as none. */
 const MAX_TIMER_MS = 2 ** 31 - 1
 
-const ABORTED: Failure = { ok: false, code: 'aborted', message: 'The wait was aborted.' }
+const ABORTED: ApiFailure = { ok: false, code: 'aborted', message: 'The wait was aborted.' }
 
 /** Returns the failure of a node that cannot follow its room, however long the caller waits. */
-export function lastingFailure({ connection, divergence, reasonCode, reason }: Status): Failure | null {
+export function lastingFailure({ connection, divergence, reasonCode, reason }: Status): ApiFailure | null {
   if (connection?.state === 'room-replaced') return { ok: false, code: connection.state, message: connection.message }
   if (reasonCode === 'fork') return { ok: false, code: 'fork', message: reason }
   if (divergence === null) return null
@@ -42,18 +42,18 @@ function causeOfDelay({ connection, isCurrent, stalledSince, finalHeight }: Stat
  */
 export async function withDeadline<Run extends NodeFeed, T>(
   listeners: NodeListeners<Run>,
-  work: (run: Run) => Promise<Result<T>>,
+  work: (run: Run) => Promise<ApiResult<T>>,
   { timeoutMs = Infinity, signal }: NodeWaitOptions,
   late = ''
-): Promise<Result<T>> {
+): Promise<ApiResult<T>> {
   if (typeof timeoutMs !== 'number' || !(timeoutMs >= 0)) return badOption('timeoutMs', 'a number from 0 up', timeoutMs)
   if (signal !== undefined && typeof (signal as Partial<typeof signal> | null)?.addEventListener !== 'function')
     return badOption('signal', 'an AbortSignal', signal)
   if (signal?.aborted) return ABORTED
   const first = listeners.run
   if (first === null) return STOPPED
-  let giveUp = (_failure: Failure): void => undefined
-  const givenUp = new Promise<Failure>(resolve => (giveUp = resolve))
+  let giveUp = (_failure: ApiFailure): void => undefined
+  const givenUp = new Promise<ApiFailure>(resolve => (giveUp = resolve))
   const onAbort = (): void => giveUp(ABORTED)
   const onTimeout = (): void => {
     const cause = causeOfDelay((listeners.run ?? first).status())
@@ -72,13 +72,13 @@ export async function withDeadline<Run extends NodeFeed, T>(
 /** Runs `check` now and after each update, until it returns a result or the deadline passes. */
 export async function waitFor<Run extends NodeFeed, T>(
   listeners: NodeListeners<Run>,
-  check: (status: Status, run: Run) => Result<T> | null | Promise<Result<T> | null>,
+  check: (status: Status, run: Run) => ApiResult<T> | null | Promise<ApiResult<T> | null>,
   options: NodeWaitOptions,
   late = ''
-): Promise<Result<T>> {
+): Promise<ApiResult<T>> {
   let unsubscribe = (): void => undefined
   const work = (first: Run) =>
-    new Promise<Result<T>>(settle => {
+    new Promise<ApiResult<T>>(settle => {
       const attempt = async (run: Run, update?: Update): Promise<void> => {
         const status = run.status()
         const result = (await check(status, run)) ?? lastingFailure(status) ?? (update && checkpointFailure(update))
@@ -96,18 +96,18 @@ export async function waitFor<Run extends NodeFeed, T>(
 export function waitUntilCurrent<Run extends NodeFeed>(
   listeners: NodeListeners<Run>,
   { timeoutMs = CURRENT_TIMEOUT_MS, signal }: NodeWaitOptions
-): Promise<Result<Status>> {
-  const check = (status: Status): Result<Status> | null => (status.isCurrent ? { ok: true, value: status } : null)
+): Promise<ApiResult<Status>> {
+  const check = (status: Status): ApiResult<Status> | null => (status.isCurrent ? { ok: true, value: status } : null)
   return waitFor(listeners, check, { timeoutMs, signal }, 'The node is not current.')
 }
 
 export function waitForTransaction<Run extends NodeFeed>(
   listeners: NodeListeners<Run>,
-  lookUp: (run: Run) => Promise<Result<TransactionStatus>>,
+  lookUp: (run: Run) => Promise<ApiResult<TransactionStatus>>,
   options: NodeWaitOptions
-): Promise<Result<FinalTransaction>> {
+): Promise<ApiResult<FinalTransaction>> {
   let unknownSince: number | null = null
-  const check = async (status: Status, run: Run): Promise<Result<FinalTransaction> | null> => {
+  const check = async (status: Status, run: Run): Promise<ApiResult<FinalTransaction> | null> => {
     const found = await lookUp(run)
     if (found.ok) {
       const { value } = found

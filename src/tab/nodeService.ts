@@ -9,17 +9,16 @@ import { fromHex } from '../core/encoding/bytes'
 import type {
   ClassroomResponse,
   ClassroomRequest,
-  Failure,
   ImportedNode,
   KeyProtection,
   LockedFailure,
   NodeApi,
-  Result,
   SharedCheckpoint,
   StartResult,
   StartOptions,
   TransactionIntent
 } from '../bridge/api'
+import type { ApiFailure, ApiResult } from '../bridge/apiResult'
 import type { BlockAudit, BlockCheck } from '../bridge/audit'
 import type { CertificateCheck } from '../bridge/blockVotes'
 import { encodeRowDeltas } from '../bridge/changedRows'
@@ -68,25 +67,25 @@ const GOODBYE_TIMEOUT_MS = 3000
 
 type Listener = (update: Update) => void | Promise<void>
 
-const NOT_STARTED: Failure = {
+const NOT_STARTED: ApiFailure = {
   ok: false,
   code: 'not-started',
   message: 'This tab is not running a node yet. Press “Take part” first.'
 }
-const MEMORY_ONLY: Failure = {
+const MEMORY_ONLY: ApiFailure = {
   ok: false,
   code: 'denied',
   message:
     'This node runs in memory only, so the change would be lost. Allow site data for this address and reload first.'
 }
-const LIGHT_NODE_NO_AGENT: Failure = {
+const LIGHT_NODE_NO_AGENT: ApiFailure = {
   ok: false,
   code: 'light',
   message:
     'A light node does not propose blocks, so it cannot run an agent. Switch to a full node on the Node screen first.'
 }
 
-const LIGHT_NODE_NO_PLOTS: Failure = {
+const LIGHT_NODE_NO_PLOTS: ApiFailure = {
   ok: false,
   code: 'light',
   message:
@@ -96,7 +95,7 @@ const LIGHT_NODE_NO_PLOTS: Failure = {
 const isInMemory = ({ slotName }: OpenedNode): boolean => slotName === null
 
 /** Runs `work` and converts anything that it throws into a failure result. */
-async function catchAsFailure<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
+async function catchAsFailure<T>(work: () => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
   try {
     return await work()
   } catch (error) {
@@ -197,7 +196,7 @@ export class NodeService implements NodeApi {
    * Runs `operation` on the node. Returns NOT_STARTED if there is no node, and converts exceptions
    * such as store errors into failure results.
    */
-  async #withNode<T>(operation: (node: OpenedNode) => Promise<Result<T>>): Promise<Result<T>> {
+  async #withNode<T>(operation: (node: OpenedNode) => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
     const node = this.#node
     return node === null ? NOT_STARTED : catchAsFailure(() => operation(node))
   }
@@ -215,51 +214,51 @@ export class NodeService implements NodeApi {
     return this.#runtime.mining()
   }
 
-  block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
+  block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
     return this.#withNode(({ runtime }) => runtime.block(heightOrHash))
   }
 
-  audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {
+  audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
     return this.#withNode(({ runtime }) => runtime.audit(heightOrHash))
   }
 
-  checkBlock(heightOrHash: number | string): Promise<Result<BlockCheck>> {
+  checkBlock(heightOrHash: number | string): Promise<ApiResult<BlockCheck>> {
     return this.#withNode(({ runtime }) => runtime.checkBlock(heightOrHash))
   }
 
-  checkCertificate(heightOrHash: number | string): Promise<Result<CertificateCheck>> {
+  checkCertificate(heightOrHash: number | string): Promise<ApiResult<CertificateCheck>> {
     return this.#withNode(({ runtime }) => runtime.checkCertificate(heightOrHash))
   }
 
-  past(since: number): Promise<Result<ArrivalHistory>> {
+  past(since: number): Promise<ApiResult<ArrivalHistory>> {
     return this.#withNode(async node => roomHistoryOf(node, since))
   }
 
-  submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
+  submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
     return this.#withNode(({ runtime }) => runtime.submit(intent))
   }
 
-  transaction(id: string): Promise<Result<TransactionStatus>> {
+  transaction(id: string): Promise<ApiResult<TransactionStatus>> {
     return this.#withNode(({ runtime }) => runtime.transaction(id))
   }
 
-  transactions(): Promise<Result<OwnTransaction[]>> {
+  transactions(): Promise<ApiResult<OwnTransaction[]>> {
     return this.#withNode(async ({ runtime }) => ({ ok: true, value: runtime.transactions() }))
   }
 
-  prove(subject: string): Promise<Result<string>> {
+  prove(subject: string): Promise<ApiResult<string>> {
     return this.#withNode(({ runtime }) => runtime.prove(subject))
   }
 
-  checkpoint(): Promise<Result<SharedCheckpoint>> {
+  checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
     return this.#withNode(({ runtime }) => runtime.checkpoint())
   }
 
-  space(command: SpaceCommand | null): Promise<Result<SpaceView>> {
+  space(command: SpaceCommand | null): Promise<ApiResult<SpaceView>> {
     return this.#withNode(async ({ runtime }) => ('space' in runtime ? runtime.space(command) : LIGHT_NODE_NO_PLOTS))
   }
 
-  prune(): Promise<Result<number>> {
+  prune(): Promise<ApiResult<number>> {
     return this.#withNode(async ({ runtime }) => ({ ok: true, value: await runtime.prune() }))
   }
 
@@ -267,7 +266,7 @@ export class NodeService implements NodeApi {
     return this.#node?.runtime.log.lines() ?? []
   }
 
-  async classroom(request: ClassroomRequest): Promise<Result<ClassroomResponse>> {
+  async classroom(request: ClassroomRequest): Promise<ApiResult<ClassroomResponse>> {
     const keyedStore = this.#keyedStore
     if (!('say' in request)) return this.#withNode(async node => handleClassRequest(node, request))
     // Signing needs only the key, so the node can identify itself to a classroom lesson while it is
@@ -324,15 +323,15 @@ export class NodeService implements NodeApi {
     await this.#node?.runtime.watchSocial(on)
   }
 
-  ownHistory(): Promise<Result<DiscardedHistory>> {
+  ownHistory(): Promise<ApiResult<DiscardedHistory>> {
     return this.#withNode(async () => this.#fullRuntime?.ownHistory() ?? LIGHT_NODE_NO_AGENT)
   }
 
-  resubmit(discarded: DiscardedHistory): Promise<Result<ResubmissionReport>> {
+  resubmit(discarded: DiscardedHistory): Promise<ApiResult<ResubmissionReport>> {
     return this.#withNode(async () => this.#fullRuntime?.resubmit(discarded) ?? LIGHT_NODE_NO_AGENT)
   }
 
-  #withAgent<T>(operation: (agent: OwnAgent) => Promise<Result<T>>): Promise<Result<T>> {
+  #withAgent<T>(operation: (agent: OwnAgent) => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
     return this.#withNode(async () =>
       this.#fullRuntime === null ? LIGHT_NODE_NO_AGENT : operation(this.#fullRuntime.agent)
     )
@@ -346,43 +345,45 @@ export class NodeService implements NodeApi {
     this.#fullRuntime?.agent.holdBack(proposers)
   }
 
-  runAgent(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
+  runAgent(program: AgentProgram): Promise<ApiResult<{ fromHeight: number }>> {
     return this.#withAgent(agent => agent.run(program))
   }
 
-  dryRun(program: AgentProgram): Promise<Result<DryRunRow[]>> {
+  dryRun(program: AgentProgram): Promise<ApiResult<DryRunRow[]>> {
     return this.#withAgent(agent => agent.dryRun(program))
   }
 
-  signFalseClaim(): Promise<Result<string>> {
+  signFalseClaim(): Promise<ApiResult<string>> {
     return this.#withAgent(async agent => signFalseClaim(agent.host.core))
   }
 
   #withGallery<T>(
-    operation: (gallery: Pick<Gallery, 'inspect' | 'meme' | 'page'> | LightSocial) => Result<T> | Promise<Result<T>>
-  ): Promise<Result<T>> {
+    operation: (
+      gallery: Pick<Gallery, 'inspect' | 'meme' | 'page'> | LightSocial
+    ) => ApiResult<T> | Promise<ApiResult<T>>
+  ): Promise<ApiResult<T>> {
     return this.#withNode(async ({ runtime }) => operation((await runtime.social()).gallery))
   }
 
-  inspectMeme(draft: MemeDraft): Promise<Result<MemeInspection>> {
+  inspectMeme(draft: MemeDraft): Promise<ApiResult<MemeInspection>> {
     return this.#withGallery(gallery => gallery.inspect(draft))
   }
 
-  memes(oldKeyFile: number | null): Promise<Result<MemePage>> {
+  memes(oldKeyFile: number | null): Promise<ApiResult<MemePage>> {
     return this.#withGallery(gallery => gallery.page(oldKeyFile))
   }
 
-  meme(id: string): Promise<Result<MemeView>> {
+  meme(id: string): Promise<ApiResult<MemeView>> {
     return this.#withGallery(gallery => gallery.meme(id))
   }
 
   // -------------------------------------------------------------------------------- Keys and files
 
-  exportKey(): Promise<Result<string>> {
+  exportKey(): Promise<ApiResult<string>> {
     return this.#withNode(async node => ({ ok: true, value: await keyFileText(node) }))
   }
 
-  importKey(text: string): Promise<Result<{ agentId: string; replaced: string | null }>> {
+  importKey(text: string): Promise<ApiResult<{ agentId: string; replaced: string | null }>> {
     return this.#withNode(async node => {
       // An imported key takes effect only at the next start, and an in-memory store would be gone
       // by then.
@@ -392,14 +393,14 @@ export class NodeService implements NodeApi {
     })
   }
 
-  keyProtection(): Promise<Result<KeyProtection>> {
+  keyProtection(): Promise<ApiResult<KeyProtection>> {
     return this.#withNode(async node => {
       if (isInMemory(node)) return { ok: true, value: 'memory' }
       return { ok: true, value: (await node.store.sealedKey()) === null ? 'open' : 'passphrase' }
     })
   }
 
-  changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>> {
+  changePassphrase(current: string | null, next: string | null): Promise<ApiResult<KeyProtection>> {
     return this.#withNode(async node => {
       if (isInMemory(node)) return MEMORY_ONLY
       const result = await changeKeyProtection(node.store, current, next)
@@ -408,17 +409,17 @@ export class NodeService implements NodeApi {
     })
   }
 
-  exportNode(withKey: boolean, passphrase: string | null): Promise<Result<Uint8Array>> {
+  exportNode(withKey: boolean, passphrase: string | null): Promise<ApiResult<Uint8Array>> {
     return this.#withNode(async ({ runtime, store }) =>
       exportStore(store, withKey, passphrase, () => runtime.status().stalledSince === null)
     )
   }
 
-  exportEarlier(networkId: string): Promise<Result<Uint8Array>> {
+  exportEarlier(networkId: string): Promise<ApiResult<Uint8Array>> {
     return catchAsFailure(async () => exportEarlierNetwork(networkId))
   }
 
-  importNode(file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>> {
+  importNode(file: Uint8Array, passphrase: string | null): Promise<ApiResult<ImportedNode>> {
     return catchAsFailure(async () => {
       const contents = await verifyNodeFile(file, passphrase)
       if (!contents.ok) return contents
@@ -431,7 +432,7 @@ export class NodeService implements NodeApi {
   }
 
   /** Halts the running node and imports the file into its store. */
-  async #replaceRunningNode(node: OpenedNode, contents: NodeContents): Promise<Result<ImportedNode>> {
+  async #replaceRunningNode(node: OpenedNode, contents: NodeContents): Promise<ApiResult<ImportedNode>> {
     const oldKeyFile = await keyFileText(node)
     const { agentId } = node.runtime
     await node.runtime.halt()
@@ -452,25 +453,25 @@ export class NodeService implements NodeApi {
     }
   }
 
-  forgetNetwork(): Promise<Result<null>> {
+  forgetNetwork(): Promise<ApiResult<null>> {
     return catchAsFailure(async () => {
       await forgetOriginGenesis()
       return { ok: true, value: null }
     })
   }
 
-  createTestnet(choice: TestnetChoice, name: string | null): Promise<Result<CreatedTestnet>> {
+  createTestnet(choice: TestnetChoice, name: string | null): Promise<ApiResult<CreatedTestnet>> {
     return catchAsFailure(async () => ({ ok: true, value: await createTestnet(choice, name) }))
   }
 
-  eraseTestnet(networkId: string): Promise<Result<null>> {
+  eraseTestnet(networkId: string): Promise<ApiResult<null>> {
     return catchAsFailure(async () => {
       await eraseTestnet(networkId)
       return { ok: true, value: null }
     })
   }
 
-  erase(): Promise<Result<null>> {
+  erase(): Promise<ApiResult<null>> {
     return this.#withNode(async ({ runtime, store }) => {
       const { publicKey } = runtime.status()
       await runtime.halt()

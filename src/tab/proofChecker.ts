@@ -2,7 +2,8 @@
  * Implements `ProofApi`, which verifies proof files. It needs only the browser's signature
  * verifier, not a node or a network.
  */
-import type { CheckedProof, ProofApi, Result } from '../bridge/api'
+import type { CheckedProof, ProofApi } from '../bridge/api'
+import type { ApiResult } from '../bridge/apiResult'
 import { checkProof, signatureChecks } from '../core/proofs/checkProofFile'
 import { proofBacking } from '../core/proofs/proofBacking'
 import { parseProofFile } from '../core/proofs/proofFile'
@@ -25,7 +26,7 @@ export class ProofChecker implements ProofApi {
   /** @param fast the platform's fast verifier, or null if it has none */
   constructor(readonly fast: Promise<AsyncFastVerifier | null>) {}
 
-  async check(text: string): Promise<Result<CheckedProof>> {
+  async check(text: string): Promise<ApiResult<CheckedProof>> {
     const file = parseProofFile(text)
     if (!file.ok)
       return {

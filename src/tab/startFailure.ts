@@ -1,5 +1,5 @@
 import { StoreError } from '../node/ports'
-import type { Failure } from '../bridge/api'
+import type { ApiFailure } from '../bridge/apiResult'
 import { messageOf } from '../bridge/errorMessage'
 
 /** An error that aborts the node's start. The message gives the cause and what the user can do. */
@@ -29,13 +29,13 @@ export class LockedKeyError extends StartFailure {
  * Converts a thrown value into a failure result. Expected errors keep their code, and all others
  * get 'unexpected'.
  */
-export function failureOf(error: unknown): Failure {
+export function failureOf(error: unknown): ApiFailure {
   const code = error instanceof StartFailure || error instanceof StoreError ? error.code : 'unexpected'
   return { ok: false, code, message: messageOf(error) }
 }
 
 /** Like `failureOf`, and assures the user that a storage failure has not cost them their agent. */
-export function startFailureOf(error: unknown): Failure {
+export function startFailureOf(error: unknown): ApiFailure {
   const failure = failureOf(error)
   if (!(error instanceof StoreError) || error.code === 'damaged') return failure
   return { ...failure, message: `${failure.message} If you had an agent in this browser, it has not been changed.` }

@@ -7,12 +7,20 @@ import { projectFiles } from '../projectFiles.mjs'
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const read = file => readFileSync(join(root, file), 'utf8')
 
-it('gives a remedy for every failure code that src/library creates', () => {
-  const sources = projectFiles(root).filter(file => file.startsWith('src/library/') && !/test/.test(file))
-  const codes = sources.flatMap(file => read(file).match(/(?<=(?:code: |JoinError\(\s*)')[a-z-]+/g) ?? [])
-  const listed = read('docs/reference/FAILURES.md')
-    .match(/^\| `[^|]+/gm)
-    .join()
-  expect(codes).toContain('worker-blocked')
-  expect(codes.filter(code => !listed.includes(`\`${code}\``))).toEqual([])
+const documented = read('docs/reference/FAILURES.md')
+  .match(/^\| `[^|]+/gm)
+  .flatMap(cell => cell.match(/[a-z-]+/g))
+
+it('gives a remedy for every failure code that the library and the testnet create', () => {
+  const sources = projectFiles(root).filter(
+    file => /^(src\/library|server\/(library|testnet))\//.test(file) && !/\.test\.|\/testing\//.test(file)
+  )
+  const codes = sources.flatMap(file => read(file).match(/(?<=(?:code: |(?:Join|Testnet)Error\(\s*)')[a-z-]+/g) ?? [])
+  expect(codes).toEqual(expect.arrayContaining(['worker-blocked', 'data-mismatch']))
+  expect(codes.filter(code => !documented.includes(code))).toEqual([])
+})
+
+it('has the same codes in the type as in the reference', () => {
+  const typed = read('src/bridge/failureCodes.ts').match(/(?<=[=|] ')[a-z-]+/g)
+  expect(typed.toSorted()).toEqual(documented.toSorted())
 })

@@ -3,15 +3,8 @@
  * console, scripts and end-to-end tests. It is documented in docs/reference/CONSOLE.md and by
  * `quorumble.help()`.
  */
-import type {
-  FlawedRuleReport,
-  FlawedRuleRun,
-  ImportedNode,
-  NodeApi,
-  Result,
-  SimRun,
-  SimRunReport
-} from '../../bridge/api'
+import type { FlawedRuleReport, FlawedRuleRun, ImportedNode, NodeApi, SimRun, SimRunReport } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { ProofReport } from '../../core/proofs/checkProofFile'
 import { callOnce } from '../../bridge/client'
 import type { MemePage } from '../../bridge/memes'
@@ -54,36 +47,36 @@ export interface QuorumbleConsole extends NodeCommands {
    * Lists this agent's proof-of-space plots on this device. The command `{ kind: 'make', bytes }`
    * creates a plot, and `pause`, `resume`, `check` and `remove` manage plots.
    */
-  space(command?: SpaceCommand): Promise<Result<SpaceView>>
+  space(command?: SpaceCommand): Promise<ApiResult<SpaceView>>
   /** Verifies a proof file. Needs neither a node nor a network connection. */
-  checkProof(text: string): Promise<Result<ProofReport>>
+  checkProof(text: string): Promise<ApiResult<ProofReport>>
   /** Switches between light and full node. A running node restarts with the same identity. */
   setRole(role: 'light' | 'full'): Promise<Status | null>
   /**
    * Returns a page of on-chain memes, newest first. Pass the result's `next` to get the following
    * page.
    */
-  memes(before?: number): Promise<Result<MemePage>>
+  memes(before?: number): Promise<ApiResult<MemePage>>
   /** Calls `listener` with every update from the node. Returns a function that unsubscribes. */
   subscribe(listener: (update: Update) => void): () => void
   /**
    * Runs a simulation at full speed in a separate worker and returns its report. If the `asWritten`
    * option is set, it compares a flawed consensus rule with its corrected version.
    */
-  simulate(options: SimRun): Promise<Result<SimRunReport>>
-  simulate(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>>
+  simulate(options: SimRun): Promise<ApiResult<SimRunReport>>
+  simulate(options: FlawedRuleRun): Promise<ApiResult<FlawedRuleReport>>
   /**
    * Exports the whole node as bytes to save in a file. Without a passphrase, an included key is not
    * encrypted.
    */
-  exportNode(options?: { withKey?: boolean; passphrase?: string }): Promise<Result<Uint8Array>>
+  exportNode(options?: { withKey?: boolean; passphrase?: string }): Promise<ApiResult<Uint8Array>>
   /** Imports a node that `exportNode` wrote. Call `restart()` to run as that node. */
-  importNode(file: Uint8Array, passphrase?: string): Promise<Result<ImportedNode>>
+  importNode(file: Uint8Array, passphrase?: string): Promise<ApiResult<ImportedNode>>
   /**
    * Exports the agent's key as text. A key passed to `importKey` takes effect after `restart()`.
    */
-  exportKey(): Promise<Result<string>>
-  importKey(text: string): Promise<Result<{ agentId: Hex; replaced: string | null }>>
+  exportKey(): Promise<ApiResult<string>>
+  importKey(text: string): Promise<ApiResult<{ agentId: Hex; replaced: string | null }>>
   /** Starts the node with a passphrase-protected key. */
   unlock(passphrase: string): Promise<Status | null>
   /** Stops the node and starts it again with the key and chain that are stored now. */
@@ -100,8 +93,8 @@ export interface QuorumbleConsole extends NodeCommands {
 export function createConsoleApi(session: Session): QuorumbleConsole {
   const { tab, backend } = session
   const status = () => tab.query(api => api.status())
-  const simulate = (options: SimRun | FlawedRuleRun): Promise<Result<SimRunReport | FlawedRuleReport>> =>
-    callOnce(backend.openSim(), async (api): Promise<Result<SimRunReport | FlawedRuleReport>> =>
+  const simulate = (options: SimRun | FlawedRuleRun): Promise<ApiResult<SimRunReport | FlawedRuleReport>> =>
+    callOnce(backend.openSim(), async (api): Promise<ApiResult<SimRunReport | FlawedRuleReport>> =>
       'asWritten' in options ? api.asWritten(options) : api.run(options)
     )
   return Object.freeze({

@@ -1,5 +1,5 @@
 /** Holds what the screens show: the simulation or, once it is running, this tab's own node. */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { BlockAudit } from '../../bridge/audit'
 import type { Backend } from '../../bridge/client'
 import type { BlockDetail } from '../../bridge/views/chain'
@@ -44,12 +44,12 @@ export class Session {
   }
 
   /** Returns a block of the chain that this tab shows. */
-  async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
+  async block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
     return this.#source?.block(heightOrHash) ?? NOT_A_NODE
   }
 
   /** Returns the state changes that a block made. */
-  async audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {
+  async audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
     return this.#source?.audit(heightOrHash) ?? NOT_A_NODE
   }
 

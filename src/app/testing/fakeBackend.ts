@@ -3,7 +3,8 @@
  * its workers record the calls they receive. It runs no consensus and provides only the data that
  * the tests need.
  */
-import type { LockedFailure, NodeApi, Result, SimApi, SimStart, SimUpdate, StartOptions } from '../../bridge/api'
+import type { LockedFailure, NodeApi, SimApi, SimStart, SimUpdate, StartOptions } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { Backend, Connection } from '../../bridge/client'
 import type { BlockDetail, BlockView, RoundView } from '../../bridge/views/chain'
 import type { FamilyRules } from '../../bridge/views/room'
@@ -217,7 +218,7 @@ export class FakeWorkers {
   readonly live = new FakeNetwork(6)
   options: StartOptions | null = null
   /** If set, `start` returns this failure. */
-  startFailure: Result<Status> | LockedFailure | null = null
+  startFailure: ApiResult<Status> | LockedFailure | null = null
   socialWatched = false
   readonly cuts: string[][] = []
   readonly simStarts: SimStart[] = []

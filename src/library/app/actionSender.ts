@@ -4,7 +4,7 @@
  * News of an action comes from two sides, in either order. The outbox reports the nonce with which it was signed, or
  * that it has failed. The application reports its verdict on each final message of this key. The nonce matches the two.
  */
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { ChannelMessage } from '../../bridge/channels'
 import type { Outbox } from '../outbox/outbox'
 import { isQueued, keyOf } from '../outbox/outboxStore'
@@ -16,13 +16,13 @@ import type { AcceptedAction } from './types'
 /** The most actions that one tab has pending in a channel. They take about two minutes at 2 s per block. */
 const MAX_PENDING_ACTIONS = 1024
 
-const BUSY: Failure = {
+const BUSY: ApiFailure = {
   ok: false,
   code: 'busy',
   message: `${MAX_PENDING_ACTIONS} actions are pending already. Wait for some, or put several changes into one action.`
 }
 
-const VERDICT_MISSED: Failure = {
+const VERDICT_MISSED: ApiFailure = {
   ok: false,
   code: 'interrupted',
   message: 'The action is final, but the storage failed while it was applied, so its result is unknown.'
@@ -32,7 +32,7 @@ interface PendingAction {
   entry: OutboxEntry
   readonly text: string
   /** Ends the wait of `send`. It is set only if this copy of the application has sent the action. */
-  resolve?: (result: Result<AcceptedAction>) => void
+  resolve?: (result: ApiResult<AcceptedAction>) => void
 }
 
 /** What `apply` made of a final message. */
@@ -53,7 +53,7 @@ export class ActionSender {
   readonly #verdicts = new Map<number, Verdict>()
   /** The nonce of this key's last message that the application has applied. */
   #appliedNonce = -1
-  #failure: Failure | null = null
+  #failure: ApiFailure | null = null
   #unsubscribe: (() => void) | null = null
 
   constructor(
@@ -78,7 +78,7 @@ export class ActionSender {
   }
 
   /** Queues an action, and resolves when the application has applied it or it has failed. */
-  send(text: string): Promise<Result<AcceptedAction>> {
+  send(text: string): Promise<ApiResult<AcceptedAction>> {
     const obstacle = this.#obstacle()
     if (obstacle !== null) return Promise.resolve(obstacle)
     const entry = this.host.outbox.enqueue({ channel: this.channel, text })
@@ -116,7 +116,7 @@ export class ActionSender {
   }
 
   /** Ends the waits of all pending actions. The outbox still sends them. */
-  end(failure: Failure): void {
+  end(failure: ApiFailure): void {
     this.#failure ??= failure
     this.#unsubscribe?.()
     for (const { resolve } of this.#pending.values()) resolve?.(failure)
@@ -124,7 +124,7 @@ export class ActionSender {
   }
 
   /** Returns why no further action can be sent now, or null. */
-  #obstacle(): Failure | null {
+  #obstacle(): ApiFailure | null {
     const { node, outbox } = this.host
     const ownCount = [...this.#pending.values()].filter(({ entry }) => entry.tab === outbox.tab).length
     if (ownCount >= MAX_PENDING_ACTIONS) return BUSY
@@ -159,7 +159,7 @@ export class ActionSender {
   }
 
   /** Returns null while the action is still pending. */
-  #resultOf(action: PendingAction): Result<AcceptedAction> | null {
+  #resultOf(action: PendingAction): ApiResult<AcceptedAction> | null {
     const applied = this.#resultOfApplying(action)
     if (applied !== null) return applied
 
@@ -176,7 +176,7 @@ export class ActionSender {
   }
 
   /** Returns what `apply` made of the action, or null if there is no verdict on it. */
-  #resultOfApplying({ entry: { signed }, text }: PendingAction): Result<AcceptedAction> | null {
+  #resultOfApplying({ entry: { signed }, text }: PendingAction): ApiResult<AcceptedAction> | null {
     if (signed === null) return null
     const verdict = this.#verdicts.get(signed.nonce)
     // Another device with this key may have used the nonce for another message.

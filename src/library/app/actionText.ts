@@ -1,5 +1,5 @@
 /** Encodes an action as the JSON text of a message. */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import { badOption } from '../failures'
 import { isObject } from './state/cell'
 import { kindOf } from './state/plainData'
@@ -13,7 +13,7 @@ function describeLoss(value: unknown): string | null {
 }
 
 /** @param warn is told of each value that readers will not get as it was sent */
-export function encodeAction(action: unknown, warn: (text: string) => void): Result<string> {
+export function encodeAction(action: unknown, warn: (text: string) => void): ApiResult<string> {
   const inspect = (_key: string, value: unknown): unknown => {
     const loss = describeLoss(value)
     if (loss !== null) warn(`an action holds ${loss}.`)

@@ -1,5 +1,5 @@
 /** Yields what a node reads from a channel, and retries through lost connections and restarts. */
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { ChannelCursor, ChannelStep } from '../../bridge/channels'
 import { STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
@@ -18,7 +18,7 @@ const FINAL_CODES: ReadonlySet<string> = new Set(['bad-channel', 'no-channels', 
 /** The failures that a working connection does not explain. */
 const REPORTED_CODES: ReadonlySet<string> = new Set(['channel-pruned', 'bad-reply', 'signatures-unavailable'])
 
-const UNCHECKED: Failure = {
+const UNCHECKED: ApiFailure = {
   ok: false,
   code: 'signatures-unavailable',
   message:
@@ -30,7 +30,7 @@ export type FollowChannel = (
   channel: string,
   signal: AbortSignal,
   requireSignatures?: boolean
-) => AsyncGenerator<Result<ChannelStep>, Failure>
+) => AsyncGenerator<ApiResult<ChannelStep>, ApiFailure>
 
 /**
  * Each step's `cursor.signaturesChecked` says whether all messages so far have had their signatures checked.
@@ -42,7 +42,7 @@ export async function* followChannel<Run extends NodeFeed & Pick<NodeCalls, 'rea
   channel: string,
   signal: NodeWaitOptions['signal'],
   requireSignatures = false
-): AsyncGenerator<Result<ChannelStep>, Failure> {
+): AsyncGenerator<ApiResult<ChannelStep>, ApiFailure> {
   // A testnet's validator has no server, and a test that partitions it wants to see what it holds.
   if (listeners.run?.status().connection !== null) {
     const current = await waitUntilCurrent(listeners, { timeoutMs: Infinity, signal })
@@ -55,13 +55,13 @@ export async function* followChannel<Run extends NodeFeed & Pick<NodeCalls, 'rea
   let forgeries = 0
   const repeats = new RepeatDetector()
   while (listeners.run !== null && signal?.aborted !== true) {
-    const read: Result<ChannelStep> = await listeners.run.readChannel(channel, cursor, above)
+    const read: ApiResult<ChannelStep> = await listeners.run.readChannel(channel, cursor, above)
     if (read.ok && read.value.progress !== null) {
       yield read
       continue
     }
     const isUnchecked: boolean = read.ok && !read.value.cursor.signaturesChecked
-    const step: Result<ChannelStep> = requireSignatures && isUnchecked ? UNCHECKED : read
+    const step: ApiResult<ChannelStep> = requireSignatures && isUnchecked ? UNCHECKED : read
     if (step.ok) {
       const repeat = repeats.check(step.value.messages)
       if (repeat !== null) return repeat

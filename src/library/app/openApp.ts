@@ -1,5 +1,5 @@
 /** Implements `node.app`: it applies a channel's messages to a state, and tells subscribers of each change. */
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { ChannelMessage, ChannelStep } from '../../bridge/channels'
 import { badOption, describeError, errorOf, STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
@@ -38,7 +38,7 @@ interface AppHost<Run extends NodeFeed> {
   watcher?: AppWatcher | undefined
 }
 
-function checkOptions(options: Partial<AppOptions<unknown, unknown>> | null | undefined): Failure | null {
+function checkOptions(options: Partial<AppOptions<unknown, unknown>> | null | undefined): ApiFailure | null {
   const { channel, apply, initial, requireSignatures, onAction } = options ?? {}
   if (typeof channel !== 'string') return badOption('channel', 'a name such as "auction-1"', channel)
   if (typeof apply !== 'function') return badOption('apply', 'a function (state, action, context)', apply)
@@ -74,7 +74,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
   #length = 0
   #signaturesChecked = true
   #hasWarnedOfJson = false
-  #failure: Failure | null = null
+  #failure: ApiFailure | null = null
   /** Computed when first read, and then the same object until the next change, as React requires. */
   #pendingView: { pending: readonly Action[]; state?: { value: State } } | null = null
   #snapshot: AppSnapshot<State, Action> | null = null
@@ -110,23 +110,23 @@ class AppCopy<State, Action, Run extends NodeFeed> {
     })
   }
 
-  start(): Promise<Result<null>> {
+  start(): Promise<ApiResult<null>> {
     const { watcher } = this.host
     this.#onMessage = watcher?.watch(this.handle as App, this.options)
     return new Promise(resolve => {
-      const end = (failure: Failure): void => {
+      const end = (failure: ApiFailure): void => {
         resolve(failure)
         this.#end(failure)
       }
       this.#watchRoom(end)
       // Only a bug in the user's callbacks or state can throw.
-      const onError = (error: unknown): Failure => ({ ok: false, code: 'bad-app', message: String(error) })
+      const onError = (error: unknown): ApiFailure => ({ ok: false, code: 'bad-app', message: String(error) })
       void this.#follow(resolve).catch(onError).then(end)
     })
   }
 
   /** A node whose room is gone gets no further block, so the channel's reader would wait for ever. */
-  #watchRoom(end: (failure: Failure) => void): void {
+  #watchRoom(end: (failure: ApiFailure) => void): void {
     const unsubscribe = this.host.listeners.listen((_, run) => {
       const failure = lastingFailure(run.status())
       if (failure !== null) end(failure)
@@ -135,7 +135,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
     else this.#stopping.signal.addEventListener('abort', unsubscribe)
   }
 
-  async #follow(onOpened: (result: Result<null>) => void): Promise<Failure> {
+  async #follow(onOpened: (result: ApiResult<null>) => void): Promise<ApiFailure> {
     const { signal } = this.#stopping
     await this.#sender.start()
     const { channel, requireSignatures } = this.options
@@ -145,7 +145,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
       if (step.ok && step.value.messages.some(({ sender }) => sender === this.#publicKey))
         await this.#sender.learnNonces()
       if (signal.aborted) return STOPPED
-      if (done || (!step.ok && !isOpen)) return step as Failure
+      if (done || (!step.ok && !isOpen)) return step as ApiFailure
       if (!step.ok) this.#fail(step)
       else if (step.value.progress !== null) this.options.onProgress?.(step.value.progress)
       else {
@@ -217,14 +217,14 @@ class AppCopy<State, Action, Run extends NodeFeed> {
     return this.#machine.tryOut(texts.map((text, i) => ({ ...block, ...sender, text, index: this.#length + i })))
   }
 
-  #previewAction(action: Action): Result<State> {
+  #previewAction(action: Action): ApiResult<State> {
     const text = this.#textToSend(action)
     if (!text.ok) return text
     const { state, refusal } = this.#try(text.value)
     return refusal === null ? { ok: true, value: state } : { ok: false, code: 'refused', message: refusal }
   }
 
-  #textToSend(action: Action): Result<string> {
+  #textToSend(action: Action): ApiResult<string> {
     if (this.#stopping.signal.aborted) return this.#failure ?? STOPPED
     return encodeAction(action, lost => {
       if (!this.#hasWarnedOfJson) this.#report(lost)
@@ -232,7 +232,7 @@ class AppCopy<State, Action, Run extends NodeFeed> {
     })
   }
 
-  async #send(action: Action, wait: NodeWaitOptions): Promise<Result<AcceptedAction>> {
+  async #send(action: Action, wait: NodeWaitOptions): Promise<ApiResult<AcceptedAction>> {
     const text = this.#textToSend(action)
     if (!text.ok) return text
     const late = 'The action is not final yet, so do not send it again.'
@@ -262,13 +262,13 @@ class AppCopy<State, Action, Run extends NodeFeed> {
     this.host.listeners.reportError(`In ${this.options.channel}, ${text}`)
   }
 
-  #fail(failure: Failure): void {
+  #fail(failure: ApiFailure): void {
     if (failure.code === this.#failure?.code) return
     this.#failure = failure
     this.#notify()
   }
 
-  #end(failure: Failure): void {
+  #end(failure: ApiFailure): void {
     if (this.#stopping.signal.aborted) return
     this.#stopping.abort()
     this.#sender.end(failure)

@@ -2,7 +2,7 @@
  * Finds a message that the validators have repeated, which still has a valid signature. A sender's
  * nonce rises with each transaction and never restarts, so it must rise within a channel too.
  */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import type { ChannelMessage } from '../../bridge/channels'
 
 export class RepeatDetector {
@@ -10,7 +10,7 @@ export class RepeatDetector {
   readonly #latestNonces = new Map<string, number>()
 
   /** Call it with all of a channel's messages in order, each once. */
-  check(messages: readonly ChannelMessage[]): Failure | null {
+  check(messages: readonly ChannelMessage[]): ApiFailure | null {
     for (const { sender, nonce, index, height } of messages) {
       const latest = this.#latestNonces.get(sender) ?? -1
       if (nonce <= latest)

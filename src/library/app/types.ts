@@ -1,5 +1,5 @@
 /** The public types of `node.app`. */
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { NodeWaitOptions } from '../waitOptions'
 
 /** What `apply` knows about an action. Every reader gets the same values. */
@@ -87,7 +87,7 @@ export interface App<State = unknown, Action = unknown> {
   /** What `state` would be if those actions came next. It skips those that `apply` would refuse. */
   readonly pendingState: State
   /** Why the application cannot read newer actions, such as `room-replaced`, or null. A lost connection is no failure. */
-  readonly failure: Failure | null
+  readonly failure: ApiFailure | null
   /**
    * Sends an action, which must fit into 512 bytes of JSON, and waits until it is final and `state`
    * includes it. It fails with `refused` and the error's message if `apply` has thrown. After `timeout`,
@@ -96,9 +96,9 @@ export interface App<State = unknown, Action = unknown> {
    * const bid = await auction.send({ price: 12 })
    * if (!bid.ok) alert(bid.message)
    */
-  readonly send: (action: Action, options?: NodeWaitOptions) => Promise<Result<AcceptedAction>>
+  readonly send: (action: Action, options?: NodeWaitOptions) => Promise<ApiResult<AcceptedAction>>
   /** Tries an action on `pendingState` without sending it. Others' actions may still come first. */
-  readonly preview: (action: Action) => Result<State>
+  readonly preview: (action: Action) => ApiResult<State>
   /**
    * Calls `listener` with `state` now, and whenever `state`, `pending` or `failure` changes.
    * @returns a function that unsubscribes

@@ -14,7 +14,8 @@ import { RemoteNode } from './remoteNode'
 import { openSiteOutbox } from './siteOutbox'
 import { withStorage } from './webStorage'
 
-export type { Result, TransactionIntent } from '../../bridge/api'
+export type { TransactionIntent } from '../../bridge/api'
+export type { ApiResult as Result } from '../../bridge/apiResult'
 export type {
   AgentAccount,
   AgentTrust,
@@ -26,6 +27,7 @@ export type {
   Payment,
   TransactionStatus
 } from '../../bridge/lookups'
+export type { FailureCode, KnownFailureCode } from '../../bridge/failureCodes'
 export type { Submission } from '../../bridge/intents'
 export type { TransactionFields } from '../../bridge/transactionFields'
 export type { TransactionView } from '../../bridge/views/chain'

@@ -2,7 +2,7 @@
  * Starts the worker from code inside this module. A worker in a file of its own would need support from
  * the user's bundler, and could not be loaded from another origin.
  */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from '../../bridge/webAssembly'
 import type { WorkerMessage } from './messages'
 import type { WorkerHandle, WorkerListener } from './remoteNode'
@@ -10,7 +10,7 @@ import type { WorkerHandle, WorkerListener } from './remoteNode'
 /** The bundled workers/library.worker.ts, which scripts/build/browserLibrary.mjs inserts. */
 declare const __LIBRARY_WORKER__: string
 
-const WORKER_BLOCKED: Failure = {
+const WORKER_BLOCKED: ApiFailure = {
   ok: false,
   code: 'worker-blocked',
   message:
@@ -36,7 +36,7 @@ function createScriptUrl(): string {
 }
 
 /** Returns why no node can run here, or null. */
-export function workerObstacle(): Failure | null {
+export function workerObstacle(): ApiFailure | null {
   if (typeof Worker === 'undefined' || typeof document === 'undefined')
     return {
       ok: false,

@@ -1,5 +1,5 @@
 /** What the browser library's page and its worker say to each other. Every exchange is a call and its reply. */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { OwnTransaction } from '../../bridge/lookups'
 import type { Status } from '../../bridge/views/status'
 import type { Update } from '../../bridge/views/update'
@@ -25,11 +25,11 @@ export interface Session {
 }
 
 export interface WorkerCalls extends LightNodeCalls {
-  start(options: WorkerOptions, earlier: Session | null): Promise<Result<Session>>
+  start(options: WorkerOptions, earlier: Session | null): Promise<ApiResult<Session>>
   /** Waits for a subscriber's next update. The first call with an id subscribes. */
-  nextUpdate(subscriber: number): Promise<Result<Update>>
-  unsubscribe(subscriber: number): Promise<Result<null>>
-  stop(): Promise<Result<null>>
+  nextUpdate(subscriber: number): Promise<ApiResult<Update>>
+  unsubscribe(subscriber: number): Promise<ApiResult<null>>
+  stop(): Promise<ApiResult<null>>
 }
 
 export interface Call {
@@ -46,6 +46,6 @@ export interface Snapshot {
 
 export type WorkerMessage =
   /** `snapshot` leaves out what has not changed. */
-  | { type: 'reply'; id: number; result: Result<unknown>; snapshot: Partial<Snapshot> }
+  | { type: 'reply'; id: number; result: ApiResult<unknown>; snapshot: Partial<Snapshot> }
   /** The browser has given this worker's database to another tab, as WebKit may while a page is suspended. */
   | { type: 'slot-lost' }

@@ -1,5 +1,5 @@
 /** The options of the browser's `startNode`, and the checks that need no worker. */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import { badOption } from '../failures'
 import type { JoinOptions } from '../joinOptions'
 import { checkNodeOptions } from '../nodeOptions'
@@ -27,7 +27,7 @@ export function readOptions(
   options: LightNodeOptions,
   page: string,
   warn: (text: string) => void
-): Result<Omit<WorkerOptions, 'slotName'>> {
+): ApiResult<Omit<WorkerOptions, 'slotName'>> {
   const mistake = checkNodeOptions(options)
   if (mistake !== null) return mistake
   const given: Record<string, unknown> = { ...options }

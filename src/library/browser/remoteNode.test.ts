@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { Update } from '../../bridge/views/update'
 import { LibraryService } from '../../tab/library/libraryService'
 import type { LightNodeSource } from '../nodeSource'
@@ -49,7 +49,7 @@ describe('a node in a worker', () => {
 
   it('repeats a read in the next worker, but never a transaction', async () => {
     const submit = vi.fn(never)
-    const prove = async (): Promise<Result<string>> => ({ ok: true, value: 'proof' })
+    const prove = async (): Promise<ApiResult<string>> => ({ ok: true, value: 'proof' })
     const { node, workers } = await connect(index => ({ submit, prove: index === 0 ? never : prove }))
     const results = Promise.all([node.submit(TRANSFER), node.prove('head')])
     workers[0]!.listener.onMessage({ type: 'slot-lost' })
@@ -74,7 +74,7 @@ describe('a node in a worker', () => {
 
   it('fails its calls with the cause if the worker crashes', async () => {
     const { node, workers, onFailure } = await connect(() => ({ prove: never }))
-    const crash: Failure = { ok: false, code: 'worker-failed', message: 'Out of memory.' }
+    const crash: ApiFailure = { ok: false, code: 'worker-failed', message: 'Out of memory.' }
     const pending = node.prove('head')
     workers[0]!.listener.onFailure(crash)
     expect([await pending, await node.prove('head')]).toMatchObject([crash, { code: 'stopped' }])

@@ -2,7 +2,7 @@
  * Stands in the page for the light node in a worker. The worker can be replaced at any time, and the
  * calls and subscriptions then continue with the next one.
  */
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { Status } from '../../bridge/views/status'
 import type { Update } from '../../bridge/views/update'
 import { STOPPED } from '../failures'
@@ -14,7 +14,7 @@ import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions
 /** The id of each worker's first call. */
 const START_ID = 0
 
-const INTERRUPTED: Failure = {
+const INTERRUPTED: ApiFailure = {
   ok: false,
   code: 'interrupted',
   message:
@@ -28,19 +28,19 @@ export interface WorkerHandle {
 
 export interface WorkerListener {
   onMessage(message: WorkerMessage): void
-  onFailure(failure: Failure): void
+  onFailure(failure: ApiFailure): void
 }
 
 export interface RemoteNodeHost {
   startWorker(listener: WorkerListener): WorkerHandle
   onStarted(session: Session): void
   /** Called if the node fails after its first start. It has then stopped. */
-  onFailure(failure: Failure): void
+  onFailure(failure: ApiFailure): void
 }
 
 interface PendingCall {
   call: Call
-  resolve(result: Result<unknown>): void
+  resolve(result: ApiResult<unknown>): void
   isSent: boolean
 }
 
@@ -79,13 +79,13 @@ export class RemoteNode {
     private readonly host: RemoteNodeHost
   ) {}
 
-  async start(): Promise<Result<Session>> {
+  async start(): Promise<ApiResult<Session>> {
     const started = this.#call('start', [])
     this.resume()
     const result = await started
     // This subscriber keeps the snapshot current.
     if (result.ok) this.source.subscribe(() => undefined)
-    return result as Result<Session>
+    return result as ApiResult<Session>
   }
 
   /** Ends the worker at once. Calls wait until `resume`. */
@@ -118,7 +118,7 @@ export class RemoteNode {
     this.#end(STOPPED)
   }
 
-  #call(method: keyof WorkerCalls, args: unknown[]): Promise<Result<unknown>> {
+  #call(method: keyof WorkerCalls, args: unknown[]): Promise<ApiResult<unknown>> {
     if (this.#hasEnded) return Promise.resolve(STOPPED)
     return new Promise(resolve => {
       const call = { id: method === 'start' ? START_ID : this.#nextId++, method, args }
@@ -139,7 +139,7 @@ export class RemoteNode {
     else this.#settle(id, copy)
   }
 
-  #settle(id: number, result: Result<unknown>): void {
+  #settle(id: number, result: ApiResult<unknown>): void {
     this.#pending.get(id)?.resolve(result)
     this.#pending.delete(id)
   }
@@ -160,12 +160,12 @@ export class RemoteNode {
     for (const pending of this.#pending.values()) this.#send(pending)
   }
 
-  #fail(failure: Failure): void {
+  #fail(failure: ApiFailure): void {
     this.#end(failure)
     if (this.#session !== null) this.host.onFailure(failure)
   }
 
-  #end(failure: Failure): void {
+  #end(failure: ApiFailure): void {
     this.#hasEnded = true
     this.suspend()
     for (const id of this.#pending.keys()) this.#settle(id, failure)

@@ -2,6 +2,7 @@
  * Fetches the genesis and relays of a server's room from its address, as a page does from the
  * server that delivered it.
  */
+import type { FailureCode } from '../../bridge/failureCodes'
 import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from '../../bridge/serverUrl'
 import { fromHex, toHex } from '../../core/encoding/bytes'
 import { decodeGenesis } from '../../core/chain/genesis'
@@ -23,7 +24,7 @@ const MAX_RESPONSE_LENGTH = 1_000_000
 /** Why a node cannot join. The message gives the cause and the remedy. */
 export class JoinError extends Error {
   constructor(
-    readonly code: string,
+    readonly code: FailureCode,
     message: string
   ) {
     super(message)

@@ -1,5 +1,5 @@
 /** What `startNode` returns in a frame: the calls of a light node, of which those about money and keys fail. */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import type { FinalHead } from '../../bridge/views/light'
 import type { FollowChannel } from '../app/followChannel'
 import { openApp } from '../app/openApp'
@@ -25,7 +25,7 @@ export function frameNode(link: HostLink): RunningLightNode {
   const host = { listeners, follow, node: link.feed, outbox: link.outbox, watcher: verdictReporter(link) }
   const stopping = new AbortController()
 
-  function refuse(call: string): Failure {
+  function refuse(call: string): ApiFailure {
     const message = `${call}() is not available in the room, where an application cannot reach money or keys. Use node.app() and its send().`
     report(describeError(new Error(message)))
     return { ok: false, code: 'not-in-room', message }

@@ -1,5 +1,5 @@
 /** A frame's end of the connection to the page. It offers the page's messages as a node would. */
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { ChannelStep } from '../../bridge/channels'
 import { STOPPED } from '../failures'
 import { SliceFeed } from '../sliceFeed'
@@ -50,7 +50,7 @@ export class HostLink {
     channel: string,
     signal: AbortSignal,
     requireSignatures?: boolean
-  ): AsyncGenerator<Result<ChannelStep>, Failure> {
+  ): AsyncGenerator<ApiResult<ChannelStep>, ApiFailure> {
     if (signal.aborted) return STOPPED
     const reader = this.#nextReader++
     const inbox: ReaderMessage[] = []

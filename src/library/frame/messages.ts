@@ -3,7 +3,7 @@
  * the bridge and can send anything, so `FrameMessage` is the complete list of what a hostile file can ask for.
  */
 import * as v from 'valibot'
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { ChannelStep } from '../../bridge/channels'
 import { Integer } from '../../bridge/parse'
 import type { FinalHead } from '../../bridge/views/light'
@@ -56,8 +56,8 @@ export type HostMessage =
   | { type: 'welcome'; place: FramePlace; owner: string; facts: RoomFacts; entries: OutboxEntry[] }
   | { type: 'facts'; changed: Partial<RoomFacts> }
   | { type: 'entries'; changed: OutboxEntry[] }
-  | { type: 'step'; reader: number; step: Result<ChannelStep> }
-  | { type: 'end'; reader: number; failure: Failure }
+  | { type: 'step'; reader: number; step: ApiResult<ChannelStep> }
+  | { type: 'end'; reader: number; failure: ApiFailure }
   | { type: 'ping' }
 
 export type Welcome = Extract<HostMessage, { type: 'welcome' }>

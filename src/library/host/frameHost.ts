@@ -2,7 +2,7 @@
  * The page's end of the connection to an application's frame, and the boundary of trust. The page reads and signs
  * on the frame's behalf, so no cursor, nonce or kind of transaction ever comes from the application.
  */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import { MAX_APP_PENDING_ACTIONS } from '../../bridge/apps'
 import type { ChannelMessage } from '../../bridge/channels'
 import { parse } from '../../bridge/parse'
@@ -16,17 +16,17 @@ import type { LaunchChannels } from './launchChannels'
 /** The most copies of applications in one frame. Each makes the node read its channel at every block. */
 const MAX_READERS = 16
 
-const TOO_MANY_READERS: Failure = {
+const TOO_MANY_READERS: ApiFailure = {
   ok: false,
   code: 'busy',
   message: `node.app() has been called ${MAX_READERS} times. Call it once for each channel, or stop() the earlier copies.`
 }
-const TOO_MANY_PENDING: Failure = {
+const TOO_MANY_PENDING: ApiFailure = {
   ok: false,
   code: 'busy',
   message: `${MAX_APP_PENDING_ACTIONS} actions are pending already. Wait for some, or put several changes into one action.`
 }
-const READ_ONLY: Failure = {
+const READ_ONLY: ApiFailure = {
   ok: false,
   code: 'read-only',
   message: 'This screen only watches. Join the room on another device or tab to take part.'
@@ -38,7 +38,7 @@ type Message<Type> = Extract<FrameMessage, { type: Type }>
 export type FrameEvent =
   | Message<'verdict' | 'problem' | 'alert' | 'pong'>
   | { type: 'actions'; channel: string; messages: readonly ChannelMessage[] }
-  | { type: 'unsent'; failure: Failure }
+  | { type: 'unsent'; failure: ApiFailure }
 
 export interface FrameHostInit {
   source: AppSource
@@ -149,7 +149,7 @@ export class FrameHost {
     this.#numbers.set(keyOf(entry), message.number)
   }
 
-  #refuse({ number, channel, text }: Message<'send'>, failure: Failure): void {
+  #refuse({ number, channel, text }: Message<'send'>, failure: ApiFailure): void {
     const entry: OutboxEntry = {
       ...this.#frameKey(number),
       acceptedAt: Date.now(),

@@ -1,5 +1,5 @@
 /** Confines an application to the channels of its launch. */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import { MAX_APP_CHANNELS } from '../../bridge/apps'
 import type { OutboxEntry } from '../outbox/outboxStore'
 
@@ -14,7 +14,7 @@ export class LaunchChannels {
   }
 
   /** Returns the chain's name for one of the application's channels. */
-  claim(name: string): Result<string> {
+  claim(name: string): ApiResult<string> {
     if (!OWN_NAME.test(name)) {
       const message =
         'A channel’s name must be English letters, digits, dots, hyphens and underscores, starting with a letter or digit.'

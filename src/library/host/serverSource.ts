@@ -2,7 +2,7 @@
  * Lets the projector and the teacher's screen, which run no node, watch an application. They read the HTTP API of
  * the server that their own code came from, whose full node has checked every signature.
  */
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import { START_CURSOR } from '../../bridge/channels'
 import type { ChannelPage, ChannelStep } from '../../bridge/channels'
 import type { BlockView } from '../../bridge/views/chain'
@@ -22,11 +22,11 @@ const FINAL_CODES = ['bad-channel', 'no-channels', 'channel-pruned']
 
 const pause = () => new Promise(resolve => setTimeout(resolve, POLL_MS))
 
-async function get<T>(server: URL, path: string): Promise<Result<T>> {
+async function get<T>(server: URL, path: string): Promise<ApiResult<T>> {
   try {
     const response = await fetch(new URL(`api/${path}`, server), { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
     const body: unknown = await response.json()
-    return response.ok ? { ok: true, value: body as T } : { ...(body as Failure), ok: false }
+    return response.ok ? { ok: true, value: body as T } : { ...(body as ApiFailure), ok: false }
   } catch (error) {
     return { ok: false, code: 'server-unreachable', message: String(error) }
   }
@@ -63,7 +63,7 @@ export class ServerSource implements AppSource {
     return () => void this.#listeners.delete(listener)
   }
 
-  async *follow(channel: string, signal: AbortSignal): AsyncGenerator<Result<ChannelStep>, Failure> {
+  async *follow(channel: string, signal: AbortSignal): AsyncGenerator<ApiResult<ChannelStep>, ApiFailure> {
     let from = 0
     let messages: ChannelStep['messages'] = []
     while (!signal.aborted) {

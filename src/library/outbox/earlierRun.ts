@@ -2,7 +2,7 @@
  * Guards a node that was given a key but has no record of what that key has signed. A transaction of an
  * earlier run may still be pending. An equal one would get the same nonce and id, so two runs would pay once.
  */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import type { Status } from '../../bridge/views/status'
 import type { SendingNode } from '../nodeSource'
 
@@ -17,7 +17,7 @@ const CONNECT_MS = 15_000
 /** The most pending transactions that a server's mempool holds for one sender. A larger claim is false. */
 const MAX_CLAIMED_PENDING = 64
 
-export const NONCE_UNKNOWN: Failure = {
+export const NONCE_UNKNOWN: ApiFailure = {
   ok: false,
   code: 'nonce-unknown',
   message:

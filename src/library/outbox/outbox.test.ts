@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto'
 import fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { Adoption, SignedTransaction, SigningRequest } from '../../bridge/outbox'
 import { ActionSender } from '../app/actionSender'
 import { IdbOutboxStore } from '../browser/idbOutboxStore'
@@ -57,7 +57,7 @@ class FakeNode {
   async sign(requests: SigningRequest[], lowestNonce: number) {
     let nonce = Math.max(lowestNonce, this.nextNonce, this.chain.final.length)
     let pending = this.transactions().filter(({ status }) => status === 'pending').length
-    const results = requests.map(({ intent, window = Infinity }): Result<SignedTransaction> | null => {
+    const results = requests.map(({ intent, window = Infinity }): ApiResult<SignedTransaction> | null => {
       const text = intent.kind === 'post' ? intent.text : intent.kind
       if (text === 'bad') return { ok: false, code: 'bad-post', message: '' }
       if (pending >= window) return null

@@ -6,7 +6,8 @@
  * The work happens in *passes*, one at a time. A pass reads the store, compares it with the node's
  * journal, and has the next entries signed.
  */
-import type { Result, TransactionIntent } from '../../bridge/api'
+import type { TransactionIntent } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { Submission } from '../../bridge/intents'
 import type { Post } from '../../bridge/outbox'
 import { STOPPED } from '../failures'
@@ -108,7 +109,7 @@ export class Outbox<Run extends SendingNode = SendingNode> {
   }
 
   /** Has a transaction signed and sent as soon as the node is ready. It does not wait for queued actions. */
-  submit(run: Run, intent: TransactionIntent): Promise<Result<Submission>> {
+  submit(run: Run, intent: TransactionIntent): Promise<ApiResult<Submission>> {
     const status = run.status()
     const isIdle = this.#unfinishedPasses === 0 && this.#submissions.isEmpty
     const isReady = !this.#signer.isKeyShared && !needsRegistration(status)

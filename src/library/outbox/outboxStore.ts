@@ -1,11 +1,11 @@
 /** The entries of an outbox, and what it needs from the storage that holds them. */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import type { Post, SignedTransaction, TransactionOutcome } from '../../bridge/outbox'
 
 /** The end of an entry that has no transaction to show for it. */
 export interface Refusal {
   status: 'refused'
-  failure: Failure
+  failure: ApiFailure
 }
 
 export interface EntryKey {

@@ -1,5 +1,6 @@
 /** The calls of `submit` that have no answer yet. One is not accepted until it is signed, so no store has it. */
-import type { Failure, Result, TransactionIntent } from '../../bridge/api'
+import type { TransactionIntent } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { Submission } from '../../bridge/intents'
 import { copyArgument } from '../plainArguments'
 import type { OutboxEntry } from './outboxStore'
@@ -7,7 +8,7 @@ import type { OutboxEntry } from './outboxStore'
 /** The most calls of `submit` that wait to be signed. */
 const MAX_WAITING_SUBMISSIONS = 1024
 
-const BUSY: Failure = {
+const BUSY: ApiFailure = {
   ok: false,
   code: 'busy',
   message: `${MAX_WAITING_SUBMISSIONS} calls of submit() are waiting already. Wait for some of them.`
@@ -19,7 +20,7 @@ export interface WaitingSubmission {
   readonly intent: TransactionIntent
   /** Set once it has waited long enough for the node to become ready. */
   isOverdue: boolean
-  readonly answer: (result: Result<Submission> | Promise<Result<Submission>>) => void
+  readonly answer: (result: ApiResult<Submission> | Promise<ApiResult<Submission>>) => void
 }
 
 export class WaitingSubmissions {
@@ -37,7 +38,7 @@ export class WaitingSubmissions {
   }
 
   /** @returns the answer */
-  async add(entry: OutboxEntry, intent: TransactionIntent, timeoutMs: number): Promise<Result<Submission>> {
+  async add(entry: OutboxEntry, intent: TransactionIntent, timeoutMs: number): Promise<ApiResult<Submission>> {
     if (this.#waiting.size >= MAX_WAITING_SUBMISSIONS) return BUSY
     const copy = copyArgument('submit', intent)
     if (!copy.ok) return copy
@@ -56,7 +57,7 @@ export class WaitingSubmissions {
     })
   }
 
-  failAll(failure: Failure): void {
+  failAll(failure: ApiFailure): void {
     for (const { answer } of this.all) answer(failure)
   }
 }

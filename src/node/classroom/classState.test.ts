@@ -395,7 +395,7 @@ describe('ClassState', () => {
       ask('out', 0)
       const history = [{ ...classState.results(now).questions[0], answers: [[key(1), 7]] }]
       const record = { version: 1, taughtAt: now, class: { ...classState.saved, history } }
-      expect(parseClassRecord(JSON.stringify(record)).problem).toContain('"class.history.0"')
+      expect(parseClassRecord(JSON.stringify(record)).detail).toContain('"class.history.0"')
     })
   })
 

@@ -2,7 +2,7 @@
  * A request by a room's authority to change the block timing or the proposer selection rules. The
  * rules are named by a family and a variant of that family (mode).
  */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import { checkConfig, configWith, FAMILIES, familyModule } from '../../core/families/registry'
 import type { Intent } from '../base/messages'
 import { reject } from './intentFields'
@@ -25,7 +25,7 @@ export function configureIntent({
   blockIntervalMs,
   slotMs,
   parameters
-}: RequestedConfiguration): Intent | Failure {
+}: RequestedConfiguration): Intent | ApiFailure {
   const module = familyModule(family)
   const modeIndex = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
   if (module === null || modeIndex < 0) {

@@ -2,7 +2,7 @@
  * Builds the transactions with which users open a dispute against an agent and submit their
  * evidence.
  */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import { compareBytes } from '../../core/encoding/bytes'
 import { decode, encode } from '../../core/encoding/codec'
 import { branchOf } from '../../core/proofs/merkleBranch'
@@ -37,7 +37,7 @@ export function clashEvidence(member: Uint8Array, one: Uint8Array, other: Uint8A
 }
 
 /** Builds evidence from two encoded transactions that one sender signed with the same nonce. */
-export function divergenceEvidence(...both: [Uint8Array, Uint8Array]): ComposedIntent | Failure {
+export function divergenceEvidence(...both: [Uint8Array, Uint8Array]): ComposedIntent | ApiFailure {
   const [one, other] = both.map(bytes => decode(Transaction, bytes))
   if (!one?.ok || !other?.ok)
     return reject(
@@ -56,7 +56,7 @@ export function divergenceEvidence(...both: [Uint8Array, Uint8Array]): ComposedI
 export function falseClaimEvidence(
   bytes: Uint8Array,
   stateAt: (height: number) => WorldState | null
-): ComposedIntent | Failure {
+): ComposedIntent | ApiFailure {
   const claim = decode(RecordClaim, bytes)
   if (!claim.ok)
     return reject(

@@ -1,5 +1,5 @@
 /** Builds the transaction for an action of any custom kind. */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import { encode } from '../../core/encoding/codec'
 import { MAX_CUSTOM_ACTION_BYTES } from '../../core/limits'
 import { CustomPayload } from '../../core/schema'
@@ -17,7 +17,7 @@ export const CUSTOM_KIND_FIELD = field(
   `The name of a custom kind must be one of ${CUSTOM_KINDS.map(({ name }) => name).join(', ')}.`
 )
 
-export function customIntent(kind: CustomKind, values: unknown): Intent | Failure {
+export function customIntent(kind: CustomKind, values: unknown): Intent | ApiFailure {
   const read = fromJson(kind.action, values, 'values')
   if (!read.ok) return reject('bad-intent', `The ${kind.name} action is invalid: ${read.detail}.`)
   const action = encode(kind.action, read.value)

@@ -3,20 +3,20 @@
  * from the console, pages and scripts, so a field can hold any value, and numbers may arrive as
  * strings. An invalid field is rejected with a message that describes the expected value.
  */
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import { fromHex, utf8 } from '../../core/encoding/bytes'
 import { cleanPastedHex } from '../../core/encoding/pastedText'
 
 export interface Field<T> {
   /** @returns undefined if the value is invalid */
   read(raw: unknown): T | undefined
-  readonly rejection: Failure
+  readonly rejection: ApiFailure
 }
 
 /** Maps a set of fields to the types of their values. */
 export type ValuesOf<F> = { [N in keyof F]: F[N] extends Field<infer T> ? T : never }
 
-export const reject = (code: string, message: string): Failure => ({ ok: false, code, message })
+export const reject = (code: string, message: string): ApiFailure => ({ ok: false, code, message })
 
 /**
  * Parses a value, but has no rejection message of its own. Readers are also used for list items and

@@ -4,7 +4,8 @@
  * that it produces. All such requests go through `parseIntent`. Messages for rejections by the
  * chain itself are in rejectionMessages.ts.
  */
-import type { Failure, Result, TransactionIntent } from '../../bridge/api'
+import type { TransactionIntent } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import { PostPayload } from '../../core/channels/schema'
 import { compareBytes, utf8 } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
@@ -105,7 +106,7 @@ export const requesterOf = (core: NodeCore): Requester => ({
   stateAt: height => stateAt(core, height)
 })
 
-type IntentOrFailure = Intent | Failure
+type IntentOrFailure = Intent | ApiFailure
 type Kind = TransactionIntent['kind']
 /** The field names of one kind of transaction request (intent). */
 type FieldOf<K extends Kind, T = TransactionIntent> = T extends { kind: infer U }
@@ -418,7 +419,7 @@ export function intentFieldNames(kind: unknown): string[] | null {
  * @param raw expected to be a `TransactionIntent`, but may be any value, because it comes from the
  *   console or a page
  */
-export function parseIntent(raw: unknown, requester: Requester): Result<Intent> {
+export function parseIntent(raw: unknown, requester: Requester): ApiResult<Intent> {
   const given = (raw ?? {}) as Readonly<Record<string, unknown>>
   const spec = new Map<unknown, IntentSpec>(Object.entries(INTENT_SPECS)).get(given.kind)
   if (spec === undefined)

@@ -1,5 +1,5 @@
 /** Converts an internal failure into an API failure with a human-readable message. */
-import type { Failure as ApiFailure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import type { Failure } from '../../core/result'
 
 export function apiFailure(failure: Failure): ApiFailure {

@@ -11,25 +11,25 @@ import type { Header } from '../../core/schema'
 import { blockHash, transactionRoot } from '../../core/crypto/signing'
 import type { WorldState } from '../../core/state/worldState'
 import { messageBytes } from '../../core/encoding/wire'
-import type { Failure } from '../../bridge/api'
+import type { ApiFailure } from '../../bridge/apiResult'
 import type { NodeCore } from '../full/nodeCore'
 import type { StoredBlock, StoredCertificate } from '../ports'
 import type { PeerQuestion } from './peerQuestion'
 
-export const badBlockId: Failure = {
+export const badBlockId: ApiFailure = {
   ok: false,
   code: 'bad-block-id',
   message:
     'Identify a block by its height or its hash of 64 hex digits. For a recent block, the first digits of the hash are enough.'
 }
 
-export const ambiguousBlockId = (count: number): Failure => ({
+export const ambiguousBlockId = (count: number): ApiFailure => ({
   ok: false,
   code: 'bad-block-id',
   message: `${count} block hashes start with these digits. Enter more digits.`
 })
 
-export function unknownBlock(heightOrHash: number | string): Failure {
+export function unknownBlock(heightOrHash: number | string): ApiFailure {
   const name = String(heightOrHash).slice(0, 64)
   return {
     ok: false,
@@ -39,7 +39,7 @@ export function unknownBlock(heightOrHash: number | string): Failure {
 }
 
 /** The failure for a final block that neither this node nor its peers could supply. */
-export const prunedBlock = (height: number): Failure => ({
+export const prunedBlock = (height: number): ApiFailure => ({
   ok: false,
   code: 'unknown-block',
   message: `Block ${height} is older than the blocks this node stores, and no peer has supplied it. The room’s server archives all blocks, so try again when you are connected to it.`

@@ -4,7 +4,8 @@
  * them. To avoid paying twice, the node waits until final blocks have used the originals' nonces.
  * It then signs only the transfers that those blocks do not contain.
  */
-import type { Failure, Result, TransactionIntent } from '../../bridge/api'
+import type { TransactionIntent } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { DiscardedHistory, ResubmissionReport } from '../../bridge/resubmission'
 import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
@@ -40,12 +41,12 @@ const ROUTINE = new Set([TX_REGISTER, TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER, TX_SH
 const NOT_A_TRANSFER =
   'Only transfers are resubmitted, because other actions depend on the discarded history. Repeat them if you still want them.'
 const OVER_LIMIT = `At most ${MAX_RESUBMITTED} transfers are resubmitted. Send the later ones yourself.`
-const TIMED_OUT: Failure = {
+const TIMED_OUT: ApiFailure = {
   ok: false,
   code: 'timeout',
   message: 'This tab did not catch up with the room in time. Check your balance before you send the transfers yourself.'
 }
-const UNVERIFIABLE: Failure = {
+const UNVERIFIABLE: ApiFailure = {
   ok: false,
   code: 'too-old',
   message:
@@ -56,7 +57,7 @@ export interface ResubmissionNode {
   core: NodeCore
   /** Returns a final block from the store or from a peer, or null if neither has it. */
   block(hash: string, height: number): Promise<Block | null>
-  submit(intent: TransactionIntent): Promise<Result<unknown>>
+  submit(intent: TransactionIntent): Promise<ApiResult<unknown>>
   now(): number
   sleep(ms: number): Promise<void>
 }
@@ -147,7 +148,7 @@ async function retireNonces(node: ResubmissionNode, nonce: number): Promise<bool
 export async function resubmit(
   node: ResubmissionNode,
   discarded: DiscardedHistory
-): Promise<Result<ResubmissionReport>> {
+): Promise<ApiResult<ResubmissionReport>> {
   const report: ResubmissionReport = { resubmitted: 0, alreadyIncluded: 0, failed: [] }
   const last = discarded.transactions.at(-1)
   if (last === undefined) return { ok: true, value: report }

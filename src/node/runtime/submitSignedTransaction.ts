@@ -1,5 +1,5 @@
 /** Accepts transactions that were signed outside this node. */
-import type { Result as ApiResult } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { TransactionStatus } from '../../bridge/lookups'
 import { cachedHex, concat, toHex } from '../../core/encoding/bytes'
 import { decodeTrusted } from '../../core/encoding/codec'

@@ -1,5 +1,5 @@
 /** Lets a user stage a conflict about an inconsistent state, for which no honest node gives cause. */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { Hex } from '../../bridge/hex'
 import { toHex } from '../../core/encoding/bytes'
 import { encode } from '../../core/encoding/codec'
@@ -15,7 +15,7 @@ const INVENTED_AMOUNT = 1_000_000_000n
  * because the chain records a block's state root only in the next block.
  * @returns the encoded claim, which any agent can submit as evidence
  */
-export function signFalseClaim(core: NodeCore): Result<Hex> {
+export function signFalseClaim(core: NodeCore): ApiResult<Hex> {
   const height = Math.min(core.tree.final.height, core.head().height - 1)
   const record = stateAt(core, height)?.agent(core.publicKey) ?? null
   if (record === null)

@@ -8,7 +8,7 @@ import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
 import type { Certificate } from '../../core/schema'
 import { quorumWeight } from '../../core/state/worldState'
 import type { ValidatorSet, WorldState } from '../../core/state/worldState'
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { CertificateCheck, ValidatorVotes } from '../../bridge/blockVotes'
 import { stateAt } from '../queries/findBlock'
 import type { FoundBlock } from '../queries/findBlock'
@@ -84,7 +84,7 @@ function coversBlock(core: NodeCore, certificate: Certificate, { header, transac
 export function checkFinalisation(
   core: NodeCore,
   { block, parent, finalisation }: FoundBlock
-): Result<CertificateCheck> {
+): ApiResult<CertificateCheck> {
   if (finalisation === null)
     return {
       ok: false,

@@ -4,7 +4,7 @@
  * empty.
  */
 import type { PollView, SocialView } from '../../bridge/alliances'
-import type { Result as ApiResult } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../bridge/memes'
 import { equalBytes, fromUtf8, cachedHex, toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'

@@ -1,5 +1,6 @@
 /** Provides the trusted checkpoint that a user can include in a room link. */
-import type { Result, SharedCheckpoint } from '../../bridge/api'
+import type { SharedCheckpoint } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import { toHex } from '../../core/encoding/bytes'
 import { fail } from '../../core/result'
 import { blockHash } from '../../core/crypto/signing'
@@ -13,13 +14,13 @@ import { CHECKPOINT_INTERVAL, RETAINED_CHECKPOINTS } from '../lightServer/checkp
 export function sharedCheckpoint({
   networkId,
   light
-}: Pick<NodeCore, 'networkId' | 'light'>): Result<SharedCheckpoint> {
+}: Pick<NodeCore, 'networkId' | 'light'>): ApiResult<SharedCheckpoint> {
   const header = light.checkpoints.at()?.header
   return header === undefined
     ? apiFailure(fail('no-checkpoint'))
     : toSharedCheckpoint(header.height, blockHash(networkId, header))
 }
 
-export function toSharedCheckpoint(height: number, hash: Uint8Array): Result<SharedCheckpoint> {
+export function toSharedCheckpoint(height: number, hash: Uint8Array): ApiResult<SharedCheckpoint> {
   return { ok: true, value: { height, hash: toHex(hash), keptBlocks: RETAINED_CHECKPOINTS * CHECKPOINT_INTERVAL } }
 }

@@ -1,7 +1,7 @@
 /** Manages the lab runs that a page has open. */
 import { MAX_CUSTOM_RULES_LENGTH } from '../../bridge/lab'
 import type { LabPiece, LabRoom, LabScript, CustomRules } from '../../bridge/lab'
-import type { Failure, Result } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { SimPlatform } from '../engine/simulation'
 import { fail } from '../../core/result'
 import type { Result as CoreResult } from '../../core/result'
@@ -15,7 +15,7 @@ import { LabRun, scenarioOfScript } from './labRun'
  */
 const MAX_OPEN_RUNS = 8
 
-const NO_SUCH_RUN: Failure = { ok: false, code: 'no-such-run', message: 'This run is no longer open.' }
+const NO_SUCH_RUN: ApiFailure = { ok: false, code: 'no-such-run', message: 'This run is no longer open.' }
 
 export class LabRunManager {
   readonly #runs = new Map<number, LabRun>()
@@ -33,7 +33,7 @@ export class LabRunManager {
     readonly openSandbox?: () => Promise<RulesSandbox>
   ) {}
 
-  async open(script: LabScript): Promise<Result<LabRoom & { id: number }>> {
+  async open(script: LabScript): Promise<ApiResult<LabRoom & { id: number }>> {
     const scenario = scenarioOfScript(script)
     if (!scenario.ok) return { ok: false, code: scenario.code, message: `The run is invalid: ${scenario.detail}.` }
     const customRules = script.own === undefined ? null : await this.#loadCustomRules(script.own)
@@ -57,7 +57,7 @@ export class LabRunManager {
     }
   }
 
-  async play(id: number, until: number): Promise<Result<LabPiece>> {
+  async play(id: number, until: number): Promise<ApiResult<LabPiece>> {
     const run = this.#runs.get(id)
     return run === undefined ? NO_SUCH_RUN : { ok: true, value: run.play(until) }
   }

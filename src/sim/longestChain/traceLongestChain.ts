@@ -1,5 +1,5 @@
 /** Validates a user's longest-chain script and runs it with honest miners. */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import { DEFAULT_PACE_MS, MAX_PACE_MS } from '../../bridge/lab'
 import { MAX_CHAIN_INTERVALS, MAX_HASH_POWER, MIN_CHAIN_PACE_MS } from '../../bridge/longestChain'
 import type { ChainScript, ChainTrace } from '../../bridge/longestChain'
@@ -23,7 +23,7 @@ function validate(script: ChainScript, until: number): string | null {
     : `a run can last at most ${MAX_CHAIN_INTERVALS} block intervals`
 }
 
-export function traceLongestChain(script: ChainScript, until: number): Result<ChainTrace> {
+export function traceLongestChain(script: ChainScript, until: number): ApiResult<ChainTrace> {
   const reason = validate(script, until)
   if (reason !== null) return { ok: false, code: 'bad-run', message: `The run is invalid: ${reason}.` }
   const run = new ChainRun(script)

@@ -2,7 +2,8 @@
  * Runs simulations at full speed, independently of the one on screen: either a scenario with given
  * settings, or a flawed rule and its sound replacement.
  */
-import type { FlawedRuleReport, FlawedRuleRun, Result, SimRun, SimRunReport } from '../../bridge/api'
+import type { FlawedRuleReport, FlawedRuleRun, SimRun, SimRunReport } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { Clock } from '../../node/clock'
 import { FLAWED_RULES } from '../flawedRules/index'
 import { compareOutcomes } from '../flawedRules/report'
@@ -21,7 +22,11 @@ const RUN_STEP_MS = 200
 const YIELD_INTERVAL_MS = 200
 
 /** @returns the report, or a failure with code `violation` if an invariant was violated */
-export async function runScenario(options: SimRun, platform: SimPlatform, clock: Clock): Promise<Result<SimRunReport>> {
+export async function runScenario(
+  options: SimRun,
+  platform: SimPlatform,
+  clock: Clock
+): Promise<ApiResult<SimRunReport>> {
   const scenario = labScenario(options)
   if (!scenario.ok) return { ok: false, code: scenario.code, message: `The run is invalid: ${scenario.detail}.` }
   const startedAt = clock.now()
@@ -61,7 +66,7 @@ export async function runScenario(options: SimRun, platform: SimPlatform, clock:
 export function compareFlawedRule(
   { asWritten: ruleId, family, seed, seeks: isSearch, told: withRecording }: FlawedRuleRun,
   clock: Clock
-): Result<FlawedRuleReport> {
+): ApiResult<FlawedRuleReport> {
   const rule = FLAWED_RULES.find(({ id }) => id === ruleId)
   if (rule === undefined || (family !== undefined && rule.shipped[family] === undefined)) {
     const known = FLAWED_RULES.map(({ id, shipped }) => [id, ...Object.keys(shipped)].join(' ')).join('; ')

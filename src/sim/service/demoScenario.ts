@@ -2,7 +2,8 @@
  * Builds the scenario of the on-screen simulation: an endless, fault-free room with the consensus
  * family that the user chose.
  */
-import type { Failure, Result, SimStart } from '../../bridge/api'
+import type { SimStart } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { Signer } from '../../core/crypto/ed25519'
 import { FAMILIES, familyModule } from '../../core/families/registry'
 import type { NetworkOptions } from '../../core/chain/genesis'
@@ -18,7 +19,7 @@ import type { Scenario } from '../engine/scenario'
  */
 const PLOT_LEAVES = [1024, 256, 512] as const
 
-function unknownFamily({ family, mode }: SimStart): Failure {
+function unknownFamily({ family, mode }: SimStart): ApiFailure {
   const known = FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')
   return {
     ok: false,
@@ -40,7 +41,7 @@ function foundersPlots(signers: readonly Signer[]): Pick<NetworkOptions, 'plots'
 }
 
 /** @returns the scenario, or an `unknown-family` failure that lists the available families */
-export function demoScenario(options: SimStart): Result<Scenario> {
+export function demoScenario(options: SimStart): ApiResult<Scenario> {
   const { seed, nodes, blockIntervalMs, slotMs, latencyMs, family } = options
   const modes = familyModule(family)?.modes ?? []
   const mode = options.mode === undefined ? 0 : modes.indexOf(options.mode)

@@ -4,9 +4,7 @@ import type { BlockAudit } from '../../bridge/audit'
 import type {
   FlawedRuleReport,
   FlawedRuleRun,
-  Failure,
   MerkleCheck,
-  Result,
   SimApi,
   SimFault,
   SimRun,
@@ -14,6 +12,7 @@ import type {
   SimStart,
   SimUpdate
 } from '../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { RoomResult } from '../../bridge/contest'
 import type { LabPiece, LabRoom, LabScript } from '../../bridge/lab'
 import type { ChainScript, ChainTrace } from '../../bridge/longestChain'
@@ -38,7 +37,7 @@ import { demoScenario } from './demoScenario'
 import { checkMerkleProof } from './merkleExample'
 import { SimPlayer } from './simPlayer'
 
-const NOT_STARTED: Failure = { ok: false, code: 'not-started', message: 'No simulation is running.' }
+const NOT_STARTED: ApiFailure = { ok: false, code: 'not-started', message: 'No simulation is running.' }
 
 export class SimService implements SimApi {
   readonly #lab: LabRunManager
@@ -62,7 +61,7 @@ export class SimService implements SimApi {
   }
 
   /** Starts a new simulation. Concurrent calls run one after another. */
-  start(options: SimStart): Promise<Result<null>> {
+  start(options: SimStart): Promise<ApiResult<null>> {
     const started = this.#starting.then(() => this.#open(options))
     this.#starting = started.then(
       () => undefined,
@@ -71,7 +70,7 @@ export class SimService implements SimApi {
     return started
   }
 
-  async #open(options: SimStart): Promise<Result<null>> {
+  async #open(options: SimStart): Promise<ApiResult<null>> {
     await this.stop()
     const generation = this.#generation
     const scenario = demoScenario(options)
@@ -102,11 +101,11 @@ export class SimService implements SimApi {
     this.#player?.injectFault(fault)
   }
 
-  async openLab(script: LabScript): Promise<Result<LabRoom & { id: number }>> {
+  async openLab(script: LabScript): Promise<ApiResult<LabRoom & { id: number }>> {
     return this.#lab.open(script)
   }
 
-  async playLab(id: number, until: number): Promise<Result<LabPiece>> {
+  async playLab(id: number, until: number): Promise<ApiResult<LabPiece>> {
     return this.#lab.play(id, until)
   }
 
@@ -114,15 +113,15 @@ export class SimService implements SimApi {
     this.#lab.close(id)
   }
 
-  async runLongestChain(script: ChainScript, until: number): Promise<Result<ChainTrace>> {
+  async runLongestChain(script: ChainScript, until: number): Promise<ApiResult<ChainTrace>> {
     return traceLongestChain(script, until)
   }
 
-  async runAttacks(batch: AttackBatch): Promise<Result<Tally[]>> {
+  async runAttacks(batch: AttackBatch): Promise<ApiResult<Tally[]>> {
     return runAttacks(batch)
   }
 
-  async traceAttack(attack: Attack, seed: number, number: number): Promise<Result<AttackRun>> {
+  async traceAttack(attack: Attack, seed: number, number: number): Promise<ApiResult<AttackRun>> {
     return traceAttack(attack, seed, number)
   }
 
@@ -142,17 +141,17 @@ export class SimService implements SimApi {
     this.#player?.publisher.unsubscribe(id)
   }
 
-  async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
+  async block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
     const found = this.#find(heightOrHash)
     return found.ok ? { ok: true, value: blockDetail(found.value.core, found.value.block) } : found
   }
 
-  async audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {
+  async audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
     const found = this.#find(heightOrHash)
     return found.ok ? blockAudit(found.value.core, found.value.block) : found
   }
 
-  #find(heightOrHash: number | string): Result<{ core: NodeCore; block: FoundBlock }> {
+  #find(heightOrHash: number | string): ApiResult<{ core: NodeCore; block: FoundBlock }> {
     if (this.#player === null) return NOT_STARTED
     const id = parseBlockId(heightOrHash)
     const found = id === null ? null : this.#player.find(id)
@@ -165,7 +164,7 @@ export class SimService implements SimApi {
     return { ok: true, value: found }
   }
 
-  async run(options: SimRun): Promise<Result<SimRunReport>> {
+  async run(options: SimRun): Promise<ApiResult<SimRunReport>> {
     return runScenario(options, await this.platform(), this.clock)
   }
 
@@ -174,7 +173,7 @@ export class SimService implements SimApi {
     return playContestRoom(program, seed, blocks, this.contestPlatform)
   }
 
-  async asWritten(options: FlawedRuleRun): Promise<Result<FlawedRuleReport>> {
+  async asWritten(options: FlawedRuleRun): Promise<ApiResult<FlawedRuleReport>> {
     return compareFlawedRule(options, this.clock)
   }
 }

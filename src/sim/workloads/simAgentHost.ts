@@ -1,5 +1,6 @@
 /** Connects the agent code of a real node to a simulated node. */
-import type { Result, TransactionIntent } from '../../bridge/api'
+import type { TransactionIntent } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { ScriptRunner } from '../../node/ports'
 import type { AgentHost } from '../../node/runtime/agent/agentRunner'
 import { parseIntent, requesterOf } from '../../node/intents/intents'
@@ -19,7 +20,7 @@ export function simAgentHost(
   const links = simulation.nodes
     .filter(other => other.index !== index)
     .map(other => ({ peerId: String(other.index), transport: 'tab' as const }))
-  function submit(intent: TransactionIntent): Result<{ id: string }> {
+  function submit(intent: TransactionIntent): ApiResult<{ id: string }> {
     onSubmit()
     const parsed = parseIntent(intent, requesterOf(core))
     if (!parsed.ok) return parsed

@@ -3,7 +3,8 @@
  * commands. The commands come from the node's server or, in a room without a server, from the tab
  * that founded the room.
  */
-import type { ClassroomResponse, ClassroomRequest, Result } from '../../bridge/api'
+import type { ClassroomResponse, ClassroomRequest } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { SignedPayload } from '../../bridge/classroom'
 import { toHex } from '../../core/encoding/bytes'
 import { classMessageHash } from '../../core/classroom/classSigning'
@@ -16,8 +17,8 @@ import { leaveThrough } from './leaveThrough'
 import { hostClass } from './tabClassHost'
 import type { KeyedStore, OpenedNode } from '../openNode'
 
-const OK: Result<null> = { ok: true, value: null }
-const UNAUTHORISED: Result<null> = {
+const OK: ApiResult<null> = { ok: true, value: null }
+const UNAUTHORISED: ApiResult<null> = {
   ok: false,
   code: 'bad-signature',
   message: 'This command was not signed by the host of this class.'
@@ -33,7 +34,7 @@ const signerOf = async ({ store }: Pick<KeyedStore, 'store'>) =>
   )
 
 /** Signs a message from this node to the host of the classroom lesson. */
-export async function signForClass({ store, networkId }: KeyedStore, text: string): Promise<Result<SignedPayload>> {
+export async function signForClass({ store, networkId }: KeyedStore, text: string): Promise<ApiResult<SignedPayload>> {
   const signer = await signerOf({ store })
   return {
     ok: true,
@@ -50,7 +51,7 @@ const injectors = new WeakMap<OpenedNode, NetworkFaultInjector>()
 export async function handleClassRequest(
   node: OpenedNode,
   request: Exclude<ClassroomRequest, { say: string }>
-): Promise<Result<ClassroomResponse>> {
+): Promise<ApiResult<ClassroomResponse>> {
   if ('host' in request) {
     await hostClass(node, await signerOf(node))
     return OK

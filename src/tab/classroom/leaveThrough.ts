@@ -3,7 +3,7 @@
  * follow, because a browser stores it for the old address only. With the node's goodbye, the room
  * can replace it by a recovery checkpoint (R14) and needs no forced restart.
  */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import { AwakeClock } from '../../node/awakeClock'
 import { goodbyeHelps } from '../../node/recovery/goodbye'
 import type { OpenedNode } from '../openNode'
@@ -24,7 +24,11 @@ const POLL_INTERVAL_MS = 100
 /** A longer time between two checks is sleep or a step of the clock. */
 const MAX_POLL_GAP_MS = 2000
 
-const NOT_FOUND: Result<null> = { ok: false, code: 'no-server', message: 'The server does not answer at this address.' }
+const NOT_FOUND: ApiResult<null> = {
+  ok: false,
+  code: 'no-server',
+  message: 'The server does not answer at this address.'
+}
 
 const sleep = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))
 
@@ -35,7 +39,7 @@ async function becomesTrue(condition: () => boolean, timeoutMs: number): Promise
 }
 
 /** @param address the server's new multiaddr, which ends in its peer id */
-export async function leaveThrough({ network, runtime }: OpenedNode, address: string): Promise<Result<null>> {
+export async function leaveThrough({ network, runtime }: OpenedNode, address: string): Promise<ApiResult<null>> {
   const server = address.split('/p2p/')[1]
   const relay = () => network.info().relays.find(each => each.address.endsWith(`/p2p/${server}`))
   const previous = relay()?.address

@@ -2,7 +2,7 @@
  * Lets a returning tab fetch only the messages that it has not stored. It also remembers that the room's
  * server supplies signatures, so that the server cannot pretend to be release 0.6.0 after a reload.
  */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import { START_CURSOR } from '../../bridge/channels'
 import type { ChannelCursor, ChannelStep } from '../../bridge/channels'
 import type { NodeCalls } from '../../library/nodeSource'
@@ -32,7 +32,7 @@ class ChannelCache {
     private readonly read: ReadChannel
   ) {}
 
-  async readAfter(channel: string, cursor: ChannelCursor, above: number): Promise<Result<ChannelStep>> {
+  async readAfter(channel: string, cursor: ChannelCursor, above: number): Promise<ApiResult<ChannelStep>> {
     const step = await this.read(channel, cursor, above)
     if (!step.ok || step.value.progress !== null) return step
     const { messages, cursor: next } = step.value
@@ -44,7 +44,7 @@ class ChannelCache {
     return step
   }
 
-  async readFromStart(channel: string, above: number): Promise<Result<ChannelStep>> {
+  async readFromStart(channel: string, above: number): Promise<ApiResult<ChannelStep>> {
     if (!this.#loaded.has(channel)) {
       await this.#syncServerSigns(false)
       this.#loaded.set(channel, await this.#store.load(this.#keyOf(channel)))
@@ -55,12 +55,12 @@ class ChannelCache {
     return step
   }
 
-  #download(channel: string, above: number): Promise<Result<ChannelStep>> {
+  #download(channel: string, above: number): Promise<ApiResult<ChannelStep>> {
     return this.readAfter(channel, { ...START_CURSOR, serverSigns: this.#serverSigns }, above)
   }
 
   /** Unchecked messages are fetched again once the server supplies signatures, unless it has pruned them. */
-  async #resume(channel: string, stored: ChannelRun, above: number): Promise<Result<ChannelStep>> {
+  async #resume(channel: string, stored: ChannelRun, above: number): Promise<ApiResult<ChannelStep>> {
     const serverSigns = this.#serverSigns
     const isUnchecked = !stored.cursor.signaturesChecked
     if (isUnchecked && serverSigns) {

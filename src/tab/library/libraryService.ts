@@ -1,5 +1,5 @@
 /** Answers the calls of the browser library's page with the light node in this worker. */
-import type { Result } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import type { OwnTransaction } from '../../bridge/lookups'
 import type { Update } from '../../bridge/views/update'
 import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from '../../library/browser/messages'
@@ -24,7 +24,7 @@ interface Subscriber {
   /** The node's id of the subscription. */
   id: number
   /** Answers the page's call for the next update. */
-  answer(result: Result<Update>): void
+  answer(result: ApiResult<Update>): void
   /** Tells the node that the page has handled the last update. */
   acknowledge(): void
 }
@@ -44,18 +44,18 @@ export class LibraryService implements Omit<WorkerCalls, keyof LightNodeCalls> {
   async handle({ id, method, args }: Call): Promise<void> {
     const target = (method in this ? this : this.#node) as unknown as Record<
       string,
-      (...args: unknown[]) => Result<unknown>
+      (...args: unknown[]) => ApiResult<unknown>
     >
     const result = await (async () => target[method]!(...args))().catch(failureOf)
     this.post({ type: 'reply', id, result, snapshot: this.#snapshot() })
   }
 
-  async start(options: WorkerOptions, earlier: Session | null): Promise<Result<Session>> {
+  async start(options: WorkerOptions, earlier: Session | null): Promise<ApiResult<Session>> {
     this.#opened = await this.open(options, earlier, () => this.post({ type: 'slot-lost' }))
     return { ok: true, value: this.#opened.session }
   }
 
-  nextUpdate(key: number): Promise<Result<Update>> {
+  nextUpdate(key: number): Promise<ApiResult<Update>> {
     return new Promise(answer => {
       const known = this.#subscribers.get(key)
       if (known !== undefined) return Object.assign(known, { answer }).acknowledge()
@@ -71,7 +71,7 @@ export class LibraryService implements Omit<WorkerCalls, keyof LightNodeCalls> {
     })
   }
 
-  async unsubscribe(key: number): Promise<Result<null>> {
+  async unsubscribe(key: number): Promise<ApiResult<null>> {
     const subscriber = this.#subscribers.get(key)
     if (subscriber === undefined) return DONE
     this.#subscribers.delete(key)
@@ -80,7 +80,7 @@ export class LibraryService implements Omit<WorkerCalls, keyof LightNodeCalls> {
     return DONE
   }
 
-  async stop(): Promise<Result<null>> {
+  async stop(): Promise<ApiResult<null>> {
     await this.#opened?.stop()
     return DONE
   }

@@ -1,5 +1,6 @@
 /** Protects a tab's key with a passphrase, using the browser's random number generator. */
-import type { KeyProtection, Result } from '../../bridge/api'
+import type { KeyProtection } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import { SEAL_RANDOM_BYTES } from '../../core/crypto/seal'
 import { changePassphrase, sealKey } from '../../node/storage/keyLock'
 import type { Identity, NodeStore, SealedKey } from '../../node/ports'
@@ -13,7 +14,7 @@ export async function changeKeyProtection(
   store: NodeStore,
   current: string | null,
   next: string | null
-): Promise<Result<KeyProtection>> {
+): Promise<ApiResult<KeyProtection>> {
   const result = await changePassphrase(store, current, next, sealRandomness())
   if (!result.ok) return { ok: false, code: result.code, message: result.detail }
   return { ok: true, value: result.value === null ? 'open' : 'passphrase' }

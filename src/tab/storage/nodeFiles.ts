@@ -2,7 +2,8 @@
  * Exports and imports node files and key files for this browser's databases. A file is fully
  * verified before anything is written.
  */
-import type { ImportedNode, Result } from '../../bridge/api'
+import type { ImportedNode } from '../../bridge/api'
+import type { ApiResult } from '../../bridge/apiResult'
 import { checkPassphrase, SEAL_RANDOM_BYTES } from '../../core/crypto/seal'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createAsyncVerifier } from '../../core/crypto/verifier'
@@ -44,7 +45,7 @@ export async function replaceKey(
   networkId: string,
   headHeight: number,
   passphrase: string | null
-): Promise<Result<{ agentId: string; replaced: string }>> {
+): Promise<ApiResult<{ agentId: string; replaced: string }>> {
   const file = readKeyFile(text)
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
   const { identity } = file.value
@@ -67,7 +68,7 @@ export async function exportStore(
   withKey: boolean,
   passphrase: string | null,
   isFinalising: () => boolean
-): Promise<Result<Uint8Array>> {
+): Promise<ApiResult<Uint8Array>> {
   const passphraseError = withKey && passphrase !== null ? checkPassphrase(passphrase) : null
   if (passphraseError !== null) return { ok: false, code: passphraseError.code, message: passphraseError.detail }
   const random = crypto.getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))
@@ -86,7 +87,7 @@ export async function exportStore(
 }
 
 /** Exports the node of a network that this browser joined earlier. */
-export async function exportEarlierNetwork(networkId: string): Promise<Result<Uint8Array>> {
+export async function exportEarlierNetwork(networkId: string): Promise<ApiResult<Uint8Array>> {
   const { store, slot } = await openSlotStore(networkId)
   try {
     return await exportStore(store, (await store.sealedKey()) === null, null, () => false)
@@ -96,7 +97,7 @@ export async function exportEarlierNetwork(networkId: string): Promise<Result<Ui
   }
 }
 
-export async function verifyNodeFile(bytes: Uint8Array, passphrase: string | null): Promise<Result<NodeContents>> {
+export async function verifyNodeFile(bytes: Uint8Array, passphrase: string | null): Promise<ApiResult<NodeContents>> {
   const verifier = createAsyncVerifier({
     cache: new VerificationCache(),
     fast: await createWebCryptoFastVerifier(globalThis.crypto.subtle)
@@ -137,7 +138,7 @@ export const storedAgentId = async (store: NodeStore): Promise<string> => agentI
  * It picks a database that no tab is using. The agent that is already stored there is kept unless
  * the file contains a key.
  */
-export async function importIntoFreeSlot(contents: NodeContents): Promise<Result<ImportedNode>> {
+export async function importIntoFreeSlot(contents: NodeContents): Promise<ApiResult<ImportedNode>> {
   const { store, slot } = await openSlotStore(contents.networkId)
   try {
     const locked = await store.sealedKey()

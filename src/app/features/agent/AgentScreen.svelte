@@ -191,7 +191,7 @@
         part === null || file.size > MAX_AGENT_FILE_BYTES ? null : plainTextOf(file.name, await file.arrayBuffer())
       if (part === null) failure = text.noFile(file.name)
       else if (content === null) failure = text.tooLong(file.name)
-      else if (!content.ok) failure = content.problem
+      else if (!content.ok) failure = content.message
       else {
         editor.replace(
           isScript ? { script: content.value, scripted: true } : { toml: content.value },

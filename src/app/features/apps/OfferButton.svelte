@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Result } from '../../../bridge/api'
+  import type { ApiResult } from '../../../bridge/apiResult'
   import type { AppFile } from '../../../bridge/apps'
   import { appText } from '../../i18n/apps'
   import { sendAppCommand } from './appRequests'
@@ -8,7 +8,7 @@
   /** Lets a student offer a file to the teacher. It replaces their earlier offer. */
   let { file }: { file: AppFile } = $props()
   const text = appText.share
-  let result = $state.raw<Result<unknown> | 'sending' | null>(null)
+  let result = $state.raw<ApiResult<unknown> | 'sending' | null>(null)
 
   async function offer(): Promise<void> {
     if (result === 'sending') return

@@ -1,6 +1,6 @@
 /** Gets applications from the room's server, the page's own folder or the user's disk. No call rejects. */
 import type { GenericSchema } from 'valibot'
-import type { Failure, Result } from '../../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
 import { checkAppSize, decodeAppFile } from '../../../bridge/appFile'
 import { CREDENTIAL_HEADER, isExampleApp } from '../../../bridge/apps'
 import type { AppFile, ClassApps, RoomApp } from '../../../bridge/apps'
@@ -14,9 +14,13 @@ import { declaredServer } from '../../session/declaredServer'
 /** Long enough for the largest file while a whole class downloads it. */
 const REQUEST_TIMEOUT_MS = 30_000
 
-const UNREACHABLE: Failure = { ok: false, code: 'server-unreachable', message: appText.unreachable }
+const UNREACHABLE: ApiFailure = { ok: false, code: 'server-unreachable', message: appText.unreachable }
 
-async function request<T>(path: string, schema: GenericSchema<unknown, T>, init: RequestInit = {}): Promise<Result<T>> {
+async function request<T>(
+  path: string,
+  schema: GenericSchema<unknown, T>,
+  init: RequestInit = {}
+): Promise<ApiResult<T>> {
   try {
     const url = new URL(path, declaredServer().folder)
     const response = await fetch(url, { ...init, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
@@ -30,9 +34,9 @@ async function request<T>(path: string, schema: GenericSchema<unknown, T>, init:
   }
 }
 
-export const fetchAppList = (): Promise<Result<{ items: RoomApp[] }>> => request('api/apps', AppListSchema)
+export const fetchAppList = (): Promise<ApiResult<{ items: RoomApp[] }>> => request('api/apps', AppListSchema)
 
-export async function fetchAppFile(id: string): Promise<Result<AppFile>> {
+export async function fetchAppFile(id: string): Promise<ApiResult<AppFile>> {
   if (!isExampleApp(id)) return request(`api/apps/${id}`, AppFileSchema)
   const fileName = `${id}.html`
   try {
@@ -44,12 +48,12 @@ export async function fetchAppFile(id: string): Promise<Result<AppFile>> {
 }
 
 /** @param credential the teacher's secret or a student's session token */
-export function sendAppCommand(credential: string, command: AppCommand): Promise<Result<ClassApps>> {
+export function sendAppCommand(credential: string, command: AppCommand): Promise<ApiResult<ClassApps>> {
   const headers = { [CREDENTIAL_HEADER]: credential, 'x-requested-with': 'quorumble' }
   return request('api/class/apps', ClassAppsSchema, { method: 'POST', headers, body: JSON.stringify(command) })
 }
 
-export async function readAppFile(file: File): Promise<Result<AppFile>> {
+export async function readAppFile(file: File): Promise<ApiResult<AppFile>> {
   try {
     return checkAppSize(file.name, file.size) ?? decodeAppFile(file.name, new Uint8Array(await file.arrayBuffer()))
   } catch {

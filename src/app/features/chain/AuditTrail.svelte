@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Result } from '../../../bridge/api'
+  import type { ApiResult } from '../../../bridge/apiResult'
   import type { AuditChange, AuditStep, BlockAudit } from '../../../bridge/audit'
   import { useApp } from '../../shell/appContext'
   import { audit as text } from '../../i18n/auditTrail'
@@ -13,7 +13,7 @@
   const { hash }: Props = $props()
   const { session } = useApp()
   let open = $state(false)
-  let answer = $state.raw<{ hash: string; result: Result<BlockAudit> } | null>(null)
+  let answer = $state.raw<{ hash: string; result: ApiResult<BlockAudit> } | null>(null)
   const result = $derived(answer !== null && answer.hash === hash ? answer.result : null)
 
   // The node computes the audit trail on demand, so request it only once the user opens the

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Result } from '../../../bridge/api'
+  import type { ApiResult } from '../../../bridge/apiResult'
   import type { BlockDetail, ChainView } from '../../../bridge/views/chain'
   import { votesText as text } from '../../i18n/blockVotes'
   import { blockText } from '../../i18n/chain'
@@ -26,7 +26,7 @@
   const { screenState } = router
 
   let chosen = $state((screenState.chosenHeight as number | null | undefined) ?? null)
-  let response = $state.raw<Result<BlockDetail> | null>(null)
+  let response = $state.raw<ApiResult<BlockDetail> | null>(null)
   const height = $derived(Math.max(1, Math.min(chosen ?? chain.finalHeight, chain.headHeight)))
   const recent = $derived(newestBlocks(chain, chain.headHeight + 1, SLIDER_HEIGHTS).reverse())
   const block = $derived(response?.ok ? response.value : null)

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Result } from '../../../bridge/api'
+  import type { ApiResult } from '../../../bridge/apiResult'
   import type { BlockCheck } from '../../../bridge/audit'
   import { useApp } from '../../shell/appContext'
   import { check as text } from '../../i18n/blockCheck'
@@ -15,7 +15,7 @@
   let { id, open = false }: { id: number | string; open?: boolean } = $props()
   const { session } = useApp()
   let running = $state(false)
-  let answer = $state.raw<{ id: number | string; result: Result<BlockCheck> } | null>(null)
+  let answer = $state.raw<{ id: number | string; result: ApiResult<BlockCheck> } | null>(null)
   // `id` becomes undefined while the user is navigating away from the screen.
   const result = $derived(answer !== null && answer.id === id ? answer.result : null)
   const report = $derived(result?.ok ? result.value : null)

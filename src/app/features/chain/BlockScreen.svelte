@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BlockDetail } from '../../../bridge/views/chain'
-  import type { Result } from '../../../bridge/api'
+  import type { ApiResult } from '../../../bridge/apiResult'
   import { t } from '../../i18n'
   import { blockText } from '../../i18n/chain'
   import { useApp } from '../../shell/appContext'
@@ -47,7 +47,7 @@
 
   /** The hash of the block whose transactions are all shown. */
   let expanded = $state<string | null>(null)
-  let response = $state.raw<Result<BlockDetail> | null>(null)
+  let response = $state.raw<ApiResult<BlockDetail> | null>(null)
   const id = $derived(blockQuery(route.id))
   const light = $derived(session.live && session.view.status?.role === 'light')
   const block = $derived(response?.ok ? response.value : null)

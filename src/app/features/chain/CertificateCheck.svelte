@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { Result } from '../../../bridge/api'
+  import type { ApiResult } from '../../../bridge/apiResult'
   import type { CertificateCheck } from '../../../bridge/blockVotes'
   import type { BlockDetail } from '../../../bridge/views/chain'
   import { certificateText as text } from '../../i18n/blockVotes'
@@ -14,7 +14,7 @@
   const MARKS = { passed: '✓', failed: '✕', skipped: '?' }
 
   let isRunning = $state(false)
-  let answer = $state.raw<{ hash: string; result: Result<CertificateCheck> } | null>(null)
+  let answer = $state.raw<{ hash: string; result: ApiResult<CertificateCheck> } | null>(null)
   let resultHeading = $state<HTMLElement>()
   const id = $props.id()
   const result = $derived(answer?.hash === block.hash ? answer.result : null)

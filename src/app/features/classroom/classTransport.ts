@@ -47,7 +47,7 @@ export async function askClass(call: ClassCall, timeoutMs: number): Promise<Clas
   if (status === 404) return NOT_FOUND
   const schema = status >= 300 ? ClassRefusal : call.ask === 'past' ? ClassFrames : ClassUpdateSchema
   const parsed = parse<unknown>(schema, body)
-  if (!parsed.ok) throw new Error(`the reply of the class is malformed: ${parsed.problem}`)
+  if (!parsed.ok) throw new Error(`the reply of the class is malformed: ${parsed.detail}`)
   return { status, body: parsed.value }
 }
 

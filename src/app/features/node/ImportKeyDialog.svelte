@@ -33,7 +33,7 @@
     const content = file.size > MAX_KEY_TEXT_LENGTH ? null : plainTextOf(file.name, await file.arrayBuffer())
     error = ''
     if (content === null) error = nodeText.importTooLong
-    else if (!content.ok) error = content.problem
+    else if (!content.ok) error = content.message
     else text = content.value
   }
   async function replaceKey(event: SubmitEvent) {

@@ -181,7 +181,7 @@
     reset()
     const text = first.size > MAX_FILE_BYTES ? null : plainTextOf(first.name, await first.arrayBuffer())
     if (text === null) problem = proofText.tooLong
-    else if (!text.ok) problem = text.problem
+    else if (!text.ok) problem = text.message
     else await check([extractPastedJson(text.value)], true)
   }
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import { awaitProof } from './awaitProof'
 
 beforeEach(() => void vi.useFakeTimers())
@@ -7,7 +7,7 @@ afterEach(() => void vi.useRealTimers())
 
 /** Answers with each failure in turn, and then with a file. */
 async function outcome(codes: string[], keepWaiting: () => boolean) {
-  const prove = async (): Promise<Result<string>> => {
+  const prove = async (): Promise<ApiResult<string>> => {
     const code = codes.shift()
     return code === undefined ? { ok: true, value: 'file' } : { ok: false, code, message: '' }
   }

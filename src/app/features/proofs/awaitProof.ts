@@ -1,7 +1,7 @@
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 
 /** Asks again while the block is too new to be proved, and while `keepWaiting` agrees. */
-export async function awaitProof(prove: () => Promise<Result<string>>, keepWaiting: () => boolean) {
+export async function awaitProof(prove: () => Promise<ApiResult<string>>, keepWaiting: () => boolean) {
   for (;;) {
     const result = await prove()
     if (result.ok || !['not-yet', 'nothing-final'].includes(result.code) || !keepWaiting()) return result

@@ -1,5 +1,5 @@
 /** Adds to a transaction's proof the records that prove its parties' names. */
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { ProofFile } from '../../../core/proofs/proofFile'
 
 /** How often the proofs are requested before the file is left without names. */
@@ -11,7 +11,7 @@ const ATTEMPTS = 3
  * @returns the file, or null if the names could not be proved
  */
 export async function namedProof(
-  prove: (subject: string) => Promise<Result<string>>,
+  prove: (subject: string) => Promise<ApiResult<string>>,
   subject: string,
   keys: readonly string[]
 ): Promise<string | null> {

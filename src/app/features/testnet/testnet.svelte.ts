@@ -4,7 +4,8 @@
  */
 import { untrack } from 'svelte'
 import type { PresetName } from '../../../agent/config/presets'
-import type { NodeApi, Result } from '../../../bridge/api'
+import type { NodeApi } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import { callOnce } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
 import { MAX_TESTNET_WORKERS, type TestnetChoice } from '../../../bridge/testnet'
@@ -239,7 +240,7 @@ export class Testnet {
     }
   }
 
-  #callWorker<T>(call: (api: NodeApi) => Promise<Result<T>>): Promise<Result<T>> {
+  #callWorker<T>(call: (api: NodeApi) => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
     return callOnce(this.#session.backend.openNode(null), call)
   }
 

@@ -3,7 +3,8 @@
  * and agent, so a crash of one does not affect the others.
  */
 import type { AgentProgram } from '../../../agent/config/config'
-import type { NodeApi, Result, StartOptions } from '../../../bridge/api'
+import type { NodeApi, StartOptions } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { Backend, Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/errorMessage'
 import { castMemberOf } from '../../../bridge/practiceNodes'
@@ -67,7 +68,7 @@ export class ExtraNodes {
   }
 
   /** @param label the program's display name */
-  async run(node: ExtraNode, program: AgentProgram, label: string): Promise<Result<{ fromHeight: number }>> {
+  async run(node: ExtraNode, program: AgentProgram, label: string): Promise<ApiResult<{ fromHeight: number }>> {
     const result = await node.connection.api.runAgent(program)
     if (result.ok) node.label = label
     return result

@@ -1,8 +1,9 @@
-import type { NodeApi, Result } from '../../../bridge/api'
+import type { NodeApi } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { NodeState } from '../nodeState.svelte'
 import { sessionText } from '../../i18n/session'
 
-export const NOT_A_NODE: Result<never> = {
+export const NOT_A_NODE: ApiResult<never> = {
   ok: false,
   code: 'not-a-node',
   message: sessionText.notANode
@@ -18,8 +19,8 @@ export interface NodeClient {
    * Calls the running node. Resolves to null if no node is running or it stops before responding.
    */
   query<T>(request: (api: NodeApi) => Promise<T>): Promise<T | null>
-  /** Like `query`, for calls that return a `Result`. Resolves to NOT_A_NODE instead of null. */
-  ask<T>(request: (api: NodeApi) => Promise<Result<T>>): Promise<Result<T>>
+  /** Like `query`, for calls that return a `ApiResult`. Resolves to NOT_A_NODE instead of null. */
+  ask<T>(request: (api: NodeApi) => Promise<ApiResult<T>>): Promise<ApiResult<T>>
 }
 
 /**

@@ -2,7 +2,8 @@
  * Holds what the UI may know about the node's key: how it is protected on this device, and the
  * passphrase that the user entered.
  */
-import type { KeyProtection, LockedFailure, Result } from '../../../bridge/api'
+import type { KeyProtection, LockedFailure } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { NodeClient } from './nodeClient'
 
 export class NodeKey {
@@ -34,7 +35,7 @@ export class NodeKey {
    * Sets, changes or (if `next` is null) removes the key's passphrase.
    * @param current the current passphrase, or null if there is none
    */
-  async changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>> {
+  async changePassphrase(current: string | null, next: string | null): Promise<ApiResult<KeyProtection>> {
     const result = await this.#node.ask(api => api.changePassphrase(current, next))
     if (result.ok) {
       this.passphrase = next

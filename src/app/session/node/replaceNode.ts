@@ -1,5 +1,6 @@
 /** Actions that replace this tab's node with an imported node, a new agent or a new network. */
-import { IMPORT_ROLLED_BACK, type ImportedNode, type Result } from '../../../bridge/api'
+import { IMPORT_ROLLED_BACK, type ImportedNode } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import { callOnce } from '../../../bridge/client'
 import type { ConflictRule } from '../../../bridge/views/room'
 import type { Session } from '../session.svelte'
@@ -13,7 +14,7 @@ export async function importNode(
   { tab, backend }: Session,
   file: Uint8Array,
   passphrase: string | null
-): Promise<Result<ImportedNode>> {
+): Promise<ApiResult<ImportedNode>> {
   if (!tab.live) return callOnce(backend.openNode(null), api => api.importNode(file, passphrase))
   const result = await tab.ask(api => api.importNode(file, passphrase))
   if (!result.ok && result.code === IMPORT_ROLLED_BACK) await tab.restart()
@@ -34,7 +35,7 @@ export async function startImportedNode({ tab, settings }: Session, { networkId 
  * with the user first.
  * @param next joins as a new agent instead of returning to the simulation
  */
-export async function eraseAgent({ tab, settings }: Session, next?: () => Promise<void>): Promise<Result<null>> {
+export async function eraseAgent({ tab, settings }: Session, next?: () => Promise<void>): Promise<ApiResult<null>> {
   const result = await tab.ask(api => api.erase())
   if (result.ok) {
     settings.change({ name: null })
@@ -47,7 +48,7 @@ export async function eraseAgent({ tab, settings }: Session, next?: () => Promis
  * Replaces this origin's browser-only network with a new one. The caller must confirm with the user
  * first.
  */
-export async function createNewNetwork({ tab, settings }: Session, conflicts: ConflictRule): Promise<Result<null>> {
+export async function createNewNetwork({ tab, settings }: Session, conflicts: ConflictRule): Promise<ApiResult<null>> {
   const result = await tab.ask(api => api.forgetNetwork())
   if (result.ok) {
     settings.change({ name: null })

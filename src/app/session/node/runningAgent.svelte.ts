@@ -1,5 +1,5 @@
 /** Switches the agent program of this tab's node and whom it holds back, and stores both for the next start. */
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { Hex } from '../../../bridge/hex'
 import type { Status } from '../../../bridge/views/status'
 import type { AgentPrograms, RememberedProgram } from './agentPrograms'
@@ -19,7 +19,7 @@ export class RunningAgent {
   }
 
   /** @param program null to run the default program and clear the stored choice */
-  async run(program: RememberedProgram | null): Promise<Result<{ fromHeight: number }>> {
+  async run(program: RememberedProgram | null): Promise<ApiResult<{ fromHeight: number }>> {
     const agentId = this.#node.view.status?.agentId
     if (agentId === undefined) return NOT_A_NODE
     const result = await this.#node.ask(api => api.runAgent(program ?? { toml: '', script: null }))

@@ -2,7 +2,8 @@
  * Manages this tab's node: starts its worker, forwards requests to it and stops it. Separate
  * helpers manage the key, the agent program and extra nodes.
  */
-import type { NodeApi, Result, StartOptions, TransactionIntent } from '../../../bridge/api'
+import type { NodeApi, StartOptions, TransactionIntent } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { Connection } from '../../../bridge/client'
 import type { ConflictRule } from '../../../bridge/views/room'
 import { messageOf } from '../../../bridge/errorMessage'
@@ -83,7 +84,7 @@ export class TabNode implements NodeClient {
   /** How disputes are decided if a start founds this browser's own room. */
   newRoomConflicts: ConflictRule | undefined
   /** The progress or result of `rejoinAndResubmit`. It is kept until the user dismisses it. */
-  resubmission = $state.raw<'running' | Result<ResubmissionReport> | null>(null)
+  resubmission = $state.raw<'running' | ApiResult<ResubmissionReport> | null>(null)
   readonly live = $derived(this.phase === 'live')
   /**
    * Whether storage has made the start fail or is delaying it. A starting node reports such a delay
@@ -155,11 +156,11 @@ export class TabNode implements NodeClient {
     return this.api && this.#requests.wait(request(this.api))
   }
 
-  async ask<T>(request: (api: NodeApi) => Promise<Result<T>>): Promise<Result<T>> {
+  async ask<T>(request: (api: NodeApi) => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
     return (await this.query(request)) ?? NOT_A_NODE
   }
 
-  async submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
+  async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
     // A console caller may pass anything, including undefined.
     const isForced = (intent as TransactionIntent | undefined)?.kind === 'reanchor'
     const before = isForced ? await this.query(api => api.status()) : null

@@ -2,7 +2,8 @@
  * Controls the simulation that a tab shows while it is not a node: opens and closes it, and takes
  * its nodes offline.
  */
-import type { Failure, SimApi, SimFault } from '../../../bridge/api'
+import type { SimApi, SimFault } from '../../../bridge/api'
+import type { ApiFailure } from '../../../bridge/apiResult'
 import type { Connection } from '../../../bridge/client'
 import type { FamilyRules } from '../../../bridge/views/room'
 import { messageOf } from '../../../bridge/errorMessage'
@@ -77,7 +78,7 @@ export class Simulation {
    * Falls back to the default rules if the family is unknown, which can happen with an old link or
    * a choice stored by another build.
    */
-  async #handleStartFailure(api: SimApi, failure: Failure): Promise<void> {
+  async #handleStartFailure(api: SimApi, failure: ApiFailure): Promise<void> {
     if (failure.code !== 'unknown-family' || this.#rules === DEFAULT_RULES) {
       this.failure = failure.message
       return

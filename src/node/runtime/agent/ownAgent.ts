@@ -3,7 +3,7 @@ import type { AgentProgram } from '../../../agent/config/config'
 import type { ScriptListener } from '../../../agent/script/message'
 import { EFFECTIVENESS_WINDOW_BLOCKS } from '../../../agent/social/effectiveness'
 import type { Restraint } from '../../../agent/social/status'
-import type { Failure, Result } from '../../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
 import type { AgentRunView, DryRunRow } from '../../../bridge/views/agents'
 import type { AttemptView } from '../../../bridge/views/production'
 import type { NodeCore } from '../../full/nodeCore'
@@ -13,7 +13,7 @@ import { OfferResponder } from './offerResponder'
 import { AgentRunner } from './agentRunner'
 import type { AgentHost } from './agentRunner'
 
-const STOPPED: Failure = {
+const STOPPED: ApiFailure = {
   ok: false,
   code: 'unavailable',
   message: 'The node has stopped. Start it again to run an agent.'
@@ -54,11 +54,11 @@ export class OwnAgent {
   }
 
   /** Applies a program from the next block, without restarting the node. */
-  async run(program: AgentProgram, listener?: ScriptListener): Promise<Result<{ fromHeight: number }>> {
+  async run(program: AgentProgram, listener?: ScriptListener): Promise<ApiResult<{ fromHeight: number }>> {
     return this.#ensureRunner()?.run(program, listener) ?? STOPPED
   }
 
-  async dryRun(program: AgentProgram): Promise<Result<DryRunRow[]>> {
+  async dryRun(program: AgentProgram): Promise<ApiResult<DryRunRow[]>> {
     return this.#ensureRunner()?.dryRun(program) ?? STOPPED
   }
 

@@ -2,7 +2,8 @@
  * Declares on the chain the personality that the user's program chooses, so that other agents aim
  * their memes and alliance offers at the right type. An agent that chooses none sends nothing.
  */
-import type { Result, TransactionIntent } from '../../../bridge/api'
+import type { TransactionIntent } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import { equalBytes, toHex } from '../../../core/encoding/bytes'
 import type { AgentRecord } from '../../../core/schema'
 import { PERSONALITY_TYPES } from '../../../core/social/personalities'
@@ -17,7 +18,7 @@ export class PersonalityDeclarer {
   #isDue = false
   #height = -1
 
-  constructor(readonly host: { core: NodeCore; submit(intent: TransactionIntent): Promise<Result<unknown>> }) {}
+  constructor(readonly host: { core: NodeCore; submit(intent: TransactionIntent): Promise<ApiResult<unknown>> }) {}
 
   /** @param personality null withdraws an earlier choice, if there was one */
   choose(personality: Personality | null): void {

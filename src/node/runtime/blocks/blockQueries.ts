@@ -7,7 +7,7 @@ import { BlockWitness } from '../../../core/proofs/blockWitnessSchema'
 import { Block } from '../../../core/schema'
 import type { BlockAudit, BlockCheck } from '../../../bridge/audit'
 import type { CertificateCheck } from '../../../bridge/blockVotes'
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { BlockDetail } from '../../../bridge/views/chain'
 import { witnessOf } from '../../queries/witnessService'
 import type { NodeCore } from '../../full/nodeCore'
@@ -54,7 +54,7 @@ export class BlockQueries {
     readonly askPeers: <T>(question: PeerQuestion<T> | null) => Promise<T | null>
   ) {}
 
-  async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
+  async block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
     const found = await this.#find(heightOrHash)
     if (!found.ok) return found
     const detail = blockDetail(this.core, found.value)
@@ -70,18 +70,18 @@ export class BlockQueries {
     return block?.ok === true ? block.value : null
   }
 
-  async audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {
+  async audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
     const found = await this.#find(heightOrHash)
     return found.ok ? blockAudit(this.core, found.value) : found
   }
 
-  async checkCertificate(heightOrHash: number | string): Promise<Result<CertificateCheck>> {
+  async checkCertificate(heightOrHash: number | string): Promise<ApiResult<CertificateCheck>> {
     const found = await this.#find(heightOrHash)
     return found.ok ? checkFinalisation(this.core, found.value) : found
   }
 
   /** Verifies a block as a light node would. Returns the result and the encoded `BlockWitness`. */
-  witness(heightOrHash: number | string): Result<{ check: BlockCheck; bytes: Uint8Array }> {
+  witness(heightOrHash: number | string): ApiResult<{ check: BlockCheck; bytes: Uint8Array }> {
     const request = witnessRequest(heightOrHash)
     if (request === null) return badBlockId
     const found = witnessOf(this.core, request)
@@ -112,7 +112,7 @@ export class BlockQueries {
     return { height, hash: toHex(blockHash(this.core.networkId, block.header)), transactions: block.transactions }
   }
 
-  async #find(heightOrHash: number | string): Promise<Result<FoundBlock>> {
+  async #find(heightOrHash: number | string): Promise<ApiResult<FoundBlock>> {
     const { core } = this
     const parsed = toBlockId(heightOrHash)
     const prefixMatches = parsed === null ? hashesWithPrefix(core, heightOrHash) : []
@@ -148,7 +148,7 @@ export class BlockQueries {
     return { ...found, parent: prunedParent(this.core, header, await this.store.block(hash)) }
   }
 
-  async #findOld(height: number): Promise<Result<FoundBlock>> {
+  async #findOld(height: number): Promise<ApiResult<FoundBlock>> {
     const { core } = this
     const found = this.#lastFetchedOld?.height === height ? this.#lastFetchedOld.found : await this.fetchOld(height)
     if (found === null) return height <= core.tree.final.height ? prunedBlock(height) : unknownBlock(height)

@@ -3,7 +3,8 @@
  * `/api/class` endpoint, and by the tab that founded a room without a server. See docs/TEACHING.md
  * for the user guide.
  */
-import type { Result as ApiResult, TransactionIntent } from '../../../bridge/api'
+import type { TransactionIntent } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import { SignedGreeting, StudentMessage, TeacherMessage } from '../../../bridge/classRequests'
 import type {
   ClassBoard,
@@ -186,16 +187,16 @@ export class ClassHost {
     if ('teacher' in body) {
       if (!this.init.isTeacher(body['teacher'])) return NOT_TEACHER
       const message = parse(TeacherMessage, body)
-      return message.ok ? this.#handleTeacher(node, message.value) : malformed(message.problem)
+      return message.ok ? this.#handleTeacher(node, message.value) : malformed(message.detail)
     }
     const state = this.#state
     if (state === null) return errorReply(409, 'no-class', 'No class is open in this room at the moment.')
     if ('text' in body) {
       const greeting = parse(SignedGreeting, body)
-      return greeting.ok ? this.#handleGreeting(state, greeting.value) : malformed(greeting.problem)
+      return greeting.ok ? this.#handleGreeting(state, greeting.value) : malformed(greeting.detail)
     }
     const message = parse(StudentMessage, body)
-    return message.ok ? this.#handleStudent(state, message.value) : malformed(message.problem)
+    return message.ok ? this.#handleStudent(state, message.value) : malformed(message.detail)
   }
 
   /** Records a request from a teacher or a projector view, and opens the class if necessary. */

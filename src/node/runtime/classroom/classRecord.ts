@@ -5,7 +5,7 @@
 import * as v from 'valibot'
 import { OwnQuestion } from '../../../bridge/classRequests'
 import { Finite, parseJson } from '../../../bridge/parse'
-import type { Parsed } from '../../../bridge/parse'
+import type { Result } from '../../../core/result'
 import { SavedClass } from '../../classroom/savedClass'
 
 /** The version of the saved format. */
@@ -63,4 +63,4 @@ export function createClassRecordWriter(
   }
 }
 
-export const parseClassRecord = (text: string): Parsed<ClassRecord> => parseJson(ClassRecord, text)
+export const parseClassRecord = (text: string): Result<ClassRecord> => parseJson(ClassRecord, text)

@@ -72,7 +72,7 @@ export class StudentSessions {
    */
   greet(state: ClassState, { publicKey, signature, text }: SignedGreeting, now: number): string | ClassReply {
     const greeting = parseJson(Greeting, text)
-    if (!greeting.ok) return malformed(`in "text", ${greeting.problem}`)
+    if (!greeting.ok) return malformed(`in "text", ${greeting.detail}`)
     const { at: greetedAt, formerToken = '', name, replaces } = greeting.value
     if (Math.abs(greetedAt - now) >= MAX_GREETING_AGE_MS) return BAD_GREETING
     if (greetedAt <= (this.#sessions.get(publicKey)?.greetedAt ?? -Infinity)) return BAD_GREETING

@@ -2,7 +2,7 @@
  * Signs transactions for the library's outbox without sending them. The outbox stores each one first and
  * then has the node adopt it, so that a request can never get two nonces.
  */
-import type { Result as ApiResult } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { SignedTransaction } from '../../../bridge/outbox'
 import { MAX_MEMPOOL_PER_SENDER } from '../../../core/limits'
 import { fail } from '../../../core/result'

@@ -1,5 +1,5 @@
 /** Holds the final blocks that a light node has verified until their readers have caught up. */
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { FinalHead } from '../../../bridge/views/light'
 
 /** How many blocks a reader may fall behind. They take about two megabytes. */
@@ -28,7 +28,7 @@ export class FinalHeadLog {
   }
 
   /** Waits for blocks above the height, or for the newest block if the height is null. */
-  async above(height: number | null): Promise<Result<FinalHead[]>> {
+  async above(height: number | null): Promise<ApiResult<FinalHead[]>> {
     const all = (this.#heads ??= [...this.recent()])
     while (!this.#hasEnded) {
       if (height !== null && height < this.#discardedUpTo)

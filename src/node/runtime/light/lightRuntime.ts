@@ -13,12 +13,8 @@ import type { Block } from '../../../core/schema'
 import type { BlockAudit, BlockCheck } from '../../../bridge/audit'
 import type { ChannelCursor, ChannelStep } from '../../../bridge/channels'
 import type { CertificateCheck } from '../../../bridge/blockVotes'
-import type {
-  Failure as ApiFailure,
-  Result as ApiResult,
-  SharedCheckpoint,
-  TransactionIntent
-} from '../../../bridge/api'
+import type { SharedCheckpoint, TransactionIntent } from '../../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
 import type {
   AgentAccount,
   AgentTrust,

@@ -2,7 +2,7 @@
  * Compares a link's trusted checkpoint with the local store before a light node starts, so that a
  * link never overwrites an existing chain.
  */
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { Checkpoint as NamedCheckpoint } from '../../../bridge/views/light'
 import { equalBytes, fromHex, toHex } from '../../../core/encoding/bytes'
 import type { Checkpoint } from '../../../core/light/stateHeader'
@@ -52,7 +52,7 @@ export async function startingCheckpoint(
   networkId: string,
   linkCheckpoint: NamedCheckpoint & { isRequired?: boolean },
   notify: (message: string) => void = () => undefined
-): Promise<Result<Checkpoint | undefined>> {
+): Promise<ApiResult<Checkpoint | undefined>> {
   // The value may come from browser storage, so its type cannot be trusted.
   const { height, hash: text } = linkCheckpoint as { height: unknown; hash: unknown }
   const hash = typeof text === 'string' ? fromHex(text) : null

@@ -1,5 +1,5 @@
 /** Looks up one agent in the state after the newest final block. */
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { AgentAccount } from '../../../bridge/lookups'
 import { agentIdOf } from '../../../core/crypto/signing'
 import { equalBytes, fromHex, toHex } from '../../../core/encoding/bytes'
@@ -12,7 +12,7 @@ const BAD_KEY = {
   message: 'Identify an agent by its public key of 64 hex digits, or by its id of 40 hex digits.'
 } as const
 
-export function agentAccount(core: NodeCore, keyOrId: string): Result<AgentAccount> {
+export function agentAccount(core: NodeCore, keyOrId: string): ApiResult<AgentAccount> {
   if (typeof keyOrId !== 'string' || !/^([0-9a-f]{40}|[0-9a-f]{64})$/i.test(keyOrId)) return BAD_KEY
   const bytes = fromHex(keyOrId.toLowerCase())!
   const { state, height, hash } = core.tree.final

@@ -1,5 +1,5 @@
 /** Reads a custom transaction kind's memory in the state after the newest final block. */
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { CustomState } from '../../../bridge/lookups'
 import { toJson } from '../../../core/state/customJson'
 import { customMemory } from '../../../core/state/customRegistry'
@@ -8,7 +8,7 @@ import type { NodeCore } from '../../full/nodeCore'
 import { CUSTOM_KIND_FIELD } from '../../intents/customIntent'
 import { apiFailure } from '../../intents/rejectionMessages'
 
-export function customState(core: NodeCore, name: string): Result<CustomState> {
+export function customState(core: NodeCore, name: string): ApiResult<CustomState> {
   const kind = CUSTOM_KIND_FIELD.read(name)
   if (kind === undefined) return CUSTOM_KIND_FIELD.rejection
   const { state, height, hash } = core.tree.final

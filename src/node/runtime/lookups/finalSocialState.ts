@@ -1,5 +1,5 @@
 /** Reads trust and disputes from a full node's state after the newest final block. */
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { AgentTrust, DisputeList } from '../../../bridge/lookups'
 import { fromHex } from '../../../core/encoding/bytes'
 import { conflictAt } from '../../../core/state/conflicts'
@@ -8,7 +8,7 @@ import type { NodeCore } from '../../full/nodeCore'
 import { agentAccount } from './agentAccount'
 import { describeDisputes, describeTrust } from './socialState'
 
-export function finalTrust(core: NodeCore, keyOrId: string): Result<AgentTrust> {
+export function finalTrust(core: NodeCore, keyOrId: string): ApiResult<AgentTrust> {
   const account = agentAccount(core, keyOrId)
   if (!account.ok) return account
   const state = core.tree.final.state!

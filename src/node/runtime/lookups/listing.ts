@@ -2,7 +2,7 @@
  * Paginated lists of a node's peers, agents, alliances, pending transactions and memes, for
  * scripts.
  */
-import type { Result as ApiResult } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { ListName, ListPage } from '../../../bridge/views/lists'
 import type { NodeSlices } from '../../../bridge/views/update'
 import { fromHex } from '../../../core/encoding/bytes'

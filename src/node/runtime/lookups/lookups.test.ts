@@ -1,6 +1,6 @@
 /** Tests look-ups of transactions and agents on real nodes, with a virtual clock and network. */
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import { createGenesis } from '../../../core/chain/genesis'
 import { MIN_MEMPOOL_TRANSACTIONS } from '../../../core/chain/mempool'
 import { createSigner } from '../../../core/crypto/ed25519'
@@ -29,7 +29,7 @@ const signerOf = (index: number) => createSigner(secretOf(index), nodeFastSign)
 const [FOUNDER, ALICE, BOB, COFOUNDER] = [0, 1, 2, 3]
 const keyOf = (index: number): string => toHex(signerOf(index).publicKey)
 
-function valueOf<T>(result: Result<T>): T {
+function valueOf<T>(result: ApiResult<T>): T {
   if (!result.ok) throw new Error(`${result.code}: ${result.message}`)
   return result.value
 }

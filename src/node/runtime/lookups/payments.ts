@@ -1,5 +1,5 @@
 /** Finds the payments to an account in final blocks, for both kinds of node. */
-import type { Failure, Result } from '../../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
 import type { Payment, PaymentPage } from '../../../bridge/lookups'
 import { blockHash } from '../../../core/crypto/signing'
 import { toHex } from '../../../core/encoding/bytes'
@@ -16,7 +16,7 @@ import { idOf } from '../../transactions/journal'
  */
 const MAX_REMEMBERED_PAYMENTS = 100_000
 
-const historyUnavailable = (height: number): Failure => ({
+const historyUnavailable = (height: number): ApiFailure => ({
   ok: false,
   code: 'history-unavailable',
   message: `No peer supplies block #${height} in a form that this node can verify, so payments from there on cannot be listed. The block may have been pruned. Join through a server that stores every block, or read the balance with account() and continue from its height.`
@@ -34,7 +34,7 @@ export class PaymentFinder {
   constructor(private readonly networkId: Uint8Array) {}
 
   /** @param blocks consecutive final blocks from `fromHeight` on, or none if they are unavailable */
-  page(to: string, fromHeight: number, blocks: readonly Block[]): Result<PaymentPage> {
+  page(to: string, fromHeight: number, blocks: readonly Block[]): ApiResult<PaymentPage> {
     if (blocks.length === 0) return historyUnavailable(fromHeight)
     const places = blocks.map(({ header }) => ({
       height: header.height,

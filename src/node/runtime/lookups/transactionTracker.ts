@@ -2,7 +2,7 @@
  * Answers look-ups by transaction id. It observes the mempool and the final chain after each input
  * to the core, and changes neither.
  */
-import type { Result } from '../../../bridge/api'
+import type { ApiResult } from '../../../bridge/apiResult'
 import type { PendingTransaction, TransactionStatus } from '../../../bridge/lookups'
 import type { BlockEntry } from '../../../core/chain/blockTree'
 import type { Transaction } from '../../../core/schema'
@@ -62,7 +62,7 @@ export class TransactionTracker {
     }
   }
 
-  async find(text: string): Promise<Result<TransactionStatus>> {
+  async find(text: string): Promise<ApiResult<TransactionStatus>> {
     if (!isTransactionId(text)) return BAD_TRANSACTION_ID
     const id = text.toLowerCase()
     const own = this.core.journal.find(id)
@@ -110,7 +110,7 @@ export class TransactionTracker {
     return block === undefined ? null : { height: block.height, blockHash: block.hash }
   }
 
-  #unknown(): Result<never> {
+  #unknown(): ApiResult<never> {
     const from = this.#openIndex().oldestHeight
     const to = this.core.tree.final.height
     const searched = from > to ? '' : ` or in final blocks ${from} to ${to}`

@@ -1,11 +1,11 @@
 /** Starts the proof-of-space miner and its thread when they are first needed, and stops them. */
-import type { Failure, Result } from '../../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
 import type { SpaceCommand, SpaceView } from '../../../bridge/space'
 import { Miner, emptySpaceView, plotFailure } from './miner'
 import type { MinerHost } from './miner'
 import type { PlotThread } from './plotService'
 
-const NO_PLOTS: Failure = {
+const NO_PLOTS: ApiFailure = {
   ok: false,
   code: 'no-plots',
   message: 'This node has no storage for plots. It only holds one small plot in memory.'
@@ -53,7 +53,7 @@ export class MinerLauncher {
   }
 
   /** @param command null to only read the state of the plots */
-  async runCommand(command: SpaceCommand | null): Promise<Result<SpaceView>> {
+  async runCommand(command: SpaceCommand | null): Promise<ApiResult<SpaceView>> {
     let miner: Miner | null
     try {
       // A read must not create the plot folder.

@@ -2,7 +2,7 @@
  * Loads memes for display. Records come from the state, and contents come from the blocks that
  * published them, which may be in memory, in storage or on a peer.
  */
-import type { Failure as ApiFailure, Result as ApiResult } from '../../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
 import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../../bridge/memes'
 import { fromHex, fromUtf8, toHex } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'

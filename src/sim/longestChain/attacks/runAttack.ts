@@ -1,5 +1,5 @@
 /** Validates a request for an attack and runs it on the longest-chain model. */
-import type { Failure, Result } from '../../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
 import { ATTACK_INTERVAL_MS, ATTACK_LIMITS, isInRange } from '../../../bridge/longestChainAttacks'
 import type { Attack, AttackBatch, AttackRun, Range, Tally } from '../../../bridge/longestChainAttacks'
 import type { ChainScript } from '../../../bridge/longestChain'
@@ -42,7 +42,7 @@ function settingsOf(attack: Attack): Setting[] {
   }
 }
 
-function validate({ attack, seed, first, count }: AttackBatch): Failure | null {
+function validate({ attack, seed, first, count }: AttackBatch): ApiFailure | null {
   const settings: Setting[] = [
     ...settingsOf(attack),
     ['the seed', seed, ATTACK_LIMITS.seed],
@@ -74,7 +74,7 @@ function scriptOf(attack: Attack, seed: number, number: number, power: number[])
   return { seed: runSeed, nodes: power.length, pace: ATTACK_INTERVAL_MS, acts: [], power }
 }
 
-export function runAttacks(batch: AttackBatch): Result<Tally[]> {
+export function runAttacks(batch: AttackBatch): ApiResult<Tally[]> {
   const failure = validate(batch)
   if (failure !== null) return failure
   const { attack, seed, first, count } = batch
@@ -87,7 +87,7 @@ export function runAttacks(batch: AttackBatch): Result<Tally[]> {
   return { ok: true, value: tallies }
 }
 
-export function traceAttack(attack: Attack, seed: number, number: number): Result<AttackRun> {
+export function traceAttack(attack: Attack, seed: number, number: number): ApiResult<AttackRun> {
   const failure = validate({ attack, seed, first: number, count: 1 })
   if (failure !== null) return failure
   const unrecorded: EventKind[] = []

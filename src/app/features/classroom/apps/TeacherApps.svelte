@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Result } from '../../../../bridge/api'
+  import type { ApiResult } from '../../../../bridge/apiResult'
   import { isExampleApp, type AppFile, type AppSummary, type ClassApps } from '../../../../bridge/apps'
   import type { AppCommand } from '../../../../bridge/appSchemas'
   import type { ClassBoard } from '../../../../bridge/classroom'
@@ -38,7 +38,7 @@
     if (offersHeading) bringIntoView(offersHeading)
   }
 
-  function valueOf<T>(result: Result<T>): T | undefined {
+  function valueOf<T>(result: ApiResult<T>): T | undefined {
     onfailure(result.ok ? '' : result.message)
     return result.ok ? result.value : undefined
   }

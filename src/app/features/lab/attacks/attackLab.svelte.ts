@@ -1,5 +1,6 @@
 /** The state of an attack screen: one sample run and a measurement, both from one worker. */
-import type { Result, SimApi } from '../../../../bridge/api'
+import type { SimApi } from '../../../../bridge/api'
+import type { ApiResult } from '../../../../bridge/apiResult'
 import type { Connection } from '../../../../bridge/client'
 import { messageOf } from '../../../../bridge/errorMessage'
 import type { Attack, AttackRun } from '../../../../bridge/longestChainAttacks'
@@ -37,7 +38,7 @@ export class AttackLab<Kind extends Attack, Results> {
   }
 
   /** Starts a measurement and cancels the one in progress. */
-  async measure(run: (api: SimApi, sampling: Sampling<Results>) => Promise<Result<Results>>): Promise<void> {
+  async measure(run: (api: SimApi, sampling: Sampling<Results>) => Promise<ApiResult<Results>>): Promise<void> {
     this.#measuring.abort()
     const { signal } = (this.#measuring = new AbortController())
     this.progress = 0

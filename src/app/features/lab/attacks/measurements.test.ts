@@ -3,7 +3,7 @@
  * interval, because the tests make dozens of them. The seeds are fixed, so the results are too.
  */
 import { describe, expect, it, vi } from 'vitest'
-import type { Result } from '../../../../bridge/api'
+import type { ApiResult } from '../../../../bridge/apiResult'
 import { giveUpDeficit, type Attack, type AttackBatch } from '../../../../bridge/longestChainAttacks'
 import { runAttacks } from '../../../../sim/longestChain/attacks/runAttack'
 import { proportionOf, shareOf, sumOf, type Estimate } from './estimates'
@@ -13,7 +13,7 @@ import { exactSuccess, nakamotoSuccess, selfishShare } from './theory'
 const Z_999 = 3.29
 const api = { runAttacks: async (batch: AttackBatch) => runAttacks(batch) }
 
-function valueOf<T>(result: Result<T>): T {
+function valueOf<T>(result: ApiResult<T>): T {
   if (!result.ok) throw new Error(result.message)
   return result.value
 }

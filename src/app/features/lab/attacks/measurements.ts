@@ -1,5 +1,6 @@
 /** Measures the attacks in the simulator's worker, and puts the theory beside each measurement. */
-import type { Failure, Result, SimApi } from '../../../../bridge/api'
+import type { SimApi } from '../../../../bridge/api'
+import type { ApiFailure, ApiResult } from '../../../../bridge/apiResult'
 import { ATTACK_LIMITS, SYBIL_OTHERS, SYBIL_PERCENT, giveUpDeficit } from '../../../../bridge/longestChainAttacks'
 import type { Attack, Tally } from '../../../../bridge/longestChainAttacks'
 import { attackText } from '../../../i18n/attacks'
@@ -22,7 +23,7 @@ export interface Sampling<T> {
 const DOUBLE_SPEND_RUNS = { default: 500, batch: 100 }
 const SHARE_RUNS = { default: 30, batch: 30 }
 
-const CANCELLED: Failure = { ok: false, code: 'cancelled', message: attackText.cancelled }
+const CANCELLED: ApiFailure = { ok: false, code: 'cancelled', message: attackText.cancelled }
 
 /** Runs the attacks in turn, one batch at a time, so that all points become precise together. */
 async function measure<T>(
@@ -31,7 +32,7 @@ async function measure<T>(
   sizes: typeof SHARE_RUNS,
   { seed = 1, runs = sizes.default, signal, onProgress }: Sampling<T>,
   summarise: (tallies: readonly (readonly Tally[])[]) => T
-): Promise<Result<T>> {
+): Promise<ApiResult<T>> {
   const isCancelled = () => signal?.aborted === true
   const tallies = attacks.map((): Tally[] => [])
   for (let done = 0; done < runs; done += sizes.batch) {
@@ -70,7 +71,7 @@ export function measureDoubleSpend(
   api: AttackApi,
   { percent }: { percent: number },
   sampling: Sampling<DoubleSpendResults> = {}
-): Promise<Result<DoubleSpendResults>> {
+): Promise<ApiResult<DoubleSpendResults>> {
   const q = percent / 100
   const deficit = giveUpDeficit(percent)
   const depths = Array.from({ length: ATTACK_LIMITS.confirmations.max + 1 }, (_, depth) => depth)
@@ -103,7 +104,7 @@ export function measureSelfishMining(
   api: AttackApi,
   { gammaPercent }: { gammaPercent: number },
   sampling: Sampling<SelfishMiningResults> = {}
-): Promise<Result<SelfishMiningResults>> {
+): Promise<ApiResult<SelfishMiningResults>> {
   const gamma = gammaPercent / 100
   const attacks = SELFISH_PERCENTS.map((percent): Attack => ({ kind: 'selfishMining', percent, gammaPercent }))
   return measure(api, attacks, SHARE_RUNS, sampling, tallies => ({
@@ -131,7 +132,7 @@ const SYBIL_IDENTITIES = [1, 2, 4, 8, 12, 16]
  * Measures the share of the blocks that one participant gets with several identities: when every
  * identity has the same chance, and when chances follow hash power.
  */
-export function measureSybil(api: AttackApi, sampling: Sampling<SybilResults> = {}): Promise<Result<SybilResults>> {
+export function measureSybil(api: AttackApi, sampling: Sampling<SybilResults> = {}): Promise<ApiResult<SybilResults>> {
   const attacks = SYBIL_IDENTITIES.flatMap((identities): Attack[] => [
     { kind: 'sybil', identities, chances: 'identity' },
     { kind: 'sybil', identities, chances: 'hashPower' }

@@ -1,4 +1,5 @@
-import type { FlawedRuleReport, Result, SimApi } from '../../../../bridge/api'
+import type { FlawedRuleReport, SimApi } from '../../../../bridge/api'
+import type { ApiResult } from '../../../../bridge/apiResult'
 import { MIN_PACE_MS } from '../../../../bridge/lab'
 import { momentAt, type Moment } from '../moment'
 import type { Narration } from '../narration'
@@ -12,7 +13,7 @@ export const TRIAL_SIDES = ['written', 'sound'] as const
 export type TrialSide = (typeof TRIAL_SIDES)[number]
 
 /** Records a flawed rule and its sound replacement, with the rule's stored seed if `seed` is null. */
-export const runTrial = (api: SimApi, id: string, seed: number | null): Promise<Result<FlawedRuleReport>> =>
+export const runTrial = (api: SimApi, id: string, seed: number | null): Promise<ApiResult<FlawedRuleReport>> =>
   api.asWritten({ asWritten: id, told: true, seeks: true, ...(seed !== null && { seed }) })
 
 /** Plays back the two recorded runs of a flawed rule. It opens at the failure. */

@@ -1,5 +1,6 @@
 /** The building blocks of the lessons' experiments: runs, and questions about a trace. */
-import type { Result, SimApi } from '../../../../bridge/api'
+import type { SimApi } from '../../../../bridge/api'
+import type { ApiResult } from '../../../../bridge/apiResult'
 import { FATES, LAB_MESSAGE_KINDS } from '../../../../bridge/lab'
 import type { LabScript } from '../../../../bridge/lab'
 import { formatLabLink } from '../../../../bridge/labLink'
@@ -14,7 +15,7 @@ import type { Outcome } from './lesson'
 /** The virtual length of most runs, which is enough for seven blocks. */
 const RUN_MS = 15_500
 
-export function valueOf<T>(result: Result<T>): T {
+export function valueOf<T>(result: ApiResult<T>): T {
   if (!result.ok) throw new Error(result.message)
   return result.value
 }

@@ -2,7 +2,7 @@
  * The playback state for the last few minutes of the real room. Playback follows new messages only
  * while it is at the end of the recording.
  */
-import type { Result } from '../../../../bridge/api'
+import type { ApiResult } from '../../../../bridge/apiResult'
 import type { ReceivedBlock, ArrivalHistory } from '../../../../bridge/arrivalHistory'
 import type { Hex } from '../../../../bridge/hex'
 import type { AgentView } from '../../../../bridge/views/agents'
@@ -30,7 +30,7 @@ export class RoomPlayback extends Playback {
 
   /** @param firstHeight the height at which the replay opens, or null for the latest final one */
   constructor(
-    readonly fetchPast: (since: number) => Promise<Result<ArrivalHistory>>,
+    readonly fetchPast: (since: number) => Promise<ApiResult<ArrivalHistory>>,
     readonly roomInfo: () => RoomInfo,
     readonly firstHeight: number | null = null
   ) {

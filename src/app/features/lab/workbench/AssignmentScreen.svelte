@@ -66,7 +66,7 @@
       <AssignmentBody assignment={parsed.value} {address} />
     {:else}
       <h1 tabindex="-1">{text.cannotOpen}</h1>
-      <p class="caution" role="alert">{notice ?? parsed.problem}</p>
+      <p class="caution" role="alert">{notice ?? parsed.message}</p>
       <div class="actions">
         {@render openButton()}
         <a class="button" href={ASSIGNMENT_ADDRESS}>{text.heading}</a>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Result } from '../../../../bridge/api'
+  import type { ApiResult } from '../../../../bridge/apiResult'
   import type { Hex } from '../../../../bridge/hex'
   import type { MemeView } from '../../../../bridge/memes'
   import { memeText } from '../../../i18n/memes'
@@ -22,7 +22,7 @@
   let { id, hidden }: { id: Hex; hidden: HiddenMemes } = $props()
   const { session, router } = useApp()
   const text = memeText.gallery
-  let result = $state.raw<Result<MemeView> | null>(null)
+  let result = $state.raw<ApiResult<MemeView> | null>(null)
   const version = $derived(session.node.social?.memes.version)
   const finalHeight = $derived(session.node.status?.finalHeight)
   $effect(() => {

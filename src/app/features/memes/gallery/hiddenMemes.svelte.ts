@@ -3,7 +3,7 @@
  * affects only this device and removes nothing from the chain. The list can be shared as text, for
  * example between a teacher and a class.
  */
-import type { Result } from '../../../../bridge/api'
+import type { ApiResult } from '../../../../bridge/apiResult'
 import { extractPastedJson } from '../../../../core/encoding/pastedText'
 import { loadJson, saveJson, onStorageChange } from '../../../session/browserStorage'
 import { classModeration } from '../classModeration.svelte'
@@ -82,7 +82,7 @@ export class HiddenMemes {
    * @returns The number of memes and creators added, or a `bad-list` error if `text` is not a valid
    *   list.
    */
-  importList(text: string): Result<number> {
+  importList(text: string): ApiResult<number> {
     const list = parseList(text)
     if (list === null)
       return {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Result } from '../../../../bridge/api'
+  import type { ApiResult } from '../../../../bridge/apiResult'
   import type { Hex } from '../../../../bridge/hex'
   import type { MemeInspection, MemeView } from '../../../../bridge/memes'
   import { audienceText } from '../../../i18n/memeAudience'
@@ -43,7 +43,7 @@
   /** The side length of an exported PNG. */
   const EXPORT_SIDE_PX = 1080
 
-  let inspection = $state.raw<Result<MemeInspection> | null>(null)
+  let inspection = $state.raw<ApiResult<MemeInspection> | null>(null)
   let latestRequestId = 0
   let sending = $state(false)
   let failure = $state('')

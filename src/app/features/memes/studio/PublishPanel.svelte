@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { MemeInspection } from '../../../../bridge/memes'
-  import type { Result } from '../../../../bridge/api'
+  import type { ApiResult } from '../../../../bridge/apiResult'
   import { memeText } from '../../../i18n/memes'
   import { useApp } from '../../../shell/appContext'
   import AgentSearch from '../../../ui/AgentSearch.svelte'
@@ -22,7 +22,7 @@
    * Shows the size, ID and score that the draft would have on the chain, and edits its caption,
    * tags and audience.
    */
-  let { studio, inspection }: { studio: StudioState; inspection: Result<MemeInspection> | null } = $props()
+  let { studio, inspection }: { studio: StudioState; inspection: ApiResult<MemeInspection> | null } = $props()
   const { session } = useApp()
   const id = $props.id()
   const text = memeText.publish
