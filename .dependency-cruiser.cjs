@@ -45,19 +45,23 @@ const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
 const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
 /** The protocol workbench and the data that it exchanges. */
-const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench(Faults|Scenario|Text)?[.]ts$']
+const WORKBENCH = ['^src/workbench/', '^src/bridge/workbench/workbench(Faults|Scenario|Text)?[.]ts$']
 /** The reader of a teacher's assignment, which the page and the command share. */
-const ASSIGNMENT = '^src/bridge/assignment[.]ts$'
+const ASSIGNMENT = '^src/bridge/workbench/assignment[.]ts$'
 /** The types that the page and the node share: display data, transaction requests and replies. */
 const BRIDGE_TYPES = [
-  '^src/bridge/(views/[a-z]+|api|apiResult|apps|blockVotes|audit|channels|hex|intents|lookups|outbox|memes|alliances|conflicts|space|classroom|simulatedStudents|arrivalHistory|resubmission|persuasion|contest|standings|transactionFields)[.]ts$'
+  '^src/bridge/(views/[a-z]+|api|apiResult|hex|space|contest/contest)[.]ts$',
+  '^src/bridge/apps/(apps|channels|outbox)[.]ts$',
+  '^src/bridge/chain/(arrivalHistory|audit|blockVotes|intents|lookups|resubmission|transactionFields)[.]ts$',
+  '^src/bridge/classroom/(classroom|simulatedStudents)[.]ts$',
+  '^src/bridge/social/(alliances|conflicts|memes|persuasion|standings)[.]ts$'
 ]
 /** The characters of the bots and the faces of a room's members, which the page, the node and the simulator share. */
-const CAST = '^src/bridge/(practiceNodes|faces)[.]ts$'
+const CAST = '^src/bridge/social/(practiceNodes|faces)[.]ts$'
 /** The schemas of a class's messages, which the page and the host share, and their library. */
-const CLASS_SCHEMAS = ['^src/bridge/(parse|classRequests|classQuestions|classFrames)[.]ts$', ...npm('valibot/')]
+const CLASS_SCHEMAS = ['^src/bridge/(parse|classroom/class(Requests|Questions|Frames))[.]ts$', ...npm('valibot/')]
 /** The lab's requests, replies and link format, which the page and the simulator share. */
-const LAB = '^src/bridge/(lab(Link)?|longestChain[A-Za-z]*)[.]ts$'
+const LAB = '^src/bridge/lab/'
 /**
  * The interfaces between a node and its platform, and the mapping from peer ids to keys. The clock
  * interface has its own file, so that deterministic code can import it without the other
@@ -72,7 +76,7 @@ const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
 /**
  * The entry points that start the simulator: its worker, `quorumble try` and the dispatcher of commands.
  */
-const SIM_STARTERS = '^(workers/sim[.]worker|server/cli/(command|tryCommand))[.]ts$'
+const SIM_STARTERS = '^(workers/sim[.]worker|server/cli/(command|agent/tryCommand))[.]ts$'
 /** Adapters that depend on Node.js. */
 const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
 /** The only file in the page that connects the WebRTC bridge. */

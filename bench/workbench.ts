@@ -5,8 +5,8 @@
  * process exit with code 1.
  */
 import { readFileSync } from 'node:fs'
-import { plantBug, REFERENCE_PROTOCOLS } from '../src/bridge/referenceProtocols'
-import { DEFAULT_RUNS, type PlantedBug } from '../src/bridge/workbench'
+import { plantBug, REFERENCE_PROTOCOLS } from '../src/bridge/workbench/referenceProtocols'
+import { DEFAULT_RUNS, type PlantedBug } from '../src/bridge/workbench/workbench'
 import { nativeInterpreter } from '../src/platform/sandbox/testing/nativeInterpreter'
 import { check } from '../src/workbench/check'
 import { median } from './measure'

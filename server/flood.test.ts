@@ -15,7 +15,7 @@ import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../src/core/li
 import { Transaction } from '../src/core/schema'
 import { compose } from '../src/core/testing/network'
 import { nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { readOptions } from './cli/options'
+import { readOptions } from './cli/options/options'
 import { openNode } from './node/openNode'
 import { startServer } from './server'
 

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { runCheckCommand } from './cli/check/checkCommand'
-import { readTryOptions, runTry } from './cli/tryCommand'
+import { readTryOptions, runTry } from './cli/agent/tryCommand'
 import { verifyProofFile } from './cli/verifyCommand'
 import { checkProtocol } from './library/library'
 import {

@@ -4,7 +4,7 @@
  */
 import { expose } from 'comlink'
 import { RTC_PORT_MESSAGE } from '../src/bridge/api'
-import { LISTENING } from '../src/bridge/retryingWorker'
+import { LISTENING } from '../src/bridge/workers/retryingWorker'
 import { NodeService } from '../src/tab/nodeService'
 
 const rtcPort = new Promise<MessagePort | null>(resolve => {

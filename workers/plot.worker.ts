@@ -1,6 +1,6 @@
 /** The worker that generates and scans the proof-of-space plots of a tab's agent. */
 import { expose } from 'comlink'
-import { LISTENING } from '../src/bridge/retryingWorker'
+import { LISTENING } from '../src/bridge/workers/retryingWorker'
 import { PlotService } from '../src/node/runtime/plots/plotService'
 import { yieldToEventLoop } from '../src/platform/yieldToEventLoop'
 import { openPlotFolder } from '../src/platform/browser/plotFolder'

@@ -1,6 +1,6 @@
 /** The worker that verifies proof files for the page. */
 import { expose } from 'comlink'
-import { LISTENING } from '../src/bridge/retryingWorker'
+import { LISTENING } from '../src/bridge/workers/retryingWorker'
 import { createWebCryptoFastVerifier } from '../src/platform/crypto/webCryptoFast'
 import { ProofChecker } from '../src/tab/proofChecker'
 

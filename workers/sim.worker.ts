@@ -1,6 +1,6 @@
 /** The worker that runs a tab's simulator. */
 import { expose } from 'comlink'
-import { LISTENING } from '../src/bridge/retryingWorker'
+import { LISTENING } from '../src/bridge/workers/retryingWorker'
 import { systemClock } from '../src/platform/systemClock'
 import { SimService } from '../src/sim/service/simService'
 import type { SimPlatform } from '../src/sim/engine/simulation'

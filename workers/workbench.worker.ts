@@ -1,6 +1,6 @@
 /** The worker that runs and attacks the protocols that users write. */
-import { LISTENING } from '../src/bridge/retryingWorker'
-import type { WorkbenchJob } from '../src/bridge/workbench'
+import { LISTENING } from '../src/bridge/workers/retryingWorker'
+import type { WorkbenchJob } from '../src/bridge/workbench/workbench'
 import { serveWorkbench } from '../src/platform/sandbox/serveWorkbench'
 
 const serving = serveWorkbench(note => self.postMessage(note))

@@ -1,6 +1,6 @@
 /** Runs `quorumble testnet` from the built package, as a user who has installed it would. */
 import { fileURLToPath } from 'node:url'
-import type { TransactionStatus } from '../../src/bridge/lookups'
+import type { TransactionStatus } from '../../src/bridge/chain/lookups'
 import { createSigner } from '../../src/core/crypto/ed25519'
 import { signTransaction, transactionId } from '../../src/core/crypto/signing'
 import { fromHex, toHex } from '../../src/core/encoding/bytes'

@@ -4,10 +4,10 @@
  * server on port 8080. Ctrl-C stops both.
  */
 import { spawn } from 'node:child_process'
-import { onParentExit, PARENT_EXIT_MESSAGE } from '../../server/cli/parentExit.mjs'
+import { onParentExit, PARENT_EXIT_MESSAGE } from '../../server/cli/process/parentExit.mjs'
 import { ensureInstalled } from './setup.mjs'
 import { root, toolCommand } from './runCommand.mjs'
-import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../../server/cli/stopSignals.mjs'
+import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../../server/cli/process/stopSignals.mjs'
 
 const SERVER_PORT = 8080
 

@@ -5,11 +5,11 @@
  */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
-import { onParentExit, PARENT_EXIT_MESSAGE } from '../../server/cli/parentExit.mjs'
+import { onParentExit, PARENT_EXIT_MESSAGE } from '../../server/cli/process/parentExit.mjs'
 import { ensurePageBuilt } from './buildPage.mjs'
 import { ensureInstalled } from './setup.mjs'
 import { root } from './runCommand.mjs'
-import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../../server/cli/stopSignals.mjs'
+import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../../server/cli/process/stopSignals.mjs'
 
 const SUBCOMMANDS = ['agent', 'check', 'mine', 'page', 'sim', 'testnet', 'try', 'verify']
 /** The subcommands that use nothing of the built page. */

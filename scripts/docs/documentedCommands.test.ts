@@ -16,8 +16,8 @@ import type { ScriptView } from '../../src/agent/script/view'
 import type { Status } from '../../src/bridge/views/status'
 import { findFreePort } from '../../src/platform/server/freePort'
 import { openSandbox } from '../../src/platform/sandbox/quickjs'
-import { readOptions } from '../../server/cli/options'
-import { SERVER_FLAGS } from '../../server/cli/serverFlags'
+import { readOptions } from '../../server/cli/options/options'
+import { SERVER_FLAGS } from '../../server/cli/options/serverFlags'
 import { STOP_CHANNEL, stopCleanly } from '../../server/testing/stopCleanly'
 import { TESTNET_FLAGS } from '../../server/testnet/command'
 import { FLAGS as SIM_FLAGS } from '../../src/sim/cli/flags'
@@ -362,7 +362,7 @@ describe('a user who copies commands from the documentation', { tags: 'slow' }, 
  * point.
  */
 const OPTION_FILES: Record<string, string> = {
-  start: 'server/cli/serverFlags.ts',
+  start: 'server/cli/options/serverFlags.ts',
   sim: 'src/sim/cli/flags.ts',
   testnet: 'server/testnet/command.ts'
 }

@@ -29,11 +29,11 @@ const SECTIONS: readonly Section[] = [
       'src/node/recovery/coordinator.ts SILENCE_SLOTS',
       'src/node/classroom/roster.ts MAX_STUDENTS MAX_REMOVED MAX_KEYS_PER_PLACE',
       'src/node/classroom/questionHistory.ts MAX_QUESTIONS',
-      'src/bridge/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_OPTIONS MAX_OPTION_LENGTH',
+      'src/bridge/classroom/classQuestions.ts MAX_PREPARED_QUESTIONS MAX_QUESTION_LENGTH MAX_OPTIONS MAX_OPTION_LENGTH',
       'src/app/features/classroom/questions/parseQuestions.ts MAX_QUESTIONS_TEXT_LENGTH',
       'src/app/features/classroom/questions/questionFile.ts MAX_QUESTIONS_FILE_BYTES',
       'src/node/runtime/classroom/simulatedClass.ts MAX_SIMULATED_STUDENTS',
-      'server/cli/optionValues.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
+      'server/cli/options/optionValues.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
       'src/core/social/blockEvaluation.ts MAX_TASTE_SLOTS'
     ]
   },
@@ -52,7 +52,7 @@ const SECTIONS: readonly Section[] = [
     limits: [
       'src/core/limits.ts MAX_POST_BYTES MAX_CHANNEL_NAME_BYTES MAX_BLOCK_POSTS MAX_BLOCK_POSTS_PER_SENDER MAX_CHANNEL_LENGTH MAX_CHANNELS MAX_CHANNELS_PER_AGENT CHANNEL_IDLE_MS',
       'src/library/app/actionSender.ts MAX_PENDING_ACTIONS',
-      'src/bridge/apps.ts MAX_APP_BYTES MAX_HOSTED_APPS MAX_APP_CHANNELS MAX_APP_PENDING_ACTIONS',
+      'src/bridge/apps/apps.ts MAX_APP_BYTES MAX_HOSTED_APPS MAX_APP_CHANNELS MAX_APP_PENDING_ACTIONS',
       'server/apps/classApps.ts MAX_OFFERED_BYTES',
       'src/library/app/state/plainData.ts MAX_ARRAY_LENGTH',
       'src/library/outbox/signer.ts MAX_SIGNED_ACTIONS',
@@ -125,7 +125,7 @@ const SECTIONS: readonly Section[] = [
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
       'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
       'src/agent/config/schema.ts MAX_SPEND_THOUSANDTHS',
-      'src/bridge/contest.ts MAX_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
+      'src/bridge/contest/contest.ts MAX_ENTRANTS MAX_AGENT_FILE_BYTES MAX_SEEDS MAX_CONTEST_BLOCKS'
     ]
   },
   {
@@ -139,7 +139,7 @@ const SECTIONS: readonly Section[] = [
       'src/node/runtime/lookups/finalIndex.ts MAX_INDEXED_BLOCKS MAX_INDEXED_TRANSACTIONS',
       'src/node/runtime/lookups/transactionTracker.ts MAX_REMEMBERED_DROPS',
       'src/platform/server/lockedFiles.ts LOCK_WAIT_MS',
-      'server/cli/shutdown.ts STOP_TIMEOUT_MS'
+      'server/cli/process/shutdown.ts STOP_TIMEOUT_MS'
     ]
   },
   {
@@ -156,15 +156,15 @@ const SECTIONS: readonly Section[] = [
     limits: [
       'src/sim/service/labScenario.ts MAX_LAB_NODES MAX_LAB_SECONDS',
       'src/app/features/lab/customRules/rulesDraft.svelte.ts MAX_DRAFTS',
-      'src/bridge/longestChain.ts MIN_CHAIN_PACE_MS MAX_HASH_POWER MAX_CHAIN_INTERVALS'
+      'src/bridge/lab/longestChain.ts MIN_CHAIN_PACE_MS MAX_HASH_POWER MAX_CHAIN_INTERVALS'
     ]
   },
   {
     heading: 'Protocol workbench',
     limits: [
-      'src/bridge/workbench.ts WORKBENCH_LIMITS.sourceLength WORKBENCH_LIMITS.nodes WORKBENCH_LIMITS.runs WORKBENCH_LIMITS.terminationMs',
-      'src/bridge/workbench.ts WORKBENCH_LIMITS.steps WORKBENCH_LIMITS.actionsPerStep WORKBENCH_LIMITS.messageLength',
-      'src/bridge/assignment.ts MAX_STAGES MAX_POINTS',
+      'src/bridge/workbench/workbench.ts WORKBENCH_LIMITS.sourceLength WORKBENCH_LIMITS.nodes WORKBENCH_LIMITS.runs WORKBENCH_LIMITS.terminationMs',
+      'src/bridge/workbench/workbench.ts WORKBENCH_LIMITS.steps WORKBENCH_LIMITS.actionsPerStep WORKBENCH_LIMITS.messageLength',
+      'src/bridge/workbench/assignment.ts MAX_STAGES MAX_POINTS',
       'server/library/protocolOptions.ts STEPS_PER_RUN MIN_STEP_LIMIT',
       'server/library/protocolSearch.ts RUN_CPU_SECONDS',
       'server/cli/check/submissions/submittedFiles.ts MAX_FILE_BYTES MAX_ARCHIVE_BYTES MAX_FOLDER_DEPTH',

@@ -1,7 +1,7 @@
 /** Measures the time and the messages that each reference protocol needs for its first decision. */
 import { readFileSync } from 'node:fs'
-import { REFERENCE_PROTOCOLS } from '../../src/bridge/referenceProtocols'
-import type { Fault, RunTrace } from '../../src/bridge/workbench'
+import { REFERENCE_PROTOCOLS } from '../../src/bridge/workbench/referenceProtocols'
+import type { Fault, RunTrace } from '../../src/bridge/workbench/workbench'
 import { nativeInterpreter } from '../../src/platform/sandbox/testing/nativeInterpreter'
 import { traceRun } from '../../src/workbench/check'
 

@@ -4,7 +4,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { exitCodeFor } from '../../server/cli/stopSignals.mjs'
+import { exitCodeFor } from '../../server/cli/process/stopSignals.mjs'
 
 /** How often new output is copied from the log to the terminal. */
 const FOLLOW_INTERVAL_MS = 500

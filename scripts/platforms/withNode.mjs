@@ -6,7 +6,7 @@
 import { spawn } from 'node:child_process'
 import { delimiter, join } from 'node:path'
 import { installFromConda, MICROMAMBA_REMEDY } from './conda.mjs'
-import { exitCodeFor, STOP_SIGNALS } from '../../server/cli/stopSignals.mjs'
+import { exitCodeFor, STOP_SIGNALS } from '../../server/cli/process/stopSignals.mjs'
 
 const USAGE = 'Usage: npm run with-node -- VERSION COMMAND…, for example: npm run with-node -- 22 npm test'
 const VERSION_PATTERN = /^\d+(\.\d+){0,2}$/

@@ -6,7 +6,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { askToStop } from '../../server/cli/stopSignals.mjs'
+import { askToStop } from '../../server/cli/process/stopSignals.mjs'
 
 /** The longest wait for anything. It exists only to end a step that hangs. */
 export const TIMEOUT_MS = 120_000

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readOptions } from '../cli/options'
+import { readOptions } from '../cli/options/options'
 import { publicMultiaddrs } from '../node/publicMultiaddrs'
 import { adapter } from '../testing/adapters'
 import { typedAddress } from './publicUrl'

@@ -1,9 +1,9 @@
 /** Serves `POST /api/class/apps`. Its bodies are large, so it reads only those of the teacher and the students. */
 import type { IncomingMessage } from 'node:http'
 import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
-import { CREDENTIAL_HEADER, MAX_APP_BYTES } from '../../src/bridge/apps'
-import type { ClassApps } from '../../src/bridge/apps'
-import { AppCommand } from '../../src/bridge/appSchemas'
+import { CREDENTIAL_HEADER, MAX_APP_BYTES } from '../../src/bridge/apps/apps'
+import type { ClassApps } from '../../src/bridge/apps/apps'
+import { AppCommand } from '../../src/bridge/apps/appSchemas'
 import { parseJson } from '../../src/bridge/parse'
 import { readRequestBody } from '../http/requestBody'
 import type { ServerNode } from '../node/serverNode'

@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as v from 'valibot'
-import { AppFileSchema, AppId, RoomAppSchema } from '../../src/bridge/appSchemas'
+import { AppFileSchema, AppId, RoomAppSchema } from '../../src/bridge/apps/appSchemas'
 import { parseJson } from '../../src/bridge/parse'
 import { renameWithRetry } from '../../src/platform/server/lockedFiles'
 import { printError } from '../../src/platform/server/output'

@@ -1,8 +1,8 @@
 /** Carries out the students' offers and the teacher's commands about applications. */
 import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
-import { checkAppFile } from '../../src/bridge/appFile'
-import type { AppFile, ClassApps } from '../../src/bridge/apps'
-import type { AppCommand } from '../../src/bridge/appSchemas'
+import { checkAppFile } from '../../src/bridge/apps/appFile'
+import type { AppFile, ClassApps } from '../../src/bridge/apps/apps'
+import type { AppCommand } from '../../src/bridge/apps/appSchemas'
 import type { Status } from '../../src/bridge/views/status'
 import { featuresOf } from '../../src/core/state/version'
 import type { HostedApp } from './appsFile'

@@ -1,9 +1,9 @@
 /** The applications that the teacher or the operator has accepted, beside the examples. */
 import { randomBytes } from 'node:crypto'
 import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
-import { titleOf } from '../../src/bridge/appFile'
-import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '../../src/bridge/apps'
-import type { AppFile, RoomApp } from '../../src/bridge/apps'
+import { titleOf } from '../../src/bridge/apps/appFile'
+import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '../../src/bridge/apps/apps'
+import type { AppFile, RoomApp } from '../../src/bridge/apps/apps'
 import { NO_APPS, readAppsFile, writeAppsFile } from './appsFile'
 import type { AppsRecord, HostedApp } from './appsFile'
 

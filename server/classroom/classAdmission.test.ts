@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { ClassUpdate, TeacherCommand } from '../../src/bridge/classroom'
+import type { ClassUpdate, TeacherCommand } from '../../src/bridge/classroom/classroom'
 import { classMessageHash } from '../../src/core/classroom/classSigning'
 import { toHex } from '../../src/core/encoding/bytes'
 import { signerAt } from '../../src/core/testing/network'

@@ -1,8 +1,8 @@
 /** Sends values of every JSON type to every field of the class's messages and of its saved file. */
 import fc from 'fast-check'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { ClassFrames, ClassUpdateSchema } from '../../src/bridge/classReplies'
-import type { ClassUpdate, StudentMessage, TeacherCommand } from '../../src/bridge/classroom'
+import { ClassFrames, ClassUpdateSchema } from '../../src/bridge/classroom/classReplies'
+import type { ClassUpdate, StudentMessage, TeacherCommand } from '../../src/bridge/classroom/classroom'
 import { parse } from '../../src/bridge/parse'
 import { classMessageHash } from '../../src/core/classroom/classSigning'
 import { toHex } from '../../src/core/encoding/bytes'

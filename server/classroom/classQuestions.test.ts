@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS } from '../../src/bridge/classQuestions'
-import type { ClassUpdate, OwnQuestion, TeacherCommand } from '../../src/bridge/classroom'
+import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS } from '../../src/bridge/classroom/classQuestions'
+import type { ClassUpdate, OwnQuestion, TeacherCommand } from '../../src/bridge/classroom/classroom'
 import { classMessageHash } from '../../src/core/classroom/classSigning'
 import { toHex } from '../../src/core/encoding/bytes'
 import { signerAt } from '../../src/core/testing/network'

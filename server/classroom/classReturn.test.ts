@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { ClassUpdate, TeacherCommand } from '../../src/bridge/classroom'
+import type { ClassUpdate, TeacherCommand } from '../../src/bridge/classroom/classroom'
 import type { AgentView } from '../../src/bridge/views/agents'
 import type { PeerView } from '../../src/bridge/views/network'
 import { classMessageHash } from '../../src/core/classroom/classSigning'

@@ -4,9 +4,9 @@
  */
 import { randomBytes, randomInt } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { PAGE_URL_HEADER } from '../../src/bridge/classAddress'
-import { TeacherMessage } from '../../src/bridge/classRequests'
-import type { ClassCall, ClassFrame, ClassReply, ClassStudent, ClassUpdate } from '../../src/bridge/classroom'
+import { PAGE_URL_HEADER } from '../../src/bridge/classroom/classAddress'
+import { TeacherMessage } from '../../src/bridge/classroom/classRequests'
+import type { ClassCall, ClassFrame, ClassReply, ClassStudent, ClassUpdate } from '../../src/bridge/classroom/classroom'
 import { parse } from '../../src/bridge/parse'
 import { joinCodeOfAddress } from '../../src/core/classroom/joinCode'
 import { pronounceableCodeOf } from '../../src/node/classroom/pronounceableCode'

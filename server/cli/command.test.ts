@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
 import { findFreePort } from '../../src/platform/server/freePort'
-import { askToStop } from './stopSignals.mjs'
+import { askToStop } from './process/stopSignals.mjs'
 
 const COMMAND = [process.execPath, '--import', 'tsx', fileURLToPath(new URL('command.ts', import.meta.url))]
 /** Runs a command under a user id that has no entry in the password database. It needs no root. */

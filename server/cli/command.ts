@@ -6,10 +6,10 @@
 import '../../src/platform/server/polyfills'
 import { surviveClosedPipe } from '../../src/platform/server/output'
 import { suggestion, withoutPassword } from '../../src/sim/cli/argumentErrors'
-import { reportConsumedFlag } from './flags'
+import { reportConsumedFlag } from './options/flags'
 import { StartError } from './startError'
 import { exitOnStartError, run } from './run'
-import { endWithParent, runUntilShutdown } from './shutdown'
+import { endWithParent, runUntilShutdown } from './process/shutdown'
 import { DIST } from '../server'
 import { runtimeObstacle } from '../library/otherRuntimes'
 import { userFolder } from './userFolder'
@@ -37,14 +37,14 @@ async function page(): Promise<void> {
 }
 
 async function agent(): Promise<void> {
-  const { AGENT_HELP, readAgentOptions, runAgent } = await import('./agentCommand')
+  const { AGENT_HELP, readAgentOptions, runAgent } = await import('./agent/agentCommand')
   const options = await readAgentOptions(commandArgs, process.env, userFolder())
   if (options === null) return console.log(AGENT_HELP)
   await runUntilShutdown(() => runAgent(options))
 }
 
 async function tryAgents(): Promise<void> {
-  const { TRY_HELP, readTryOptions, runTry } = await import('./tryCommand')
+  const { TRY_HELP, readTryOptions, runTry } = await import('./agent/tryCommand')
   const options = await readTryOptions(commandArgs)
   if (options === null) return console.log(TRY_HELP)
   endWithParent()
@@ -63,10 +63,10 @@ async function verify(): Promise<void> {
 }
 
 async function miner(): Promise<void> {
-  const { MINE_HELP, readMineOptions } = await import('./mineCommand')
+  const { MINE_HELP, readMineOptions } = await import('./mine/mineCommand')
   const options = readMineOptions(commandArgs)
   if (options === null) return console.log(MINE_HELP)
-  await runUntilShutdown(async () => (await import('./miner')).mine(options))
+  await runUntilShutdown(async () => (await import('./mine/miner')).mine(options))
 }
 
 async function testnet(): Promise<void> {

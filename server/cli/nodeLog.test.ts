@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { LogBuffer } from '../../src/node/views/logBuffer'
-import { readAgentOptions } from './agentCommand'
-import { readMineOptions } from './mineCommand'
+import { readAgentOptions } from './agent/agentCommand'
+import { readMineOptions } from './mine/mineCommand'
 import { printEvents, printLog } from './nodeLog'
-import { readOptions } from './options'
+import { readOptions } from './options/options'
 
 function capture() {
   const printed = { out: [] as string[], err: [] as string[] }

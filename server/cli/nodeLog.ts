@@ -1,7 +1,7 @@
 /** The `--log` flag, which prints a node's log to standard error. */
 import type { LogBuffer, LogLine } from '../../src/node/views/logBuffer'
 import { printError, printLine } from '../../src/platform/server/output'
-import type { Flag } from './flags'
+import type { Flag } from './options/flags'
 import { StartError } from './startError'
 
 /** Each level includes the lines of those before it. */

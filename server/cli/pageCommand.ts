@@ -2,8 +2,8 @@
 import { serverFolder } from '../../src/bridge/serverUrl'
 import { expandHome } from '../../src/platform/server/homePath'
 import { parseServerAddress } from '../node/roomDiscovery'
-import { formatFlags, HELP_FLAG, readFlags } from './flags'
-import type { FlagTable } from './flags'
+import { formatFlags, HELP_FLAG, readFlags } from './options/flags'
+import type { FlagTable } from './options/flags'
 import { StartError } from './startError'
 
 const PAGE_FLAGS = {

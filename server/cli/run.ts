@@ -2,9 +2,9 @@
  * Runs the server as a process: parses the options, prints the banner, and handles signals and exit
  * codes.
  */
-import { readOptions } from './options'
-import { DEFAULT_DATA_DIRECTORY, HELP } from './serverFlags'
-import { onShutdown, runUntilShutdown } from './shutdown'
+import { readOptions } from './options/options'
+import { DEFAULT_DATA_DIRECTORY, HELP } from './options/serverFlags'
+import { onShutdown, runUntilShutdown } from './process/shutdown'
 import { StartError } from './startError'
 import { iceServerNotice } from '../http/iceServers'
 import { startServer } from '../server'

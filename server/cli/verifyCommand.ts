@@ -1,12 +1,12 @@
 /** `quorumble verify`, which checks a proof file without a node or a network. */
 import type { CheckedProof } from '../../src/bridge/api'
-import { printableJson } from '../../src/bridge/printableJson'
+import { printableJson } from '../../src/bridge/text/printableJson'
 import { cleanPastedHex } from '../../src/core/encoding/pastedText'
 import { printable } from '../../src/core/text/printable'
 import { expandHome } from '../../src/platform/server/homePath'
 import { ProofChecker } from '../../src/tab/proofChecker'
-import { formatFlags, HELP_FLAG, readFlags } from './flags'
-import type { FlagTable } from './flags'
+import { formatFlags, HELP_FLAG, readFlags } from './options/flags'
+import type { FlagTable } from './options/flags'
 import { StartError } from './startError'
 import { readTextFile } from './textFile'
 

@@ -1,9 +1,9 @@
 /** The bodies of the API's responses. The schemas in docs/openapi.json are generated from them. */
-import type { AllianceView } from '../../src/bridge/alliances'
-import type { AppFile, ClassApps, RoomApp } from '../../src/bridge/apps'
-import type { BlockCheck } from '../../src/bridge/audit'
-import type { ChannelPage } from '../../src/bridge/channels'
-import type { ClassFrame, ClassUpdate } from '../../src/bridge/classroom'
+import type { AllianceView } from '../../src/bridge/social/alliances'
+import type { AppFile, ClassApps, RoomApp } from '../../src/bridge/apps/apps'
+import type { BlockCheck } from '../../src/bridge/chain/audit'
+import type { ChannelPage } from '../../src/bridge/apps/channels'
+import type { ClassFrame, ClassUpdate } from '../../src/bridge/classroom/classroom'
 import type { IceServer } from '../../src/bridge/iceServers'
 import type {
   AgentAccount,
@@ -12,9 +12,9 @@ import type {
   CustomState,
   DisputeList,
   TransactionStatus
-} from '../../src/bridge/lookups'
-import type { MemeView } from '../../src/bridge/memes'
-import type { PracticeNodesView } from '../../src/bridge/practiceNodes'
+} from '../../src/bridge/chain/lookups'
+import type { MemeView } from '../../src/bridge/social/memes'
+import type { PracticeNodesView } from '../../src/bridge/social/practiceNodes'
 import type { SpaceView } from '../../src/bridge/space'
 import type { Hex } from '../../src/bridge/hex'
 import type { AgentView } from '../../src/bridge/views/agents'

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it, onTestFinished } from 'vitest'
-import type { ChannelPage } from '../../src/bridge/channels'
+import type { ChannelPage } from '../../src/bridge/apps/channels'
 import { VerificationCache } from '../../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../../src/core/crypto/verifier'
 import { checkProof } from '../../src/core/proofs/checkProofFile'

@@ -2,7 +2,7 @@
  * The route table. The server routes requests by it, and docs/reference/API.md and
  * docs/openapi.json are generated from it. A test sends each example to a real server.
  */
-import { CREDENTIAL_HEADER } from '../../src/bridge/apps'
+import { CREDENTIAL_HEADER } from '../../src/bridge/apps/apps'
 import { MAX_INDEXED_BLOCKS, MAX_INDEXED_TRANSACTIONS } from '../../src/node/runtime/lookups/finalIndex'
 import { MAX_REMEMBERED_DROPS } from '../../src/node/runtime/lookups/transactionTracker'
 import type { ApiResponses } from './apiTypes'

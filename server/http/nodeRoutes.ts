@@ -1,7 +1,7 @@
 /** The handlers of the endpoints that query the node or submit to it. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { ApiFailure } from '../../src/bridge/apiResult'
-import { EXAMPLE_APPS } from '../../src/bridge/apps'
+import { EXAMPLE_APPS } from '../../src/bridge/apps/apps'
 import type { IceServer } from '../../src/bridge/iceServers'
 import type { ListName } from '../../src/bridge/views/lists'
 import { UNKNOWN_APP } from '../apps/hostedApps'

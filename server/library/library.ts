@@ -32,7 +32,7 @@ export type {
 }
 export type { TransactionIntent } from '../../src/bridge/api'
 export type { FailureCode, KnownFailureCode } from '../../src/bridge/failureCodes'
-export type { ChannelMessage } from '../../src/bridge/channels'
+export type { ChannelMessage } from '../../src/bridge/apps/channels'
 export type {
   AgentAccount,
   AgentTrust,
@@ -44,15 +44,15 @@ export type {
   OwnTransaction,
   Payment,
   TransactionStatus
-} from '../../src/bridge/lookups'
-export type { Submission } from '../../src/bridge/intents'
+} from '../../src/bridge/chain/lookups'
+export type { Submission } from '../../src/bridge/chain/intents'
 export type { SpaceCommand, SpaceCommand as SpaceWish, SpaceView } from '../../src/bridge/space'
-export type { TransactionFields } from '../../src/bridge/transactionFields'
+export type { TransactionFields } from '../../src/bridge/chain/transactionFields'
 export type { BlockDetail, TransactionView } from '../../src/bridge/views/chain'
 export type { FinalHead } from '../../src/bridge/views/light'
 export type { ConnectionView, Status } from '../../src/bridge/views/status'
 export type { Update } from '../../src/bridge/views/update'
-export type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '../../src/bridge/workbench'
+export type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '../../src/bridge/workbench/workbench'
 export type {
   AcceptedAction,
   ActionContext,

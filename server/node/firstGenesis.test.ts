@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CHAOS_ROOM } from '../../src/bridge/practiceNodes'
+import { CHAOS_ROOM } from '../../src/bridge/social/practiceNodes'
 import { toHex } from '../../src/core/encoding/bytes'
 import { decodeGenesis, genesisState } from '../../src/core/chain/genesis'
 import { encode } from '../../src/core/encoding/codec'
@@ -7,8 +7,8 @@ import { Genesis, STRATEGY_MAJORITY, STRATEGY_PERSONALITY, STRATEGY_SOCIAL } fro
 import { StateIndex } from '../../src/core/state/worldState'
 import { signerAt } from '../../src/core/testing/network'
 import { firstConfig, firstGenesis } from './firstGenesis'
-import { MEMBERSHIP_NAMES } from '../cli/optionValues'
-import { readOptions } from '../cli/options'
+import { MEMBERSHIP_NAMES } from '../cli/options/optionValues'
+import { readOptions } from '../cli/options/options'
 import { StartError } from '../cli/startError'
 
 const keys = [signerAt(1).publicKey, signerAt(2).publicKey]

@@ -2,7 +2,7 @@
  * Builds the genesis of the network that a server creates on its first start, with the server as
  * the only validator.
  */
-import { CHAOS_ROOM } from '../../src/bridge/practiceNodes'
+import { CHAOS_ROOM } from '../../src/bridge/social/practiceNodes'
 import { fromHex } from '../../src/core/encoding/bytes'
 import {
   MEMBERSHIP_INVITED,
@@ -26,8 +26,8 @@ import { featuresOf, RULES_VERSION, STATE_VERSION } from '../../src/core/state/v
 import { CONFLICT_STRATEGIES } from '../../src/node/base/conflictStrategies'
 import { foundersPlot } from '../../src/node/production/foundersPlot'
 import { StartError } from '../cli/startError'
-import type { Membership } from '../cli/optionValues'
-import type { ServerOptions } from '../cli/options'
+import type { Membership } from '../cli/options/optionValues'
+import type { ServerOptions } from '../cli/options/options'
 
 const NETWORK_NAME = 'Quorumble'
 

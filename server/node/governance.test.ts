@@ -3,7 +3,7 @@ import type { TransactionIntent } from '../../src/bridge/api'
 import type { Status } from '../../src/bridge/views/status'
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import { scheduleGovernance } from './governance'
-import { readOptions } from '../cli/options'
+import { readOptions } from '../cli/options/options'
 
 const status = {
   family: 'midnight',

@@ -5,7 +5,7 @@
 import type { TransactionIntent } from '../../src/bridge/api'
 import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
 import { firstConfig } from './firstGenesis'
-import type { ServerOptions } from '../cli/options'
+import type { ServerOptions } from '../cli/options/options'
 import { onChainName } from '../../src/core/text/displayName'
 import { printLine } from '../../src/platform/server/output'
 

@@ -14,7 +14,7 @@ import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/
 import { createTabNetwork } from '../../src/platform/libp2p/tabNode'
 import { MemoryDatabase, MemoryStore } from '../../src/platform/memoryStore'
 import { systemClock } from '../../src/platform/systemClock'
-import { readOptions } from '../cli/options'
+import { readOptions } from '../cli/options/options'
 import { startServer } from '../server'
 import { scratchFolder } from '../testing/released'
 import { openNode } from './openNode'

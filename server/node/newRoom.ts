@@ -4,7 +4,7 @@ import type { Status } from '../../src/bridge/views/status'
 import { fromHex } from '../../src/core/encoding/bytes'
 import { plotFolderName } from '../../src/node/plots/plotStorage'
 import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms, setRoomAside } from './dataDirectory'
-import type { ServerOptions } from '../cli/options'
+import type { ServerOptions } from '../cli/options/options'
 import { printError, printLine } from '../../src/platform/server/output'
 import { removeWithRetry } from '../../src/platform/server/lockedFiles'
 

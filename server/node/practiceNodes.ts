@@ -7,8 +7,8 @@
  */
 import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
 import type { Hex } from '../../src/bridge/hex'
-import { practiceNodeName } from '../../src/bridge/practiceNodes'
-import type { PracticeNodesView } from '../../src/bridge/practiceNodes'
+import { practiceNodeName } from '../../src/bridge/social/practiceNodes'
+import type { PracticeNodesView } from '../../src/bridge/social/practiceNodes'
 import { AwakeClock } from '../../src/node/awakeClock'
 import type { ServerStudentPool } from '../classroom/simulated/studentPool'
 import type { ServerNode } from './serverNode'

@@ -2,7 +2,7 @@
 import { relayAddressAt } from '../../src/bridge/serverUrl'
 import { hostAddresses, listensEverywhere, localHost } from '../address/hostAddresses'
 import { listAdapters, NO_ROUTING } from '../address/systemNetwork'
-import type { ServerOptions } from '../cli/options'
+import type { ServerOptions } from '../cli/options/options'
 
 /**
  * Returns the addresses that the node announces to its peers, at which the tabs of another server

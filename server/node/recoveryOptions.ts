@@ -4,7 +4,7 @@ import { recoveryModeOf } from '../../src/core/consensus/recoveryMode'
 import type { Genesis } from '../../src/core/schema'
 import { FIRST_VERSION } from '../../src/core/state/version'
 import { StartError } from '../cli/startError'
-import type { ServerOptions } from '../cli/options'
+import type { ServerOptions } from '../cli/options/options'
 
 /**
  * @throws StartError if `--recovery` asks for a less safe kind of recovery than the room's genesis

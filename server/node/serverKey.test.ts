@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { openLevelStore } from '../../src/platform/server/levelStore'
-import { readOptions } from '../cli/options'
+import { readOptions } from '../cli/options/options'
 import { StartError } from '../cli/startError'
 import { freshServerIdentity, identityFactory, openServerKey } from './serverKey'
 

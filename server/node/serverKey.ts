@@ -7,7 +7,7 @@ import { checkPassphrase, SEAL_RANDOM_BYTES } from '../../src/core/crypto/seal'
 import { changePassphrase, sealKey, unlockStore } from '../../src/node/storage/keyLock'
 import type { Identity, NodeStore } from '../../src/node/ports'
 import { StartError } from '../cli/startError'
-import type { ServerOptions } from '../cli/options'
+import type { ServerOptions } from '../cli/options/options'
 
 /** The name of the agent of a server that creates a room. */
 const SERVER_NAME = 'Lighthouse'

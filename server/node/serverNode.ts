@@ -3,9 +3,15 @@
  * substitute a fake.
  */
 import type { ApiResult } from '../../src/bridge/apiResult'
-import type { BlockCheck } from '../../src/bridge/audit'
-import type { ChannelPage } from '../../src/bridge/channels'
-import type { AgentAccount, AgentTrust, CustomState, DisputeList, TransactionStatus } from '../../src/bridge/lookups'
+import type { BlockCheck } from '../../src/bridge/chain/audit'
+import type { ChannelPage } from '../../src/bridge/apps/channels'
+import type {
+  AgentAccount,
+  AgentTrust,
+  CustomState,
+  DisputeList,
+  TransactionStatus
+} from '../../src/bridge/chain/lookups'
 import type { SpaceView } from '../../src/bridge/space'
 import type { BlockDetail } from '../../src/bridge/views/chain'
 import type { ListName, ListPage } from '../../src/bridge/views/lists'

@@ -1,5 +1,5 @@
 /** A fake node with fixed data, for testing the server without running consensus. */
-import type { BlockCheck } from '../../src/bridge/audit'
+import type { BlockCheck } from '../../src/bridge/chain/audit'
 import type { BlockDetail, Candidate } from '../../src/bridge/views/chain'
 import type { MiningStatus } from '../../src/bridge/views/production'
 import type { Status } from '../../src/bridge/views/status'

@@ -1,5 +1,5 @@
 /** Records what each copy of an application makes of each action, so that they can be compared. */
-import type { ChannelMessage } from '../../src/bridge/channels'
+import type { ChannelMessage } from '../../src/bridge/apps/channels'
 import type { AppWatcher } from '../../src/library/app/openApp'
 import { StateMachine } from '../../src/library/app/stateMachine'
 import type { App, AppOptions } from '../../src/library/app/types'

@@ -1,6 +1,6 @@
 /** Finds the first action at which two copies of an application differ, and says how. */
 import { createHash } from 'node:crypto'
-import type { ChannelMessage } from '../../src/bridge/channels'
+import type { ChannelMessage } from '../../src/bridge/apps/channels'
 import { stateToJson } from '../../src/library/app/stateJson'
 import { TestnetError } from './testnetError'
 

@@ -6,7 +6,7 @@
 import type { FailureCode } from '../../src/bridge/failureCodes'
 import type { TransactionIntent } from '../../src/bridge/api'
 import type { ConflictRule } from '../../src/bridge/views/room'
-import type { TransactionContent } from '../../src/bridge/transactionFields'
+import type { TransactionContent } from '../../src/bridge/chain/transactionFields'
 import type { App } from '../../src/library/app/types'
 import type { RunningNode } from '../../src/library/runningNode'
 

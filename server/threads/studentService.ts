@@ -1,7 +1,7 @@
 /** Runs in a thread of simulated students, and starts and stops them on request. */
 import { setMaxListeners } from 'node:events'
 import { parentPort, workerData } from 'node:worker_threads'
-import { messageOf } from '../../src/bridge/errorMessage'
+import { messageOf } from '../../src/bridge/text/errorMessage'
 import type { Hex } from '../../src/bridge/hex'
 import { SimulatedStudent } from '../classroom/simulated/simulatedStudent'
 import { StartQueue } from '../classroom/simulated/startQueue'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte'
   import type { EventView } from '../bridge/views/events'
-  import { LOAD_FAILURE_EVENT } from '../bridge/client'
-  import { webAssemblyProblem } from '../bridge/webAssembly'
+  import { LOAD_FAILURE_EVENT } from '../bridge/workers/client'
+  import { webAssemblyProblem } from '../bridge/workers/webAssembly'
   import { t } from './i18n'
   import { provideApp, type App, type Overlay } from './shell/appContext'
   import { updateTitleAndFavicon } from './shell/titleAndFavicon'
@@ -204,7 +204,7 @@
     <h1 class="visually-hidden" tabindex="-1">{t.nav.sections.room}</h1>
     <JoinPanel />
   {:else if route.screen === 'now' && !session.live && openClass.board}
-    {#await import('./features/classroom/JoinClassScreen.svelte') then { default: JoinClass }}<JoinClass
+    {#await import('./features/classroom/joining/JoinClassScreen.svelte') then { default: JoinClass }}<JoinClass
         board={openClass.board}
       />{:catch}<LiveScreen />{/await}
   {:else if route.screen === 'now'}

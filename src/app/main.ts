@@ -9,13 +9,13 @@ import './shell/blockFrame.css'
 import './shell/forcedColours.css'
 import './shell/print.css'
 import { mount } from 'svelte'
-import { workerBackend } from '../bridge/client'
+import { workerBackend } from '../bridge/workers/client'
 import App from './App.svelte'
 import { isSavingData, registerOfflineWorker } from './offline/registration'
 import { createBootstrap, NO_SERVER } from './session/bootstrap'
 import { declaredServer, wasServedToClass } from './session/declaredServer'
 import { showServerWaits } from './shell/serverWaitNotice'
-import { returningName } from './features/classroom/returnUrl'
+import { returningName } from './features/classroom/address/returnUrl'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
 import { supportPrinting } from './shell/printing'
 import { repairHash } from './shell/repairHash'
@@ -39,7 +39,7 @@ function isSmallDevice(): boolean {
 }
 
 async function findRunningClass(): Promise<string | null> {
-  const { findClass } = await import('./features/classroom/findClass')
+  const { findClass } = await import('./features/classroom/joining/findClass')
   const board = (await findClass())?.board
   return board && !board.isOver ? board.networkId : null
 }
@@ -118,7 +118,7 @@ function startAfterPaint(simulate: () => Promise<void> = () => session.simulatio
 }
 
 async function openOnJoinForm(): Promise<void> {
-  const arrival = import('./features/classroom/classArrival.svelte').then(
+  const arrival = import('./features/classroom/joining/classArrival.svelte').then(
     async ({ lookForClass, simulateWhenShown }) => lookForClass().then(() => simulateWhenShown),
     () => null
   )

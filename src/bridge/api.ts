@@ -6,26 +6,26 @@
  * values, so a rejected promise indicates a bug.
  */
 import type { IceServer } from './iceServers'
-import type { StudentReport, SignedPayload } from './classroom'
-import type { RoomResult } from './contest'
-import type { TransactionIntent } from './intents'
-import type { LabPiece, LabRoom, LabScript } from './lab'
-import type { ChainScript, ChainTrace } from './longestChain'
-import type { Attack, AttackBatch, AttackRun, Tally } from './longestChainAttacks'
+import type { StudentReport, SignedPayload } from './classroom/classroom'
+import type { RoomResult } from './contest/contest'
+import type { TransactionIntent } from './chain/intents'
+import type { LabPiece, LabRoom, LabScript } from './lab/lab'
+import type { ChainScript, ChainTrace } from './lab/longestChain'
+import type { Attack, AttackBatch, AttackRun, Tally } from './lab/longestChainAttacks'
 import type { AgentProgram } from '../agent/config/config'
 import type { ProofReport } from '../core/proofs/checkProofFile'
 import type { ProofBacking } from '../core/proofs/proofBacking'
-import type { BlockAudit, BlockCheck } from './audit'
-import type { CertificateCheck } from './blockVotes'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from './memes'
-import type { ArrivalHistory } from './arrivalHistory'
-import type { DiscardedHistory, ResubmissionReport } from './resubmission'
+import type { BlockAudit, BlockCheck } from './chain/audit'
+import type { CertificateCheck } from './chain/blockVotes'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from './social/memes'
+import type { ArrivalHistory } from './chain/arrivalHistory'
+import type { DiscardedHistory, ResubmissionReport } from './chain/resubmission'
 import type { SpaceView, SpaceCommand } from './space'
 import type { ConflictRule } from './views/room'
-import type { ChannelCursor, ChannelStep } from './channels'
-import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from './outbox'
+import type { ChannelCursor, ChannelStep } from './apps/channels'
+import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from './apps/outbox'
 import type { CreatedTestnet, TestnetChoice, TrialNode } from './testnet'
-import type { AgentAccount, OwnTransaction, TransactionStatus } from './lookups'
+import type { AgentAccount, OwnTransaction, TransactionStatus } from './chain/lookups'
 import type { Hex } from './hex'
 import type { DryRunRow } from './views/agents'
 import type { BlockDetail } from './views/chain'
@@ -127,7 +127,7 @@ export interface StartOptions {
   }
 }
 
-export type { TransactionIntent } from './intents'
+export type { TransactionIntent } from './chain/intents'
 
 /**
  * Returned by `start` when the key is encrypted and the passphrase is missing (`needs-passphrase`)

@@ -4,7 +4,7 @@
  */
 import type { TransactionIntent } from '../bridge/api'
 import type { ApiResult } from '../bridge/apiResult'
-import type { ChannelCursor, ChannelStep } from '../bridge/channels'
+import type { ChannelCursor, ChannelStep } from '../bridge/apps/channels'
 import type {
   AgentAccount,
   AgentTrust,
@@ -12,9 +12,9 @@ import type {
   OwnTransaction,
   PaymentPage,
   TransactionStatus
-} from '../bridge/lookups'
-import type { Submission } from '../bridge/intents'
-import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from '../bridge/outbox'
+} from '../bridge/chain/lookups'
+import type { Submission } from '../bridge/chain/intents'
+import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from '../bridge/apps/outbox'
 import type { FinalHead } from '../bridge/views/light'
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'

@@ -10,8 +10,8 @@ import type {
   OwnTransaction,
   Payment,
   TransactionStatus
-} from '../bridge/lookups'
-import type { Submission } from '../bridge/intents'
+} from '../bridge/chain/lookups'
+import type { Submission } from '../bridge/chain/intents'
 import type { SpaceView, SpaceCommand } from '../bridge/space'
 import type { BlockDetail } from '../bridge/views/chain'
 import type { Status } from '../bridge/views/status'

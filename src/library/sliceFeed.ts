@@ -1,5 +1,5 @@
 /** The feed of a node that runs elsewhere, made of the slices that arrive from it. */
-import type { OwnTransaction } from '../bridge/lookups'
+import type { OwnTransaction } from '../bridge/chain/lookups'
 import type { Status } from '../bridge/views/status'
 import type { Update } from '../bridge/views/update'
 import type { NodeFeed } from './nodeSource'

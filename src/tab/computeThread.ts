@@ -1,5 +1,5 @@
 /** Starts the worker that serves as a tab's compute thread. */
-import { hasOpaqueOrigin, TrustedWorker as Worker } from '../bridge/trustedWorker'
+import { hasOpaqueOrigin, TrustedWorker as Worker } from '../bridge/workers/trustedWorker'
 import { createComputeThread } from '../core/crypto/computeThread'
 import type { ComputeThread } from '../core/crypto/computeThread'
 

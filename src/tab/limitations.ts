@@ -1,5 +1,5 @@
 import type { StartOptions } from '../bridge/api'
-import { messageOf } from '../bridge/errorMessage'
+import { messageOf } from '../bridge/text/errorMessage'
 import type { Limitation } from '../bridge/views/diagnostics'
 
 /**

@@ -4,7 +4,7 @@
  */
 import type { AgentProgram } from '../agent/config/config'
 import { IMPORT_ROLLED_BACK } from '../bridge/api'
-import type { OwnTransaction, TransactionStatus } from '../bridge/lookups'
+import type { OwnTransaction, TransactionStatus } from '../bridge/chain/lookups'
 import { fromHex } from '../core/encoding/bytes'
 import type {
   ClassroomResponse,
@@ -19,12 +19,12 @@ import type {
   TransactionIntent
 } from '../bridge/api'
 import type { ApiFailure, ApiResult } from '../bridge/apiResult'
-import type { BlockAudit, BlockCheck } from '../bridge/audit'
-import type { CertificateCheck } from '../bridge/blockVotes'
-import { encodeRowDeltas } from '../bridge/changedRows'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../bridge/memes'
-import type { ArrivalHistory } from '../bridge/arrivalHistory'
-import type { DiscardedHistory, ResubmissionReport } from '../bridge/resubmission'
+import type { BlockAudit, BlockCheck } from '../bridge/chain/audit'
+import type { CertificateCheck } from '../bridge/chain/blockVotes'
+import { encodeRowDeltas } from '../bridge/workers/changedRows'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../bridge/social/memes'
+import type { ArrivalHistory } from '../bridge/chain/arrivalHistory'
+import type { DiscardedHistory, ResubmissionReport } from '../bridge/chain/resubmission'
 import type { SpaceView, SpaceCommand } from '../bridge/space'
 import type { CreatedTestnet, TestnetChoice } from '../bridge/testnet'
 import type { DryRunRow } from '../bridge/views/agents'

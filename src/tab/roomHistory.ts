@@ -3,7 +3,7 @@
  * recording.
  */
 import type { ApiFailure, ApiResult } from '../bridge/apiResult'
-import type { ArrivalHistory } from '../bridge/arrivalHistory'
+import type { ArrivalHistory } from '../bridge/chain/arrivalHistory'
 import { fromHex } from '../core/encoding/bytes'
 import { ArrivalLog } from '../node/views/arrivalLog'
 import type { OpenedNode } from './openNode'

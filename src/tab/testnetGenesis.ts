@@ -1,5 +1,5 @@
 /** Builds the genesis of a browser testnet, whether it is stored or only lasts for an application's trial. */
-import { CHAOS_ROOM } from '../bridge/practiceNodes'
+import { CHAOS_ROOM } from '../bridge/social/practiceNodes'
 import { TESTNET_HEARTBEAT_TTL } from '../bridge/testnet'
 import type { TestnetChoice, TrialNode } from '../bridge/testnet'
 import { createGenesis, LEGACY_PARAMETERS, playgroundConfig } from '../core/chain/genesis'

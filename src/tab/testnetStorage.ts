@@ -3,8 +3,8 @@
  * genesis. It has no authority, so no recovery replaces the validators that a fault cuts off.
  */
 import { CONFLICT_RULES } from '../bridge/views/room'
-import { FACE_SHAPES, faceOf } from '../bridge/faces'
-import { practiceNodeName } from '../bridge/practiceNodes'
+import { FACE_SHAPES, faceOf } from '../bridge/social/faces'
+import { practiceNodeName } from '../bridge/social/practiceNodes'
 import { MAX_TESTNET_WORKERS } from '../bridge/testnet'
 import type { CreatedTestnet, TestnetChoice, TestnetMember } from '../bridge/testnet'
 import { publicKeyOf } from '../core/crypto/ed25519'

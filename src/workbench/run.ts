@@ -1,7 +1,15 @@
 /** Runs a protocol through one scenario in virtual time. */
-import { WORKBENCH_LIMITS as LIMITS } from '../bridge/workbench'
-import type { Fault, Operation, ProtocolError, Scenario, Step, TracedMessage, Violation } from '../bridge/workbench'
-import { timeOf } from '../bridge/workbenchText'
+import { WORKBENCH_LIMITS as LIMITS } from '../bridge/workbench/workbench'
+import type {
+  Fault,
+  Operation,
+  ProtocolError,
+  Scenario,
+  Step,
+  TracedMessage,
+  Violation
+} from '../bridge/workbench/workbench'
+import { timeOf } from '../bridge/workbench/workbenchText'
 import { EventQueue } from '../sim/engine/eventQueue'
 import { Alterer } from './alter'
 import { Clients } from './clients'

@@ -3,8 +3,8 @@
  * tables and schemas, and descriptions and examples from meanings.ts, examples.ts and
  * transactions.ts.
  */
-import { CATALOGUE_GROUPS } from '../../../src/bridge/catalogue'
-import type { Catalogue, CatalogueEntry, CatalogueGroup } from '../../../src/bridge/catalogue'
+import { CATALOGUE_GROUPS } from '../../../src/bridge/chain/catalogue'
+import type { Catalogue, CatalogueEntry, CatalogueGroup } from '../../../src/bridge/chain/catalogue'
 import { toHex } from '../../../src/core/encoding/bytes'
 import { encode } from '../../../src/core/encoding/codec'
 import type { Schema } from '../../../src/core/encoding/codec'

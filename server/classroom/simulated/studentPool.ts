@@ -4,9 +4,9 @@
  */
 import { getRandomValues } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ClassReply, ClassUpdate } from '../../../src/bridge/classroom'
+import type { ClassReply, ClassUpdate } from '../../../src/bridge/classroom/classroom'
 import type { Hex } from '../../../src/bridge/hex'
-import type { SimulationView } from '../../../src/bridge/simulatedStudents'
+import type { SimulationView } from '../../../src/bridge/classroom/simulatedStudents'
 import type { Status } from '../../../src/bridge/views/status'
 import { publicKeyOf } from '../../../src/core/crypto/ed25519'
 import { toHex } from '../../../src/core/encoding/bytes'

@@ -1,5 +1,5 @@
 /** The messages between the server's main thread and a thread that runs simulated students. */
-import type { ClassUpdate } from '../../../src/bridge/classroom'
+import type { ClassUpdate } from '../../../src/bridge/classroom/classroom'
 import type { Hex } from '../../../src/bridge/hex'
 import type { Identity } from '../../../src/node/ports'
 import type { Room } from '../../node/roomDiscovery'

@@ -1,11 +1,11 @@
 /** Words the results of `quorumble check` for a person or a spreadsheet. */
 import { writeFile } from 'node:fs/promises'
-import { shellArgument } from '../../../src/bridge/contest'
-import type { CheckProgress, CheckResult, RunTrace } from '../../../src/bridge/workbench'
+import { shellArgument } from '../../../src/bridge/contest/contest'
+import type { CheckProgress, CheckResult, RunTrace } from '../../../src/bridge/workbench/workbench'
 import { asOneLine } from '../../../src/platform/server/output'
 import type { Grade } from '../../library/protocolGrade'
 import { retryWhileLocked } from '../../../src/platform/server/lockedFiles'
-import { allSteps, lastSteps, shorten } from '../runLines'
+import { allSteps, lastSteps, shorten } from './report/runLines'
 import { StartError } from '../startError'
 import type { Submission } from './submissions/submissions'
 

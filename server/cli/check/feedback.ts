@@ -1,8 +1,8 @@
 /** Writes the report and the counterexample that a student gets back from `quorumble check`. */
 import { mkdir, readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { formatProtocolFile } from '../../../src/bridge/protocolFile'
-import type { WorkbenchClient } from '../../../src/bridge/workbenchClient'
+import { formatProtocolFile } from '../../../src/bridge/workbench/protocolFile'
+import type { WorkbenchClient } from '../../../src/bridge/workbench/workbenchClient'
 import { asOneLine } from '../../../src/platform/server/output'
 import type { Grade } from '../../library/protocolGrade'
 import { isHiddenFile } from '../../../src/platform/server/systemFiles'

@@ -2,10 +2,10 @@
  * Grades one student's upload for Gradescope. Its time limit may end the command at any moment, so the stages with the
  * fewest attacks run first, and results.json always holds the points that have been earned so far.
  */
-import { hasFailed, sumOfPoints } from '../../../src/bridge/stages'
-import type { Stage } from '../../../src/bridge/stages'
-import type { Attack, CheckResult } from '../../../src/bridge/workbench'
-import type { WorkbenchClient } from '../../../src/bridge/workbenchClient'
+import { hasFailed, sumOfPoints } from '../../../src/bridge/workbench/stages'
+import type { Stage } from '../../../src/bridge/workbench/stages'
+import type { Attack, CheckResult } from '../../../src/bridge/workbench/workbench'
+import type { WorkbenchClient } from '../../../src/bridge/workbench/workbenchClient'
 import { renameWithRetry } from '../../../src/platform/server/lockedFiles'
 import { asOneLine, printLine } from '../../../src/platform/server/output'
 import { searchStage } from '../../library/protocolGrade'

@@ -3,8 +3,8 @@
  * is on the chain, so it behaves the same after a restart. It spends nothing.
  */
 import type { TransactionIntent } from '../../bridge/api'
-import type { MemeDraft } from '../../bridge/memes'
-import type { CastMember } from '../../bridge/practiceNodes'
+import type { MemeDraft } from '../../bridge/social/memes'
+import type { CastMember } from '../../bridge/social/practiceNodes'
 import { MAX_REACTIONS } from '../../core/limits'
 import { termsFor } from '../allies'
 import { DEFAULT_CONFIG } from '../config/config'

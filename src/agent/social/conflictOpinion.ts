@@ -3,7 +3,7 @@
  * question is what should follow from it.
  */
 import type { TransactionIntent } from '../../bridge/api'
-import type { ConflictChoice, SeenConflict } from '../../bridge/conflicts'
+import type { ConflictChoice, SeenConflict } from '../../bridge/social/conflicts'
 import type { Personality } from '../../core/social/personalities'
 import { byKey } from './relations'
 import type { SocialMoment } from './view'

@@ -7,7 +7,7 @@
  * from the agent's key and the head block.
  */
 import type { TransactionIntent } from '../../bridge/api'
-import type { MemeDraft } from '../../bridge/memes'
+import type { MemeDraft } from '../../bridge/social/memes'
 import { PROPOSE_ABOVE, suggestAllies } from '../allies'
 import type { Candidate, Suggestion } from '../allies'
 import type { MemeStrategy, ProducerConfig } from '../config/config'

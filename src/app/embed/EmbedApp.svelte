@@ -1,10 +1,10 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { LOAD_FAILURE_EVENT } from '../../bridge/client'
-  import { webAssemblyProblem } from '../../bridge/webAssembly'
+  import { LOAD_FAILURE_EVENT } from '../../bridge/workers/client'
+  import { webAssemblyProblem } from '../../bridge/workers/webAssembly'
   import BackToLesson from '../features/lab/lessons/BackToLesson.svelte'
   import { t } from '../i18n'
-  import { frameText as text } from '../i18n/embed'
+  import { frameText as text } from '../i18n/lab/embed'
   import type { Session } from '../session/session.svelte'
   import { Announcer } from '../shell/announcer.svelte'
   import { provideApp } from '../shell/appContext'

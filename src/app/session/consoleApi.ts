@@ -6,8 +6,8 @@
 import type { FlawedRuleReport, FlawedRuleRun, ImportedNode, NodeApi, SimRun, SimRunReport } from '../../bridge/api'
 import type { ApiResult } from '../../bridge/apiResult'
 import type { ProofReport } from '../../core/proofs/checkProofFile'
-import { callOnce } from '../../bridge/client'
-import type { MemePage } from '../../bridge/memes'
+import { callOnce } from '../../bridge/workers/client'
+import type { MemePage } from '../../bridge/social/memes'
 import type { SpaceView, SpaceCommand } from '../../bridge/space'
 import type { Hex } from '../../bridge/hex'
 import type { MiningStatus } from '../../bridge/views/production'
@@ -15,7 +15,7 @@ import type { Status } from '../../bridge/views/status'
 import type { Update } from '../../bridge/views/update'
 import { importNode } from './node/replaceNode'
 import type { Session } from './session.svelte'
-import { consoleHelp } from '../i18n/consoleHelp'
+import { consoleHelp } from '../i18n/shell/consoleHelp'
 
 /** The commands that take and return the same as in the node's own interface. */
 type NodeCommands = Pick<

@@ -5,7 +5,7 @@
  */
 import type { PageClock } from '../shell/pageClock.svelte'
 import type { Session } from './session.svelte'
-import { sessionText } from '../i18n/session'
+import { sessionText } from '../i18n/shell/session'
 
 /**
  * The maximum number of events in the report, followed by the same kind of limit for log lines. The

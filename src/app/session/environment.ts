@@ -1,5 +1,5 @@
 import type { StartOptions } from '../../bridge/api'
-import type { Backend } from '../../bridge/client'
+import type { Backend } from '../../bridge/workers/client'
 import type { FamilyRules } from '../../bridge/views/room'
 import type { Bootstrap, KeepWaiting } from './bootstrap'
 import type { RtcWire } from './rtcWire'

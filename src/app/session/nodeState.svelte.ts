@@ -2,12 +2,12 @@
  * Holds the UI's read-only copy of one node's state. The worker publishes that state in parts
  * (slices). Each part is a raw Svelte state that an update replaces as a whole.
  */
-import type { SocialView } from '../../bridge/alliances'
-import type { PersuasionView } from '../../bridge/persuasion'
-import { facesOf } from '../../bridge/faces'
-import { castMemberOf, type CastMember } from '../../bridge/practiceNodes'
+import type { SocialView } from '../../bridge/social/alliances'
+import type { PersuasionView } from '../../bridge/social/persuasion'
+import { facesOf } from '../../bridge/social/faces'
+import { castMemberOf, type CastMember } from '../../bridge/social/practiceNodes'
 import type { Hex } from '../../bridge/hex'
-import type { OwnTransaction } from '../../bridge/lookups'
+import type { OwnTransaction } from '../../bridge/chain/lookups'
 import type { AgentRunView, AgentView } from '../../bridge/views/agents'
 import type { BlockView, ChainView, RoundView } from '../../bridge/views/chain'
 import type { NodeInfoView, StorageView } from '../../bridge/views/diagnostics'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { t } from '../i18n'
-  import { conditionText as text } from '../i18n/problemBanner'
-  import { pauseText } from '../i18n/pausedRoom'
-  import { linkProblemText, serverLinkText } from '../i18n/serverLink'
-  import { whyText } from '../i18n/why'
+  import { conditionText as text } from '../i18n/shell/problemBanner'
+  import { pauseText } from '../i18n/classroom/pausedRoom'
+  import { linkProblemText, serverLinkText } from '../i18n/classroom/serverLink'
+  import { whyText } from '../i18n/room/why'
   import { useApp } from './appContext'
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { sectionOf, showsSimulation } from './sections'

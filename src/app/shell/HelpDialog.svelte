@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../i18n'
-  import { helpText } from '../i18n/help'
+  import { helpText } from '../i18n/shell/help'
   import { useApp } from './appContext'
   import { STATUS_ICON } from '../features/chain/blockStatus'
   import Dialog from '../ui/Dialog.svelte'

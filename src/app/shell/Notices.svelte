@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { watchAgentResults } from '../features/agent/agentResults.svelte'
-  import StudentPanel from '../features/classroom/StudentPanel.svelte'
+  import StudentPanel from '../features/classroom/student/StudentPanel.svelte'
   import { serverLink } from '../features/connection/serverLink.svelte'
   import { watchServerLink } from '../features/connection/watchServerLink'
   import { watchGoals } from '../features/goals/reachedGoals.svelte'

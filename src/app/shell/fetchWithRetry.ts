@@ -1,6 +1,6 @@
 import { pauseForRestart } from '../../bridge/serverRestart'
 import { isTemporaryStatus } from '../../bridge/serverUrl'
-import { pageLoadText } from '../i18n/pageLoad'
+import { pageLoadText } from '../i18n/shell/pageLoad'
 
 /** How long the first attempt may take before another one starts. Each retry gets twice as long. */
 const FIRST_TIMEOUT_MS = 15_000

@@ -11,7 +11,7 @@ export type Route =
   | { screen: 'chain' }
   /**
    * The lab interprets `path` (see src/app/features/lab/labRoutes.ts). `query` is the encoded run
-   * (see src/bridge/labLink.ts), or ''.
+   * (see src/bridge/lab/labLink.ts), or ''.
    */
   | { screen: 'lab'; path: string; query: string }
   | { screen: 'block'; id: string }

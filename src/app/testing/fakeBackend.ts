@@ -5,7 +5,7 @@
  */
 import type { LockedFailure, NodeApi, SimApi, SimStart, SimUpdate, StartOptions } from '../../bridge/api'
 import type { ApiResult } from '../../bridge/apiResult'
-import type { Backend, Connection } from '../../bridge/client'
+import type { Backend, Connection } from '../../bridge/workers/client'
 import type { BlockDetail, BlockView, RoundView } from '../../bridge/views/chain'
 import type { FamilyRules } from '../../bridge/views/room'
 import type { Status } from '../../bridge/views/status'

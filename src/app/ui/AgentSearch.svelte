@@ -1,6 +1,6 @@
 <script lang="ts" generics="T extends Named">
   import type { Snippet } from 'svelte'
-  import { searchText as text } from '../i18n/agentSearch'
+  import { searchText as text } from '../i18n/ui/agentSearch'
   import { useApp } from '../shell/appContext'
   import { findAgents, type Named } from './findAgents'
 

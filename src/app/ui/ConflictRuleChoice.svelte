@@ -1,6 +1,6 @@
 <script lang="ts">
   import { CONFLICT_RULES, type ConflictRule } from '../../bridge/views/room'
-  import { conflictRuleText as text } from '../i18n/conflictRule'
+  import { conflictRuleText as text } from '../i18n/social/conflictRule'
 
   /** Lets the founder of a room or testnet choose how its disputes are decided. */
   let { rule = $bindable() }: { rule: ConflictRule } = $props()

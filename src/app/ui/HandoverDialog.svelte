@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../i18n'
-  import { handoverText } from '../i18n/handover'
+  import { handoverText } from '../i18n/ui/handover'
 
   /**
    * Shows content that the browser may not have copied or saved. It does not use `Dialog`, because

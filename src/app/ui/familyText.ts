@@ -6,7 +6,7 @@ import type { Candidate } from '../../bridge/views/chain'
 import type { FamilyRules } from '../../bridge/views/room'
 import type { Status } from '../../bridge/views/status'
 import { t } from '../i18n'
-import type { FamilyText } from '../i18n/families'
+import type { FamilyText } from '../i18n/room/families'
 import { isKnownInAdvance } from '../features/chain/proposerRanking'
 
 /** Turns `firstToQuorum` into `first to quorum`, for names that have no UI text. */

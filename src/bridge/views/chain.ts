@@ -1,9 +1,9 @@
 /** Blocks and their transactions, and the round that decides the next block. */
 
 import type { TransactionLabel } from '../../core/transactions/dispatcher'
-import type { ValidatorVotes } from '../blockVotes'
+import type { ValidatorVotes } from '../chain/blockVotes'
 import type { Hex } from '../hex'
-import type { TransactionContent } from '../transactionFields'
+import type { TransactionContent } from '../chain/transactionFields'
 import type { FamilyRules } from './room'
 
 /**

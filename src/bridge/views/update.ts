@@ -7,9 +7,9 @@
  * data, and none of it flows back into the core.
  */
 
-import type { SocialView } from '../alliances'
-import type { OwnTransaction } from '../lookups'
-import type { PersuasionView } from '../persuasion'
+import type { SocialView } from '../social/alliances'
+import type { OwnTransaction } from '../chain/lookups'
+import type { PersuasionView } from '../social/persuasion'
 import type { AgentRunView, AgentView } from './agents'
 import type { ChainView, RoundView } from './chain'
 import type { NodeInfoView, StorageView } from './diagnostics'

@@ -5,7 +5,7 @@
  * that it has failed. The application reports its verdict on each final message of this key. The nonce matches the two.
  */
 import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import type { ChannelMessage } from '../../bridge/channels'
+import type { ChannelMessage } from '../../bridge/apps/channels'
 import type { Outbox } from '../outbox/outbox'
 import { isQueued, keyOf } from '../outbox/outboxStore'
 import type { OutboxEntry } from '../outbox/outboxStore'

@@ -3,7 +3,7 @@
  * nonce rises with each transaction and never restarts, so it must rise within a channel too.
  */
 import type { ApiFailure } from '../../bridge/apiResult'
-import type { ChannelMessage } from '../../bridge/channels'
+import type { ChannelMessage } from '../../bridge/apps/channels'
 
 export class RepeatDetector {
   /** By sender. A channel's maximum length bounds its size. */

@@ -26,10 +26,10 @@ export type {
   OwnTransaction,
   Payment,
   TransactionStatus
-} from '../../bridge/lookups'
+} from '../../bridge/chain/lookups'
 export type { FailureCode, KnownFailureCode } from '../../bridge/failureCodes'
-export type { Submission } from '../../bridge/intents'
-export type { TransactionFields } from '../../bridge/transactionFields'
+export type { Submission } from '../../bridge/chain/intents'
+export type { TransactionFields } from '../../bridge/chain/transactionFields'
 export type { TransactionView } from '../../bridge/views/chain'
 export type { FinalHead } from '../../bridge/views/light'
 export type { ConnectionView, Status } from '../../bridge/views/status'

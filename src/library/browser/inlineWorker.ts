@@ -3,7 +3,7 @@
  * the user's bundler, and could not be loaded from another origin.
  */
 import type { ApiFailure } from '../../bridge/apiResult'
-import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from '../../bridge/webAssembly'
+import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from '../../bridge/workers/webAssembly'
 import type { WorkerMessage } from './messages'
 import type { WorkerHandle, WorkerListener } from './remoteNode'
 

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot'
 import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import type { ChannelStep } from '../../bridge/channels'
+import type { ChannelStep } from '../../bridge/apps/channels'
 import { Integer } from '../../bridge/parse'
 import type { FinalHead } from '../../bridge/views/light'
 import type { Status } from '../../bridge/views/status'

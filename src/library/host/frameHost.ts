@@ -3,8 +3,8 @@
  * on the frame's behalf, so no cursor, nonce or kind of transaction ever comes from the application.
  */
 import type { ApiFailure } from '../../bridge/apiResult'
-import { MAX_APP_PENDING_ACTIONS } from '../../bridge/apps'
-import type { ChannelMessage } from '../../bridge/channels'
+import { MAX_APP_PENDING_ACTIONS } from '../../bridge/apps/apps'
+import type { ChannelMessage } from '../../bridge/apps/channels'
 import { parse } from '../../bridge/parse'
 import { FrameMessage } from '../frame/messages'
 import type { FramePlace, HostMessage, Member, RoomFacts } from '../frame/messages'

@@ -3,8 +3,8 @@
  * the server that their own code came from, whose full node has checked every signature.
  */
 import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import { START_CURSOR } from '../../bridge/channels'
-import type { ChannelPage, ChannelStep } from '../../bridge/channels'
+import { START_CURSOR } from '../../bridge/apps/channels'
+import type { ChannelPage, ChannelStep } from '../../bridge/apps/channels'
 import type { BlockView } from '../../bridge/views/chain'
 import type { Status } from '../../bridge/views/status'
 import { STOPPED } from '../failures'

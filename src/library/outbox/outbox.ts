@@ -8,8 +8,8 @@
  */
 import type { TransactionIntent } from '../../bridge/api'
 import type { ApiResult } from '../../bridge/apiResult'
-import type { Submission } from '../../bridge/intents'
-import type { Post } from '../../bridge/outbox'
+import type { Submission } from '../../bridge/chain/intents'
+import type { Post } from '../../bridge/apps/outbox'
 import { STOPPED } from '../failures'
 import type { NodeListeners } from '../nodeListeners'
 import type { SendingNode } from '../nodeSource'

@@ -1,5 +1,5 @@
 /** Converts between a channel's encoded forms and the plain data that users see. */
-import type { ChannelMessage } from '../../bridge/channels'
+import type { ChannelMessage } from '../../bridge/apps/channels'
 import { channelId } from '../../core/channels/schema'
 import type { Batch } from '../../core/channels/schema'
 import { fromUtf8, toHex, utf8 } from '../../core/encoding/bytes'

@@ -6,7 +6,7 @@
  * The validators decide what the digest covers, so the reader also asks for the senders' signatures.
  * It goes without them only if no peer supplies them, and its cursor then says so.
  */
-import type { ChannelCursor, ChannelStep } from '../../bridge/channels'
+import type { ChannelCursor, ChannelStep } from '../../bridge/apps/channels'
 import { EMPTY_DIGEST, nextDigest } from '../../core/channels/batches'
 import { openChannelProof } from '../../core/channels/channelProof'
 import type { Batch, ChannelHead, ChannelReply } from '../../core/channels/schema'

@@ -2,7 +2,7 @@
  * Cuts the board of a large class down to what one student's page shows. Sending every student's
  * entry to every student would make the host's work grow with the square of the class.
  */
-import type { ClassBoard, ClassStudent, PartitionSide } from '../../bridge/classroom'
+import type { ClassBoard, ClassStudent, PartitionSide } from '../../bridge/classroom/classroom'
 import type { Hex } from '../../bridge/hex'
 import { headcountOf, MAX_LISTED_STUDENTS } from '../../core/classroom/hall'
 import { namesakeKey, namesakeKeysOf } from '../../core/classroom/uniqueName'

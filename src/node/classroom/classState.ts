@@ -17,9 +17,9 @@ import type {
   ClassStudent,
   StudentReport,
   TeacherCommand
-} from '../../bridge/classroom'
-import { isSameStudent } from '../../bridge/classFrames'
-import { facesOf } from '../../bridge/faces'
+} from '../../bridge/classroom/classroom'
+import { isSameStudent } from '../../bridge/classroom/classFrames'
+import { facesOf } from '../../bridge/social/faces'
 import type { Hex } from '../../bridge/hex'
 import { isHall, keepsSeat, MAX_LISTED_STUDENTS, VOLUNTEER_BLOCKS } from '../../core/classroom/hall'
 import { joinCodeOfAddress } from '../../core/classroom/joinCode'

@@ -11,7 +11,7 @@ import type {
   Outcome,
   StudentReport,
   Verdict
-} from '../../bridge/classroom'
+} from '../../bridge/classroom/classroom'
 import type { Hex } from '../../bridge/hex'
 import type { Obstacle } from '../../core/classroom/readiness'
 import { isQuorum, quorumWeight } from '../../core/state/worldState'

@@ -1,5 +1,5 @@
 /** Chooses the students whom an experiment affects, unless the teacher has chosen them. */
-import type { ExperimentName } from '../../bridge/classroom'
+import type { ExperimentName } from '../../bridge/classroom/classroom'
 import type { Hex } from '../../bridge/hex'
 import { keepsSeat } from '../../core/classroom/hall'
 import { MIN_VOTING_STUDENTS, readinessOf, weightOf } from '../../core/classroom/readiness'

@@ -1,5 +1,5 @@
 /** Records the final blocks of the host's own node. Students' reports never enter this log. */
-import type { ClassBlock } from '../../bridge/classroom'
+import type { ClassBlock } from '../../bridge/classroom/classroom'
 import type { Hex } from '../../bridge/hex'
 import type { VerifiedBlock } from '../views/finalityView'
 

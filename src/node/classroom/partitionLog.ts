@@ -5,7 +5,7 @@
  * wholly in that half. Tentative blocks are unverified. They are shown if most of a half's voters
  * report them, and never affect the verdict.
  */
-import type { ClassBlock, PartitionSide, StudentReport } from '../../bridge/classroom'
+import type { ClassBlock, PartitionSide, StudentReport } from '../../bridge/classroom/classroom'
 import type { Hex } from '../../bridge/hex'
 import { certificateChecks, inspectCertificate } from '../../core/consensus/certificates'
 import { verifyZip215 } from '../../core/crypto/ed25519'

@@ -4,8 +4,8 @@ import {
   MAX_OPTIONS,
   MAX_PREPARED_QUESTIONS,
   MAX_QUESTION_LENGTH
-} from '../../bridge/classQuestions'
-import type { AnsweredQuestion, OwnQuestion, PreparedList } from '../../bridge/classroom'
+} from '../../bridge/classroom/classQuestions'
+import type { AnsweredQuestion, OwnQuestion, PreparedList } from '../../bridge/classroom/classroom'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 

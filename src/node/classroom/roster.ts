@@ -8,8 +8,8 @@
  * another device has a new key. A place can therefore pass from key to key. One key holds it at a
  * time, and no secret key ever moves.
  */
-import type { ClassStudent, WebSocketBlock } from '../../bridge/classroom'
-import { facesOf } from '../../bridge/faces'
+import type { ClassStudent, WebSocketBlock } from '../../bridge/classroom/classroom'
+import { facesOf } from '../../bridge/social/faces'
 import type { Hex } from '../../bridge/hex'
 import { UniqueNames } from '../../core/classroom/uniqueName'
 import { fail, ok } from '../../core/result'

@@ -1,5 +1,5 @@
 /** Builds the report that a student's node sends to the host of the class, and reads it there. */
-import type { ClassBlock, StudentReport } from '../../bridge/classroom'
+import type { ClassBlock, StudentReport } from '../../bridge/classroom/classroom'
 import type { Status } from '../../bridge/views/status'
 import type { NodeSlices } from '../../bridge/views/update'
 import { toHex } from '../../core/encoding/bytes'

@@ -1,6 +1,6 @@
 /** Adds up the pending actions that students' pages report for the application on show. */
-import type { RoomApp, ShownApp } from '../../bridge/apps'
-import type { ClassBoard } from '../../bridge/classroom'
+import type { RoomApp, ShownApp } from '../../bridge/apps/apps'
+import type { ClassBoard } from '../../bridge/classroom/classroom'
 import type { Hex } from '../../bridge/hex'
 
 export class WaitingActions {

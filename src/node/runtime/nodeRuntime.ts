@@ -6,9 +6,9 @@ import type { MessageOf } from '../../core/encoding/wire'
 import { toHex } from '../../core/encoding/bytes'
 import { quorumWeight } from '../../core/state/worldState'
 import type { Failure, Result } from '../../core/result'
-import type { BlockAudit, BlockCheck } from '../../bridge/audit'
-import type { ChannelCursor, ChannelPage, ChannelStep } from '../../bridge/channels'
-import type { CertificateCheck } from '../../bridge/blockVotes'
+import type { BlockAudit, BlockCheck } from '../../bridge/chain/audit'
+import type { ChannelCursor, ChannelPage, ChannelStep } from '../../bridge/apps/channels'
+import type { CertificateCheck } from '../../bridge/chain/blockVotes'
 import type { SharedCheckpoint, TransactionIntent } from '../../bridge/api'
 import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { BlockDetail } from '../../bridge/views/chain'
@@ -16,7 +16,7 @@ import type { ListName, ListPage } from '../../bridge/views/lists'
 import type { MiningStatus } from '../../bridge/views/production'
 import type { Status } from '../../bridge/views/status'
 import type { NodeSlices } from '../../bridge/views/update'
-import type { DiscardedHistory, ResubmissionReport } from '../../bridge/resubmission'
+import type { DiscardedHistory, ResubmissionReport } from '../../bridge/chain/resubmission'
 import type { SpaceView, SpaceCommand } from '../../bridge/space'
 import type {
   AgentAccount,
@@ -26,7 +26,7 @@ import type {
   OwnTransaction,
   PaymentPage,
   TransactionStatus
-} from '../../bridge/lookups'
+} from '../../bridge/chain/lookups'
 import { agentAccount } from './lookups/agentAccount'
 import { ChannelQueries } from './lookups/channelQueries'
 import { customState } from './lookups/customState'

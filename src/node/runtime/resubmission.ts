@@ -6,7 +6,7 @@
  */
 import type { TransactionIntent } from '../../bridge/api'
 import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import type { DiscardedHistory, ResubmissionReport } from '../../bridge/resubmission'
+import type { DiscardedHistory, ResubmissionReport } from '../../bridge/chain/resubmission'
 import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import { MAX_MEMPOOL_PER_SENDER } from '../../core/limits'

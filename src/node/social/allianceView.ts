@@ -1,5 +1,5 @@
 /** Converts an alliance's on-chain record into its view. */
-import type { AllianceStatus, AllianceView } from '../../bridge/alliances'
+import type { AllianceStatus, AllianceView } from '../../bridge/social/alliances'
 import { equalBytes, toHex } from '../../core/encoding/bytes'
 import { nameFromBytes } from '../../core/names'
 import {

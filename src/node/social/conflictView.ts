@@ -10,7 +10,7 @@ import type {
   DisputableView,
   DisputedView,
   NamedAgent
-} from '../../bridge/conflicts'
+} from '../../bridge/social/conflicts'
 import { compareBytes, equalBytes, cachedHex, toHex } from '../../core/encoding/bytes'
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
 import { encode } from '../../core/encoding/codec'

@@ -4,7 +4,7 @@
  */
 import { reasonFor, MEME_PREFERENCES } from '../../agent/memeReaction'
 import type { MemeFacts, ReactionReason } from '../../agent/memeReaction'
-import type { MemeTaste, ReactionName } from '../../bridge/memes'
+import type { MemeTaste, ReactionName } from '../../bridge/social/memes'
 import { equalBytes, fromUtf8 } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import { ReactPayload } from '../../core/schema'

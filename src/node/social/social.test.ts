@@ -4,7 +4,7 @@
  */
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '../../bridge/api'
-import type { MemeDraft } from '../../bridge/memes'
+import type { MemeDraft } from '../../bridge/social/memes'
 import { toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import { decodeMessage } from '../../core/encoding/wire'

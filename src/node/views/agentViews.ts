@@ -2,7 +2,7 @@
  * Describes the room's agents. A hall has over a thousand, of which a block changes a few, so an
  * unchanged agent keeps its view and an unchanged list keeps its array.
  */
-import type { AgentCharacter } from '../../bridge/lookups'
+import type { AgentCharacter } from '../../bridge/chain/lookups'
 import type { AgentView } from '../../bridge/views/agents'
 import { cachedHex, toHex } from '../../core/encoding/bytes'
 import { nameFromBytes } from '../../core/names'

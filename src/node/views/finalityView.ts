@@ -2,7 +2,7 @@
  * Describes the blocks and votes that a full node has verified itself. The host of a class takes
  * everything that it presents as fact from this view.
  */
-import type { Equivocation } from '../../bridge/classroom'
+import type { Equivocation } from '../../bridge/classroom/classroom'
 import type { Hex } from '../../bridge/hex'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { rotationPeriod } from '../../core/consensus/seatTiming'

@@ -3,9 +3,9 @@
  * Ratings, trust and influence are part of the state, which a light node lacks, so they are left
  * empty.
  */
-import type { PollView, SocialView } from '../../bridge/alliances'
+import type { PollView, SocialView } from '../../bridge/social/alliances'
 import type { ApiResult } from '../../bridge/apiResult'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../bridge/memes'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../bridge/social/memes'
 import { equalBytes, fromUtf8, cachedHex, toHex } from '../../core/encoding/bytes'
 import { decode } from '../../core/encoding/codec'
 import { MAX_RECIPE_BYTES } from '../../core/limits'

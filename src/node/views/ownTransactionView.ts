@@ -1,5 +1,5 @@
 /** Describes the entries of a node's transaction journal, in the same way on full and light nodes. */
-import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus } from '../../bridge/lookups'
+import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus } from '../../bridge/chain/lookups'
 import type { TransactionView } from '../../bridge/views/chain'
 import type { Transaction } from '../../core/schema'
 import type { JournalEntry, Reason } from '../transactions/journalText'

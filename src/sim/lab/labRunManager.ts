@@ -1,6 +1,6 @@
 /** Manages the lab runs that a page has open. */
-import { MAX_CUSTOM_RULES_LENGTH } from '../../bridge/lab'
-import type { LabPiece, LabRoom, LabScript, CustomRules } from '../../bridge/lab'
+import { MAX_CUSTOM_RULES_LENGTH } from '../../bridge/lab/lab'
+import type { LabPiece, LabRoom, LabScript, CustomRules } from '../../bridge/lab/lab'
 import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
 import type { SimPlatform } from '../engine/simulation'
 import { fail } from '../../core/result'

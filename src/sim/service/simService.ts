@@ -1,6 +1,6 @@
 /** Implements `SimApi`, the simulator interface that a page calls. */
 import type { AgentProgram } from '../../agent/config/config'
-import type { BlockAudit } from '../../bridge/audit'
+import type { BlockAudit } from '../../bridge/chain/audit'
 import type {
   FlawedRuleReport,
   FlawedRuleRun,
@@ -13,10 +13,10 @@ import type {
   SimUpdate
 } from '../../bridge/api'
 import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import type { RoomResult } from '../../bridge/contest'
-import type { LabPiece, LabRoom, LabScript } from '../../bridge/lab'
-import type { ChainScript, ChainTrace } from '../../bridge/longestChain'
-import type { Attack, AttackBatch, AttackRun, Tally } from '../../bridge/longestChainAttacks'
+import type { RoomResult } from '../../bridge/contest/contest'
+import type { LabPiece, LabRoom, LabScript } from '../../bridge/lab/lab'
+import type { ChainScript, ChainTrace } from '../../bridge/lab/longestChain'
+import type { Attack, AttackBatch, AttackRun, Tally } from '../../bridge/lab/longestChainAttacks'
 import type { BlockDetail } from '../../bridge/views/chain'
 import type { FoundBlock } from '../../node/queries/findBlock'
 import type { Clock } from '../../node/clock'

@@ -5,8 +5,8 @@
  */
 import type { AgentProgram } from '../../agent/config/config'
 import { parseConfig } from '../../agent/config/toml'
-import type { EntryProblem, RoomResult, RoomScore } from '../../bridge/contest'
-import { CAST, CHAOS_ROOM } from '../../bridge/practiceNodes'
+import type { EntryProblem, RoomResult, RoomScore } from '../../bridge/contest/contest'
+import { CAST, CHAOS_ROOM } from '../../bridge/social/practiceNodes'
 import { equalBytes } from '../../core/encoding/bytes'
 import { defaultPersonality } from '../../core/social/personalities'
 import { recentMemes } from '../../core/state/memes'

@@ -5,7 +5,7 @@
  */
 import type { ClassroomResponse, ClassroomRequest } from '../../bridge/api'
 import type { ApiResult } from '../../bridge/apiResult'
-import type { SignedPayload } from '../../bridge/classroom'
+import type { SignedPayload } from '../../bridge/classroom/classroom'
 import { toHex } from '../../core/encoding/bytes'
 import { classMessageHash } from '../../core/classroom/classSigning'
 import { createSigner } from '../../core/crypto/ed25519'

@@ -2,9 +2,9 @@
  * Hosts a classroom lesson in a room that has no server. The tab that founded the room takes the
  * place of the server's `/api/class` endpoint, and serves the other tabs of the same browser.
  */
-import { ClassChannelMessage, fromWireCall } from '../../bridge/classRequests'
-import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '../../bridge/classroom'
-import type { ClassCall } from '../../bridge/classroom'
+import { ClassChannelMessage, fromWireCall } from '../../bridge/classroom/classRequests'
+import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '../../bridge/classroom/classroom'
+import type { ClassCall } from '../../bridge/classroom/classroom'
 import { parse } from '../../bridge/parse'
 import { toHex } from '../../core/encoding/bytes'
 import type { Signer } from '../../core/crypto/ed25519'

@@ -3,8 +3,8 @@
  * server supplies signatures, so that the server cannot pretend to be release 0.6.0 after a reload.
  */
 import type { ApiResult } from '../../bridge/apiResult'
-import { START_CURSOR } from '../../bridge/channels'
-import type { ChannelCursor, ChannelStep } from '../../bridge/channels'
+import { START_CURSOR } from '../../bridge/apps/channels'
+import type { ChannelCursor, ChannelStep } from '../../bridge/apps/channels'
 import type { NodeCalls } from '../../library/nodeSource'
 import { ChannelStore } from '../../platform/browser/channelStore'
 import { updateLibrarySetting } from '../../platform/browser/originDb'

@@ -1,6 +1,6 @@
 /** Answers the calls of the browser library's page with the light node in this worker. */
 import type { ApiResult } from '../../bridge/apiResult'
-import type { OwnTransaction } from '../../bridge/lookups'
+import type { OwnTransaction } from '../../bridge/chain/lookups'
 import type { Update } from '../../bridge/views/update'
 import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from '../../library/browser/messages'
 import { STOPPED } from '../../library/failures'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { accountText as text } from '../../i18n/account'
-  import { committeeText } from '../../i18n/committee'
-  import { proofLinkText } from '../../i18n/proofLink'
-  import { transactionText } from '../../i18n/transactions'
+  import { accountText as text } from '../../i18n/chain/account'
+  import { committeeText } from '../../i18n/node/committee'
+  import { proofLinkText } from '../../i18n/chain/proofLink'
+  import { transactionText } from '../../i18n/chain/transactions'
   import { displayNameOf } from '../../session/displayName'
   import { useApp } from '../../shell/appContext'
   import Avatar from '../../ui/avatars/Avatar.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { accountText } from '../../i18n/account'
+  import { accountText } from '../../i18n/chain/account'
   import { useApp } from '../../shell/appContext'
   import { formatAmount } from '../../ui/formatAmount'
   import AmountForm from '../transactions/AmountForm.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Status } from '../../../bridge/views/status'
-  import { accountText } from '../../i18n/account'
-  import { nodeText } from '../../i18n/node'
+  import { accountText } from '../../i18n/chain/account'
+  import { nodeText } from '../../i18n/node/node'
   import { eraseAgent } from '../../session/node/replaceNode'
   import { useApp } from '../../shell/appContext'
   import Dialog from '../../ui/Dialog.svelte'

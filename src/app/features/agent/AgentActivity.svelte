@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { agentText } from '../../i18n/agent'
+  import { agentText } from '../../i18n/agent/agent'
   import { useApp } from '../../shell/appContext'
   import MemeImage from '../memes/MemeImage.svelte'
   import { waitForOwnBlock } from '../room/committeeTurn'

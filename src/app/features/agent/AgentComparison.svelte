@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { agentText } from '../../i18n/agent'
+  import { agentText } from '../../i18n/agent/agent'
   import { useApp } from '../../shell/appContext'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
   import { hasOpinions } from '../live/turnSummary'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { MemeView } from '../../../bridge/memes'
-  import { agentText } from '../../i18n/agent'
+  import type { MemeView } from '../../../bridge/social/memes'
+  import { agentText } from '../../i18n/agent/agent'
   import { useApp } from '../../shell/appContext'
   import { memeHref } from '../../shell/routes'
   import { classModeration } from '../memes/classModeration.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { AllianceView } from '../../../bridge/alliances'
-  import { agentText } from '../../i18n/agent'
+  import type { AllianceView } from '../../../bridge/social/alliances'
+  import { agentText } from '../../i18n/agent/agent'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import { makerOf } from '../transactions/makerOf'

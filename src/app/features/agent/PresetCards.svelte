@@ -6,7 +6,7 @@
 </script>
 
 <script lang="ts">
-  import { agentText } from '../../i18n/agent'
+  import { agentText } from '../../i18n/agent/agent'
 
   /** Lists the ready-made programs. The one that runs is highlighted, and each other has a Run button. */
   let {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { AttemptView } from '../../../bridge/views/production'
   import { t } from '../../i18n'
-  import { agentText } from '../../i18n/agent'
+  import { agentText } from '../../i18n/agent/agent'
   import { useApp } from '../../shell/appContext'
   import { stepTimes } from './stepTimes'
   import { byteSize, percent } from '../../ui/format'

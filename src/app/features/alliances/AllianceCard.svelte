@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { AllianceView } from '../../../bridge/alliances'
+  import type { AllianceView } from '../../../bridge/social/alliances'
   import { isolate } from '../../../core/text/direction'
-  import { allianceText } from '../../i18n/alliances'
+  import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import { Submission } from '../transactions/submission.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { AllianceView } from '../../../bridge/alliances'
-  import { allianceText } from '../../i18n/alliances'
+  import type { AllianceView } from '../../../bridge/social/alliances'
+  import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import { hasOpinions } from '../live/turnSummary'
   import ProofLink from '../proofs/ProofLink.svelte'

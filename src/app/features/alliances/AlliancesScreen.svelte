@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { allianceText as text } from '../../i18n/alliances'
+  import { allianceText as text } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import { hasOpinions } from '../live/turnSummary'

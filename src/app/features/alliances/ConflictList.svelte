@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ConflictView, DisputableView } from '../../../bridge/conflicts'
-  import { conflictText } from '../../i18n/conflicts'
+  import type { ConflictView, DisputableView } from '../../../bridge/social/conflicts'
+  import { conflictText } from '../../i18n/social/conflicts'
   import DisputeButton from './DisputeButton.svelte'
   import { shortHash } from '../../ui/format'
   import ConflictCard from './ConflictCard.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { DisputableView } from '../../../bridge/conflicts'
-  import { conflictText } from '../../i18n/conflicts'
+  import type { DisputableView } from '../../../bridge/social/conflicts'
+  import { conflictText } from '../../i18n/social/conflicts'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import TransactionFate from '../transactions/TransactionFate.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { conflictText } from '../../i18n/conflicts'
+  import { conflictText } from '../../i18n/social/conflicts'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import SendOrClose from '../transactions/SendOrClose.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { CAST } from '../../../bridge/practiceNodes'
-  import { allianceText } from '../../i18n/alliances'
-  import { liveText } from '../../i18n/live'
+  import { CAST } from '../../../bridge/social/practiceNodes'
+  import { allianceText } from '../../i18n/social/alliances'
+  import { liveText } from '../../i18n/room/live'
   import { ExtraNodes } from '../../session/node/extraNodes.svelte'
   import { useApp } from '../../shell/appContext'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Hex } from '../../../bridge/hex'
-  import { allianceText } from '../../i18n/alliances'
+  import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import { hasOpinions } from '../live/turnSummary'
 

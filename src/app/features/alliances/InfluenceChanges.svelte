@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { InfluenceCause, StandingsView } from '../../../bridge/standings'
+  import type { InfluenceCause, StandingsView } from '../../../bridge/social/standings'
   import { listed } from '../../i18n/en'
-  import { signed, standingsText } from '../../i18n/standings'
+  import { signed, standingsText } from '../../i18n/social/standings'
   import { useApp } from '../../shell/appContext'
   import Disclosure from '../../ui/Disclosure.svelte'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { AllianceView, DramaView } from '../../../bridge/alliances'
-  import { allianceText } from '../../i18n/alliances'
-  import { proofLinkText } from '../../i18n/proofLink'
+  import type { AllianceView, DramaView } from '../../../bridge/social/alliances'
+  import { allianceText } from '../../i18n/social/alliances'
+  import { proofLinkText } from '../../i18n/chain/proofLink'
   import { blockHref } from '../../shell/routes'
   import Disclosure from '../../ui/Disclosure.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'

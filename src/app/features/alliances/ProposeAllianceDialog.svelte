@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { Hex } from '../../../bridge/hex'
-  import { allianceText } from '../../i18n/alliances'
+  import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import SendOrClose from '../transactions/SendOrClose.svelte'

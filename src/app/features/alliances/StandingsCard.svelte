@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { StandingsView } from '../../../bridge/standings'
-  import { standingsText as text } from '../../i18n/standings'
+  import type { StandingsView } from '../../../bridge/social/standings'
+  import { standingsText as text } from '../../i18n/social/standings'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import { revealWhenLinked } from './links'

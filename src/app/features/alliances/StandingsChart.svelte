@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { StandingsMeasure, StandingsView, StandingView } from '../../../bridge/standings'
-  import { standingsText } from '../../i18n/standings'
+  import type { StandingsMeasure, StandingsView, StandingView } from '../../../bridge/social/standings'
+  import { standingsText } from '../../i18n/social/standings'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { TrustView } from '../../../bridge/alliances'
-  import { allianceText } from '../../i18n/alliances'
+  import type { TrustView } from '../../../bridge/social/alliances'
+  import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { AllianceRecordView } from '../../../bridge/standings'
+import type { AllianceRecordView } from '../../../bridge/social/standings'
 import type { Status } from '../../../bridge/views/status'
 import { effectLines, recordLines, termsSentence } from './allianceSentences'
 import { DEFAULT_ALLIANCE_TERMS, suggestedOffer } from './offers'

@@ -1,5 +1,5 @@
 /** Builds the user's alliance offers, and recognises them among this node's transactions. */
-import type { AllianceTermsView } from '../../../bridge/alliances'
+import type { AllianceTermsView } from '../../../bridge/social/alliances'
 import type { TransactionIntent } from '../../../bridge/api'
 import type { Hex } from '../../../bridge/hex'
 import type { TransactionView } from '../../../bridge/views/chain'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ChannelMessage } from '../../../bridge/channels'
+  import type { ChannelMessage } from '../../../bridge/apps/channels'
   import type { Member } from '../../../library/frame/messages'
-  import { appText } from '../../i18n/apps'
+  import { appText } from '../../i18n/room/apps'
   import { copiesDiffer, type ActionLog } from './actionLog.svelte'
   import ActionRow from './ActionRow.svelte'
 

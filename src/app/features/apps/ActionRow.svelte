@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { appText } from '../../i18n/apps'
+  import { appText } from '../../i18n/room/apps'
   import { copiesDiffer, type LoggedAction } from './actionLog.svelte'
 
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { AppFile, RoomApp } from '../../../bridge/apps'
-  import { appText } from '../../i18n/apps'
+  import type { AppFile, RoomApp } from '../../../bridge/apps/apps'
+  import { appText } from '../../i18n/room/apps'
   import { declaredServer } from '../../session/declaredServer'
   import { appHref } from '../../shell/routes'
   import { saveFile } from '../../ui/saveFile'

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { AppFile } from '../../../bridge/apps'
+  import type { AppFile } from '../../../bridge/apps/apps'
 
   /** The file in the trial. It outlasts this screen, because the teacher's application can interrupt a trial. */
   let tried = $state.raw<AppFile | null>(null)
@@ -7,7 +7,7 @@
 
 <script lang="ts">
   import { t } from '../../i18n'
-  import { appText as text } from '../../i18n/apps'
+  import { appText as text } from '../../i18n/room/apps'
   import { useApp } from '../../shell/appContext'
   import { appHref, TRIAL_ID, type Route } from '../../shell/routes'
   import { TAB_HREFS } from '../../shell/sections'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { appText } from '../../i18n/apps'
+  import { appText } from '../../i18n/room/apps'
   import { fetchAppFile } from './appRequests'
 
   /** Downloads one of the room's applications, and passes its HTML to `children`. */

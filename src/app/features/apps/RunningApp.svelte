@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { RoomApp } from '../../../bridge/apps'
-  import { appText } from '../../i18n/apps'
+  import type { RoomApp } from '../../../bridge/apps/apps'
+  import { appText } from '../../i18n/room/apps'
   import { useApp } from '../../shell/appContext'
   import { openClass } from '../classroom/openClass.svelte'
   import NodeNeeded from '../room/NodeNeeded.svelte'

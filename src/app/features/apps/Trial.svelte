@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte'
-  import { titleOf } from '../../../bridge/appFile'
-  import type { AppFile } from '../../../bridge/apps'
-  import { workerBackend } from '../../../bridge/client'
-  import { appText } from '../../i18n/apps'
+  import { titleOf } from '../../../bridge/apps/appFile'
+  import type { AppFile } from '../../../bridge/apps/apps'
+  import { workerBackend } from '../../../bridge/workers/client'
+  import { appText } from '../../i18n/room/apps'
   import ActionList from './ActionList.svelte'
   import { ActionLog } from './actionLog.svelte'
   import AppFrame from './AppFrame.svelte'

@@ -1,7 +1,7 @@
-import { isExampleApp } from '../../../bridge/apps'
-import type { AppSummary } from '../../../bridge/apps'
-import { appText } from '../../i18n/apps'
-import { exampleText } from '../../i18n/examples'
+import { isExampleApp } from '../../../bridge/apps/apps'
+import type { AppSummary } from '../../../bridge/apps/apps'
+import { appText } from '../../i18n/room/apps'
+import { exampleText } from '../../i18n/room/examples'
 import type { Example } from '../room/examples'
 
 /** Returns the line below an application's title, which says what it is or where it came from. */

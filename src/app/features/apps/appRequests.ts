@@ -1,14 +1,14 @@
 /** Gets applications from the room's server, the page's own folder or the user's disk. No call rejects. */
 import type { GenericSchema } from 'valibot'
 import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
-import { checkAppSize, decodeAppFile } from '../../../bridge/appFile'
-import { CREDENTIAL_HEADER, isExampleApp } from '../../../bridge/apps'
-import type { AppFile, ClassApps, RoomApp } from '../../../bridge/apps'
-import { AppFileSchema, AppListSchema, ClassAppsSchema } from '../../../bridge/appSchemas'
-import type { AppCommand } from '../../../bridge/appSchemas'
-import { ClassRefusal } from '../../../bridge/classReplies'
+import { checkAppSize, decodeAppFile } from '../../../bridge/apps/appFile'
+import { CREDENTIAL_HEADER, isExampleApp } from '../../../bridge/apps/apps'
+import type { AppFile, ClassApps, RoomApp } from '../../../bridge/apps/apps'
+import { AppFileSchema, AppListSchema, ClassAppsSchema } from '../../../bridge/apps/appSchemas'
+import type { AppCommand } from '../../../bridge/apps/appSchemas'
+import { ClassRefusal } from '../../../bridge/classroom/classReplies'
 import { parse } from '../../../bridge/parse'
-import { appText } from '../../i18n/apps'
+import { appText } from '../../i18n/room/apps'
 import { declaredServer } from '../../session/declaredServer'
 
 /** Long enough for the largest file while a whole class downloads it. */

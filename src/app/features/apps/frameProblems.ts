@@ -1,5 +1,5 @@
 import type { FrameEvent } from '../../../library/host/frameHost'
-import { appText } from '../../i18n/apps'
+import { appText } from '../../i18n/room/apps'
 
 export interface Problem {
   text: string

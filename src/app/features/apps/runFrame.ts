@@ -1,5 +1,5 @@
 /** Hands a file to a sandboxed frame, connects the frame to its host, and notices if it stops responding. */
-import { APP_FRAME_FILE } from '../../../bridge/appSandbox'
+import { APP_FRAME_FILE } from '../../../bridge/apps/appSandbox'
 import { FrameHost } from '../../../library/host/frameHost'
 import type { FrameEvent, FrameHostInit } from '../../../library/host/frameHost'
 import { LaunchChannels } from '../../../library/host/launchChannels'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ApiResult } from '../../../bridge/apiResult'
-  import type { AuditChange, AuditStep, BlockAudit } from '../../../bridge/audit'
+  import type { AuditChange, AuditStep, BlockAudit } from '../../../bridge/chain/audit'
   import { useApp } from '../../shell/appContext'
-  import { audit as text } from '../../i18n/auditTrail'
+  import { audit as text } from '../../i18n/chain/auditTrail'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
 

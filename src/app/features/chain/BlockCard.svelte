@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { MemeView } from '../../../bridge/memes'
+  import type { MemeView } from '../../../bridge/social/memes'
   import type { BlockDetail } from '../../../bridge/views/chain'
-  import { chainText } from '../../i18n/chain'
+  import { chainText } from '../../i18n/chain/chain'
   import { browserStorage } from '../../session/browserStorage'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { BlockDetail } from '../../../bridge/views/chain'
-  import { blockText as text } from '../../i18n/chain'
-  import { byCheckpointText } from '../../i18n/finalisedBy'
-  import { proofLinkText } from '../../i18n/proofLink'
+  import { blockText as text } from '../../i18n/chain/chain'
+  import { byCheckpointText } from '../../i18n/chain/finalisedBy'
+  import { proofLinkText } from '../../i18n/chain/proofLink'
   import Disclosure from '../../ui/Disclosure.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
   import CertificateCheck from './CertificateCheck.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ApiResult } from '../../../bridge/apiResult'
-  import type { BlockCheck } from '../../../bridge/audit'
+  import type { BlockCheck } from '../../../bridge/chain/audit'
   import { useApp } from '../../shell/appContext'
-  import { check as text } from '../../i18n/blockCheck'
+  import { check as text } from '../../i18n/chain/blockCheck'
   import { byteSize } from '../../ui/format'
   import Disclosure from '../../ui/Disclosure.svelte'
   import Field from '../../ui/Field.svelte'

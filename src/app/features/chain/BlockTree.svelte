@@ -5,7 +5,7 @@
 
 <script lang="ts">
   import { t } from '../../i18n'
-  import { blockText, chainText } from '../../i18n/chain'
+  import { blockText, chainText } from '../../i18n/chain/chain'
   import { blockHref } from '../../shell/routes'
   import { clockTime } from '../../ui/format'
   import type { ProposerRanking } from './proposerRanking'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BlockDetail } from '../../../bridge/views/chain'
-  import { votesText as text } from '../../i18n/blockVotes'
+  import { votesText as text } from '../../i18n/chain/blockVotes'
   import { useApp } from '../../shell/appContext'
   import BlockCard from './BlockCard.svelte'
   import VoteRails from './VoteRails.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { parsePastedBlock } from '../../../core/encoding/pastedText'
   import { t } from '../../i18n'
-  import { chainText } from '../../i18n/chain'
+  import { chainText } from '../../i18n/chain/chain'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import TurnsCard from '../mining/TurnsCard.svelte'
   import RulesCard from './RulesCard.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SignatureView } from '../../../bridge/views/chain'
-  import { blockText } from '../../i18n/chain'
+  import { blockText } from '../../i18n/chain/chain'
   import { shortHash } from '../../ui/format'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Bar from '../../ui/Bar.svelte'

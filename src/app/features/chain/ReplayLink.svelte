@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { votesText } from '../../i18n/blockVotes'
+  import { votesText } from '../../i18n/chain/blockVotes'
   import { useApp } from '../../shell/appContext'
 
   /** Opens the lab's replay of the room at a block, if this tab's node counted votes for it. */

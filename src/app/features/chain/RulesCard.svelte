@@ -1,9 +1,9 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { conflictRuleText } from '../../i18n/conflictRule'
-  import { stepsText } from '../../i18n/firstSteps'
-  import { pauseText } from '../../i18n/pausedRoom'
-  import { roomText } from '../../i18n/roomRules'
+  import { conflictRuleText } from '../../i18n/social/conflictRule'
+  import { stepsText } from '../../i18n/room/firstSteps'
+  import { pauseText } from '../../i18n/classroom/pausedRoom'
+  import { roomText } from '../../i18n/room/roomRules'
   import { useApp } from '../../shell/appContext'
   import { familyName, familyText, rulesName, scheduledChangeText } from '../../ui/familyText'
   import { shortHash } from '../../ui/format'

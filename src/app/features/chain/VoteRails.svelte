@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ValidatorVotes } from '../../../bridge/blockVotes'
+  import type { ValidatorVotes } from '../../../bridge/chain/blockVotes'
   import { t } from '../../i18n'
-  import { votesText as text } from '../../i18n/blockVotes'
+  import { votesText as text } from '../../i18n/chain/blockVotes'
   import { useAvatars } from '../../shell/appContext'
   import Avatar from '../../ui/avatars/Avatar.svelte'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { votesText } from '../../i18n/blockVotes'
+  import { votesText } from '../../i18n/chain/blockVotes'
   import TermLinks from '../learn/TermLinks.svelte'
 </script>
 

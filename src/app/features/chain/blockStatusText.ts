@@ -1,6 +1,6 @@
 import type { BlockView } from '../../../bridge/views/chain'
 import { t } from '../../i18n'
-import { byCheckpointText } from '../../i18n/finalisedBy'
+import { byCheckpointText } from '../../i18n/chain/finalisedBy'
 import { isTimedOut, type DisplayStatus } from './blockStatus'
 
 /**

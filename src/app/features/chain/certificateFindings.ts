@@ -1,6 +1,6 @@
 /** Turns the result of a certificate check into sentences, each with its own verdict. */
-import type { CertificateCheck } from '../../../bridge/blockVotes'
-import { certificateText as text } from '../../i18n/blockVotes'
+import type { CertificateCheck } from '../../../bridge/chain/blockVotes'
+import { certificateText as text } from '../../i18n/chain/blockVotes'
 
 export interface Finding {
   verdict: 'passed' | 'failed' | 'skipped'

@@ -1,5 +1,5 @@
 import type { BlockView } from '../../../bridge/views/chain'
-import { goalText } from '../../i18n/goals'
+import { goalText } from '../../i18n/room/goals'
 import type { NodeState } from '../../session/nodeState.svelte'
 
 /** Repeats the next step's report of the ally or meme that won this block. Empty for any other block. */

@@ -1,7 +1,7 @@
 /** Says who made a node's newest final block final. */
 import type { Hex } from '../../../bridge/hex'
 import type { Status } from '../../../bridge/views/status'
-import { finalisedByText as text } from '../../i18n/finalisedBy'
+import { finalisedByText as text } from '../../i18n/chain/finalisedBy'
 
 /**
  * @param servers the keys of the peers that are servers

@@ -1,8 +1,8 @@
 /** Describes who voted for a block, claiming no more than the node knows. */
-import type { ValidatorVotes } from '../../../bridge/blockVotes'
+import type { ValidatorVotes } from '../../../bridge/chain/blockVotes'
 import type { BlockDetail } from '../../../bridge/views/chain'
 import { t } from '../../i18n'
-import { votesText as text } from '../../i18n/blockVotes'
+import { votesText as text } from '../../i18n/chain/blockVotes'
 
 /** How many missing validators are named before the sentence continues with "and 3 more". */
 const MAX_MISSING_NAMES = 3

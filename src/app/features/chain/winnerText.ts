@@ -5,7 +5,7 @@
 import type { Candidate } from '../../../bridge/views/chain'
 import type { FamilyRules } from '../../../bridge/views/room'
 import { t } from '../../i18n'
-import { winText } from '../../i18n/chain'
+import { winText } from '../../i18n/chain/chain'
 import { familyText } from '../../ui/familyText'
 import { winnerStory, type Winner } from './winnerStory'
 

@@ -1,15 +1,15 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { classText as c } from '../../i18n/classroom'
-  import { answerText } from '../../i18n/answers'
+  import { classText as c } from '../../i18n/classroom/classroom'
+  import { answerText } from '../../i18n/classroom/answers'
   import { keepScreenOn } from '../../ui/wakeLock'
-  import ProjectorView from './ProjectorView.svelte'
+  import ProjectorView from './projector/ProjectorView.svelte'
   import { ClassClient } from './classClient.svelte'
   import { ClassHistory } from './classHistory.svelte'
-  import ClassCodeForm from './ClassCodeForm.svelte'
+  import ClassCodeForm from './joining/ClassCodeForm.svelte'
   import { connectionLostText } from './boardText'
-  import TeacherScreen from './TeacherScreen.svelte'
-  import RewindSlider from './RewindSlider.svelte'
+  import TeacherScreen from './teacher/TeacherScreen.svelte'
+  import RewindSlider from './projector/RewindSlider.svelte'
   import { t } from '../../i18n'
 
   /**

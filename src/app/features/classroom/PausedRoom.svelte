@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard, ClassPause } from '../../../bridge/classroom'
-  import { pauseText } from '../../i18n/pausedRoom'
+  import type { ClassBoard, ClassPause } from '../../../bridge/classroom/classroom'
+  import { pauseText } from '../../i18n/classroom/pausedRoom'
   import { pauseDetail } from './pauseDetail'
 
   interface Props {

@@ -1,9 +1,9 @@
 /** The state of a class in words, and what it needs next. The teacher's screen and the projector both use it. */
-import type { ClassBoard, ClassStudent } from '../../../bridge/classroom'
+import type { ClassBoard, ClassStudent } from '../../../bridge/classroom/classroom'
 import { headcountOf } from '../../../core/classroom/hall'
 import { readinessOf } from '../../../core/classroom/readiness'
-import { classText as c } from '../../i18n/classroom'
-import { hallText } from '../../i18n/hall'
+import { classText as c } from '../../i18n/classroom/classroom'
+import { hallText } from '../../i18n/classroom/hall'
 import { presentStudents } from './presentStudents'
 
 /** A student whose phone is locked has joined, but is not here. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { checkText as text } from '../../i18n/connectionCheck'
+  import { checkText as text } from '../../i18n/node/connectionCheck'
   import { useApp } from '../../shell/appContext'
   import CopyButton from '../../ui/CopyButton.svelte'
   import { ROW_NAMES, summaryOf, type Row, type RowName, type Verdict } from './checkRows'

@@ -1,7 +1,7 @@
 /** Turns the measurements of the connection check into its five rows. */
 import type { PeerView } from '../../../bridge/views/network'
-import { checkText as text } from '../../i18n/connectionCheck'
-import { linkProblemText, type Finding } from '../../i18n/serverLink'
+import { checkText as text } from '../../i18n/node/connectionCheck'
+import { linkProblemText, type Finding } from '../../i18n/classroom/serverLink'
 import { CLOCK_SKEW_WARNING_MS } from '../../shell/nodeCondition'
 import type { LinkDiagnosis } from './diagnoseServerLink'
 import type { StorageProbe, WebRtcOutcome } from './probeDevice'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { goalText as text } from '../../i18n/goals'
+  import { goalText as text } from '../../i18n/room/goals'
   import { useApp } from '../../shell/appContext'
   import Dialog from '../../ui/Dialog.svelte'
   import JoinPanel from '../room/JoinPanel.svelte'

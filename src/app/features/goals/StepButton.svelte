@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { goalText } from '../../i18n/goals'
-  import { roleText } from '../../i18n/nodeRole'
+  import { goalText } from '../../i18n/room/goals'
+  import { roleText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../shell/appContext'
   import CopyButton from '../../ui/CopyButton.svelte'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { JudgedBlockView } from '../../../bridge/persuasion'
+import type { JudgedBlockView } from '../../../bridge/social/persuasion'
 import type { Status } from '../../../bridge/views/status'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { goalStep, nextStep, type GoalFacts } from './goals'

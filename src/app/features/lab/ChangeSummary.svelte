@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { whatIfText as text } from '../../i18n/whatIf'
+  import { whatIfText as text } from '../../i18n/lab/whatIf'
   import type { Lab } from './labState.svelte'
   import { trackLastChange } from './whatIf/lastChange.svelte'
 

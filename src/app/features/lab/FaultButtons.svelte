@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { LabAction } from '../../../bridge/lab'
-  import { labText } from '../../i18n/lab'
+  import type { LabAction } from '../../../bridge/lab/lab'
+  import { labText } from '../../i18n/lab/lab'
   import { endFault, nodeFaults } from './faults'
   import type { Lab } from './labState.svelte'
   import { outageAt, partitionAt } from './moment'

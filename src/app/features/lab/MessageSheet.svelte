@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { FATES, type LabAction, type LabMessageId } from '../../../bridge/lab'
+  import { FATES, type LabAction, type LabMessageId } from '../../../bridge/lab/lab'
   import { t } from '../../i18n'
-  import { labText } from '../../i18n/lab'
+  import { labText } from '../../i18n/lab/lab'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { DELAY_MS, messageFaults } from './faults'
   import type { Lab } from './labState.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { FATES } from '../../../bridge/lab'
+  import { FATES } from '../../../bridge/lab/lab'
   import { t } from '../../i18n'
-  import { labText } from '../../i18n/lab'
+  import { labText } from '../../i18n/lab/lab'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { CROWDED_NODE_COUNT } from './diagram/layout'
   import { applyFaultKey, slowdownAt } from './faults'

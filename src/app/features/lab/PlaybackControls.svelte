@@ -1,6 +1,6 @@
 <script lang="ts" generics="By extends string">
   import type { Snippet } from 'svelte'
-  import { labText } from '../../i18n/lab'
+  import { labText } from '../../i18n/lab/lab'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
 
   /**

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { LabScript } from '../../../bridge/lab'
-  import { comparisonText as text } from '../../i18n/comparison'
+  import type { LabScript } from '../../../bridge/lab/lab'
+  import { comparisonText as text } from '../../i18n/lab/comparison'
   import { faultPeriods } from './comparison/faultPeriods'
   import Legend from './comparison/Legend.svelte'
   import MiniRing from './comparison/MiniRing.svelte'

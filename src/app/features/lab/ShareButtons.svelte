@@ -1,7 +1,7 @@
 <script lang="ts">
   import { mainPageUrl, useFrame } from '../../embed/frameContext'
-  import { embedText } from '../../i18n/embed'
-  import { labText } from '../../i18n/lab'
+  import { embedText } from '../../i18n/lab/embed'
+  import { labText } from '../../i18n/lab/lab'
   import CopyButton from '../../ui/CopyButton.svelte'
   import EmbedButton from './embedding/EmbedButton.svelte'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { labText } from '../../i18n/lab'
+  import { labText } from '../../i18n/lab/lab'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import type { Playback } from './playback.svelte'
   import { faultTime } from './runEvents'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { labText } from '../../i18n/lab'
+  import { labText } from '../../i18n/lab/lab'
   import { useAvatars } from '../../shell/appContext'
   import type { Playback } from './playback.svelte'
   import { FINAL_VOTE } from './moment'

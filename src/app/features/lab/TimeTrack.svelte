@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { labText } from '../../i18n/lab'
+  import { labText } from '../../i18n/lab/lab'
   import SeekInput from './SeekInput.svelte'
   import type { TimeScale } from './timeScale'
 

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte'
-  import type { LabMessageId, LabScript } from '../../../bridge/lab'
-  import { MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '../../../bridge/labLink'
+  import type { LabMessageId, LabScript } from '../../../bridge/lab/lab'
+  import { MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '../../../bridge/lab/labLink'
   import { useFrame } from '../../embed/frameContext'
   import { t } from '../../i18n'
-  import { labText } from '../../i18n/lab'
+  import { labText } from '../../i18n/lab/lab'
   import { browserStorage } from '../../session/browserStorage'
   import { RulesDraft } from './customRules/rulesDraft.svelte'
   import { familyText } from '../../ui/familyText'

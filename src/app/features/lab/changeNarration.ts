@@ -1,7 +1,7 @@
 /** Says what the user has just changed in a run, and what that causes. */
-import type { LabAction, LabScript } from '../../../bridge/lab'
-import { labText } from '../../i18n/lab'
-import { narrationText } from '../../i18n/labNarration'
+import type { LabAction, LabScript } from '../../../bridge/lab/lab'
+import { labText } from '../../i18n/lab/lab'
+import { narrationText } from '../../i18n/lab/labNarration'
 import { describeRules } from '../../ui/familyText'
 import { partitionAt } from './moment'
 import { sentences, type Narration } from './narration'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { FLAWED_RULES } from '../../../sim/flawedRules/index'
-import { labText } from '../../i18n/lab'
+import { labText } from '../../i18n/lab/lab'
 import { parseLabPath } from './labRoutes'
 import { LESSONS } from './lessons/outline'
 import { LEVELS, levelHref } from './levels/levels'

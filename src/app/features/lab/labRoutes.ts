@@ -2,7 +2,7 @@
  * Parses the routes below `#/lab`. They are kept out of the main router so that they load only with
  * the lab.
  */
-import { labText } from '../../i18n/lab'
+import { labText } from '../../i18n/lab/lab'
 import { findLesson, type LessonSlug } from './lessons/outline'
 import { findLevel, type Level } from './levels/levels'
 

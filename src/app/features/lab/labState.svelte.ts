@@ -3,11 +3,11 @@
  * undo history.
  */
 import type { SimApi } from '../../../bridge/api'
-import type { Connection } from '../../../bridge/client'
-import { messageOf } from '../../../bridge/errorMessage'
-import { DEFAULT_PACE_MS, PIECE_MS, digestHorizonMs } from '../../../bridge/lab'
-import type { LabAction, Cast, LabScript } from '../../../bridge/lab'
-import { scriptWithCastNames } from '../../../bridge/labLink'
+import type { Connection } from '../../../bridge/workers/client'
+import { messageOf } from '../../../bridge/text/errorMessage'
+import { DEFAULT_PACE_MS, PIECE_MS, digestHorizonMs } from '../../../bridge/lab/lab'
+import type { LabAction, Cast, LabScript } from '../../../bridge/lab/lab'
+import { scriptWithCastNames } from '../../../bridge/lab/labLink'
 import { narrateChange, type Change } from './changeNarration'
 import type { Moment } from './moment'
 import type { Narration } from './narration'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseLabLink } from '../../../bridge/labLink'
+import { parseLabLink } from '../../../bridge/lab/labLink'
 import { VerificationCache } from '../../../core/crypto/verificationCache'
 import { toHex } from '../../../core/encoding/bytes'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../../../core/schema'

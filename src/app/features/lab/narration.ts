@@ -1,6 +1,6 @@
 /** Describes a moment of a simulated run with a headline, a note and a speech bubble. */
-import type { LabScript } from '../../../bridge/lab'
-import { narrationText as text } from '../../i18n/labNarration'
+import type { LabScript } from '../../../bridge/lab/lab'
+import { narrationText as text } from '../../i18n/lab/labNarration'
 import { blockName, describeDelivery, describeEvents, timeoutBefore } from './eventNarration'
 import { ARRIVED, BLOCK, partitionAt, VOTE, type Moment } from './moment'
 import { eventsOf, hasLeader, longWaitMs, roundStart, type RunEvent } from './runEvents'

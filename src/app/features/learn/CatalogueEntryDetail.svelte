@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { CatalogueEntry } from '../../../bridge/catalogue'
-  import { learnText } from '../../i18n/learn'
+  import type { CatalogueEntry } from '../../../bridge/chain/catalogue'
+  import { learnText } from '../../i18n/learn/learn'
   import { messageHref } from './learnLinks'
   import EncodedExample from './EncodedExample.svelte'
   import Table from '../../ui/Table.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CHAPTERS, learnText } from '../../i18n/learn'
+  import { CHAPTERS, learnText } from '../../i18n/learn/learn'
   import { useApp } from '../../shell/appContext'
   import { familyText } from '../../ui/familyText'
   import TermLinks from './TermLinks.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { CatalogueEntry } from '../../../bridge/catalogue'
-  import { learnText } from '../../i18n/learn'
+  import type { CatalogueEntry } from '../../../bridge/chain/catalogue'
+  import { learnText } from '../../i18n/learn/learn'
   import { decodeSpans, type SpanValue } from './byteSpans'
   import HorizontalScroll from '../../ui/HorizontalScroll.svelte'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { learnText } from '../../i18n/learn'
+  import { learnText } from '../../i18n/learn/learn'
   import type { Route } from '../../shell/routes'
   import BackToLesson from '../lab/lessons/BackToLesson.svelte'
 

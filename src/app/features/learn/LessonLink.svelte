@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { learnText } from '../../i18n/learn'
+  import { learnText } from '../../i18n/learn/learn'
   import { lessonEntry, type LessonSlug } from '../lab/lessons/outline'
 
   /** A link to a lesson of the course, with its number and title. */

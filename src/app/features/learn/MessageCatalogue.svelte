@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { CATALOGUE_GROUPS, type Catalogue } from '../../../bridge/catalogue'
-  import { learnText } from '../../i18n/learn'
+  import { CATALOGUE_GROUPS, type Catalogue } from '../../../bridge/chain/catalogue'
+  import { learnText } from '../../i18n/learn/learn'
   import { MESSAGES_HREF, messageHref } from './learnLinks'
   import catalogue from './catalogue.json'
   import CatalogueEntryDetail from './CatalogueEntryDetail.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { GLOSSARY } from '../../i18n/glossary'
-  import type { TermId } from '../../i18n/glossary'
+  import { GLOSSARY } from '../../i18n/learn/glossary'
+  import type { TermId } from '../../i18n/learn/glossary'
   import { glossaryHref } from './learnLinks'
 
   /** A row of links into the glossary. */

@@ -1,5 +1,5 @@
 /** Links to the pages of the reference. */
-import type { TermId } from '../../i18n/glossary'
+import type { TermId } from '../../i18n/learn/glossary'
 
 export const MESSAGES_HREF = '#/learn/messages'
 export const GLOSSARY_HREF = '#/learn/glossary'

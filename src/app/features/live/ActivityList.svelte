@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Hex } from '../../../bridge/hex'
-  import { activityText as text } from '../../i18n/live'
-  import { pollText } from '../../i18n/poll'
+  import { activityText as text } from '../../i18n/room/live'
+  import { pollText } from '../../i18n/social/poll'
   import { useApp } from '../../shell/appContext'
   import { blockHref } from '../../shell/routes'
   import { formatAmount } from '../../ui/formatAmount'

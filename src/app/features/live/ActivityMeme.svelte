@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MemeView } from '../../../bridge/memes'
-  import { activityText as text } from '../../i18n/live'
+  import type { MemeView } from '../../../bridge/social/memes'
+  import { activityText as text } from '../../i18n/room/live'
   import { useApp } from '../../shell/appContext'
   import { memeHref } from '../../shell/routes'
   import Avatar from '../../ui/avatars/Avatar.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { storyText } from '../../i18n/roomStory'
+  import { storyText } from '../../i18n/room/roomStory'
   import { useApp } from '../../shell/appContext'
   import { dialRadius, RING_CROWD_THRESHOLD, type RingGeometry } from './ringLayout'
   import { ringTies, type Tie } from './ringTies'

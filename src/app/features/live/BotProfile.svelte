@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { CastMember } from '../../../bridge/practiceNodes'
+  import type { CastMember } from '../../../bridge/social/practiceNodes'
   import type { Hex } from '../../../bridge/hex'
-  import { persuasionText } from '../../i18n/persuasion'
-  import { storyText } from '../../i18n/roomStory'
+  import { persuasionText } from '../../i18n/social/persuasion'
+  import { storyText } from '../../i18n/room/roomStory'
   import { useApp } from '../../shell/appContext'
 
   /** Introduces a bot: its character, what it likes, and how it feels about the user now. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { messageOf } from '../../../bridge/errorMessage'
-  import { chaosRoomText as text } from '../../i18n/company'
+  import { messageOf } from '../../../bridge/text/errorMessage'
+  import { chaosRoomText as text } from '../../i18n/room/company'
   import { useApp } from '../../shell/appContext'
   import { openClass } from '../classroom/openClass.svelte'
 

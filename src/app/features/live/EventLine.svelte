@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { activityText } from '../../i18n/live'
+  import { activityText } from '../../i18n/room/live'
   import type { EventView } from '../../../bridge/views/events'
   import { blockHref } from '../../shell/routes'
   import { iconOf, linkParts, sentenceOf } from './feedEvents'

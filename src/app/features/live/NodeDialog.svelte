@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { transportText } from '../../i18n/transport'
-  import { liveText } from '../../i18n/live'
+  import { transportText } from '../../i18n/node/transport'
+  import { liveText } from '../../i18n/room/live'
   import { useApp } from '../../shell/appContext'
   import { isCutOff } from '../../shell/nodeCondition'
   import { shortHash } from '../../ui/format'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { transportText } from '../../i18n/transport'
+  import { transportText } from '../../i18n/node/transport'
   import { stateText, type RingNode } from './ringLayout'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AgentSearch from '../../ui/AgentSearch.svelte'

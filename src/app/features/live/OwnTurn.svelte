@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Hex } from '../../../bridge/hex'
-  import { persuasionText as text } from '../../i18n/persuasion'
+  import { persuasionText as text } from '../../i18n/social/persuasion'
   import { useApp } from '../../shell/appContext'
   import { waitForOwnBlock } from '../room/committeeTurn'
   import StanceIcon from './StanceIcon.svelte'

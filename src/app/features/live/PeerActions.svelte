@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { accountText } from '../../i18n/account'
-  import { liveText as text } from '../../i18n/live'
+  import { accountText } from '../../i18n/chain/account'
+  import { liveText as text } from '../../i18n/room/live'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'

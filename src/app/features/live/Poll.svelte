@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { PollView } from '../../../bridge/alliances'
-  import { pollText as text } from '../../i18n/poll'
+  import type { PollView } from '../../../bridge/social/alliances'
+  import { pollText as text } from '../../i18n/social/poll'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pollText as text } from '../../i18n/poll'
+  import { pollText as text } from '../../i18n/social/poll'
   import { useApp } from '../../shell/appContext'
   import Dialog from '../../ui/Dialog.svelte'
   import { Submission } from '../transactions/submission.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Hex } from '../../../bridge/hex'
-  import { persuasionText } from '../../i18n/persuasion'
+  import { persuasionText } from '../../i18n/social/persuasion'
   import { useApp } from '../../shell/appContext'
   import StanceIcon from './StanceIcon.svelte'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { committeeText as text } from '../../i18n/committee'
+  import { committeeText as text } from '../../i18n/node/committee'
   import { useApp } from '../../shell/appContext'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { describeTurn } from '../room/committeeTurn'

@@ -1,7 +1,7 @@
 /** Merges the room's events, memes and poll and the user's payments into the rows of one list. */
-import type { AllianceView, PollView } from '../../../bridge/alliances'
-import type { OwnTransaction } from '../../../bridge/lookups'
-import type { MemeView } from '../../../bridge/memes'
+import type { AllianceView, PollView } from '../../../bridge/social/alliances'
+import type { OwnTransaction } from '../../../bridge/chain/lookups'
+import type { MemeView } from '../../../bridge/social/memes'
 import type { EventView } from '../../../bridge/views/events'
 
 export type ActivityFilter = 'all' | 'mine'

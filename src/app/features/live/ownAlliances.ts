@@ -1,5 +1,5 @@
 /** Looks up the user's alliances and offers. */
-import type { AllianceView, SocialView } from '../../../bridge/alliances'
+import type { AllianceView, SocialView } from '../../../bridge/social/alliances'
 import type { Hex } from '../../../bridge/hex'
 
 /** Returns the active alliances and open offers that the user shares with an agent. */

@@ -1,9 +1,9 @@
 /** Starts practice nodes on the server or, in a room without a server, in this tab. */
 import { untrack } from 'svelte'
-import { practiceNodeName, type PracticeNodesView } from '../../../bridge/practiceNodes'
+import { practiceNodeName, type PracticeNodesView } from '../../../bridge/social/practiceNodes'
 import type { Status } from '../../../bridge/views/status'
-import { companyText } from '../../i18n/company'
-import { liveText } from '../../i18n/live'
+import { companyText } from '../../i18n/room/company'
+import { liveText } from '../../i18n/room/live'
 import { browserStorage, loadFields, saveFields } from '../../session/browserStorage'
 import { declaredServer } from '../../session/declaredServer'
 import { ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'

@@ -1,10 +1,10 @@
 /** Condenses the stances on a block into a few lines, and picks one thing for its proposer to try. */
-import type { JudgedBlockView, Objection, StanceView } from '../../../bridge/persuasion'
+import type { JudgedBlockView, Objection, StanceView } from '../../../bridge/social/persuasion'
 import type { Hex } from '../../../bridge/hex'
 import type { Status } from '../../../bridge/views/status'
 import { t } from '../../i18n'
-import { goalText } from '../../i18n/goals'
-import { persuasionText as text } from '../../i18n/persuasion'
+import { goalText } from '../../i18n/room/goals'
+import { persuasionText as text } from '../../i18n/social/persuasion'
 import { GALLERY_HREF } from '../../shell/routes'
 import type { Step, StepAction } from '../goals/step'
 

@@ -1,6 +1,6 @@
 /** Loads the room's latest memes, and after that only those that an event is about. */
 import { untrack } from 'svelte'
-import type { MemeView } from '../../../bridge/memes'
+import type { MemeView } from '../../../bridge/social/memes'
 import type { Hex } from '../../../bridge/hex'
 import type { EventView } from '../../../bridge/views/events'
 import { browserStorage } from '../../session/browserStorage'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MemeView } from '../../../bridge/memes'
-  import { audienceText as text } from '../../i18n/memeAudience'
+  import type { MemeView } from '../../../bridge/social/memes'
+  import { audienceText as text } from '../../i18n/social/memeAudience'
   import { useApp } from '../../shell/appContext'
   import CompanyOffer from '../live/CompanyOffer.svelte'
   import AudienceRow from './AudienceRow.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MemeView } from '../../../bridge/memes'
-  import { memeText } from '../../i18n/memes'
+  import type { MemeView } from '../../../bridge/social/memes'
+  import { memeText } from '../../i18n/social/memes'
 
   /** Says what a published meme earned its creator. A light node does not know. */
   let { meme, isExplained = false }: { meme: MemeView; isExplained?: boolean } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Route } from '../../shell/routes'
   import { t } from '../../i18n'
-  import { memeText } from '../../i18n/memes'
+  import { memeText } from '../../i18n/social/memes'
   import { GALLERY_HREF } from '../../shell/routes'
   import { HiddenMemes } from './gallery/hiddenMemes.svelte'
   import { useApp } from '../../shell/appContext'

@@ -1,6 +1,6 @@
 /** Describes memes and their layers in text, for screen readers and for the layer list. */
-import type { MemeContentView, MemeLayer } from '../../../bridge/memes'
-import { memeText } from '../../i18n/memes'
+import type { MemeContentView, MemeLayer } from '../../../bridge/social/memes'
+import { memeText } from '../../i18n/social/memes'
 import { PALETTE } from './art/shapes'
 import { stickerOf } from './art/stickers'
 import { templateOf } from './art/templates'

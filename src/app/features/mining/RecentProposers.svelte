@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MiningStatus } from '../../../bridge/views/production'
-  import { miningText } from '../../i18n/mining'
-  import { proofLinkText } from '../../i18n/proofLink'
+  import { miningText } from '../../i18n/chain/mining'
+  import { proofLinkText } from '../../i18n/chain/proofLink'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import { percent } from '../../ui/format'

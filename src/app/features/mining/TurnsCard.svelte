@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { miningText as text } from '../../i18n/mining'
+  import { miningText as text } from '../../i18n/chain/mining'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'

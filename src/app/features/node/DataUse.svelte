@@ -7,7 +7,7 @@
 
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { dataUseText } from '../../i18n/nodeRole'
+  import { dataUseText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../shell/appContext'
   import { dataUseSentence } from './dataUseSentence'
 

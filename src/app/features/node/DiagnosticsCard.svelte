@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { nodeText } from '../../i18n/node'
+  import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../shell/appContext'
   import Field from '../../ui/Field.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'

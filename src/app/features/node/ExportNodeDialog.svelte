@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { storageText as s } from '../../i18n/storage'
+  import { storageText as s } from '../../i18n/node/storage'
   import { useApp } from '../../shell/appContext'
   import { saveFile } from '../../ui/saveFile'
   import Dialog from '../../ui/Dialog.svelte'

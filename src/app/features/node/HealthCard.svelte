@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { healthText as text } from '../../i18n/nodeHealth'
+  import { healthText as text } from '../../i18n/node/nodeHealth'
   import { useApp } from '../../shell/appContext'
   import { serverLink } from '../connection/serverLink.svelte'
   import { nodeHealth } from './nodeHealth'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { plainTextOf } from '../../../bridge/fileText'
+  import { plainTextOf } from '../../../bridge/text/fileText'
   import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node'
+  import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../shell/appContext'
   import { shortHash } from '../../ui/format'
   import { pickedFiles } from '../../ui/pickedFiles'

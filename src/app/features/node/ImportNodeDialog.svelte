@@ -2,7 +2,7 @@
   import { IMPORT_ROLLED_BACK } from '../../../bridge/api'
   import type { ImportedNode } from '../../../bridge/api'
   import { t } from '../../i18n'
-  import { storageText as s } from '../../i18n/storage'
+  import { storageText as s } from '../../i18n/node/storage'
   import { useApp } from '../../shell/appContext'
   import { shortHash } from '../../ui/format'
   import { importNode, startImportedNode } from '../../session/node/replaceNode'

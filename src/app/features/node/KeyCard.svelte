@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { keyLockText } from '../../i18n/keyLock'
-  import { nodeText } from '../../i18n/node'
+  import { keyLockText } from '../../i18n/node/keyLock'
+  import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../shell/appContext'
   import Field from '../../ui/Field.svelte'
   import PassphraseDialog from './PassphraseDialog.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { checkpointText } from '../../i18n/checkpoint'
-  import { forkText } from '../../i18n/forkAlarm'
-  import { roleText } from '../../i18n/nodeRole'
+  import { checkpointText } from '../../i18n/node/checkpoint'
+  import { forkText } from '../../i18n/node/forkAlarm'
+  import { roleText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../shell/appContext'
   import { saveFile } from '../../ui/saveFile'
 

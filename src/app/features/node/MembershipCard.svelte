@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { nodeText } from '../../i18n/node'
-  import { roleText } from '../../i18n/nodeRole'
+  import { nodeText } from '../../i18n/node/node'
+  import { roleText } from '../../i18n/node/nodeRole'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { NodeApi } from '../../../bridge/api'
   import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node'
+  import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../shell/appContext'
   import { clockTime } from '../../ui/format'
   import { buildDiagnosticReport } from '../../session/diagnosticReport'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node'
+  import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../shell/appContext'
-  import { storageText } from '../../i18n/storage'
+  import { storageText } from '../../i18n/node/storage'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import NodeNeeded from '../room/NodeNeeded.svelte'
   import TabBots from '../testnet/TabBots.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { keyLockText as k } from '../../i18n/keyLock'
+  import { keyLockText as k } from '../../i18n/node/keyLock'
   import { useApp } from '../../shell/appContext'
   import Dialog from '../../ui/Dialog.svelte'
 

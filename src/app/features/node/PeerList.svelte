@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { PeerView } from '../../../bridge/views/network'
-  import { transportText } from '../../i18n/transport'
-  import { nodeText } from '../../i18n/node'
+  import { transportText } from '../../i18n/node/transport'
+  import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../shell/appContext'
   import { duration, shortHash } from '../../ui/format'
-  import { proofLinkText } from '../../i18n/proofLink'
+  import { proofLinkText } from '../../i18n/chain/proofLink'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Table from '../../ui/Table.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SpaceView, SpaceCommand } from '../../../bridge/space'
-  import { spaceText as s } from '../../i18n/plots'
+  import { spaceText as s } from '../../i18n/node/plots'
   import { useApp } from '../../shell/appContext'
   import Bar from '../../ui/Bar.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'

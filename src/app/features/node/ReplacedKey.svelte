@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node'
+  import { nodeText } from '../../i18n/node/node'
   import CopyButton from '../../ui/CopyButton.svelte'
 
   /**

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node'
+  import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../shell/appContext'
   import { eraseAgent } from '../../session/node/replaceNode'
   import Dialog from '../../ui/Dialog.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { nodeText } from '../../i18n/node'
-  import { storageText as s } from '../../i18n/storage'
+  import { nodeText } from '../../i18n/node/node'
+  import { storageText as s } from '../../i18n/node/storage'
   import { useApp } from '../../shell/appContext'
   import { shortHash } from '../../ui/format'
   import Bar from '../../ui/Bar.svelte'

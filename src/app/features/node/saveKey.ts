@@ -1,4 +1,4 @@
-import { nodeText } from '../../i18n/node'
+import { nodeText } from '../../i18n/node/node'
 import type { App } from '../../shell/appContext'
 import { saveFile } from '../../ui/saveFile'
 

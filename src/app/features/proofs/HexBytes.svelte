@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { proofText } from '../../i18n/proof'
+  import { proofText } from '../../i18n/chain/proof'
 
   /**
    * Shows bytes as hex in groups of four. If tampering is allowed, clicking a byte flips one of its

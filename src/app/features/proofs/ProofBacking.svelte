@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ProofStatement } from '../../../bridge/api'
-  import { proofText } from '../../i18n/proof'
+  import { proofText } from '../../i18n/chain/proof'
 
   /**
    * Says who made a valid proof's block final and who could have forged the proof.

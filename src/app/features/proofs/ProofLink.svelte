@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { proofLinkText } from '../../i18n/proofLink'
+  import { proofLinkText } from '../../i18n/chain/proofLink'
   import { useApp } from '../../shell/appContext'
   import { proofHref } from '../../shell/routes'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ProofReport } from '../../../core/proofs/checkProofFile'
-  import { proofText } from '../../i18n/proof'
-  import { outlineText } from '../../i18n/proofOutline'
+  import { proofText } from '../../i18n/chain/proof'
+  import { outlineText } from '../../i18n/chain/proofOutline'
   import { proofStages } from './proofStages'
 
   /** Describes a proof's stages in plain words, from the value to what the user must trust. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ProofReport } from '../../../core/proofs/checkProofFile'
-  import { proofText } from '../../i18n/proof'
+  import { proofText } from '../../i18n/chain/proof'
   import { shortHash } from '../../ui/format'
   import { groupSteps } from './proofSteps'
   import StepDetail from './StepDetail.svelte'

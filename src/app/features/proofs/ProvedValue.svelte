@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { CheckedProof } from '../../../bridge/api'
-  import { proofText } from '../../i18n/proof'
+  import { proofText } from '../../i18n/chain/proof'
   import Disclosure from '../../ui/Disclosure.svelte'
   import { shortHash } from '../../ui/format'
   import { formatAmount } from '../../ui/formatAmount'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ProofStep } from '../../../core/proofs/checkProofFile'
-  import { proofText } from '../../i18n/proof'
+  import { proofText } from '../../i18n/chain/proof'
   import { shortHash } from '../../ui/format'
   import { isAlterable } from './proofSteps'
   import HexBytes from './HexBytes.svelte'

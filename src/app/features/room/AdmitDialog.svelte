@@ -1,8 +1,8 @@
 <script lang="ts">
   import { cleanPastedHex } from '../../../core/encoding/pastedText'
   import { t } from '../../i18n'
-  import { transportText } from '../../i18n/transport'
-  import { roomText } from '../../i18n/roomRules'
+  import { transportText } from '../../i18n/node/transport'
+  import { roomText } from '../../i18n/room/roomRules'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import TransactionFate from '../transactions/TransactionFate.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { FamilyRules } from '../../../bridge/views/room'
   import { t } from '../../i18n'
-  import { roomText } from '../../i18n/roomRules'
+  import { roomText } from '../../i18n/room/roomRules'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
   import TransactionFate from '../transactions/TransactionFate.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../i18n'
-  import { pauseText } from '../../i18n/pausedRoom'
+  import { pauseText } from '../../i18n/classroom/pausedRoom'
   import { useApp } from '../../shell/appContext'
   import { presentAndMissing, isQuorumLost } from './governance'
   import { isSilentAuthority } from './silentAuthority'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { SharedCheckpoint } from '../../../bridge/api'
   import { t } from '../../i18n'
-  import { checkpointText } from '../../i18n/checkpoint'
-  import { exampleText } from '../../i18n/examples'
-  import { inviteText } from '../../i18n/invite'
+  import { checkpointText } from '../../i18n/node/checkpoint'
+  import { exampleText } from '../../i18n/room/examples'
+  import { inviteText } from '../../i18n/room/invite'
   import { declaredServer } from '../../session/declaredServer'
   import { useApp } from '../../shell/appContext'
   import { roomHref } from '../../shell/routes'

@@ -38,7 +38,7 @@
   }
   const serverProblem = $derived(session.tab.step === 'server' ? session.tab.serverWait.problem : null)
   const lastEvent = $derived(session.node.events.at(-1)?.text)
-  const loadClassForm = () => import('../classroom/JoinClassForm.svelte')
+  const loadClassForm = () => import('../classroom/joining/JoinClassForm.svelte')
 </script>
 
 {#snippet buttons()}

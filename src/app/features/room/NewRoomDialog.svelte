@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ConflictRule } from '../../../bridge/views/room'
   import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node'
+  import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../shell/appContext'
   import { createNewNetwork } from '../../session/node/replaceNode'
   import ConflictRuleChoice from '../../ui/ConflictRuleChoice.svelte'

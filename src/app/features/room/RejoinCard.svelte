@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { returningText as r } from '../../i18n/rejoin'
+  import { returningText as r } from '../../i18n/room/rejoin'
   import type { LoadFailureCause } from '../../shell/loadFailure'
   import { useApp } from '../../shell/appContext'
   import { saveFile } from '../../ui/saveFile'
-  import { getNamedRoom } from '../classroom/namedRoom'
+  import { getNamedRoom } from '../classroom/joining/namedRoom'
 
   /**
    * Shown when this tab's chain, room or app version is out of date, or the app failed to load. It
@@ -33,7 +33,7 @@
   async function joinNewRoom() {
     const { status } = session.node
     const wasStudent = status !== null && getNamedRoom() === status.networkId
-    const nextClass = wasStudent && (await import('../classroom/nextClass').catch(() => null))
+    const nextClass = wasStudent && (await import('../classroom/joining/nextClass').catch(() => null))
     await (nextClass ? nextClass.joinNextClass(session, status) : tab.rejoin('room'))
   }
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { checkpointText } from '../../i18n/checkpoint'
-  import { joinText } from '../../i18n/joinRoom'
+  import { checkpointText } from '../../i18n/node/checkpoint'
+  import { joinText } from '../../i18n/room/joinRoom'
   import { useApp } from '../../shell/appContext'
   import { roomHref, type Route } from '../../shell/routes'
   import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t as shellText } from '../../i18n'
-  import { serverWaitText as t } from '../../i18n/serverWait'
+  import { serverWaitText as t } from '../../i18n/shell/serverWait'
   import type { ServerProblem } from '../../session/bootstrap'
   import { useApp } from '../../shell/appContext'
 

@@ -1,6 +1,6 @@
 /** Says when this node votes in a room that has more members than seats (R20). */
 import type { Status } from '../../../bridge/views/status'
-import { committeeText as text } from '../../i18n/committee'
+import { committeeText as text } from '../../i18n/node/committee'
 
 export interface TurnDescription {
   isSeated: boolean

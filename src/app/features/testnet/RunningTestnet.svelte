@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { MAX_TESTNET_WORKERS, TESTNET_HEARTBEAT_TTL } from '../../../bridge/testnet'
-  import { conflictRuleText } from '../../i18n/conflictRule'
-  import { testnetText as text } from '../../i18n/testnet'
+  import { conflictRuleText } from '../../i18n/social/conflictRule'
+  import { testnetText as text } from '../../i18n/node/testnet'
   import { useApp } from '../../shell/appContext'
   import { describeRules, familyText } from '../../ui/familyText'
   import JoinPanel from '../room/JoinPanel.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MAX_TESTNET_WORKERS, type TestnetChoice } from '../../../bridge/testnet'
   import { t } from '../../i18n'
-  import { testnetText } from '../../i18n/testnet'
+  import { testnetText } from '../../i18n/node/testnet'
   import ConflictRuleChoice from '../../ui/ConflictRuleChoice.svelte'
   import FamilyChoice from '../../ui/FamilyChoice.svelte'
   import { familyText } from '../../ui/familyText'

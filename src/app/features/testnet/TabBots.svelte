@@ -1,9 +1,9 @@
 <script lang="ts">
   import { PRESETS, type PresetName } from '../../../agent/config/presets'
-  import { messageOf } from '../../../bridge/errorMessage'
+  import { messageOf } from '../../../bridge/text/errorMessage'
   import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node'
-  import { tabBotsText as text, testnetText } from '../../i18n/testnet'
+  import { nodeText } from '../../i18n/node/node'
+  import { tabBotsText as text, testnetText } from '../../i18n/node/testnet'
   import { useApp } from '../../shell/appContext'
   import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'

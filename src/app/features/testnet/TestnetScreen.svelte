@@ -2,7 +2,7 @@
   import { tick } from 'svelte'
   import type { TestnetChoice } from '../../../bridge/testnet'
   import { t } from '../../i18n'
-  import { testnetText as text } from '../../i18n/testnet'
+  import { testnetText as text } from '../../i18n/node/testnet'
   import { useApp } from '../../shell/appContext'
   import Dialog from '../../ui/Dialog.svelte'
   import { describeRules } from '../../ui/familyText'

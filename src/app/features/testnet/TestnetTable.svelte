@@ -1,6 +1,6 @@
 <script lang="ts">
   import { PRESETS, type PresetName } from '../../../agent/config/presets'
-  import { testnetText as text } from '../../i18n/testnet'
+  import { testnetText as text } from '../../i18n/node/testnet'
   import { useApp } from '../../shell/appContext'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { formatAmount } from '../../ui/formatAmount'

@@ -1,5 +1,5 @@
 /** Says in one line whether the testnet's blocks are becoming final, and why not. */
-import { testnetText } from '../../i18n/testnet'
+import { testnetText } from '../../i18n/node/testnet'
 import type { NodeRow } from './testnetRows'
 
 export interface FinalitySummary {

@@ -4,7 +4,7 @@
  */
 import { PRESETS, type PresetName } from '../../../agent/config/presets'
 import { CONFLICT_RULES } from '../../../bridge/views/room'
-import { CAST } from '../../../bridge/practiceNodes'
+import { CAST } from '../../../bridge/social/practiceNodes'
 import { MAX_TESTNET_WORKERS, type TestnetChoice, type TestnetMember } from '../../../bridge/testnet'
 import type { Hex } from '../../../bridge/hex'
 import { loadFields } from '../../session/browserStorage'

@@ -2,7 +2,7 @@
   import { tick, type Snippet } from 'svelte'
   import type { TransactionIntent } from '../../../bridge/api'
   import type { TransactionView } from '../../../bridge/views/chain'
-  import { accountText } from '../../i18n/account'
+  import { accountText } from '../../i18n/chain/account'
   import { useApp } from '../../shell/appContext'
   import { Submission } from './submission.svelte'
   import TransactionFate from './TransactionFate.svelte'

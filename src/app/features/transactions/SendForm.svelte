@@ -2,7 +2,7 @@
   import type { TransactionIntent } from '../../../bridge/api'
   import type { Hex } from '../../../bridge/hex'
   import { cleanPastedHex } from '../../../core/encoding/pastedText'
-  import { accountText } from '../../i18n/account'
+  import { accountText } from '../../i18n/chain/account'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AgentSearch from '../../ui/AgentSearch.svelte'

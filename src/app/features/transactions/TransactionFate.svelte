@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Hex } from '../../../bridge/hex'
-  import { transactionText as text } from '../../i18n/transactions'
+  import { transactionText as text } from '../../i18n/chain/transactions'
   import { useApp } from '../../shell/appContext'
   import { blockHref, proofHref } from '../../shell/routes'
   import { isQuorumLost } from '../room/governance'

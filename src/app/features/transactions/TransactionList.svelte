@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { OwnTransaction } from '../../../bridge/lookups'
-  import { transactionText } from '../../i18n/transactions'
+  import type { OwnTransaction } from '../../../bridge/chain/lookups'
+  import { transactionText } from '../../i18n/chain/transactions'
   import { useApp } from '../../shell/appContext'
   import { dateAndTime } from '../../ui/format'
   import MessageText from './MessageText.svelte'

@@ -1,7 +1,7 @@
 /** The state of a form or button that sends a transaction, from the request to the outcome. */
 import type { TransactionIntent } from '../../../bridge/api'
 import type { Hex } from '../../../bridge/hex'
-import type { OwnTransaction } from '../../../bridge/lookups'
+import type { OwnTransaction } from '../../../bridge/chain/lookups'
 import type { TransactionView } from '../../../bridge/views/chain'
 import type { Session } from '../../session/session.svelte'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BlockDetail } from '../../../bridge/views/chain'
-  import { whyText } from '../../i18n/why'
+  import { whyText } from '../../i18n/room/why'
   import { useApp } from '../../shell/appContext'
   import { blockHref } from '../../shell/routes'
   import Dialog from '../../ui/Dialog.svelte'

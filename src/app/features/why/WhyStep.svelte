@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { BlockDetail } from '../../../bridge/views/chain'
   import { t } from '../../i18n'
-  import { whyText } from '../../i18n/why'
+  import { whyText } from '../../i18n/room/why'
   import { useApp } from '../../shell/appContext'
   import { familyText } from '../../ui/familyText'
   import ProposerRankingTable from '../chain/ProposerRankingTable.svelte'

@@ -1,8 +1,8 @@
 /** Explains why this tab's agent votes, or what it still needs before it can. */
 import type { AgentView } from '../../../bridge/views/agents'
 import type { Status } from '../../../bridge/views/status'
-import { committeeText } from '../../i18n/committee'
-import { whyText } from '../../i18n/why'
+import { committeeText } from '../../i18n/node/committee'
+import { whyText } from '../../i18n/room/why'
 import { voteText } from '../node/voteText'
 import { describeTurn } from '../room/committeeTurn'
 import type { Answer } from './answer'

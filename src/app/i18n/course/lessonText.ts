@@ -1,5 +1,5 @@
 /** The shape of a lesson's text. */
-import type { TermId } from '../glossary'
+import type { TermId } from '../learn/glossary'
 import type { SourceId } from './sources'
 
 export interface QuestionText {

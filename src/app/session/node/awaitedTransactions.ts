@@ -3,7 +3,7 @@
  * that an outcome is reported once, even if it arrives after a reload.
  */
 import type { Hex } from '../../../bridge/hex'
-import type { OwnTransaction } from '../../../bridge/lookups'
+import type { OwnTransaction } from '../../../bridge/chain/lookups'
 import { loadJson, saveJson } from '../browserStorage'
 
 const STORAGE_KEY = 'quorumble.awaitedTransactions'

@@ -5,9 +5,9 @@
 import type { AgentProgram } from '../../../agent/config/config'
 import type { NodeApi, StartOptions } from '../../../bridge/api'
 import type { ApiResult } from '../../../bridge/apiResult'
-import type { Backend, Connection } from '../../../bridge/client'
-import { messageOf } from '../../../bridge/errorMessage'
-import { castMemberOf } from '../../../bridge/practiceNodes'
+import type { Backend, Connection } from '../../../bridge/workers/client'
+import { messageOf } from '../../../bridge/text/errorMessage'
+import { castMemberOf } from '../../../bridge/social/practiceNodes'
 import { NodeState } from '../nodeState.svelte'
 
 /**

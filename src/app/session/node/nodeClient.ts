@@ -1,7 +1,7 @@
 import type { NodeApi } from '../../../bridge/api'
 import type { ApiResult } from '../../../bridge/apiResult'
 import type { NodeState } from '../nodeState.svelte'
-import { sessionText } from '../../i18n/session'
+import { sessionText } from '../../i18n/shell/session'
 
 export const NOT_A_NODE: ApiResult<never> = {
   ok: false,

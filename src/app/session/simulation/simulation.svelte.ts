@@ -4,9 +4,9 @@
  */
 import type { SimApi, SimFault } from '../../../bridge/api'
 import type { ApiFailure } from '../../../bridge/apiResult'
-import type { Connection } from '../../../bridge/client'
+import type { Connection } from '../../../bridge/workers/client'
 import type { FamilyRules } from '../../../bridge/views/room'
-import { messageOf } from '../../../bridge/errorMessage'
+import { messageOf } from '../../../bridge/text/errorMessage'
 import type { SessionEnvironment } from '../environment'
 import { DEFAULT_RULES, DEFAULT_SIMULATION, SimState } from './simState.svelte'
 

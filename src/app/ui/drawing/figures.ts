@@ -1,5 +1,5 @@
 /** The things that pictures of consensus are made of. Each is drawn around the given point. */
-import { drawingText as text } from '../../i18n/drawings'
+import { drawingText as text } from '../../i18n/ui/drawings'
 import type { Avatar } from '../avatars/avatars'
 import { between, box, COLOUR, disc, face, faded, group, label, line, moved, note, path, placeInGrid } from './marks'
 import type { Marks, Paint, Point } from './marks'

@@ -5,7 +5,7 @@
  */
 import type { TransactionIntent } from '../../../bridge/api'
 import type { ApiResult } from '../../../bridge/apiResult'
-import { SignedGreeting, StudentMessage, TeacherMessage } from '../../../bridge/classRequests'
+import { SignedGreeting, StudentMessage, TeacherMessage } from '../../../bridge/classroom/classRequests'
 import type {
   ClassBoard,
   ClassCall,
@@ -14,7 +14,7 @@ import type {
   ClassStudent,
   SignedPayload,
   TeacherCommand
-} from '../../../bridge/classroom'
+} from '../../../bridge/classroom/classroom'
 import type { Hex } from '../../../bridge/hex'
 import { parse } from '../../../bridge/parse'
 import { toHex } from '../../../core/encoding/bytes'

@@ -3,8 +3,8 @@
  * only what the node sends and receives, so it still decides what it votes for and stores. Every
  * command expires by itself, even if its sender disappears.
  */
-import { NetworkCommand } from '../../../bridge/classRequests'
-import type { SignedPayload } from '../../../bridge/classroom'
+import { NetworkCommand } from '../../../bridge/classroom/classRequests'
+import type { SignedPayload } from '../../../bridge/classroom/classroom'
 import { parseJson } from '../../../bridge/parse'
 import type { PeerView } from '../../../bridge/views/network'
 import type { Status } from '../../../bridge/views/status'

@@ -2,9 +2,9 @@
  * Authenticates students. A page signs a greeting once with its node's key, and receives a session
  * token for its later messages.
  */
-import { Greeting } from '../../../bridge/classRequests'
-import type { SignedGreeting } from '../../../bridge/classRequests'
-import type { ClassReply } from '../../../bridge/classroom'
+import { Greeting } from '../../../bridge/classroom/classRequests'
+import type { SignedGreeting } from '../../../bridge/classroom/classRequests'
+import type { ClassReply } from '../../../bridge/classroom/classroom'
 import type { Hex } from '../../../bridge/hex'
 import { parseJson } from '../../../bridge/parse'
 import { classMessageHash } from '../../../core/classroom/classSigning'

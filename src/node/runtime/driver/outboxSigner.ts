@@ -3,7 +3,7 @@
  * then has the node adopt it, so that a request can never get two nonces.
  */
 import type { ApiResult } from '../../../bridge/apiResult'
-import type { SignedTransaction } from '../../../bridge/outbox'
+import type { SignedTransaction } from '../../../bridge/apps/outbox'
 import { MAX_MEMPOOL_PER_SENDER } from '../../../core/limits'
 import { fail } from '../../../core/result'
 import type { Result } from '../../../core/result'

@@ -1,5 +1,10 @@
 /** Converts transactions between a node's journal and the library's outbox. */
-import type { Adoption, JournalledTransaction, SignedTransaction, TransactionOutcome } from '../../../bridge/outbox'
+import type {
+  Adoption,
+  JournalledTransaction,
+  SignedTransaction,
+  TransactionOutcome
+} from '../../../bridge/apps/outbox'
 import { PostPayload } from '../../../core/channels/schema'
 import { fromHex, fromUtf8, toHex } from '../../../core/encoding/bytes'
 import { decode, encode } from '../../../core/encoding/codec'

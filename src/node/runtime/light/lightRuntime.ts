@@ -10,9 +10,9 @@ import { formatProofFile, buildProofFile } from '../../../core/proofs/proofFile'
 import { fail } from '../../../core/result'
 import type { Failure, Result } from '../../../core/result'
 import type { Block } from '../../../core/schema'
-import type { BlockAudit, BlockCheck } from '../../../bridge/audit'
-import type { ChannelCursor, ChannelStep } from '../../../bridge/channels'
-import type { CertificateCheck } from '../../../bridge/blockVotes'
+import type { BlockAudit, BlockCheck } from '../../../bridge/chain/audit'
+import type { ChannelCursor, ChannelStep } from '../../../bridge/apps/channels'
+import type { CertificateCheck } from '../../../bridge/chain/blockVotes'
 import type { SharedCheckpoint, TransactionIntent } from '../../../bridge/api'
 import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
 import type {
@@ -22,7 +22,7 @@ import type {
   OwnTransaction,
   PaymentPage,
   TransactionStatus
-} from '../../../bridge/lookups'
+} from '../../../bridge/chain/lookups'
 import type { BlockDetail } from '../../../bridge/views/chain'
 import type { CheckpointTrustView, FinalHead } from '../../../bridge/views/light'
 import type { MiningStatus } from '../../../bridge/views/production'

@@ -3,7 +3,7 @@
  * to the core, and changes neither.
  */
 import type { ApiResult } from '../../../bridge/apiResult'
-import type { PendingTransaction, TransactionStatus } from '../../../bridge/lookups'
+import type { PendingTransaction, TransactionStatus } from '../../../bridge/chain/lookups'
 import type { BlockEntry } from '../../../core/chain/blockTree'
 import type { Transaction } from '../../../core/schema'
 import type { NodeCore } from '../../full/nodeCore'

@@ -3,7 +3,7 @@
  * published them, which may be in memory, in storage or on a peer.
  */
 import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../../bridge/memes'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../../bridge/social/memes'
 import { fromHex, fromUtf8, toHex } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
 import { GenerationMap } from '../../../core/generationMap'

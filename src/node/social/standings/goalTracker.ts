@@ -1,6 +1,6 @@
 /** Judges the goals that teach the social game, from final blocks and validators' opinions. */
-import type { DecisiveWin } from '../../../bridge/persuasion'
-import type { CriticView, GoalName, GoalsView } from '../../../bridge/standings'
+import type { DecisiveWin } from '../../../bridge/social/persuasion'
+import type { CriticView, GoalName, GoalsView } from '../../../bridge/social/standings'
 import { cachedHex, equalBytes } from '../../../core/encoding/bytes'
 import { decode } from '../../../core/encoding/codec'
 import { ReactPayload } from '../../../core/schema'

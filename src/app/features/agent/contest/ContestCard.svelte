@@ -10,11 +10,11 @@
     presetEntrant,
     replayCommand,
     type Entrant
-  } from '../../../../bridge/contest'
-  import { describeProblem, readEntrants } from '../../../../bridge/contestEntrants'
-  import { contestTable, rankEntrants } from '../../../../bridge/contestRanking'
-  import { toCsv } from '../../../../bridge/csv'
-  import { contestText as text } from '../../../i18n/contest'
+  } from '../../../../bridge/contest/contest'
+  import { describeProblem, readEntrants } from '../../../../bridge/contest/contestEntrants'
+  import { contestTable, rankEntrants } from '../../../../bridge/contest/contestRanking'
+  import { toCsv } from '../../../../bridge/text/csv'
+  import { contestText as text } from '../../../i18n/agent/contest'
   import { useApp } from '../../../shell/appContext'
   import Bar from '../../../ui/Bar.svelte'
   import CopyButton from '../../../ui/CopyButton.svelte'

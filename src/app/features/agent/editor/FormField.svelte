@@ -1,7 +1,7 @@
 <script lang="ts">
   import { configKeyPath, type ConfigKey, type Effect } from '../../../../agent/config/schema'
   import { capitalise } from '../../../../agent/config/toml'
-  import { agentText } from '../../../i18n/agent'
+  import { agentText } from '../../../i18n/agent/agent'
   import type { AgentEditor } from '../agentEditor.svelte'
   import NumberInput from '../../../ui/NumberInput.svelte'
   import { SHARE, type NumberRule } from '../../../ui/parseNumber'

@@ -2,7 +2,7 @@
   import type { ConfigKey } from '../../../../agent/config/schema'
   import { capitalise } from '../../../../agent/config/toml'
   import { PERSONALITY_TYPES, personalityOf, type Personality } from '../../../../core/social/personalities'
-  import { agentText } from '../../../i18n/agent'
+  import { agentText } from '../../../i18n/agent/agent'
   import NumberInput from '../../../ui/NumberInput.svelte'
   import { SHARE } from '../../../ui/parseNumber'
   import type { AgentEditor } from '../agentEditor.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { EXAMPLES, type ExampleName } from '../../../../agent/config/presets'
-  import { agentText } from '../../../i18n/agent'
+  import { agentText } from '../../../i18n/agent/agent'
   import type { EditorProblem, AgentEditor } from '../agentEditor.svelte'
   import CodeEditor from './CodeEditor.svelte'
   import Disclosure from '../../../ui/Disclosure.svelte'

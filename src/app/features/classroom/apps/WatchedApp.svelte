@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { RoomApp } from '../../../../bridge/apps'
-  import type { ClassBoard } from '../../../../bridge/classroom'
+  import type { RoomApp } from '../../../../bridge/apps/apps'
+  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
   import { ServerSource } from '../../../../library/host/serverSource'
   import { onDestroy } from 'svelte'
-  import { classAppText } from '../../../i18n/classApps'
+  import { classAppText } from '../../../i18n/classroom/classApps'
   import { declaredServer } from '../../../session/declaredServer'
   import ActionList from '../../apps/ActionList.svelte'
   import { ActionLog } from '../../apps/actionLog.svelte'

@@ -1,5 +1,5 @@
 import { untrack } from 'svelte'
-import type { ClassBoard } from '../../../../bridge/classroom'
+import type { ClassBoard } from '../../../../bridge/classroom/classroom'
 import type { Router } from '../../../shell/router.svelte'
 import { appHref } from '../../../shell/routes'
 

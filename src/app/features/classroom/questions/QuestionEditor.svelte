@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { MAX_PREPARED_QUESTIONS } from '../../../../bridge/classQuestions'
-  import type { OwnQuestion } from '../../../../bridge/classroom'
-  import { questionText as q } from '../../../i18n/questions'
+  import { MAX_PREPARED_QUESTIONS } from '../../../../bridge/classroom/classQuestions'
+  import type { OwnQuestion } from '../../../../bridge/classroom/classroom'
+  import { questionText as q } from '../../../i18n/classroom/questions'
   import { pickedFiles } from '../../../ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte'
   import { formatQuestions, parseQuestions } from './parseQuestions'

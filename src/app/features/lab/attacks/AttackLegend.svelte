@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { ATTACKER } from '../../../../bridge/longestChainAttacks'
-  import { attackScreenText } from '../../../i18n/attackScreens'
+  import { ATTACKER } from '../../../../bridge/lab/longestChainAttacks'
+  import { attackScreenText } from '../../../i18n/lab/attackScreens'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import '../longestChain/blockLegend.css'
 

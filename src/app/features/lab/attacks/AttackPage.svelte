@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { attackScreenText as text } from '../../../i18n/attackScreens'
+  import { attackScreenText as text } from '../../../i18n/lab/attackScreens'
   import { useApp } from '../../../shell/appContext'
   import ShareButtons from '../ShareButtons.svelte'
   import './attacks.css'

@@ -1,7 +1,7 @@
 <script lang="ts" generics="Results">
   import type { Snippet } from 'svelte'
-  import { ATTACK_INTERVAL_MS, type Attack } from '../../../../bridge/longestChainAttacks'
-  import { attackScreenText as text } from '../../../i18n/attackScreens'
+  import { ATTACK_INTERVAL_MS, type Attack } from '../../../../bridge/lab/longestChainAttacks'
+  import { attackScreenText as text } from '../../../i18n/lab/attackScreens'
   import Bar from '../../../ui/Bar.svelte'
   import type { AttackLab } from './attackLab.svelte'
 

@@ -15,7 +15,7 @@
 </script>
 
 <script lang="ts">
-  import { attackText as text } from '../../../i18n/attacks'
+  import { attackText as text } from '../../../i18n/lab/attacks'
   import Table from '../../../ui/Table.svelte'
 
   /**

@@ -1,5 +1,5 @@
 import { onDestroy } from 'svelte'
-import { ATTACK_LIMITS, type Attack } from '../../../../bridge/longestChainAttacks'
+import { ATTACK_LIMITS, type Attack } from '../../../../bridge/lab/longestChainAttacks'
 import { useApp } from '../../../shell/appContext'
 import { AttackLab } from './attackLab.svelte'
 import { nextIn } from './attackLinks'

@@ -4,8 +4,8 @@ import {
   type AttackRun,
   type DoubleSpendEvent,
   type SelfishEvent
-} from '../../../../bridge/longestChainAttacks'
-import { doubleSpendText, selfishMiningText } from '../../../i18n/attackScreens'
+} from '../../../../bridge/lab/longestChainAttacks'
+import { doubleSpendText, selfishMiningText } from '../../../i18n/lab/attackScreens'
 import { chainMomentAt, type ChainMoment } from '../longestChain/chainStats'
 
 export interface AttackStep {

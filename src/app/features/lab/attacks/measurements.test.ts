@@ -4,7 +4,7 @@
  */
 import { describe, expect, it, vi } from 'vitest'
 import type { ApiResult } from '../../../../bridge/apiResult'
-import { giveUpDeficit, type Attack, type AttackBatch } from '../../../../bridge/longestChainAttacks'
+import { giveUpDeficit, type Attack, type AttackBatch } from '../../../../bridge/lab/longestChainAttacks'
 import { runAttacks } from '../../../../sim/longestChain/attacks/runAttack'
 import { proportionOf, shareOf, sumOf, type Estimate } from './estimates'
 import { measureDoubleSpend, measureSelfishMining, measureSybil } from './measurements'

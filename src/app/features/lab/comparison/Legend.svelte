@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { comparisonText } from '../../../i18n/comparison'
+  import { comparisonText } from '../../../i18n/lab/comparison'
 
   export type LegendKey = keyof typeof comparisonText.legend
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabAction } from '../../../../bridge/lab'
+  import type { LabAction } from '../../../../bridge/lab/lab'
   import { useAvatars } from '../../../shell/appContext'
   import { isSampled } from '../diagram/scene'
   import { ARRIVED, FINAL_VOTE } from '../moment'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { LabAction } from '../../../../bridge/lab'
-  import { comparisonText as text } from '../../../i18n/comparison'
-  import { labText } from '../../../i18n/lab'
+  import type { LabAction } from '../../../../bridge/lab/lab'
+  import { comparisonText as text } from '../../../i18n/lab/comparison'
+  import { labText } from '../../../i18n/lab/lab'
   import { useAvatars } from '../../../shell/appContext'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import { forkOf } from '../runStats'

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { messageOf } from '../../../../bridge/errorMessage'
-  import { scriptWithCastNames } from '../../../../bridge/labLink'
+  import { messageOf } from '../../../../bridge/text/errorMessage'
+  import { scriptWithCastNames } from '../../../../bridge/lab/labLink'
   import { t } from '../../../i18n'
-  import { draftText } from '../../../i18n/drafts'
-  import { labText } from '../../../i18n/lab'
+  import { draftText } from '../../../i18n/ui/drafts'
+  import { labText } from '../../../i18n/lab/lab'
   import EarlierVersions from '../../../ui/EarlierVersions.svelte'
   import CodeEditor from '../../agent/editor/CodeEditor.svelte'
   import type { Lab } from '../labState.svelte'

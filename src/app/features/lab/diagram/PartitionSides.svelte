@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { LabScript } from '../../../../bridge/lab'
-  import { labText } from '../../../i18n/lab'
+  import type { LabScript } from '../../../../bridge/lab/lab'
+  import { labText } from '../../../i18n/lab/lab'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import { partitionAt } from '../moment'
   import { votersAt } from '../voters'

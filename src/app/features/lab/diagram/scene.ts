@@ -1,5 +1,5 @@
 /** What the diagram's painters draw, and the rules that they share. */
-import { FATES, type LabScript } from '../../../../bridge/lab'
+import { FATES, type LabScript } from '../../../../bridge/lab/lab'
 import type { Avatar } from '../../../ui/avatars/avatars'
 import { ARRIVED, partitionAt, type Moment } from '../moment'
 import type { Trace } from '../trace'

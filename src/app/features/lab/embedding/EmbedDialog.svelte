@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { embedText as text } from '../../../i18n/embed'
+  import { embedText as text } from '../../../i18n/lab/embed'
   import type { Theme } from '../../../session/settings.svelte'
   import CopyButton from '../../../ui/CopyButton.svelte'
   import Dialog from '../../../ui/Dialog.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { flawText } from '../../../i18n/flawedRules'
-  import { labText } from '../../../i18n/lab'
+  import { flawText } from '../../../i18n/lab/flawedRules'
+  import { labText } from '../../../i18n/lab/lab'
   import { FLAWS, type Property } from './flaws'
   import '../workspace.css'
 

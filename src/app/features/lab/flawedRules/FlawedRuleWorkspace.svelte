@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { messageOf } from '../../../../bridge/errorMessage'
-  import { flawText } from '../../../i18n/flawedRules'
-  import { labText } from '../../../i18n/lab'
+  import { messageOf } from '../../../../bridge/text/errorMessage'
+  import { flawText } from '../../../i18n/lab/flawedRules'
+  import { labText } from '../../../i18n/lab/lab'
   import { useApp } from '../../../shell/appContext'
   import { FailingSeedSearch } from './failingSeedSearch'
   import { FLAWS } from './flaws'

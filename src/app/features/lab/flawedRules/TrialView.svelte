@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { flawText } from '../../../i18n/flawedRules'
-  import { labText } from '../../../i18n/lab'
+  import { flawText } from '../../../i18n/lab/flawedRules'
+  import { labText } from '../../../i18n/lab/lab'
   import { useApp } from '../../../shell/appContext'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'
   import Table from '../../../ui/Table.svelte'

@@ -1,11 +1,11 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { FATES } from '../../../../bridge/lab'
+import { FATES } from '../../../../bridge/lab/lab'
 import type { FlawedRule } from '../../../../sim/flawedRules/flawedRule'
 import { FLAWED_RULES } from '../../../../sim/flawedRules/index'
 import { formatOutcome } from '../../../../sim/flawedRules/report'
 import { TrialRecorder } from '../../../../sim/lab/trialRecorder'
-import { flawText } from '../../../i18n/flawedRules'
+import { flawText } from '../../../i18n/lab/flawedRules'
 import { momentAt, outageAt, partitionAt } from '../moment'
 import { Trace } from '../trace'
 import { FLAWS, QUORUM_CHANGING_FLAWS } from './flaws'

@@ -1,6 +1,6 @@
 import type { FlawedRuleReport, SimApi } from '../../../../bridge/api'
 import type { ApiResult } from '../../../../bridge/apiResult'
-import { MIN_PACE_MS } from '../../../../bridge/lab'
+import { MIN_PACE_MS } from '../../../../bridge/lab/lab'
 import { momentAt, type Moment } from '../moment'
 import type { Narration } from '../narration'
 import { Playback } from '../playback.svelte'

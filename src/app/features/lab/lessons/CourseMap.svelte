@@ -1,6 +1,6 @@
 <script lang="ts">
   import { courseText as text } from '../../../i18n/course/screen'
-  import { levelText } from '../../../i18n/levels'
+  import { levelText } from '../../../i18n/lab/levels'
   import Bar from '../../../ui/Bar.svelte'
   import ContinueCourse from '../../learn/ContinueCourse.svelte'
   import { LEVELS, levelHref, loadSolvedLevels } from '../levels/levels'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
   import { courseText as text } from '../../../i18n/course/screen'
-  import { GLOSSARY } from '../../../i18n/glossary'
+  import { GLOSSARY } from '../../../i18n/learn/glossary'
   import { useApp } from '../../../shell/appContext'
   import { PROTOCOLS_HREF, glossaryHref } from '../../learn/learnLinks'
   import { loadCourseProgress } from './courseProgress'

@@ -3,7 +3,7 @@
   import { useFrame } from '../../../embed/frameContext'
   import { courseText as text } from '../../../i18n/course/screen'
   import { outlineText } from '../../../i18n/course/outline'
-  import { embedText } from '../../../i18n/embed'
+  import { embedText } from '../../../i18n/lab/embed'
   import EmbedButton from '../embedding/EmbedButton.svelte'
   import { leaveLesson } from './BackToLesson.svelte'
   import { saveLatestLesson } from './courseProgress'

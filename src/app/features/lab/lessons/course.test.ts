@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { SOURCES } from '../../../i18n/course/sources'
-import { GLOSSARY } from '../../../i18n/glossary'
+import { GLOSSARY } from '../../../i18n/learn/glossary'
 import { nextEntry } from './courseProgress'
 import { STEPS } from './lesson'
 import { Attempt } from './lessonState.svelte'

@@ -1,9 +1,9 @@
 /** The building blocks of the lessons' experiments: runs, and questions about a trace. */
 import type { SimApi } from '../../../../bridge/api'
 import type { ApiResult } from '../../../../bridge/apiResult'
-import { FATES, LAB_MESSAGE_KINDS } from '../../../../bridge/lab'
-import type { LabScript } from '../../../../bridge/lab'
-import { formatLabLink } from '../../../../bridge/labLink'
+import { FATES, LAB_MESSAGE_KINDS } from '../../../../bridge/lab/lab'
+import type { LabScript } from '../../../../bridge/lab/lab'
+import { formatLabLink } from '../../../../bridge/lab/labLink'
 import { facts } from '../../../i18n/course/results'
 import { finalBlocks, type FinalBlock } from '../finalBlocks'
 import { FAULT_MS } from '../scriptedFaults'

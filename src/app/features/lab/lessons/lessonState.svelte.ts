@@ -1,6 +1,6 @@
 /** A student's answers in one lesson, and the runs that checked them. */
 import type { SimApi } from '../../../../bridge/api'
-import { messageOf } from '../../../../bridge/errorMessage'
+import { messageOf } from '../../../../bridge/text/errorMessage'
 import type { QuestionText } from '../../../i18n/course/lessonText'
 import { courseText } from '../../../i18n/course/screen'
 import type { Experiment, Lesson, Outcome, Step } from './lesson'

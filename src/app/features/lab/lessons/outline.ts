@@ -1,5 +1,5 @@
 /** The order of the course, and the addresses and stored names of its lessons and exercises. */
-import { EXERCISES, type ExerciseId } from '../../../../bridge/exercises'
+import { EXERCISES, type ExerciseId } from '../../../../bridge/workbench/exercises'
 import { outlineText } from '../../../i18n/course/outline'
 
 export type LessonSlug = keyof typeof outlineText.lessons

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t } from '../../../i18n'
-  import { levelText } from '../../../i18n/levels'
+  import { levelText } from '../../../i18n/lab/levels'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import type { Lab } from '../labState.svelte'
   import { receivedProposals } from './inbox'

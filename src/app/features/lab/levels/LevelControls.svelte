@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { levelText } from '../../../i18n/levels'
+  import { levelText } from '../../../i18n/lab/levels'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import FamilyChoice from '../../../ui/FamilyChoice.svelte'
   import { familyText, rulesName } from '../../../ui/familyText'

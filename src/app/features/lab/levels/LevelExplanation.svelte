@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { formatLabLink } from '../../../../bridge/labLink'
+  import { formatLabLink } from '../../../../bridge/lab/labLink'
   import { t } from '../../../i18n'
-  import { GLOSSARY } from '../../../i18n/glossary'
-  import { levelText } from '../../../i18n/levels'
+  import { GLOSSARY } from '../../../i18n/learn/glossary'
+  import { levelText } from '../../../i18n/lab/levels'
   import { glossaryHref } from '../../learn/learnLinks'
   import { lessonEntry, lessonHref } from '../lessons/outline'
   import { isPhone } from '../phoneLayout'

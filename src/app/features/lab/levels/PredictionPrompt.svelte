@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { levelText } from '../../../i18n/levels'
+  import { levelText } from '../../../i18n/lab/levels'
   import { useApp } from '../../../shell/appContext'
   import { isDiagramKey } from '../keyboard'
 

@@ -1,5 +1,5 @@
 /** Decides whether an attempt solves a level. */
-import type { LevelName } from '../../../i18n/levels'
+import type { LevelName } from '../../../i18n/lab/levels'
 import { sameRules } from '../../../ui/familyText'
 import { unsolved } from './checks/attempt'
 import type { Attempt, LevelCheck, Verdict } from './checks/attempt'

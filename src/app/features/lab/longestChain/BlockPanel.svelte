@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { confirmations } from '../../../../bridge/longestChain'
-  import { chainText } from '../../../i18n/longestChain'
+  import { confirmations } from '../../../../bridge/lab/longestChain'
+  import { chainText } from '../../../i18n/lab/longestChain'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import type { ChainLab } from './chainLab.svelte'
   import { confirmationHistory } from './chainStats'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ChainTrace } from '../../../../bridge/longestChain'
-  import { labText } from '../../../i18n/lab'
-  import { chainText } from '../../../i18n/longestChain'
+  import type { ChainTrace } from '../../../../bridge/lab/longestChain'
+  import { labText } from '../../../i18n/lab/lab'
+  import { chainText } from '../../../i18n/lab/longestChain'
   import Table from '../../../ui/Table.svelte'
   import { displayedStatus, type ChainMoment } from './chainStats'
 

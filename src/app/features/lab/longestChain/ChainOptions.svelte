@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { DEFAULT_PACE_MS, MAX_LAB_NODES, MIN_LAB_NODES, MIN_PACE_MS } from '../../../../bridge/lab'
-  import { MAX_HASH_POWER, MIN_CHAIN_PACE_MS } from '../../../../bridge/longestChain'
-  import { labText } from '../../../i18n/lab'
-  import { chainText } from '../../../i18n/longestChain'
+  import { DEFAULT_PACE_MS, MAX_LAB_NODES, MIN_LAB_NODES, MIN_PACE_MS } from '../../../../bridge/lab/lab'
+  import { MAX_HASH_POWER, MIN_CHAIN_PACE_MS } from '../../../../bridge/lab/longestChain'
+  import { labText } from '../../../i18n/lab/lab'
+  import { chainText } from '../../../i18n/lab/longestChain'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import { faultsForNodeCount } from '../faults'
   import type { ChainLab } from './chainLab.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ChainTrace } from '../../../../bridge/longestChain'
+  import type { ChainTrace } from '../../../../bridge/lab/longestChain'
   import { useAvatars } from '../../../shell/appContext'
   import { partitionsOf, reorganisations } from './chainStats'
   import TimeTrack from '../TimeTrack.svelte'

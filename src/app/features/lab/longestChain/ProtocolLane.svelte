@@ -13,8 +13,8 @@
 </script>
 
 <script lang="ts">
-  import type { ChainTrace } from '../../../../bridge/longestChain'
-  import { DEFAULT_PACE_MS } from '../../../../bridge/lab'
+  import type { ChainTrace } from '../../../../bridge/lab/longestChain'
+  import { DEFAULT_PACE_MS } from '../../../../bridge/lab/lab'
   import { useAvatars } from '../../../shell/appContext'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import { partitionAt } from '../moment'

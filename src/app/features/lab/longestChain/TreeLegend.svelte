@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { chainText } from '../../../i18n/longestChain'
+  import { chainText } from '../../../i18n/lab/longestChain'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import './blockLegend.css'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { LAB_MESSAGE_KINDS } from '../../../../bridge/lab'
+  import { LAB_MESSAGE_KINDS } from '../../../../bridge/lab/lab'
   import { t } from '../../../i18n'
-  import { labText } from '../../../i18n/lab'
+  import { labText } from '../../../i18n/lab/lab'
   import { clockTime } from '../../../ui/format'
   import Avatar from '../../../ui/avatars/Avatar.svelte'
   import { outageAt } from '../moment'

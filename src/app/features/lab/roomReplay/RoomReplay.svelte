@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import type { LabAction } from '../../../../bridge/lab'
-  import { formatLabLink } from '../../../../bridge/labLink'
+  import type { LabAction } from '../../../../bridge/lab/lab'
+  import { formatLabLink } from '../../../../bridge/lab/labLink'
   import { useApp } from '../../../shell/appContext'
-  import { labText } from '../../../i18n/lab'
+  import { labText } from '../../../i18n/lab/lab'
   import { clockTime } from '../../../ui/format'
   import NodeNeeded from '../../room/NodeNeeded.svelte'
   import { handlePlaybackKeydown } from '../keyboard'

@@ -3,7 +3,7 @@
  * while it is at the end of the recording.
  */
 import type { ApiResult } from '../../../../bridge/apiResult'
-import type { ReceivedBlock, ArrivalHistory } from '../../../../bridge/arrivalHistory'
+import type { ReceivedBlock, ArrivalHistory } from '../../../../bridge/chain/arrivalHistory'
 import type { Hex } from '../../../../bridge/hex'
 import type { AgentView } from '../../../../bridge/views/agents'
 import type { Moment } from '../moment'

@@ -3,9 +3,9 @@
  * the user chooses to open it.
  */
 import type { SimApi } from '../../../../bridge/api'
-import type { Connection } from '../../../../bridge/client'
-import { messageOf } from '../../../../bridge/errorMessage'
-import type { LabScript } from '../../../../bridge/lab'
+import type { Connection } from '../../../../bridge/workers/client'
+import { messageOf } from '../../../../bridge/text/errorMessage'
+import type { LabScript } from '../../../../bridge/lab/lab'
 import { secureRandomInt, FaultSearch } from './faultSearch'
 import type { RandomInt, SearchResult } from './faultSearch'
 

@@ -3,7 +3,7 @@
  * set to the faults that are needed.
  */
 import type { SimApi } from '../../../../bridge/api'
-import type { LabAction, LabScript } from '../../../../bridge/lab'
+import type { LabAction, LabScript } from '../../../../bridge/lab/lab'
 import { simulateUntil } from '../sideBySide'
 import type { Trace } from '../trace'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { whatIfText } from '../../../i18n/whatIf'
+  import { whatIfText } from '../../../i18n/lab/whatIf'
   import Table from '../../../ui/Table.svelte'
   import { SIDES } from './divergence'
   import type { Effect } from './effect'

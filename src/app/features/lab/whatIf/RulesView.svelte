@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { labText } from '../../../i18n/lab'
+  import { labText } from '../../../i18n/lab/lab'
   import { useApp } from '../../../shell/appContext'
   import { familyName, familyText, modeName } from '../../../ui/familyText'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { whatIfText as text } from '../../../i18n/whatIf'
+  import { whatIfText as text } from '../../../i18n/lab/whatIf'
   import { useApp } from '../../../shell/appContext'
   import { handlePlaybackKeydown, isDiagramKey } from '../keyboard'
   import type { Lab } from '../labState.svelte'

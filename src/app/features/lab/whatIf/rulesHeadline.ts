@@ -1,4 +1,4 @@
-import { comparisonText } from '../../../i18n/comparison'
+import { comparisonText } from '../../../i18n/lab/comparison'
 import { forkOf, haltOf, statsOf } from '../runStats'
 import type { Trace } from '../trace'
 

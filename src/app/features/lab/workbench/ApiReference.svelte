@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { workbenchText as text } from '../../../i18n/workbench'
+  import { workbenchText as text } from '../../../i18n/lab/workbench'
   import Disclosure from '../../../ui/Disclosure.svelte'
 
   const sections = [

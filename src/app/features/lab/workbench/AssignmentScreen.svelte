@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { parseAssignment, readAssignmentLink } from '../../../../bridge/assignment'
-  import { assignmentText as text } from '../../../i18n/assignment'
-  import { workbenchText } from '../../../i18n/workbench'
+  import { parseAssignment, readAssignmentLink } from '../../../../bridge/workbench/assignment'
+  import { assignmentText as text } from '../../../i18n/lab/assignment'
+  import { workbenchText } from '../../../i18n/lab/workbench'
   import { saveFile } from '../../../ui/saveFile'
   import AssignmentBody from './AssignmentBody.svelte'
   import CodeText from './exercises/CodeText.svelte'

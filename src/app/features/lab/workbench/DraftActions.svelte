@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { formatProtocolFile } from '../../../../bridge/protocolFile'
-  import { workbenchText as text } from '../../../i18n/workbench'
+  import { formatProtocolFile } from '../../../../bridge/workbench/protocolFile'
+  import { workbenchText as text } from '../../../i18n/lab/workbench'
   import { saveFile } from '../../../ui/saveFile'
   import { reportRunToFrame } from '../runAddress.svelte'
   import ShareButtons from '../ShareButtons.svelte'

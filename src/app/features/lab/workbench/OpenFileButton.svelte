@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { workbenchText as text } from '../../../i18n/workbench'
+  import { workbenchText as text } from '../../../i18n/lab/workbench'
   import { useApp } from '../../../shell/appContext'
   import { pickedFiles } from '../../../ui/pickedFiles'
   import { openFile, type Opened } from './sharing'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { SvelteSet } from 'svelte/reactivity'
-  import { BEYOND_MODEL, DEFAULT_RUNS, MODEL_ATTACKS, WORKBENCH_LIMITS } from '../../../../bridge/workbench'
-  import type { Attack, CheckOptions, FaultModel } from '../../../../bridge/workbench'
-  import { workbenchText as text } from '../../../i18n/workbench'
+  import { BEYOND_MODEL, DEFAULT_RUNS, MODEL_ATTACKS, WORKBENCH_LIMITS } from '../../../../bridge/workbench/workbench'
+  import type { Attack, CheckOptions, FaultModel } from '../../../../bridge/workbench/workbench'
+  import { workbenchText as text } from '../../../i18n/lab/workbench'
   import Disclosure from '../../../ui/Disclosure.svelte'
   import NumberInput from '../../../ui/NumberInput.svelte'
   import { wholeNumber } from '../../../ui/parseNumber'

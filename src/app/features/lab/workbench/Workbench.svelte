@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte'
-  import type { CheckOptions, CheckResult, FaultModel } from '../../../../bridge/workbench'
-  import { WorkbenchClient } from '../../../../bridge/workbenchClient'
-  import { draftText } from '../../../i18n/drafts'
-  import { workbenchText as text } from '../../../i18n/workbench'
+  import type { CheckOptions, CheckResult, FaultModel } from '../../../../bridge/workbench/workbench'
+  import { WorkbenchClient } from '../../../../bridge/workbench/workbenchClient'
+  import { draftText } from '../../../i18n/ui/drafts'
+  import { workbenchText as text } from '../../../i18n/lab/workbench'
   import { browserStorage } from '../../../session/browserStorage'
   import { useApp } from '../../../shell/appContext'
   import DisclosureList from '../../../ui/DisclosureList.svelte'

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { EXERCISES } from '../../../../bridge/exercises'
-  import { plantBug, REFERENCE_PROTOCOLS } from '../../../../bridge/referenceProtocols'
+  import { EXERCISES } from '../../../../bridge/workbench/exercises'
+  import { plantBug, REFERENCE_PROTOCOLS } from '../../../../bridge/workbench/referenceProtocols'
   import { t } from '../../../i18n'
-  import { referenceText } from '../../../i18n/referenceProtocols'
-  import { workbenchText as text } from '../../../i18n/workbench'
+  import { referenceText } from '../../../i18n/lab/referenceProtocols'
+  import { workbenchText as text } from '../../../i18n/lab/workbench'
   import { useApp } from '../../../shell/appContext'
   import { ASSIGNMENT_ADDRESS } from './sharing'
   import Workbench from './Workbench.svelte'

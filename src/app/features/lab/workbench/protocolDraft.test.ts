@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Scenario } from '../../../../bridge/workbench'
+import type { Scenario } from '../../../../bridge/workbench/workbench'
 import { fakeStorage } from '../../../testing/fakeStorage'
 import { ProtocolDraft } from './protocolDraft.svelte'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { glossaryText as text } from '../../../i18n/glossaryPage'
+  import { glossaryText as text } from '../../../i18n/learn/glossaryPage'
   import { useApp } from '../../../shell/appContext'
   import { COURSE } from '../../lab/lessons/outline'
   import { GLOSSARY_HREF } from '../learnLinks'

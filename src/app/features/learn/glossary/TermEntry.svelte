@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { GLOSSARY } from '../../../i18n/glossary'
-  import { RUN_NOTES, SYNONYMS, glossaryText as text } from '../../../i18n/glossaryPage'
+  import { GLOSSARY } from '../../../i18n/learn/glossary'
+  import { RUN_NOTES, SYNONYMS, glossaryText as text } from '../../../i18n/learn/glossaryPage'
   import { glossaryHref } from '../learnLinks'
   import LessonLink from '../LessonLink.svelte'
   import type { IndexedTerm } from './termIndex'

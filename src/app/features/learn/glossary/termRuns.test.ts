@@ -1,10 +1,10 @@
 /** Plays each run that the glossary links to, and checks what its note says about that moment. */
 import { describe, expect, it } from 'vitest'
-import type { LabScript } from '../../../../bridge/lab'
-import { parseLabLink } from '../../../../bridge/labLink'
+import type { LabScript } from '../../../../bridge/lab/lab'
+import { parseLabLink } from '../../../../bridge/lab/labLink'
 import { VerificationCache } from '../../../../core/crypto/verificationCache'
 import { LabRunManager } from '../../../../sim/lab/labRunManager'
-import type { TermId } from '../../../i18n/glossary'
+import type { TermId } from '../../../i18n/learn/glossary'
 import { FINAL_VOTE, VOTE, momentAt } from '../../lab/moment'
 import { Trace } from '../../lab/trace'
 import { TERM_RUNS } from './termRuns'

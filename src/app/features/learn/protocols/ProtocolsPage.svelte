@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { ASPECTS, CONCEPTS, PROTOCOLS, protocolsText as text } from '../../../i18n/protocols'
-  import type { ProtocolId } from '../../../i18n/protocols'
+  import { ASPECTS, CONCEPTS, PROTOCOLS, protocolsText as text } from '../../../i18n/learn/protocols'
+  import type { ProtocolId } from '../../../i18n/learn/protocols'
   import { useApp } from '../../../shell/appContext'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'
   import MeasuredCosts from './MeasuredCosts.svelte'

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { LOCAL_TEACHER_SECRET } from '../../../../bridge/classroom'
-  import { webAssemblyProblem } from '../../../../bridge/webAssembly'
-  import { teachText } from '../../../i18n/teach'
+  import { LOCAL_TEACHER_SECRET } from '../../../../bridge/classroom/classroom'
+  import { webAssemblyProblem } from '../../../../bridge/workers/webAssembly'
+  import { teachText } from '../../../i18n/learn/teach'
   import { declaredServer } from '../../../session/declaredServer'
   import { useApp } from '../../../shell/appContext'
   import { serverAbsent } from '../../classroom/classTransport'
-  import { findClass } from '../../classroom/findClass'
+  import { findClass } from '../../classroom/joining/findClass'
   import JoinPanel from '../../room/JoinPanel.svelte'
 
   /** Opens a class among the tabs of this browser, which only a page without a server can do. */

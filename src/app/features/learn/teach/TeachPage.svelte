@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { teachText as text } from '../../../i18n/teach'
+  import { teachText as text } from '../../../i18n/learn/teach'
   import CopyButton from '../../../ui/CopyButton.svelte'
   import NoBreakText from '../../../ui/NoBreakText.svelte'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { WindowVirtualizer } from 'virtua/svelte'
-  import type { MemeView } from '../../../../bridge/memes'
-  import { memeText } from '../../../i18n/memes'
+  import type { MemeView } from '../../../../bridge/social/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import { useApp } from '../../../shell/appContext'
   import { openClass } from '../../classroom/openClass.svelte'
   import NodeNeeded from '../../room/NodeNeeded.svelte'

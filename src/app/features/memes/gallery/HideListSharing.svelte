@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { memeText } from '../../../i18n/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import { useApp } from '../../../shell/appContext'
   import CopyButton from '../../../ui/CopyButton.svelte'
   import type { HiddenMemes } from './hiddenMemes.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MemeView } from '../../../../bridge/memes'
-  import { memeText } from '../../../i18n/memes'
+  import type { MemeView } from '../../../../bridge/social/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import AgentLabel from '../../../ui/AgentLabel.svelte'
   import { useApp } from '../../../shell/appContext'
   import { blockHref, memeHref, remixHref } from '../../../shell/routes'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ApiResult } from '../../../../bridge/apiResult'
   import type { Hex } from '../../../../bridge/hex'
-  import type { MemeView } from '../../../../bridge/memes'
-  import { memeText } from '../../../i18n/memes'
+  import type { MemeView } from '../../../../bridge/social/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import { useApp } from '../../../shell/appContext'
   import AgentLabel from '../../../ui/AgentLabel.svelte'
   import CopyButton from '../../../ui/CopyButton.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MemeView, ReactionName } from '../../../../bridge/memes'
-  import { memeText } from '../../../i18n/memes'
+  import type { MemeView, ReactionName } from '../../../../bridge/social/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import { useApp } from '../../../shell/appContext'
   import { Submission } from '../../transactions/submission.svelte'
   import SubmissionStatus from '../../transactions/SubmissionStatus.svelte'

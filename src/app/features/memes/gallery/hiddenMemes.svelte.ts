@@ -7,7 +7,7 @@ import type { ApiResult } from '../../../../bridge/apiResult'
 import { extractPastedJson } from '../../../../core/encoding/pastedText'
 import { loadJson, saveJson, onStorageChange } from '../../../session/browserStorage'
 import { classModeration } from '../classModeration.svelte'
-import { hiddenMemesText } from '../../../i18n/hiddenMemes'
+import { hiddenMemesText } from '../../../i18n/social/hiddenMemes'
 
 const STORAGE_KEY = 'quorumble.hidden-memes'
 /**

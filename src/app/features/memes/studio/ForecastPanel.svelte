@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { MemeChange, MemeInspection } from '../../../../bridge/memes'
-  import { audienceText as text } from '../../../i18n/memeAudience'
-  import { memeText } from '../../../i18n/memes'
+  import type { MemeChange, MemeInspection } from '../../../../bridge/social/memes'
+  import { audienceText as text } from '../../../i18n/social/memeAudience'
+  import { memeText } from '../../../i18n/social/memes'
   import { useApp } from '../../../shell/appContext'
   import CompanyChaosButton from '../../live/CompanyChaosButton.svelte'
   import CompanyOffer from '../../live/CompanyOffer.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { memeText } from '../../../i18n/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import { useApp } from '../../../shell/appContext'
   import { layerName } from '../describeMeme'
   import { colourOf } from '../art/shapes'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MemeLayer } from '../../../../bridge/memes'
-  import { memeText } from '../../../i18n/memes'
+  import type { MemeLayer } from '../../../../bridge/social/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'
   import { LAYER_SIZE_RANGES } from './pictureEdits'
   import type { StudioState } from './studioState.svelte'

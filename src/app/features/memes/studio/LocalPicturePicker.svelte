@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { memeText } from '../../../i18n/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import { pickedFiles } from '../../../ui/pickedFiles'
   import { openPicture, type PictureError } from './pictureFile'
   import type { StudioState } from './studioState.svelte'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ApiResult } from '../../../../bridge/apiResult'
   import type { Hex } from '../../../../bridge/hex'
-  import type { MemeInspection, MemeView } from '../../../../bridge/memes'
-  import { audienceText } from '../../../i18n/memeAudience'
-  import { memeText } from '../../../i18n/memes'
+  import type { MemeInspection, MemeView } from '../../../../bridge/social/memes'
+  import { audienceText } from '../../../i18n/social/memeAudience'
+  import { memeText } from '../../../i18n/social/memes'
   import { useApp } from '../../../shell/appContext'
   import DisclosureList from '../../../ui/DisclosureList.svelte'
   import EarlierVersions from '../../../ui/EarlierVersions.svelte'

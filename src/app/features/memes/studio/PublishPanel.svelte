@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { MemeInspection } from '../../../../bridge/memes'
+  import type { MemeInspection } from '../../../../bridge/social/memes'
   import type { ApiResult } from '../../../../bridge/apiResult'
-  import { memeText } from '../../../i18n/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import { useApp } from '../../../shell/appContext'
   import AgentSearch from '../../../ui/AgentSearch.svelte'
   import CopyButton from '../../../ui/CopyButton.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { memeText } from '../../../i18n/memes'
+  import { memeText } from '../../../i18n/social/memes'
   import SegmentedControl from '../../../ui/SegmentedControl.svelte'
   import { STICKERS } from '../art/stickers'
   import { TEMPLATES } from '../art/templates'

@@ -2,8 +2,8 @@
  * The state of the meme studio: the draft, the selected layer and the undo history. The studio's
  * components read it and call its methods.
  */
-import type { MemeContentView, MemeDraft, MemeLayer, MemePicture } from '../../../../bridge/memes'
-import { memeText } from '../../../i18n/memes'
+import type { MemeContentView, MemeDraft, MemeLayer, MemePicture } from '../../../../bridge/social/memes'
+import { memeText } from '../../../i18n/social/memes'
 import type { Version } from '../../../session/drafts/draftHistory.svelte'
 import type { SavedDraft } from '../../../session/drafts/savedDraft.svelte'
 import { STICKERS, stickerOf } from '../art/stickers'

@@ -1,7 +1,7 @@
 /** The experiments of part 5: longest-chain consensus. */
 import type { SimApi } from '../../../../../bridge/api'
-import { chainHorizonMs, type ChainTrace } from '../../../../../bridge/longestChain'
-import type { Attack } from '../../../../../bridge/longestChainAttacks'
+import { chainHorizonMs, type ChainTrace } from '../../../../../bridge/lab/longestChain'
+import type { Attack } from '../../../../../bridge/lab/longestChainAttacks'
 import { longestChainText as text } from '../../../../i18n/course/longestChain'
 import { facts } from '../../../../i18n/course/results'
 import { doubleSpendHref, parseSelfishMiningLink, selfishMiningHref } from '../../attacks/attackLinks'

@@ -1,5 +1,5 @@
 /** The experiments of part 4: who proposes. */
-import type { Tally } from '../../../../../bridge/longestChainAttacks'
+import type { Tally } from '../../../../../bridge/lab/longestChainAttacks'
 import { proposersText as text } from '../../../../i18n/course/proposers'
 import { facts, runNames } from '../../../../i18n/course/results'
 import { sumOf } from '../../attacks/estimates'

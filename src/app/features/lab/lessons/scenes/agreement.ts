@@ -1,6 +1,6 @@
 /** The scenes of part 1: what consensus is for. */
 import type { SimApi } from '../../../../../bridge/api'
-import type { LabAction } from '../../../../../bridge/lab'
+import type { LabAction } from '../../../../../bridge/lab/lab'
 import { pictureText } from '../../../../i18n/course/pictures'
 import { agreementScenes } from '../../../../i18n/course/scenes/agreement'
 import { fractionOf } from '../../../../ui/drawing/marks'

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect } from 'vitest'
-import { confirmations } from '../../../../../bridge/longestChain'
-import { parseChainLink } from '../../../../../bridge/longestChainLink'
+import { confirmations } from '../../../../../bridge/lab/longestChain'
+import { parseChainLink } from '../../../../../bridge/lab/longestChainLink'
 import { parseRoute } from '../../../../shell/routes'
 import { parseDoubleSpendLink, parseSelfishMiningLink } from '../../attacks/attackLinks'
 import { api, checkScene } from './testing/checkScene'

@@ -1,6 +1,6 @@
 /** The scenes of part 5 in which all miners are honest. */
 import type { SimApi } from '../../../../../bridge/api'
-import type { ChainScript, ChainTrace } from '../../../../../bridge/longestChain'
+import type { ChainScript, ChainTrace } from '../../../../../bridge/lab/longestChain'
 import { pictureText } from '../../../../i18n/course/pictures'
 import { longestChainScenes, miningText } from '../../../../i18n/course/scenes/longestChain'
 import { sceneText } from '../../../../i18n/course/screen'

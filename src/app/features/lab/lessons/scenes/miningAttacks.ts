@@ -1,8 +1,8 @@
 /** The scenes of attacks on mining. Each plays one run, and ends with the rate that many runs measure. */
 import type { SimApi } from '../../../../../bridge/api'
-import { confirmations } from '../../../../../bridge/longestChain'
-import { ATTACKER, SYBIL_OTHERS } from '../../../../../bridge/longestChainAttacks'
-import type { Attack, Tally } from '../../../../../bridge/longestChainAttacks'
+import { confirmations } from '../../../../../bridge/lab/longestChain'
+import { ATTACKER, SYBIL_OTHERS } from '../../../../../bridge/lab/longestChainAttacks'
+import type { Attack, Tally } from '../../../../../bridge/lab/longestChainAttacks'
 import { pictureText } from '../../../../i18n/course/pictures'
 import { attackScenes, miningText } from '../../../../i18n/course/scenes/longestChain'
 import { fractionOf } from '../../../../ui/drawing/marks'

@@ -1,5 +1,5 @@
 /** Places a scene's creatures in a ring, and paints what lies between them with the lab's shapes. */
-import { LAB_MESSAGE_KINDS } from '../../../../../bridge/lab'
+import { LAB_MESSAGE_KINDS } from '../../../../../bridge/lab/lab'
 import { HEIGHT, WIDTH } from '../../../../ui/drawing/marks'
 import type { Point } from '../../diagram/layout'
 import type { Palette } from '../../diagram/palette'

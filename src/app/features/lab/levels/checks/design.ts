@@ -1,5 +1,5 @@
 /** The checks of the last chapter, in which the user chooses the rules or finds their limits. */
-import { verdictText } from '../../../../i18n/levelVerdicts'
+import { verdictText } from '../../../../i18n/lab/levelVerdicts'
 import { familyText, rulesName } from '../../../../ui/familyText'
 import { outcomeOf } from '../../runDifference'
 import type { Trace } from '../../trace'

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte'
-  import { exerciseOptions, type Exercise } from '../../../../../bridge/exercises'
-  import type { CheckResult } from '../../../../../bridge/workbench'
+  import { exerciseOptions, type Exercise } from '../../../../../bridge/workbench/exercises'
+  import type { CheckResult } from '../../../../../bridge/workbench/workbench'
   import { exerciseTexts } from '../../../../i18n/course/exercises'
   import { courseText } from '../../../../i18n/course/screen'
-  import { workbenchText } from '../../../../i18n/workbench'
+  import { workbenchText } from '../../../../i18n/lab/workbench'
   import { loadCourseProgress } from '../../lessons/courseProgress'
   import NotesCard from '../../lessons/NotesCard.svelte'
   import { EXERCISE_PART } from '../../lessons/outline'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { findExercise } from '../../../../../bridge/exercises'
+  import { findExercise } from '../../../../../bridge/workbench/exercises'
   import { courseText } from '../../../../i18n/course/screen'
   import ExerciseBody from './ExerciseBody.svelte'
 

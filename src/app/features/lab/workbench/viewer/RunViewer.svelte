@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { RunTrace } from '../../../../../bridge/workbench'
-  import { callOf } from '../../../../../bridge/workbenchText'
+  import type { RunTrace } from '../../../../../bridge/workbench/workbench'
+  import { callOf } from '../../../../../bridge/workbench/workbenchText'
   import { capitalise } from '../../../../ui/format'
-  import { viewerText as text } from '../../../../i18n/workbenchViewer'
+  import { viewerText as text } from '../../../../i18n/lab/workbenchViewer'
   import { isDiagramKey } from '../../keyboard'
   import { startPlaybackLoop } from '../../playhead.svelte'
   import PlaybackControls from '../../PlaybackControls.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { labText } from '../../../../i18n/lab'
-  import { viewerText as text } from '../../../../i18n/workbenchViewer'
+  import { labText } from '../../../../i18n/lab/lab'
+  import { viewerText as text } from '../../../../i18n/lab/workbenchViewer'
   import Avatar from '../../../../ui/avatars/Avatar.svelte'
   import { drawing } from '../../diagram/canvas'
   import { AXIS_PX, Geometry, INSET_PX } from './geometry'

@@ -1,6 +1,6 @@
 /** Draws the two sides of a room whose server is cut off, and the checkpoint with which it may remove the others. */
 import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/drawings'
+import { drawingText } from '../../../../../i18n/ui/drawings'
 import { block, member, RIVAL_COLOURS, seats, solid, tag, tear } from '../../../../../ui/drawing/figures'
 import {
   box,

@@ -1,6 +1,6 @@
 /** Draws four validators, some of them faulty, and the seats that their votes must fill. */
 import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/drawings'
+import { drawingText } from '../../../../../i18n/ui/drawings'
 import { block, member, portrait, RIVAL_COLOURS, seats, tag } from '../../../../../ui/drawing/figures'
 import type { Member } from '../../../../../ui/drawing/figures'
 import { between, face, line, MIDDLE, moved, note, placeInGrid } from '../../../../../ui/drawing/marks'

@@ -1,5 +1,5 @@
 /** Draws a Merkle tree, and the path from Alice's account to its root. */
-import { hashOf } from '../../../../../../bridge/faces'
+import { hashOf } from '../../../../../../bridge/social/faces'
 import type { MerkleCheck } from '../../../../../../bridge/api'
 import { pictureText } from '../../../../../i18n/course/pictures'
 import { block, CARD, EMPTY, RIVAL_COLOURS, solid, tag } from '../../../../../ui/drawing/figures'

@@ -1,7 +1,7 @@
 /** Draws the voters for two conflicting blocks as two outlines, whose overlap holds those who voted for both. */
 import { pictureText } from '../../../../../i18n/course/pictures'
 import { sceneText } from '../../../../../i18n/course/screen'
-import { drawingText } from '../../../../../i18n/drawings'
+import { drawingText } from '../../../../../i18n/ui/drawings'
 import { block, member, portrait, RIVAL_COLOURS, tag, tear, tinted } from '../../../../../ui/drawing/figures'
 import type { Member } from '../../../../../ui/drawing/figures'
 import { arrow, box, COLOUR, label, MIDDLE, moved, note, placeInGrid, WIDTH } from '../../../../../ui/drawing/marks'

@@ -1,6 +1,6 @@
 /** Draws five blocks that race to the validators, each in a lane. Otter's connection is slow. */
 import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/drawings'
+import { drawingText } from '../../../../../i18n/ui/drawings'
 import { block, EMPTY, member, tag } from '../../../../../ui/drawing/figures'
 import { between, COLOUR, label, line, note } from '../../../../../ui/drawing/marks'
 import type { Marks } from '../../../../../ui/drawing/marks'

@@ -1,6 +1,6 @@
 /** Draws a block that pays its proposer far too much, beside a usual one, and the nodes that vote on them. */
 import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/drawings'
+import { drawingText } from '../../../../../i18n/ui/drawings'
 import { CARD, cross, seats, tag, tinted } from '../../../../../ui/drawing/figures'
 import {
   arrow,

@@ -1,6 +1,6 @@
 /** Draws the two sides of a partition, each with the votes that it has for a block of its own. */
 import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/drawings'
+import { drawingText } from '../../../../../i18n/ui/drawings'
 import { member, portrait, seats, tag, tear } from '../../../../../ui/drawing/figures'
 import { MIDDLE, moved, note, placeInGrid } from '../../../../../ui/drawing/marks'
 import type { Marks, Point } from '../../../../../ui/drawing/marks'

@@ -1,6 +1,6 @@
 /** Draws the messages that Quartz signs, and what another node can prove with them. */
 import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/drawings'
+import { drawingText } from '../../../../../i18n/ui/drawings'
 import {
   block,
   cross,

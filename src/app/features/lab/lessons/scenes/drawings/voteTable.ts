@@ -1,6 +1,6 @@
 /** Draws who has voted for which block, with a column for each node and a row for each node's block. */
 import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/drawings'
+import { drawingText } from '../../../../../i18n/ui/drawings'
 import { block, CARD, EMPTY, member, seats, stopwatch, tag, tick, tinted } from '../../../../../ui/drawing/figures'
 import { box, COLOUR, disc, label, line, note } from '../../../../../ui/drawing/marks'
 import type { Marks, Point } from '../../../../../ui/drawing/marks'

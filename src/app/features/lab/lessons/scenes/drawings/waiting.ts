@@ -1,6 +1,6 @@
 /** Draws how nodes wait for a block that may never come, and where their time goes. */
 import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/drawings'
+import { drawingText } from '../../../../../i18n/ui/drawings'
 import { block, EMPTY, member, portrait, seats, solid, stopwatch, tag, tinted } from '../../../../../ui/drawing/figures'
 import type { Member } from '../../../../../ui/drawing/figures'
 import {

@@ -1,0 +1,83 @@
+/** Prints the results of `quorumble try` for a person, a program or a spreadsheet. */
+import { replayCommand } from '../../../src/bridge/contest/contest'
+import type { ContestSettings, Entrant, EntrantResults } from '../../../src/bridge/contest/contest'
+import { describeProblem } from '../../../src/bridge/contest/contestEntrants'
+import {
+  contestRecords,
+  contestTable,
+  formatEstimate,
+  hasClearLead,
+  MIN_SEEDS_FOR_MARGIN,
+  rankEntrants
+} from '../../../src/bridge/contest/contestRanking'
+import { toCsv } from '../../../src/bridge/text/csv'
+import { printError, printLine } from '../../../src/platform/server/output'
+
+export type OutputFormat = 'text' | 'json' | 'csv'
+
+/** @param paths the files and folders to name in the replay command */
+export function printContest(
+  results: readonly EntrantResults[],
+  settings: ContestSettings,
+  paths: readonly string[],
+  format: OutputFormat
+): void {
+  const replay = replayCommand(paths, settings)
+  if (format === 'text') for (const line of rankingLines(results, settings)) printLine(line)
+  else if (format === 'csv') process.stdout.write(toCsv(contestTable(results)))
+  else console.log(JSON.stringify(jsonReport(results, settings, replay), null, 2))
+  const printNote = format === 'text' ? printLine : printError
+  for (const line of [...problemLines(results), `Replay: ${replay}`]) printNote(line)
+}
+
+function jsonReport(results: readonly EntrantResults[], settings: ContestSettings, replay: string) {
+  const ranking = contestRecords(results).map(record => {
+    const { scores } = results.find(({ entrant }) => entrant.name === record.name && entrant.kind === record.kind)!
+    const rooms = scores
+      .slice(0, record.seeds)
+      .map(({ seed, blocksWon, influence, turnsLost, memes }) => ({ seed, blocksWon, influence, turnsLost, memes }))
+    return { ...record, rooms }
+  })
+  return { ...settings, replay, ranking }
+}
+
+const labelOf = ({ kind, name }: Entrant): string =>
+  kind === 'preset' ? `${name} (preset)` : kind === 'idle' ? `${name} (does nothing)` : name
+
+/** The name is the last column, so that no name can shift the figures. */
+function rankingLines(results: readonly EntrantResults[], { seeds, blocks }: ContestSettings): string[] {
+  const standings = rankEntrants(results)
+  const hasMargins = seeds >= MIN_SEEDS_FOR_MARGIN
+  const header = ['Rank', 'Blocks won', 'Influence', 'Turns lost', 'Memes']
+  const lineOf = (cells: readonly string[], name: string): string =>
+    [...cells.map((cell, i) => cell.padStart(header[i]!.length + (i === 0 ? 0 : 3))), `  ${name}`].join(' ')
+  return [
+    `Means over ${seeds} ${seeds === 1 ? 'room' : 'rooms'} of ${blocks} blocks, against the bots in the chaos family:`,
+    '',
+    lineOf(header, 'Agent'),
+    ...standings.map(({ rank, entrant, blocksWon, influence, turnsLost, memes }, index) =>
+      lineOf(
+        [
+          `${rank}${hasMargins && hasClearLead(standings, index) === false ? '~' : ' '}`,
+          formatEstimate(blocksWon, 'blocksWon'),
+          formatEstimate(influence, 'influence'),
+          turnsLost.mean.toFixed(1),
+          memes.mean.toFixed(1)
+        ],
+        labelOf(entrant)
+      )
+    ),
+    '',
+    hasMargins
+      ? '± gives the 95 % confidence interval. ~ marks a lead over the next agent that is within the noise.'
+      : `With fewer than ${MIN_SEEDS_FOR_MARGIN} seeds, any difference may be chance.`
+  ]
+}
+
+function problemLines(results: readonly EntrantResults[]): string[] {
+  return results.flatMap(({ entrant, problem, scores }) => {
+    const warning = scores.find(score => score.warning !== null)?.warning
+    if (problem !== null) return [`${labelOf(entrant)} is not ranked. ${describeProblem(entrant, problem)}`]
+    return warning ? [`${labelOf(entrant)} is ranked, but had an error. ${describeProblem(entrant, warning)}`] : []
+  })
+}

@@ -1,0 +1,63 @@
+/** Parses the command line of `quorumble mine`. */
+import type { ScanName } from '../../../src/bridge/space'
+import { SCAN_MODES } from '../../../src/node/plots/sampling'
+import { expandHome } from '../../../src/platform/server/homePath'
+import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
+import type { FlagTable } from '../options/flags'
+import { LOG_FLAG, readLogLevel } from '../nodeLog'
+import type { LogLevel } from '../nodeLog'
+import { readPlot } from '../options/optionValues'
+import { StartError } from '../startError'
+
+const MINE_FLAGS = {
+  plot: { value: '<MiB>', help: 'total plot size, from 1 to 7680 MiB; missing plots are created at start-up' },
+  scan: { value: '<mode>', help: 'how much of a plot to read per block: whole (default), sample, filter or adaptive' },
+  log: LOG_FLAG,
+  help: HELP_FLAG
+} as const satisfies FlagTable
+
+export const MINE_HELP = `Runs a miner without a browser. It stores plots on disk and uses them to propose blocks in proof-of-space rooms.
+
+  quorumble mine <settings.json> [options]
+
+${formatFlags(MINE_FLAGS)}
+
+Required settings: PlotDirectory, PlotMetadataPath, NodeAddress, PrivateKeyPath and NetworkId, and NodePort unless
+NodeAddress is a URL or includes the port.
+Optional settings, with their defaults: MaxConcurrentProofs (1), ProofGenerationTimeoutSeconds (60),
+ConnectionRetryIntervalSeconds (5), MaxConnectionRetries (10) and EnablePerformanceMonitoring (true).
+MaxConcurrentProofs, ProofGenerationTimeoutSeconds and EnablePerformanceMonitoring can be changed while the miner runs.`
+
+export interface MineOptions {
+  file: string
+  plotBytes: number | null
+  scan: ScanName
+  log?: LogLevel | undefined
+}
+
+/** @returns null if --help was given */
+export function readMineOptions(args: readonly string[]): MineOptions | null {
+  const { flags, positionals } = readFlags(MINE_FLAGS, args, process.env, {
+    helpCommand: 'quorumble mine --help',
+    allowPositionals: true
+  })
+  if (flags.help) return null
+  const [file, ...more] = positionals
+  if (file === undefined || more.length > 0)
+    throw new StartError(
+      'Give exactly one settings file: quorumble mine <settings.json>. Run "quorumble mine --help" for its format.'
+    )
+  return {
+    file: expandHome(file),
+    plotBytes: readPlot(flags.plot),
+    scan: readScan(flags.scan ?? 'whole'),
+    log: readLogLevel(flags.log)
+  }
+}
+
+function readScan(text: string): ScanName {
+  const scan = SCAN_MODES.find(name => name === text)
+  if (scan === undefined)
+    throw new StartError(`Unknown --scan mode "${text}". Choose one of: ${SCAN_MODES.join(', ')}.`)
+  return scan
+}

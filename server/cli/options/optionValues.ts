@@ -1,0 +1,230 @@
+/** Parses the value of each server option. Every error states the cause and the remedy. */
+import { domainToASCII } from 'node:url'
+import { CONFLICT_RULES } from '../../../src/bridge/views/room'
+import type { ConflictRule } from '../../../src/bridge/views/room'
+import { RECOVERY_MODES } from '../../../src/core/consensus/recoveryMode'
+import type { RecoveryMode } from '../../../src/core/consensus/recoveryMode'
+import { DEFAULT_COMMITTEE_SIZE, MAX_AGENT_SPACE_BYTES, MAX_VALIDATORS, PLOT_BYTES } from '../../../src/core/limits'
+import { cleanPastedHex } from '../../../src/core/encoding/pastedText'
+import { StartError } from '../startError'
+
+export interface FamilyOption {
+  name: string
+  mode: string | null
+  parameters: Record<string, number>
+}
+
+export interface Guest {
+  publicKey: string
+  name: string
+}
+
+export type Transfer = { kind: 'export'; file: string; withKey: boolean } | { kind: 'import'; file: string }
+
+export const MEMBERSHIP_NAMES = ['open', 'invited', 'stake', 'space'] as const
+export type Membership = (typeof MEMBERSHIP_NAMES)[number]
+const ROLES = ['archive', 'full'] as const
+export type Role = (typeof ROLES)[number]
+
+/** The highest TCP port number. */
+const MAX_PORT = 65_535
+const BLOCK_INTERVAL_MS = {
+  /** Minimum block interval. A shorter round would end before a message can cross the room. */
+  min: 100,
+  /** Maximum block interval, which is one block per day. */
+  max: 86_400_000
+}
+/**
+ * The allowed range of `--anchor-after`, the seconds without a quorum before a forced restart. A
+ * shorter delay would drop a validator that is only reloading its page. The maximum is one day.
+ */
+const FORCED_RESTART_DELAY_S = { min: 10, max: 86_400 }
+/**
+ * The allowed range of `--leak`, the number of heights without finality before silent validators
+ * are dropped. It matches what `checkGenesis` accepts with the default epoch and heartbeat
+ * settings, and a test keeps the two in sync. Below the minimum, validators that were silent
+ * throughout could still be in the validator set when the leak starts.
+ */
+export const LEAK_HEIGHTS = { min: 24, max: 56 }
+/** The range and default of `--committee`. Four is the smallest set that tolerates a fault. */
+export const COMMITTEE_SEATS = { min: 4, max: MAX_VALIDATORS, default: DEFAULT_COMMITTEE_SIZE }
+
+export function readRecovery(text: string | undefined): RecoveryMode | undefined {
+  const mode = RECOVERY_MODES.find(each => each === text)
+  if (text && mode === undefined)
+    throw new StartError(`Unknown recovery mode "${text}". Choose one of: ${RECOVERY_MODES.join(', ')}.`)
+  return mode
+}
+
+export function readConflicts(text: string | undefined): ConflictRule | undefined {
+  const rule = CONFLICT_RULES.find(each => each === text)
+  if (text && rule === undefined)
+    throw new StartError(`Unknown --conflicts rule "${text}". Choose one of: ${CONFLICT_RULES.join(', ')}.`)
+  return rule
+}
+
+export function readForcedRestartDelay(text: string | undefined): number | null | undefined {
+  if (!text) return undefined
+  if (text === 'off') return null
+  const { min, max } = FORCED_RESTART_DELAY_S
+  const seconds = Number(text)
+  if (/^\d+$/.test(text) && seconds >= min && seconds <= max) return seconds * 1000
+  throw new StartError(
+    `--anchor-after is "${text}". Give a whole number of seconds from ${min} to ${max}, or off, for example --anchor-after 120.`
+  )
+}
+
+/**
+ * Parses a plot size in MiB.
+ * @returns the size in bytes, or null if none was given
+ */
+export function readPlot(text: string | undefined): number | null {
+  if (!text) return null
+  const bytes = Number(text) * 1024 * 1024
+  if (/^\d+$/.test(text) && bytes >= PLOT_BYTES.min && bytes <= MAX_AGENT_SPACE_BYTES) return bytes
+  throw new StartError(`The plot size is "${text}". Give a whole number of MiB from 1 to 7680, for example --plot 64.`)
+}
+
+export function readRole(text: string | undefined): Role {
+  const role = ROLES.find(each => each === (text || 'archive'))
+  if (role === undefined) throw new StartError(`Unknown role "${text}". Choose one of: ${ROLES.join(', ')}.`)
+  return role
+}
+
+export function readPort(text: string | undefined): number {
+  if (!text) return 8080
+  const port = Number(text)
+  if (!/^\d+$/.test(text))
+    throw new StartError(
+      `PORT is "${text}", which is not a number. Give a number from 1 to ${MAX_PORT}, for example --port 8080.`
+    )
+  if (port < 1 || port > MAX_PORT)
+    throw new StartError(
+      `PORT is ${text}, which is out of range. Give a number from 1 to ${MAX_PORT}, for example --port 8080.`
+    )
+  return port
+}
+
+export function readHost(text: string | undefined): string {
+  const host = (text || '127.0.0.1').replace(/^\[(.+)\]$/, '$1')
+  if (/^fe[89ab][\da-f]:|%/i.test(host))
+    throw new StartError(
+      `HOST is "${host}", a link-local IPv6 address, which browsers cannot open. Give :: for every IPv6 and IPv4 address.`
+    )
+  if (/[\s/]/.test(host))
+    throw new StartError(
+      `HOST is "${host}", which is not an address. Give 127.0.0.1 for this machine only, or 0.0.0.0 for the local network.`
+    )
+  return host
+}
+
+/** Splits at commas or spaces, because PowerShell passes `a,b` to a script as `a b`. */
+export const splitList = (text: string): string[] => text.trim().split(/\s*,\s*|\s+/)
+
+export function readAllowedHosts(text: string | undefined): string[] {
+  if (!text) return []
+  return splitList(text).map(part => {
+    // Browsers send an international name in its ASCII form.
+    const name = /[/:]/.test(part) ? '' : domainToASCII(part)
+    if (/^[\w.-]+$/.test(name)) return name
+    throw new StartError(
+      `--allow-host has "${part}", which is not a host name. Give names without a scheme, port or wildcard, for example --allow-host class.example.`
+    )
+  })
+}
+
+export function readInterval(text: string): number {
+  const { min, max } = BLOCK_INTERVAL_MS
+  const interval = Number(text)
+  if (/^\d+$/.test(text) && interval >= min && interval <= max) return interval
+  throw new StartError(
+    `The block interval is "${text}". Give a whole number of milliseconds from ${min} to ${max}, for example --block-interval 2000.`
+  )
+}
+
+export function readCommittee(text: string | undefined): number | null {
+  if (!text) return null
+  const { min, max } = COMMITTEE_SEATS
+  const seats = Number(text)
+  if (/^\d+$/.test(text) && seats >= min && seats <= max) return seats
+  throw new StartError(
+    `--committee is "${text}". Give a whole number of seats from ${min} to ${max}, for example --committee 16.`
+  )
+}
+
+export function readLeak(text: string | undefined, authority: string | undefined): number | null {
+  if (!text) return null
+  const heights = Number(text)
+  if (!/^\d+$/.test(text) || heights < LEAK_HEIGHTS.min || heights > LEAK_HEIGHTS.max)
+    throw new StartError(
+      `--leak is "${text}". Give a whole number of heights from ${LEAK_HEIGHTS.min} to ${LEAK_HEIGHTS.max}, for example --leak 40.`
+    )
+  if (authority)
+    throw new StartError(
+      'A room recovers from a lost quorum through an authority or a leak, but not both. Leave out --authority or --leak.'
+    )
+  return heights
+}
+
+/**
+ * Parses the value of `--family` and checks only its syntax. The names in it are validated later,
+ * once the node's rules are loaded.
+ */
+export function readFamily(text: string | undefined): FamilyOption | null {
+  if (!text) return null
+  const [kind = '', ...changes] = splitList(text)
+  const [name, mode, ...extraParts] = kind.split(':')
+  const parameters = changes.map(change => /^(\w+)=(\d+)$/.exec(change))
+  if (name && extraParts.length === 0 && parameters.every(found => found !== null))
+    return {
+      name,
+      mode: mode ? mode : null,
+      parameters: Object.fromEntries(parameters.map(([, parameter, value]) => [parameter!, Number(value)]))
+    }
+  throw new StartError(
+    `--family is "${text}". Give a name or name:mode, optionally followed by parameters, for example --family vision,backups=3.`
+  )
+}
+
+export function readMembership(text: string | undefined): Membership | null {
+  if (!text) return null
+  const known = MEMBERSHIP_NAMES.find(name => name === text)
+  if (known !== undefined) return known
+  throw new StartError(`Unknown membership "${text}". Choose one of: ${MEMBERSHIP_NAMES.join(', ')}.`)
+}
+
+export function readTransfer(
+  exported: string | undefined,
+  imported: string | undefined,
+  withKey: boolean
+): Transfer | null {
+  if (exported !== undefined && imported !== undefined)
+    throw new StartError('--export and --import cannot be combined. Give only one of them.')
+  if (withKey && exported === undefined)
+    throw new StartError('--with-key requires --export. Add --export <file>, or leave out --with-key.')
+  if (exported !== undefined) return { kind: 'export', file: exported, withKey }
+  return imported === undefined ? null : { kind: 'import', file: imported }
+}
+
+const PUBLIC_KEY = /^[0-9a-f]{64}$/
+
+export function readInvited(text: string | undefined): Guest[] {
+  if (text === undefined) return []
+  // A name may contain spaces, so a space separates two guests only before a key.
+  return text.split(/,|(?<=[^\s,])\s+(?=[0-9a-f]{64}\b)/i).map(part => {
+    const [keyText, ...name] = part.split('=')
+    const publicKey = cleanPastedHex(keyText!)
+    if (!PUBLIC_KEY.test(publicKey))
+      throw new StartError(
+        `"${part}" is not a valid guest. Give the 64 hex digits of a public key and an optional name: --invite <key>=Ada,<key>=Ben.`
+      )
+    return { publicKey, name: name.join('=').trim() || `Guest-${publicKey.slice(0, 4)}` }
+  })
+}
+
+export function readAuthority(text: string | undefined): string | null {
+  if (!text) return null
+  const publicKey = cleanPastedHex(text)
+  if (PUBLIC_KEY.test(publicKey)) return publicKey
+  throw new StartError('--authority must be a public key of 64 hex digits. The Node screen shows the key of a tab.')
+}

@@ -1,0 +1,235 @@
+/**
+ * Parses the server's options from flags and environment variables. A flag takes precedence, and
+ * each error states the cause and the remedy.
+ */
+import type { ConflictRule } from '../../../src/bridge/views/room'
+import type { RecoveryMode } from '../../../src/core/consensus/recoveryMode'
+import { readPublicUrl } from '../../address/publicUrl'
+import type { IceServerSetting } from '../../http/iceServers'
+import { readFlags } from './flags'
+import type { Environment } from './flags'
+import { readIceServers } from './iceServerOption'
+import { readLogLevel } from '../nodeLog'
+import type { LogLevel } from '../nodeLog'
+import {
+  readAllowedHosts,
+  readForcedRestartDelay,
+  readAuthority,
+  readFamily,
+  readHost,
+  readInterval,
+  readInvited,
+  readCommittee,
+  readConflicts,
+  readLeak,
+  readMembership,
+  readPlot,
+  readPort,
+  readRecovery,
+  readRole,
+  readTransfer
+} from './optionValues'
+import type { FamilyOption, Guest, Membership, Role, Transfer } from './optionValues'
+import { readPassphrase } from './passphraseOption'
+import { readRules, rejectOptionsThatRulesLack } from './rulesOption'
+import { DEFAULT_DATA_DIRECTORY, SERVER_FLAGS } from './serverFlags'
+import { StartError } from '../startError'
+import { requireUserFolder } from '../userFolder'
+
+export interface ServerOptions {
+  host: string
+  port: number
+  /** The URL that students open, with a trailing slash, if it is not an address of this machine. */
+  publicUrl?: string | undefined
+  /** Print the teacher's address and exit. */
+  printsTeacherUrl?: boolean | undefined
+  /** Further host names under which the class is served over plain http. */
+  allowedHosts?: readonly string[]
+  /** The HTML files to add to the applications that the server hosts. */
+  appFiles?: readonly string[] | undefined
+  /** The STUN and TURN servers that pages use for direct links. */
+  iceServers?: readonly IceServerSetting[]
+  dataDirectory: string
+  /** Whether to archive the current room's data and create a new room. */
+  newNetwork: boolean
+  /** The folder name of an archived room that should replace the current one. */
+  reopen: string | null
+  /**
+   * Whether to start a new room automatically when this one has lost its quorum, no class is
+   * running and a newcomer is waiting.
+   */
+  autoNewRoom: boolean
+  /** Whether a visitor in a small room may start the server's practice nodes. */
+  practiceNodes: boolean
+  /**
+   * The block interval of a new room, or null for the protocol's default. An existing room keeps
+   * its interval unless `family` is also set.
+   */
+  blockIntervalMs: number | null
+  /**
+   * The consensus family (the rule that ranks proposers) and its variant (mode). An existing room
+   * switches to them at the next possible epoch. Null keeps the room's current family.
+   */
+  family: FamilyOption | null
+  /** The address of the server whose room this server joins, or null to host its own room. */
+  join: string | null
+  /** Determines who may vote in a new room. Null means open membership. */
+  membership: Membership | null
+  /**
+   * The public key (hex) that may reconfigure a new room, invite members and sign recovery
+   * checkpoints. Null means the server's own key.
+   */
+  authority: string | null
+  /**
+   * The public keys (hex) and names of the guests to invite. They apply only if the room is
+   * invitation-only and the server holds its administrator key (authority).
+   */
+  invited: readonly Guest[]
+  /**
+   * The number of heights without a final block after which the remaining validators continue alone
+   * (the inactivity leak, R12). It applies to a new room that has no administrator key (authority).
+   * Null disables the leak.
+   */
+  leakAfter: number | null
+  /** The number of members of a new room that vote at once, or null for the default. */
+  committeeSize: number | null
+  /** How a new room weights the opinions on a dispute. The default is `majority`. */
+  conflicts?: ConflictRule | undefined
+  /**
+   * Whether the room uses the newer protocol rules, which let the chain continue when validators
+   * leave. An existing room with the older rules is upgraded.
+   */
+  carriesOn: boolean
+  /** The rules version of a new room, or null for the newest. If it is set, no room is upgraded. */
+  rules: number | null
+  /**
+   * How long the room may lack a quorum before the server forces a restart of the chain. If null or
+   * undefined, it never does.
+   */
+  anchorAfterMs: number | null | undefined
+  /**
+   * The condition under which the server signs a recovery checkpoint automatically. Undefined
+   * selects the default that the room's genesis allows.
+   */
+  recovery: RecoveryMode | undefined
+  /**
+   * The disk space, in bytes, that the server fills with proof-of-space plots. If null, it uses
+   * only its existing plots.
+   */
+  plotBytes: number | null
+  /** An archive node keeps all blocks. A full node prunes those below its oldest snapshot. */
+  role: Role
+  /**
+   * Whether to force the chain to restart if the room has no quorum after the server starts. The
+   * chain is restarted once, with only the validators that are present.
+   */
+  forcesRestart: boolean
+  /**
+   * Export the node to a file or import it from one, then exit. If null, the server runs normally.
+   */
+  transfer: Transfer | null
+  /** How much of the node's log is printed. The default is `off`. */
+  log?: LogLevel | undefined
+  /** The file in which the node's inputs are recorded. */
+  record: string | null
+  /** A recording to replay instead of running the server. */
+  replay: string | null
+  /**
+   * The passphrase that encrypts the node's key, in the store and in exported files, or null for
+   * none. There is no flag for it, because other users of the machine can see flags.
+   */
+  passphrase: string | null
+  /**
+   * Alternative passphrases to try. Releases up to 9e61ab7 misread a passphrase file that was not
+   * plain UTF-8, and may have encrypted the key with the misread text.
+   */
+  legacyPassphrases?: readonly string[]
+  /** Remove the passphrase and store the key unencrypted. */
+  openKey: boolean
+}
+
+/**
+ * @param args the arguments after the executable and the script
+ * @param dataDirectory the default folder for keys and blocks, or null if there is none
+ * @returns null if --help was given
+ * @throws StartError if an option is invalid
+ */
+export function readOptions(
+  args: readonly string[],
+  environment: Environment,
+  dataDirectory: string | null = DEFAULT_DATA_DIRECTORY
+): ServerOptions | null {
+  const env = trimmedEnv(environment)
+  const { flags } = readFlags(SERVER_FLAGS, args, env, { helpCommand: 'npm start -- --help', allowNegative: true })
+  if (flags.help) return null
+  const interval = flags['block-interval']
+  const options: ServerOptions = {
+    host: readHost(flags.host),
+    port: readPort(flags.port),
+    publicUrl: readPublicUrl(flags['public-url']),
+    printsTeacherUrl: flags['teacher-url'],
+    allowedHosts: readAllowedHosts(flags['allow-host']),
+    appFiles: flags.app?.split(',').flatMap(path => path.trim() || []),
+    iceServers: readIceServers(flags['ice-server'], env),
+    dataDirectory: flags.data || requireUserFolder(dataDirectory),
+    newNetwork: flags['new-network'] ?? false,
+    reopen: flags.reopen ?? null,
+    autoNewRoom: flags['auto-new-room'] ?? true,
+    practiceNodes: flags['practice-nodes'] ?? true,
+    blockIntervalMs: interval ? readInterval(interval) : null,
+    family: readFamily(flags.family),
+    join: flags.join || null,
+    membership: readMembership(flags.membership),
+    authority: readAuthority(flags.authority),
+    invited: readInvited(flags.invite),
+    committeeSize: readCommittee(flags.committee),
+    conflicts: readConflicts(flags.conflicts),
+    leakAfter: readLeak(flags.leak, flags.authority),
+    carriesOn: flags['carry-on'] ?? true,
+    rules: readRules(flags.rules),
+    anchorAfterMs: readForcedRestartDelay(flags['anchor-after']),
+    recovery: readRecovery(flags.recovery),
+    plotBytes: readPlot(flags.plot),
+    role: readRole(flags.role),
+    forcesRestart: flags['re-anchor'] ?? false,
+    log: readLogLevel(flags.log),
+    record: flags.record || null,
+    replay: flags.replay ?? flags.relive ?? null,
+    transfer: readTransfer(flags.export, flags.import, flags['with-key'] ?? false),
+    ...readPassphrase(env),
+    openKey: flags['open-key'] ?? false
+  }
+  rejectConflictingOptions(options)
+  rejectOptionsThatRulesLack(options)
+  return options
+}
+
+/** Rejects conflicting options before any room is archived or created. */
+function rejectConflictingOptions(options: ServerOptions): void {
+  const { carriesOn, committeeSize, leakAfter, membership, newNetwork, recovery, reopen } = options
+  if (committeeSize !== null && (leakAfter !== null || !carriesOn))
+    throw new StartError(
+      `Every member votes in a room with ${carriesOn ? '--leak' : '--no-carry-on'}, so it has no --committee. Leave out one of the two options.`
+    )
+  if (reopen !== null && newNetwork)
+    throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
+  if (recovery === 'crash-safe' && (membership ?? 'open') !== 'open')
+    throw new StartError(
+      `--recovery crash-safe is weaker than --membership ${membership} allows. Use --recovery proven or none.`
+    )
+  if ((recovery ?? 'none') !== 'none' && leakAfter !== null)
+    throw new StartError(
+      `--recovery ${recovery} needs an authority, and a room with --leak has none. Leave out one of the two options.`
+    )
+}
+
+/**
+ * Returns the environment with trimmed values, because `set PORT=9000 && npm start` on Windows sets
+ * "9000 ". The passphrase is not trimmed.
+ */
+function trimmedEnv(env: Environment): Environment {
+  // Use a proxy instead of a copy to preserve the case-insensitive lookup of variables on Windows.
+  return new Proxy(env, {
+    get: (values, name: string) => (name === 'QUORUMBLE_PASSPHRASE' ? values[name] : values[name]?.trim())
+  })
+}

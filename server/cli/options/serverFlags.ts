@@ -1,0 +1,183 @@
+/** The server's flags and environment variables, and the help that is derived from them. */
+import { RULES_VERSION } from '../../../src/core/state/version'
+import { formatFlags, HELP_FLAG } from './flags'
+import type { FlagTable } from './flags'
+import { LOG_FLAG } from '../nodeLog'
+import { COMMITTEE_SEATS, LEAK_HEIGHTS } from './optionValues'
+import { RULES_OF_RELEASES } from './rulesOption'
+
+/** The default data folder when the server runs from a source checkout. */
+export const DEFAULT_DATA_DIRECTORY = './data'
+
+export const SERVER_FLAGS = {
+  port: { value: '<number>', env: 'PORT', help: 'TCP port (default: 8080)' },
+  host: {
+    value: '<address>',
+    env: 'HOST',
+    help: 'address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network'
+  },
+  'public-url': {
+    value: '<url>',
+    env: 'QUORUMBLE_PUBLIC_URL',
+    help: "the address that students open, such as https://school.example/class/ (default: this machine's likeliest)"
+  },
+  'teacher-url': { help: "print the teacher's address of the server with these options and exit" },
+  'allow-host': {
+    value: '<name,...>',
+    env: 'QUORUMBLE_ALLOW_HOST',
+    help: 'serve the class under these domain names over plain http; IP addresses and local names always work'
+  },
+  'ice-server': {
+    value: '<url,...>',
+    repeatable: true,
+    env: 'QUORUMBLE_ICE_SERVER',
+    help:
+      'STUN or TURN servers for direct links between different networks (default: none), for example ' +
+      'stun:turn.example:3478 or turn:user:password@turn.example:3478'
+  },
+  data: {
+    value: '<folder>',
+    env: 'QUORUMBLE_DATA',
+    help: `folder for keys and blocks (default: ${DEFAULT_DATA_DIRECTORY})`
+  },
+  app: {
+    value: '<file,...>',
+    repeatable: true,
+    env: 'QUORUMBLE_APP',
+    help: 'host this HTML file on the Apps screen; it stays until the teacher withdraws it'
+  },
+  'new-network': { env: 'QUORUMBLE_NEW_NETWORK', help: 'set the current room aside and create a new one' },
+  reopen: { value: '<folder name>', help: 'set the current room aside and return to one that was set aside earlier' },
+  'auto-new-room': {
+    negated: true,
+    env: 'QUORUMBLE_AUTO_NEW_ROOM',
+    help:
+      'keep a paused room; by default the server starts a new one when the pause has lasted two minutes, ' +
+      'no class is running and a newcomer is waiting'
+  },
+  'practice-nodes': {
+    negated: true,
+    env: 'QUORUMBLE_PRACTICE_NODES',
+    help: 'never run practice nodes; by default a visitor in a room of fewer than four can start two on this server'
+  },
+  join: {
+    value: '<address>',
+    env: 'QUORUMBLE_JOIN',
+    help: 'join the room of another server, for example http://192.168.0.7:8080'
+  },
+  'block-interval': {
+    value: '<ms>',
+    env: 'QUORUMBLE_BLOCK_INTERVAL',
+    help: 'time between blocks; applies to a new room, or together with --family'
+  },
+  family: {
+    value: '<name[:mode]>',
+    env: 'QUORUMBLE_FAMILY',
+    help:
+      'chaos, midnight, spacetime or vision; an existing room switches to it. ' +
+      'Parameters may follow: --family vision,backups=3,jitterMaxMs=200'
+  },
+  membership: {
+    value: '<kind>',
+    env: 'QUORUMBLE_MEMBERSHIP',
+    help: 'who may vote in a new room: open, invited, stake or space'
+  },
+  authority: {
+    value: '<public key>',
+    env: 'QUORUMBLE_AUTHORITY',
+    help: 'the key that may reconfigure a new room (default: this server)'
+  },
+  invite: {
+    value: '<key[=name],...>',
+    help:
+      'invite these agents, if membership is by invitation and this server is the authority. ' +
+      "An agent's Node screen shows its key"
+  },
+  committee: {
+    value: '<seats>',
+    env: 'QUORUMBLE_COMMITTEE',
+    help:
+      `how many members of a new room vote at once (${COMMITTEE_SEATS.min} to ${COMMITTEE_SEATS.max}, ` +
+      `default: ${COMMITTEE_SEATS.default}). In a larger room they take turns. The server's work grows with the square of this number`
+  },
+  conflicts: {
+    value: '<rule>',
+    env: 'QUORUMBLE_CONFLICTS',
+    help: 'how a new room decides disputes: by majority (default), or with opinions weighted by personality or influence'
+  },
+  leak: {
+    value: '<heights>',
+    env: 'QUORUMBLE_LEAK',
+    help:
+      `create a room without an authority. After this many heights (${LEAK_HEIGHTS.min} to ${LEAK_HEIGHTS.max}) ` +
+      'without a final block, those present vote alone if they hold more than half of the weight. ' +
+      'One member on both sides of a partition, even an honest one, can fork the chain'
+  },
+  rules: {
+    value: '<version>',
+    env: 'QUORUMBLE_RULES',
+    help:
+      `the rules version of a new room (default: ${RULES_VERSION}), so that older nodes can join; no room is then upgraded. ` +
+      `Releases support rules ${RULES_OF_RELEASES}`
+  },
+  'carry-on': {
+    negated: true,
+    env: 'QUORUMBLE_CARRY_ON',
+    help:
+      'like --rules 3: a new room does not continue automatically when validators leave, ' +
+      'and an existing room keeps its older rules'
+  },
+  recovery: {
+    value: '<mode>',
+    env: 'QUORUMBLE_RECOVERY',
+    help:
+      'automatic recovery: none, proven or crash-safe. The default is crash-safe in open rooms and proven in ' +
+      'others; only a stricter mode can be chosen'
+  },
+  'anchor-after': {
+    value: '<seconds|off>',
+    env: 'QUORUMBLE_ANCHOR_AFTER',
+    help: 'force a restart after this long without a quorum (default: off). This can discard final blocks'
+  },
+  plot: {
+    value: '<MiB>',
+    env: 'QUORUMBLE_PLOT',
+    help: 'store 1 to 7680 MiB of plots in the data folder, for proof-of-space families'
+  },
+  role: {
+    value: '<archive|full>',
+    env: 'QUORUMBLE_ROLE',
+    help: 'archive (default) keeps all blocks; full prunes those below its oldest snapshot'
+  },
+  're-anchor': {
+    help:
+      'force a paused room to restart with those present. ' +
+      'History is kept, but blocks finalised elsewhere would be lost'
+  },
+  export: { value: '<file>', help: 'export the node to a file and exit' },
+  'with-key': { help: "include the node's key in the file that --export writes" },
+  import: { value: '<file>', help: 'verify an exported node, import it and exit' },
+  log: { ...LOG_FLAG, env: 'QUORUMBLE_LOG' },
+  record: {
+    value: '<file>',
+    env: 'QUORUMBLE_RECORD',
+    help: 'record all inputs of this node to a file; the key is not included'
+  },
+  replay: { value: '<file>', help: 'replay a recording with the key in the data folder, compare every step and exit' },
+  // An alias of --replay that earlier releases offered.
+  relive: { value: '<file>' },
+  'open-key': { help: 'remove the passphrase and store the key unencrypted' },
+  help: HELP_FLAG
+} as const satisfies FlagTable
+
+export const HELP = `Quorumble server: serves the page, relays messages between tabs, and runs a node that stores all blocks.
+
+  npm start -- [options]        (options can also be set by the environment variables below)
+
+${formatFlags(SERVER_FLAGS, [
+  ['--version', '', 'print the version'],
+  ['', 'QUORUMBLE_PASSPHRASE', 'encrypts the key in the data folder (from this start on) and in exported files'],
+  ['', 'QUORUMBLE_PASSPHRASE_FILE', 'a file whose first line is the passphrase'],
+  ['', 'QUORUMBLE_TURN_SECRET', 'the shared secret of TURN servers that are named without a password'],
+  ['', 'QUORUMBLE_TURN_SECRET_FILE', 'a file whose first line is that secret']
+])}`

@@ -1,0 +1,165 @@
+<script lang="ts">
+  import type { ClassBoard, ClassQuestion, Outcome } from '../../../../bridge/classroom/classroom'
+  import { classText as c } from '../../../i18n/classroom/classroom'
+  import { correctAnswer } from '../boardText'
+  import AnswerBars from '../questions/AnswerBars.svelte'
+  import { resultFacts, voteLanes } from './resultDetails'
+
+  /** Shows the class's predictions next to the observed outcome of the experiment. */
+  let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } =
+    $props()
+  const correctIndex = $derived(
+    outcome !== null && question?.about === outcome.name ? correctAnswer(outcome) : (question?.correct ?? null)
+  )
+  const isUndecided = $derived(question?.about === outcome?.name && outcome?.verdict?.state === 'inconclusive')
+  const lanes = $derived(outcome === null ? [] : voteLanes(outcome))
+  const facts = $derived(outcome === null ? [] : resultFacts(outcome, board.voters, board.committee !== undefined))
+  const fullWidthVotes = $derived(Math.max(1, outcome?.voters ?? 0, outcome?.afterVotes ?? 0))
+  const shareOf = (votes: number) => `${(100 * votes) / fullWidthVotes}%`
+</script>
+
+{#snippet voteBars(outcome: Outcome)}
+  {#if lanes.length > 0}
+    <div class="lanes">
+      {#each lanes as { isFinal, label, note, votes } (label)}
+        <div class={{ right: isFinal }}>
+          <p class="label">
+            <strong>{label}</strong>{#if note}&ensp;<span class="note">{note}</span>{/if}
+          </p>
+          <div class="lane"><span class={{ none: votes === 0 }} style:width={shareOf(votes)}>{votes}</span></div>
+        </div>
+      {/each}
+      <div class="line" style:left={shareOf(outcome.needed)}><span>{c.votesNeeded(outcome.needed)}</span></div>
+    </div>
+  {/if}
+{/snippet}
+
+<div class={['result', question !== null && outcome !== null && 'both']}>
+  {#if question}
+    <section class="answers">
+      <div>
+        <h2>{question.about === null ? c.answersTitle : c.predictions}</h2>
+        {#if outcome}<p class="small"><bdi>{question.text}</bdi></p>{/if}
+      </div>
+      <AnswerBars {question} correct={correctIndex} />
+      {#if question.counts && isUndecided}<p class="small">{c.results.noAnswer}</p>{/if}
+    </section>
+  {/if}
+  {#if outcome}
+    <section class="happened">
+      <h2>{c.happened}</h2>
+      {#await import('./ResultPicture.svelte') then { default: ResultPicture }}
+        <ResultPicture {outcome} namesHidden={board.namesHidden}>{@render voteBars(outcome)}</ResultPicture>
+      {:catch}
+        {@render voteBars(outcome)}
+      {/await}
+      {#if facts.length > 0}<div>
+          {#each facts as fact (fact)}<p class="fact">{fact}</p>{/each}
+        </div>{/if}
+    </section>
+  {/if}
+</div>
+
+<style>
+  .result {
+    display: grid;
+    gap: 2em 4em;
+  }
+  .both {
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1.1fr);
+  }
+  section {
+    display: grid;
+    grid-template-rows: auto;
+    gap: 0.6em 3em;
+    align-content: space-between;
+    min-width: 0;
+  }
+  .answers {
+    align-content: start;
+    row-gap: 1.2em;
+  }
+  h2 {
+    font-size: 2em;
+  }
+  p {
+    font-size: 1.6em;
+    line-height: 1.25;
+    overflow-wrap: anywhere;
+  }
+  .small {
+    color: var(--muted);
+    font-size: 1.4em;
+  }
+  .lane span {
+    display: block;
+    min-width: 0.3em;
+    height: 1.5em;
+    border-radius: 0.3em;
+    background: var(--edge);
+    transition: width 0.42s;
+  }
+  .right .lane span {
+    background: var(--good);
+  }
+  .lanes {
+    position: relative;
+    display: grid;
+    gap: 0.7em;
+    padding-top: 1.9em;
+  }
+  .lane {
+    margin: 0.2em 0;
+    font-size: 1.6em;
+  }
+  .lane span {
+    min-width: 1.6em;
+    padding-inline-start: 0.5em;
+    background: var(--muted);
+    color: var(--ground);
+    font-weight: 700;
+    line-height: 1.5em;
+  }
+  .lane .none {
+    background: none;
+    color: var(--text);
+  }
+  /* The label covers the quorum line where the two cross. */
+  .label {
+    position: relative;
+    z-index: 1;
+    width: fit-content;
+    background: var(--result-ground, var(--card));
+  }
+  .note {
+    color: var(--muted);
+    font-size: 0.875em;
+  }
+  .line {
+    position: absolute;
+    inset-block: 0;
+    border-inline-start: 0.3em dashed var(--accent);
+    pointer-events: none;
+  }
+  .line span {
+    position: absolute;
+    inset-block-start: 0;
+    inset-inline-end: 0.4em;
+    color: var(--accent);
+    font-size: 1.4em;
+    font-weight: 700;
+    white-space: nowrap;
+  }
+  .fact {
+    font-size: 1.45em;
+    font-weight: 600;
+  }
+  .fact + .fact {
+    margin-top: 0.25em;
+  }
+  @media (max-width: 719px) {
+    .both {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>

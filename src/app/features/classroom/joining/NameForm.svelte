@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import { checkDisplayName } from '../../../../core/text/displayName'
+  import { studentText as s } from '../../../i18n/classroom/student'
+  import { nameProblem } from '../../../ui/nameFeedback'
+  import NameInput from '../../../ui/NameInput.svelte'
+
+  /**
+   * Asks for a student's name. `onsubmit` receives a valid name and resolves to the reason why it
+   * was rejected, or to ''. An error stays until the student edits the name.
+   */
+  let {
+    name = $bindable(),
+    action,
+    note = '',
+    onsubmit,
+    children
+  }: {
+    name: string
+    action: string
+    note?: string
+    onsubmit: (name: string) => Promise<string>
+    children?: Snippet
+  } = $props()
+
+  let rejection = $state('')
+  let isSubmitting = false
+
+  async function submit(event: SubmitEvent) {
+    event.preventDefault()
+    const checked = checkDisplayName(name)
+    rejection = nameProblem(name)
+    if (!checked.ok || isSubmitting) return
+    isSubmitting = true
+    rejection = await onsubmit(checked.value).finally(() => (isSubmitting = false))
+  }
+</script>
+
+<form class="stack" onsubmit={submit} novalidate>
+  <label for="class-name"><strong>{s.name}</strong></label>
+  <NameInput
+    id="class-name"
+    required
+    autocomplete="given-name"
+    enterkeyhint="go"
+    {note}
+    bind:value={name}
+    bind:rejection
+  >
+    <button class="button primary" type="submit">{action}</button>
+  </NameInput>
+  {@render children?.()}
+</form>
+
+<style>
+  button {
+    overflow-wrap: anywhere;
+  }
+  @media (max-width: 479px) {
+    button {
+      width: 100%;
+    }
+  }
+</style>

@@ -1,0 +1,281 @@
+<script lang="ts">
+  import type { ClassAddress } from '../../../../bridge/classroom/classAddress'
+  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
+  import { classAppText } from '../../../i18n/classroom/classApps'
+  import { classText as c } from '../../../i18n/classroom/classroom'
+  import { pauseText } from '../../../i18n/classroom/pausedRoom'
+  import HallCrowd from './HallCrowd.svelte'
+  import HallView from './HallView.svelte'
+  import LiveChain from './LiveChain.svelte'
+  import PartitionView from './PartitionView.svelte'
+  import StudentGrid from './StudentGrid.svelte'
+  import { addressWarning } from '../address/addressWarning'
+  import { headline, rulesText } from '../boardText'
+  import { voterCountText } from '../classStatus'
+  import { pauseDetail } from '../pauseDetail'
+  import ExperimentResult from '../experiments/ExperimentResult.svelte'
+  import JoinInstructions from '../address/JoinInstructions.svelte'
+  import ProjectedQuestion from './ProjectedQuestion.svelte'
+
+  /**
+   * The projector view of a class. The question, the join instructions and the students keep fixed
+   * positions. `remainingMs` is the time left in the running experiment, and `notice` explains why
+   * the board is not live. `isLost` means that the host has stopped responding. `app` runs beside
+   * the class, which a replay leaves out.
+   */
+  let {
+    board,
+    app,
+    remainingMs = null,
+    notice = null,
+    advertised,
+    isLost
+  }: {
+    board: ClassBoard
+    app?: ClassBoard['app']
+    remainingMs?: number | null
+    notice?: string | null
+    advertised: ClassAddress | null
+    isLost: boolean
+  } = $props()
+  const warning = $derived(addressWarning(advertised))
+  const hasNoAddress = $derived(advertised !== null && (isLost || advertised.offline !== undefined))
+  const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
+  const title = $derived.by(() => {
+    if (app === undefined || !isIdle) return headline(board)
+    return { ...headline(board), heading: classAppText.credit(app.title, board.namesHidden ? null : app.author) }
+  })
+  const isEmpty = $derived(isIdle && board.pupils.length === 0)
+  /** While a hall fills, or the teacher asks for it, the QR code must be large enough for the back rows. */
+  const isInviting = $derived(
+    (board.showsJoinCode === true || (isIdle && board.isFilling === true)) && advertised !== null && !hasNoAddress
+  )
+  /** More names than this cannot be read from the back of a room. */
+  const MAX_STUDENTS_IN_GRID = 64
+  /** A longer heading, such as the teacher's own question, is set in smaller type. */
+  const MAX_LARGE_HEADING_LENGTH = 75
+  /** Classes saved by older versions still have their last question and outcome after the end. */
+  const { experiment, outcome, question } = $derived(
+    board.isOver ? { experiment: null, outcome: null, question: null } : board
+  )
+  // A pause has nothing to compare, so the students and the resumed chain stay in view.
+  const hasComparison = $derived(outcome !== null && outcome.name !== 'pause')
+  const showsResult = $derived(experiment === null && (hasComparison || question?.counts != null))
+  /** Under a question, a count of voters would read as the number of students who may answer. */
+  const countsText = $derived.by(() => {
+    if (question === null || experiment !== null || showsResult) return voterCountText(board)
+    // A prediction needs the number of voters, which a committee's ring already shows.
+    return question.about === null || board.committee
+      ? c.everyoneAnswers
+      : `${c.everyoneAnswers} ${voterCountText(board)}`
+  })
+  const isAboutQuestion = $derived(
+    question !== null && experiment === null && (outcome === null || question.counts !== null)
+  )
+  /** A question, its answers and the large QR code need the whole screen. */
+  const showsApp = $derived(app !== undefined && !isInviting && !isAboutQuestion)
+</script>
+
+<div class={['projector', { 'with-app': showsApp }]}>
+  <header>
+    <div>
+      <h1 tabindex="-1" class={{ long: title.heading.length > MAX_LARGE_HEADING_LENGTH }}>{title.heading}</h1>
+      {#if notice}<p class="notice" role="status">
+          {notice}
+        </p>{:else if title.more && !(hasNoAddress && title.more === c.open)}<p>{title.more}</p>{/if}
+      {#if !isEmpty}<p class="counts">
+          {countsText}{#if isIdle}&ensp;<span class="rules">{rulesText(board)}</span
+            >{/if}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
+        </p>{/if}
+    </div>
+    {#if !isEmpty && !isInviting}<JoinInstructions
+        {board}
+        {advertised}
+        {isLost}
+        size={isIdle ? 'roomy' : 'compact'}
+      />{/if}
+  </header>
+  {#if app}
+    <aside hidden={!showsApp} aria-label={app.title}>
+      {#await import('../apps/WatchedApp.svelte') then { default: WatchedApp }}
+        {#key app.launch}<WatchedApp {app} {board} place="projector" />{/key}
+      {/await}
+    </aside>
+  {/if}
+  <main>
+    {#if board.paused}<p class="warning" role="status">
+        <strong>{pauseText.heading}</strong>
+        {pauseDetail(board.paused, board, board.namesHidden)}
+      </p>{:else if experiment?.obstacle}<p class="warning" role="status">
+        <strong>{c.readiness.running}</strong>
+        {c.readiness.obstacles[experiment.obstacle]}
+      </p>{/if}
+    {#if question && !showsResult && !isInviting}<ProjectedQuestion
+        {board}
+        {question}
+        isCompact={experiment !== null}
+      />{/if}
+    <div class="stage">
+      {#if isInviting && !isEmpty}
+        <div class="inviting">
+          <JoinInstructions {board} {advertised} {isLost} size="hall" />
+          {#if question && !showsResult}<ProjectedQuestion {board} {question} isCompact={experiment !== null} />
+          {:else}<HallCrowd {board} />{/if}
+        </div>
+      {:else if experiment?.halves}
+        <PartitionView {board} halves={experiment.halves} />
+      {:else if showsResult}
+        <ExperimentResult {board} {outcome} question={showsApp ? null : question} />
+      {:else if isEmpty}
+        <div class="empty">
+          <JoinInstructions {board} {advertised} {isLost} size="big" />
+          {#if !hasNoAddress}<p class={{ notice: warning !== null }}>{warning ?? c.sameLetters}</p>{/if}
+        </div>
+      {:else if board.committee || board.pupils.length > MAX_STUDENTS_IN_GRID}
+        <HallView {board} />
+      {:else}
+        <StudentGrid {board} students={board.pupils} showsServer={experiment !== null && board.tally !== undefined} />
+      {/if}
+    </div>
+    {#if board.app?.waiting?.neither}<p class="outside">
+        {classAppText.waitingOutside(board.app.waiting.neither)}
+      </p>{/if}
+    {#if !experiment?.halves && !showsResult && !isEmpty && !isInviting && board.blocks.length > 0}<LiveChain
+        {board}
+      />{/if}
+  </main>
+</div>
+
+<style>
+  /*
+   * One em is an eightieth of the width of a 16:9 screen, so the whole view scales with the
+   * projector.
+   */
+  .projector {
+    display: grid;
+    --result-ground: var(--ground);
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.9em;
+    height: 100dvh;
+    min-height: 45em;
+    padding: 1.1em 2.4em 1.2em;
+    font-size: max(10px, min(1.25vw, 100vh / 45.1));
+  }
+  header {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 2em;
+    align-items: start;
+  }
+  h1 {
+    font-size: 2.7em;
+    line-height: 1.1;
+    letter-spacing: -0.02em;
+    overflow-wrap: anywhere;
+  }
+  .long {
+    font-size: 2.1em;
+  }
+  header p {
+    max-width: none;
+    margin-top: 0.15em;
+    color: var(--muted);
+    font-size: 1.5em;
+    line-height: 1.25;
+  }
+  header .counts {
+    color: var(--text);
+    font-weight: 700;
+  }
+  .rules {
+    display: inline-block;
+    color: var(--muted);
+    font-weight: 400;
+  }
+  .left {
+    color: var(--accent);
+    white-space: nowrap;
+    font-variant-numeric: tabular-nums;
+  }
+  .empty p {
+    font-size: 1.5em;
+  }
+  header .notice,
+  .notice {
+    color: var(--accent);
+    font-weight: 700;
+  }
+  .outside {
+    color: var(--warn);
+    font-size: 2.2em;
+    font-weight: 700;
+    text-align: center;
+  }
+  .warning {
+    max-width: none;
+    padding: 0.25em 0.7em;
+    border: 2px solid var(--warn);
+    border-radius: 0.6em;
+    background: var(--warn-soft);
+    font-size: 1.4em;
+    line-height: 1.25;
+  }
+  main {
+    display: flex;
+    flex-direction: column;
+    gap: 0.8em;
+  }
+  .stage {
+    display: grid;
+    flex: 1 1 0;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+  }
+  .empty {
+    display: grid;
+    place-content: center;
+    justify-items: center;
+    gap: 2em;
+  }
+  .inviting {
+    container-type: size;
+    display: grid;
+    grid-template: minmax(0, 1fr) / auto minmax(0, 1fr);
+    gap: 3em;
+  }
+  .inviting > :global(:last-child) {
+    align-content: center;
+  }
+  @media (min-width: 720px) {
+    .with-app {
+      grid-template-columns: 32em minmax(0, 1fr);
+      column-gap: 2em;
+    }
+    .with-app header {
+      grid-column: 1 / -1;
+    }
+    .with-app main {
+      font-size: 0.7em;
+    }
+  }
+  @media (max-width: 719px) {
+    aside {
+      height: 28rem;
+    }
+    .inviting {
+      container-type: normal;
+      grid-template: none / minmax(0, 1fr);
+    }
+    .projector {
+      height: auto;
+      padding: 1em;
+      font-size: var(--step-small);
+    }
+    header {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .stage {
+      flex: none;
+    }
+  }
+</style>

@@ -1,0 +1,116 @@
+<script lang="ts">
+  import { notUnicodeMessage } from '../../../../bridge/text/fileText'
+  import { classText as c } from '../../../i18n/classroom/classroom'
+  import { saveFile } from '../../../ui/saveFile'
+  import type { ClassHistory } from '../classHistory.svelte'
+
+  /**
+   * A slider over the last minutes of the class. `at` is the selected time, or null for the
+   * present.
+   */
+  let {
+    classHistory,
+    at,
+    onseek,
+    now,
+    openable = false
+  }: {
+    classHistory: ClassHistory
+    at: number | null
+    onseek: (at: number | null) => void
+    now: number
+    openable?: boolean
+  } = $props()
+  const first = $derived(classHistory.frames[0]?.at ?? now)
+  const last = $derived(classHistory.frames.at(-1)?.at ?? now)
+  const STEP_MS = 1000
+  /**
+   * The slider stops only at whole steps, so its end is rounded up to include the latest snapshot
+   * of the class.
+   */
+  const end = $derived(first + STEP_MS * Math.ceil((last - first) / STEP_MS))
+  let problem = $state<string | null>(null)
+
+  async function openFile(event: Event & { currentTarget: HTMLInputElement }) {
+    const file = event.currentTarget.files?.[0]
+    event.currentTarget.value = ''
+    if (file === undefined) return
+    const outcome = await classHistory.open(file)
+    problem = { opened: null, 'not-a-class': c.notAClass, 'not-unicode': notUnicodeMessage(file.name) }[outcome]
+    if (outcome === 'opened') onseek(classHistory.frames[0]!.at)
+  }
+</script>
+
+<div class="wind">
+  {#if classHistory.frames.length > 1}
+    <div class="track">
+      <input
+        type="range"
+        aria-label={c.rewind}
+        aria-valuetext={c.ago(last - (at ?? last))}
+        min={first}
+        max={end}
+        step={STEP_MS}
+        value={at ?? end}
+        oninput={event =>
+          onseek(event.currentTarget.valueAsNumber >= last - STEP_MS ? null : event.currentTarget.valueAsNumber)}
+      />
+      <div class="turns" aria-hidden="true">
+        {#each classHistory.markers as marker (marker)}<span
+            style:left="{(100 * (marker - first)) / Math.max(1, last - first)}%"
+          ></span>{/each}
+      </div>
+      <p class="small muted"><span>{c.ago(last - first)}</span><span>{c.ago(last - (at ?? last))}</span></p>
+    </div>
+  {/if}
+  <div class="actions">
+    {#if classHistory.frames.length > 0}<button
+        class="button"
+        type="button"
+        onclick={() => saveFile('quorumble-class.json', classHistory.text)}>{c.saveClass}</button
+      >{/if}
+    {#if openable}<label class="button"
+        >{c.openFile}<input
+          class="visually-hidden"
+          type="file"
+          accept=".json,application/json"
+          onchange={openFile}
+        /></label
+      >{/if}
+  </div>
+  {#if problem !== null}<p class="error" role="alert">{problem}</p>{/if}
+</div>
+
+<style>
+  .wind {
+    display: grid;
+    gap: var(--gap-2);
+  }
+  .track {
+    position: relative;
+  }
+  input[type='range'] {
+    padding: 0;
+    border: 0;
+    background: none;
+    accent-color: var(--accent);
+  }
+  .turns {
+    position: absolute;
+    inset: 6px 10px auto;
+    height: 32px;
+    pointer-events: none;
+  }
+  .turns span {
+    position: absolute;
+    width: 3px;
+    height: 100%;
+    border-radius: 2px;
+    background: var(--text);
+    opacity: 0.55;
+  }
+  p {
+    display: flex;
+    justify-content: space-between;
+  }
+</style>

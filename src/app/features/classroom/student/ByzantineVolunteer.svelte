@@ -1,0 +1,66 @@
+<script lang="ts">
+  import type { ClassBoard, ClassStudent } from '../../../../bridge/classroom/classroom'
+  import { keepsSeat, VOLUNTEER_BLOCKS } from '../../../../core/classroom/hall'
+  import { useApp } from '../../../shell/appContext'
+  import { classText as c } from '../../../i18n/classroom/classroom'
+  import { hallText } from '../../../i18n/classroom/hall'
+  import { studentText as s } from '../../../i18n/classroom/student'
+  import { volunteerText as v } from '../../../i18n/classroom/volunteer'
+  import { headline } from '../boardText'
+  import type { StudentClient } from './studentClient.svelte'
+  import RejoinButton from '../joining/RejoinButton.svelte'
+
+  /** The experiment "Byzantine node" on a student's page: the call for a volunteer, and the volunteer's part. */
+  let {
+    client,
+    board,
+    me,
+    isCaught,
+    isVoting,
+    remainingMs
+  }: {
+    client: StudentClient
+    board: ClassBoard
+    me: ClassStudent
+    isCaught: boolean
+    isVoting: boolean
+    remainingMs: number
+  } = $props()
+  const { session } = useApp()
+  const isVolunteer = $derived(me.part === 'liar')
+  const canVolunteer = $derived(isVoting && keepsSeat(me, (session.node.status?.finalHeight ?? 0) + VOLUNTEER_BLOCKS))
+</script>
+
+<div role="status">
+  {#if isCaught}
+    <h2>{v.caught}</h2>
+    <p>{v.caughtMore}</p>
+  {:else if !client.follows}
+    <h2>{s.stepped}</h2>
+  {:else if isVolunteer}
+    <h2>{v.byzantine}</h2>
+    <p>{v.byzantineMore}</p>
+  {:else if canVolunteer}
+    <h2>{v.volunteerPrompt}</h2>
+  {:else}
+    <h2>{headline(board).heading}</h2>
+    <p>{board.committee ? hallText.cannotVolunteer : v.cannotVolunteer}</p>
+  {/if}
+</div>
+{#if isCaught}<RejoinButton {client} {me} />{/if}
+<p class="flow">
+  {#if isVolunteer && !isCaught}
+    <button class="button" type="button" onclick={() => client.send({ follows: !client.follows })}
+      >{client.follows ? s.stepOut : s.stepIn}</button
+    >
+  {:else if !isVolunteer && canVolunteer}
+    <button class="button primary" type="button" onclick={() => client.send({ follows: true })}>{v.volunteer}</button>
+  {/if}
+  <span class="small muted">{c.left(remainingMs)}</span>
+</p>
+
+<style>
+  h2 {
+    font-size: var(--step-2);
+  }
+</style>

@@ -1,0 +1,109 @@
+<script lang="ts">
+  import type { ClassBoard, ClassStudent } from '../../../../bridge/classroom/classroom'
+  import { useApp } from '../../../shell/appContext'
+  import { answerText as a } from '../../../i18n/classroom/answers'
+  import { answeredText, headline } from '../boardText'
+  import { answerFeedback } from './predictionFeedback'
+  import { letterOf } from '../questions/letterOf'
+  import type { StudentClient } from './studentClient.svelte'
+  import ExperimentResult from '../experiments/ExperimentResult.svelte'
+
+  /** The open question on a student's page, and then the result of the question or experiment. */
+  let { client, board, me, isOpen }: { client: StudentClient; board: ClassBoard; me: ClassStudent; isOpen: boolean } =
+    $props()
+  const { session } = useApp()
+  const question = $derived(board.question)
+  /** A question with more characters, including its options, is set in smaller type to fit a phone. */
+  const MAX_LARGE_LENGTH = 200
+  const isLong = $derived(question !== null && [question.text, ...question.options].join('').length > MAX_LARGE_LENGTH)
+
+  let tapped = $state.raw<typeof client.answer>()
+  function answer(option: number) {
+    tapped = { question: question!.id, option }
+    void client.send({ answer: tapped })
+  }
+  /** A tap shows at once. After the question closes, only the answer that the class scores counts. */
+  const chosen = $derived(
+    [isOpen ? tapped : undefined, client.answer].find(each => each && each.question === question?.id)?.option ?? null
+  )
+  const feedback = $derived(
+    question?.about === null && question.counts !== null ? answerFeedback(question, chosen) : null
+  )
+  const dropped = $derived.by(() => {
+    const own =
+      board.outcome?.halves?.flatMap(({ blocks }) =>
+        blocks.filter(({ maker: proposer }) => proposer === me.publicKey)
+      ) ?? []
+    return own.filter(({ hash }) => session.node.blocks.get(hash)?.status === 'stale').length
+  })
+</script>
+
+{#if isOpen && question}
+  <h2 class={{ isLong }}><bdi>{question.text}</bdi></h2>
+  <ul class={['options', { isLong }]}>
+    {#each question.options as option, i (i)}
+      <li>
+        <button
+          class={['button', chosen === i && 'primary']}
+          type="button"
+          aria-pressed={chosen === i}
+          onclick={() => answer(i)}
+          ><span>{letterOf(i)}</span>
+          <bdi>{option}</bdi>{#if chosen === i}<em>✓ {a.yours}</em>{/if}</button
+        >
+      </li>
+    {/each}
+  </ul>
+  <p class="small muted">{answeredText(board)}. {a.answersOpen(question.about !== null)}</p>
+{:else}
+  <h2 class={{ isLong: isLong && !board.outcome }}><bdi>{headline(board).heading}</bdi></h2>
+  {#if feedback}<p class={{ good: feedback.isRight }} role="status"><strong>{feedback.text}</strong></p>{/if}
+  {#if board.outcome}
+    {#await import('../experiments/ResultExplanation.svelte') then { default: ResultExplanation }}
+      <ResultExplanation outcome={board.outcome} {question} {chosen} />
+    {/await}
+  {/if}
+  <div class="result"><ExperimentResult {board} outcome={board.outcome} {question} /></div>
+  {#if dropped > 0}<p>{a.yourBlock(dropped)}</p>{/if}
+{/if}
+
+<style>
+  h2 {
+    font-size: var(--step-2);
+  }
+  h2,
+  p,
+  bdi {
+    overflow-wrap: anywhere;
+  }
+  .good {
+    color: var(--good);
+  }
+  .options {
+    display: grid;
+    gap: var(--gap-2);
+  }
+  .options .button {
+    justify-content: start;
+    width: 100%;
+    min-height: 60px;
+    border-radius: var(--radius);
+    font-size: var(--step-1);
+    text-align: start;
+  }
+  h2.isLong {
+    font-size: var(--step-1);
+  }
+  .isLong .button {
+    font-size: inherit;
+    line-height: 1.3;
+  }
+  .options em {
+    margin-inline-start: auto;
+    font-size: var(--step-small);
+    font-style: normal;
+  }
+  .result {
+    font-size: 10px;
+  }
+</style>

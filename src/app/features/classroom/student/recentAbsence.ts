@@ -1,0 +1,12 @@
+/** Tells the class that this device has been away, so that it does not blame the missing votes on overload. */
+import { suspendsHiddenPages } from '../../../session/node/hiddenPages'
+
+/** How long a return is reported. The first messages after it may be lost. */
+const REPORTED_MS = 5000
+
+/** Loading the page counts as a return. */
+let returnedAt = Date.now()
+const stepsAside = suspendsHiddenPages(navigator)
+if (stepsAside) document.addEventListener('visibilitychange', () => (returnedAt = Date.now()))
+
+export const wasJustAway = (): boolean => (stepsAside && document.hidden) || Date.now() - returnedAt < REPORTED_MS

@@ -1,0 +1,189 @@
+<script lang="ts">
+  import { tick, untrack } from 'svelte'
+  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
+  import type { Hex } from '../../../../bridge/hex'
+  import { isHall } from '../../../../core/classroom/hall'
+  import { weightOf } from '../../../../core/classroom/readiness'
+  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { classText as c } from '../../../i18n/classroom/classroom'
+  import { avatarAt } from '../../../ui/avatars/avatars'
+  import { eyesOf } from '../boardText'
+
+  /**
+   * Lets the teacher assign students to the two halves before a partition. Dragging or pressing a
+   * name moves that student to the other half. `left` holds the public keys of the left half. A
+   * hall splits only its validators.
+   */
+  let { board, left = $bindable() }: { board: ClassBoard; left: Hex[] } = $props()
+  /** Shorter movements count as a press, because a finger is never perfectly still. */
+  const DRAG_THRESHOLD_PX = 8
+
+  const holders = $derived(board.committee?.holders ?? [])
+  const present = $derived(
+    board.pupils
+      .filter(({ state, votes }) => state === 'here' && (votes || !isHall(board)))
+      .sort((a, b) => holders.indexOf(a.publicKey) - holders.indexOf(b.publicKey))
+  )
+  /** The latest holder of each seat. Its successor inherits its half, so that the halves keep their sizes. */
+  let lastHolders: (Hex | null)[] = []
+  $effect.pre(() => {
+    const successorOf = (key: Hex) => holders[lastHolders.indexOf(key)] ?? key
+    const before = untrack(() => left)
+    if (before.some(key => successorOf(key) !== key)) left = before.map(successorOf)
+    lastHolders = holders.map((key, seat) => key ?? lastHolders[seat] ?? null)
+  })
+  const sides = $derived([
+    present.filter(({ publicKey }) => left.includes(publicKey)),
+    present.filter(({ publicKey }) => !left.includes(publicKey))
+  ] as const)
+
+  function shuffle() {
+    const draws = crypto.getRandomValues(new Uint32Array(present.length))
+    // Dealing in order of weight gives the halves about equal votes.
+    left = present
+      .map((student, i) => ({ student, draw: draws[i]! }))
+      .sort((a, b) => weightOf(b.student) - weightOf(a.student) || a.draw - b.draw)
+      .flatMap(({ student }, i) => (i % 2 === 1 ? [student.publicKey] : []))
+  }
+  /**
+   * Whether the teacher has moved a student. Until then, the two halves of the partition are
+   * reshuffled whenever one of them is empty.
+   */
+  let isEdited = false
+  $effect(() => {
+    if (!isEdited && present.length > 1 && sides.some(({ length }) => length === 0)) shuffle()
+  })
+
+  let area = $state<HTMLElement>()
+  let drag = $state.raw<{
+    key: Hex
+    from: readonly [number, number]
+    by: readonly [number, number]
+    over: number
+  } | null>(null)
+  /** Whether the pointer was dragged, in which case the click that follows is ignored. */
+  let dragged = false
+
+  function move(key: Hex, to: number) {
+    isEdited = true
+    const others = left.filter(each => each !== key)
+    left = to === 0 ? [...others, key] : others
+  }
+  async function press({ detail }: MouseEvent, key: Hex, to: number) {
+    // A keyboard click has `detail` 0 and cannot be the end of a drag.
+    if (dragged && detail > 0) return
+    move(key, to)
+    await tick()
+    area?.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus()
+  }
+
+  function startDrag({ button, clientX, clientY }: PointerEvent, key: Hex) {
+    dragged = false
+    if (button === 0) drag = { key, from: [clientX, clientY], by: [0, 0], over: -1 }
+  }
+  function updateDrag(event: PointerEvent & { currentTarget: HTMLElement }) {
+    if (drag === null) return
+    const by = [event.clientX - drag.from[0], event.clientY - drag.from[1]] as const
+    if (!dragged && Math.hypot(...by) < DRAG_THRESHOLD_PX) return
+    dragged = true
+    event.currentTarget.setPointerCapture(event.pointerId)
+    const { left: edge, width } = area!.getBoundingClientRect()
+    drag = { ...drag, by, over: event.clientX < edge + width / 2 ? 0 : 1 }
+  }
+  function endDrag() {
+    if (drag !== null && dragged) move(drag.key, drag.over)
+    drag = null
+  }
+  const votesOf = (students: ClassBoard['pupils']) => students.reduce((sum, student) => sum + weightOf(student), 0)
+</script>
+
+<div class={['sides', { rotating: board.committee !== undefined }]} bind:this={area}>
+  {#each sides as students, i (i)}
+    <section class={{ over: drag?.over === i }} aria-label={c.halves[i]}>
+      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(votesOf(students), board.voters)}</span></h3>
+      <ul>
+        {#each students as student (student.publicKey)}
+          {@const moved = drag?.key === student.publicKey && drag.over >= 0}
+          <li>
+            <button
+              class={['button', moved && 'moved']}
+              type="button"
+              data-key={student.publicKey}
+              aria-label={c.move(student.name, c.halves[1 - i]!)}
+              style:translate={moved ? `${drag!.by[0]}px ${drag!.by[1]}px` : undefined}
+              onpointerdown={event => startDrag(event, student.publicKey)}
+              onpointermove={updateDrag}
+              onpointerup={endDrag}
+              onpointercancel={() => (drag = null)}
+              onclick={event => press(event, student.publicKey, 1 - i)}
+              ><Avatar known={avatarAt(student.face ?? student.place)} size="28px" eyes={eyesOf(student)} />
+              <span translate="no" dir="auto">{student.name}</span></button
+            >
+          </li>
+        {/each}
+      </ul>
+    </section>
+  {/each}
+</div>
+<p class="flow">
+  <span class="small muted">{sides.some(({ length }) => length === 0) ? c.randomHalves : c.sidesHow}</span>
+  <button class="button plain" type="button" onclick={shuffle}>{c.deal}</button>
+</p>
+
+<style>
+  .sides {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    gap: var(--gap-3);
+  }
+  section {
+    padding: var(--gap-2);
+    border: 2px dashed var(--edge);
+    border-radius: var(--radius);
+    background: var(--card);
+  }
+  .over {
+    border-color: var(--accent);
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap-2);
+    align-content: start;
+    min-height: var(--target);
+    margin-top: var(--gap-2);
+  }
+  /* Equal cells keep the other names in place when a seat changes hands. */
+  .rotating ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 8.5rem), 1fr));
+  }
+  .rotating .button {
+    justify-content: start;
+    width: 100%;
+  }
+  li,
+  .button {
+    min-width: 0;
+    max-width: 100%;
+  }
+  .button {
+    gap: var(--gap-2);
+    padding-inline: var(--gap-2) var(--gap-3);
+    cursor: grab;
+    /* A vertical swipe scrolls the page instead of dragging. */
+    touch-action: pan-y;
+    user-select: none;
+  }
+  .button span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .moved {
+    position: relative;
+    z-index: 1;
+    border-color: var(--accent);
+    cursor: grabbing;
+  }
+</style>

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest'
+import { toCsv } from '../../../../bridge/text/csv'
+import { resultsTable } from './resultsTable'
+
+it('writes one row per student, scores only questions with a correct answer, and keeps text as text', () => {
+  const students = ['=1+1', '007', 'Zoë'].map((name, i) => ({ name, publicKey: `key${i}` }))
+  const questions = [
+    {
+      id: 1,
+      text: 'Which half?',
+      options: ['Both', 'Neither'],
+      correct: 1,
+      answers: [
+        ['key0', 1],
+        ['key1', 0]
+      ]
+    },
+    { id: 2, text: '-x', options: ['1/2', '1e5'], correct: null, answers: [['key1', 0]] }
+  ]
+  expect(toCsv(resultsTable({ students, questions })).split('\r\n')).toEqual([
+    '\ufeff"Student","Questions answered","Correct answers","Questions with a correct answer","Q1: Which half?","Q1 correct answer","Q1 result","Q2: -x","Q2 correct answer","Q2 result"',
+    `"'=1+1",1,1,1,"Neither","Neither","correct",,,"no answer"`,
+    `"'007",2,0,1,"Both","Neither","incorrect","'1/2",,"not scored"`,
+    `"Zoë",0,0,1,,"Neither","no answer",,,"no answer"`,
+    ''
+  ])
+})

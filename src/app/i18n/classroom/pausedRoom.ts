@@ -1,0 +1,67 @@
+/** Text for a paused room and a forced restart, shared by all screens. */
+import { listed, plural } from '../en'
+import { isolate } from '../../../core/text/direction'
+
+/**
+ * The most names listed in one sentence. Without a limit, a whole class leaving would fill the
+ * screen.
+ */
+const MAX_NAMES = 6
+
+/** Students must find their own name in a request to unlock, so it lists a whole default committee. */
+const MAX_NAMES_TO_UNLOCK = 32
+
+const nameList = (names: readonly string[], max = MAX_NAMES): string =>
+  listed(names.slice(0, max), Math.max(0, names.length - max))
+
+export const pauseText = {
+  heading: 'The room is paused.',
+  missing: (names: readonly string[]) =>
+    names.length === 0 ? '' : `${nameList(names)} ${names.length === 1 ? 'is' : 'are'} missing.`,
+  missingCount: (count: number) =>
+    count === 0 ? '' : `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} missing.`,
+  resumes: 'The room resumes by itself when enough validators return.',
+  resumesWhenVoting: 'The room resumes by itself when enough validators vote.',
+  enoughPresent: 'Enough validators are here, and the room resumes by itself once their nodes are in step again.',
+  unlock: (names: readonly string[]) =>
+    `Unlock the ${names.length === 1 ? 'phone' : 'phones'} of ${nameList(names, MAX_NAMES_TO_UNLOCK)}, with the page open.`,
+  unlockAll: (count: number) =>
+    `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} asleep, so unlock your phones and open the class’s page.`,
+  suffice: (count: number, of: number) =>
+    count < of
+      ? `Any ${count === 1 ? 'one of them is' : `${count} of them are`} enough.`
+      : 'The room then resumes by itself.',
+  stillAnswer: 'The room is paused, but you can answer.',
+  seeProjector: 'The projector says what it is waiting for.',
+  recovering: (authority: string) =>
+    `${isolate(authority)} is replacing missing validators, and the others vote again when that is done.`,
+  afterReturn: {
+    names: (names: readonly string[]) => `${nameList(names)} ${names.length === 1 ? 'is' : 'are'} back`,
+    count: (count: number) => `${plural(count, 'student')} ${count === 1 ? 'is' : 'are'} back`,
+    why: 'at a new address or on a new device, but the room still waits for the votes of the old pages.',
+    teacherCan: 'The teacher can continue the room.',
+    effects: [
+      'Continuing forces a restart. Names, answers and this server’s blocks are kept, and the students vote again within seconds. Others can still return later.',
+      'If the old pages went on without this server, the blocks that they finalised are lost. To lose nothing, ask the students to enter the class code in their old pages instead.'
+    ],
+    confirm: 'Continue with those present'
+  },
+  newRoom: 'Start a new room…',
+  restart: {
+    open: 'Force a restart…',
+    title: 'Force a restart with those present?',
+    alone: 'No other validator is here.',
+    present: (names: readonly string[]) => `Present: you and ${nameList(names)}.`,
+    effects: [
+      'History is kept: the chain continues from the blocks that you have.',
+      'The missing validators may only be cut off, and may have continued without you. Blocks finalised elsewhere in the meantime would be lost.'
+    ],
+    ownKey:
+      'Your key may have signed blocks that this tab does not have. After the restart, your node will vote at those blocks’ heights again. Close every other copy of this node first, or the chain can fork and the key can be penalised for signing twice.',
+    advice: 'If the missing validators may return soon, wait: the room then resumes by itself and loses nothing.',
+    confirm: 'Force the restart',
+    wait: 'Wait',
+    done: 'Done. The room continues with those present.',
+    over: 'The room has resumed, so no restart is needed.'
+  }
+}

@@ -1,0 +1,122 @@
+/** Text for the teacher's own questions and for the results of a class. */
+import {
+  MAX_OPTION_LENGTH,
+  MAX_OPTIONS,
+  MAX_PREPARED_QUESTIONS,
+  MAX_QUESTION_LENGTH
+} from '../../../bridge/classroom/classQuestions'
+import { isolate } from '../../../core/text/direction'
+import { abbreviate } from '../../../core/text/graphemes'
+import type { QuestionProblem } from '../../features/classroom/questions/reading'
+import type { FileProblem } from '../../features/classroom/questions/questionFile'
+import { plural } from '../en'
+
+/** The length of the start of a line by which a message identifies it. */
+const QUOTED_LENGTH = 40
+const quote = (text: string): string => `“${isolate(abbreviate(text, QUOTED_LENGTH))}”`
+
+const HEADINGS = 'Question, A, B, C and Correct'
+
+const problems: Readonly<Record<QuestionProblem['code'], (problem: QuestionProblem) => string>> = {
+  'text-too-long': () =>
+    `This text is far longer than ${MAX_PREPARED_QUESTIONS} questions can be. Use only one lecture’s questions.`,
+  'line-too-long': ({ count }) =>
+    `The line has ${count} characters. Put the question and each answer on a line of its own.`,
+  'too-many-questions': ({ count }) =>
+    `The list holds ${MAX_PREPARED_QUESTIONS} questions, and this text has ${count}. Remove those from this line on.`,
+  'no-question': () => 'The question has no text. Type it above its answers.',
+  'question-too-long': ({ count, text }) =>
+    `The question ${quote(text)} has ${count} characters. Shorten it to ${MAX_QUESTION_LENGTH}.`,
+  'too-few-answers': ({ count, text }) =>
+    `${quote(text)} has ${count === 0 ? 'no answers' : 'only one answer'}. A question needs at least two, each on a line or in a cell of its own.`,
+  'too-many-answers': ({ count, text }) =>
+    `${quote(text)} has ${count} answers, and the limit is ${MAX_OPTIONS}. Remove some, or leave a blank line before another question.`,
+  'answer-too-long': ({ count, text }) =>
+    `The answer ${quote(text)} has ${count} characters. Shorten it to ${MAX_OPTION_LENGTH}.`,
+  'several-correct': ({ text }) =>
+    `${quote(text)} has more than one correct answer. Students choose one, so mark only one.`,
+  'separate-key': () =>
+    'A separate list of correct answers cannot be used. Mark each in its question, with * or “Answer: B”.',
+  'needs-header': ({ text }) =>
+    `It is not clear what the cell ${quote(text)} is. Add a first row with headings, such as ${HEADINGS}.`,
+  'unknown-column': ({ text }) =>
+    `${quote(text)} is in a column without a known heading. Use ${HEADINGS}, or leave the column out.`,
+  'mixed-formats': () =>
+    'This is a row of a spreadsheet among other text. Add the rows and the other questions separately.',
+  'gift-syntax': ({ text }) =>
+    `${quote(text)} is not valid GIFT. Write the answers as {=right ~wrong}, with a blank line between questions, and put \\ before any other ~ = { or }.`,
+  'gift-type': ({ text }) =>
+    `${quote(text)} is neither multiple choice nor true or false. Remove it, or add wrong answers with ~.`,
+  'gift-markup': ({ text }) =>
+    `${quote(text)} has a picture, a formula or other formatting that the class would not see. Write it as plain text.`,
+  'unknown-key': ({ text }) => `It is not clear which answer ${quote(text)} means. Write its letter, such as B.`
+}
+
+const SAVE_AS_TEXT = 'Copy its text and paste it here, or save it as plain text (.txt).'
+const fileProblems: Readonly<Record<FileProblem, string>> = {
+  document: `is a Word or other office document. ${SAVE_AS_TEXT}`,
+  pdf: 'is a PDF. Copy its text and paste it here.',
+  'rich-text': `is formatted text (RTF). ${SAVE_AS_TEXT}`,
+  'not-text': 'is not a text file. Choose a plain text file (.txt), or paste the questions here.',
+  'too-large': `is far larger than ${MAX_PREPARED_QUESTIONS} questions can be. Choose a text file with one lecture’s questions.`,
+  empty: 'is empty. Save it in your editor and open it again.',
+  unreadable: 'cannot be read. Copy it to this device and open it again.'
+}
+
+export const questionText = {
+  problem: (problem: QuestionProblem) => problems[problem.code](problem),
+  reveal: 'Show the results',
+  prepared: {
+    title: 'Your own questions',
+    progress: (asked: number, all: number) => `${asked} of ${all} asked`,
+    label: 'New questions',
+    editLabel: 'Saved questions',
+    hint: `Write a question, 2 to ${MAX_OPTIONS} answers on the lines below it, and a blank line. To score it, put * before the correct answer. You can also paste rows of a spreadsheet, or Moodle’s Aiken or GIFT.`,
+    example: 'How many of 7 votes are a quorum?\nFour\n* Five\nSix\n\nHave you used a blockchain before?\nYes\nNo',
+    open: 'Open a text file',
+    askNow: 'Ask it now',
+    save: (n: number) => (n === 1 ? 'Save the question' : 'Save the questions'),
+    kept: 'Saved questions stay for later classes. You ask each with one tap.',
+    noRoom: (saved: number, added: number) =>
+      `The list holds ${MAX_PREPARED_QUESTIONS} questions and has ${saved}, so it has no room for ${added} more. Remove some first.`,
+    preview: 'What the class will see',
+    previewMore: 'The correct answer stays hidden until you show the results.',
+    unscored: 'No answer is marked as correct, so it is not scored.',
+    removeAll: 'Remove all questions',
+    edit: 'Edit the questions',
+    cancel: 'Cancel',
+    found: (all: number, scored: number) => `${plural(all, 'question')}, ${scored} with a correct answer.`,
+    skipped: (lines: readonly number[]) =>
+      lines.length === 1
+        ? `Line ${lines[0]} is left out as a heading or remark.`
+        : `Lines ${lines.join(', ')} are left out as headings or remarks.`,
+    line: (line: number) => `Line ${line}`,
+    moreProblems: (n: number) => `${plural(n, 'more problem')} further down.`,
+    fileProblem: (name: string, problem: FileProblem) => `${isolate(name)} ${fileProblems[problem]}`,
+    legacy: (name: string) =>
+      `${isolate(name)} was read as Western European text. If any letters look wrong, save it as UTF-8 and open it again.`,
+    notSaved: 'The class is not responding, so the questions are not saved. Try again when it is back.',
+    ask: 'Ask',
+    askAgain: 'Ask again',
+    askNumber: (n: number) => `Ask question ${n}`,
+    askNumberAgain: (n: number) => `Ask again: question ${n}`,
+    asked: 'asked',
+    correct: 'correct',
+    next: 'Next prepared question'
+  },
+  download: {
+    title: 'Results',
+    button: 'Download results (CSV)',
+    more: 'One row per student, with each answer and whether it was correct. Download them before you leave. They are discarded 30 minutes after you close this screen and the projector view.',
+    empty: 'There are no results yet. Ask the class a question first.',
+    failed: 'The results could not be loaded. Try again when the class is reachable.',
+    student: 'Student',
+    answered: 'Questions answered',
+    right: 'Correct answers',
+    scored: 'Questions with a correct answer',
+    question: (n: number, text: string) => `Q${n}: ${text}`,
+    expected: (n: number) => `Q${n} correct answer`,
+    mark: (n: number) => `Q${n} result`,
+    marks: { right: 'correct', wrong: 'incorrect', unanswered: 'no answer', unscored: 'not scored' }
+  }
+}

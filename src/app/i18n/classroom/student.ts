@@ -1,0 +1,87 @@
+/** Text for a student's page in a class. */
+import { plural } from '../en'
+import { isolate } from '../../../core/text/direction'
+import { abbreviate } from '../../../core/text/graphemes'
+
+export const studentText = {
+  in: (joinCode: string, n: number) =>
+    `Class ${joinCode}, ${n === 0 ? 'no students yet' : `${plural(n, 'student')} here`}`,
+  joinHeading: 'Join the class',
+  joinLead: 'Your device becomes a node in the class’s network. It will propose blocks and vote on them.',
+  alreadyHere: 'Already here',
+  server: 'the server',
+  hostTab: 'the host',
+  watchChoice: 'Only watch, without voting',
+  watchChoiceMore: 'This uses less data and battery. You can still answer questions, and change your mind later.',
+  vote: {
+    votes: 'This device votes on blocks.',
+    soon: 'This device will vote soon.',
+    waits: 'This device is joining the queue for the committee.',
+    watches: 'This device only watches.',
+    not: 'This device does not vote.'
+  },
+  returning: 'This device is rejoining the room.',
+  returningWhy: 'It was asleep or out of reach. This takes a few blocks, and you need not do anything.',
+  votesWhy: (validators: number) =>
+    validators === 1
+      ? 'It is the only validator (voting node).'
+      : `It is one of ${validators} validators (voting nodes).`,
+  watchesWhy: 'It is set to run as a light node, which checks final blocks but does not vote.',
+  penalisedWhy: 'Its node signed conflicting messages and was excluded.',
+  watch: 'Only watch',
+  keepScreenOn: 'Keep the screen on: a locked phone stops voting until you unlock it.',
+  name: 'Your name, shown to the class',
+  fullName: (onChainNote: string) => `The class sees your full name. ${onChainNote}`,
+  join: (name: string) => (name === '' ? 'Join' : `Join as ${isolate(abbreviate(name, 32))}`),
+  keep: 'That’s me',
+  /** An application may be a poll, so these say which vote is meant. */
+  voteBesideApp: {
+    votes: 'This device also votes on blocks.',
+    other: 'This device does not vote on blocks now, but you can play.'
+  },
+  openApp: (title: string) => `Back to ${title}`,
+  newQuestion: (text: string, answers: number) =>
+    `The teacher asks: ${text} Choose one of ${answers} answers in the region “Class”.`,
+  changeName: 'Change my name',
+  halves: (half: string, n: number, all: number) =>
+    `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,
+  canMake: (needed: number, have: number) =>
+    have >= needed
+      ? 'Your half has a quorum, so it can finalise blocks.'
+      : `Your half is ${plural(needed - have, 'vote')} short of a quorum, so it cannot finalise blocks.`,
+  out: 'You are disconnected.',
+  outMore: 'Your node cannot send or receive messages. It will reconnect automatically.',
+  slow: 'Your node is slow.',
+  slowMore: 'All messages from your node arrive two and a half seconds late.',
+  others: (name: string) => `${name} Your node keeps running.`,
+  stepOut: 'Leave this experiment',
+  stepIn: 'Take part again',
+  stepped: 'Your node is not taking part in this experiment.',
+  teacherCan: 'The teacher can interrupt your connections temporarily, but cannot use your key, votes or balance.',
+  removed: 'The teacher has removed your node from the class. The teacher can also let your node back in.',
+  keepsTrying: 'This page joins by itself as soon as it can.',
+  back: {
+    question: 'Were you in this class before?',
+    same: (name: string) => `Yes, I am ${isolate(name)}`,
+    sameMore: 'You get your place and your answers back. The teacher sees that you are on a new device.',
+    different: 'No, I am a different student',
+    present: (name: string) =>
+      `${isolate(name)} is already here. If that is you, use that page, or close it and wait a few seconds to get your place back. Otherwise a number is added to your name.`,
+    refused: 'If you were in this class before, enter the same name to get your place back.',
+    action: 'Get my place back',
+    notFound: 'No absent student has this name. If your other page is still open, close it and try again.',
+    awaitsRestart:
+      'You have your place and your answers back. The room is paused, and this device will vote once the teacher continues it.'
+  },
+  moved: {
+    heading: 'The server cannot be reached.',
+    more: 'This page keeps trying. If the projector shows a new code or address, connect to the same network as the teacher and enter it here.',
+    label: 'New class code or address',
+    go: 'Follow the class',
+    looking: (host: string) => `Looking for the class at ${host}…`,
+    opening: (host: string) => `Found the class. Opening ${host}…`,
+    notFound: (host: string) =>
+      `This class does not answer at ${host}. Check the code, and that this device is on the same network as the teacher.`,
+    openAnyway: (host: string) => `Open ${host} anyway`
+  }
+}

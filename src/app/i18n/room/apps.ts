@@ -1,0 +1,88 @@
+/** Text for the applications that run in the room, and for trying one. */
+import { isolate } from '../../../core/text/direction'
+
+const actions = (count: number) => (count === 1 ? '1 action' : `${count.toLocaleString('en-GB')} actions`)
+
+export const appText = {
+  inRoom: 'In this room',
+  intro: 'The chain puts everyone’s actions into one order, and every device applies the same rules to them.',
+  by: (author: string) => `By ${isolate(author)}`,
+  added: 'Added by the room’s host',
+  open: 'Open',
+  tryIt: 'Try',
+  download: 'Download',
+  /** Tells the buttons of a list apart for a screen reader. */
+  about: (button: string, title: string) => `${button}: ${title}`,
+  all: 'All apps',
+  loading: 'Loading the application…',
+  retry: 'Try again',
+  unreachable: 'The server does not respond. Check the connection, and try again.',
+  listLost: 'The server does not respond, so this list may be incomplete.',
+  gone: 'The room has no such application. It may have been withdrawn, or replaced by a newer version.',
+  needsNode: 'An application runs on this tab’s own node. Take part to open it.',
+  oldRules: 'This room has older rules, without the channels that applications need. You can still try one.',
+  own: {
+    heading: 'Your own application',
+    more: 'Drop one HTML file on this page to try it with two players. It stays on this device until you share it. To start, download an example and change its rules.',
+    choose: 'Open a file',
+    again: 'Open the edited file',
+    resume: (fileName: string) => `Back to ${fileName}`,
+    drop: 'Drop the HTML file to try it',
+    unreadable: (fileName: string) => `${fileName} cannot be read. Choose one HTML file, not a folder.`
+  },
+  share: {
+    offer: 'Offer to the teacher',
+    offering: 'Sending…',
+    offered: 'Offered. It opens on every device when the teacher shows it.',
+    alone: 'To offer it to a teacher, first join their class on the Live screen. On your own server, use the option',
+    option: (fileName: string) => `--app /path/to/${fileName}`
+  },
+  frame: {
+    says: 'The application says:',
+    dismiss: 'Dismiss',
+    line: (line: number) => `Line ${line}:`,
+    notSent: (reason: string) => `An action was not sent. ${reason}`,
+    noChannelLeft:
+      'An action was not sent, because the room or this agent has used up its channels. Each application and each reset takes new ones. “Next class” on the teacher’s screen opens a room with free channels, and an idle one is freed after a day.',
+    channelFull:
+      'This application has taken all the actions that it can hold. “Reset” on the teacher’s screen starts it again.',
+    stopped: {
+      frozen: 'The application stopped responding, so it was closed. It may be in an endless loop.',
+      frozenBefore: 'This page did not close properly while the application ran. It may have an endless loop.',
+      unloaded: 'The application’s frame could not be loaded. Check the connection to this page’s server.'
+    },
+    runAgain: 'Run it again'
+  },
+  trial: {
+    players: ['Ada', 'Ben'],
+    starting: 'Starting a testnet of two nodes…',
+    failed: (reason: string) => `The testnet has stopped: ${reason} Press “Reset” to start it again.`,
+    split: 'Split',
+    heal: 'Reconnect',
+    reset: 'Reset',
+    connected: 'Two players share a testnet on this device. The room sees none of it.',
+    apart: 'The players cannot reach each other. Neither has a quorum, so their actions wait.',
+    pending: (count: number) => `${actions(count)} pending`,
+    frameTitle: (title: string, player: string) => `${title} as ${player}`
+  },
+  log: {
+    heading: 'Actions',
+    count: (count: number) => `${count.toLocaleString('en-GB')} final, newest first`,
+    empty: 'No action is final yet.',
+    errors: 'Errors',
+    sender: 'Sender',
+    everyone: 'Everyone',
+    senderChoice: (name: string, count: number) => `${isolate(name)} (${actions(count)})`,
+    place: (channel: string, height: number) => `${channel}, block ${height}`,
+    accepted: 'Accepted',
+    refused: (reason: string) => `Refused: ${reason}`,
+    unapplied: 'Not applied yet',
+    state: 'State after it:',
+    wholeState: 'The whole state after it',
+    unchanged: 'Nothing changed.',
+    keyOf: (player: string) => `‹${isolate(player)}’s key›`,
+    differ: (index: number) =>
+      `The players’ copies differ after action ${index}. The rules must use only their arguments: no Math.random(), Date.now() or variable of the page.`,
+    older: 'Show older actions'
+  }
+}

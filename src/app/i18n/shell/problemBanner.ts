@@ -1,0 +1,47 @@
+/** Text for the banner that reports a live node's most important problem and its remedies. */
+import type { SyncingView } from '../../../bridge/views/status'
+import { byteSize, duration } from '../../ui/format'
+import type { Remedy } from '../../shell/remedies'
+import { en, plural } from '../en'
+import { pauseText } from '../classroom/pausedRoom'
+
+/** Formats a clock offset in whole minutes, or in whole hours from 90 minutes upwards. */
+export const formatClockOffset = (ms: number): string =>
+  ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour')
+
+export const conditionText = {
+  clock: (roomAheadMs: number, isPhone: boolean) =>
+    `This ${isPhone ? 'phone' : 'computer'}’s clock is ${formatClockOffset(Math.abs(roomAheadMs))} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node uses the room’s time instead.`,
+  offline: (ms: number) =>
+    `This device is offline${ms < 1000 ? '' : ` and has received no messages for ${duration(ms)}`}. Your node will catch up when the connection returns.`,
+  asleep: (sleptMs: number, behind: number) =>
+    `This tab was suspended for ${duration(sleptMs)} and is ${plural(behind, 'block')} behind. Catching up.`,
+  syncing: (behind: number) =>
+    behind > 0 ? `Catching up: ${plural(behind, 'block')} behind.` : 'Catching up with the other nodes.',
+  fetching: ({ phase, height, done, total, bytes, peers, etaMs }: SyncingView) =>
+    phase === 'checking'
+      ? 'Your node is far behind, so it is verifying a recent snapshot of the state.'
+      : `Downloading the state at block #${height} from ${plural(peers, 'peer')}: ${done} of ${plural(total, 'part')} verified (${byteSize(bytes)})${etaMs === null || etaMs === 0 ? '' : `, about ${duration(etaMs)} left`}.`,
+  fetched: 'State download progress',
+  cut: (n: number) =>
+    `You cut yourself off from ${plural(n, 'node')}. Your blocks stay tentative (not final) until enough validators vote for them.`,
+  alone: 'Your node is alone, so no other node receives your blocks.',
+  aloneLight: 'This device reaches no other node, so it receives no new blocks.',
+  stateMismatch: (height: number) =>
+    `This tab’s state (balances and other data) at block #${height} differs from what the validators signed. The cause is corrupted memory or a bug. Do not rely on what this tab shows. Reload to download the state again.`,
+  storageDenied:
+    'This browser is not saving any data, so you will lose this agent when you reload or close the tab. To keep the agent, save its key on the Node screen.',
+  storageFull: (used: number, quota: number) =>
+    `Storage is nearly full (${byteSize(used)} of ${byteSize(quota)}), so old blocks are being deleted.`,
+  ways: {
+    reload: 'Reload',
+    reconnect: 'Reconnect',
+    'force-restart': pauseText.restart.open,
+    'open-tab': 'Open another tab',
+    'new-room': pauseText.newRoom,
+    invite: 'Invite someone',
+    'save-key': 'Save your key',
+    storage: 'See storage',
+    check: en.checkConnection
+  } satisfies Record<Remedy, string>
+}

@@ -1,0 +1,19 @@
+/** Text for a tab whose server does not answer. */
+import type { ServerProblem } from '../../session/bootstrap'
+
+const KEEPS_TRYING = 'This tab keeps trying, and joins as soon as it is back.'
+
+export const serverWaitText = {
+  cause: {
+    unavailable: (address, status) =>
+      `The server at ${address} is restarting or stopped (HTTP ${status}). ${KEEPS_TRYING}`,
+    unreachable: address => `The server at ${address} cannot be reached. ${KEEPS_TRYING}`,
+    'not-a-server': (address, status) =>
+      `${address} answers (HTTP ${status}), but not as a Quorumble server. The network may want you to sign in first. ${KEEPS_TRYING}`,
+    'mixed-content': address =>
+      `This page uses https, so your browser blocks its room at http://${address}. Open that address directly, or ask the site’s owner to serve the room over https.`
+  } satisfies Record<ServerProblem['cause'], (address: string, status: number | null) => string>,
+  loading: 'Waiting for the server, which is restarting or stopped. Loading continues when it is back.',
+  cancel: 'Cancel',
+  withoutServer: 'Start a room in this browser only'
+}

@@ -1,0 +1,35 @@
+/** The schemas of a class's questions, which appear both in the host's replies and in its saved file. */
+import * as v from 'valibot'
+import { ExperimentNameSchema } from './classRequests'
+import type { AnsweredQuestion } from './classroom'
+import { Finite, Integer, objectOf } from '../parse'
+
+/** The most characters in a question to a class, which the projector shows as its heading. */
+export const MAX_QUESTION_LENGTH = 200
+/** The most characters in one answer to a question, so that all answers fit on the projector. */
+export const MAX_OPTION_LENGTH = 120
+/** The most answers that a question can offer. */
+export const MAX_OPTIONS = 6
+/** The most questions that a teacher can prepare. The results of a class have room for them all. */
+export const MAX_PREPARED_QUESTIONS = 50
+
+const QUESTION_FIELDS = { id: Finite, text: v.string(), options: v.array(v.string()) }
+
+/** Earlier hosts stored any value as `about`, so an unknown one counts as the teacher's own question. */
+export const AskedQuestion = v.object({
+  ...QUESTION_FIELDS,
+  about: v.fallback(v.nullable(ExperimentNameSchema), null)
+})
+
+export const AnsweredQuestionSchema = v.pipe(
+  objectOf<AnsweredQuestion>({
+    ...QUESTION_FIELDS,
+    correct: v.nullable(Integer),
+    answers: v.array(v.tuple([v.string(), Integer]))
+  }),
+  v.check(
+    ({ answers, correct, options }) =>
+      (correct === null || correct in options) && answers.every(([, option]) => option in options),
+    'refers to an option that the question does not have'
+  )
+)

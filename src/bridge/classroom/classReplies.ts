@@ -1,0 +1,300 @@
+/**
+ * The schemas of what a page receives from the host of a class, or reads from a saved class. A field
+ * that a release did not write must be optional.
+ */
+import * as v from 'valibot'
+import type { Headcount } from '../../core/classroom/hall'
+import type { Obstacle } from '../../core/classroom/readiness'
+import type { ShownApp } from '../apps/apps'
+import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
+import { unpackFrames } from './classFrames'
+import { AnsweredQuestionSchema, AskedQuestion } from './classQuestions'
+import { ExperimentNameSchema, OwnQuestion, StudentMessage, WebSocketBlockSchema } from './classRequests'
+import type * as Class from './classroom'
+import { Finite, Integer, objectOf, oneOf } from '../parse'
+import type { SimulationView } from './simulatedStudents'
+
+const Text = v.string()
+const Texts = v.array(Text)
+const Flag = v.optional(v.boolean())
+const Count = v.optional(Finite)
+
+const Named = v.object({ publicKey: Text, name: Text })
+
+const Student = objectOf<Class.ClassStudent>({
+  ...Named.entries,
+  place: Finite,
+  face: Count,
+  state: oneOf<Class.ClassStudent['state']>({ here: true, asleep: true, gone: true }),
+  votes: v.boolean(),
+  weight: Count,
+  votesSoon: Flag,
+  isWaiting: Flag,
+  seatFrom: Count,
+  seatUntil: Count,
+  isExcluded: Flag,
+  voted: Flag,
+  answered: v.boolean(),
+  part: v.nullable(
+    oneOf<NonNullable<Class.ClassStudent['part']>>({ left: true, right: true, out: true, slow: true, liar: true })
+  ),
+  isSimulated: Flag,
+  lacksNode: Flag,
+  canReturn: Flag,
+  otherKeys: v.optional(Texts),
+  isSameDevice: Flag,
+  blocked: v.optional(WebSocketBlockSchema)
+})
+
+const Blocks = v.array(objectOf<Class.ClassBlock>({ height: Finite, hash: Text, maker: Text, final: v.boolean() }))
+
+const Tally = objectOf<Class.ClassTally>({
+  height: Finite,
+  status: oneOf<Class.ClassTally['status']>({ final: true, checkpoint: true, waiting: true }),
+  votes: Finite,
+  total: Finite,
+  needed: Finite,
+  excluded: Count
+})
+
+const Side = objectOf<Class.PartitionSide>({
+  voters: Finite,
+  sharedHeight: Count,
+  blocks: Blocks,
+  finals: Finite,
+  dropped: v.nullable(Finite)
+})
+const Halves = v.nullable(v.tuple([Side, Side]))
+
+const OBSTACLES: Record<Obstacle, true> = {
+  paused: true,
+  'too-few-voters': true,
+  'voters-joining': true,
+  'seats-absent': true,
+  'no-turns': true,
+  'no-vote': true,
+  'empty-half': true,
+  'quorum-kept': true,
+  'quorum-lost': true
+}
+
+const Experiment = objectOf<Class.Experiment>({
+  name: ExperimentNameSchema,
+  since: Finite,
+  until: Finite,
+  halves: Halves,
+  hadCheckpoint: Flag,
+  validatorsLeft: Count,
+  lostTurns: Count,
+  convicted: Count,
+  hasResult: Flag,
+  obstacle: v.optional(oneOf(OBSTACLES))
+})
+
+const Finding = oneOf<Class.Finding>({
+  'bigger-half': true,
+  'both-halves': true,
+  'neither-half': true,
+  continued: true,
+  recovered: true,
+  halted: true,
+  'waited-on-turn': true,
+  caught: true,
+  resumed: true
+})
+
+const InconclusiveReason = oneOf<Class.InconclusiveReason>({
+  ...OBSTACLES,
+  'opted-out': true,
+  asleep: true,
+  'not-applied': true,
+  'too-short': true,
+  'others-missing': true,
+  'not-recovered': true,
+  'no-progress': true,
+  'turn-not-reached': true,
+  'seat-ended': true,
+  'no-volunteer': true,
+  'not-caught': true,
+  unchecked: true
+})
+
+const Verdict = v.variant('state', [
+  v.looseObject({ state: v.literal('checking') }),
+  v.looseObject({ state: v.literal('inconclusive'), reason: InconclusiveReason }),
+  v.looseObject({ state: v.literal('conclusive'), finding: Finding, answer: v.nullable(Integer) })
+])
+
+const Outcome = objectOf<Class.Outcome>({
+  name: ExperimentNameSchema,
+  verdict: v.optional(Verdict),
+  halves: Halves,
+  hit: Finite,
+  hitVotes: Count,
+  finals: Finite,
+  lastedMs: Finite,
+  usualMs: v.nullable(Finite),
+  longestMs: Finite,
+  afterMs: v.nullable(Finite),
+  afterVotes: Count,
+  convicted: Finite,
+  equivocation: v.optional(v.object({ signer: Text, height: Finite, hashes: Texts })),
+  cast: v.optional(v.object({ affected: v.array(v.object({ name: Text, face: Integer })), others: v.array(Integer) })),
+  hadCheckpoint: Flag,
+  resumedByCheckpoint: Flag,
+  validatorsLeft: Count,
+  lostTurns: Count,
+  voters: Finite,
+  needed: Finite
+})
+
+const Question = objectOf<Class.ClassQuestion>({
+  ...AskedQuestion.entries,
+  answers: Finite,
+  counts: v.nullable(v.array(Finite)),
+  correct: v.optional(Integer)
+})
+
+const Simulation = objectOf<SimulationView>({
+  count: Finite,
+  max: Finite,
+  obstacle: v.nullable(
+    oneOf<NonNullable<SimulationView['obstacle']>>({
+      'no-server': true,
+      invited: true,
+      stake: true,
+      space: true,
+      'no-recovery': true
+    })
+  ),
+  failure: v.nullable(Text),
+  isSociable: Flag
+})
+
+const Committee = objectOf<Class.ClassCommittee>({
+  seats: Finite,
+  members: Finite,
+  rotationBlocks: Finite,
+  holders: v.array(v.nullable(Text)),
+  change: v.optional(v.object({ from: v.nullable(Text), to: Text }))
+})
+
+const App = objectOf<ShownApp>({
+  id: Text,
+  title: Text,
+  author: v.nullable(Text),
+  launch: Text,
+  waiting: v.optional(v.object({ left: Finite, right: Finite, neither: Finite }))
+})
+
+/** Older hosts and saved classes have only the deprecated names, so these are the ones that are read. */
+const BoardFields = objectOf<Omit<Class.ClassBoard, 'joinCode' | 'rewoundTo'>>({
+  networkId: Text,
+  serial: Finite,
+  at: Finite,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
+  letters: Text,
+  address: Text,
+  pupils: v.array(Student),
+  excerpt: v.optional(objectOf<Headcount>({ here: Finite, asked: Finite, awakeVotes: v.tuple([Finite, Finite]) })),
+  isFilling: Flag,
+  isOverloaded: Flag,
+  showsJoinCode: Flag,
+  committee: v.optional(Committee),
+  everyoneVotes: Flag,
+  removed: v.array(Named),
+  isClosed: Flag,
+  server: objectOf<Class.ClassBoard['server']>({ ...Named.entries, place: Finite, face: Count, voted: Flag }),
+  formerProposers: v.optional(v.array(v.object({ ...Named.entries, place: Finite, face: Count }))),
+  voters: Finite,
+  needed: Finite,
+  otherVotes: Count,
+  hasTurns: Flag,
+  blockIntervalMs: Finite,
+  family: Text,
+  blocks: Blocks,
+  tentative: v.optional(Blocks),
+  tally: v.optional(Tally),
+  paused: v.nullish(
+    objectOf<Class.ClassPause>({ missing: Texts, returned: v.optional(Texts), votesToResume: v.optional(Finite) })
+  ),
+  simulated: v.optional(Simulation),
+  app: v.optional(App),
+  experiment: v.nullable(Experiment),
+  outcome: v.nullable(Outcome),
+  question: v.nullable(Question),
+  hidden: Texts,
+  studioLocked: v.boolean(),
+  namesHidden: v.boolean(),
+  isOver: v.boolean(),
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
+  woundTo: v.nullable(Finite)
+})
+
+const Board = v.pipe(
+  BoardFields,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes these names
+  v.transform(board => ({ ...board, joinCode: board.letters, rewoundTo: board.woundTo }))
+)
+
+const Runs = v.array(v.object({ from: Integer, to: Integer, count: Integer }))
+
+/** Accepts whole and packed frames, and returns whole ones. */
+export const ClassFrames = v.pipe(
+  v.array(objectOf<Class.ClassFrame>({ at: Finite, board: Board, unchanged: v.optional(Runs) })),
+  v.rawTransform(({ addIssue, dataset, NEVER }) => {
+    const frames = unpackFrames(dataset.value)
+    if (frames === null) addIssue({ message: 'refers to students that the previous frame does not have' })
+    return frames ?? NEVER
+  })
+)
+
+const Kind = oneOf<AddressKind>({ network: true, 'link-local': true, vpn: true, virtual: true, loopback: true })
+
+const AddressFields = objectOf<Omit<ClassAddress, 'joinCode'>>({
+  address: Text,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
+  letters: Text,
+  kind: Kind,
+  source: oneOf<ClassAddress['source']>({ automatic: true, teacher: true, 'public-url': true, page: true }),
+  offline: v.optional(oneOf<NonNullable<ClassAddress['offline']>>({ 'no-network': true, 'ipv6-only': true })),
+  localUrl: v.optional(Text),
+  choices: v.optional(v.array(objectOf<AddressChoice>({ address: Text, adapter: Text, kind: Kind })))
+})
+
+const Address = v.pipe(
+  AddressFields,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
+  v.transform(address => ({ ...address, joinCode: address.letters }))
+)
+
+const UpdateFields = objectOf<Omit<Class.ClassUpdate, 'signedCommand'>>({
+  now: Finite,
+  board: v.nullable(Board),
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
+  wish: v.nullable(objectOf<Class.SignedPayload>({ text: Text, publicKey: Text, signature: Text })),
+  token: v.optional(Text),
+  results: v.optional(
+    objectOf<Class.ClassResults>({ students: v.array(Named), questions: v.array(AnsweredQuestionSchema) })
+  ),
+  prepared: v.optional(
+    objectOf<Class.PreparedList>({
+      serial: Finite,
+      questions: v.array(v.object({ ...OwnQuestion.entries, isAsked: v.boolean() }))
+    })
+  ),
+  advertised: v.optional(Address),
+  score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite, missed: Count })),
+  saveFailure: v.optional(Text),
+  answer: StudentMessage.entries.answer,
+  follows: Flag
+})
+
+export const ClassUpdateSchema = v.pipe(
+  UpdateFields,
+  // oxlint-disable-next-line typescript/no-deprecated -- every version writes this name
+  v.transform(update => ({ ...update, signedCommand: update.wish }))
+)
+
+/** The body of a reply that refuses a request. */
+export const ClassRefusal = v.looseObject({ code: Text, message: Text })

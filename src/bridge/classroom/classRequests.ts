@@ -1,0 +1,205 @@
+/**
+ * The schemas of the messages that change a class or a student's node. They check the form of a
+ * message, and the class then decides whether it can be carried out. Unknown fields are dropped.
+ */
+import * as v from 'valibot'
+import type { ExperimentName } from '../../core/classroom/readiness'
+import { MAX_APP_PENDING_ACTIONS } from '../apps/apps'
+import { Finite, hexOf, Integer, oneOf } from '../parse'
+
+/** A public key or a hash. Upper-case digits must not make one key look like two. */
+const Id = v.pipe(hexOf(32), v.toLowerCase())
+/** The `serial` of the board that the page already has. */
+const Since = v.optional(Finite, 0)
+/** Whether an excerpt of the board is enough if the class is large. */
+const Brief = v.optional(v.boolean())
+/** Whether to undo the command. */
+const Back = v.optional(v.boolean(), false)
+
+export const ExperimentNameSchema = oneOf<ExperimentName>({
+  split: true,
+  out: true,
+  third: true,
+  slow: true,
+  pause: true,
+  lie: true
+})
+
+export const WebSocketBlockSchema = v.picklist(['refused', 'dropped', 'cut'])
+
+/** A student's first message. `text` is a `Greeting` in JSON, signed with the node's key. */
+export const SignedGreeting = v.object({ text: v.string(), publicKey: Id, signature: hexOf(64), brief: Brief })
+export type SignedGreeting = v.InferOutput<typeof SignedGreeting>
+
+export const Greeting = v.object({
+  /** The time by the host's clock. */
+  at: Finite,
+  name: v.optional(v.string()),
+  /** The key of the absent student whose place this page asks for. */
+  replaces: v.optional(Id),
+  /** The session token of `replaces`, with which a student who is present hands the place to a new key. */
+  formerToken: v.optional(v.string())
+})
+
+/** The status that a student's page reports periodically. */
+const StudentReport = v.object({
+  finalHeight: Integer,
+  /** During a partition, the blocks above the node's final block, oldest first. */
+  blocks: v.array(v.object({ height: Integer, hash: Id, maker: Id, final: v.boolean() })),
+  /** During a partition, the node's final block: its encoded header and certificate, in hex. */
+  proof: v.optional(v.object({ header: v.string(), certificate: v.string() }))
+})
+export type StudentReport = v.InferOutput<typeof StudentReport>
+
+/** A message from a student's page, authenticated by the token in the reply to its greeting. */
+export const StudentMessage = v.object({
+  token: v.string(),
+  since: Since,
+  brief: Brief,
+  report: v.optional(StudentReport),
+  /** The number of the student's actions in the application on show that are not final yet. */
+  pendingActions: v.optional(v.pipe(Integer, v.toMaxValue(MAX_APP_PENDING_ACTIONS))),
+  /** Set if the node has just been away for a reason of its own, such as a locked phone or a reloaded page. */
+  wasAway: v.optional(v.boolean()),
+  /** Sent in every message while the student's node cannot connect to the room. */
+  blocked: v.optional(WebSocketBlockSchema),
+  name: v.optional(v.string()),
+  answer: v.optional(v.object({ question: Finite, option: Integer })),
+  /** Whether the student's node takes part in the teacher's current fault experiment. */
+  follows: v.optional(v.boolean())
+})
+export type StudentMessage = v.InferOutput<typeof StudentMessage>
+
+const command = <const Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
+  v.object({ kind: v.literal(kind), ...fields })
+
+/** A question that the teacher has written. `correct` is the index of the correct option, if there is one. */
+export const OwnQuestion = v.object({ text: v.string(), options: v.array(v.string()), correct: v.nullable(Integer) })
+export type OwnQuestion = v.InferOutput<typeof OwnQuestion>
+
+const TeacherCommand = v.variant('kind', [
+  command('begin', { name: ExperimentNameSchema, who: v.optional(v.array(Id)) }),
+  command('normal', {}),
+  command('ask', {
+    about: v.optional(v.nullable(ExperimentNameSchema), null),
+    text: v.string(),
+    options: v.array(v.string()),
+    // The correct option of the teacher's own question, which stays secret until `reveal`.
+    correct: v.nullish(Integer)
+  }),
+  // Replaces the prepared questions from position `from` on. A long list takes several requests.
+  command('prepare', { questions: v.array(OwnQuestion), from: v.optional(Integer) }),
+  command('reveal', {}),
+  command('clear', {}),
+  // Requests every student's answers, which come in the reply's `results`.
+  command('results', {}),
+  command('rename', { who: Id, name: v.string() }),
+  command('remove', { who: Id, back: Back }),
+  // Makes the entry `who` the continuation of the entry `into`, whose name and answers it takes.
+  command('merge', { who: Id, into: Id }),
+  // Undoes the latest return or merge of this entry.
+  command('separate', { who: Id }),
+  // Closes the class to new students.
+  command('close', { back: Back }),
+  // Deletes the entries of all students who have no node.
+  command('prune', {}),
+  command('hide', { meme: Id, back: Back }),
+  command('order', { studioLocked: v.optional(v.boolean()), namesHidden: v.optional(v.boolean()) }),
+  // Enlarges the QR code on the projector.
+  command('invite', { back: Back }),
+  command('wind', { to: v.optional(v.nullable(Finite), null) }),
+  command('end', { back: Back }),
+  command('rules', { family: v.optional(v.string()), blockIntervalMs: v.optional(Finite) }),
+  // Adds or removes simulated students until there are `count`.
+  command('simulate', { count: Finite }),
+  // Lets the simulated students publish memes, react and seek allies, or stops them.
+  command('sociable', { on: v.boolean() }),
+  // Makes a simulated student volunteer for the running Byzantine experiment.
+  command('volunteer', {}),
+  // Chooses one of the server's addresses for the class. Null leaves the choice to the server.
+  command('address', { address: v.nullable(v.string()) }),
+  command('next', {}),
+  // Forces a restart of a paused room.
+  command('restart', {})
+])
+export type TeacherCommand = v.InferOutput<typeof TeacherCommand>
+
+/** A message from the teacher's screen. `teacher` is the secret in the teacher's link. */
+export const TeacherMessage = v.object({
+  teacher: v.string(),
+  since: Since,
+  /** The `serial` of the prepared questions that the page already has. */
+  preparedSince: v.optional(Finite),
+  do: v.optional(TeacherCommand)
+})
+export type TeacherMessage = v.InferOutput<typeof TeacherMessage>
+
+/**
+ * The contents of a signed network command, which is sent as JSON. It lists the faults that each
+ * node must apply to its own traffic for `forMs`.
+ */
+export const NetworkCommand = v.object({
+  networkId: v.string(),
+  serial: Finite,
+  forMs: Finite,
+  /**
+   * The groups of a network partition. Each node receives messages only from its own group. Empty
+   * if there is no partition.
+   */
+  groups: v.array(v.array(v.string())),
+  /** Nodes that neither send nor receive messages. */
+  out: v.array(v.string()),
+  /** Nodes whose outgoing messages are delayed by `slowMs`. */
+  slow: v.array(v.string()),
+  slowMs: Finite,
+  /** Nodes that sign two blocks at the same height when it is their turn to propose. */
+  liars: v.array(v.string()),
+  /** Whether all nodes are paused. */
+  pause: v.boolean()
+})
+export type NetworkCommand = v.InferOutput<typeof NetworkCommand>
+
+/** A request from a page to the host of the class. */
+export type ClassCall =
+  /** Asks for the board. A `brief` excerpt lists only the students who are called `name`. */
+  | { ask: 'board'; since: number; isProjector: boolean; brief?: boolean; name?: string }
+  | { ask: 'past'; after: number; packed?: boolean }
+  /** `text` is a `SignedGreeting`, a `StudentMessage` or a `TeacherMessage` in JSON. */
+  | { ask: 'message'; text: string }
+
+/** A call as it travels between tabs, which may run different releases. It keeps the names `wall` and `words`. */
+const WireCall = v.variant('ask', [
+  v.object({ ask: v.literal('board'), since: Finite, wall: v.boolean(), brief: Brief, name: v.optional(v.string()) }),
+  v.object({ ask: v.literal('past'), after: Finite, packed: v.optional(v.boolean()) }),
+  v.object({ ask: v.literal('words'), text: v.string() })
+])
+export type WireCall = v.InferOutput<typeof WireCall>
+
+export function toWireCall(call: ClassCall): WireCall {
+  if (call.ask === 'past') return call
+  if (call.ask === 'message') return { ...call, ask: 'words' }
+  const { isProjector, ...rest } = call
+  return { ...rest, wall: isProjector }
+}
+
+export function fromWireCall(call: WireCall): ClassCall {
+  if (call.ask === 'past') return call
+  if (call.ask === 'words') return { ...call, ask: 'message' }
+  const { wall, ...rest } = call
+  return { ...rest, isProjector: wall }
+}
+
+/**
+ * The reply to a class request, with an HTTP status. If the status is below 300, the body is a
+ * `ClassUpdate` or a list of `ClassFrame`. Otherwise the body holds an error code and a message.
+ */
+const ClassReply = v.object({ status: Integer, body: v.unknown() })
+export type ClassReply = v.InferOutput<typeof ClassReply>
+
+/** A message on CLASS_CHANNEL. `next` announces that a new room has replaced this one. */
+export const ClassChannelMessage = v.variant('say', [
+  v.object({ say: v.literal('ask'), id: v.string(), call: WireCall }),
+  v.object({ say: v.literal('answer'), id: v.string(), reply: ClassReply }),
+  v.object({ say: v.picklist(['open', 'next']) })
+])
+export type ClassChannelMessage = v.InferOutput<typeof ClassChannelMessage>

@@ -1,0 +1,150 @@
+/**
+ * The page's connection to its web workers. It creates workers on demand, never before the first
+ * paint, and exposes them through Comlink as if they were local objects.
+ */
+import { proxy, wrap } from 'comlink'
+import type { NodeApi, ProofApi, SimApi, SimUpdate } from '../api'
+import type { ApiFailure, ApiResult } from '../apiResult'
+import { RTC_PORT_MESSAGE } from '../api'
+import type { Update } from '../views/update'
+import { decodeRowDeltas } from './changedRows'
+import { RetryingWorker } from './retryingWorker'
+import { TrustedWorker as Worker } from './trustedWorker'
+import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
+
+/**
+ * The event fired when part of the app fails to load. Vite fires it for dynamic imports, and this
+ * module fires it for workers.
+ */
+export const LOAD_FAILURE_EVENT = 'vite:preloadError'
+
+/** A handle to a worker and its API. */
+export interface Connection<Api> {
+  api: Api
+  /** Calls the handler once if the worker fails to load or throws an uncaught error. */
+  onFailure(handler: (message: string) => void): void
+  /** Terminates the worker immediately. Calls in flight never settle. */
+  close(): void
+}
+
+/** Creates the page's workers. Tests and the screenshot harness replace it with a fake. */
+export interface Backend {
+  openSim(): Connection<SimApi>
+  /**
+   * Starts the node's worker.
+   * @param rtcPort the message port through which the worker uses the page's WebRTC, or null if the
+   *   page has no RTCPeerConnection
+   */
+  openNode(rtcPort: MessagePort | null): Connection<NodeApi>
+  /** Starts the worker that checks proofs. It is called only when the user opens a proof. */
+  openProof(): Connection<ProofApi>
+}
+
+const workers: Backend = {
+  openSim() {
+    return connect<SimApi, SimUpdate>(
+      new RetryingWorker(
+        () =>
+          new Worker(new URL('../../../workers/sim.worker.ts', import.meta.url), {
+            type: 'module',
+            name: 'quorumble simulation'
+          })
+      )
+    )
+  },
+  openNode(rtcPort) {
+    const worker = new RetryingWorker(
+      () =>
+        new Worker(new URL('../../../workers/node.worker.ts', import.meta.url), {
+          type: 'module',
+          name: 'quorumble node'
+        })
+    )
+    // This must precede any Comlink message. libp2p reads the global RTCPeerConnection as it loads,
+    // so the worker has to install its stand-in for that class first.
+    worker.postMessage({ type: RTC_PORT_MESSAGE, port: rtcPort }, rtcPort ? [rtcPort] : [])
+    return connect<NodeApi, Update>(worker)
+  },
+  openProof() {
+    return connection<ProofApi>(
+      new RetryingWorker(
+        () =>
+          new Worker(new URL('../../../workers/proof.worker.ts', import.meta.url), {
+            type: 'module',
+            name: 'quorumble proof'
+          })
+      )
+    )
+  }
+}
+
+/**
+ * Returns a backend for browsers without WebAssembly, where no worker can load. It starts no
+ * workers and fails every request with `message`.
+ */
+function unavailable(message: string): Backend {
+  const failed = <Api>(): Connection<Api> => ({
+    api: wrap<Api>(new MessageChannel().port1) as unknown as Api,
+    onFailure: handler => queueMicrotask(() => handler(message)),
+    close: () => undefined
+  })
+  return {
+    openSim: failed,
+    openProof: failed,
+    openNode() {
+      throw new Error(message)
+    }
+  }
+}
+
+const problem = webAssemblyProblem()
+export const workerBackend: Backend = problem === null ? workers : unavailable(WEB_ASSEMBLY_MESSAGES[problem])
+
+/** Makes a single call to a dedicated worker and then terminates the worker. */
+export async function callOnce<Api, T>(
+  connection: Connection<Api>,
+  call: (api: Api) => Promise<ApiResult<T>>
+): Promise<ApiResult<T>> {
+  const failed = new Promise<ApiFailure>(resolve =>
+    connection.onFailure(message => resolve({ ok: false, code: 'worker-failed', message }))
+  )
+  try {
+    return await Promise.race([call(connection.api), failed])
+  } finally {
+    connection.close()
+  }
+}
+
+/**
+ * `subscribe` is the only method of the node and simulator APIs that takes a callback. A function
+ * can reach a worker only as a Comlink proxy.
+ */
+interface Subscribable<TUpdate> {
+  subscribe(listener: (update: TUpdate) => void | Promise<void>): Promise<number>
+}
+
+function connect<Api extends Subscribable<TUpdate>, TUpdate extends Update>(worker: RetryingWorker): Connection<Api> {
+  const base = connection<Api>(worker)
+  const subscribe: Subscribable<TUpdate>['subscribe'] = listener => base.api.subscribe(proxy(decodeRowDeltas(listener)))
+  return {
+    ...base,
+    api: new Proxy(base.api, { get: (target, name) => (name === 'subscribe' ? subscribe : Reflect.get(target, name)) })
+  }
+}
+
+function connection<Api>(worker: RetryingWorker): Connection<Api> {
+  return {
+    api: wrap<Api>(worker) as unknown as Api,
+    onFailure(handler) {
+      const fail = (event: Event): void => {
+        const { message } = event as ErrorEvent
+        // An error event without a message means that the worker failed to load. Errors from a
+        // running worker always have a message.
+        if (!message) dispatchEvent(new Event(LOAD_FAILURE_EVENT))
+        handler(message || 'its code could not be loaded')
+      }
+      worker.addEventListener('error', fail, { once: true })
+    },
+    close: () => worker.terminate()
+  }
+}
