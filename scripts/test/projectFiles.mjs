@@ -7,11 +7,11 @@ export const SOURCE_FOLDERS = ['src', 'workers', 'server', 'e2e', 'bench', 'scri
 /** The files that can import others. */
 export const CODE = /\.([cm]?[jt]s|svelte)$/
 /**
- * The files that can change any result although nothing imports them: the configuration in the root,
+ * The files that can change any result although nothing imports them: the configuration,
  * global declarations, and the parts of the test tools that live in scripts/test.
  */
 export const SETTINGS =
-  /^(?!.*\.(md|html|log)$)[^/]+$|\.d\.ts$|^scripts\/test\/(staticChecks|synchronousLintRule|fixedSeed)\.mjs$/
+  /^(?!.*\.(md|html|log)$)[^/]+$|^config\/|\.d\.ts$|^scripts\/test\/(staticChecks|synchronousLintRule|fixedSeed)\.mjs$/
 /** The most paths to pass to a tool, because Windows limits a command line to 32,767 characters. */
 export const MAX_LISTED_FILES = 400
 

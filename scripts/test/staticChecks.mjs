@@ -62,7 +62,7 @@ const CHECKS = {
   components: () => {
     const timed = projectFiles(root).filter(path => path.endsWith('.svelte'))
     prepareCache(join(root, '.svelte-check'), root, { timed })
-    const options = ['--tsconfig', './tsconfig.app.json', '--fail-on-warnings', '--output', 'human']
+    const options = ['--tsconfig', './config/tsconfig.app.json', '--fail-on-warnings', '--output', 'human']
     return [[...toolCommand('svelte-check'), ...options, '--tsgo', '--incremental']]
   },
   format: scope => [
@@ -72,12 +72,14 @@ const CHECKS = {
   imports: () => [
     [
       ...toolCommand('dependency-cruiser', 'depcruise'),
+      '--config',
+      'config/dependency-cruiser.cjs',
       ...SOURCE_FOLDERS.filter(folder => existsSync(join(root, folder)))
     ]
   ],
   types: () => [[...toolCommand('@typescript/native', 'tsc'), '-b']],
   // knip's own cache is not used, because it trusts modification times.
-  unused: () => [toolCommand('knip')],
+  unused: () => [[...toolCommand('knip'), '--config', 'config/knip.jsonc']],
   size: () => [toolCommand('size-limit')]
 }
 

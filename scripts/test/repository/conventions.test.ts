@@ -66,14 +66,14 @@ describe('the per-runtime tsconfig files', () => {
   })
 
   it('are all referenced by tsconfig.json', () => {
-    const present = readdirSync(root).filter(
+    const present = readdirSync(join(root, 'config')).filter(
       name => /^tsconfig\.\w+\.json$/.test(name) && name !== 'tsconfig.base.json'
     )
-    expect(solution.references.map(({ path }) => path.slice(2)).sort()).toEqual(present.sort())
+    expect(solution.references.map(({ path }) => path.replace('./config/', '')).sort()).toEqual(present.sort())
   })
 
   it('give the core and the simulator neither DOM nor Node.js types', () => {
-    const { parsed, files } = programs.find(({ path }) => path === './tsconfig.core.json')!
+    const { parsed, files } = programs.find(({ path }) => path === './config/tsconfig.core.json')!
     for (const file of ['src/core/encoding/codec.ts', 'src/node/full/nodeCore.ts', 'src/sim/engine/simulation.ts'])
       expect(files).toContain(file)
     const { options } = parsed

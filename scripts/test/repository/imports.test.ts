@@ -1,4 +1,4 @@
-/** Checks that the rules in .dependency-cruiser.cjs allow and reject the intended imports. */
+/** Checks that the rules in config/dependency-cruiser.cjs allow and reject the intended imports. */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
@@ -8,7 +8,7 @@ import { cruise, type ICruiseOptions, type ICruiseResult, type IForbiddenRuleTyp
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { portableRelative } from '../../build/portablePath.mjs'
 
-const rules = createRequire(import.meta.url)('../../../.dependency-cruiser.cjs') as {
+const rules = createRequire(import.meta.url)('../../../config/dependency-cruiser.cjs') as {
   forbidden: IForbiddenRuleType[]
   options: ICruiseOptions
 }
@@ -187,7 +187,6 @@ beforeAll(async () => {
     'package.json',
     JSON.stringify({ type: 'module', dependencies: Object.fromEntries(declared.map(name => [name, '1.0.0'])) })
   )
-  write('tsconfig.base.json', JSON.stringify({ compilerOptions: { module: 'ESNext', moduleResolution: 'bundler' } }))
   for (const name of PACKAGES) {
     write(
       `node_modules/${name}/package.json`,

@@ -161,14 +161,14 @@ const folderOrder = (root, folders) => {
     ...paths.map((path, index) => ({
       name: 'folder-order',
       severity: 'error',
-      comment: `${path} may import only the folders of ${root} that are listed before it in .dependency-cruiser.cjs. Move what they share into the lower folder.`,
+      comment: `${path} may import only the folders of ${root} that are listed before it in config/dependency-cruiser.cjs. Move what they share into the lower folder.`,
       from: { path: filesIn[index], pathNot: TESTS },
       to: { path: `^${root}/`, pathNot: filesIn.slice(0, index + 1) }
     })),
     {
       name: 'folder-not-in-order',
       severity: 'error',
-      comment: `Add this folder to the order of ${root} in .dependency-cruiser.cjs.`,
+      comment: `Add this folder to the order of ${root} in config/dependency-cruiser.cjs.`,
       from: { path: `^${root}/`, pathNot: [TESTS, ...filesIn] },
       to: {}
     }
@@ -466,7 +466,6 @@ module.exports = {
     exclude: { path: '^(dist|program|[.]cache|data)/' },
     tsPreCompilationDeps: true,
     detectJSDocImports: false,
-    tsConfig: { fileName: 'tsconfig.base.json' },
     enhancedResolveOptions: {
       exportsFields: ['exports'],
       conditionNames: ['import', 'browser', 'default', 'types'],
