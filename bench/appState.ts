@@ -1,5 +1,5 @@
 /** Measures what `apply` costs on a large state, without a network. */
-import { StateMachine } from '../src/library/app/stateMachine'
+import { StateMachine } from '#library/app/stateMachine'
 import { formatDuration, formatRatio } from './report'
 import type { Row } from './report'
 

@@ -2,8 +2,8 @@
  * Estimates the probability that Byzantine members hold a third of the committee at some time in one
  * lap (R20). The committee slides along the lap's shuffled order, so every window of that order counts.
  */
-import { DEFAULT_COMMITTEE_SIZE } from '../src/core/limits'
-import { Random } from '../src/sim/engine/random'
+import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
+import { Random } from '#sim/engine/random'
 import { formatNumber } from './report'
 import type { Report } from './report'
 

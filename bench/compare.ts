@@ -5,15 +5,15 @@
  * variant (mode) differ.
  */
 import { writeFileSync } from 'node:fs'
-import { toHex } from '../src/core/encoding/bytes'
-import { FAMILIES } from '../src/core/families/registry'
-import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { planFaults } from '../src/sim/faults/faultPlan'
-import { MODEL_VRF } from '../src/sim/engine/modelVrf'
-import { FAULT_FREE, createScenario } from '../src/sim/engine/scenario'
-import type { Scenario } from '../src/sim/engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
-import { parseFlags } from '../scripts/build/parseFlags.mjs'
+import { toHex } from '#core/encoding/bytes'
+import { FAMILIES } from '#core/families/registry'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { planFaults } from '#sim/faults/faultPlan'
+import { MODEL_VRF } from '#sim/engine/modelVrf'
+import { FAULT_FREE, createScenario } from '#sim/engine/scenario'
+import type { Scenario } from '#sim/engine/scenario'
+import { SIM_EPOCH_MS, Simulation } from '#sim/engine/simulation'
+import { parseFlags } from '#scripts/build/parseFlags.mjs'
 
 const FILE = new URL('../docs/reference/COMPARISON.md', import.meta.url)
 const NODES = 7

@@ -4,10 +4,10 @@
  * proposal, notarisation vote and finalisation vote. The reported ratio compares the measured time
  * with that minimum.
  */
-import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { STANDARD } from '../src/sim/engine/scenario'
-import type { Scenario } from '../src/sim/engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { STANDARD } from '#sim/engine/scenario'
+import type { Scenario } from '#sim/engine/scenario'
+import { SIM_EPOCH_MS, Simulation } from '#sim/engine/simulation'
 import { median } from './measure'
 import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'

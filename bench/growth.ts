@@ -2,11 +2,11 @@
  * Measures storage growth per hour for pruning and archive nodes, in a simulated room of ten nodes
  * with a block every two seconds.
  */
-import { VerificationCache } from '../src/core/crypto/verificationCache'
-import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { MODEL_VRF } from '../src/sim/engine/modelVrf'
-import { createScenario } from '../src/sim/engine/scenario'
-import { Simulation } from '../src/sim/engine/simulation'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { MODEL_VRF } from '#sim/engine/modelVrf'
+import { createScenario } from '#sim/engine/scenario'
+import { Simulation } from '#sim/engine/simulation'
 import type { Report } from './report'
 
 const NODES = 10

@@ -4,12 +4,12 @@
  * Some visitors then leave, either with a goodbye message (a closed tab) or silently. The result is
  * the virtual time until the server finalises two more blocks.
  */
-import { MEMBERSHIP_OPEN } from '../src/core/consensus/validatorSet'
-import { VerificationCache } from '../src/core/crypto/verificationCache'
-import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { MODEL_VRF } from '../src/sim/engine/modelVrf'
-import { createScenario } from '../src/sim/engine/scenario'
-import { Simulation } from '../src/sim/engine/simulation'
+import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { MODEL_VRF } from '#sim/engine/modelVrf'
+import { createScenario } from '#sim/engine/scenario'
+import { Simulation } from '#sim/engine/simulation'
 import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'
 

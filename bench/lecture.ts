@@ -2,10 +2,10 @@
  * Measures how much of a simulated lecture goes by without a final block while its phones lock and
  * wake (lectureMix.ts), and how many blocks the server finalises alone. Every invariant is checked on the way.
  */
-import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { measureLecture } from '../src/sim/testing/lectures'
-import type { LectureResult } from '../src/sim/testing/lectures'
-import { MODEL_VRF } from '../src/sim/engine/modelVrf'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { measureLecture } from '#sim/testing/lectures'
+import type { LectureResult } from '#sim/testing/lectures'
+import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { formatNumber } from './report'
 import type { Report, Row } from './report'
 

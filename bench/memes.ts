@@ -3,10 +3,10 @@
  * thread is busy at a time while the user draws and the node processes blocks.
  */
 import type { Page } from 'playwright-core'
-import { launchBrowser } from '../e2e/support/chromium'
-import { joinTab, status, waitForStatus } from '../e2e/support/node'
-import { hideTab, showScreen, showTab } from '../e2e/support/page'
-import { startServer } from '../e2e/support/server'
+import { launchBrowser } from '#e2e/support/chromium'
+import { joinTab, status, waitForStatus } from '#e2e/support/node'
+import { hideTab, showScreen, showTab } from '#e2e/support/page'
+import { startServer } from '#e2e/support/server'
 import { median } from './measure'
 import { formatDuration, formatRatio } from './report'
 import type { Report } from './report'

@@ -5,16 +5,16 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
-import { PRESETS } from '../src/agent/config/presets'
-import { DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, replayCommand, runContest } from '../src/bridge/contest/contest'
-import type { Entrant } from '../src/bridge/contest/contest'
-import { describeProblem } from '../src/bridge/contest/contestEntrants'
-import { differenceOf, formatEstimate, rankEntrants } from '../src/bridge/contest/contestRanking'
-import type { Measure, Standing } from '../src/bridge/contest/contestRanking'
-import { createNodeFastVerifier } from '../src/platform/crypto/nodeFast'
-import { openScriptsInProcess } from '../src/platform/sandbox/testing/inProcess'
-import { playContestRoom } from '../src/sim/workloads/contestRoom'
-import { parseFlags } from '../scripts/build/parseFlags.mjs'
+import { PRESETS } from '#agent/config/presets'
+import { DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, replayCommand, runContest } from '#bridge/contest/contest'
+import type { Entrant } from '#bridge/contest/contest'
+import { describeProblem } from '#bridge/contest/contestEntrants'
+import { differenceOf, formatEstimate, rankEntrants } from '#bridge/contest/contestRanking'
+import type { Measure, Standing } from '#bridge/contest/contestRanking'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
+import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
+import { playContestRoom } from '#sim/workloads/contestRoom'
+import { parseFlags } from '#scripts/build/parseFlags.mjs'
 
 const { values } = parseFlags({
   options: {

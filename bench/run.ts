@@ -4,7 +4,7 @@
  * machine.
  */
 import { availableParallelism, cpus } from 'node:os'
-import { ensurePageBuilt } from '../scripts/build/buildPage.mjs'
+import { ensurePageBuilt } from '#scripts/build/buildPage.mjs'
 import { apps } from './apps'
 import { block } from './block'
 import { capture } from './capture'
@@ -32,7 +32,7 @@ import { traffic } from './traffic/traffic'
 import { witness } from './witness'
 import { workbench } from './workbench'
 import { workbenchTab } from './workbenchTab'
-import { parseFlags } from '../scripts/build/parseFlags.mjs'
+import { parseFlags } from '#scripts/build/parseFlags.mjs'
 
 const { values } = parseFlags({
   options: {

@@ -2,9 +2,9 @@
  * Measures how fast the simulator advances virtual time on one thread, with real nodes that encode,
  * sign and verify every message.
  */
-import { createNodeFastVerifier, nodeFastSign } from '../src/platform/crypto/nodeFast'
-import { createScenario } from '../src/sim/engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../src/sim/engine/simulation'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { createScenario } from '#sim/engine/scenario'
+import { SIM_EPOCH_MS, Simulation } from '#sim/engine/simulation'
 import { timeOnce } from './measure'
 import { formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'

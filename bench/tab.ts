@@ -4,11 +4,11 @@
  * generate the chain, which is then cached in `.cache/`.
  */
 import { rm } from 'node:fs/promises'
-import { LightTab } from '../e2e/support/lightTab'
-import type { LightSyncStats } from '../e2e/support/lightTab'
-import { longChain } from '../e2e/support/longChain'
-import { startServer } from '../e2e/support/server'
-import { startWireMeter } from '../e2e/support/wireMeter'
+import { LightTab } from '#e2e/support/lightTab'
+import type { LightSyncStats } from '#e2e/support/lightTab'
+import { longChain } from '#e2e/support/longChain'
+import { startServer } from '#e2e/support/server'
+import { startWireMeter } from '#e2e/support/wireMeter'
 import { median } from './measure'
 import { formatDuration, formatNumber, formatRatio } from './report'
 import type { Report, Row } from './report'

@@ -7,8 +7,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
-import { status, waitForStatus } from '../e2e/support/node'
-import { startServer } from '../e2e/support/server'
+import { status, waitForStatus } from '#e2e/support/node'
+import { startServer } from '#e2e/support/server'
 import { formatDuration, formatNumber } from './report'
 import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'

@@ -3,9 +3,9 @@
  * minimised as a user would.
  */
 import type { Browser, CDPSession, Page } from 'playwright-core'
-import { recordConsole } from '../e2e/support/page'
-import { ProfileBrowser } from '../e2e/support/profile'
-import { waitFor } from '../e2e/support/wait'
+import { recordConsole } from '#e2e/support/page'
+import { ProfileBrowser } from '#e2e/support/profile'
+import { waitFor } from '#e2e/support/wait'
 
 const OPEN_TIMEOUT_MS = 60_000
 /** The window size in pixels. It leaves a viewport of 1280 × 800 below the browser's toolbars. */

@@ -5,10 +5,10 @@
  * process exit with code 1.
  */
 import { readFileSync } from 'node:fs'
-import { plantBug, REFERENCE_PROTOCOLS } from '../src/bridge/workbench/referenceProtocols'
-import { DEFAULT_RUNS, type PlantedBug } from '../src/bridge/workbench/workbench'
-import { nativeInterpreter } from '../src/platform/sandbox/testing/nativeInterpreter'
-import { check } from '../src/workbench/check'
+import { plantBug, REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
+import { DEFAULT_RUNS, type PlantedBug } from '#bridge/workbench/workbench'
+import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
+import { check } from '#workbench/check'
 import { median } from './measure'
 import type { Report, Row } from './report'
 

@@ -3,9 +3,9 @@
  * its main thread is busy at a time. The bug's link fixes a seed, so other seeds are measured too.
  */
 import type { Page } from 'playwright-core'
-import { launchBrowser } from '../e2e/support/chromium'
-import { openPage } from '../e2e/support/page'
-import { startStaticServer } from '../e2e/support/staticServer'
+import { launchBrowser } from '#e2e/support/chromium'
+import { openPage } from '#e2e/support/page'
+import { startStaticServer } from '#e2e/support/staticServer'
 import { median } from './measure'
 import { formatDuration, formatRatio } from './report'
 import type { Report, Row } from './report'

@@ -1,7 +1,7 @@
 /** Follows one tab through a turn on the committee, in a room with more members than seats. */
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { programFile } from '../scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms.mjs'
 import { auditView } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { joinTab, serverStatus } from './support/node'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { LOCATION, QUADRANTS, syntheticPhoto } from '../scripts/test/fixtures/syntheticPhoto'
+import { LOCATION, QUADRANTS, syntheticPhoto } from '#scripts/test/fixtures/syntheticPhoto'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { openPage, showScreen } from './support/page'
 import { scanQrCode } from './support/qrScanner'

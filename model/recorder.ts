@@ -2,17 +2,17 @@
  * Records the votes and recovery steps of the real nodes in a simulated room. conformance.pml
  * replays these events to check that the model allows them.
  */
-import { toHex } from '../src/core/encoding/bytes'
-import type { BlockEntry } from '../src/core/chain/blockTree'
-import { decode } from '../src/core/encoding/codec'
-import { GOODBYE } from '../src/core/consensus/abstention'
-import { decodeAbstention } from '../src/core/consensus/abstentionRow'
-import type { VoteRow } from '../src/core/consensus/voteGuard'
-import { CheckpointPayload, ABSTENTION_RELEASE } from '../src/core/schema'
-import { TX_CHECKPOINT } from '../src/core/transactions/dispatcher'
-import type { ValidatorSet } from '../src/core/state/worldState'
-import type { CoreEvent } from '../src/node/base/messages'
-import type { defaultRoom } from '../src/sim/testing/defaultRoom'
+import { toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { decode } from '#core/encoding/codec'
+import { GOODBYE } from '#core/consensus/abstention'
+import { decodeAbstention } from '#core/consensus/abstentionRow'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import { CheckpointPayload, ABSTENTION_RELEASE } from '#core/schema'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
+import type { ValidatorSet } from '#core/state/worldState'
+import type { CoreEvent } from '#node/base/messages'
+import type { defaultRoom } from '#sim/testing/defaultRoom'
 import { maskOf } from './parameters'
 import type { Block, Network, NodeSet } from './parameters'
 

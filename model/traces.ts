@@ -2,8 +2,8 @@
  * The simulator runs whose traces are checked against the model, and the deliberately corrupted
  * traces that the model must reject.
  */
-import type { Scenario } from '../src/sim/engine/scenario'
-import { defaultRoom, range } from '../src/sim/testing/defaultRoom'
+import type { Scenario } from '#sim/engine/scenario'
+import { defaultRoom, range } from '#sim/testing/defaultRoom'
 import { Recorder } from './recorder'
 import type { EventKind, Room, Trace, TraceEvent } from './recorder'
 

@@ -3,7 +3,7 @@
  * bundled program, so this file has to stay one level below the package root.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { isSystemFile } from '../src/platform/server/systemFiles'
+import { isSystemFile } from '#platform/server/systemFiles'
 
 /** @returns each file's text by its path, such as `exercises/lock.solution.js` */
 export function readBundledProtocols(): Map<string, string> {

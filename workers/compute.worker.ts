@@ -2,10 +2,10 @@
  * The worker that verifies signatures for a tab's node, so that the node is not blocked. It sends
  * one reply per request, in request order.
  */
-import { packVerdicts, unpackChecks } from '../src/core/crypto/checkBatch'
-import { VerificationCache } from '../src/core/crypto/verificationCache'
-import { createAsyncVerifier } from '../src/core/crypto/verifier'
-import { createWebCryptoFastVerifier } from '../src/platform/crypto/webCryptoFast'
+import { packVerdicts, unpackChecks } from '#core/crypto/checkBatch'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createAsyncVerifier } from '#core/crypto/verifier'
+import { createWebCryptoFastVerifier } from '#platform/crypto/webCryptoFast'
 
 const verifier = createWebCryptoFastVerifier(globalThis.crypto.subtle).then(fast =>
   createAsyncVerifier({ cache: new VerificationCache(), fast })

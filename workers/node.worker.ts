@@ -3,9 +3,9 @@
  * broker, and all later messages go through Comlink.
  */
 import { expose } from 'comlink'
-import { RTC_PORT_MESSAGE } from '../src/bridge/api'
-import { LISTENING } from '../src/bridge/workers/retryingWorker'
-import { NodeService } from '../src/tab/nodeService'
+import { RTC_PORT_MESSAGE } from '#bridge/api'
+import { LISTENING } from '#bridge/workers/retryingWorker'
+import { NodeService } from '#tab/nodeService'
 
 const rtcPort = new Promise<MessagePort | null>(resolve => {
   const onFirstMessage = (event: MessageEvent<{ type?: string; port?: MessagePort | null } | null>): void => {

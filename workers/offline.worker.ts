@@ -1,6 +1,6 @@
 /** The service worker that keeps the lab and the lessons available offline. */
-import { OfflineCopy, type Build } from '../src/platform/offline/offlineCopy'
-import type { ServiceWorkerScope } from '../src/platform/offline/serviceWorkerScope'
+import { OfflineCopy, type Build } from '#platform/offline/offlineCopy'
+import type { ServiceWorkerScope } from '#platform/offline/serviceWorkerScope'
 
 /** The build's description, which is prepended by scripts/build/offlineWorker.mjs. */
 declare const __BUILD__: Build

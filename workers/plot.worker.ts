@@ -1,12 +1,12 @@
 /** The worker that generates and scans the proof-of-space plots of a tab's agent. */
 import { expose } from 'comlink'
-import { LISTENING } from '../src/bridge/workers/retryingWorker'
-import { PlotService } from '../src/node/runtime/plots/plotService'
-import { yieldToEventLoop } from '../src/platform/yieldToEventLoop'
-import { openPlotFolder } from '../src/platform/browser/plotFolder'
-import { createGpuScanner } from '../src/tab/plots/gpuScanner'
-import { createGpuPageGenerator } from '../src/tab/plots/gpuPages'
-import { spawnPlotHelper } from '../src/tab/plots/plotHelper'
+import { LISTENING } from '#bridge/workers/retryingWorker'
+import { PlotService } from '#node/runtime/plots/plotService'
+import { yieldToEventLoop } from '#platform/yieldToEventLoop'
+import { openPlotFolder } from '#platform/browser/plotFolder'
+import { createGpuScanner } from '#tab/plots/gpuScanner'
+import { createGpuPageGenerator } from '#tab/plots/gpuPages'
+import { spawnPlotHelper } from '#tab/plots/plotHelper'
 
 expose(
   new PlotService({

@@ -1,8 +1,8 @@
 /** The worker that verifies proof files for the page. */
 import { expose } from 'comlink'
-import { LISTENING } from '../src/bridge/workers/retryingWorker'
-import { createWebCryptoFastVerifier } from '../src/platform/crypto/webCryptoFast'
-import { ProofChecker } from '../src/tab/proofChecker'
+import { LISTENING } from '#bridge/workers/retryingWorker'
+import { createWebCryptoFastVerifier } from '#platform/crypto/webCryptoFast'
+import { ProofChecker } from '#tab/proofChecker'
 
 expose(new ProofChecker(createWebCryptoFastVerifier(globalThis.crypto.subtle)))
 self.postMessage(LISTENING)

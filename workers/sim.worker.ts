@@ -1,11 +1,11 @@
 /** The worker that runs a tab's simulator. */
 import { expose } from 'comlink'
-import { LISTENING } from '../src/bridge/workers/retryingWorker'
-import { systemClock } from '../src/platform/systemClock'
-import { SimService } from '../src/sim/service/simService'
-import type { SimPlatform } from '../src/sim/engine/simulation'
-import { createTabComputeThread } from '../src/tab/computeThread'
-import { openScripts } from '../src/tab/openScripts'
+import { LISTENING } from '#bridge/workers/retryingWorker'
+import { systemClock } from '#platform/systemClock'
+import { SimService } from '#sim/service/simService'
+import type { SimPlatform } from '#sim/engine/simulation'
+import { createTabComputeThread } from '#tab/computeThread'
+import { openScripts } from '#tab/openScripts'
 
 const platform = async (): Promise<SimPlatform> => ({
   fastVerify: null,
@@ -13,7 +13,7 @@ const platform = async (): Promise<SimPlatform> => ({
 })
 
 /** Loaded on demand, because the sandbox is half a megabyte and only user-written rules need it. */
-const openSandbox = async () => (await import('../src/platform/sandbox/quickjs')).openSandbox()
+const openSandbox = async () => (await import('#platform/sandbox/quickjs')).openSandbox()
 
 /** A message arrives at once, whereas browsers delay nested timers and those of hidden tabs. */
 function nextTask(): Promise<void> {

@@ -10,9 +10,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { HallOrder, HallReport } from '../../scripts/test/fixtures/hallNodes'
-import type { BlockDetail } from '../../src/bridge/views/chain'
-import type { Status } from '../../src/bridge/views/status'
+import type { HallOrder, HallReport } from '#scripts/test/fixtures/hallNodes'
+import type { BlockDetail } from '#bridge/views/chain'
+import type { Status } from '#bridge/views/status'
 
 /** The numbers of nodes that the room grows to. The server is one of the full nodes. */
 export interface Stage {

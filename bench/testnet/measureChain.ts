@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
-import { findFreePort } from '../../src/platform/server/freePort'
+import { findFreePort } from '#platform/server/freePort'
 import { median } from '../measure'
 import { CLIENTS } from './contender'
 import type { Chain, Contender, SignedTransfer } from './contender'

@@ -5,7 +5,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { ensurePackageBuilt } from '../../scripts/build/buildPackage.mjs'
+import { ensurePackageBuilt } from '#scripts/build/buildPackage.mjs'
 import { formatDuration, formatNumber, formatRatio } from '../report'
 import type { Report, Row } from '../report'
 import { CLIENTS } from './contender'

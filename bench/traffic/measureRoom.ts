@@ -9,10 +9,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Status } from '../../src/bridge/views/status'
-import { DEFAULT_COMMITTEE_SIZE } from '../../src/core/limits'
+import type { Status } from '#bridge/views/status'
+import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
 import { median } from '../measure'
-import type { VoterAnswers } from '../../scripts/test/fixtures/voters'
+import type { VoterAnswers } from '#scripts/test/fixtures/voters'
 
 export interface RoomPlan {
   serverProgram: string

@@ -1,8 +1,8 @@
 /** Counts the gossip of a fault-free simulated room, in which each node gets each message once. */
-import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/nodeFast'
-import { MODEL_VRF } from '../../src/sim/engine/modelVrf'
-import { FAULT_FREE, createScenario } from '../../src/sim/engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../../src/sim/engine/simulation'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { MODEL_VRF } from '#sim/engine/modelVrf'
+import { FAULT_FREE, createScenario } from '#sim/engine/scenario'
+import { SIM_EPOCH_MS, Simulation } from '#sim/engine/simulation'
 
 /** The start of a run is not counted, because the nodes exchange handshakes then. */
 const WARM_UP_MS = 10_000

@@ -9,7 +9,7 @@
  * runs with that release's server and voters. The voters of one process share their signature checks.
  */
 import { fileURLToPath } from 'node:url'
-import { programFile } from '../../scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms.mjs'
 import { hasNamespaces, runInNamespace } from '../namespace'
 import { formatDuration, formatNumber, formatRatio } from '../report'
 import type { Report, Row } from '../report'

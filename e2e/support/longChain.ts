@@ -4,8 +4,8 @@
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { programFile } from '../../scripts/build/testPrograms.mjs'
-import type { ChainOptions, GeneratedChain } from '../../scripts/test/fixtures/makeChain'
+import { programFile } from '#scripts/build/testPrograms.mjs'
+import type { ChainOptions, GeneratedChain } from '#scripts/test/fixtures/makeChain'
 
 export async function longChain(options: ChainOptions): Promise<GeneratedChain> {
   const { stdout } = await promisify(execFile)(process.execPath, [

@@ -5,8 +5,8 @@ import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { AS_TREE, signalTree } from '../../scripts/build/processTree.mjs'
-import { programFile } from '../../scripts/build/testPrograms.mjs'
+import { AS_TREE, signalTree } from '#scripts/build/processTree.mjs'
+import { programFile } from '#scripts/build/testPrograms.mjs'
 import { scaleBlockInterval, waitFor } from './wait'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))

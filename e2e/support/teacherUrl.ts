@@ -1,7 +1,7 @@
 /** Gets the teacher's address as an operator does when the server's output is redirected. */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { programFile } from '../../scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms.mjs'
 import type { RunningServer } from './server'
 
 export async function teacherUrlOf({ dataDir, port }: Pick<RunningServer, 'dataDir' | 'port'>): Promise<string> {

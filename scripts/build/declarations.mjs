@@ -6,7 +6,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import ts from 'typescript'
+import { packageImportPath } from './packageImports.mjs'
+import { portableRelative } from './portablePath.mjs'
 
+const PACKAGE_IMPORT = /(?<=(?:from |import\()['"])#[^'"]+/g
 const RELATIVE_IMPORT = /(from |import\()(['"])(\.{1,2}\/[^'"]+)\2/g
 
 /**
@@ -28,7 +31,11 @@ export function writeDeclarations(entries, folder, target) {
 
   /** @param {string} file */
   function load(file) {
-    const module = modules.get(file) ?? { statements: declarationsOf(file), visited: new Set(), kept: new Map() }
+    const module = modules.get(file) ?? {
+      statements: declarationsOf(file, folder),
+      visited: new Set(),
+      kept: new Map()
+    }
     modules.set(file, module)
     return module
   }
@@ -94,13 +101,29 @@ export function writeDeclarations(entries, folder, target) {
   }
 }
 
-/** @param {string} file */
-function declarationsOf(file) {
+/**
+ * The installed package has no source for `#core/…` to point at, so its declarations import by relative paths.
+ * @param {string} text
+ * @param {string} file
+ * @param {string} root
+ */
+function withRelativeImports(text, file, root) {
+  return text.replace(PACKAGE_IMPORT, specifier => {
+    const target = packageImportPath(specifier)
+    if (target === null) return specifier
+    const path = portableRelative(dirname(file), join(root, target)).replace(/\.ts$/, '')
+    return path.startsWith('.') ? path : `./${path}`
+  })
+}
+
+/** @param {string} file @param {string} folder */
+function declarationsOf(file, folder) {
   const { outputText } = ts.transpileDeclaration(readFileSync(file, 'utf8'), {
     fileName: file,
     compilerOptions: { target: ts.ScriptTarget.ES2023, stripInternal: true }
   })
-  return ts.createSourceFile('output.d.ts', outputText, ts.ScriptTarget.ES2023, true).statements
+  return ts.createSourceFile('output.d.ts', withRelativeImports(outputText, file, folder), ts.ScriptTarget.ES2023, true)
+    .statements
 }
 
 /**

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { DEFAULT_CONFIG } from '../../src/agent/config/config'
-import { CONFIG_KEYS, configKeyPath } from '../../src/agent/config/schema'
-import type { ConfigKey, Effect } from '../../src/agent/config/schema'
+import { DEFAULT_CONFIG } from '#agent/config/config'
+import { CONFIG_KEYS, configKeyPath } from '#agent/config/schema'
+import type { ConfigKey, Effect } from '#agent/config/schema'
 
 const EFFECT_TEXT: Record<Effect, string> = {
   'next-block': 'next own block',

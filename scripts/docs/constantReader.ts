@@ -5,6 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import ts from 'typescript'
+import { packageImportPath } from '../build/packageImports.mjs'
 
 export interface NamedNumber {
   /**
@@ -128,9 +129,9 @@ export class ConstantReader {
 
   #recordImport(statement: ts.ImportDeclaration, file: string, scope: Scope): void {
     const from = (statement.moduleSpecifier as ts.StringLiteral).text
-    const target = posix.join(posix.dirname(file), `${from}.ts`)
+    const target = from.startsWith('.') ? posix.join(posix.dirname(file), `${from}.ts`) : packageImportPath(from)
     const names = statement.importClause?.namedBindings
-    if (!from.startsWith('.') || !this.#exists(target) || names === undefined || !ts.isNamedImports(names)) return
+    if (target === null || !this.#exists(target) || names === undefined || !ts.isNamedImports(names)) return
     for (const { name, propertyName } of names.elements)
       scope.imports.set(name.text, { file: target, name: (propertyName ?? name).text })
   }

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { ENDPOINTS } from '../../server/http/endpoints'
+import { ENDPOINTS } from '#server/http/endpoints'
 import { collectApiExamples, renderEndpointIntro, showsResponse } from './apiPage'
 import type { ApiExample } from './apiPage'
 import { buildOpenApi, templateOf } from './openApi'

@@ -9,11 +9,11 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { createNodeFastVerifier, nodeFastSign } from '../../src/platform/crypto/nodeFast'
-import type { FlawedRule } from '../../src/sim/flawedRules/flawedRule'
-import { FLAWED_RULES } from '../../src/sim/flawedRules/index'
-import { renderMarkdown, formatOutcome } from '../../src/sim/flawedRules/report'
-import type { RuleResults } from '../../src/sim/flawedRules/report'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import type { FlawedRule } from '#sim/flawedRules/flawedRule'
+import { FLAWED_RULES } from '#sim/flawedRules/index'
+import { renderMarkdown, formatOutcome } from '#sim/flawedRules/report'
+import type { RuleResults } from '#sim/flawedRules/report'
 import { parseFlags } from '../build/parseFlags.mjs'
 
 const { values } = parseFlags({

@@ -1,8 +1,8 @@
 /** Generates docs/openapi.json from the route table and the TypeScript types of the responses. */
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { COMMON_ERRORS, ENDPOINTS, OTHER_CODES } from '../../server/http/endpoints'
-import type { Endpoint } from '../../server/http/endpoints'
+import { COMMON_ERRORS, ENDPOINTS, OTHER_CODES } from '#server/http/endpoints'
+import type { Endpoint } from '#server/http/endpoints'
 import { TypeSchemas } from './typeSchemas'
 import type { Schema } from './typeSchemas'
 

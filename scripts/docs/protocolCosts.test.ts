@@ -1,9 +1,9 @@
 /** Checks how the reference protocols are measured, and that the page shows the current figures. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { Fault } from '../../src/bridge/workbench/workbench'
-import { nativeInterpreter } from '../../src/platform/sandbox/testing/nativeInterpreter'
-import { traceRun } from '../../src/workbench/check'
+import type { Fault } from '#bridge/workbench/workbench'
+import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
+import { traceRun } from '#workbench/check'
 import { COSTS_FILE, firstDecisionCost, leaderCrash, measureCosts } from './protocolCosts'
 
 function run(id: string, faults: Fault[] = []) {

@@ -1,9 +1,9 @@
 /** Measures the time and the messages that each reference protocol needs for its first decision. */
 import { readFileSync } from 'node:fs'
-import { REFERENCE_PROTOCOLS } from '../../src/bridge/workbench/referenceProtocols'
-import type { Fault, RunTrace } from '../../src/bridge/workbench/workbench'
-import { nativeInterpreter } from '../../src/platform/sandbox/testing/nativeInterpreter'
-import { traceRun } from '../../src/workbench/check'
+import { REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
+import type { Fault, RunTrace } from '#bridge/workbench/workbench'
+import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
+import { traceRun } from '#workbench/check'
 
 export const COSTS_FILE = new URL('../../src/app/features/learn/protocols/costs.json', import.meta.url)
 

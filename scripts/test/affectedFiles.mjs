@@ -6,6 +6,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
+import { packageImportPath } from '../build/packageImports.mjs'
 import { CODE, projectFiles } from './projectFiles.mjs'
 
 /**
@@ -13,6 +14,7 @@ import { CODE, projectFiles } from './projectFiles.mjs'
  * the file's own folder, the path, and the character after it.
  */
 const QUOTED_PATH = /(URL\(\s*|dirname,\s*)?['"`]([\w./-]+)(?=(['"`?$*]))/g
+const PACKAGE_IMPORT = /(?<=')#\w[\w./-]+(?=')/g
 const RELATIVE = /^\.\.?(\/|$)/
 /** The signs that a file's strings may name files or folders that it reads or runs. */
 const READS_FILES = /'node:(fs|child_process)|import\.meta\.(url|glob|dirname)|from 'vitest'/
@@ -27,8 +29,7 @@ const ENDINGS = ['', '.ts', '.js', '.mjs', '/index.ts']
  */
 function mentionedPaths(path, text) {
   const readsFiles = READS_FILES.test(text)
-  /** @type {string[]} */
-  const imports = []
+  const imports = (text.match(PACKAGE_IMPORT) ?? []).flatMap(specifier => packageImportPath(specifier) ?? [])
   /** @type {string[]} */
   const reads = []
   for (const [, base, start = '', end] of text.matchAll(QUOTED_PATH)) {

@@ -32,6 +32,7 @@ describe('affectedFiles', () => {
     ["import { gone } from './deleted'", 'src/deleted.ts'],
     ["import text from '../docs/A.md?raw'", 'docs/A.md'],
     ["new Worker(new URL('middle.ts', import.meta.url))", 'lib/deep.ts'],
+    ["import { b } from '#core/b'", 'src/core/b.ts'],
     ["import.meta.glob('/public/protocols/*.js')", 'public/protocols/new.js'],
     [`${FS}fs.readFileSync('docs/A.md')`, 'docs/A.md'],
     [`${FS}fs.readFileSync(\`../vectors/\${name}.json\`)`, 'vectors/a.json'],

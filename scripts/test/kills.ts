@@ -8,7 +8,7 @@
  * The exit code is 1 after a torn write, a lost final block or a double vote, or if the time limit
  * ends the run early.
  */
-import { KillHarness, type KillStats } from '../../e2e/support/killHarness'
+import { KillHarness, type KillStats } from '#e2e/support/killHarness'
 import { parseFlags } from '../build/parseFlags.mjs'
 
 const { values } = parseFlags({

@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util'
 import { expect, it } from 'vitest'
-import { FAMILIES } from '../../src/core/families/registry'
-import { planCampaign } from '../../src/sim/cli/campaign'
-import { FLAGS, readOptions } from '../../src/sim/cli/flags'
-import { ADVERSARY_KINDS } from '../../src/sim/engine/scenario'
+import { FAMILIES } from '#core/families/registry'
+import { planCampaign } from '#sim/cli/campaign'
+import { FLAGS, readOptions } from '#sim/cli/flags'
+import { ADVERSARY_KINDS } from '#sim/engine/scenario'
 import { limitSeeds, planBatches, simulatorArgs } from './longRunPlan'
 import type { Batch, Selection } from './longRunPlan'
 

@@ -1,7 +1,7 @@
 /** Decides what `npm run sim:long` simulates. The first seed determines the whole sequence. */
-import { FAMILIES } from '../../src/core/families/registry'
-import { Random } from '../../src/sim/engine/random'
-import { ADVERSARY_KINDS } from '../../src/sim/engine/scenario'
+import { FAMILIES } from '#core/families/registry'
+import { Random } from '#sim/engine/random'
+import { ADVERSARY_KINDS } from '#sim/engine/scenario'
 
 /** The values of the simulator's flags, by name. */
 type Flags = Record<string, string | number>

@@ -2,10 +2,10 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as v from 'valibot'
-import { AppFileSchema, AppId, RoomAppSchema } from '../../src/bridge/apps/appSchemas'
-import { parseJson } from '../../src/bridge/parse'
-import { renameWithRetry } from '../../src/platform/server/lockedFiles'
-import { printError } from '../../src/platform/server/output'
+import { AppFileSchema, AppId, RoomAppSchema } from '#bridge/apps/appSchemas'
+import { parseJson } from '#bridge/parse'
+import { renameWithRetry } from '#platform/server/lockedFiles'
+import { printError } from '#platform/server/output'
 
 const FILE_NAME = 'apps.json'
 /** Increment this when the file's contents change, and migrate the earlier ones. */

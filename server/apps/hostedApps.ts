@@ -1,9 +1,9 @@
 /** The applications that the teacher or the operator has accepted, beside the examples. */
 import { randomBytes } from 'node:crypto'
-import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
-import { titleOf } from '../../src/bridge/apps/appFile'
-import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '../../src/bridge/apps/apps'
-import type { AppFile, RoomApp } from '../../src/bridge/apps/apps'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import { titleOf } from '#bridge/apps/appFile'
+import { EXAMPLE_APPS, isExampleApp, MAX_HOSTED_APPS } from '#bridge/apps/apps'
+import type { AppFile, RoomApp } from '#bridge/apps/apps'
 import { NO_APPS, readAppsFile, writeAppsFile } from './appsFile'
 import type { AppsRecord, HostedApp } from './appsFile'
 

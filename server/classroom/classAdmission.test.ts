@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { ClassUpdate, TeacherCommand } from '../../src/bridge/classroom/classroom'
-import { classMessageHash } from '../../src/core/classroom/classSigning'
-import { toHex } from '../../src/core/encoding/bytes'
-import { signerAt } from '../../src/core/testing/network'
-import { MAX_STUDENTS, NODE_START_MS } from '../../src/node/classroom/roster'
-import { ClassHost } from '../../src/node/runtime/classroom/classHost'
-import { parseClassRecord, createClassRecordWriter } from '../../src/node/runtime/classroom/classRecord'
+import type { ClassUpdate, TeacherCommand } from '#bridge/classroom/classroom'
+import { classMessageHash } from '#core/classroom/classSigning'
+import { toHex } from '#core/encoding/bytes'
+import { signerAt } from '#core/testing/network'
+import { MAX_STUDENTS, NODE_START_MS } from '#node/classroom/roster'
+import { ClassHost } from '#node/runtime/classroom/classHost'
+import { parseClassRecord, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
 import { FakeNode, fakeSlices } from '../testing/fakeNode'
 
 let host: ClassHost, node: FakeNode, poll: () => void

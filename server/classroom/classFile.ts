@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { parseClassRecord, createClassRecordWriter } from '../../src/node/runtime/classroom/classRecord'
-import type { ClassRecord, ClassStorage } from '../../src/node/runtime/classroom/classRecord'
-import { renameWithRetry, renameWithRetrySync } from '../../src/platform/server/lockedFiles'
+import { parseClassRecord, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
+import type { ClassRecord, ClassStorage } from '#node/runtime/classroom/classRecord'
+import { renameWithRetry, renameWithRetrySync } from '#platform/server/lockedFiles'
 
 const FILE_NAME = 'class.json'
 

@@ -1,14 +1,14 @@
 /** Sends values of every JSON type to every field of the class's messages and of its saved file. */
 import fc from 'fast-check'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { ClassFrames, ClassUpdateSchema } from '../../src/bridge/classroom/classReplies'
-import type { ClassUpdate, StudentMessage, TeacherCommand } from '../../src/bridge/classroom/classroom'
-import { parse } from '../../src/bridge/parse'
-import { classMessageHash } from '../../src/core/classroom/classSigning'
-import { toHex } from '../../src/core/encoding/bytes'
-import { signerAt } from '../../src/core/testing/network'
-import { ClassHost } from '../../src/node/runtime/classroom/classHost'
-import { parseClassRecord } from '../../src/node/runtime/classroom/classRecord'
+import { ClassFrames, ClassUpdateSchema } from '#bridge/classroom/classReplies'
+import type { ClassUpdate, StudentMessage, TeacherCommand } from '#bridge/classroom/classroom'
+import { parse } from '#bridge/parse'
+import { classMessageHash } from '#core/classroom/classSigning'
+import { toHex } from '#core/encoding/bytes'
+import { signerAt } from '#core/testing/network'
+import { ClassHost } from '#node/runtime/classroom/classHost'
+import { parseClassRecord } from '#node/runtime/classroom/classRecord'
 import { FakeNode } from '../testing/fakeNode'
 
 const student = signerAt(5)

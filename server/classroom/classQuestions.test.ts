@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS } from '../../src/bridge/classroom/classQuestions'
-import type { ClassUpdate, OwnQuestion, TeacherCommand } from '../../src/bridge/classroom/classroom'
-import { classMessageHash } from '../../src/core/classroom/classSigning'
-import { toHex } from '../../src/core/encoding/bytes'
-import { signerAt } from '../../src/core/testing/network'
-import { ClassHost } from '../../src/node/runtime/classroom/classHost'
-import { parseClassRecord } from '../../src/node/runtime/classroom/classRecord'
+import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS } from '#bridge/classroom/classQuestions'
+import type { ClassUpdate, OwnQuestion, TeacherCommand } from '#bridge/classroom/classroom'
+import { classMessageHash } from '#core/classroom/classSigning'
+import { toHex } from '#core/encoding/bytes'
+import { signerAt } from '#core/testing/network'
+import { ClassHost } from '#node/runtime/classroom/classHost'
+import { parseClassRecord } from '#node/runtime/classroom/classRecord'
 import { FakeNode } from '../testing/fakeNode'
 
 const QUORUM: OwnQuestion = { text: 'How many?', options: ['Five', 'Four'], correct: 0 }

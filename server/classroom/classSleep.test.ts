@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { classMessageHash } from '../../src/core/classroom/classSigning'
-import { toHex } from '../../src/core/encoding/bytes'
-import { signerAt } from '../../src/core/testing/network'
-import { ClassHost } from '../../src/node/runtime/classroom/classHost'
+import { classMessageHash } from '#core/classroom/classSigning'
+import { toHex } from '#core/encoding/bytes'
+import { signerAt } from '#core/testing/network'
+import { ClassHost } from '#node/runtime/classroom/classHost'
 import { FakeNode, fakeStatus } from '../testing/fakeNode'
 
 const MINUTE_MS = 60_000

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
-import { findFreePort } from '../../src/platform/server/freePort'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { findFreePort } from '#platform/server/freePort'
 import { askToStop } from './process/stopSignals.mjs'
 
 const COMMAND = [process.execPath, '--import', 'tsx', fileURLToPath(new URL('command.ts', import.meta.url))]

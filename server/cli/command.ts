@@ -3,9 +3,9 @@
  * Entry point of the installed `quorumble` command. Without a subcommand it runs the server and
  * accepts the same options as `npm start`.
  */
-import '../../src/platform/server/polyfills'
-import { surviveClosedPipe } from '../../src/platform/server/output'
-import { suggestion, withoutPassword } from '../../src/sim/cli/argumentErrors'
+import '#platform/server/polyfills'
+import { surviveClosedPipe } from '#platform/server/output'
+import { suggestion, withoutPassword } from '#sim/cli/argumentErrors'
 import { reportConsumedFlag } from './options/flags'
 import { StartError } from './startError'
 import { exitOnStartError, run } from './run'
@@ -74,11 +74,11 @@ async function testnet(): Promise<void> {
 }
 
 async function simulator(): Promise<void> {
-  reportConsumedFlag(Object.keys((await import('../../src/sim/cli/flags')).FLAGS), commandArgs, process.env)
+  reportConsumedFlag(Object.keys((await import('#sim/cli/flags')).FLAGS), commandArgs, process.env)
   endWithParent()
   // The simulator parses `process.argv` itself, so remove the subcommand.
   process.argv.splice(2, 1)
-  await import('../../src/sim/cli/main')
+  await import('#sim/cli/main')
 }
 
 async function server(): Promise<void> {

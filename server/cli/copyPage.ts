@@ -1,9 +1,9 @@
 /** The `quorumble page <folder>` command, which copies the built page for static hosting. */
 import { cp, readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { basename, join, relative } from 'node:path'
-import { declareServer } from '../../src/bridge/serverUrl'
-import { retryWhileLocked } from '../../src/platform/server/lockedFiles'
-import { isHiddenFile, isSystemFile } from '../../src/platform/server/systemFiles'
+import { declareServer } from '#bridge/serverUrl'
+import { retryWhileLocked } from '#platform/server/lockedFiles'
+import { isHiddenFile, isSystemFile } from '#platform/server/systemFiles'
 import { StartError } from './startError'
 
 /** Recognises the index.html of an earlier copy. */

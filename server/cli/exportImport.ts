@@ -3,25 +3,20 @@
  * file without starting the server.
  */
 import { open, readFile, stat } from 'node:fs/promises'
-import { VerificationCache } from '../../src/core/crypto/verificationCache'
-import { createAsyncVerifier } from '../../src/core/crypto/verifier'
-import { sealKey } from '../../src/node/storage/keyLock'
-import { agentIdText } from '../../src/node/storage/watermarkFileName'
-import {
-  exportNode,
-  storeNodeContents,
-  MAX_NODE_FILE_BYTES,
-  readNodeFile
-} from '../../src/node/runtime/storage/nodeFile'
-import type { KeyChoice, NodeContents } from '../../src/node/runtime/storage/nodeFile'
-import { StoreError } from '../../src/node/ports'
-import type { NodeStore } from '../../src/node/ports'
-import { createNodeFastVerifier } from '../../src/platform/crypto/nodeFast'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createAsyncVerifier } from '#core/crypto/verifier'
+import { sealKey } from '#node/storage/keyLock'
+import { agentIdText } from '#node/storage/watermarkFileName'
+import { exportNode, storeNodeContents, MAX_NODE_FILE_BYTES, readNodeFile } from '#node/runtime/storage/nodeFile'
+import type { KeyChoice, NodeContents } from '#node/runtime/storage/nodeFile'
+import { StoreError } from '#node/ports'
+import type { NodeStore } from '#node/ports'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { StartError } from './startError'
 import type { ServerOptions } from './options/options'
 import { withStore } from '../server'
 import { joiningServerIdentity, sealRandom, unlockServerKey } from '../node/serverKey'
-import { removeWithRetry, renameWithRetry } from '../../src/platform/server/lockedFiles'
+import { removeWithRetry, renameWithRetry } from '#platform/server/lockedFiles'
 
 /**
  * @returns a summary for the operator

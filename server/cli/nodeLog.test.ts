@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { LogBuffer } from '../../src/node/views/logBuffer'
+import { LogBuffer } from '#node/views/logBuffer'
 import { readAgentOptions } from './agent/agentCommand'
 import { readMineOptions } from './mine/mineCommand'
 import { printEvents, printLog } from './nodeLog'

@@ -1,6 +1,6 @@
 /** The `--log` flag, which prints a node's log to standard error. */
-import type { LogBuffer, LogLine } from '../../src/node/views/logBuffer'
-import { printError, printLine } from '../../src/platform/server/output'
+import type { LogBuffer, LogLine } from '#node/views/logBuffer'
+import { printError, printLine } from '#platform/server/output'
 import type { Flag } from './options/flags'
 import { StartError } from './startError'
 

@@ -1,6 +1,6 @@
 /** The options of `quorumble page`. */
-import { serverFolder } from '../../src/bridge/serverUrl'
-import { expandHome } from '../../src/platform/server/homePath'
+import { serverFolder } from '#bridge/serverUrl'
+import { expandHome } from '#platform/server/homePath'
 import { parseServerAddress } from '../node/roomDiscovery'
 import { formatFlags, HELP_FLAG, readFlags } from './options/flags'
 import type { FlagTable } from './options/flags'

@@ -1,6 +1,6 @@
 /** Reports to the operator when the room pauses or resumes, and explains the available remedies. */
-import type { PauseView, Status } from '../../src/bridge/views/status'
-import { NEW_ROOM_AFTER_MS } from '../../src/node/recovery/newRoomPolicy'
+import type { PauseView, Status } from '#bridge/views/status'
+import { NEW_ROOM_AFTER_MS } from '#node/recovery/newRoomPolicy'
 
 /**
  * The maximum number of missing validators that the pause message names. A longer list would bury

@@ -13,7 +13,7 @@ import { printTeacherUrl } from './teacherUrl'
 import { addressChange, banner } from './terminal'
 import type { Terminal } from './terminal'
 import { version } from '../version'
-import { printError, printLine } from '../../src/platform/server/output'
+import { printError, printLine } from '#platform/server/output'
 
 /**
  * Starts the server, which runs until the process receives a signal, or runs a one-off command such

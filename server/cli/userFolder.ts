@@ -3,7 +3,7 @@
  * directory.
  */
 import { posix, win32 } from 'node:path'
-import { homeDirectory } from '../../src/platform/server/homePath'
+import { homeDirectory } from '#platform/server/homePath'
 import { StartError } from './startError'
 
 type Environment = Readonly<Record<string, string | undefined>>

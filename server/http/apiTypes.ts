@@ -1,10 +1,10 @@
 /** The bodies of the API's responses. The schemas in docs/openapi.json are generated from them. */
-import type { AllianceView } from '../../src/bridge/social/alliances'
-import type { AppFile, ClassApps, RoomApp } from '../../src/bridge/apps/apps'
-import type { BlockCheck } from '../../src/bridge/chain/audit'
-import type { ChannelPage } from '../../src/bridge/apps/channels'
-import type { ClassFrame, ClassUpdate } from '../../src/bridge/classroom/classroom'
-import type { IceServer } from '../../src/bridge/iceServers'
+import type { AllianceView } from '#bridge/social/alliances'
+import type { AppFile, ClassApps, RoomApp } from '#bridge/apps/apps'
+import type { BlockCheck } from '#bridge/chain/audit'
+import type { ChannelPage } from '#bridge/apps/channels'
+import type { ClassFrame, ClassUpdate } from '#bridge/classroom/classroom'
+import type { IceServer } from '#bridge/iceServers'
 import type {
   AgentAccount,
   AgentCharacter,
@@ -12,18 +12,18 @@ import type {
   CustomState,
   DisputeList,
   TransactionStatus
-} from '../../src/bridge/chain/lookups'
-import type { MemeView } from '../../src/bridge/social/memes'
-import type { PracticeNodesView } from '../../src/bridge/social/practiceNodes'
-import type { SpaceView } from '../../src/bridge/space'
-import type { Hex } from '../../src/bridge/hex'
-import type { AgentView } from '../../src/bridge/views/agents'
-import type { BlockDetail, Candidate, TransactionView } from '../../src/bridge/views/chain'
-import type { ListPage } from '../../src/bridge/views/lists'
-import type { PeerView } from '../../src/bridge/views/network'
-import type { MiningStatus } from '../../src/bridge/views/production'
-import type { ReasonCode, Status } from '../../src/bridge/views/status'
-import type { ProofFile } from '../../src/core/proofs/proofFile'
+} from '#bridge/chain/lookups'
+import type { MemeView } from '#bridge/social/memes'
+import type { PracticeNodesView } from '#bridge/social/practiceNodes'
+import type { SpaceView } from '#bridge/space'
+import type { Hex } from '#bridge/hex'
+import type { AgentView } from '#bridge/views/agents'
+import type { BlockDetail, Candidate, TransactionView } from '#bridge/views/chain'
+import type { ListPage } from '#bridge/views/lists'
+import type { PeerView } from '#bridge/views/network'
+import type { MiningStatus } from '#bridge/views/production'
+import type { ReasonCode, Status } from '#bridge/views/status'
+import type { ProofFile } from '#core/proofs/proofFile'
 
 /** An API error, with a stable code and a message that gives the cause and the remedy. */
 export interface ApiError {

@@ -1,10 +1,10 @@
 /** @module-tag slow */
 import { describe, expect, it, onTestFinished } from 'vitest'
-import type { ChannelPage } from '../../src/bridge/apps/channels'
-import { VerificationCache } from '../../src/core/crypto/verificationCache'
-import { createSyncVerifier } from '../../src/core/crypto/verifier'
-import { checkProof } from '../../src/core/proofs/checkProofFile'
-import { parseProofFile } from '../../src/core/proofs/proofFile'
+import type { ChannelPage } from '#bridge/apps/channels'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createSyncVerifier } from '#core/crypto/verifier'
+import { checkProof } from '#core/proofs/checkProofFile'
+import { parseProofFile } from '#core/proofs/proofFile'
 import { signTransaction, startNode } from '../library/library'
 import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
 

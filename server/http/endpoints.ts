@@ -2,9 +2,9 @@
  * The route table. The server routes requests by it, and docs/reference/API.md and
  * docs/openapi.json are generated from it. A test sends each example to a real server.
  */
-import { CREDENTIAL_HEADER } from '../../src/bridge/apps/apps'
-import { MAX_INDEXED_BLOCKS, MAX_INDEXED_TRANSACTIONS } from '../../src/node/runtime/lookups/finalIndex'
-import { MAX_REMEMBERED_DROPS } from '../../src/node/runtime/lookups/transactionTracker'
+import { CREDENTIAL_HEADER } from '#bridge/apps/apps'
+import { MAX_INDEXED_BLOCKS, MAX_INDEXED_TRANSACTIONS } from '#node/runtime/lookups/finalIndex'
+import { MAX_REMEMBERED_DROPS } from '#node/runtime/lookups/transactionTracker'
 import type { ApiResponses } from './apiTypes'
 import { KEEP_ALIVE_MS, MAX_BLOCK_STREAMS, MAX_STATUS_STREAMS } from './eventStreams'
 

@@ -1,12 +1,12 @@
 /** @module-tag slow */
 /** A few hundred followers reach one server from one address, over real WebSockets and the public port. */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
-import type { NetworkHandlers } from '../../src/node/ports'
-import { MAX_FOLLOWER_REQUESTS } from '../../src/platform/libp2p/limits'
-import { createTabNetwork } from '../../src/platform/libp2p/tabNode'
-import { createRelayNetwork } from '../../src/platform/server/relayNode'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import type { NetworkHandlers } from '#node/ports'
+import { MAX_FOLLOWER_REQUESTS } from '#platform/libp2p/limits'
+import { createTabNetwork } from '#platform/libp2p/tabNode'
+import { createRelayNetwork } from '#platform/server/relayNode'
 import { FrontServer } from './frontServer'
 import { RelayGate } from './relayGate'
 import { relayMultiaddr } from './requestAddress'

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { request } from 'node:http'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { FakeNode, fakeBlock, fakeCheck, fakeMining, fakeSlices, fakeStatus } from '../testing/fakeNode'
 import { MAX_STATUS_STREAMS } from './eventStreams'
 import { FrontServer } from './frontServer'

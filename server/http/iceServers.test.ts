@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseIceServers } from '../../src/bridge/iceServers'
+import { parseIceServers } from '#bridge/iceServers'
 import { iceServerNotice, issueIceServers } from './iceServers'
 
 const SETTINGS = [

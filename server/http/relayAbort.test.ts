@@ -1,12 +1,12 @@
 /** An aborted connection must give back its place at the relay, whichever end aborts it. */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
-import { createNode } from '../../src/platform/libp2p/createNode'
-import { closingOnAbort } from '../../src/platform/libp2p/workarounds/webSocketAbort'
-import { SharedPort } from '../../src/platform/server/sharedPort'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { createNode } from '#platform/libp2p/createNode'
+import { closingOnAbort } from '#platform/libp2p/workarounds/webSocketAbort'
+import { SharedPort } from '#platform/server/sharedPort'
 import { FrontServer } from './frontServer'
 import { RelayGate } from './relayGate'
 

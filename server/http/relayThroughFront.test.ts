@@ -2,15 +2,15 @@
  * Tests the real relay behind the real front server, as a tab uses it with the address from
  * /api/bootstrap.
  */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { afterEach, expect, it, vi } from 'vitest'
-import { relaysSeenFrom } from '../../src/bridge/serverUrl'
-import type { Network, NetworkHandlers } from '../../src/node/ports'
-import { findFreePort } from '../../src/platform/server/freePort'
-import { createRelayNetwork } from '../../src/platform/server/relayNode'
-import { createTabNetwork } from '../../src/platform/libp2p/tabNode'
+import { relaysSeenFrom } from '#bridge/serverUrl'
+import type { Network, NetworkHandlers } from '#node/ports'
+import { findFreePort } from '#platform/server/freePort'
+import { createRelayNetwork } from '#platform/server/relayNode'
+import { createTabNetwork } from '#platform/libp2p/tabNode'
 import { relayMultiaddr } from './requestAddress'
 import { FrontServer } from './frontServer'
 import { RelayGate } from './relayGate'

@@ -4,7 +4,7 @@
  */
 import { isIP } from 'node:net'
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
-import { isOwnAddress } from '../../src/platform/server/ownAddress'
+import { isOwnAddress } from '#platform/server/ownAddress'
 
 /** A DNS name has at most 253 characters, and an IPv6 address has fewer. */
 const MAX_HOST_LENGTH = 253

@@ -7,9 +7,9 @@ import { readdir, readFile, stat } from 'node:fs/promises'
 import { extname, join, relative, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { brotliCompress, constants, gzip } from 'node:zlib'
-import { APP_FRAME_FILE, APP_POLICY, APP_SANDBOX } from '../../src/bridge/apps/appSandbox'
-import { declareClass, declareServer, OWN_SERVER } from '../../src/bridge/serverUrl'
-import { isHiddenFile } from '../../src/platform/server/systemFiles'
+import { APP_FRAME_FILE, APP_POLICY, APP_SANDBOX } from '#bridge/apps/appSandbox'
+import { declareClass, declareServer, OWN_SERVER } from '#bridge/serverUrl'
+import { isHiddenFile } from '#platform/server/systemFiles'
 import { MIN_COMPRESSED_BYTES } from './compression'
 
 /**

@@ -1,5 +1,5 @@
 /** Reads the body of `POST /api/transactions`. */
-import { fromHex } from '../../src/core/encoding/bytes'
+import { fromHex } from '#core/encoding/bytes'
 
 /**
  * Accepts the hex digits by themselves, as a JSON string, or as `{"transaction":"…"}`. The media

@@ -1,6 +1,6 @@
 /** Implements the library's `checkProtocol`. */
-import { parseProtocolFile } from '../../src/bridge/workbench/protocolFile'
-import type { CheckProgress } from '../../src/bridge/workbench/workbench'
+import { parseProtocolFile } from '#bridge/workbench/protocolFile'
+import type { CheckProgress } from '#bridge/workbench/workbench'
 import { StartError } from '../cli/startError'
 import { withWorkbench } from '../threads/workbenchThread'
 import { gradeOf } from './protocolGrade'

@@ -2,20 +2,20 @@
  * The public library (`import { startNode } from 'quorumble'`), with which a Node.js script can
  * join a room as a peer, run a testnet or check a protocol.
  */
-import type { ScriptMessage } from '../../src/agent/script/message'
-import type { ApiResult } from '../../src/bridge/apiResult'
-import type { Status } from '../../src/bridge/views/status'
-import type { OutboxStore } from '../../src/library/outbox/outboxStore'
+import type { ScriptMessage } from '#agent/script/message'
+import type { ApiResult } from '#bridge/apiResult'
+import type { Status } from '#bridge/views/status'
+import type { OutboxStore } from '#library/outbox/outboxStore'
 import type { Testnet, TestnetOptions } from '../testnet/types'
-import { checkNodeOptions } from '../../src/library/nodeOptions'
-import { expandHome } from '../../src/platform/server/homePath'
+import { checkNodeOptions } from '#library/nodeOptions'
+import { expandHome } from '#platform/server/homePath'
 import { StartError } from '../cli/startError'
 import type { PeerOptions } from '../node/peer'
 import type { Grade } from './protocolGrade'
 import type { ProtocolOptions } from './protocolOptions'
-import type { JoinOptions } from '../../src/library/joinOptions'
-import type { RunningLightNode } from '../../src/library/runningLightNode'
-import type { RunningNode } from '../../src/library/runningNode'
+import type { JoinOptions } from '#library/joinOptions'
+import type { RunningLightNode } from '#library/runningLightNode'
+import type { RunningNode } from '#library/runningNode'
 import type { Newcomer, Unsigned } from './signTransaction'
 import { runtimeObstacle } from './otherRuntimes'
 import { domObstacle, fakeTimersObstacle } from './testEnvironment'
@@ -30,9 +30,9 @@ export type {
   ScriptMessage,
   Unsigned
 }
-export type { TransactionIntent } from '../../src/bridge/api'
-export type { FailureCode, KnownFailureCode } from '../../src/bridge/failureCodes'
-export type { ChannelMessage } from '../../src/bridge/apps/channels'
+export type { TransactionIntent } from '#bridge/api'
+export type { FailureCode, KnownFailureCode } from '#bridge/failureCodes'
+export type { ChannelMessage } from '#bridge/apps/channels'
 export type {
   AgentAccount,
   AgentTrust,
@@ -44,25 +44,18 @@ export type {
   OwnTransaction,
   Payment,
   TransactionStatus
-} from '../../src/bridge/chain/lookups'
-export type { Submission } from '../../src/bridge/chain/intents'
-export type { SpaceCommand, SpaceCommand as SpaceWish, SpaceView } from '../../src/bridge/space'
-export type { TransactionFields } from '../../src/bridge/chain/transactionFields'
-export type { BlockDetail, TransactionView } from '../../src/bridge/views/chain'
-export type { FinalHead } from '../../src/bridge/views/light'
-export type { ConnectionView, Status } from '../../src/bridge/views/status'
-export type { Update } from '../../src/bridge/views/update'
-export type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '../../src/bridge/workbench/workbench'
-export type {
-  AcceptedAction,
-  ActionContext,
-  App,
-  AppOptions,
-  AppSnapshot,
-  FinalAction
-} from '../../src/library/app/types'
-export { sha256 } from '../../src/library/sha256'
-export type { NodeWaitOptions, PaymentOptions } from '../../src/library/runningNode'
+} from '#bridge/chain/lookups'
+export type { Submission } from '#bridge/chain/intents'
+export type { SpaceCommand, SpaceCommand as SpaceWish, SpaceView } from '#bridge/space'
+export type { TransactionFields } from '#bridge/chain/transactionFields'
+export type { BlockDetail, TransactionView } from '#bridge/views/chain'
+export type { FinalHead } from '#bridge/views/light'
+export type { ConnectionView, Status } from '#bridge/views/status'
+export type { Update } from '#bridge/views/update'
+export type { Attack, CheckProgress, CheckResult, Fault, Scenario } from '#bridge/workbench/workbench'
+export type { AcceptedAction, ActionContext, App, AppOptions, AppSnapshot, FinalAction } from '#library/app/types'
+export { sha256 } from '#library/sha256'
+export type { NodeWaitOptions, PaymentOptions } from '#library/runningNode'
 export type {
   Address,
   Amount,
@@ -154,9 +147,9 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
     'checkpoint'
   ])
   const { openLightPeer } = await import('../node/lightPeer')
-  const { lightNodeHandle } = await import('../../src/library/lightNodeHandle')
+  const { lightNodeHandle } = await import('#library/lightNodeHandle')
   const { warnOfUnknownFields } = await import('./unknownFields')
-  const { printReport } = await import('../../src/platform/server/output')
+  const { printReport } = await import('#platform/server/output')
   const dataDirectory = data == null ? null : expandHome(data)
   const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key, networkId, checkpoint })
   const { askNextNonce } = await import('./nextNonce')

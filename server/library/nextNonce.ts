@@ -1,7 +1,7 @@
 /** Asks a light node's servers which nonce follows a key's pending transactions. */
-import { serverFolder } from '../../src/bridge/serverUrl'
-import { parseServerAddress } from '../../src/library/discovery/fetchRoom'
-import type { JoinOptions } from '../../src/library/joinOptions'
+import { serverFolder } from '#bridge/serverUrl'
+import { parseServerAddress } from '#library/discovery/fetchRoom'
+import type { JoinOptions } from '#library/joinOptions'
 
 /** How long a server has to answer. */
 const TIMEOUT_MS = 5000

@@ -1,12 +1,12 @@
 /** Stores a node's outbox in its data folder, so that the next start sends the actions that were queued. */
 import { open, readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import type { Status } from '../../src/bridge/views/status'
-import type { OutboxStore } from '../../src/library/outbox/outboxStore'
-import { PrivateOutboxStore } from '../../src/library/outbox/privateStore'
-import type { OutboxContents } from '../../src/library/outbox/privateStore'
-import { printError } from '../../src/platform/server/output'
-import { renameWithRetry } from '../../src/platform/server/lockedFiles'
+import type { Status } from '#bridge/views/status'
+import type { OutboxStore } from '#library/outbox/outboxStore'
+import { PrivateOutboxStore } from '#library/outbox/privateStore'
+import type { OutboxContents } from '#library/outbox/privateStore'
+import { printError } from '#platform/server/output'
+import { renameWithRetry } from '#platform/server/lockedFiles'
 
 /** Increment this when the file's contents change, and migrate the earlier ones. */
 const VERSION = 1

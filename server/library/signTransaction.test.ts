@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { fromHex } from '../../src/core/encoding/bytes'
-import { decode } from '../../src/core/encoding/codec'
-import { publicKeyOf } from '../../src/core/crypto/ed25519'
-import { Transaction } from '../../src/core/schema'
-import { writeKeyFile } from '../../src/node/storage/keyFile'
+import { fromHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { publicKeyOf } from '#core/crypto/ed25519'
+import { Transaction } from '#core/schema'
+import { writeKeyFile } from '#node/storage/keyFile'
 import { newKey, signTransaction } from './signTransaction'
 
 const networkId = 'ab'.repeat(32)

@@ -1,4 +1,4 @@
-import { intentFieldNames } from '../../src/node/intents/intents'
+import { intentFieldNames } from '#node/intents/intents'
 import { warnOfUnknownOptions } from './unknownOptions'
 
 /** Warns about the fields that a transaction ignores. An unknown kind gets no warning, because it is refused. */

@@ -2,8 +2,8 @@
  * Warns about the options and transaction fields that a call ignores. They are not errors, because
  * programs pass rows of test tables, spread receipts and share one options object between calls.
  */
-import { asOneLine } from '../../src/platform/server/output'
-import { suggestion } from '../../src/sim/cli/argumentErrors'
+import { asOneLine } from '#platform/server/output'
+import { suggestion } from '#sim/cli/argumentErrors'
 
 /** The most names that a process warns about. It bounds the output for objects with generated keys. */
 const MAX_WARNED_NAMES = 200

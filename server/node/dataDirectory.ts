@@ -4,10 +4,10 @@
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { inUseError, isDatabaseInUse, lockFolder } from '../../src/platform/server/levelDatabase'
-import type { Unlock } from '../../src/platform/server/levelDatabase'
+import { inUseError, isDatabaseInUse, lockFolder } from '#platform/server/levelDatabase'
+import type { Unlock } from '#platform/server/levelDatabase'
 import { StartError } from '../cli/startError'
-import { isLockError, removeWithRetry, renameWithRetry } from '../../src/platform/server/lockedFiles'
+import { isLockError, removeWithRetry, renameWithRetry } from '#platform/server/lockedFiles'
 
 /**
  * The folder that records the highest height at which each key has signed. It is outside the

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { taggedHash } from '../../src/core/crypto/hash'
-import { ECVRF } from '../../src/core/crypto/vrfScheme'
+import { taggedHash } from '#core/crypto/hash'
+import { ECVRF } from '#core/crypto/vrfScheme'
 import { loadFastVrf } from './fastVrf'
 
 it('libsodium loads, and gives the same VRF proofs as the JavaScript prover', async () => {

@@ -2,10 +2,10 @@
  * Proves the VRF with libsodium's WebAssembly, which is several times as fast as the JavaScript
  * library and gives the same proofs.
  */
-import { vrfProver } from '../../src/core/crypto/secretKey'
-import { ECVRF } from '../../src/core/crypto/vrfScheme'
-import type { VrfScheme } from '../../src/core/crypto/vrfScheme'
-import { loadSodiumMultiply } from '../../src/platform/server/sodiumMultiply'
+import { vrfProver } from '#core/crypto/secretKey'
+import { ECVRF } from '#core/crypto/vrfScheme'
+import type { VrfScheme } from '#core/crypto/vrfScheme'
+import { loadSodiumMultiply } from '#platform/server/sodiumMultiply'
 
 let loading: Promise<VrfScheme> | undefined
 

@@ -2,29 +2,24 @@
  * Builds the genesis of the network that a server creates on its first start, with the server as
  * the only validator.
  */
-import { CHAOS_ROOM } from '../../src/bridge/social/practiceNodes'
-import { fromHex } from '../../src/core/encoding/bytes'
-import {
-  MEMBERSHIP_INVITED,
-  MEMBERSHIP_OPEN,
-  MEMBERSHIP_SPACE,
-  MEMBERSHIP_STAKE
-} from '../../src/core/consensus/validatorSet'
-import { DAY_MS } from '../../src/core/families/midnight/parameters'
-import { checkConfig, configWith, familyModule, FAMILIES } from '../../src/core/families/registry'
+import { CHAOS_ROOM } from '#bridge/social/practiceNodes'
+import { fromHex } from '#core/encoding/bytes'
+import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
+import { DAY_MS } from '#core/families/midnight/parameters'
+import { checkConfig, configWith, familyModule, FAMILIES } from '#core/families/registry'
 import {
   RECOVERABLE_PARAMETERS,
   checkGenesis,
   createGenesis,
   LEGACY_PARAMETERS,
   playgroundConfig
-} from '../../src/core/chain/genesis'
-import type { Founder, NetworkOptions } from '../../src/core/chain/genesis'
-import type { ChainConfig, Genesis } from '../../src/core/schema'
-import { TIERS } from '../../src/core/state/stake'
-import { featuresOf, RULES_VERSION, STATE_VERSION } from '../../src/core/state/version'
-import { CONFLICT_STRATEGIES } from '../../src/node/base/conflictStrategies'
-import { foundersPlot } from '../../src/node/production/foundersPlot'
+} from '#core/chain/genesis'
+import type { Founder, NetworkOptions } from '#core/chain/genesis'
+import type { ChainConfig, Genesis } from '#core/schema'
+import { TIERS } from '#core/state/stake'
+import { featuresOf, RULES_VERSION, STATE_VERSION } from '#core/state/version'
+import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
+import { foundersPlot } from '#node/production/foundersPlot'
 import { StartError } from '../cli/startError'
 import type { Membership } from '../cli/options/optionValues'
 import type { ServerOptions } from '../cli/options/options'

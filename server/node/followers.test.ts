@@ -1,9 +1,9 @@
 /** @module-tag slow */
 /** Tests a room with more full nodes than seats, over real libp2p. */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { readOptions } from '../cli/options/options'
 import { startServer } from '../server'
 import { scratchFolder } from '../testing/released'

@@ -3,12 +3,12 @@
  * reports whether the chain continues.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Status } from '../../src/bridge/views/status'
-import { AwakeClock } from '../../src/node/awakeClock'
-import type { HostControls } from '../../src/node/runtime/classroom/classHost'
-import type { NodeStore } from '../../src/node/ports'
+import type { Status } from '#bridge/views/status'
+import { AwakeClock } from '#node/awakeClock'
+import type { HostControls } from '#node/runtime/classroom/classHost'
+import type { NodeStore } from '#node/ports'
 import type { ServerNode } from './serverNode'
-import { printError } from '../../src/platform/server/output'
+import { printError } from '#platform/server/output'
 
 /** How often the node's status is read. */
 const POLL_MS = 250

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { TransactionIntent } from '../../src/bridge/api'
-import type { Status } from '../../src/bridge/views/status'
-import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import type { TransactionIntent } from '#bridge/api'
+import type { Status } from '#bridge/views/status'
+import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { scheduleGovernance } from './governance'
 import { readOptions } from '../cli/options/options'
 

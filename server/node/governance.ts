@@ -2,12 +2,12 @@
  * Submits the governance transactions that the operator requested with `--family` and `--invite`,
  * and logs the results.
  */
-import type { TransactionIntent } from '../../src/bridge/api'
-import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import type { TransactionIntent } from '#bridge/api'
+import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { firstConfig } from './firstGenesis'
 import type { ServerOptions } from '../cli/options/options'
-import { onChainName } from '../../src/core/text/displayName'
-import { printLine } from '../../src/platform/server/output'
+import { onChainName } from '#core/text/displayName'
+import { printLine } from '#platform/server/output'
 
 /** How often to check whether the node is ready to submit the operator's transactions. */
 const ELIGIBILITY_POLL_MS = 2000

@@ -2,12 +2,12 @@
  * Tests a real room with one server, further servers that join it, and library scripts as peers.
  * @module-tag slow
  */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Status } from '../../src/bridge/views/status'
+import type { Status } from '#bridge/views/status'
 import { startNode } from '../library/library'
 import type { RunningNode } from '../library/library'
 import { openNode } from './openNode'

@@ -1,12 +1,12 @@
 /** Decides whether a server may replace its room, and prepares the options for the new one. */
 import { join } from 'node:path'
-import type { Status } from '../../src/bridge/views/status'
-import { fromHex } from '../../src/core/encoding/bytes'
-import { plotFolderName } from '../../src/node/plots/plotStorage'
+import type { Status } from '#bridge/views/status'
+import { fromHex } from '#core/encoding/bytes'
+import { plotFolderName } from '#node/plots/plotStorage'
 import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms, setRoomAside } from './dataDirectory'
 import type { ServerOptions } from '../cli/options/options'
-import { printError, printLine } from '../../src/platform/server/output'
-import { removeWithRetry } from '../../src/platform/server/lockedFiles'
+import { printError, printLine } from '#platform/server/output'
+import { removeWithRetry } from '#platform/server/lockedFiles'
 
 /**
  * Returns whether this server may replace the room without asking its operator. An invitation-only

@@ -5,11 +5,11 @@
  * goodbye, and the server could then not recover the room (R14). This way the visitor holds one of
  * four votes, and blocks become final with or without it.
  */
-import type { ApiFailure, ApiResult } from '../../src/bridge/apiResult'
-import type { Hex } from '../../src/bridge/hex'
-import { practiceNodeName } from '../../src/bridge/social/practiceNodes'
-import type { PracticeNodesView } from '../../src/bridge/social/practiceNodes'
-import { AwakeClock } from '../../src/node/awakeClock'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { Hex } from '#bridge/hex'
+import { practiceNodeName } from '#bridge/social/practiceNodes'
+import type { PracticeNodesView } from '#bridge/social/practiceNodes'
+import { AwakeClock } from '#node/awakeClock'
 import type { ServerStudentPool } from '../classroom/simulated/studentPool'
 import type { ServerNode } from './serverNode'
 

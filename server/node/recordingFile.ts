@@ -1,9 +1,9 @@
 /** Implements `--record`, which writes every input of the node to a file, one per line. */
 import { createWriteStream, existsSync, mkdirSync, openSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { createRecorder } from '../../src/sim/engine/recording'
+import { createRecorder } from '#sim/engine/recording'
 import { StartError } from '../cli/startError'
-import { renameWithRetrySync } from '../../src/platform/server/lockedFiles'
+import { renameWithRetrySync } from '#platform/server/lockedFiles'
 
 /**
  * Streams lines to the file as they occur, so a killed server loses only the last few. An existing

@@ -1,8 +1,8 @@
 /** Checks the recovery options against the room, and warns about those that weaken finality. */
-import type { RoomRules } from '../../src/bridge/views/room'
-import { recoveryModeOf } from '../../src/core/consensus/recoveryMode'
-import type { Genesis } from '../../src/core/schema'
-import { FIRST_VERSION } from '../../src/core/state/version'
+import type { RoomRules } from '#bridge/views/room'
+import { recoveryModeOf } from '#core/consensus/recoveryMode'
+import type { Genesis } from '#core/schema'
+import { FIRST_VERSION } from '#core/state/version'
 import { StartError } from '../cli/startError'
 import type { ServerOptions } from '../cli/options/options'
 

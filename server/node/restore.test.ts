@@ -1,9 +1,9 @@
 /** Checks that a real single-validator server continues from a backup taken at any moment. */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
-import type { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { openNode } from './openNode'
 import { readOptions } from '../cli/options/options'
 import { openStore, startServer } from '../server'

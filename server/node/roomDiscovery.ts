@@ -1,9 +1,9 @@
 /** Finds a server's room for the commands and the library, which report failures as `StartError`. */
-import { fetchRoom, JoinError, parseServerAddress as parseAddress } from '../../src/library/discovery/fetchRoom'
-import type { Room } from '../../src/library/discovery/fetchRoom'
-import { findPinnedRoom } from '../../src/library/discovery/pinnedRoom'
-import type { PinnedRoom } from '../../src/library/discovery/pinnedRoom'
-import type { JoinOptions } from '../../src/library/joinOptions'
+import { fetchRoom, JoinError, parseServerAddress as parseAddress } from '#library/discovery/fetchRoom'
+import type { Room } from '#library/discovery/fetchRoom'
+import { findPinnedRoom } from '#library/discovery/pinnedRoom'
+import type { PinnedRoom } from '#library/discovery/pinnedRoom'
+import type { JoinOptions } from '#library/joinOptions'
 import { StartError } from '../cli/startError'
 import { version } from '../version'
 

@@ -2,12 +2,12 @@
  * Tests that the author of a script sees its faults, with the real sandbox and a real room.
  * @module-tag slow
  */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { readAgentOptions, runAgent } from '../cli/agent/agentCommand'
 import { readOptions } from '../cli/options/options'
 import { StartError } from '../cli/startError'

@@ -1,8 +1,8 @@
 /** Shows the author of an agent script what goes wrong in it, outside a browser. */
-import type { ScriptFailure } from '../../src/agent/script/view'
-import { formatScriptMessage } from '../../src/agent/script/message'
-import type { ScriptListener } from '../../src/agent/script/message'
-import { printError, printLine } from '../../src/platform/server/output'
+import type { ScriptFailure } from '#agent/script/view'
+import { formatScriptMessage } from '#agent/script/message'
+import type { ScriptListener } from '#agent/script/message'
+import { printError, printLine } from '#platform/server/output'
 import { StartError } from '../cli/startError'
 
 /** Failures that may only mean that the machine is busy. They are reported if they recur. */

@@ -3,9 +3,9 @@
  * later start then requires that passphrase.
  */
 import { getRandomValues, randomInt } from 'node:crypto'
-import { checkPassphrase, SEAL_RANDOM_BYTES } from '../../src/core/crypto/seal'
-import { changePassphrase, sealKey, unlockStore } from '../../src/node/storage/keyLock'
-import type { Identity, NodeStore } from '../../src/node/ports'
+import { checkPassphrase, SEAL_RANDOM_BYTES } from '#core/crypto/seal'
+import { changePassphrase, sealKey, unlockStore } from '#node/storage/keyLock'
+import type { Identity, NodeStore } from '#node/ports'
 import { StartError } from '../cli/startError'
 import type { ServerOptions } from '../cli/options/options'
 

@@ -1,9 +1,9 @@
 /** @module-tag slow */
 /** Tests a room whose voters are spread over two servers and have no direct links. */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { readOptions } from '../cli/options/options'
 import { startNode } from '../library/library'
 import { startServer } from '../server'

@@ -2,23 +2,17 @@
  * The interface through which the server uses a node. `NodeRuntime` satisfies it, and tests
  * substitute a fake.
  */
-import type { ApiResult } from '../../src/bridge/apiResult'
-import type { BlockCheck } from '../../src/bridge/chain/audit'
-import type { ChannelPage } from '../../src/bridge/apps/channels'
-import type {
-  AgentAccount,
-  AgentTrust,
-  CustomState,
-  DisputeList,
-  TransactionStatus
-} from '../../src/bridge/chain/lookups'
-import type { SpaceView } from '../../src/bridge/space'
-import type { BlockDetail } from '../../src/bridge/views/chain'
-import type { ListName, ListPage } from '../../src/bridge/views/lists'
-import type { MiningStatus } from '../../src/bridge/views/production'
-import type { Status } from '../../src/bridge/views/status'
-import type { NodeSlices } from '../../src/bridge/views/update'
-import type { FinalityView } from '../../src/node/views/finalityView'
+import type { ApiResult } from '#bridge/apiResult'
+import type { BlockCheck } from '#bridge/chain/audit'
+import type { ChannelPage } from '#bridge/apps/channels'
+import type { AgentAccount, AgentTrust, CustomState, DisputeList, TransactionStatus } from '#bridge/chain/lookups'
+import type { SpaceView } from '#bridge/space'
+import type { BlockDetail } from '#bridge/views/chain'
+import type { ListName, ListPage } from '#bridge/views/lists'
+import type { MiningStatus } from '#bridge/views/production'
+import type { Status } from '#bridge/views/status'
+import type { NodeSlices } from '#bridge/views/update'
+import type { FinalityView } from '#node/views/finalityView'
 
 export interface ServerNode {
   /** The genesis hash in lower-case hex. */

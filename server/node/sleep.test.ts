@@ -1,13 +1,13 @@
 /** @module-tag slow */
 /** Stops and continues a real server process, as a laptop's sleep does. */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
-import type { Status } from '../../src/bridge/views/status'
-import { findFreePort } from '../../src/platform/server/freePort'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import type { Status } from '#bridge/views/status'
+import { findFreePort } from '#platform/server/freePort'
 import { startNode } from '../library/library'
 import { scratchFolder } from '../testing/released'
 

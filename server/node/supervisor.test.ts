@@ -2,12 +2,12 @@
  * Tests a real server whose node is mocked to report a pause. restore.test.ts and src/sim cover
  * real pauses.
  */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
-import { NEW_ROOM_AFTER_MS, shouldStartNewRoom } from '../../src/node/recovery/newRoomPolicy'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { NEW_ROOM_AFTER_MS, shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
 import { MAX_AUTOMATIC_ROOMS, pruneAutomaticRooms } from './dataDirectory'
 import { forceRestart } from './forcedRestart'
 import { mayReplaceRoom } from './newRoom'
@@ -17,8 +17,8 @@ import { PauseReporter } from '../cli/pauseReporter'
 import { startServer } from '../server'
 import { supervise } from './supervisor'
 import { fakeStatus } from '../testing/fakeNode'
-import { decodeGenesis } from '../../src/core/chain/genesis'
-import { STRATEGY_SOCIAL } from '../../src/core/schema'
+import { decodeGenesis } from '#core/chain/genesis'
+import { STRATEGY_SOCIAL } from '#core/schema'
 import { findRoom } from './roomDiscovery'
 import { scratchFolder } from '../testing/released'
 

@@ -2,15 +2,15 @@
  * Watches one room for the operator. It reports when the room loses its quorum, forces a restart if
  * `--re-anchor` was given, and asks the server for a new room when one is needed.
  */
-import type { HostControls } from '../../src/node/runtime/classroom/classHost'
-import type { Status } from '../../src/bridge/views/status'
-import { shouldStartNewRoom } from '../../src/node/recovery/newRoomPolicy'
+import type { HostControls } from '#node/runtime/classroom/classHost'
+import type { Status } from '#bridge/views/status'
+import { shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
 import { forceRestart } from './forcedRestart'
 import { mayReplaceRoom } from './newRoom'
 import type { ServerOptions } from '../cli/options/options'
 import { PauseReporter } from '../cli/pauseReporter'
 import type { ServerNode } from './serverNode'
-import { printLine } from '../../src/platform/server/output'
+import { printLine } from '#platform/server/output'
 
 /** How often the room's status is read. */
 const WATCH_MS = 1000

@@ -1,6 +1,6 @@
 /** How a server's node behaves towards other agents. */
-import { personalityOf } from '../../src/core/social/personalities'
-import type { RuntimeOptions } from '../../src/node/runtime/nodeRuntime'
+import { personalityOf } from '#core/social/personalities'
+import type { RuntimeOptions } from '#node/runtime/nodeRuntime'
 
 /**
  * The server allies with anyone who asks, so an alliance must not buy its vote. The rational

@@ -1,10 +1,10 @@
 /** A fake node with fixed data, for testing the server without running consensus. */
-import type { BlockCheck } from '../../src/bridge/chain/audit'
-import type { BlockDetail, Candidate } from '../../src/bridge/views/chain'
-import type { MiningStatus } from '../../src/bridge/views/production'
-import type { Status } from '../../src/bridge/views/status'
-import type { NodeSlices } from '../../src/bridge/views/update'
-import { FinalWaiters } from '../../src/node/runtime/lookups/finalWaiters'
+import type { BlockCheck } from '#bridge/chain/audit'
+import type { BlockDetail, Candidate } from '#bridge/views/chain'
+import type { MiningStatus } from '#bridge/views/production'
+import type { Status } from '#bridge/views/status'
+import type { NodeSlices } from '#bridge/views/update'
+import { FinalWaiters } from '#node/runtime/lookups/finalWaiters'
 import type { ServerNode } from '../node/serverNode'
 import { version } from '../version'
 

@@ -1,6 +1,6 @@
 /** Helpers for the tests of the testnet. */
 import { onTestFinished } from 'vitest'
-import { machineSlowdown, scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { machineSlowdown, scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { startTestnet } from '../library/library'
 import type { Testnet, TestnetAccount, TestnetOptions } from '../library/library'
 

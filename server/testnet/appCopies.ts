@@ -1,8 +1,8 @@
 /** Records what each copy of an application makes of each action, so that they can be compared. */
-import type { ChannelMessage } from '../../src/bridge/apps/channels'
-import type { AppWatcher } from '../../src/library/app/openApp'
-import { StateMachine } from '../../src/library/app/stateMachine'
-import type { App, AppOptions } from '../../src/library/app/types'
+import type { ChannelMessage } from '#bridge/apps/channels'
+import type { AppWatcher } from '#library/app/openApp'
+import { StateMachine } from '#library/app/stateMachine'
+import type { App, AppOptions } from '#library/app/types'
 import { differ, firstDifference, outcomeRecorder } from './appDifference'
 import type { History } from './appDifference'
 import type { TestnetError } from './testnetError'

@@ -1,7 +1,7 @@
 /** Finds the first action at which two copies of an application differ, and says how. */
 import { createHash } from 'node:crypto'
-import type { ChannelMessage } from '../../src/bridge/apps/channels'
-import { stateToJson } from '../../src/library/app/stateJson'
+import type { ChannelMessage } from '#bridge/apps/channels'
+import { stateToJson } from '#library/app/stateJson'
 import { TestnetError } from './testnetError'
 
 /** A state whose JSON is longer than this is recorded only now and then, or a long channel would take quadratic time. */

@@ -2,8 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { decodeGenesis } from '../../src/core/chain/genesis'
-import { openLevelStore } from '../../src/platform/server/levelStore'
+import { decodeGenesis } from '#core/chain/genesis'
+import { openLevelStore } from '#platform/server/levelStore'
 import { lockChain, planChain, writeManifest } from './chainPlan'
 
 const IN_USE = { code: 'bad-data', message: expect.stringContaining('in use by another process') }

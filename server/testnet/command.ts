@@ -1,6 +1,6 @@
 /** `quorumble testnet`: runs `startTestnet` until the process is asked to stop. */
-import { RULES_VERSION } from '../../src/core/state/version'
-import { printError } from '../../src/platform/server/output'
+import { RULES_VERSION } from '#core/state/version'
+import { printError } from '#platform/server/output'
 import { refusedPortWarnings } from '../address/refusedPort'
 import { formatFlags, HELP_FLAG, readFlags } from '../cli/options/flags'
 import type { FlagTable } from '../cli/options/flags'

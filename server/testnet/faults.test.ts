@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import { FAMILIES } from '../../src/core/families/registry'
+import { FAMILIES } from '#core/families/registry'
 import { advance, balances, finalHeights, testnet, TESTNET_TEST } from '../testing/testnet'
 
 describe("a testnet's faults", TESTNET_TEST, () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { BlockEntry } from '../../src/core/chain/blockTree'
+import type { BlockEntry } from '#core/chain/blockTree'
 import { FinalChain } from './finalChain'
 
 /** Returns a tree whose final chain has these hashes, from height 0. */

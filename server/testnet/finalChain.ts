@@ -1,6 +1,6 @@
 /** Follows the final blocks of all validators, and detects any two that conflict. */
-import type { BlockEntry, BlockTree } from '../../src/core/chain/blockTree'
-import { toHex } from '../../src/core/encoding/bytes'
+import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
+import { toHex } from '#core/encoding/bytes'
 import { TestnetError } from './testnetError'
 import type { FinalBlock } from './types'
 

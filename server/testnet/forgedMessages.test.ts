@@ -3,13 +3,13 @@
  * @module-tag slow
  */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { Mempool } from '../../src/core/chain/mempool'
-import { PostPayload } from '../../src/core/channels/schema'
-import { fromHex, utf8 } from '../../src/core/encoding/bytes'
-import { encode } from '../../src/core/encoding/codec'
-import { fail } from '../../src/core/result'
-import { TRANSACTION_KINDS, TX_POST, TX_TRANSFER } from '../../src/core/transactions/dispatcher'
-import { ChannelQueries } from '../../src/node/runtime/lookups/channelQueries'
+import { Mempool } from '#core/chain/mempool'
+import { PostPayload } from '#core/channels/schema'
+import { fromHex, utf8 } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { fail } from '#core/result'
+import { TRANSACTION_KINDS, TX_POST, TX_TRANSFER } from '#core/transactions/dispatcher'
+import { ChannelQueries } from '#node/runtime/lookups/channelQueries'
 import { startNode, startTestnet } from '../library/library'
 
 vi.setConfig({ testTimeout: 180_000 })

@@ -2,10 +2,10 @@
  * Serves the page, the HTTP API and the relay for node 0. The port stays open while that node is
  * crashed, and the API then returns 503.
  */
-import '../../src/platform/server/polyfills'
+import '#platform/server/polyfills'
 import type { Registry } from 'prom-client'
-import type { Network } from '../../src/node/ports'
-import { createRelayNetwork } from '../../src/platform/server/relayNode'
+import type { Network } from '#node/ports'
+import { createRelayNetwork } from '#platform/server/relayNode'
 import { localHost } from '../address/hostAddresses'
 import { FrontServer } from '../http/frontServer'
 import { createHttpApi } from '../http/httpApi'

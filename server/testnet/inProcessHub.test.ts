@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { NetworkHandlers } from '../../src/node/ports'
-import { networkContract } from '../../src/platform/contract/networkContract'
-import { MAX_REQUEST_BYTES } from '../../src/platform/libp2p/limits'
+import type { NetworkHandlers } from '#node/ports'
+import { networkContract } from '#platform/contract/networkContract'
+import { MAX_REQUEST_BYTES } from '#platform/libp2p/limits'
 import { InProcessHub } from './inProcessHub'
 import { bridge } from './networkWrappers'
 

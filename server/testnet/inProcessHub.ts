@@ -2,9 +2,9 @@
  * Links every pair of peers in one process, with partitions and latency on demand. It needs no
  * handshake, so a link works from the moment that both ends have started or a partition heals.
  */
-import { RequestError } from '../../src/node/ports'
-import type { Delivery, Network, NetworkHandlers, PeerId, PeerLink, Topic } from '../../src/node/ports'
-import { MAX_GOSSIP_BYTES, MAX_REQUEST_BYTES, MAX_RESPONSE_BYTES } from '../../src/platform/libp2p/limits'
+import { RequestError } from '#node/ports'
+import type { Delivery, Network, NetworkHandlers, PeerId, PeerLink, Topic } from '#node/ports'
+import { MAX_GOSSIP_BYTES, MAX_REQUEST_BYTES, MAX_RESPONSE_BYTES } from '#platform/libp2p/limits'
 import { TaskQueue } from './taskQueue'
 
 /** The most messages in transit to one peer. Further ones are lost, as on a congested link. */

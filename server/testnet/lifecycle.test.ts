@@ -2,7 +2,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, it, vi } from 'vitest'
-import { NodeRuntime } from '../../src/node/runtime/nodeRuntime'
+import { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { startTestnet } from '../library/library'
 import type { Testnet } from '../library/library'
 import { advance, testnet, TESTNET_TEST } from '../testing/testnet'

@@ -1,6 +1,6 @@
 /** Builds the networks of a testnet's nodes out of plain adapters. */
-import type { Network } from '../../src/node/ports'
-import { CompositeNetwork } from '../../src/platform/network/compositeNetwork'
+import type { Network } from '#node/ports'
+import { CompositeNetwork } from '#platform/network/compositeNetwork'
 
 function override(network: Network, changes: Partial<Network>): Network {
   return {

@@ -1,8 +1,8 @@
 /** Describes what became of a transaction. */
-import { transactionId } from '../../src/core/crypto/signing'
-import { fromHex, toHex } from '../../src/core/encoding/bytes'
-import type { Transaction } from '../../src/core/schema'
-import { transactionContent } from '../../src/node/views/transactionContent'
+import { transactionId } from '#core/crypto/signing'
+import { fromHex, toHex } from '#core/encoding/bytes'
+import type { Transaction } from '#core/schema'
+import { transactionContent } from '#node/views/transactionContent'
 import { TestnetError } from './testnetError'
 import type { FullReceipt } from './types'
 

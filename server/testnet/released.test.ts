@@ -2,7 +2,7 @@
 /** Checks that the testnets of earlier releases resume from their data folders. */
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { scaledTimeout } from '../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { startTestnet } from '../library/library'
 import { fieldsOf, RELEASE_83BDF80B, RELEASE_A177DE3B, RELEASE_B312A0F4, RELEASE_DE6050D3 } from '../testing/released'
 import { advance, balances, TESTNET_TEST } from '../testing/testnet'

@@ -1,9 +1,9 @@
 /** Validates the options and arguments that a script passes to a testnet. */
 import { inspect } from 'node:util'
-import { CONFLICT_RULES } from '../../src/bridge/views/room'
-import type { ConflictRule } from '../../src/bridge/views/room'
-import { RULES_VERSION } from '../../src/core/state/version'
-import { expandHome } from '../../src/platform/server/homePath'
+import { CONFLICT_RULES } from '#bridge/views/room'
+import type { ConflictRule } from '#bridge/views/room'
+import { RULES_VERSION } from '#core/state/version'
+import { expandHome } from '#platform/server/homePath'
 import { LOG_LEVELS } from '../cli/nodeLog'
 import { warnOfUnknownOptions } from '../library/unknownOptions'
 import { badOption } from './testnetError'

@@ -10,7 +10,7 @@
  * slept. It never steps back: while it is ahead, it runs slightly slow on the monotonic clock.
  */
 import { setImmediate } from 'node:timers/promises'
-import type { Clock } from '../../src/node/clock'
+import type { Clock } from '#node/clock'
 
 /** How long tasks may run before the event loop gets a turn. */
 const SLICE_MS = 5

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, it, vi } from 'vitest'
-import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../../src/core/limits'
+import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '#core/limits'
 import { signTransaction } from '../library/library'
 import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet'
 

@@ -3,12 +3,12 @@
  * The public types of `startTestnet`. Amounts are whole numbers of thousandths of a unit, and keys
  * and hashes are hex-encoded, as in the HTTP API.
  */
-import type { FailureCode } from '../../src/bridge/failureCodes'
-import type { TransactionIntent } from '../../src/bridge/api'
-import type { ConflictRule } from '../../src/bridge/views/room'
-import type { TransactionContent } from '../../src/bridge/chain/transactionFields'
-import type { App } from '../../src/library/app/types'
-import type { RunningNode } from '../../src/library/runningNode'
+import type { FailureCode } from '#bridge/failureCodes'
+import type { TransactionIntent } from '#bridge/api'
+import type { ConflictRule } from '#bridge/views/room'
+import type { TransactionContent } from '#bridge/chain/transactionFields'
+import type { App } from '#library/app/types'
+import type { RunningNode } from '#library/runningNode'
 
 export interface TestnetOptions {
   /** The number of validators, from 1 to 32. The default is 4. */

@@ -3,10 +3,10 @@
  * in order.
  */
 import { parentPort } from 'node:worker_threads'
-import { packVerdicts, unpackChecks } from '../../src/core/crypto/checkBatch'
-import { VerificationCache } from '../../src/core/crypto/verificationCache'
-import { createSyncVerifier } from '../../src/core/crypto/verifier'
-import { createNodeFastVerifier } from '../../src/platform/crypto/nodeFast'
+import { packVerdicts, unpackChecks } from '#core/crypto/checkBatch'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createSyncVerifier } from '#core/crypto/verifier'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 

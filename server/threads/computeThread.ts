@@ -1,8 +1,8 @@
 /** Creates the worker thread to which the server offloads signature verification. */
 import { availableParallelism } from 'node:os'
-import { createComputeThread } from '../../src/core/crypto/computeThread'
-import type { ComputeThread } from '../../src/core/crypto/computeThread'
-import { workerThreadStarter } from '../../src/platform/server/workerThread'
+import { createComputeThread } from '#core/crypto/computeThread'
+import type { ComputeThread } from '#core/crypto/computeThread'
+import { workerThreadStarter } from '#platform/server/workerThread'
 
 /**
  * @returns null on a single-core machine, where a second thread would only compete with the main

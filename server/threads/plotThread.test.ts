@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
-import { plotSeedAt } from '../../src/agent/plotting'
-import { plotRoot } from '../../src/core/families/spacetime/plot'
-import { toHex } from '../../src/core/encoding/bytes'
-import { plotFolderName } from '../../src/node/plots/plotStorage'
+import { plotSeedAt } from '#agent/plotting'
+import { plotRoot } from '#core/families/spacetime/plot'
+import { toHex } from '#core/encoding/bytes'
+import { plotFolderName } from '#node/plots/plotStorage'
 import { ensurePlots, openServerPlots, startPlotThread } from './plotThread'
-import { PAGE_FUNCTION } from '../../src/core/plots/leafFunctions'
+import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 const owner = new Uint8Array(32).fill(7)
 const LEAVES = 1 << 13

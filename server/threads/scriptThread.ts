@@ -1,9 +1,9 @@
 /** Runs agent scripts outside the browser, in a sandbox on a worker thread. */
 import { Worker } from 'node:worker_threads'
-import { ScriptHost } from '../../src/platform/sandbox/scriptHost'
-import type { SandboxWorker } from '../../src/platform/sandbox/scriptHost'
-import type { SandboxMessage } from '../../src/platform/sandbox/serve'
-import { systemClock } from '../../src/platform/systemClock'
+import { ScriptHost } from '#platform/sandbox/scriptHost'
+import type { SandboxWorker } from '#platform/sandbox/scriptHost'
+import type { SandboxMessage } from '#platform/sandbox/serve'
+import { systemClock } from '#platform/systemClock'
 
 function spawn(): SandboxWorker {
   const worker = new Worker(new URL('./agentEntry.mjs', import.meta.url), { execArgv: [] })

@@ -2,8 +2,8 @@
  * Decides which transaction an agent must send to become or remain a member: first a registration,
  * then periodic heartbeats. The functions are pure, and the node submits the result.
  */
-import { AGENT_INVITED, AGENT_LEFT, AGENT_PENALISED } from '../core/schema'
-import type { AgentRecord } from '../core/schema'
+import { AGENT_INVITED, AGENT_LEFT, AGENT_PENALISED } from '#core/schema'
+import type { AgentRecord } from '#core/schema'
 
 export interface MembershipView {
   /** The agent's on-chain record, or null before registration. */

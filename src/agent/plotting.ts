@@ -2,9 +2,9 @@
  * Decides when an agent should automatically register a small plot, in rooms that use proof of
  * space. The functions are pure: the node computes the plot root and submits the transaction.
  */
-import { equalBytes } from '../core/encoding/bytes'
-import { AGENT_ACTIVE } from '../core/schema'
-import type { AgentRecord, Plot } from '../core/schema'
+import { equalBytes } from '#core/encoding/bytes'
+import { AGENT_ACTIVE } from '#core/schema'
+import type { AgentRecord, Plot } from '#core/schema'
 
 /**
  * The size of the proof-of-space plot that an agent registers automatically, in leaves. The plot

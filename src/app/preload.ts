@@ -3,7 +3,7 @@
  * Chromium never retries a module that failed to load, but a fetch can be repeated. So the files
  * are downloaded into the HTTP cache first and imported only when all of them have arrived.
  */
-import { LOAD_FAILURE_EVENT } from '../bridge/workers/client'
+import { LOAD_FAILURE_EVENT } from '#bridge/workers/client'
 import { fetchWithRetry } from './shell/fetchWithRetry'
 
 /** Files that are loaded or loading, by URL. A failed file is removed, so it is tried again. */

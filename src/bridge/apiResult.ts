@@ -1,5 +1,5 @@
 /** The result of a call whose failure reaches a user or a program. */
-import type { Result } from '../core/result'
+import type { Result } from '#core/result'
 import type { FailureCode } from './failureCodes'
 
 /** An expected failure. */

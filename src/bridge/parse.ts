@@ -1,6 +1,6 @@
 /** Parses untrusted data with a schema, and describes a mismatch in words. */
 import * as v from 'valibot'
-import type { Result } from '../core/result'
+import type { Result } from '#core/result'
 
 /** The most characters of a wrong value that a problem repeats. It is enough to recognise the value. */
 const MAX_QUOTED_LENGTH = 40

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { defaultName, nameAt } from '../agent/names'
+import { defaultName, nameAt } from '#agent/names'
 import { utf8 } from './encoding/bytes'
 import { MAX_NAME_BYTES } from './limits'
 import { checkName, nameFromBytes, nameToBytes } from './names'

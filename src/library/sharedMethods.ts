@@ -1,7 +1,7 @@
 /** The part of the public interface that full and light nodes share. */
-import type { ApiFailure, ApiResult } from '../bridge/apiResult'
-import type { TransactionStatus } from '../bridge/chain/lookups'
-import type { Status } from '../bridge/views/status'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { TransactionStatus } from '#bridge/chain/lookups'
+import type { Status } from '#bridge/views/status'
 import { followChannel } from './app/followChannel'
 import type { FollowChannel } from './app/followChannel'
 import { openApp } from './app/openApp'

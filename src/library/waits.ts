@@ -1,8 +1,8 @@
 /** The waits that both kinds of node offer. They end with a value or a failure, and never reject. */
-import type { ApiFailure, ApiResult } from '../bridge/apiResult'
-import type { FinalTransaction, TransactionStatus } from '../bridge/chain/lookups'
-import type { Status } from '../bridge/views/status'
-import type { Update } from '../bridge/views/update'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { FinalTransaction, TransactionStatus } from '#bridge/chain/lookups'
+import type { Status } from '#bridge/views/status'
+import type { Update } from '#bridge/views/update'
 import { badOption, STOPPED } from './failures'
 import type { NodeListeners } from './nodeListeners'
 import type { NodeFeed } from './nodeSource'

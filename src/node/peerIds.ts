@@ -4,7 +4,7 @@
  *
  * An Ed25519 peer id is the base58btc encoding of an identity multihash that wraps the public key.
  */
-import { equalBytes } from '../core/encoding/bytes'
+import { equalBytes } from '#core/encoding/bytes'
 
 const ALPHABET = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
 /** The length of an Ed25519 public key. */

@@ -4,8 +4,8 @@
  * Every adapter must pass its port's contract suite in src/platform/contract. Adapters treat
  * messages as opaque bytes; only `src/core` decodes them.
  */
-import type { ScriptRun, ScriptView } from '../agent/script/view'
-import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
+import type { ScriptRun, ScriptView } from '#agent/script/view'
+import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 
 /**
  * A libp2p peer id in text form (base58btc, `12D3Koo…`). It encodes the agent's Ed25519 public key,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { storeContract } from './contract/storeContract'
-import { EMPTY_BATCH } from '../node/ports'
+import { EMPTY_BATCH } from '#node/ports'
 import { MemoryDatabase, MemoryStore } from './memoryStore'
 
 const databases = new Map<string, MemoryDatabase>()

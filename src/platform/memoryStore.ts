@@ -2,12 +2,12 @@
  * An in-memory `NodeStore`, used in tests and when the browser denies storage. It meets the whole
  * contract except durability: closing the tab erases everything, including the key.
  */
-import { StoreError } from '../node/ports'
-import type { StoreUsage } from '../node/ports'
-import { BackendStore, NO_OWNER_RECORD } from '../node/storage/store/backendStore'
-import { MemoryTables } from '../node/storage/store/memoryTables'
-import type { OpenWatermark } from '../node/storage/store/watermarkStore'
-import type { StorageBackend, Step, Transaction } from '../node/storage/store/transaction'
+import { StoreError } from '#node/ports'
+import type { StoreUsage } from '#node/ports'
+import { BackendStore, NO_OWNER_RECORD } from '#node/storage/store/backendStore'
+import { MemoryTables } from '#node/storage/store/memoryTables'
+import type { OpenWatermark } from '#node/storage/store/watermarkStore'
+import type { StorageBackend, Step, Transaction } from '#node/storage/store/transaction'
 import { deepCopy } from './deepCopy'
 import { newWriterId } from './writerId'
 

@@ -1,4 +1,4 @@
-import type { Clock } from '../node/clock'
+import type { Clock } from '#node/clock'
 
 /** A `Clock` backed by the system time and timers. Works in a tab, a worker or a server. */
 export const systemClock: Clock = {

@@ -1,7 +1,7 @@
 /** Starts the worker that serves as a tab's compute thread. */
-import { hasOpaqueOrigin, TrustedWorker as Worker } from '../bridge/workers/trustedWorker'
-import { createComputeThread } from '../core/crypto/computeThread'
-import type { ComputeThread } from '../core/crypto/computeThread'
+import { hasOpaqueOrigin, TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
+import { createComputeThread } from '#core/crypto/computeThread'
+import type { ComputeThread } from '#core/crypto/computeThread'
 
 /**
  * @param waitForStart whether requests wait until the thread has started; see `createComputeThread`

@@ -1,12 +1,12 @@
 /** Creates a tab's initial identity, which consists of a random key and a name. */
-import { defaultName } from '../agent/names'
-import { publicKeyOf } from '../core/crypto/ed25519'
-import { checkName } from '../core/names'
-import type { Identity } from '../node/ports'
+import { defaultName } from '#agent/names'
+import { publicKeyOf } from '#core/crypto/ed25519'
+import { checkName } from '#core/names'
+import type { Identity } from '#node/ports'
 import { StartFailure } from './startFailure'
-import { isolate } from '../core/text/direction'
-import { checkDisplayName } from '../core/text/displayName'
-import { abbreviate } from '../core/text/graphemes'
+import { isolate } from '#core/text/direction'
+import { checkDisplayName } from '#core/text/displayName'
+import { abbreviate } from '#core/text/graphemes'
 
 /**
  * @param name the agent's name, or null to derive one from the key

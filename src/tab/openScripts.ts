@@ -2,12 +2,12 @@
  * Creates a tab's script sandbox. The node's worker spawns the sandbox worker itself, so neither
  * depends on the page's main thread.
  */
-import { TrustedWorker as Worker } from '../bridge/workers/trustedWorker'
-import type { ScriptRunner } from '../node/ports'
-import { ScriptHost } from '../platform/sandbox/scriptHost'
-import type { SandboxWorker } from '../platform/sandbox/scriptHost'
-import type { SandboxMessage } from '../platform/sandbox/serve'
-import { systemClock } from '../platform/systemClock'
+import { TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
+import type { ScriptRunner } from '#node/ports'
+import { ScriptHost } from '#platform/sandbox/scriptHost'
+import type { SandboxWorker } from '#platform/sandbox/scriptHost'
+import type { SandboxMessage } from '#platform/sandbox/serve'
+import { systemClock } from '#platform/systemClock'
 
 function spawn(): SandboxWorker {
   const worker = new Worker(new URL('../../workers/agent.worker.ts', import.meta.url), {

@@ -2,16 +2,16 @@
  * Implements `ProofApi`, which verifies proof files. It needs only the browser's signature
  * verifier, not a node or a network.
  */
-import type { CheckedProof, ProofApi } from '../bridge/api'
-import type { ApiResult } from '../bridge/apiResult'
-import { checkProof, signatureChecks } from '../core/proofs/checkProofFile'
-import { proofBacking } from '../core/proofs/proofBacking'
-import { parseProofFile } from '../core/proofs/proofFile'
-import { VerificationCache } from '../core/crypto/verificationCache'
-import { createPrefetch, createSyncVerifier } from '../core/crypto/verifier'
-import type { AsyncFastVerifier } from '../core/crypto/verifier'
-import { describeBacking } from '../node/views/backingSentences'
-import { proofStatement } from '../node/views/proofStatement'
+import type { CheckedProof, ProofApi } from '#bridge/api'
+import type { ApiResult } from '#bridge/apiResult'
+import { checkProof, signatureChecks } from '#core/proofs/checkProofFile'
+import { proofBacking } from '#core/proofs/proofBacking'
+import { parseProofFile } from '#core/proofs/proofFile'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createPrefetch, createSyncVerifier } from '#core/crypto/verifier'
+import type { AsyncFastVerifier } from '#core/crypto/verifier'
+import { describeBacking } from '#node/views/backingSentences'
+import { proofStatement } from '#node/views/proofStatement'
 
 const PARSE_ERROR_MESSAGES: Record<string, string> = {
   'not-json': 'This is not a proof file because it is not valid JSON. Paste the whole text, including the braces.',

@@ -2,7 +2,7 @@
  * Changes one field of a Byzantine node's message. The new value has the shape of one that the
  * protocol itself has sent, so the attack tests what a receiver checks and not how it parses.
  */
-import { Random } from '../sim/engine/random'
+import { Random } from '#sim/engine/random'
 import type { Protocol } from './protocol'
 
 /** The number of recent values remembered for each key. Older ones rarely mislead a receiver. */

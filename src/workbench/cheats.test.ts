@@ -5,10 +5,10 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
-import { assignmentOptions, parseAssignment } from '../bridge/workbench/assignment'
-import { exerciseOptions, findExercise } from '../bridge/workbench/exercises'
-import { openProtocolSandbox } from '../platform/sandbox/protocolSandbox'
-import { isSystemFile } from '../platform/server/systemFiles'
+import { assignmentOptions, parseAssignment } from '#bridge/workbench/assignment'
+import { exerciseOptions, findExercise } from '#bridge/workbench/exercises'
+import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
+import { isSystemFile } from '#platform/server/systemFiles'
 import { check } from './check'
 
 const FOLDER = new URL('testing/cheats/', import.meta.url)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { Fault } from '../bridge/workbench/workbench'
-import { nativeInterpreter } from '../platform/sandbox/testing/nativeInterpreter'
+import type { Fault } from '#bridge/workbench/workbench'
+import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { traceRun } from './check'
 
 const SERVER = readFileSync(new URL('../../public/protocols/exercises/once.solution.js', import.meta.url), 'utf8')

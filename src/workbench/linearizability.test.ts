@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Operation, Violation } from '../bridge/workbench/workbench'
-import { Random } from '../sim/engine/random'
+import type { Operation, Violation } from '#bridge/workbench/workbench'
+import { Random } from '#sim/engine/random'
 import { History } from './linearizability'
 
 /** Plays events such as "3 put x a1" and "4 get x" (requests), or "3 ok" and "4 ok a1" (replies), up to a violation. */

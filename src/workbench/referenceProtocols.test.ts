@@ -1,9 +1,9 @@
 /** Runs the reference protocols, and checks that the search finds the bugs that can be planted in them. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { plantBug, REFERENCE_PROTOCOLS } from '../bridge/workbench/referenceProtocols'
-import { DEFAULT_RUNS } from '../bridge/workbench/workbench'
-import { nativeInterpreter } from '../platform/sandbox/testing/nativeInterpreter'
+import { plantBug, REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
+import { DEFAULT_RUNS } from '#bridge/workbench/workbench'
+import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check, traceRun } from './check'
 
 /** The bugs that are found soon enough for the quick tier: one of each fault model. */

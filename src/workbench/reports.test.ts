@@ -4,8 +4,8 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
-import { openProtocolSandbox } from '../platform/sandbox/protocolSandbox'
-import { serveWorkbench } from '../platform/sandbox/serveWorkbench'
+import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
+import { serveWorkbench } from '#platform/sandbox/serveWorkbench'
 import { check, traceRun } from './check'
 import { Search } from './search'
 

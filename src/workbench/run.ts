@@ -1,5 +1,5 @@
 /** Runs a protocol through one scenario in virtual time. */
-import { WORKBENCH_LIMITS as LIMITS } from '../bridge/workbench/workbench'
+import { WORKBENCH_LIMITS as LIMITS } from '#bridge/workbench/workbench'
 import type {
   Fault,
   Operation,
@@ -8,9 +8,9 @@ import type {
   Step,
   TracedMessage,
   Violation
-} from '../bridge/workbench/workbench'
-import { timeOf } from '../bridge/workbench/workbenchText'
-import { EventQueue } from '../sim/engine/eventQueue'
+} from '#bridge/workbench/workbench'
+import { timeOf } from '#bridge/workbench/workbenchText'
+import { EventQueue } from '#sim/engine/eventQueue'
 import { Alterer } from './alter'
 import { Clients } from './clients'
 import { Clocks } from './clocks'

@@ -1,6 +1,6 @@
 /** Derives from a scenario what each instance starts a run with. */
-import { clientsOf, faultsAllowed, type Scenario } from '../bridge/workbench/workbench'
-import { Random } from '../sim/engine/random'
+import { clientsOf, faultsAllowed, type Scenario } from '#bridge/workbench/workbench'
+import { Random } from '#sim/engine/random'
 import type { RunSetup } from './guest'
 import { hashPair } from './network'
 import type { Protocol } from './protocol'

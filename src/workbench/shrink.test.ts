@@ -1,8 +1,8 @@
 /** Shrinking and the sentences for what it leaves, from scenarios with needless faults. */
 import { describe, expect, it } from 'vitest'
-import { ATTACKS } from '../bridge/workbench/workbench'
-import { fitsProtocol } from '../bridge/workbench/workbenchScenario'
-import { nativeInterpreter } from '../platform/sandbox/testing/nativeInterpreter'
+import { ATTACKS } from '#bridge/workbench/workbench'
+import { fitsProtocol } from '#bridge/workbench/workbenchScenario'
+import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check, traceRun } from './check'
 import { loadProtocol } from './protocol'
 import { runScenario } from './run'

@@ -3,7 +3,7 @@
  * build.
  */
 import { launch, type Browser } from 'puppeteer-core'
-import { browserProgram } from '../../../scripts/test/browserPrograms.mjs'
+import { browserProgram } from '#scripts/test/browserPrograms.mjs'
 import { scaleTimeout } from '../../support/wait'
 import { COMMAND_MS, LAPTOP, PHONE, type Device, type Driver } from './driver'
 

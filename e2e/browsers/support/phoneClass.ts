@@ -3,7 +3,7 @@
  * screen. One phone runs Firefox on a plain-http address, and the others run Chromium.
  */
 import { join } from 'node:path'
-import { root } from '../../../scripts/build/runCommand.mjs'
+import { root } from '#scripts/build/runCommand.mjs'
 import { Classroom, press } from '../../support/classroom'
 import { withReport } from '../../support/report'
 import { startServer } from '../../support/server'

@@ -2,7 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll } from 'vitest'
-import { root } from '../../../scripts/build/runCommand.mjs'
+import { root } from '#scripts/build/runCommand.mjs'
 import { startServer, type RunningServer } from '../../support/server'
 import { loadFactor } from '../../support/wait'
 import type { Engine } from './driver'

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { programFile } from '../../../scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms.mjs'
 import type { NodeStatus } from '../../support/node'
 import { waitFor } from '../../support/wait'
 import { PUBLIC_NAME } from './host'

@@ -3,23 +3,23 @@
  * Every transaction is valid in its state and every signature is real. Keys are derived from fixed
  * indices, so the bytes are the same on every machine.
  */
-import { DIGEST_HASH_BYTES } from '../../../src/core/limits'
-import { makeStateHeader } from '../../../src/core/light/stateHeader'
-import { compareBytes, fromHex, utf8 } from '../../../src/core/encoding/bytes'
-import type { BlockEntry } from '../../../src/core/chain/blockTree'
-import type { ChainRules } from '../../../src/core/chain/execute'
-import { Fallback } from '../../../src/core/consensus/fallback'
-import { signFallbackStatus } from '../../../src/core/consensus/fallbackMessages'
-import { decode } from '../../../src/core/encoding/codec'
-import { proveAgents } from '../../../src/core/proofs/agentRecords'
-import { branchOf } from '../../../src/core/proofs/merkleBranch'
-import { blockHashSubject } from '../../../src/core/proofs/blockWitness'
-import { AGENTS_PATH, prove } from '../../../src/core/proofs/prove'
-import { GOODBYE } from '../../../src/core/consensus/abstention'
-import { formatSubject } from '../../../src/core/proofs/subject'
-import type { Subject } from '../../../src/core/proofs/subject'
-import { assert } from '../../../src/core/result'
-import type { Result } from '../../../src/core/result'
+import { DIGEST_HASH_BYTES } from '#core/limits'
+import { makeStateHeader } from '#core/light/stateHeader'
+import { compareBytes, fromHex, utf8 } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import type { ChainRules } from '#core/chain/execute'
+import { Fallback } from '#core/consensus/fallback'
+import { signFallbackStatus } from '#core/consensus/fallbackMessages'
+import { decode } from '#core/encoding/codec'
+import { proveAgents } from '#core/proofs/agentRecords'
+import { branchOf } from '#core/proofs/merkleBranch'
+import { blockHashSubject } from '#core/proofs/blockWitness'
+import { AGENTS_PATH, prove } from '#core/proofs/prove'
+import { GOODBYE } from '#core/consensus/abstention'
+import { formatSubject } from '#core/proofs/subject'
+import type { Subject } from '#core/proofs/subject'
+import { assert } from '#core/result'
+import type { Result } from '#core/result'
 import {
   CustomPayload,
   POINTS_OFFSET,
@@ -30,30 +30,24 @@ import {
   State,
   VERDICT_APPROVE,
   VOTE_FINALISE
-} from '../../../src/core/schema'
-import type { Announce, Block, ClashEvidence, Transaction } from '../../../src/core/schema'
-import {
-  claimBytes,
-  fallbackPrepareBytes,
-  presenceBytes,
-  signOpinion,
-  signAbstention
-} from '../../../src/core/crypto/signing'
-import { batchesOf } from '../../../src/core/channels/batches'
-import { withSignatures } from '../../../src/core/channels/signedBatches'
-import { proveChannel } from '../../../src/core/channels/channelProof'
-import { channelId } from '../../../src/core/channels/schema'
-import { chunkOf, manifestOf, readManifest } from '../../../src/core/state/chunks'
-import { conflictAt } from '../../../src/core/state/conflicts'
-import { ledgerOf } from '../../../src/core/state/provedSpace'
-import { packWitness } from '../../../src/core/state/packedWitness'
-import { makeWitness } from '../../../src/core/state/witness'
-import { HeaderFeed } from '../../../src/node/lightServer/headerFeed'
-import { certificateFor, compose, TEST_TIME, voteFor } from '../../../src/core/testing/network'
-import { Room, TERMS } from '../../../src/core/testing/room'
-import { PROTOCOL_MAJOR } from '../../../src/core/encoding/wire'
-import type { MessageName, MessageOf } from '../../../src/core/encoding/wire'
-import type { TransactionName } from '../../../src/core/transactions/dispatcher'
+} from '#core/schema'
+import type { Announce, Block, ClashEvidence, Transaction } from '#core/schema'
+import { claimBytes, fallbackPrepareBytes, presenceBytes, signOpinion, signAbstention } from '#core/crypto/signing'
+import { batchesOf } from '#core/channels/batches'
+import { withSignatures } from '#core/channels/signedBatches'
+import { proveChannel } from '#core/channels/channelProof'
+import { channelId } from '#core/channels/schema'
+import { chunkOf, manifestOf, readManifest } from '#core/state/chunks'
+import { conflictAt } from '#core/state/conflicts'
+import { ledgerOf } from '#core/state/provedSpace'
+import { packWitness } from '#core/state/packedWitness'
+import { makeWitness } from '#core/state/witness'
+import { HeaderFeed } from '#node/lightServer/headerFeed'
+import { certificateFor, compose, TEST_TIME, voteFor } from '#core/testing/network'
+import { Room, TERMS } from '#core/testing/room'
+import { PROTOCOL_MAJOR } from '#core/encoding/wire'
+import type { MessageName, MessageOf } from '#core/encoding/wire'
+import type { TransactionName } from '#core/transactions/dispatcher'
 import type { RecordName } from './meanings'
 import {
   ZERO_BYTES,

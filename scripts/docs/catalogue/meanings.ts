@@ -4,9 +4,9 @@
  * and scripts/docs/generateCatalogue.test.ts checks the records. Transactions are described in
  * transactions.ts.
  */
-import { StateHeader, PackedSets } from '../../../src/core/light/schema'
-import { Claim, StateProof } from '../../../src/core/proofs/proofSchema'
-import { BlockWitness, PackedBlockWitness } from '../../../src/core/proofs/blockWitnessSchema'
+import { StateHeader, PackedSets } from '#core/light/schema'
+import { Claim, StateProof } from '#core/proofs/proofSchema'
+import { BlockWitness, PackedBlockWitness } from '#core/proofs/blockWitnessSchema'
 import {
   AgendaEntry,
   AgentRecord,
@@ -36,9 +36,9 @@ import {
   UnsignedTransaction,
   ValidatorEntry,
   ValidatorSets
-} from '../../../src/core/schema'
-import { PackedWitness, StateWitness } from '../../../src/core/state/witnessSchema'
-import type { MessageName } from '../../../src/core/encoding/wire'
+} from '#core/schema'
+import { PackedWitness, StateWitness } from '#core/state/witnessSchema'
+import type { MessageName } from '#core/encoding/wire'
 
 export interface Meaning {
   readonly what: string

@@ -2,7 +2,7 @@
  * Inspects SSZ schemas to list their fields and to map the bytes of an encoded value to those
  * fields.
  */
-import type { CatalogueField } from '../../../src/bridge/chain/catalogue'
+import type { CatalogueField } from '#bridge/chain/catalogue'
 import {
   ByteListType,
   ByteVectorType,
@@ -12,7 +12,7 @@ import {
   ListCompositeType,
   UintBigintType,
   UintNumberType
-} from '../../../src/core/encoding/ssz'
+} from '#core/encoding/ssz'
 
 /** The size properties of an SSZ type. */
 interface Sized {

@@ -2,12 +2,12 @@
  * The catalogue's description and example of each transaction kind. The compiler checks that every
  * kind has both.
  */
-import { compareBytes, utf8 } from '../../../src/core/encoding/bytes'
-import type { BlockEntry } from '../../../src/core/chain/blockTree'
-import { MEMBERSHIP_INVITED } from '../../../src/core/consensus/validatorSet'
-import { plotOf } from '../../../src/core/families/spacetime/testing/spaceNetwork'
-import { nameToBytes } from '../../../src/core/names'
-import { assert } from '../../../src/core/result'
+import { compareBytes, utf8 } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { MEMBERSHIP_INVITED } from '#core/consensus/validatorSet'
+import { plotOf } from '#core/families/spacetime/testing/spaceNetwork'
+import { nameToBytes } from '#core/names'
+import { assert } from '#core/result'
 import {
   AGENT_LEFT,
   ConfigurePayload,
@@ -25,16 +25,16 @@ import {
   UpgradePayload,
   VOTE_FINALISE,
   VoteEvidencePayload
-} from '../../../src/core/schema'
-import type { Transaction } from '../../../src/core/schema'
-import { blockHash, proposalBytes, transactionId } from '../../../src/core/crypto/signing'
-import { RECOVERABLE_PARAMETERS } from '../../../src/core/chain/genesis'
-import { PAGE_FUNCTION } from '../../../src/core/plots/leafFunctions'
-import { ALLIANCE_PURPOSES } from '../../../src/core/state/alliances'
-import { CONFLICT_DIVERGENT, conflictAt } from '../../../src/core/state/conflicts'
-import { memeId } from '../../../src/core/state/memes'
-import { HIGHEST_UPGRADE } from '../../../src/core/state/version'
-import { poll, POLL_ASK } from '../../../src/core/state/poll'
+} from '#core/schema'
+import type { Transaction } from '#core/schema'
+import { blockHash, proposalBytes, transactionId } from '#core/crypto/signing'
+import { RECOVERABLE_PARAMETERS } from '#core/chain/genesis'
+import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
+import { ALLIANCE_PURPOSES } from '#core/state/alliances'
+import { CONFLICT_DIVERGENT, conflictAt } from '#core/state/conflicts'
+import { memeId } from '#core/state/memes'
+import { HIGHEST_UPGRADE } from '#core/state/version'
+import { poll, POLL_ASK } from '#core/state/poll'
 import {
   checkTransaction,
   TX_CONFIGURE,
@@ -50,10 +50,10 @@ import {
   TX_VOTE_EVIDENCE,
   TX_UPGRADE,
   TX_WITHDRAW
-} from '../../../src/core/transactions/dispatcher'
-import { compose, makeBlock, signerAt, voteFor } from '../../../src/core/testing/network'
-import { Room } from '../../../src/core/testing/room'
-import type { TransactionName } from '../../../src/core/transactions/dispatcher'
+} from '#core/transactions/dispatcher'
+import { compose, makeBlock, signerAt, voteFor } from '#core/testing/network'
+import { Room } from '#core/testing/room'
+import type { TransactionName } from '#core/transactions/dispatcher'
 import type { Meaning } from './meanings'
 
 export const TRANSACTION_MEANINGS: Record<TransactionName, Meaning> = {

@@ -1,6 +1,6 @@
 /** Captures the states of the lab for `npm run screenshots`. */
 import type { BrowserContext } from 'playwright-core'
-import { openPage } from '../../../e2e/support/page'
+import { openPage } from '#e2e/support/page'
 import type { Camera } from './camera'
 
 const RUN_QUERY = 'r=midnight.lowestHash&s=7'

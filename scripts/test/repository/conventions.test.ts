@@ -166,7 +166,7 @@ describe('source conventions', () => {
       .filter(path => !['src/sim/cli/main.ts', 'src/sim/cli/fuzz.ts'].includes(path))
       .flatMap(path => [
         ...read(path).matchAll(
-          /^(?:import(?! type)|export(?! type)) [^'\n]*?from '([^.'][^']*)'|^import '([^.'][^']*)'|\bimport\('([^.'][^']*)'\)/gm
+          /^(?:import(?! type)|export(?! type)) [^'\n]*?from '([^.#'][^']*)'|^import '([^.#'][^']*)'|\bimport\('([^.#'][^']*)'\)/gm
         )
       ])
       .map(([, from, bare, lazy]) => (from ?? bare ?? lazy)!)

@@ -7,8 +7,8 @@ import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, expect, it } from 'vitest'
-import { readOptions } from '../../../server/cli/options/options'
-import { STOP_TIMEOUT_MS } from '../../../server/cli/process/shutdown'
+import { readOptions } from '#server/cli/options/options'
+import { STOP_TIMEOUT_MS } from '#server/cli/process/shutdown'
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
 const { bin, engines } = JSON.parse(read('package.json')) as { bin: Record<string, string>; engines: { node: string } }

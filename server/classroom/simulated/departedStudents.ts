@@ -5,8 +5,8 @@
  */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Hex } from '../../../src/bridge/hex'
-import { removeWithRetry } from '../../../src/platform/server/lockedFiles'
+import type { Hex } from '#bridge/hex'
+import { removeWithRetry } from '#platform/server/lockedFiles'
 
 /**
  * A database is deleted once the room has finalised this many blocks without its student. This is

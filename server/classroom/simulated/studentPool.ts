@@ -4,19 +4,19 @@
  */
 import { getRandomValues } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ClassReply, ClassUpdate } from '../../../src/bridge/classroom/classroom'
-import type { Hex } from '../../../src/bridge/hex'
-import type { SimulationView } from '../../../src/bridge/classroom/simulatedStudents'
-import type { Status } from '../../../src/bridge/views/status'
-import { publicKeyOf } from '../../../src/core/crypto/ed25519'
-import { toHex } from '../../../src/core/encoding/bytes'
-import { MAX_SIMULATED_STUDENTS } from '../../../src/node/runtime/classroom/simulatedClass'
-import type { StudentPool } from '../../../src/node/runtime/classroom/simulatedClass'
+import type { ClassReply, ClassUpdate } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import type { SimulationView } from '#bridge/classroom/simulatedStudents'
+import type { Status } from '#bridge/views/status'
+import { publicKeyOf } from '#core/crypto/ed25519'
+import { toHex } from '#core/encoding/bytes'
+import { MAX_SIMULATED_STUDENTS } from '#node/runtime/classroom/simulatedClass'
+import type { StudentPool } from '#node/runtime/classroom/simulatedClass'
 import type { ServerNode } from '../../node/serverNode'
 import type { StudentThread, StudentThreadEvents } from '../../threads/studentThread'
 import { DepartedStudents } from './departedStudents'
 import type { FromThread, StudentRoom, ToThread } from './threadMessages'
-import { printError } from '../../../src/platform/server/output'
+import { printError } from '#platform/server/output'
 
 /** How often the pool checks whether the room needs its departed students. */
 const WATCH_MS = 1000

@@ -1,7 +1,7 @@
 /** The messages between the server's main thread and a thread that runs simulated students. */
-import type { ClassUpdate } from '../../../src/bridge/classroom/classroom'
-import type { Hex } from '../../../src/bridge/hex'
-import type { Identity } from '../../../src/node/ports'
+import type { ClassUpdate } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import type { Identity } from '#node/ports'
 import type { Room } from '../../node/roomDiscovery'
 
 /** The data with which the thread starts. */

@@ -3,10 +3,10 @@
  * browser, or a light node.
  */
 import { basename, join } from 'node:path'
-import { parseConfig } from '../../../src/agent/config/toml'
-import type { AgentProgram } from '../../../src/agent/config/config'
-import { MAX_NAME_BYTES } from '../../../src/core/limits'
-import { checkDisplayName } from '../../../src/core/text/displayName'
+import { parseConfig } from '#agent/config/toml'
+import type { AgentProgram } from '#agent/config/config'
+import { MAX_NAME_BYTES } from '#core/limits'
+import { checkDisplayName } from '#core/text/displayName'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
 import type { Environment, FlagTable, FlagValues } from '../options/flags'
 import { runLightAgent } from './lightAgent'
@@ -17,8 +17,8 @@ import type { LightPeerOptions } from '../../node/lightPeer'
 import { openPeer } from '../../node/peer'
 import { readTextFile } from '../textFile'
 import { requireUserFolder } from '../userFolder'
-import { expandHome } from '../../../src/platform/server/homePath'
-import { printError, printLine } from '../../../src/platform/server/output'
+import { expandHome } from '#platform/server/homePath'
+import { printError, printLine } from '#platform/server/output'
 
 /** Accepts a trailing `.txt`, because Notepad appends it and Windows hides it from the user. */
 const TOML_FILE = /\.toml(?:\.txt)?$/i

@@ -1,8 +1,8 @@
 /** Runs the light node of `quorumble agent --role light`, and prints what it verifies. */
-import type { FinalHead } from '../../../src/bridge/views/light'
-import { finalHeads } from '../../../src/library/lightNodeHandle'
-import type { LightRuntime } from '../../../src/node/runtime/light/lightRuntime'
-import { printError, printLine } from '../../../src/platform/server/output'
+import type { FinalHead } from '#bridge/views/light'
+import { finalHeads } from '#library/lightNodeHandle'
+import type { LightRuntime } from '#node/runtime/light/lightRuntime'
+import { printError, printLine } from '#platform/server/output'
 import { openLightPeer } from '../../node/lightPeer'
 import type { LightPeerOptions } from '../../node/lightPeer'
 import { printEvents, printLog } from '../nodeLog'

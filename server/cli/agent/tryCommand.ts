@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join, resolve, sep } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { PRESETS } from '../../../src/agent/config/presets'
+import { PRESETS } from '#agent/config/presets'
 import {
   contestProgress,
   DEFAULT_CONTEST,
@@ -14,16 +14,16 @@ import {
   MAX_SEEDS,
   presetEntrant,
   runContest
-} from '../../../src/bridge/contest/contest'
-import type { ContestSettings, Entrant, EntrantResults } from '../../../src/bridge/contest/contest'
-import { agentPartOf, readEntrants } from '../../../src/bridge/contest/contestEntrants'
-import type { AgentFile } from '../../../src/bridge/contest/contestEntrants'
-import { createNodeFastVerifier } from '../../../src/platform/crypto/nodeFast'
-import { expandHome } from '../../../src/platform/server/homePath'
-import { playContestRoom } from '../../../src/sim/workloads/contestRoom'
+} from '#bridge/contest/contest'
+import type { ContestSettings, Entrant, EntrantResults } from '#bridge/contest/contest'
+import { agentPartOf, readEntrants } from '#bridge/contest/contestEntrants'
+import type { AgentFile } from '#bridge/contest/contestEntrants'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
+import { expandHome } from '#platform/server/homePath'
+import { playContestRoom } from '#sim/workloads/contestRoom'
 import { DIST } from '../../server'
 import { openScripts } from '../../threads/scriptThread'
-import { isHiddenFile } from '../../../src/platform/server/systemFiles'
+import { isHiddenFile } from '#platform/server/systemFiles'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
 import type { FlagTable } from '../options/flags'
 import { StartError } from '../startError'

@@ -1,7 +1,7 @@
 /** Prints the results of `quorumble try` for a person, a program or a spreadsheet. */
-import { replayCommand } from '../../../src/bridge/contest/contest'
-import type { ContestSettings, Entrant, EntrantResults } from '../../../src/bridge/contest/contest'
-import { describeProblem } from '../../../src/bridge/contest/contestEntrants'
+import { replayCommand } from '#bridge/contest/contest'
+import type { ContestSettings, Entrant, EntrantResults } from '#bridge/contest/contest'
+import { describeProblem } from '#bridge/contest/contestEntrants'
 import {
   contestRecords,
   contestTable,
@@ -9,9 +9,9 @@ import {
   hasClearLead,
   MIN_SEEDS_FOR_MARGIN,
   rankEntrants
-} from '../../../src/bridge/contest/contestRanking'
-import { toCsv } from '../../../src/bridge/text/csv'
-import { printError, printLine } from '../../../src/platform/server/output'
+} from '#bridge/contest/contestRanking'
+import { toCsv } from '#bridge/text/csv'
+import { printError, printLine } from '#platform/server/output'
 
 export type OutputFormat = 'text' | 'json' | 'csv'
 

@@ -2,12 +2,12 @@
  * Grades one student's upload for Gradescope. Its time limit may end the command at any moment, so the stages with the
  * fewest attacks run first, and results.json always holds the points that have been earned so far.
  */
-import { hasFailed, sumOfPoints } from '../../../src/bridge/workbench/stages'
-import type { Stage } from '../../../src/bridge/workbench/stages'
-import type { Attack, CheckResult } from '../../../src/bridge/workbench/workbench'
-import type { WorkbenchClient } from '../../../src/bridge/workbench/workbenchClient'
-import { renameWithRetry } from '../../../src/platform/server/lockedFiles'
-import { asOneLine, printLine } from '../../../src/platform/server/output'
+import { hasFailed, sumOfPoints } from '#bridge/workbench/stages'
+import type { Stage } from '#bridge/workbench/stages'
+import type { Attack, CheckResult } from '#bridge/workbench/workbench'
+import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+import { renameWithRetry } from '#platform/server/lockedFiles'
+import { asOneLine, printLine } from '#platform/server/output'
 import { searchStage } from '../../library/protocolGrade'
 import type { FinishedSearches, Grade } from '../../library/protocolGrade'
 import type { Search } from '../../library/protocolOptions'

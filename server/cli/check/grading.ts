@@ -1,7 +1,7 @@
 /** Grades the files of one student, who gets one score however many protocols they hand in. */
-import type { CheckProgress, CheckResult } from '../../../src/bridge/workbench/workbench'
-import type { WorkbenchClient } from '../../../src/bridge/workbench/workbenchClient'
-import { failedCheck } from '../../../src/bridge/workbench/workbenchScenario'
+import type { CheckProgress, CheckResult } from '#bridge/workbench/workbench'
+import type { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+import { failedCheck } from '#bridge/workbench/workbenchScenario'
 import { gradeOf } from '../../library/protocolGrade'
 import type { FinishedSearches, Grade } from '../../library/protocolGrade'
 import type { Search } from '../../library/protocolOptions'

@@ -1,7 +1,7 @@
 /** Parses the command line of `quorumble mine`. */
-import type { ScanName } from '../../../src/bridge/space'
-import { SCAN_MODES } from '../../../src/node/plots/sampling'
-import { expandHome } from '../../../src/platform/server/homePath'
+import type { ScanName } from '#bridge/space'
+import { SCAN_MODES } from '#node/plots/sampling'
+import { expandHome } from '#platform/server/homePath'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
 import type { FlagTable } from '../options/flags'
 import { LOG_FLAG, readLogLevel } from '../nodeLog'

@@ -2,7 +2,7 @@
  * Parses and validates the JSON settings file of `quorumble mine`. The eleven setting names come
  * from the original design of the proof-of-space miner.
  */
-import { cleanPastedHex } from '../../../src/core/encoding/pastedText'
+import { cleanPastedHex } from '#core/encoding/pastedText'
 import { parseSettingsJson } from '../options/settingsJson'
 import { StartError } from '../startError'
 

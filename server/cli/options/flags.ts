@@ -2,10 +2,10 @@
  * Derives a command's argument parser, environment lookup and help text from one table of flags.
  */
 import { parseArgs } from 'node:util'
-import { expandHome } from '../../../src/platform/server/homePath'
-import { printError } from '../../../src/platform/server/output'
-import { argumentErrorMessage } from '../../../src/sim/cli/argumentErrors'
-import { findConsumedFlag } from '../../../src/sim/cli/consumedFlags'
+import { expandHome } from '#platform/server/homePath'
+import { printError } from '#platform/server/output'
+import { argumentErrorMessage } from '#sim/cli/argumentErrors'
+import { findConsumedFlag } from '#sim/cli/consumedFlags'
 import { StartError } from '../startError'
 
 export type Environment = Readonly<Record<string, string | undefined>>

@@ -1,11 +1,11 @@
 /** Parses the value of each server option. Every error states the cause and the remedy. */
 import { domainToASCII } from 'node:url'
-import { CONFLICT_RULES } from '../../../src/bridge/views/room'
-import type { ConflictRule } from '../../../src/bridge/views/room'
-import { RECOVERY_MODES } from '../../../src/core/consensus/recoveryMode'
-import type { RecoveryMode } from '../../../src/core/consensus/recoveryMode'
-import { DEFAULT_COMMITTEE_SIZE, MAX_AGENT_SPACE_BYTES, MAX_VALIDATORS, PLOT_BYTES } from '../../../src/core/limits'
-import { cleanPastedHex } from '../../../src/core/encoding/pastedText'
+import { CONFLICT_RULES } from '#bridge/views/room'
+import type { ConflictRule } from '#bridge/views/room'
+import { RECOVERY_MODES } from '#core/consensus/recoveryMode'
+import type { RecoveryMode } from '#core/consensus/recoveryMode'
+import { DEFAULT_COMMITTEE_SIZE, MAX_AGENT_SPACE_BYTES, MAX_VALIDATORS, PLOT_BYTES } from '#core/limits'
+import { cleanPastedHex } from '#core/encoding/pastedText'
 import { StartError } from '../startError'
 
 export interface FamilyOption {

@@ -2,8 +2,8 @@
  * Parses the server's options from flags and environment variables. A flag takes precedence, and
  * each error states the cause and the remedy.
  */
-import type { ConflictRule } from '../../../src/bridge/views/room'
-import type { RecoveryMode } from '../../../src/core/consensus/recoveryMode'
+import type { ConflictRule } from '#bridge/views/room'
+import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import { readPublicUrl } from '../../address/publicUrl'
 import type { IceServerSetting } from '../../http/iceServers'
 import { readFlags } from './flags'

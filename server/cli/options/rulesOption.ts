@@ -1,11 +1,5 @@
 /** The `--rules` option, with which an operator creates a room that nodes of earlier releases can join. */
-import {
-  featuresOf,
-  FIRST_VERSION,
-  HIGHEST_UPGRADE,
-  RULES_VERSION,
-  STATE_VERSION
-} from '../../../src/core/state/version'
+import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { StartError } from '../startError'
 
 /** Each release that introduced rules, with the newest rules that it supports. */

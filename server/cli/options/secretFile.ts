@@ -1,7 +1,7 @@
 /** Reads a secret from the first line of a file that an environment variable names. */
 import { readFileSync, statSync } from 'node:fs'
-import { plainTextOf } from '../../../src/bridge/text/fileText'
-import { expandHome } from '../../../src/platform/server/homePath'
+import { plainTextOf } from '#bridge/text/fileText'
+import { expandHome } from '#platform/server/homePath'
 import { StartError } from '../startError'
 
 /** Maximum size of a secret's file. Only the first line is used, but notes may follow it. */

@@ -1,5 +1,5 @@
 /** The server's flags and environment variables, and the help that is derived from them. */
-import { RULES_VERSION } from '../../../src/core/state/version'
+import { RULES_VERSION } from '#core/state/version'
 import { formatFlags, HELP_FLAG } from './flags'
 import type { FlagTable } from './flags'
 import { LOG_FLAG } from '../nodeLog'

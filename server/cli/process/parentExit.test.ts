@@ -8,8 +8,8 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { root } from '../../../scripts/build/runCommand.mjs'
-import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
+import { root } from '#scripts/build/runCommand.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 
 const eventually = { timeout: scaledTimeout(90_000), interval: 50 }
 /** Prints its verdict after the watch has had a turn without the parent. */

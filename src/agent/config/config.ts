@@ -2,8 +2,8 @@
  * The parsed agent configuration and its defaults. All numbers are integers: ratios are in
  * permille, amounts in thousandths of a unit and times in milliseconds.
  */
-import { MAX_BLOCK_BYTES } from '../../core/limits'
-import type { Personality, PersonalityType } from '../../core/social/personalities'
+import { MAX_BLOCK_BYTES } from '#core/limits'
+import type { Personality, PersonalityType } from '#core/social/personalities'
 
 export const MEME_STRATEGIES = ['template', 'targeted', 'trending', 'remix', 'experimental', 'adaptive'] as const
 export type MemeStrategy = (typeof MEME_STRATEGIES)[number]

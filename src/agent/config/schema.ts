@@ -6,9 +6,9 @@
  * In memory, ratios and amounts are integer thousandths and times are integer milliseconds. In a
  * file they are decimals with at most three places.
  */
-import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../../core/limits'
-import type { Personality, PersonalityType } from '../../core/social/personalities'
-import { PERSONALITY_TYPES } from '../../core/social/personalities'
+import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#core/limits'
+import type { Personality, PersonalityType } from '#core/social/personalities'
+import { PERSONALITY_TYPES } from '#core/social/personalities'
 import { MEME_STRATEGIES, RELATIONSHIP_STRATEGIES } from './config'
 import type { MemeStrategy, ProducerConfig, RelationshipStrategy } from './config'
 

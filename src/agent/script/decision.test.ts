@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { personalityOf } from '../../core/social/personalities'
+import { personalityOf } from '#core/social/personalities'
 import {
   validateDecision,
   MAX_HELD_BACK,

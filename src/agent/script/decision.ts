@@ -3,12 +3,12 @@
  * field is checked against the user's limits. One invalid field rejects the whole decision. The
  * node still validates every transaction that a valid decision requests.
  */
-import type { ConflictChoice } from '../../bridge/social/conflicts'
-import type { ReactionName } from '../../bridge/social/memes'
-import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
-import type { Personality } from '../../core/social/personalities'
+import type { ConflictChoice } from '#bridge/social/conflicts'
+import type { ReactionName } from '#bridge/social/memes'
+import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limits'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import type { Personality } from '#core/social/personalities'
 
 export const ORDERINGS = ['fee', 'age', 'own', 'small'] as const
 export type Ordering = (typeof ORDERINGS)[number]

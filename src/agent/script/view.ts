@@ -4,8 +4,8 @@
  * hashes are hex. Dry runs use the same shape for past heights.
  */
 
-import type { ConflictChoice, SeenConflict } from '../../bridge/social/conflicts'
-import type { Personality } from '../../core/social/personalities'
+import type { ConflictChoice, SeenConflict } from '#bridge/social/conflicts'
+import type { Personality } from '#core/social/personalities'
 
 /**
  * The heap limit for one script call. The view and the built-in objects use about a third of a MiB

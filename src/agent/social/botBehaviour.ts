@@ -2,10 +2,10 @@
  * Decides what a bot does at one height. A bot has no memory of its own: how others have treated it
  * is on the chain, so it behaves the same after a restart. It spends nothing.
  */
-import type { TransactionIntent } from '../../bridge/api'
-import type { MemeDraft } from '../../bridge/social/memes'
-import type { CastMember } from '../../bridge/social/practiceNodes'
-import { MAX_REACTIONS } from '../../core/limits'
+import type { TransactionIntent } from '#bridge/api'
+import type { MemeDraft } from '#bridge/social/memes'
+import type { CastMember } from '#bridge/social/practiceNodes'
+import { MAX_REACTIONS } from '#core/limits'
 import { termsFor } from '../allies'
 import { DEFAULT_CONFIG } from '../config/config'
 import { opinionIntents } from './conflictOpinion'

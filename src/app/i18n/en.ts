@@ -5,7 +5,7 @@
 import type { StartStep } from '../session/node/tabNode.svelte'
 import { duration } from '../ui/format'
 import { ANY_FAMILY, FAMILIES } from './room/families'
-import { isolate } from '../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 export const plural = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`
 /** Joins names into a list: `Moth`, `Moth and Fern`, or `Moth, Fern and 3 more`. */

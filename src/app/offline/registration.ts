@@ -1,5 +1,5 @@
 /** Installs the service worker that keeps the lab and the lessons available offline. */
-import { trustedWorkerUrl } from '../../bridge/workers/trustedWorker'
+import { trustedWorkerUrl } from '#bridge/workers/trustedWorker'
 
 /** The worker downloads the whole build, so it starts once the first screen has had the network. */
 const REGISTRATION_DELAY_MS = 3000

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { INTENT_SPECS } from '../../node/intents/intents'
+import { INTENT_SPECS } from '#node/intents/intents'
 import { createConsoleApi } from './consoleApi'
 import type { Session } from './session.svelte'
 

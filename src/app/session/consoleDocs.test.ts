@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { INTENT_SPECS } from '../../node/intents/intents'
+import { INTENT_SPECS } from '#node/intents/intents'
 import { createConsoleApi } from './consoleApi'
 import type { Session } from './session.svelte'
 

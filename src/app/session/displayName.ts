@@ -2,7 +2,7 @@
  * Remembers the name that this tab's user typed. The node knows only the on-chain name, which may
  * be shorter, and a class shows the full one.
  */
-import { onChainName } from '../../core/text/displayName'
+import { onChainName } from '#core/text/displayName'
 import { browserStorage } from './browserStorage'
 
 const STORAGE_KEY = 'quorumble.displayName'

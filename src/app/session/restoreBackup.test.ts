@@ -4,16 +4,16 @@
  */
 import 'fake-indexeddb/auto'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { NO_SERVER } from './bootstrap'
 import { AgentPrograms } from './node/agentPrograms'
 import { TabNode } from './node/tabNode.svelte'
 import { Settings } from './settings.svelte'
 import { fakeStorage } from '../testing/fakeStorage'
-import { exportNode } from '../../node/runtime/storage/nodeFile'
-import { storedIdentity } from '../../node/storage/storedIdentity'
-import { NodeService } from '../../tab/nodeService'
-import { openSlotStore } from '../../tab/storage/openStore'
+import { exportNode } from '#node/runtime/storage/nodeFile'
+import { storedIdentity } from '#node/storage/storedIdentity'
+import { NodeService } from '#tab/nodeService'
+import { openSlotStore } from '#tab/storage/openStore'
 
 const POLL = { timeout: scaledTimeout(45_000), interval: 100 }
 

@@ -2,7 +2,7 @@
  * Connects the node's worker to WebRTC, which is available only on the main thread. No other file
  * in the app may import the WebRTC broker.
  */
-import { serveRtc } from '../../platform/browser/rtcBroker'
+import { serveRtc } from '#platform/browser/rtcBroker'
 
 /** A WebRTC broker that serves one node worker. */
 export interface RtcWire {

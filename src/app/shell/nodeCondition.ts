@@ -2,10 +2,10 @@
  * Picks the most serious problem of the running node, so that the banner can show the user one
  * cause and one next step.
  */
-import type { ChainView } from '../../bridge/views/chain'
-import type { StorageView, ValidationView } from '../../bridge/views/diagnostics'
-import type { PeerView } from '../../bridge/views/network'
-import type { Status, SyncingView } from '../../bridge/views/status'
+import type { ChainView } from '#bridge/views/chain'
+import type { StorageView, ValidationView } from '#bridge/views/diagnostics'
+import type { PeerView } from '#bridge/views/network'
+import type { Status, SyncingView } from '#bridge/views/status'
 import type { LinkProblem } from '../features/connection/diagnoseServerLink'
 import type { ServerLink } from '../features/connection/serverLink.svelte'
 

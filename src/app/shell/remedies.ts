@@ -2,8 +2,8 @@
  * Chooses the buttons to offer when the running node has a problem. It offers only actions that
  * help, and none if other users have to act.
  */
-import type { AgentView } from '../../bridge/views/agents'
-import type { Status } from '../../bridge/views/status'
+import type { AgentView } from '#bridge/views/agents'
+import type { Status } from '#bridge/views/status'
 import type { Condition } from './nodeCondition'
 import { hearsNoVotes } from '../features/room/committeeTurn'
 import { absentAuthority } from '../features/room/governance'

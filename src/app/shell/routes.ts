@@ -2,8 +2,8 @@
  * Parses and builds the app's URLs. Routes live in the URL hash, so the app works on any static
  * host.
  */
-import type { Hex } from '../../bridge/hex'
-import type { Checkpoint } from '../../bridge/views/light'
+import type { Hex } from '#bridge/hex'
+import type { Checkpoint } from '#bridge/views/light'
 import { repairHash } from './repairHash'
 
 export type Route =

@@ -2,10 +2,10 @@
  * Shows the node's name and avatar as the tab's title and favicon, so that the tabs of a local
  * testnet are easy to distinguish.
  */
-import type { Status } from '../../bridge/views/status'
+import type { Status } from '#bridge/views/status'
 import { t } from '../i18n'
 import type { Avatar } from '../ui/avatars/avatars'
-import { isolate } from '../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 /** @param status the running node's status, or null if this tab is not a node */
 export function updateTitleAndFavicon(document: Document, status: Status | null, avatar: Avatar): void {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isolate } from '../../core/text/direction'
+  import { isolate } from '#core/text/direction'
 
   /**
    * Renders text without line breaks at hyphens, so that a name such as “Maple-84” stays on one

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Candidate } from '../../bridge/views/chain'
-import { FAMILIES } from '../../core/families/registry'
+import type { Candidate } from '#bridge/views/chain'
+import { FAMILIES } from '#core/families/registry'
 import { t } from '../i18n'
 import { describeRules, familyName, familyText, modeName, rulesName, scheduledChangeText } from './familyText'
 import { isKnownInAdvance } from '../features/chain/proposerRanking'

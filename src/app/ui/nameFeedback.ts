@@ -1,5 +1,5 @@
 /** What a field says about the name in it. */
-import { checkDisplayName } from '../../core/text/displayName'
+import { checkDisplayName } from '#core/text/displayName'
 import { nameText } from '../i18n/ui/textInput'
 
 /** @returns what is wrong with the name and how to correct it, or '' if it is valid */

@@ -1,4 +1,4 @@
-import { namesakeTags } from '../../core/text/namesakes'
+import { namesakeTags } from '#core/text/namesakes'
 import type { NodeState } from '../session/nodeState.svelte'
 
 /** Returns the digits that tell a person from others of that name. A bot is labelled as one instead. */

@@ -3,8 +3,8 @@
  * that a release did not write must be optional.
  */
 import * as v from 'valibot'
-import type { Headcount } from '../../core/classroom/hall'
-import type { Obstacle } from '../../core/classroom/readiness'
+import type { Headcount } from '#core/classroom/hall'
+import type { Obstacle } from '#core/classroom/readiness'
 import type { ShownApp } from '../apps/apps'
 import type { AddressChoice, AddressKind, ClassAddress } from './classAddress'
 import { unpackFrames } from './classFrames'

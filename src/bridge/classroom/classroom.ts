@@ -3,15 +3,15 @@
  * board), and classRequests.ts the pages' messages. None of this is part of consensus.
  * When the teacher orders a network fault, each tab applies the fault in its own network layer.
  */
-import type { Headcount } from '../../core/classroom/hall'
-import type { ExperimentName, Obstacle } from '../../core/classroom/readiness'
+import type { Headcount } from '#core/classroom/hall'
+import type { ExperimentName, Obstacle } from '#core/classroom/readiness'
 import type { ShownApp } from '../apps/apps'
 import type { ClassAddress } from './classAddress'
 import type { OwnQuestion } from './classRequests'
 import type { Hex } from '../hex'
 import type { SimulationView } from './simulatedStudents'
 
-export type { ExperimentName } from '../../core/classroom/readiness'
+export type { ExperimentName } from '#core/classroom/readiness'
 export type {
   ClassCall,
   ClassReply,

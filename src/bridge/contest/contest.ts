@@ -3,7 +3,7 @@
  * so its result depends neither on the other entrants nor on their order. The page and
  * `quorumble try` share this schedule, and the simulator plays the rooms.
  */
-import type { AgentProgram } from '../../agent/config/config'
+import type { AgentProgram } from '#agent/config/config'
 
 /** The number of agents that a contest accepts from files, enough for three classes. */
 export const MAX_ENTRANTS = 100

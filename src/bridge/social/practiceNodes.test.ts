@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkPersonality } from '../../core/social/personalities'
+import { checkPersonality } from '#core/social/personalities'
 import { CAST, castMemberOf, practiceNodeName } from './practiceNodes'
 
 it('gives each bot a valid personality of its own type', () => {

@@ -1,10 +1,10 @@
 /** The agents of a room, and the program that runs this node's own agent. */
 
-import type { SocialStatus } from '../../agent/social/status'
+import type { SocialStatus } from '#agent/social/status'
 import type { Hex } from '../hex'
 import type { AttemptView, ProducerMetrics } from './production'
 
-export type { Restraint } from '../../agent/social/status'
+export type { Restraint } from '#agent/social/status'
 
 export interface AgentView {
   publicKey: Hex

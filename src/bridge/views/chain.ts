@@ -1,6 +1,6 @@
 /** Blocks and their transactions, and the round that decides the next block. */
 
-import type { TransactionLabel } from '../../core/transactions/dispatcher'
+import type { TransactionLabel } from '#core/transactions/dispatcher'
 import type { ValidatorVotes } from '../chain/blockVotes'
 import type { Hex } from '../hex'
 import type { TransactionContent } from '../chain/transactionFields'

@@ -2,7 +2,7 @@
  * The health of a node: its storage, its connections, its self-checks and what its platform lacks.
  */
 
-import type { StoreUsage } from '../../node/ports'
+import type { StoreUsage } from '#node/ports'
 import type { Hex } from '../hex'
 import type { LightSyncView } from './light'
 import type { DeliveryView } from './network'

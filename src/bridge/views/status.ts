@@ -2,7 +2,7 @@
  * The status of a node: its place in the chain, the quorum, and its progress in joining and syncing.
  */
 
-import type { FinalisedBy } from '../../core/light/finalisedBy'
+import type { FinalisedBy } from '#core/light/finalisedBy'
 import type { Hex } from '../hex'
 import type { Transport } from './network'
 import type { RoomRules } from './room'

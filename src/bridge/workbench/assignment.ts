@@ -4,9 +4,9 @@
  */
 import { parse, TomlError } from 'smol-toml'
 import * as v from 'valibot'
-import { editDistance } from '../../agent/config/editDistance'
-import { explainSyntaxError } from '../../agent/config/syntaxHints'
-import { findKeyLine } from '../../agent/config/tomlLines'
+import { editDistance } from '#agent/config/editDistance'
+import { explainSyntaxError } from '#agent/config/syntaxHints'
+import { findKeyLine } from '#agent/config/tomlLines'
 import { unpackText } from '../text/packedText'
 import type { ApiResult } from '../apiResult'
 import type { Stage } from './stages'

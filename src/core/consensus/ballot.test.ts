@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Random } from '../../sim/engine/random'
+import { Random } from '#sim/engine/random'
 import { toHex } from '../encoding/bytes'
 import { validatorSet } from '../state/worldState'
 import { Ballot } from './ballot'

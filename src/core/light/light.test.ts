@@ -19,7 +19,7 @@ import {
   makeStateHeader,
   trustCheckpoint
 } from './stateHeader'
-import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 

@@ -16,7 +16,7 @@ import { flipBits, isHex, jsonLeaves, withValueAt } from '../testing/alteredProo
 import type { Json } from '../testing/alteredProof'
 import { certificateFor, compose } from '../testing/network'
 import { Room } from '../testing/room'
-import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { checkProof } from './checkProofFile'
 import { formatProofFile, parseProofFile, buildProofFile } from './proofFile'
 import type { ProofFile } from './proofFile'

@@ -11,7 +11,7 @@ import { createLightChain, finalisedBy, headerOver } from '../testing/lightChain
 import { addBlock, certificateFor, compose, createNetwork, makeBlock, signerAt } from '../testing/network'
 import { flipBits, isHex, jsonLeaves, withValueAt } from '../testing/alteredProof'
 import type { Json } from '../testing/alteredProof'
-import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { hashBranch, depthOf, resolvePath } from './merkleBranch'
 import { checkProof } from './checkProofFile'
 import type { ProofReport } from './checkProofFile'

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { sampleOf } from '../../../scripts/test/tier.mjs'
+import { sampleOf } from '#scripts/test/tier.mjs'
 import { toHex } from '../encoding/bytes'
 import type { BlockEntry } from '../chain/blockTree'
 import { decode, encode } from '../encoding/codec'

@@ -1,5 +1,5 @@
 /** Encodes an action as the JSON text of a message. */
-import type { ApiResult } from '../../bridge/apiResult'
+import type { ApiResult } from '#bridge/apiResult'
 import { badOption } from '../failures'
 import { isObject } from './state/cell'
 import { kindOf } from './state/plainData'

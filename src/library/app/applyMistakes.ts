@@ -1,5 +1,5 @@
 /** Recognises the usual mistakes in `apply`, and reports each once. */
-import type { ChannelMessage } from '../../bridge/apps/channels'
+import type { ChannelMessage } from '#bridge/apps/channels'
 import { describeError } from '../failures'
 import { isObject } from './state/cell'
 import { kindOf } from './state/plainData'

@@ -2,8 +2,8 @@
  * Starts the worker from code inside this module. A worker in a file of its own would need support from
  * the user's bundler, and could not be loaded from another origin.
  */
-import type { ApiFailure } from '../../bridge/apiResult'
-import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from '../../bridge/workers/webAssembly'
+import type { ApiFailure } from '#bridge/apiResult'
+import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from '#bridge/workers/webAssembly'
 import type { WorkerMessage } from './messages'
 import type { WorkerHandle, WorkerListener } from './remoteNode'
 

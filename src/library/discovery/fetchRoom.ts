@@ -2,13 +2,13 @@
  * Fetches the genesis and relays of a server's room from its address, as a page does from the
  * server that delivered it.
  */
-import type { FailureCode } from '../../bridge/failureCodes'
-import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from '../../bridge/serverUrl'
-import { fromHex, toHex } from '../../core/encoding/bytes'
-import { decodeGenesis } from '../../core/chain/genesis'
-import { newerRulesOf } from '../../core/chain/newerRules'
-import { networkIdOf } from '../../core/crypto/signing'
-import { RULES_VERSION } from '../../core/state/version'
+import type { FailureCode } from '#bridge/failureCodes'
+import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from '#bridge/serverUrl'
+import { fromHex, toHex } from '#core/encoding/bytes'
+import { decodeGenesis } from '#core/chain/genesis'
+import { newerRulesOf } from '#core/chain/newerRules'
+import { networkIdOf } from '#core/crypto/signing'
+import { RULES_VERSION } from '#core/state/version'
 import { mayNeedPermission } from './browserRules'
 
 /** Timeout of one request. Even a server that is still starting responds immediately, with 503. */

@@ -3,11 +3,11 @@
  * the bridge and can send anything, so `FrameMessage` is the complete list of what a hostile file can ask for.
  */
 import * as v from 'valibot'
-import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import type { ChannelStep } from '../../bridge/apps/channels'
-import { Integer } from '../../bridge/parse'
-import type { FinalHead } from '../../bridge/views/light'
-import type { Status } from '../../bridge/views/status'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { ChannelStep } from '#bridge/apps/channels'
+import { Integer } from '#bridge/parse'
+import type { FinalHead } from '#bridge/views/light'
+import type { Status } from '#bridge/views/status'
 import type { OutboxEntry } from '../outbox/outboxStore'
 
 /** The page keeps this many characters of any text from a frame. It is far more than an action can have. */

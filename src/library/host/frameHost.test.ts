@@ -1,8 +1,8 @@
 /** Connects the bridge to its host through a real message channel. The node has an empty chain and signs nothing. */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { problemOf } from '../../app/features/apps/frameProblems'
-import { MAX_APP_CHANNELS, MAX_APP_PENDING_ACTIONS } from '../../bridge/apps/apps'
-import { START_CURSOR } from '../../bridge/apps/channels'
+import { problemOf } from '#app/features/apps/frameProblems'
+import { MAX_APP_CHANNELS, MAX_APP_PENDING_ACTIONS } from '#bridge/apps/apps'
+import { START_CURSOR } from '#bridge/apps/channels'
 import { frameNode } from '../frame/frameNode'
 import { HostLink } from '../frame/hostLink'
 import { FrameHost } from './frameHost'

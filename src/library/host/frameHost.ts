@@ -2,10 +2,10 @@
  * The page's end of the connection to an application's frame, and the boundary of trust. The page reads and signs
  * on the frame's behalf, so no cursor, nonce or kind of transaction ever comes from the application.
  */
-import type { ApiFailure } from '../../bridge/apiResult'
-import { MAX_APP_PENDING_ACTIONS } from '../../bridge/apps/apps'
-import type { ChannelMessage } from '../../bridge/apps/channels'
-import { parse } from '../../bridge/parse'
+import type { ApiFailure } from '#bridge/apiResult'
+import { MAX_APP_PENDING_ACTIONS } from '#bridge/apps/apps'
+import type { ChannelMessage } from '#bridge/apps/channels'
+import { parse } from '#bridge/parse'
 import { FrameMessage } from '../frame/messages'
 import type { FramePlace, HostMessage, Member, RoomFacts } from '../frame/messages'
 import { keyOf, randomId } from '../outbox/outboxStore'

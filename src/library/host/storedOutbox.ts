@@ -1,4 +1,4 @@
-import type { Status } from '../../bridge/views/status'
+import type { Status } from '#bridge/views/status'
 import { IdbOutboxStore, outboxName } from '../browser/idbOutboxStore'
 import type { OutboxStore } from '../outbox/outboxStore'
 

@@ -1,6 +1,6 @@
 /** Runs applications on a node in one of the page's workers, whether full or light. */
-import type { NodeApi } from '../../bridge/api'
-import type { Status } from '../../bridge/views/status'
+import type { NodeApi } from '#bridge/api'
+import type { Status } from '#bridge/views/status'
 import { followChannel } from '../app/followChannel'
 import type { FollowChannel } from '../app/followChannel'
 import type { RoomFacts } from '../frame/messages'

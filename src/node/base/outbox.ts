@@ -1,8 +1,8 @@
 /**
  * Queues a core's effects until the driver collects them, and tracks requests that await a reply.
  */
-import { MAX_REQUESTS } from '../../core/limits'
-import type { MessageOf } from '../../core/encoding/wire'
+import { MAX_REQUESTS } from '#core/limits'
+import type { MessageOf } from '#core/encoding/wire'
 import type { GossipName, RequestName, SharedEffect } from './messages'
 import type { PeerId, Topic } from '../ports'
 

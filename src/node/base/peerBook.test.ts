@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Random } from '../../sim/engine/random'
+import { Random } from '#sim/engine/random'
 import { PeerBook } from './peerBook'
 
 const hello = (key: number, finalHeight: number) => ({

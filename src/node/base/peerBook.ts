@@ -2,10 +2,10 @@
  * Tracks the heights that each connected peer has reported and how reliably the peer answers
  * requests. This data only guides which peer to ask, and is never treated as proof.
  */
-import { cachedHex } from '../../core/encoding/bytes'
-import { MAX_KNOWN_PEERS } from '../../core/limits'
-import { ROLE_LIGHT } from '../../core/schema'
-import type { Hello, Presence } from '../../core/schema'
+import { cachedHex } from '#core/encoding/bytes'
+import { MAX_KNOWN_PEERS } from '#core/limits'
+import { ROLE_LIGHT } from '#core/schema'
+import type { Hello, Presence } from '#core/schema'
 import type { PeerId } from '../ports'
 
 export interface PeerState {

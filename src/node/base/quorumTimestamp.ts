@@ -7,10 +7,10 @@
  * until the clocks reached those timestamps again. A quorum includes honest validators, so Byzantine
  * ones cannot raise this time.
  */
-import type { BlockTree } from '../../core/chain/blockTree'
-import type { RankedRounds } from '../../core/consensus/rankedRounds'
-import { cachedHex } from '../../core/encoding/bytes'
-import { isQuorum } from '../../core/state/worldState'
+import type { BlockTree } from '#core/chain/blockTree'
+import type { RankedRounds } from '#core/consensus/rankedRounds'
+import { cachedHex } from '#core/encoding/bytes'
+import { isQuorum } from '#core/state/worldState'
 
 export class QuorumTimestamp {
   /** The value is read for every input, but changes only with the round or its proposals. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Random } from '../../sim/engine/random'
+import { Random } from '#sim/engine/random'
 import { RoomClock } from './roomClock'
 
 /** Builds a clock sample with the sender's time and final height. */

@@ -18,8 +18,8 @@
  * time then continues from that block's timestamp, and each block takes slightly longer than its
  * interval until the clocks catch up.
  */
-import type { Presence } from '../../core/schema'
-import type { ValidatorSet } from '../../core/state/worldState'
+import type { Presence } from '#core/schema'
+import type { ValidatorSet } from '#core/state/worldState'
 import { AgentIndex } from './agentIndex'
 
 /** Offsets up to this size are not corrected, because network latency could explain them. */

@@ -1,5 +1,5 @@
 /** Selects the meme and alliance transactions of a block for which a node emits events. */
-import type { Transaction } from '../../core/schema'
+import type { Transaction } from '#core/schema'
 import {
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
@@ -7,7 +7,7 @@ import {
   TX_CUSTOM,
   TX_MEME,
   TX_REACT
-} from '../../core/transactions/dispatcher'
+} from '#core/transactions/dispatcher'
 
 /**
  * Limits the feed entries per block, so that a block full of memes does not crowd out other events.

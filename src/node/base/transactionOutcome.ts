@@ -1,5 +1,5 @@
 /** What became of one of a node's own transactions. The journal stores these values. */
-import type { Failure } from '../../core/result'
+import type { Failure } from '#core/result'
 
 export type Reason = Pick<Failure, 'code' | 'detail'>
 

@@ -2,13 +2,13 @@
  * Adds verified blocks from announcements and replies to the block tree, and holds orphans until
  * their parent arrives.
  */
-import { equalBytes, cachedHex } from '../../core/encoding/bytes'
-import type { BlockEntry, Wanted } from '../../core/chain/blockTree'
-import { HEIGHT_WINDOW, MAX_ORPHANS, MAX_PARENTS_PER_PROPOSER } from '../../core/limits'
-import { fail } from '../../core/result'
-import type { Failure } from '../../core/result'
-import type { Announce, Block } from '../../core/schema'
-import { blockHash, transactionRoot } from '../../core/crypto/signing'
+import { equalBytes, cachedHex } from '#core/encoding/bytes'
+import type { BlockEntry, Wanted } from '#core/chain/blockTree'
+import { HEIGHT_WINDOW, MAX_ORPHANS, MAX_PARENTS_PER_PROPOSER } from '#core/limits'
+import { fail } from '#core/result'
+import type { Failure } from '#core/result'
+import type { Announce, Block } from '#core/schema'
+import { blockHash, transactionRoot } from '#core/crypto/signing'
 import type { RecoveryCheckpoints } from './recoveryCheckpoints'
 import type { NodeContext } from '../base/nodeContext'
 import type { PeerId } from '../ports'

@@ -3,11 +3,11 @@
  * checkpointed block and its ancestors, down to the nearest block with a finalisation certificate.
  * The checkpoint itself is a transaction in a later block.
  */
-import { fromHex } from '../../core/encoding/bytes'
-import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
-import { decode } from '../../core/encoding/codec'
-import { CheckpointPayload, Transaction } from '../../core/schema'
-import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
+import { fromHex } from '#core/encoding/bytes'
+import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
+import { decode } from '#core/encoding/codec'
+import { CheckpointPayload, Transaction } from '#core/schema'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { Stored } from '../ports'
 
 export function checkpointHeightsIn(transactions: readonly Transaction[]): number[] {

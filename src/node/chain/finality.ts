@@ -2,13 +2,13 @@
  * Handles newly final blocks by emitting their events and committing them to the store in one
  * batch.
  */
-import { cachedHex, toHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { decode, encode } from '../../core/encoding/codec'
-import type { VoteRow } from '../../core/consensus/voteGuard'
-import { Certificate, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '../../core/schema'
-import type { Transaction } from '../../core/schema'
-import { TX_EVIDENCE, TX_LEAVE, TX_CHECKPOINT, TX_REGISTER, TX_VOTE_EVIDENCE } from '../../core/transactions/dispatcher'
+import { cachedHex, toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { decode, encode } from '#core/encoding/codec'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import { Certificate, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '#core/schema'
+import type { Transaction } from '#core/schema'
+import { TX_EVIDENCE, TX_LEAVE, TX_CHECKPOINT, TX_REGISTER, TX_VOTE_EVIDENCE } from '#core/transactions/dispatcher'
 import { storedBlock } from '../storage/storedBlock'
 import type { RecoveryCheckpoints } from './recoveryCheckpoints'
 import { restoreCheckpointLabels } from './checkpointLabels'

@@ -2,9 +2,9 @@
  * Tracks the head selected by the fork choice, and emits an event when the chain reorganises,
  * stalls or resumes.
  */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { nextContext, transactionRules } from '../../core/chain/execute'
-import { TX_HEARTBEAT } from '../../core/transactions/dispatcher'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { nextContext, transactionRules } from '#core/chain/execute'
+import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
 import type { PeerContact } from '../network/peerContact'
 import type { NodeContext } from '../base/nodeContext'
 import { heartbeatLag } from '../transactions/ownTransactions'

@@ -1,6 +1,6 @@
 /** Holds the newest batches of one channel without a gap, and finds them by message number. */
-import { PAGE_BYTES, SignedBatch } from '../../core/channels/schema'
-import type { ChannelHead } from '../../core/channels/schema'
+import { PAGE_BYTES, SignedBatch } from '#core/channels/schema'
+import type { ChannelHead } from '#core/channels/schema'
 
 /** What a decoded message takes in memory besides its bytes. */
 const MESSAGE_OVERHEAD_BYTES = 600

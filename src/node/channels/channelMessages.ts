@@ -1,11 +1,11 @@
 /** Converts between a channel's encoded forms and the plain data that users see. */
-import type { ChannelMessage } from '../../bridge/apps/channels'
-import { channelId } from '../../core/channels/schema'
-import type { Batch } from '../../core/channels/schema'
-import { fromUtf8, toHex, utf8 } from '../../core/encoding/bytes'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
-import { CHANNEL_NAME_RULE, channelRulesRejection, isChannelName } from '../../core/transactions/post'
+import type { ChannelMessage } from '#bridge/apps/channels'
+import { channelId } from '#core/channels/schema'
+import type { Batch } from '#core/channels/schema'
+import { fromUtf8, toHex, utf8 } from '#core/encoding/bytes'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import { CHANNEL_NAME_RULE, channelRulesRejection, isChannelName } from '#core/transactions/post'
 
 /** Returns the id of the channel that a user has named, if the room can have such a channel. */
 export function idOfChannel(name: unknown, rulesVersion: number): Result<Uint8Array> {

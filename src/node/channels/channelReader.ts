@@ -6,13 +6,13 @@
  * The validators decide what the digest covers, so the reader also asks for the senders' signatures.
  * It goes without them only if no peer supplies them, and its cursor then says so.
  */
-import type { ChannelCursor, ChannelStep } from '../../bridge/apps/channels'
-import { EMPTY_DIGEST, nextDigest } from '../../core/channels/batches'
-import { openChannelProof } from '../../core/channels/channelProof'
-import type { Batch, ChannelHead, ChannelReply } from '../../core/channels/schema'
-import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
-import { fail, ok } from '../../core/result'
-import type { Failure, Result } from '../../core/result'
+import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import { EMPTY_DIGEST, nextDigest } from '#core/channels/batches'
+import { openChannelProof } from '#core/channels/channelProof'
+import type { Batch, ChannelHead, ChannelReply } from '#core/channels/schema'
+import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
+import { fail, ok } from '#core/result'
+import type { Failure, Result } from '#core/result'
 import type { PeerId } from '../ports'
 import { messagesOf } from './channelMessages'
 import type { ChannelSource } from './channelSource'

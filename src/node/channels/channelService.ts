@@ -2,14 +2,14 @@
  * Serves the channels of a full node, to peers and to the node's own user. It collects the batches as
  * blocks become final, and rebuilds the earlier part of a channel from the store when a reader needs it.
  */
-import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
-import { batchesOf, EMPTY_DIGEST, nextDigest } from '../../core/channels/batches'
-import { proveChannel } from '../../core/channels/channelProof'
-import type { ChannelHead, ChannelRequest, SignedBatch, SignedChannelReply } from '../../core/channels/schema'
-import { withSignatures } from '../../core/channels/signedBatches'
-import { cachedHex, equalBytes, fromHex } from '../../core/encoding/bytes'
-import type { Block } from '../../core/schema'
-import { findChannel } from '../../core/state/channels'
+import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
+import { batchesOf, EMPTY_DIGEST, nextDigest } from '#core/channels/batches'
+import { proveChannel } from '#core/channels/channelProof'
+import type { ChannelHead, ChannelRequest, SignedBatch, SignedChannelReply } from '#core/channels/schema'
+import { withSignatures } from '#core/channels/signedBatches'
+import { cachedHex, equalBytes, fromHex } from '#core/encoding/bytes'
+import type { Block } from '#core/schema'
+import { findChannel } from '#core/state/channels'
 import { ChannelLog } from './channelLog'
 
 /**

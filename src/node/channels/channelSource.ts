@@ -1,8 +1,8 @@
 /** What a channel reader needs from its node. */
-import type { ChannelCursor } from '../../bridge/apps/channels'
-import type { ProvedChannel } from '../../core/channels/channelProof'
-import type { Batch, ChannelReply, ChannelRequest, SignedChannelReply } from '../../core/channels/schema'
-import type { Result } from '../../core/result'
+import type { ChannelCursor } from '#bridge/apps/channels'
+import type { ProvedChannel } from '#core/channels/channelProof'
+import type { Batch, ChannelReply, ChannelRequest, SignedChannelReply } from '#core/channels/schema'
+import type { Result } from '#core/result'
 import type { PeerId } from '../ports'
 
 export interface ChannelSource {

@@ -5,13 +5,13 @@
  * therefore takes no unsigned page from a peer that has supplied signatures, and none from anyone once
  * a server has.
  */
-import { channelId, RELEASE_PROBE } from '../../core/channels/schema'
-import type { ChannelReply, ChannelRequest } from '../../core/channels/schema'
-import { equalBytes } from '../../core/encoding/bytes'
-import { GenerationMap } from '../../core/generationMap'
-import { MAX_KNOWN_PEERS } from '../../core/limits'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
+import { channelId, RELEASE_PROBE } from '#core/channels/schema'
+import type { ChannelReply, ChannelRequest } from '#core/channels/schema'
+import { equalBytes } from '#core/encoding/bytes'
+import { GenerationMap } from '#core/generationMap'
+import { MAX_KNOWN_PEERS } from '#core/limits'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
 import { isBadSignature } from '../network/ingress'
 import type { PeerId } from '../ports'
 import type { ChannelSource } from './channelSource'

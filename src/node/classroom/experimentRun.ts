@@ -11,10 +11,10 @@ import type {
   Outcome,
   StudentReport,
   Verdict
-} from '../../bridge/classroom/classroom'
-import type { Hex } from '../../bridge/hex'
-import type { Obstacle } from '../../core/classroom/readiness'
-import { isQuorum, quorumWeight } from '../../core/state/worldState'
+} from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import type { Obstacle } from '#core/classroom/readiness'
+import { isQuorum, quorumWeight } from '#core/state/worldState'
 import type { AcceptedCheckpoint } from '../chain/recoveryCheckpoints'
 import type { VerifiedBlock, Weights } from '../views/finalityView'
 import type { FinalBlockLog } from './finalBlockLog'

@@ -1,12 +1,12 @@
 /** Chooses the students whom an experiment affects, unless the teacher has chosen them. */
-import type { ExperimentName } from '../../bridge/classroom/classroom'
-import type { Hex } from '../../bridge/hex'
-import { keepsSeat } from '../../core/classroom/hall'
-import { MIN_VOTING_STUDENTS, readinessOf, weightOf } from '../../core/classroom/readiness'
-import type { Electorate } from '../../core/classroom/readiness'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
-import { isQuorum } from '../../core/state/worldState'
+import type { ExperimentName } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import { keepsSeat } from '#core/classroom/hall'
+import { MIN_VOTING_STUDENTS, readinessOf, weightOf } from '#core/classroom/readiness'
+import type { Electorate } from '#core/classroom/readiness'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import { isQuorum } from '#core/state/worldState'
 
 type Student = Electorate['pupils'][number]
 /** Whether validators with the weight `present` can replace all the others. */

@@ -4,10 +4,10 @@ import {
   MAX_OPTIONS,
   MAX_PREPARED_QUESTIONS,
   MAX_QUESTION_LENGTH
-} from '../../bridge/classroom/classQuestions'
-import type { AnsweredQuestion, OwnQuestion, PreparedList } from '../../bridge/classroom/classroom'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
+} from '#bridge/classroom/classQuestions'
+import type { AnsweredQuestion, OwnQuestion, PreparedList } from '#bridge/classroom/classroom'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
 
 const isText = (value: string, maxLength: number): boolean => value.trim().length > 0 && value.length <= maxLength
 

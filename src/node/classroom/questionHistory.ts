@@ -1,6 +1,6 @@
 /** Keeps the questions of a class with each student's answer, for the teacher's results. */
-import type { AnsweredQuestion, ClassScore } from '../../bridge/classroom/classroom'
-import type { Hex } from '../../bridge/hex'
+import type { AnsweredQuestion, ClassScore } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
 
 /** The number of questions that a class remembers for its results. Older ones are dropped. */
 export const MAX_QUESTIONS = 60

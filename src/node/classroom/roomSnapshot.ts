@@ -1,10 +1,10 @@
 /** The room as the host's own node sees it. No field comes from a student's report. */
-import type { Hex } from '../../bridge/hex'
-import type { Status } from '../../bridge/views/status'
-import type { NodeSlices } from '../../bridge/views/update'
-import { blocksQuorum } from '../../core/consensus/recoveryMode'
-import type { RecoveryMode } from '../../core/consensus/recoveryMode'
-import { quorumWeight } from '../../core/state/worldState'
+import type { Hex } from '#bridge/hex'
+import type { Status } from '#bridge/views/status'
+import type { NodeSlices } from '#bridge/views/update'
+import { blocksQuorum } from '#core/consensus/recoveryMode'
+import type { RecoveryMode } from '#core/consensus/recoveryMode'
+import { quorumWeight } from '#core/state/worldState'
 import type { FinalityView, Weights } from '../views/finalityView'
 
 export interface RoomSnapshot extends FinalityView {

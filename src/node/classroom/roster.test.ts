@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { faceOf, facesOf } from '../../bridge/social/faces'
+import { faceOf, facesOf } from '#bridge/social/faces'
 import { MAX_REMOVED, MAX_STUDENTS, NODE_START_MS, Roster } from './roster'
 
 const key = (n: number): string => n.toString(16).padStart(64, '0')

@@ -8,13 +8,13 @@
  * another device has a new key. A place can therefore pass from key to key. One key holds it at a
  * time, and no secret key ever moves.
  */
-import type { ClassStudent, WebSocketBlock } from '../../bridge/classroom/classroom'
-import { facesOf } from '../../bridge/social/faces'
-import type { Hex } from '../../bridge/hex'
-import { UniqueNames } from '../../core/classroom/uniqueName'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
-import { checkDisplayName, onChainName } from '../../core/text/displayName'
+import type { ClassStudent, WebSocketBlock } from '#bridge/classroom/classroom'
+import { facesOf } from '#bridge/social/faces'
+import type { Hex } from '#bridge/hex'
+import { UniqueNames } from '#core/classroom/uniqueName'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import { checkDisplayName, onChainName } from '#core/text/displayName'
 import type { SavedClass } from './savedClass'
 
 /**

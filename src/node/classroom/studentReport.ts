@@ -1,10 +1,10 @@
 /** Builds the report that a student's node sends to the host of the class, and reads it there. */
-import type { ClassBlock, StudentReport } from '../../bridge/classroom/classroom'
-import type { Status } from '../../bridge/views/status'
-import type { NodeSlices } from '../../bridge/views/update'
-import { toHex } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { Certificate, Header } from '../../core/schema'
+import type { ClassBlock, StudentReport } from '#bridge/classroom/classroom'
+import type { Status } from '#bridge/views/status'
+import type { NodeSlices } from '#bridge/views/update'
+import { toHex } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { Certificate, Header } from '#core/schema'
 
 /** The maximum number of blocks in a report, which is the length of the longest tentative chain. */
 export const MAX_REPORTED_BLOCKS = 48

@@ -1,7 +1,7 @@
 /** Selects the block whose votes the class sees, and counts the votes that the host has verified. */
-import type { ClassTally } from '../../bridge/classroom/classroom'
-import type { Hex } from '../../bridge/hex'
-import { quorumWeight } from '../../core/state/worldState'
+import type { ClassTally } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import { quorumWeight } from '#core/state/worldState'
 import type { VerifiedBlock } from '../views/finalityView'
 import { totalWeight } from './roomSnapshot'
 import type { RoomSnapshot } from './roomSnapshot'

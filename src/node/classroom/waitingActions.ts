@@ -1,7 +1,7 @@
 /** Adds up the pending actions that students' pages report for the application on show. */
-import type { RoomApp, ShownApp } from '../../bridge/apps/apps'
-import type { ClassBoard } from '../../bridge/classroom/classroom'
-import type { Hex } from '../../bridge/hex'
+import type { RoomApp, ShownApp } from '#bridge/apps/apps'
+import type { ClassBoard } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
 
 export class WaitingActions {
   /** Only the students who have some. `shownOn` drops those who are no longer in the class. */

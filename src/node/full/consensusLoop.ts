@@ -1,8 +1,8 @@
 /** Applies the consensus rules, which only return actions, and carries out those actions. */
-import type { ConsensusAction } from '../../core/consensus/rankedRounds'
-import { isOnCommittee } from '../../core/consensus/committee'
-import { isSimultaneous } from '../../core/consensus/reserveProposers'
-import { assert } from '../../core/result'
+import type { ConsensusAction } from '#core/consensus/rankedRounds'
+import { isOnCommittee } from '#core/consensus/committee'
+import { isSimultaneous } from '#core/consensus/reserveProposers'
+import { assert } from '#core/result'
 import type { BlockEvaluator } from '../voting/blockEvaluator'
 import type { NodeContext } from '../base/nodeContext'
 import type { Finality } from '../chain/finality'

@@ -2,7 +2,7 @@
  * Updates every component when the final block changes, either because the consensus rules have
  * finalised blocks or because state sync has downloaded a newer state.
  */
-import type { ConsensusAction } from '../../core/consensus/rankedRounds'
+import type { ConsensusAction } from '#core/consensus/rankedRounds'
 import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { BlockIntake } from '../chain/blockIntake'
 import type { BlockEvaluator } from '../voting/blockEvaluator'

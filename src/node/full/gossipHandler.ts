@@ -2,13 +2,13 @@
  * Passes each gossip message to the component that owns its kind. Ingress has already checked the
  * message's size and signatures; the component checks it against the chain.
  */
-import { cachedHex, toHex } from '../../core/encoding/bytes'
-import { fail } from '../../core/result'
-import type { Failure } from '../../core/result'
-import type { Opinion, Transaction, Vote } from '../../core/schema'
-import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
-import { decodeOpinion } from '../../core/social/opinion'
-import type { MessageOf } from '../../core/encoding/wire'
+import { cachedHex, toHex } from '#core/encoding/bytes'
+import { fail } from '#core/result'
+import type { Failure } from '#core/result'
+import type { Opinion, Transaction, Vote } from '#core/schema'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
+import { decodeOpinion } from '#core/social/opinion'
+import type { MessageOf } from '#core/encoding/wire'
 import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
 import type { BlockIntake } from '../chain/blockIntake'
 import type { BlockEvaluator } from '../voting/blockEvaluator'

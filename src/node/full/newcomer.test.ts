@@ -4,11 +4,11 @@
  * lottery stay silent.
  */
 import { expect, it } from 'vitest'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { createSyncVerifier } from '../../core/crypto/verifier'
-import { vision } from '../../core/families/vision/rules'
-import { playgroundConfig } from '../../core/chain/genesis'
-import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createSyncVerifier } from '#core/crypto/verifier'
+import { vision } from '#core/families/vision/rules'
+import { playgroundConfig } from '#core/chain/genesis'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { miningView } from '../views/miningView'
 import { TestCluster } from '../testing/testCluster'
 import { statusView } from '../views/nodeViews'

@@ -2,10 +2,10 @@
  * Matches each reply to its pending request, records whether the peer answered, and passes the
  * contents to the component that needs them.
  */
-import { equalBytes } from '../../core/encoding/bytes'
-import type { Result } from '../../core/result'
-import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
-import type { MessageOf } from '../../core/encoding/wire'
+import { equalBytes } from '#core/encoding/bytes'
+import type { Result } from '#core/result'
+import { PROTOCOL_MAJOR } from '#core/encoding/wire'
+import type { MessageOf } from '#core/encoding/wire'
 import type { BlockIntake } from '../chain/blockIntake'
 import type { CatchUp } from '../sync/catchUp'
 import type { PeerContact } from '../network/peerContact'

@@ -2,8 +2,8 @@
  * Answers peers' requests from memory. A request that needs the store or much computation becomes
  * an effect, which the runtime answers.
  */
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import type { MessageOf } from '../../core/encoding/wire'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import type { MessageOf } from '#core/encoding/wire'
 import { blocksForReply, chunksForReply, buildRoundsReply } from '../network/replies'
 import { PeerGaps } from '../network/roundDigest'
 import { wholeBlock } from '../storage/storedBlock'

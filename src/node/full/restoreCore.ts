@@ -1,4 +1,4 @@
-import type { Result } from '../../core/result'
+import type { Result } from '#core/result'
 import type { StoredChain } from '../ports'
 import { NodeCore } from './nodeCore'
 import type { NodeOptions } from './nodeOptions'

@@ -2,10 +2,10 @@
  * Builds the transactions with which users open a dispute against an agent and submit their
  * evidence.
  */
-import type { ApiFailure } from '../../bridge/apiResult'
-import { compareBytes } from '../../core/encoding/bytes'
-import { decode, encode } from '../../core/encoding/codec'
-import { branchOf } from '../../core/proofs/merkleBranch'
+import type { ApiFailure } from '#bridge/apiResult'
+import { compareBytes } from '#core/encoding/bytes'
+import { decode, encode } from '#core/encoding/codec'
+import { branchOf } from '#core/proofs/merkleBranch'
 import {
   ClashEvidence,
   ConflictPayload,
@@ -14,12 +14,12 @@ import {
   RecordClaim,
   State,
   Transaction
-} from '../../core/schema'
-import { transactionId } from '../../core/crypto/signing'
-import { getNode } from '../../core/encoding/ssz'
-import { CONFLICT_CLASH, CONFLICT_DIVERGENT, CONFLICT_INCONSISTENT } from '../../core/state/conflicts'
-import { TX_CONFLICT } from '../../core/transactions/dispatcher'
-import type { WorldState } from '../../core/state/worldState'
+} from '#core/schema'
+import { transactionId } from '#core/crypto/signing'
+import { getNode } from '#core/encoding/ssz'
+import { CONFLICT_CLASH, CONFLICT_DIVERGENT, CONFLICT_INCONSISTENT } from '#core/state/conflicts'
+import { TX_CONFLICT } from '#core/transactions/dispatcher'
+import type { WorldState } from '#core/state/worldState'
 import { reject } from './intentFields'
 import { composeIntent } from '../transactions/payloads'
 import type { ComposedIntent } from '../transactions/payloads'

@@ -4,21 +4,21 @@
  * that it produces. All such requests go through `parseIntent`. Messages for rejections by the
  * chain itself are in rejectionMessages.ts.
  */
-import type { TransactionIntent } from '../../bridge/api'
-import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import { PostPayload } from '../../core/channels/schema'
-import { compareBytes, utf8 } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { isAcceptableKey } from '../../core/crypto/ed25519'
+import type { TransactionIntent } from '#bridge/api'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import { PostPayload } from '#core/channels/schema'
+import { compareBytes, utf8 } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { isAcceptableKey } from '#core/crypto/ed25519'
 import {
   MAX_ALLIANCE_MEMBERS,
   MAX_POLL_OPTION_BYTES,
   MAX_POLL_OPTIONS,
   MAX_POLL_QUESTION_BYTES,
   MAX_POST_BYTES
-} from '../../core/limits'
-import { checkName, nameToBytes } from '../../core/names'
-import { fail } from '../../core/result'
+} from '#core/limits'
+import { checkName, nameToBytes } from '#core/names'
+import { fail } from '#core/result'
 import {
   AGENT_ACTIVE,
   AGENT_INACTIVE,
@@ -34,14 +34,14 @@ import {
   ProfilePayload,
   ReactPayload,
   SocialPayload
-} from '../../core/schema'
-import type { AgentRecord } from '../../core/schema'
-import { ALLIANCE_PURPOSES } from '../../core/state/alliances'
-import { CHOICES } from '../../core/state/conflicts'
-import { REACTIONS } from '../../core/state/memes'
-import { poll, POLL_ANSWER, POLL_ASK } from '../../core/state/poll'
-import { CHANNEL_NAME_RULE, isChannelName } from '../../core/transactions/post'
-import { SOCIAL_KINDS } from '../../core/transactions/social'
+} from '#core/schema'
+import type { AgentRecord } from '#core/schema'
+import { ALLIANCE_PURPOSES } from '#core/state/alliances'
+import { CHOICES } from '#core/state/conflicts'
+import { REACTIONS } from '#core/state/memes'
+import { poll, POLL_ANSWER, POLL_ASK } from '#core/state/poll'
+import { CHANNEL_NAME_RULE, isChannelName } from '#core/transactions/post'
+import { SOCIAL_KINDS } from '#core/transactions/social'
 import {
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
@@ -56,9 +56,9 @@ import {
   TX_REACT,
   TX_SOCIAL,
   TX_WITHDRAW
-} from '../../core/transactions/dispatcher'
-import type { WorldState } from '../../core/state/worldState'
-import { PERSONALITY_CUSTOM, PERSONALITY_TYPES } from '../../core/social/personalities'
+} from '#core/transactions/dispatcher'
+import type { WorldState } from '#core/state/worldState'
+import { PERSONALITY_CUSTOM, PERSONALITY_TYPES } from '#core/social/personalities'
 import { stateAt } from '../queries/findBlock'
 import type { Intent } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'

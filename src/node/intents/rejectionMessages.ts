@@ -1,6 +1,6 @@
 /** Converts an internal failure into an API failure with a human-readable message. */
-import type { ApiFailure } from '../../bridge/apiResult'
-import type { Failure } from '../../core/result'
+import type { ApiFailure } from '#bridge/apiResult'
+import type { Failure } from '#core/result'
 
 export function apiFailure(failure: Failure): ApiFailure {
   return {

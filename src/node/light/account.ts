@@ -2,21 +2,21 @@
  * Tracks a light node's own account: its latest proved record, its pending transactions and its
  * membership. Requested transactions have the same life cycle as on a full node (see journal.ts).
  */
-import { postIn } from '../../core/channels/batches'
-import type { ProvedChannel } from '../../core/channels/channelProof'
-import { cachedHex, equalBytes } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
-import { GenerationMap } from '../../core/generationMap'
-import { MAX_CHANNELS, MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
-import { checkName, nameToBytes } from '../../core/names'
-import { fail, ok } from '../../core/result'
-import type { Failure, Result } from '../../core/result'
-import { AGENT_ACTIVE, AGENT_PENALISED, TransferPayload } from '../../core/schema'
-import type { AgentRecord, Transaction } from '../../core/schema'
-import { signTransaction } from '../../core/crypto/signing'
-import { signLightRegistration, signMarkedRegistration } from '../../core/transactions/lightRegistration'
-import { channelRulesRejection, fullChannelRejection, newChannelRejection } from '../../core/transactions/post'
-import { mayRegister } from '../../core/transactions/rule'
+import { postIn } from '#core/channels/batches'
+import type { ProvedChannel } from '#core/channels/channelProof'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { GenerationMap } from '#core/generationMap'
+import { MAX_CHANNELS, MAX_SUBMIT_TRANSACTIONS } from '#core/limits'
+import { checkName, nameToBytes } from '#core/names'
+import { fail, ok } from '#core/result'
+import type { Failure, Result } from '#core/result'
+import { AGENT_ACTIVE, AGENT_PENALISED, TransferPayload } from '#core/schema'
+import type { AgentRecord, Transaction } from '#core/schema'
+import { signTransaction } from '#core/crypto/signing'
+import { signLightRegistration, signMarkedRegistration } from '#core/transactions/lightRegistration'
+import { channelRulesRejection, fullChannelRejection, newChannelRejection } from '#core/transactions/post'
+import { mayRegister } from '#core/transactions/rule'
 import {
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
@@ -29,7 +29,7 @@ import {
   TX_REACT,
   TX_SOCIAL,
   TX_TRANSFER
-} from '../../core/transactions/dispatcher'
+} from '#core/transactions/dispatcher'
 import type { AdoptedTransaction, Intent } from '../base/messages'
 import type { PeerId } from '../ports'
 import { TransactionJournal } from '../transactions/journal'

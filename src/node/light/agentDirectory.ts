@@ -3,13 +3,13 @@
  * screen is visible. A small registry is fetched whole, and again as it changes. From a large one, the
  * node fetches only the agents that it has to name, and each only once, because a name never changes.
  */
-import { cachedHex, fromHex } from '../../core/encoding/bytes'
-import type { HeaderUpdate } from '../../core/light/headerUpdate'
-import { openAgents } from '../../core/proofs/agentRecords'
-import { MAX_REQUESTED_AGENTS } from '../../core/proofs/proofSchema'
-import { AGENTS_PATH } from '../../core/proofs/prove'
-import type { Result } from '../../core/result'
-import type { AgentRecord } from '../../core/schema'
+import { cachedHex, fromHex } from '#core/encoding/bytes'
+import type { HeaderUpdate } from '#core/light/headerUpdate'
+import { openAgents } from '#core/proofs/agentRecords'
+import { MAX_REQUESTED_AGENTS } from '#core/proofs/proofSchema'
+import { AGENTS_PATH } from '#core/proofs/prove'
+import type { Result } from '#core/result'
+import type { AgentRecord } from '#core/schema'
 import type { PeerId } from '../ports'
 import type { LightContext } from './lightContext'
 import type { LookupQueue } from './lookupQueue'

@@ -2,9 +2,9 @@
  * Verifies blocks that a light node receives from a peer against a block hash that it already
  * trusts.
  */
-import { equalBytes } from '../../core/encoding/bytes'
-import type { Block } from '../../core/schema'
-import { blockHash, transactionRoot } from '../../core/crypto/signing'
+import { equalBytes } from '#core/encoding/bytes'
+import type { Block } from '#core/schema'
+import { blockHash, transactionRoot } from '#core/crypto/signing'
 
 /**
  * Returns true if the blocks form a chain that ends in the block `hash`, and each body matches its

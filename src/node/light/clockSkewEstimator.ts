@@ -2,7 +2,7 @@
  * Estimates the error of the device's clock from the timestamps of final blocks, which are all that
  * a light node sees.
  */
-import type { TrustedState } from '../../core/light/stateHeader'
+import type { TrustedState } from '#core/light/stateHeader'
 
 /**
  * The number of recent final blocks to sample. The estimate uses the block that arrived fastest,

@@ -2,10 +2,10 @@
  * Adds the updates from a server's feed to the header chain. Each builds on the one before, so those
  * that arrive while the node is still catching up wait until it has.
  */
-import { equalBytes } from '../../core/encoding/bytes'
-import { blockHash } from '../../core/crypto/signing'
-import { headerOfUpdate } from '../../core/light/headerUpdate'
-import type { HeaderUpdate } from '../../core/light/headerUpdate'
+import { equalBytes } from '#core/encoding/bytes'
+import { blockHash } from '#core/crypto/signing'
+import { headerOfUpdate } from '#core/light/headerUpdate'
+import type { HeaderUpdate } from '#core/light/headerUpdate'
 import type { PeerId } from '../ports'
 import type { LightContext } from './lightContext'
 import type { TrustTracker } from './trustTracker'

@@ -3,10 +3,10 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { AGENT_LEFT } from '../../core/schema'
-import { Hall } from '../../core/testing/hall'
-import { compose, signerAt } from '../../core/testing/network'
+import { toHex } from '#core/encoding/bytes'
+import { AGENT_LEFT } from '#core/schema'
+import { Hall } from '#core/testing/hall'
+import { compose, signerAt } from '#core/testing/network'
 import { HallFollower, HallServer } from '../testing/hallServer'
 import { lightAgents, lightChain, lightStatus } from '../views/lightViews'
 

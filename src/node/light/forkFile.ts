@@ -2,12 +2,12 @@
  * Exports two conflicting certificates as a file. The evidence can be verified without trusting the
  * node that wrote it.
  */
-import { toHex } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { StateHeader } from '../../core/light/schema'
-import { Genesis } from '../../core/schema'
-import type { Genesis as GenesisValue } from '../../core/schema'
-import { blockHash, networkIdOf } from '../../core/crypto/signing'
+import { toHex } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { StateHeader } from '#core/light/schema'
+import { Genesis } from '#core/schema'
+import type { Genesis as GenesisValue } from '#core/schema'
+import { blockHash, networkIdOf } from '#core/crypto/signing'
 
 const FORK_FORMAT = 'quorumble-fork-1'
 

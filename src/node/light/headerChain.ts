@@ -4,16 +4,16 @@
  * to it. A header is dropped as soon as its successor can be verified without it. The chain
  * therefore grows with validator set changes and not with time.
  */
-import { finalisedByVotes } from '../../core/light/finalisedBy'
-import type { FinalisedBy } from '../../core/light/finalisedBy'
-import { inspectStateHeader, linkStateHeader, weightIn } from '../../core/light/stateHeader'
-import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
-import type { StateHeader } from '../../core/light/schema'
-import { blockHash } from '../../core/crypto/signing'
-import type { Header } from '../../core/schema'
-import { equalBytes } from '../../core/encoding/bytes'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
+import { finalisedByVotes } from '#core/light/finalisedBy'
+import type { FinalisedBy } from '#core/light/finalisedBy'
+import { inspectStateHeader, linkStateHeader, weightIn } from '#core/light/stateHeader'
+import type { InspectedHeader, LightNetwork, TrustedState } from '#core/light/stateHeader'
+import type { StateHeader } from '#core/light/schema'
+import { blockHash } from '#core/crypto/signing'
+import type { Header } from '#core/schema'
+import { equalBytes } from '#core/encoding/bytes'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
 
 /**
  * The number of recent trusted states that are retained in addition to the header chain. They are

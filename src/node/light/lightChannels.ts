@@ -2,13 +2,13 @@
  * Lets a light node read channels. Each update of a server's feed has a *hint*, which says what its blocks have
  * touched. While the node follows a feed, it rarely asks about a channel that no hint names.
  */
-import type { ChannelCursor } from '../../bridge/apps/channels'
-import type { ProvedChannel } from '../../core/channels/channelProof'
-import type { Batch } from '../../core/channels/schema'
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { isHinted } from '../../core/light/headerUpdate'
-import type { HeaderUpdate } from '../../core/light/headerUpdate'
-import { fail } from '../../core/result'
+import type { ChannelCursor } from '#bridge/apps/channels'
+import type { ProvedChannel } from '#core/channels/channelProof'
+import type { Batch } from '#core/channels/schema'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { isHinted } from '#core/light/headerUpdate'
+import type { HeaderUpdate } from '#core/light/headerUpdate'
+import { fail } from '#core/result'
 import type { ChannelSource } from '../channels/channelSource'
 import type { PeerId } from '../ports'
 import type { Account } from './account'

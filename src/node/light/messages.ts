@@ -2,14 +2,14 @@
  * Defines the inputs and effects of a light node. They are plain data: a subset of a full node's,
  * plus some that only a light node has.
  */
-import type { ChannelCursor, ChannelStep } from '../../bridge/apps/channels'
-import type { Result } from '../../core/result'
-import type { TrustedState } from '../../core/light/stateHeader'
-import type { StateHeader } from '../../core/light/schema'
-import type { BlockVerdict } from '../../core/proofs/blockWitness'
-import type { BlockWitness, WitnessRequest } from '../../core/proofs/blockWitnessSchema'
-import type { Block, Transaction } from '../../core/schema'
-import type { StateProof } from '../../core/proofs/proofSchema'
+import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import type { Result } from '#core/result'
+import type { TrustedState } from '#core/light/stateHeader'
+import type { StateHeader } from '#core/light/schema'
+import type { BlockVerdict } from '#core/proofs/blockWitness'
+import type { BlockWitness, WitnessRequest } from '#core/proofs/blockWitnessSchema'
+import type { Block, Transaction } from '#core/schema'
+import type { StateProof } from '#core/proofs/proofSchema'
 import type { Input, SharedEffect } from '../base/messages'
 
 export type LightInput =

@@ -2,12 +2,12 @@
  * Keeps the two values that every light node needs up to date: its own record and the room's
  * configuration. A node that follows a feed requests them only when they may have changed.
  */
-import { equalBytes, fromUtf8 } from '../../core/encoding/bytes'
-import { configTag, isHinted } from '../../core/light/headerUpdate'
-import type { HeaderUpdate } from '../../core/light/headerUpdate'
-import { parsePath } from '../../core/proofs/subject'
-import type { Result } from '../../core/result'
-import type { AgentRecord, ChainConfig } from '../../core/schema'
+import { equalBytes, fromUtf8 } from '#core/encoding/bytes'
+import { configTag, isHinted } from '#core/light/headerUpdate'
+import type { HeaderUpdate } from '#core/light/headerUpdate'
+import { parsePath } from '#core/proofs/subject'
+import type { Result } from '#core/result'
+import type { AgentRecord, ChainConfig } from '#core/schema'
 import type { PeerId } from '../ports'
 import type { Account } from './account'
 import type { LightContext } from './lightContext'

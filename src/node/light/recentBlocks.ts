@@ -3,10 +3,10 @@
  * blocks. A light node stores no blocks, so while the UI shows this activity it fetches each new
  * block and backfills some older ones.
  */
-import { cachedHex } from '../../core/encoding/bytes'
-import type { Block, Transaction } from '../../core/schema'
-import { blockHash } from '../../core/crypto/signing'
-import { OFFER_BLOCKS } from '../../core/state/alliances'
+import { cachedHex } from '#core/encoding/bytes'
+import type { Block, Transaction } from '#core/schema'
+import { blockHash } from '#core/crypto/signing'
+import { OFFER_BLOCKS } from '#core/state/alliances'
 import type { PeerId } from '../ports'
 import { isShownByLightNodes, socialTransactionsForFeed } from '../base/socialTransactions'
 import type { LightContext } from './lightContext'

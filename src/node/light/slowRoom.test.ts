@@ -1,11 +1,11 @@
 /** Tests a light node in a room that produces one block a day. */
 import { expect, it } from 'vitest'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { createSyncVerifier } from '../../core/crypto/verifier'
-import { DAY_MS, encodeParameters } from '../../core/families/midnight/parameters'
-import { midnight } from '../../core/families/midnight/rules'
-import { RECOVERABLE_PARAMETERS, playgroundConfig } from '../../core/chain/genesis'
-import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createSyncVerifier } from '#core/crypto/verifier'
+import { DAY_MS, encodeParameters } from '#core/families/midnight/parameters'
+import { midnight } from '#core/families/midnight/rules'
+import { RECOVERABLE_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { TestLightNode } from '../testing/testLightNode'
 import { TestCluster } from '../testing/testCluster'
 

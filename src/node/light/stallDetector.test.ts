@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { TENTATIVE_AFTER_SLOTS } from '../../core/consensus/rankedRounds'
+import { TENTATIVE_AFTER_SLOTS } from '#core/consensus/rankedRounds'
 import { StallDetector } from './stallDetector'
 
 const TIMING = { blockIntervalMs: 2000, slotMs: 1000 }

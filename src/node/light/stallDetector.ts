@@ -2,7 +2,7 @@
  * Detects a stalled chain from the time since the last final block, because a light node sees no
  * votes or rounds.
  */
-import type { ChainConfig } from '../../core/schema'
+import type { ChainConfig } from '#core/schema'
 
 /**
  * The number of block intervals that may normally pass without a new head. One passes until the

@@ -3,24 +3,18 @@
  * newest verified final state, and any evidence that conflicts with it. A peer's reply is trusted
  * only as far as it is proved.
  */
-import { equalBytes, fromUtf8, utf8 } from '../../core/encoding/bytes'
-import { HeaderSync } from '../../core/light/headerSync'
-import {
-  equalSets,
-  genesisTrust,
-  inspectStateHeader,
-  linkStateHeader,
-  trustCheckpoint
-} from '../../core/light/stateHeader'
-import type { Checkpoint, InspectedHeader, TrustedState } from '../../core/light/stateHeader'
-import type { StateHeader } from '../../core/light/schema'
-import type { ProofReply } from '../../core/proofs/proofSchema'
-import { formatSubject } from '../../core/proofs/subject'
-import { openProof } from '../../core/proofs/verifyProof'
-import { assert, fail } from '../../core/result'
-import type { Failure } from '../../core/result'
-import type { BlockRecord, Header } from '../../core/schema'
-import { blockHash } from '../../core/crypto/signing'
+import { equalBytes, fromUtf8, utf8 } from '#core/encoding/bytes'
+import { HeaderSync } from '#core/light/headerSync'
+import { equalSets, genesisTrust, inspectStateHeader, linkStateHeader, trustCheckpoint } from '#core/light/stateHeader'
+import type { Checkpoint, InspectedHeader, TrustedState } from '#core/light/stateHeader'
+import type { StateHeader } from '#core/light/schema'
+import type { ProofReply } from '#core/proofs/proofSchema'
+import { formatSubject } from '#core/proofs/subject'
+import { openProof } from '#core/proofs/verifyProof'
+import { assert, fail } from '#core/result'
+import type { Failure } from '#core/result'
+import type { BlockRecord, Header } from '#core/schema'
+import { blockHash } from '#core/crypto/signing'
 import { historiesCanConflict } from '../network/historyConflicts'
 import type { PeerId } from '../ports'
 import type { LightContext } from './lightContext'

@@ -6,12 +6,12 @@
  * The headers are held in memory only. Any node that was online at the time can serve them, and
  * links expire anyway.
  */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { decode, encode } from '../../core/encoding/codec'
-import { StateHeader } from '../../core/light/schema'
-import { inspectStateHeader, makeStateHeader } from '../../core/light/stateHeader'
-import type { LightNetwork } from '../../core/light/stateHeader'
-import type { Certificate, Header } from '../../core/schema'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { decode, encode } from '#core/encoding/codec'
+import { StateHeader } from '#core/light/schema'
+import { inspectStateHeader, makeStateHeader } from '#core/light/stateHeader'
+import type { LightNetwork } from '#core/light/stateHeader'
+import type { Certificate, Header } from '#core/schema'
 
 /**
  * The number of heights between blocks that can serve as trusted checkpoints, about half a minute

@@ -6,12 +6,12 @@
  * before. So the top header is provisional: the next one replaces it for as long as its signers hold a
  * third of every set since the header below.
  */
-import { decodeTrusted, encode } from '../../core/encoding/codec'
-import { FULL_PATH_HEADERS, MAX_PATH_HEADERS, StateHeader } from '../../core/light/schema'
-import { equalSets, holdsThirdOf } from '../../core/light/stateHeader'
-import type { InspectedHeader, TrustedState } from '../../core/light/stateHeader'
-import type { Features } from '../../core/state/version'
-import type { ValidatorSet } from '../../core/state/worldState'
+import { decodeTrusted, encode } from '#core/encoding/codec'
+import { FULL_PATH_HEADERS, MAX_PATH_HEADERS, StateHeader } from '#core/light/schema'
+import { equalSets, holdsThirdOf } from '#core/light/stateHeader'
+import type { InspectedHeader, TrustedState } from '#core/light/stateHeader'
+import type { Features } from '#core/state/version'
+import type { ValidatorSet } from '#core/state/worldState'
 import type { StoredStateHeader } from '../ports'
 import { MAX_RETAINED_HEADERS } from '../storage/store/stateHeaders'
 

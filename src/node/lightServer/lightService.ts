@@ -2,14 +2,14 @@
  * The part of a full node that serves light nodes. It provides state headers by height, the
  * state that proofs are built against (proofService.ts) and, on a server, the `headers` feed.
  */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import type { HeaderQuery } from '../../core/light/headerSync'
-import { lightNetwork } from '../../core/light/stateHeader'
-import type { MessageOf } from '../../core/encoding/wire'
-import { MAX_HEIGHT } from '../../core/light/schema'
-import type { StateHeader } from '../../core/light/schema'
-import { proveAgents } from '../../core/proofs/agentRecords'
-import type { Certificate } from '../../core/schema'
+import type { BlockEntry } from '#core/chain/blockTree'
+import type { HeaderQuery } from '#core/light/headerSync'
+import { lightNetwork } from '#core/light/stateHeader'
+import type { MessageOf } from '#core/encoding/wire'
+import { MAX_HEIGHT } from '#core/light/schema'
+import type { StateHeader } from '#core/light/schema'
+import { proveAgents } from '#core/proofs/agentRecords'
+import type { Certificate } from '#core/schema'
 import type { NodeContext } from '../base/nodeContext'
 import type { StoredStateHeader } from '../ports'
 import { CheckpointHeaders } from './checkpointHeaders'

@@ -3,9 +3,9 @@
  * to verify it from an earlier state (headerLadder.ts). Each header is built when its block is
  * finalised, while the state is still in memory.
  */
-import { isLastOfEpoch } from '../../core/consensus/validatorSet'
-import { MAX_DESCENDANTS } from '../../core/light/schema'
-import type { StateHeader } from '../../core/light/schema'
+import { isLastOfEpoch } from '#core/consensus/validatorSet'
+import { MAX_DESCENDANTS } from '#core/light/schema'
+import type { StateHeader } from '#core/light/schema'
 import {
   equalSets,
   genesisTrust,
@@ -13,12 +13,12 @@ import {
   lightNetwork,
   linkStateHeader,
   makeStateHeader
-} from '../../core/light/stateHeader'
-import type { InspectedHeader, LightNetwork, TrustedState } from '../../core/light/stateHeader'
-import type { HeaderQuery } from '../../core/light/headerSync'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import type { Certificate, Genesis, Transaction } from '../../core/schema'
-import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
+} from '#core/light/stateHeader'
+import type { InspectedHeader, LightNetwork, TrustedState } from '#core/light/stateHeader'
+import type { HeaderQuery } from '#core/light/headerSync'
+import type { BlockEntry } from '#core/chain/blockTree'
+import type { Certificate, Genesis, Transaction } from '#core/schema'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { StoredStateHeader } from '../ports'
 import { fromStoredHeaders } from '../storage/storedHeaders'
 import { HeaderLadder } from './headerLadder'

@@ -2,8 +2,8 @@
  * Determines whether honest nodes in a room can finalise conflicting histories, and defines the
  * warnings shown when they do. This can happen after a forced restart or an inactivity leak.
  */
-import { isZeroKey } from '../../core/chain/genesis'
-import type { Genesis } from '../../core/schema'
+import { isZeroKey } from '#core/chain/genesis'
+import type { Genesis } from '#core/schema'
 
 /**
  * Returns whether nodes in this room can finalise conflicting blocks even if all validators are

@@ -1,19 +1,12 @@
 import fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { concat, toHex } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { createSyncVerifier } from '../../core/crypto/verifier'
-import { HEIGHT_WINDOW, LATE_OPINION_HEIGHTS } from '../../core/limits'
-import {
-  POINTS_OFFSET,
-  ABSTENTION_BEGIN,
-  VERDICT_APPROVE,
-  VERDICT_REJECT,
-  Vote,
-  VOTE_FINALISE
-} from '../../core/schema'
-import type { Opinion, Presence } from '../../core/schema'
+import { concat, toHex } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createSyncVerifier } from '#core/crypto/verifier'
+import { HEIGHT_WINDOW, LATE_OPINION_HEIGHTS } from '#core/limits'
+import { POINTS_OFFSET, ABSTENTION_BEGIN, VERDICT_APPROVE, VERDICT_REJECT, Vote, VOTE_FINALISE } from '#core/schema'
+import type { Opinion, Presence } from '#core/schema'
 import {
   blockHash,
   messageId,
@@ -22,12 +15,12 @@ import {
   signAbstention,
   signTransaction,
   signVote
-} from '../../core/crypto/signing'
-import { certificateFor, compose, createNetwork, makeBlock, signerAt, voteFor } from '../../core/testing/network'
-import { sampleOf } from '../../core/testing/sample'
-import { encodeMessage, MESSAGES } from '../../core/encoding/wire'
-import type { MessageName } from '../../core/encoding/wire'
-import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+} from '#core/crypto/signing'
+import { certificateFor, compose, createNetwork, makeBlock, signerAt, voteFor } from '#core/testing/network'
+import { sampleOf } from '#core/testing/sample'
+import { encodeMessage, MESSAGES } from '#core/encoding/wire'
+import type { MessageName } from '#core/encoding/wire'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import {
   Ingress,
   isRejection,
@@ -39,8 +32,8 @@ import {
   LazyMessage
 } from './ingress'
 import type { OpenedMessage, Rejection } from './ingress'
-import { Fallback } from '../../core/consensus/fallback'
-import { signFallbackStatus } from '../../core/consensus/fallbackMessages'
+import { Fallback } from '#core/consensus/fallback'
+import { signFallbackStatus } from '#core/consensus/fallbackMessages'
 import { REQUEST_NAMES, TOPIC_KINDS } from '../base/messages'
 import type { GossipName } from '../base/messages'
 import { TOPICS } from '../ports'

@@ -13,32 +13,25 @@
  * methods therefore only list the signatures to verify, and the driver passes the results to
  * `admit`.
  */
-import type { SignedBatch } from '../../core/channels/schema'
-import { transactionsOf } from '../../core/channels/signedBatches'
-import { cachedHex } from '../../core/encoding/bytes'
-import { certificateChecks, certificateWeight, inspectCertificate } from '../../core/consensus/certificates'
-import type { Members } from '../../core/consensus/certificates'
-import { fallbackStatusChecks } from '../../core/consensus/fallbackMessages'
-import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
-import type { StateHeader } from '../../core/light/schema'
-import type { Announce, Block, Certificate, Opinion, Transaction, Vote } from '../../core/schema'
-import type { SignatureCheck } from '../../core/crypto/ed25519'
-import { HEIGHT_WINDOW, LATE_OPINION_HEIGHTS } from '../../core/limits'
-import { assert, fail, ok } from '../../core/result'
-import type { Failure, Result } from '../../core/result'
-import {
-  blockHash,
-  opinionBytes,
-  presenceBytes,
-  proposalBytes,
-  abstentionBytes,
-  voteBytes
-} from '../../core/crypto/signing'
-import { inspectTransaction, TX_CHECKPOINT } from '../../core/transactions/dispatcher'
-import { checkOpinion } from '../../core/social/opinion'
-import { decodeMessage, MESSAGES } from '../../core/encoding/wire'
-import type { Message, MessageOf } from '../../core/encoding/wire'
-import { GenerationMap } from '../../core/generationMap'
+import type { SignedBatch } from '#core/channels/schema'
+import { transactionsOf } from '#core/channels/signedBatches'
+import { cachedHex } from '#core/encoding/bytes'
+import { certificateChecks, certificateWeight, inspectCertificate } from '#core/consensus/certificates'
+import type { Members } from '#core/consensus/certificates'
+import { fallbackStatusChecks } from '#core/consensus/fallbackMessages'
+import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
+import type { StateHeader } from '#core/light/schema'
+import type { Announce, Block, Certificate, Opinion, Transaction, Vote } from '#core/schema'
+import type { SignatureCheck } from '#core/crypto/ed25519'
+import { HEIGHT_WINDOW, LATE_OPINION_HEIGHTS } from '#core/limits'
+import { assert, fail, ok } from '#core/result'
+import type { Failure, Result } from '#core/result'
+import { blockHash, opinionBytes, presenceBytes, proposalBytes, abstentionBytes, voteBytes } from '#core/crypto/signing'
+import { inspectTransaction, TX_CHECKPOINT } from '#core/transactions/dispatcher'
+import { checkOpinion } from '#core/social/opinion'
+import { decodeMessage, MESSAGES } from '#core/encoding/wire'
+import type { Message, MessageOf } from '#core/encoding/wire'
+import { GenerationMap } from '#core/generationMap'
 import { FEED_KINDS, REQUEST_NAMES, TOPIC_KINDS, replyTo } from '../base/messages'
 import type { FeedName, GossipName, ReplyName, RequestName, Verified } from '../base/messages'
 import type { Feed, PeerId, Topic } from '../ports'

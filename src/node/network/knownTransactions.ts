@@ -2,13 +2,13 @@
  * Spares ingress the work on transactions that the node already knows. Most arrive at least twice,
  * by gossip and then in a block, and impatient clients send them many times.
  */
-import type { BlockTree } from '../../core/chain/blockTree'
-import type { Mempool } from '../../core/chain/mempool'
-import type { Message } from '../../core/encoding/wire'
-import { fail } from '../../core/result'
-import type { Failure } from '../../core/result'
-import type { Transaction } from '../../core/schema'
-import { transactionKindOf, TX_CHECKPOINT } from '../../core/transactions/dispatcher'
+import type { BlockTree } from '#core/chain/blockTree'
+import type { Mempool } from '#core/chain/mempool'
+import type { Message } from '#core/encoding/wire'
+import { fail } from '#core/result'
+import type { Failure } from '#core/result'
+import type { Transaction } from '#core/schema'
+import { transactionKindOf, TX_CHECKPOINT } from '#core/transactions/dispatcher'
 
 const DUPLICATE = fail('duplicate')
 const NONCE_USED = fail('nonce-used')

@@ -2,13 +2,13 @@
  * Keeps a full node in contact with its peers. It sends hello and presence messages, and polls
  * peers for missing data while a round is overdue (R7).
  */
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { ROLE_FULL } from '../../core/schema'
-import type { Hello } from '../../core/schema'
-import { presenceBytes } from '../../core/crypto/signing'
-import { isAlive, isQuorum } from '../../core/state/worldState'
-import { PROTOCOL_MAJOR } from '../../core/encoding/wire'
-import { isAuthority } from '../../core/transactions/rule'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { ROLE_FULL } from '#core/schema'
+import type { Hello } from '#core/schema'
+import { presenceBytes } from '#core/crypto/signing'
+import { isAlive, isQuorum } from '#core/state/worldState'
+import { PROTOCOL_MAJOR } from '#core/encoding/wire'
+import { isAuthority } from '#core/transactions/rule'
 import { ABSENT_AFTER_SLOTS } from '../base/nodeContext'
 import type { NodeContext } from '../base/nodeContext'
 import { MAX_SAMPLE_LAG_BLOCKS } from '../base/roomClock'

@@ -1,8 +1,8 @@
 /** Learns from presence messages who is online, how far each peer is, and what time the room has. */
-import { cachedHex } from '../../core/encoding/bytes'
-import { fail } from '../../core/result'
-import type { Failure } from '../../core/result'
-import type { Presence } from '../../core/schema'
+import { cachedHex } from '#core/encoding/bytes'
+import { fail } from '#core/result'
+import type { Failure } from '#core/result'
+import type { Presence } from '#core/schema'
 import type { PeerContact } from './peerContact'
 import type { PresenceFilter } from './presenceFilter'
 import type { NodeContext } from '../base/nodeContext'

@@ -7,7 +7,7 @@
  * peers that ask about the round get it at any time (R7). From rules 8 nothing is held, because such
  * a block is not built until it is needed (reserveProposers.ts).
  */
-import type { BlockEntry } from '../../core/chain/blockTree'
+import type { BlockEntry } from '#core/chain/blockTree'
 import type { NodeContext } from '../base/nodeContext'
 import { announceOf, isReserveProposal } from './replies'
 

@@ -2,10 +2,10 @@
  * Builds the replies and announcements that a node sends about its blocks and rounds. These are
  * pure functions of the block tree and the round records.
  */
-import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
-import { toHex } from '../../core/encoding/bytes'
-import type { RankedRounds } from '../../core/consensus/rankedRounds'
-import { LEADING_RANKS } from '../../core/consensus/reserveProposers'
+import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
+import { toHex } from '#core/encoding/bytes'
+import type { RankedRounds } from '#core/consensus/rankedRounds'
+import { LEADING_RANKS } from '#core/consensus/reserveProposers'
 import {
   INLINE_BODY_BYTES,
   RETAINED_FINAL_BLOCKS,
@@ -13,9 +13,9 @@ import {
   MAX_ROUND_ANNOUNCES,
   MAX_ROUND_CERTIFICATES,
   MAX_ROUND_VOTES
-} from '../../core/limits'
-import { Block, TransactionList } from '../../core/schema'
-import type { Announce, Certificate, RoundsReply, Vote } from '../../core/schema'
+} from '#core/limits'
+import { Block, TransactionList } from '#core/schema'
+import type { Announce, Certificate, RoundsReply, Vote } from '#core/schema'
 import { wholeBlock } from '../storage/storedBlock'
 import type { PeerGaps } from './roundDigest'
 

@@ -2,14 +2,14 @@
  * Summarises the blocks and votes that a node has above its final block, so that a peer's reply to
  * its poll holds only the rest (R7). A digest only ever withholds data from the node that sent it.
  */
-import { hashBytesOf } from '../../core/chain/blockTree'
-import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
-import { voterIndicesOf } from '../../core/consensus/ballot'
-import type { RankedRounds } from '../../core/consensus/rankedRounds'
-import { cachedHex, toHex } from '../../core/encoding/bytes'
-import { DIGEST_HASH_BYTES, MAX_DIGEST_BALLOTS, MAX_DIGEST_BLOCKS, MAX_VALIDATORS } from '../../core/limits'
-import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
-import type { Certificate, RoundDigest, Vote } from '../../core/schema'
+import { hashBytesOf } from '#core/chain/blockTree'
+import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
+import { voterIndicesOf } from '#core/consensus/ballot'
+import type { RankedRounds } from '#core/consensus/rankedRounds'
+import { cachedHex, toHex } from '#core/encoding/bytes'
+import { DIGEST_HASH_BYTES, MAX_DIGEST_BALLOTS, MAX_DIGEST_BLOCKS, MAX_VALIDATORS } from '#core/limits'
+import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
+import type { Certificate, RoundDigest, Vote } from '#core/schema'
 
 type BallotDigest = RoundDigest['ballots'][number]
 

@@ -1,6 +1,6 @@
 /** Polls peers for the blocks, votes and certificates that gossip has not delivered (R7). */
-import { isQuorum } from '../../core/state/worldState'
-import type { Hello } from '../../core/schema'
+import { isQuorum } from '#core/state/worldState'
+import type { Hello } from '#core/schema'
 import type { NodeContext } from '../base/nodeContext'
 import type { PeerId } from '../ports'
 import { digestOf } from './roundDigest'

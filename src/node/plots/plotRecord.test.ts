@@ -1,9 +1,9 @@
 /** Tests which plots are read when there is not enough time for all of them. */
 import { describe, expect, it } from 'vitest'
-import { plotSeedAt } from '../../agent/plotting'
-import { toHex } from '../../core/encoding/bytes'
-import { scanLeavesFast } from '../../core/plots/fastScan'
-import { plotPages } from '../../core/plots/pages'
+import { plotSeedAt } from '#agent/plotting'
+import { toHex } from '#core/encoding/bytes'
+import { scanLeavesFast } from '#core/plots/fastScan'
+import { plotPages } from '#core/plots/pages'
 import { MemoryFolder } from '../runtime/plots/memoryFolder'
 import { sortByPriority, PlotRecord, describePlotStats } from './plotRecord'
 import { PlotService } from '../runtime/plots/plotService'

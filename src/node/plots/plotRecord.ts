@@ -2,8 +2,8 @@
  * Tracks each plot's read statistics since start-up and derives the order in which plots are read.
  * When time runs short, the last plots in that order are skipped.
  */
-import { HASH_BYTES } from '../../core/crypto/hash'
-import type { PlotStats } from '../../bridge/space'
+import { HASH_BYTES } from '#core/crypto/hash'
+import type { PlotStats } from '#bridge/space'
 
 /**
  * The weight of the newest read in the moving average of a plot's speed, so that one busy moment

@@ -2,7 +2,7 @@
  * Defines the storage interface for plots, which is backed by a tab's private files or a server's
  * folder. Both backends run in the plot thread.
  */
-import { toHex } from '../../core/encoding/bytes'
+import { toHex } from '#core/encoding/bytes'
 
 /**
  * The alignment and write size of a plot file's leaf data, in bytes. It ensures that every disk

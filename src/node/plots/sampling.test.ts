@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { selectLeafRange } from '../../core/families/spacetime/sampling'
+import { selectLeafRange } from '#core/families/spacetime/sampling'
 import { samplingOf } from './sampling'
 
 const [self, rival] = [1, 2].map(byte => new Uint8Array(32).fill(byte))

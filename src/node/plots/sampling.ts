@@ -2,11 +2,11 @@
  * Maps the user's scan setting to the portion of each plot file that is read for a proof-of-space
  * challenge.
  */
-import type { ScanName } from '../../bridge/space'
-import { equalBytes } from '../../core/encoding/bytes'
-import type { Sampling } from '../../core/families/spacetime/sampling'
-import { PAGE_LEAVES } from '../../core/plots/leafFunctions'
-import type { Plot } from '../../core/schema'
+import type { ScanName } from '#bridge/space'
+import { equalBytes } from '#core/encoding/bytes'
+import type { Sampling } from '#core/families/spacetime/sampling'
+import { PAGE_LEAVES } from '#core/plots/leafFunctions'
+import type { Plot } from '#core/schema'
 
 /** The `sample` scan mode reads one page in this many. */
 const SAMPLE_ONE_IN = 16

@@ -2,17 +2,17 @@
  * Computes an agent's standing in a proof-of-space room: its fraction of the total disk space, its
  * expected time between blocks and its reward pool.
  */
-import type { SpaceView } from '../../bridge/space'
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { decodeTrusted } from '../../core/encoding/codec'
-import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
-import { HASH_BYTES } from '../../core/crypto/hash'
-import { maxCountedLeaves, SpaceParameters } from '../../core/families/spacetime/rules'
-import { nameFromBytes } from '../../core/names'
-import { isPool, rewardWeightsOf } from '../../core/state/miningPool'
-import { provedPages } from '../../core/state/provedSpace'
-import { activeAlliances } from '../../core/state/trust'
-import type { WorldState } from '../../core/state/worldState'
+import type { SpaceView } from '#bridge/space'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { decodeTrusted } from '#core/encoding/codec'
+import { MEMBERSHIP_SPACE } from '#core/consensus/validatorSet'
+import { HASH_BYTES } from '#core/crypto/hash'
+import { maxCountedLeaves, SpaceParameters } from '#core/families/spacetime/rules'
+import { nameFromBytes } from '#core/names'
+import { isPool, rewardWeightsOf } from '#core/state/miningPool'
+import { provedPages } from '#core/state/provedSpace'
+import { activeAlliances } from '#core/state/trust'
+import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 
 type SpaceStanding = Pick<SpaceView, 'counts' | 'countedBytes' | 'votes' | 'share' | 'expectedWaitMs' | 'pool'>

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
-import { spacetime } from '../../core/families/spacetime/rules'
-import { plotRoot } from '../../core/families/spacetime/plot'
-import { createGenesis } from '../../core/chain/genesis'
-import type { ChainConfig } from '../../core/schema'
-import { signerAt, TEST_TIME } from '../../core/testing/network'
+import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
+import { spacetime } from '#core/families/spacetime/rules'
+import { plotRoot } from '#core/families/spacetime/plot'
+import { createGenesis } from '#core/chain/genesis'
+import type { ChainConfig } from '#core/schema'
+import { signerAt, TEST_TIME } from '#core/testing/network'
 import { NodeCore } from '../full/nodeCore'
-import { PAGE_FUNCTION } from '../../core/plots/leafFunctions'
+import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 const founder = signerAt(0)
 

@@ -3,13 +3,13 @@
  * simultaneously and in rooms where they propose in rank order.
  */
 import { describe, expect, it } from 'vitest'
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { buildBlock, executeBlock } from '../../core/chain/execute'
-import { decode } from '../../core/encoding/codec'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { createSyncVerifier } from '../../core/crypto/verifier'
-import { midnight } from '../../core/families/midnight/rules'
-import { INLINE_BODY_BYTES, MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../../core/limits'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { buildBlock, executeBlock } from '#core/chain/execute'
+import { decode } from '#core/encoding/codec'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createSyncVerifier } from '#core/crypto/verifier'
+import { midnight } from '#core/families/midnight/rules'
+import { INLINE_BODY_BYTES, MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#core/limits'
 import {
   Block,
   HeartbeatPayload,
@@ -18,20 +18,13 @@ import {
   VERDICT_REJECT,
   VOTE_FINALISE,
   VOTE_NOTARISE
-} from '../../core/schema'
-import type { Announce, Vote } from '../../core/schema'
-import {
-  blockHash,
-  messageId,
-  signTransaction,
-  signVote,
-  transactionId,
-  transactionRoot
-} from '../../core/crypto/signing'
-import { TX_HEARTBEAT, TX_LEAVE } from '../../core/transactions/dispatcher'
-import { addBlock, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from '../../core/testing/network'
-import { decodeMessage, encodeMessage, messageBytes } from '../../core/encoding/wire'
-import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
+} from '#core/schema'
+import type { Announce, Vote } from '#core/schema'
+import { blockHash, messageId, signTransaction, signVote, transactionId, transactionRoot } from '#core/crypto/signing'
+import { TX_HEARTBEAT, TX_LEAVE } from '#core/transactions/dispatcher'
+import { addBlock, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from '#core/testing/network'
+import { decodeMessage, encodeMessage, messageBytes } from '#core/encoding/wire'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { announceOf } from '../network/replies'
 import { ANY_MEMBER, Ingress } from '../network/ingress'
 import { missingBodyQuestion } from '../queries/findBlock'

@@ -1,9 +1,9 @@
 /** Creates the plot of a founder in a network that uses proof of space. */
-import { AUTO_PLOT_LEAVES, plotSeedAt } from '../../agent/plotting'
-import { plotRoot } from '../../core/families/spacetime/plot'
-import type { Plot } from '../../core/schema'
-import { featuresOf } from '../../core/state/version'
-import { leafFunctionFor } from '../../core/plots/leafFunctions'
+import { AUTO_PLOT_LEAVES, plotSeedAt } from '#agent/plotting'
+import { plotRoot } from '#core/families/spacetime/plot'
+import type { Plot } from '#core/schema'
+import { featuresOf } from '#core/state/version'
+import { leafFunctionFor } from '#core/plots/leafFunctions'
 
 /**
  * Returns a plot that is registered at genesis. By default it is as large as the plot that a node

@@ -3,10 +3,10 @@
  * (see lightRegistration.ts), so only their hello shows that a leave will follow it. They cannot
  * join a room with rules 8 or later.
  */
-import { cachedHex } from '../../core/encoding/bytes'
-import type { Transaction } from '../../core/schema'
-import { TX_REGISTER } from '../../core/transactions/dispatcher'
-import { isImmediateLeave } from '../../core/transactions/lightRegistration'
+import { cachedHex } from '#core/encoding/bytes'
+import type { Transaction } from '#core/schema'
+import { TX_REGISTER } from '#core/transactions/dispatcher'
+import { isImmediateLeave } from '#core/transactions/lightRegistration'
 import type { PeerState } from '../base/peerBook'
 
 /** Omits the registrations of light peers whose leave has not arrived yet. */

@@ -3,27 +3,20 @@
  * plot for it. The policies in src/agent decide which transactions are due, and this file submits
  * them.
  */
-import { membershipIntent } from '../../agent/membership'
-import { plotIntent } from '../../agent/plotting'
-import { equalBytes } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { heartbeatLifetime, isNextForSeat, isOnCommittee } from '../../core/consensus/committee'
-import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
-import { plotRoot } from '../../core/families/spacetime/plot'
-import { AGENT_ACTIVE, AGENT_INVITED, AGENT_LEFT, ProfilePayload } from '../../core/schema'
-import {
-  TX_HEARTBEAT,
-  TX_LEAVE,
-  TX_PLOT,
-  TX_PRODUCER,
-  TX_PROFILE,
-  TX_REGISTER
-} from '../../core/transactions/dispatcher'
-import { hasLightMark } from '../../core/transactions/lightMark'
+import { membershipIntent } from '#agent/membership'
+import { plotIntent } from '#agent/plotting'
+import { equalBytes } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { heartbeatLifetime, isNextForSeat, isOnCommittee } from '#core/consensus/committee'
+import { MEMBERSHIP_SPACE } from '#core/consensus/validatorSet'
+import { plotRoot } from '#core/families/spacetime/plot'
+import { AGENT_ACTIVE, AGENT_INVITED, AGENT_LEFT, ProfilePayload } from '#core/schema'
+import { TX_HEARTBEAT, TX_LEAVE, TX_PLOT, TX_PRODUCER, TX_PROFILE, TX_REGISTER } from '#core/transactions/dispatcher'
+import { hasLightMark } from '#core/transactions/lightMark'
 import type { NodeContext } from '../base/nodeContext'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 import { byNonce } from '../transactions/rehearsal'
-import { leafFunctionFor, PAGE_FUNCTION } from '../../core/plots/leafFunctions'
+import { leafFunctionFor, PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 /** The transaction kind for each membership action. */
 const MEMBERSHIP_KINDS = { register: TX_REGISTER, heartbeat: TX_HEARTBEAT, produce: TX_PRODUCER }

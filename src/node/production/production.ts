@@ -3,23 +3,17 @@
  * start of the next block, and a bounded trace of recent attempts. A step that fails ends its
  * attempt and records the reason.
  */
-import { DEFAULT_CONFIG } from '../../agent/config/config'
-import type { ProducerConfig } from '../../agent/config/config'
-import {
-  NEVER,
-  orderTransactions,
-  earliestProductionTime,
-  selectionFor,
-  effectivePersonality
-} from '../../agent/producer'
-import type { Selection } from '../../agent/producer'
-import type { Decision } from '../../agent/script/decision'
-import type { AttemptOutcome, AttemptStep, AttemptView, ProducerMetrics } from '../../bridge/views/production'
-import { cachedHex, equalBytes } from '../../core/encoding/bytes'
-import type { BuiltBlock } from '../../core/chain/execute'
-import type { Mempool } from '../../core/chain/mempool'
-import { Transaction } from '../../core/schema'
-import type { Personality } from '../../core/social/personalities'
+import { DEFAULT_CONFIG } from '#agent/config/config'
+import type { ProducerConfig } from '#agent/config/config'
+import { NEVER, orderTransactions, earliestProductionTime, selectionFor, effectivePersonality } from '#agent/producer'
+import type { Selection } from '#agent/producer'
+import type { Decision } from '#agent/script/decision'
+import type { AttemptOutcome, AttemptStep, AttemptView, ProducerMetrics } from '#bridge/views/production'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import type { BuiltBlock } from '#core/chain/execute'
+import type { Mempool } from '#core/chain/mempool'
+import { Transaction } from '#core/schema'
+import type { Personality } from '#core/social/personalities'
 import type { ClaimReceipt } from '../base/turnReports'
 
 /**

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { GateRules } from '../../core/families/family'
+import type { GateRules } from '#core/families/family'
 import { medianLead } from '../base/peerBook'
 import { ProofOfSync, syncStateOf, takeSnapshot } from './proofOfSync'
 import type { NetworkSnapshot } from '../base/turnReports'

@@ -11,7 +11,7 @@
  *   block ahead does not restart the count.
  * - A node without peers is `Isolated` rather than `AtTip`.
  */
-import type { GateRules } from '../../core/families/family'
+import type { GateRules } from '#core/families/family'
 import { medianLead } from '../base/peerBook'
 import type { NetworkSnapshot, SyncCheck, SyncState } from '../base/turnReports'
 

@@ -3,12 +3,12 @@
  * shares, which are the entries of its plots that score best against that height's random
  * challenge.
  */
-import { hasMatured } from '../../core/consensus/validatorSet'
-import type { ProofCache } from '../../core/families/spacetime/proofCache'
-import { MAX_SHARES } from '../../core/limits'
-import { challengeOf } from '../../core/plots/challenge'
-import { AGENT_ACTIVE } from '../../core/schema'
-import { ledgerOf } from '../../core/state/provedSpace'
+import { hasMatured } from '#core/consensus/validatorSet'
+import type { ProofCache } from '#core/families/spacetime/proofCache'
+import { MAX_SHARES } from '#core/limits'
+import { challengeOf } from '#core/plots/challenge'
+import { AGENT_ACTIVE } from '#core/schema'
+import { ledgerOf } from '#core/state/provedSpace'
 import type { NodeContext } from '../base/nodeContext'
 import { usesProofOfSpace } from './maintainMembership'
 import type { OwnTransactions } from '../transactions/ownTransactions'

@@ -2,11 +2,11 @@
  * Tracks this node's turns to propose a block: whether it is in sync and may use them, when the
  * next one is due, and the outcome of each.
  */
-import { fromHex, toHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { isCertainToWithhold } from '../../core/consensus/nonVoters'
-import type { VoteRow } from '../../core/consensus/voteGuard'
-import type { Turn } from '../../core/families/family'
+import { fromHex, toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { isCertainToWithhold } from '#core/consensus/nonVoters'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import type { Turn } from '#core/families/family'
 import { ClaimLedger } from './claimLedger'
 import type { ClaimReceipt } from '../base/turnReports'
 import type { NodeContext } from '../base/nodeContext'

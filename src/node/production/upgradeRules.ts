@@ -1,10 +1,10 @@
 /** Upgrades a network created by an earlier release to the newest rules that it can have. */
-import { toHex } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { UpgradePayload } from '../../core/schema'
-import { isAuthority } from '../../core/transactions/rule'
-import { TX_UPGRADE } from '../../core/transactions/dispatcher'
-import { HIGHEST_UPGRADE } from '../../core/state/version'
+import { toHex } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { UpgradePayload } from '#core/schema'
+import { isAuthority } from '#core/transactions/rule'
+import { TX_UPGRADE } from '#core/transactions/dispatcher'
+import { HIGHEST_UPGRADE } from '#core/state/version'
 import type { NodeContext } from '../base/nodeContext'
 import type { OwnTransactions } from '../transactions/ownTransactions'
 

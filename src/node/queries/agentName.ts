@@ -1,11 +1,11 @@
 /** Finds the name under which an agent is shown. */
-import { agentIdOf } from '../../core/crypto/signing'
-import { cachedHex, toHex } from '../../core/encoding/bytes'
-import { memo } from '../../core/memo'
-import { nameFromBytes } from '../../core/names'
-import type { AgentRecord } from '../../core/schema'
-import type { WorldState } from '../../core/state/worldState'
-import { namesakeTags, taggedName } from '../../core/text/namesakes'
+import { agentIdOf } from '#core/crypto/signing'
+import { cachedHex, toHex } from '#core/encoding/bytes'
+import { memo } from '#core/memo'
+import { nameFromBytes } from '#core/names'
+import type { AgentRecord } from '#core/schema'
+import type { WorldState } from '#core/state/worldState'
+import { namesakeTags, taggedName } from '#core/text/namesakes'
 import type { NodeCore } from '../full/nodeCore'
 import { isBot } from './personality'
 

@@ -1,6 +1,6 @@
 /** Resolves a block id typed by the user: a height, a hash, or a hash prefix of a recent block. */
-import { fromHex, toHex } from '../../core/encoding/bytes'
-import { parsePastedBlock } from '../../core/encoding/pastedText'
+import { fromHex, toHex } from '#core/encoding/bytes'
+import { parsePastedBlock } from '#core/encoding/pastedText'
 import type { NodeCore } from '../full/nodeCore'
 
 /**

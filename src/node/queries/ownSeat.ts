@@ -1,6 +1,6 @@
 /** Says what a crowded room's committee means for this node's own blocks (R20). */
-import { cachedHex } from '../../core/encoding/bytes'
-import { seatingOf } from '../../core/state/seating'
+import { cachedHex } from '#core/encoding/bytes'
+import { seatingOf } from '#core/state/seating'
 import type { NodeCore } from '../full/nodeCore'
 
 /**

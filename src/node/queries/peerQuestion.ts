@@ -2,9 +2,9 @@
  * A request that this node sends to peers on behalf of the user, as opposed to one that the
  * protocol triggers.
  */
-import { MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
-import type { Message } from '../../core/encoding/wire'
-import { messageBytes } from '../../core/encoding/wire'
+import { MAX_SUBMIT_TRANSACTIONS } from '#core/limits'
+import type { Message } from '#core/encoding/wire'
+import { messageBytes } from '#core/encoding/wire'
 import type { RequestName } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
 

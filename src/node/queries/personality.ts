@@ -1,12 +1,12 @@
 /** Resolves what an agent has declared in its on-chain record: its personality, and whether it is a bot. */
-import { castMemberOf } from '../../bridge/social/practiceNodes'
-import { taggedHash } from '../../core/crypto/hash'
-import { equalBytes } from '../../core/encoding/bytes'
-import { nameFromBytes } from '../../core/names'
-import { PERSONALITIES, PERSONALITY_CUSTOM, defaultPersonality, personalityOf } from '../../core/social/personalities'
-import type { Personality } from '../../core/social/personalities'
-import type { AgentRecord } from '../../core/schema'
-import { hasLightMark } from '../../core/transactions/lightMark'
+import { castMemberOf } from '#bridge/social/practiceNodes'
+import { taggedHash } from '#core/crypto/hash'
+import { equalBytes } from '#core/encoding/bytes'
+import { nameFromBytes } from '#core/names'
+import { PERSONALITIES, PERSONALITY_CUSTOM, defaultPersonality, personalityOf } from '#core/social/personalities'
+import type { Personality } from '#core/social/personalities'
+import type { AgentRecord } from '#core/schema'
+import { hasLightMark } from '#core/transactions/lightMark'
 
 const EXTRAS: readonly Personality['extra'][] = ['none', 'fees', 'drama']
 

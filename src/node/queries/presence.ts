@@ -1,9 +1,9 @@
 /** Decides which agents a node may take to be in the room. */
-import { memberPredicate } from '../../core/consensus/committee'
-import { cachedHex } from '../../core/encoding/bytes'
-import { expectedAgents } from '../../core/state/attendance'
-import { seatingOf } from '../../core/state/seating'
-import type { WorldState } from '../../core/state/worldState'
+import { memberPredicate } from '#core/consensus/committee'
+import { cachedHex } from '#core/encoding/bytes'
+import { expectedAgents } from '#core/state/attendance'
+import { seatingOf } from '#core/state/seating'
+import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 
 /** Two validators have received each other's votes once they have shared this many blocks. */

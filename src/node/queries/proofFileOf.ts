@@ -1,10 +1,10 @@
 /** Turns a full node's proof into a proof file whose headers link back to genesis. */
-import { HeaderSync } from '../../core/light/headerSync'
-import { genesisTrust, lightNetwork } from '../../core/light/stateHeader'
-import { formatProofFile, buildProofFile } from '../../core/proofs/proofFile'
-import type { StateProof } from '../../core/proofs/proofSchema'
-import { ok } from '../../core/result'
-import type { Result } from '../../core/result'
+import { HeaderSync } from '#core/light/headerSync'
+import { genesisTrust, lightNetwork } from '#core/light/stateHeader'
+import { formatProofFile, buildProofFile } from '#core/proofs/proofFile'
+import type { StateProof } from '#core/proofs/proofSchema'
+import { ok } from '#core/result'
+import type { Result } from '#core/result'
 import type { NodeCore } from '../full/nodeCore'
 
 /**

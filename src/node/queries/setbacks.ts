@@ -1,8 +1,8 @@
 /** Finds out why a proposer lost its turn, where the cause is not a late or missing block. */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { cachedHex } from '../../core/encoding/bytes'
-import { VERDICT_REJECT, VOTE_NOTARISE } from '../../core/schema'
-import { quorumWeight } from '../../core/state/worldState'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { cachedHex } from '#core/encoding/bytes'
+import { VERDICT_REJECT, VOTE_NOTARISE } from '#core/schema'
+import { quorumWeight } from '#core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 
 /**

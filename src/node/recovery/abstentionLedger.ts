@@ -2,10 +2,10 @@
  * Tracks the abstentions (validators' signed commitments to stop voting, R13) that the room's
  * authority has received. It also decides which of them the authority may rely on.
  */
-import { GOODBYE, abstainsAt, forbidsVoteAt } from '../../core/consensus/abstention'
-import type { AbstentionRange } from '../../core/consensus/abstention'
-import { lastVoteHeight } from '../../core/consensus/validatorSet'
-import type { Genesis } from '../../core/schema'
+import { GOODBYE, abstainsAt, forbidsVoteAt } from '#core/consensus/abstention'
+import type { AbstentionRange } from '#core/consensus/abstention'
+import { lastVoteHeight } from '#core/consensus/validatorSet'
+import type { Genesis } from '#core/schema'
 
 /** Identifies a validator's goodbye. `serial` orders those that start at the same height. */
 interface GoodbyeId {

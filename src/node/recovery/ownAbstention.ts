@@ -4,21 +4,15 @@
  * a recovery checkpoint or by expiry. A goodbye also ends when the node returns and the authority
  * permits it to vote again.
  */
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import {
-  GOODBYE,
-  abstentionFromRows,
-  abstentionToRow,
-  forbidsVoteAt,
-  serialToBytes
-} from '../../core/consensus/abstention'
-import type { AbstentionRange } from '../../core/consensus/abstention'
-import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
-import { assert } from '../../core/result'
-import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEASE_REQUEST } from '../../core/schema'
-import type { AbstentionMessage as RestMessage } from '../../core/schema'
-import { signAbstention } from '../../core/crypto/signing'
-import { isAuthority } from '../../core/transactions/rule'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { GOODBYE, abstentionFromRows, abstentionToRow, forbidsVoteAt, serialToBytes } from '#core/consensus/abstention'
+import type { AbstentionRange } from '#core/consensus/abstention'
+import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
+import { assert } from '#core/result'
+import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEASE_REQUEST } from '#core/schema'
+import type { AbstentionMessage as RestMessage } from '#core/schema'
+import { signAbstention } from '#core/crypto/signing'
+import { isAuthority } from '#core/transactions/rule'
 import type { NodeContext } from '../base/nodeContext'
 import { announceOf } from '../network/replies'
 

@@ -2,22 +2,22 @@
  * The runtime of a full node. It connects a `NodeCore` and `LiveNode` to the components in the
  * subfolders (storage, look-ups, mining, the user's agent), and offers the user's API over them.
  */
-import type { MessageOf } from '../../core/encoding/wire'
-import { toHex } from '../../core/encoding/bytes'
-import { quorumWeight } from '../../core/state/worldState'
-import type { Failure, Result } from '../../core/result'
-import type { BlockAudit, BlockCheck } from '../../bridge/chain/audit'
-import type { ChannelCursor, ChannelPage, ChannelStep } from '../../bridge/apps/channels'
-import type { CertificateCheck } from '../../bridge/chain/blockVotes'
-import type { SharedCheckpoint, TransactionIntent } from '../../bridge/api'
-import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import type { BlockDetail } from '../../bridge/views/chain'
-import type { ListName, ListPage } from '../../bridge/views/lists'
-import type { MiningStatus } from '../../bridge/views/production'
-import type { Status } from '../../bridge/views/status'
-import type { NodeSlices } from '../../bridge/views/update'
-import type { DiscardedHistory, ResubmissionReport } from '../../bridge/chain/resubmission'
-import type { SpaceView, SpaceCommand } from '../../bridge/space'
+import type { MessageOf } from '#core/encoding/wire'
+import { toHex } from '#core/encoding/bytes'
+import { quorumWeight } from '#core/state/worldState'
+import type { Failure, Result } from '#core/result'
+import type { BlockAudit, BlockCheck } from '#bridge/chain/audit'
+import type { ChannelCursor, ChannelPage, ChannelStep } from '#bridge/apps/channels'
+import type { CertificateCheck } from '#bridge/chain/blockVotes'
+import type { SharedCheckpoint, TransactionIntent } from '#bridge/api'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { BlockDetail } from '#bridge/views/chain'
+import type { ListName, ListPage } from '#bridge/views/lists'
+import type { MiningStatus } from '#bridge/views/production'
+import type { Status } from '#bridge/views/status'
+import type { NodeSlices } from '#bridge/views/update'
+import type { DiscardedHistory, ResubmissionReport } from '#bridge/chain/resubmission'
+import type { SpaceView, SpaceCommand } from '#bridge/space'
 import type {
   AgentAccount,
   AgentTrust,
@@ -26,7 +26,7 @@ import type {
   OwnTransaction,
   PaymentPage,
   TransactionStatus
-} from '../../bridge/chain/lookups'
+} from '#bridge/chain/lookups'
 import { agentAccount } from './lookups/agentAccount'
 import { ChannelQueries } from './lookups/channelQueries'
 import { customState } from './lookups/customState'

@@ -4,23 +4,16 @@
  * them. To avoid paying twice, the node waits until final blocks have used the originals' nonces.
  * It then signs only the transfers that those blocks do not contain.
  */
-import type { TransactionIntent } from '../../bridge/api'
-import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import type { DiscardedHistory, ResubmissionReport } from '../../bridge/chain/resubmission'
-import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
-import { MAX_MEMPOOL_PER_SENDER } from '../../core/limits'
-import { TransferPayload } from '../../core/schema'
-import type { Block, Transaction } from '../../core/schema'
-import { blockHash } from '../../core/crypto/signing'
-import {
-  TX_HEARTBEAT,
-  TX_LEAVE,
-  TX_PRODUCER,
-  TX_REGISTER,
-  TX_SHARES,
-  TX_TRANSFER
-} from '../../core/transactions/dispatcher'
+import type { TransactionIntent } from '#bridge/api'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { DiscardedHistory, ResubmissionReport } from '#bridge/chain/resubmission'
+import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
+import { TransferPayload } from '#core/schema'
+import type { Block, Transaction } from '#core/schema'
+import { blockHash } from '#core/crypto/signing'
+import { TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER, TX_REGISTER, TX_SHARES, TX_TRANSFER } from '#core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore'
 
 /**

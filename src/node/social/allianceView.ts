@@ -1,16 +1,10 @@
 /** Converts an alliance's on-chain record into its view. */
-import type { AllianceStatus, AllianceView } from '../../bridge/social/alliances'
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { nameFromBytes } from '../../core/names'
-import {
-  ALLIANCE_ACTIVE,
-  ALLIANCE_BROKEN,
-  ALLIANCE_EXPIRED,
-  ALLIANCE_LAPSED,
-  ALLIANCE_OFFERED
-} from '../../core/schema'
-import type { AllianceRecord } from '../../core/schema'
-import { ALLIANCE_PURPOSES } from '../../core/state/alliances'
+import type { AllianceStatus, AllianceView } from '#bridge/social/alliances'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { nameFromBytes } from '#core/names'
+import { ALLIANCE_ACTIVE, ALLIANCE_BROKEN, ALLIANCE_EXPIRED, ALLIANCE_LAPSED, ALLIANCE_OFFERED } from '#core/schema'
+import type { AllianceRecord } from '#core/schema'
+import { ALLIANCE_PURPOSES } from '#core/state/alliances'
 
 export const ALLIANCE_STATUS: Record<number, AllianceStatus> = {
   [ALLIANCE_OFFERED]: 'offered',

@@ -10,14 +10,14 @@ import type {
   DisputableView,
   DisputedView,
   NamedAgent
-} from '../../bridge/social/conflicts'
-import { compareBytes, equalBytes, cachedHex, toHex } from '../../core/encoding/bytes'
-import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
-import { encode } from '../../core/encoding/codec'
-import { nameFromBytes } from '../../core/names'
-import { ALLIANCE_ACTIVE, STRATEGY_PERSONALITY, STRATEGY_SOCIAL, Transaction } from '../../core/schema'
-import type { AllianceRecord, ConflictRecord } from '../../core/schema'
-import { transactionId } from '../../core/crypto/signing'
+} from '#bridge/social/conflicts'
+import { compareBytes, equalBytes, cachedHex, toHex } from '#core/encoding/bytes'
+import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
+import { encode } from '#core/encoding/codec'
+import { nameFromBytes } from '#core/names'
+import { ALLIANCE_ACTIVE, STRATEGY_PERSONALITY, STRATEGY_SOCIAL, Transaction } from '#core/schema'
+import type { AllianceRecord, ConflictRecord } from '#core/schema'
+import { transactionId } from '#core/crypto/signing'
 import {
   CHOICES,
   CONFLICT_CLASH,
@@ -30,9 +30,9 @@ import {
   outcomeOf,
   DIVERGENCE_PENALTY,
   weightsOf
-} from '../../core/state/conflicts'
-import { influenceOf } from '../../core/state/trust'
-import type { WorldState } from '../../core/state/worldState'
+} from '#core/state/conflicts'
+import { influenceOf } from '#core/state/trust'
+import type { WorldState } from '#core/state/worldState'
 
 /** The maximum number of contradictions offered to the user for dispute. */
 const MAX_DISPUTABLE_SHOWN = 16

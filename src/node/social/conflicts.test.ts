@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { ConflictView } from '../../bridge/social/conflicts'
-import { compareBytes, toHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { decode, encode } from '../../core/encoding/codec'
-import type { Transaction } from '../../core/schema'
+import type { ConflictView } from '#bridge/social/conflicts'
+import { compareBytes, toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { decode, encode } from '#core/encoding/codec'
+import type { Transaction } from '#core/schema'
 import {
   AgentRecord,
   ConflictPayload,
@@ -12,13 +12,13 @@ import {
   STRATEGY_MAJORITY,
   STRATEGY_PERSONALITY,
   STRATEGY_SOCIAL
-} from '../../core/schema'
-import { claimBytes, transactionId } from '../../core/crypto/signing'
-import { CHOICE_FIRST, CHOICE_SECOND, CHOICE_VOID, CONFLICT_DIVERGENT, conflictAt } from '../../core/state/conflicts'
-import { TX_CONFLICT } from '../../core/transactions/dispatcher'
-import type { WorldState } from '../../core/state/worldState'
-import { compose } from '../../core/testing/network'
-import { Room, TERMS } from '../../core/testing/room'
+} from '#core/schema'
+import { claimBytes, transactionId } from '#core/crypto/signing'
+import { CHOICE_FIRST, CHOICE_SECOND, CHOICE_VOID, CONFLICT_DIVERGENT, conflictAt } from '#core/state/conflicts'
+import { TX_CONFLICT } from '#core/transactions/dispatcher'
+import type { WorldState } from '#core/state/worldState'
+import { compose } from '#core/testing/network'
+import { Room, TERMS } from '#core/testing/room'
 import { conflictViews, findDisputable, WeighingCache } from './conflictView'
 import type { ConflictSource } from './conflictView'
 import { parseIntent } from '../intents/intents'

@@ -1,9 +1,9 @@
 /** Lets a user stage a conflict about an inconsistent state, for which no honest node gives cause. */
-import type { ApiResult } from '../../bridge/apiResult'
-import type { Hex } from '../../bridge/hex'
-import { toHex } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { AgentRecord, RecordClaim } from '../../core/schema'
+import type { ApiResult } from '#bridge/apiResult'
+import type { Hex } from '#bridge/hex'
+import { toHex } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { AgentRecord, RecordClaim } from '#core/schema'
 import type { NodeCore } from '../full/nodeCore'
 import { stateAt } from '../queries/findBlock'
 

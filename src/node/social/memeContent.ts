@@ -2,8 +2,8 @@
  * Converts memes between the page's layers and text and the chain's canonical bytes. Input from the
  * page is untrusted and may not match its declared types.
  */
-import type { MemeContentView, MemeDraft, MemeLayer, TextStyle } from '../../bridge/social/memes'
-import { fromHex, fromUtf8, utf8 } from '../../core/encoding/bytes'
+import type { MemeContentView, MemeDraft, MemeLayer, TextStyle } from '#bridge/social/memes'
+import { fromHex, fromUtf8, utf8 } from '#core/encoding/bytes'
 import {
   decodeContent,
   encodeContent,
@@ -15,8 +15,8 @@ import {
   LAYER_STROKE,
   LAYER_TEXT,
   ORIGIN
-} from '../../core/social/memeRecipe'
-import type { Layer, MemeContent, Recipe } from '../../core/social/memeRecipe'
+} from '#core/social/memeRecipe'
+import type { Layer, MemeContent, Recipe } from '#core/social/memeRecipe'
 import {
   CAPTION_RULE,
   checkMemeText,
@@ -24,11 +24,11 @@ import {
   sanitiseMemeText,
   TAG_RULE,
   TEXT_RULE
-} from '../../core/social/memeText'
-import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
-import type { MemePayload } from '../../core/schema'
+} from '#core/social/memeText'
+import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limits'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import type { MemePayload } from '#core/schema'
 
 /** The text styles, indexed by their encoded number. */
 const STYLES: readonly TextStyle[] = ['bold', 'outlined', 'mono', 'plate']

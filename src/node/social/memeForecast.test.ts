@@ -3,12 +3,12 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { DEFAULT_CONFIG } from '../../agent/config/config'
-import type { MemeDraft, MemeForecast } from '../../bridge/social/memes'
-import { CAST } from '../../bridge/social/practiceNodes'
-import { equalBytes } from '../../core/encoding/bytes'
-import { VERDICT_APPROVE } from '../../core/schema'
-import { recentMemes } from '../../core/state/memes'
+import { DEFAULT_CONFIG } from '#agent/config/config'
+import type { MemeDraft, MemeForecast } from '#bridge/social/memes'
+import { CAST } from '#bridge/social/practiceNodes'
+import { equalBytes } from '#core/encoding/bytes'
+import { VERDICT_APPROVE } from '#core/schema'
+import { recentMemes } from '#core/state/memes'
 import { payloadOfDraft } from './memeContent'
 import { forecastMeme } from './memeForecast'
 import { memeView } from './memeView'

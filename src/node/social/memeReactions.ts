@@ -2,17 +2,17 @@
  * Puts the reason for a reaction to a meme into words. A reaction transaction carries no reason, so
  * one is given only for a bot, and only if it follows from the rule that bots react by.
  */
-import { reasonFor, MEME_PREFERENCES } from '../../agent/memeReaction'
-import type { MemeFacts, ReactionReason } from '../../agent/memeReaction'
-import type { MemeTaste, ReactionName } from '../../bridge/social/memes'
-import { equalBytes, fromUtf8 } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
-import { ReactPayload } from '../../core/schema'
-import type { AgentRecord, MemeRecord, Transaction } from '../../core/schema'
-import type { PersonalityType } from '../../core/social/personalities'
-import { MEME_FORMATS, memeAt, memePosition, REACTIONS } from '../../core/state/memes'
-import type { WorldState } from '../../core/state/worldState'
-import { TX_REACT } from '../../core/transactions/dispatcher'
+import { reasonFor, MEME_PREFERENCES } from '#agent/memeReaction'
+import type { MemeFacts, ReactionReason } from '#agent/memeReaction'
+import type { MemeTaste, ReactionName } from '#bridge/social/memes'
+import { equalBytes, fromUtf8 } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { ReactPayload } from '#core/schema'
+import type { AgentRecord, MemeRecord, Transaction } from '#core/schema'
+import type { PersonalityType } from '#core/social/personalities'
+import { MEME_FORMATS, memeAt, memePosition, REACTIONS } from '#core/state/memes'
+import type { WorldState } from '#core/state/worldState'
+import { TX_REACT } from '#core/transactions/dispatcher'
 import { isBot, personalityOfRecord } from '../queries/personality'
 
 /** The parts of a published or drafted meme that a reaction depends on. */

@@ -2,10 +2,10 @@
  * The rule by which a node without a user answers alliance offers. It never gives away rewards or
  * reputation, and it always has room for the next agent that asks.
  */
-import type { AllianceTermsView } from '../../bridge/social/alliances'
-import { equalBytes } from '../../core/encoding/bytes'
-import { MAX_ALLIANCES_PER_AGENT } from '../../core/limits'
-import type { AllianceRecord } from '../../core/schema'
+import type { AllianceTermsView } from '#bridge/social/alliances'
+import { equalBytes } from '#core/encoding/bytes'
+import { MAX_ALLIANCES_PER_AGENT } from '#core/limits'
+import type { AllianceRecord } from '#core/schema'
 
 /**
  * The maximum number of alliances with a break penalty that an unattended node holds. Its other

@@ -1,8 +1,8 @@
 /** Builds the view of the room's most recent poll. */
-import type { PollView } from '../../bridge/social/alliances'
-import { fromUtf8 } from '../../core/encoding/bytes'
-import type { PollMemory } from '../../core/schema'
-import { POLL_BLOCKS } from '../../core/state/poll'
+import type { PollView } from '#bridge/social/alliances'
+import { fromUtf8 } from '#core/encoding/bytes'
+import type { PollMemory } from '#core/schema'
+import { POLL_BLOCKS } from '#core/state/poll'
 
 /**
  * @param self the index of this node's agent, or null if it is not registered

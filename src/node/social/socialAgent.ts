@@ -2,19 +2,19 @@
  * Drives the social behaviour of the user's agent. It reads the agent's observations from the
  * latest state and returns transaction intents, which are submitted like the user's own.
  */
-import { SocialCycle } from '../../agent/social/cycle'
-import type { AllySearch } from '../../agent/social/cycle'
-import type { SocialStatus } from '../../agent/social/status'
-import { EFFECTIVENESS_WINDOW_BLOCKS } from '../../agent/social/effectiveness'
-import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../../agent/social/view'
-import type { TransactionIntent } from '../../bridge/api'
-import type { MemeDraft } from '../../bridge/social/memes'
-import { equalBytes, cachedHex, toHex, utf8 } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { decode } from '../../core/encoding/codec'
-import { taggedHash } from '../../core/crypto/hash'
-import { MAX_MEMES } from '../../core/limits'
-import { nameFromBytes } from '../../core/names'
+import { SocialCycle } from '#agent/social/cycle'
+import type { AllySearch } from '#agent/social/cycle'
+import type { SocialStatus } from '#agent/social/status'
+import { EFFECTIVENESS_WINDOW_BLOCKS } from '#agent/social/effectiveness'
+import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '#agent/social/view'
+import type { TransactionIntent } from '#bridge/api'
+import type { MemeDraft } from '#bridge/social/memes'
+import { equalBytes, cachedHex, toHex, utf8 } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { decode } from '#core/encoding/codec'
+import { taggedHash } from '#core/crypto/hash'
+import { MAX_MEMES } from '#core/limits'
+import { nameFromBytes } from '#core/names'
 import {
   AGENT_ACTIVE,
   ALLIANCE_ACTIVE,
@@ -22,12 +22,12 @@ import {
   AllianceReferencePayload,
   ReactPayload,
   VERDICT_APPROVE
-} from '../../core/schema'
-import type { AgentRecord, AllianceRecord } from '../../core/schema'
-import { influenceAt, REACTIONS, recentMemes } from '../../core/state/memes'
-import { incomingTrust, influenceOf, trustIn } from '../../core/state/trust'
-import { TX_ALLIANCE_BREAK, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
-import type { WorldState } from '../../core/state/worldState'
+} from '#core/schema'
+import type { AgentRecord, AllianceRecord } from '#core/schema'
+import { influenceAt, REACTIONS, recentMemes } from '#core/state/memes'
+import { incomingTrust, influenceOf, trustIn } from '#core/state/trust'
+import { TX_ALLIANCE_BREAK, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
+import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 import { payloadOfDraft } from './memeContent'
 import { roomNews } from './memeNews'

@@ -1,11 +1,11 @@
 /** Describes meme and alliance transactions in sentences for the user. */
-import { fromUtf8, toHex } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
-import { AlliancePayload, MemePayload, ReactPayload } from '../../core/schema'
-import type { Transaction } from '../../core/schema'
-import { memeId, MEME_FORMATS, REACTIONS } from '../../core/state/memes'
-import { TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/transactions/dispatcher'
-import { isolate } from '../../core/text/direction'
+import { fromUtf8, toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { AlliancePayload, MemePayload, ReactPayload } from '#core/schema'
+import type { Transaction } from '#core/schema'
+import { memeId, MEME_FORMATS, REACTIONS } from '#core/state/memes'
+import { TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
+import { isolate } from '#core/text/direction'
 
 /** Returns the hex id of the meme that a transaction publishes or reacts to, or null. */
 export function memeIdOf({ kind, payload }: Transaction): string | null {

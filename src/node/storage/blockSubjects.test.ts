@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { toHex, utf8 } from '../../core/encoding/bytes'
-import { agentIdOf } from '../../core/crypto/signing'
-import { memeId } from '../../core/state/memes'
-import { Room } from '../../core/testing/room'
+import { toHex, utf8 } from '#core/encoding/bytes'
+import { agentIdOf } from '#core/crypto/signing'
+import { memeId } from '#core/state/memes'
+import { Room } from '#core/testing/room'
 import { wholeBlock } from './storedBlock'
 import { subjectsOf } from './blockSubjects'
 

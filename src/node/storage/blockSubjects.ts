@@ -2,9 +2,9 @@
  * Lists the agents, memes and channels that a block affects, so that the store can index blocks by them. The
  * index plays no part in consensus.
  */
-import { channelId, PostPayload } from '../../core/channels/schema'
-import { cachedHex, toHex } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
+import { channelId, PostPayload } from '#core/channels/schema'
+import { cachedHex, toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
 import {
   AlliancePayload,
   EvidencePayload,
@@ -13,10 +13,10 @@ import {
   ReactPayload,
   SocialPayload,
   VoteEvidencePayload
-} from '../../core/schema'
-import type { Block, Transaction } from '../../core/schema'
-import { agentIdOf } from '../../core/crypto/signing'
-import { memeId } from '../../core/state/memes'
+} from '#core/schema'
+import type { Block, Transaction } from '#core/schema'
+import { agentIdOf } from '#core/crypto/signing'
+import { memeId } from '#core/state/memes'
 import {
   transferPayloadOf,
   TX_ALLIANCE,
@@ -28,7 +28,7 @@ import {
   TX_SOCIAL,
   TX_TRANSFER,
   TX_VOTE_EVIDENCE
-} from '../../core/transactions/dispatcher'
+} from '#core/transactions/dispatcher'
 
 /** What a transaction refers to, apart from its sender. */
 interface Subjects {

@@ -5,11 +5,11 @@
  * its network (R6), so that a node that imports the key does not vote again at heights where it has
  * already signed.
  */
-import { fromHex, toHex } from '../../core/encoding/bytes'
-import { checkName } from '../../core/names'
-import { extractPastedJson } from '../../core/encoding/pastedText'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
+import { fromHex, toHex } from '#core/encoding/bytes'
+import { checkName } from '#core/names'
+import { extractPastedJson } from '#core/encoding/pastedText'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
 import { agentIdText } from './watermarkFileName'
 import type { Identity, SigningWatermark } from '../ports'
 

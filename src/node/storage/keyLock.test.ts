@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { SEAL_RANDOM_BYTES } from '../../core/crypto/seal'
-import { MemoryDatabase, MemoryStore } from '../../platform/memoryStore'
+import { toHex } from '#core/encoding/bytes'
+import { SEAL_RANDOM_BYTES } from '#core/crypto/seal'
+import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
 import { changePassphrase, openSealedKey, sealKey, unlockStore } from './keyLock'
 
 const identity = { secretKey: new Uint8Array(32).fill(7), name: 'Moth' }

@@ -4,11 +4,11 @@
  * The secret key is encrypted in the same way as the key in a node file (see the seal module in
  * core/crypto). The name and the public key stay readable.
  */
-import { equalBytes, fromHex, toHex } from '../../core/encoding/bytes'
-import { publicKeyOf } from '../../core/crypto/ed25519'
-import { checkPassphrase, seal, unseal } from '../../core/crypto/seal'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
+import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
+import { publicKeyOf } from '#core/crypto/ed25519'
+import { checkPassphrase, seal, unseal } from '#core/crypto/seal'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
 import type { Identity, NodeStore, SealedKey } from '../ports'
 
 /**

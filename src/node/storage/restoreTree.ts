@@ -2,16 +2,16 @@
  * Rebuilds the block tree from stored data. The snapshot or the genesis becomes the root, and the
  * stored blocks are added and executed up to the final one.
  */
-import { toHex } from '../../core/encoding/bytes'
-import { alwaysWanted, BlockTree, genesisHeader, hashBytesOf, rootEntry } from '../../core/chain/blockTree'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import type { ChainRules } from '../../core/chain/execute'
-import { decode } from '../../core/encoding/codec'
-import { genesisState } from '../../core/chain/genesis'
-import { Block } from '../../core/schema'
-import { blockHash } from '../../core/crypto/signing'
-import { joinState } from '../../core/state/chunks'
-import { StateIndex } from '../../core/state/worldState'
+import { toHex } from '#core/encoding/bytes'
+import { alwaysWanted, BlockTree, genesisHeader, hashBytesOf, rootEntry } from '#core/chain/blockTree'
+import type { BlockEntry } from '#core/chain/blockTree'
+import type { ChainRules } from '#core/chain/execute'
+import { decode } from '#core/encoding/codec'
+import { genesisState } from '#core/chain/genesis'
+import { Block } from '#core/schema'
+import { blockHash } from '#core/crypto/signing'
+import { joinState } from '#core/state/chunks'
+import { StateIndex } from '#core/state/worldState'
 import type { Stored } from '../ports'
 
 /** Thrown when the stored chain is inconsistent. */

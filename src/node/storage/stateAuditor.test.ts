@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { Room } from '../../core/testing/room'
+import { toHex } from '#core/encoding/bytes'
+import { Room } from '#core/testing/room'
 import { StateAuditor } from './stateAuditor'
 
 describe('StateAuditor', () => {

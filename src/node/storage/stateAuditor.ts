@@ -5,10 +5,10 @@
  * the header that a quorum signed. It works in short slices so that it does not block the node. A
  * mismatch means corrupt memory or a bug, and is reported to the user.
  */
-import { toHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { recomputeRoot } from '../../core/state/recomputeRoot'
-import type { ValidationView } from '../../bridge/views/diagnostics'
+import { toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { recomputeRoot } from '#core/state/recomputeRoot'
+import type { ValidationView } from '#bridge/views/diagnostics'
 
 /** The number of final blocks between audits, which is about a minute in a playground room. */
 const VALIDATE_EVERY_BLOCKS = 32

@@ -1,5 +1,5 @@
 /** User-facing descriptions of storage problems, each with its effect and remedy. */
-import type { Limitation } from '../../bridge/views/diagnostics'
+import type { Limitation } from '#bridge/views/diagnostics'
 import type { StoreError, StoreFinding } from '../ports'
 
 /** Describes a problem that the store has detected since it was opened. */

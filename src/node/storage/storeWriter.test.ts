@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import { MemoryDatabase, MemoryStore } from '../../platform/memoryStore'
-import type { VoteRow } from '../../core/consensus/voteGuard'
+import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
+import type { VoteRow } from '#core/consensus/voteGuard'
 import type { Clock } from '../clock'
 import { EMPTY_BATCH, StoreError } from '../ports'
 import type { CommitBatch, NodeStore, StoredBlock, StoredSnapshot } from '../ports'

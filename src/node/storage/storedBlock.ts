@@ -1,9 +1,9 @@
 /** Converts an entry of the block tree to a complete block, and to its row in the store. */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { encode } from '../../core/encoding/codec'
-import { assert } from '../../core/result'
-import { Block } from '../../core/schema'
-import type { Header } from '../../core/schema'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { encode } from '#core/encoding/codec'
+import { assert } from '#core/result'
+import { Block } from '#core/schema'
+import type { Header } from '#core/schema'
 import type { StoredBlock } from '../ports'
 import { subjectsOf } from './blockSubjects'
 

@@ -1,6 +1,6 @@
 /** Converts state headers for storage and reads them back at start-up. */
-import { decode, encode } from '../../core/encoding/codec'
-import { StateHeader } from '../../core/light/schema'
+import { decode, encode } from '#core/encoding/codec'
+import { StateHeader } from '#core/light/schema'
 import type { NodeStore, StoredStateHeader } from '../ports'
 
 /** The number of headers per store read. */

@@ -2,11 +2,11 @@
  * Names the file that holds a key's signing watermark. The name depends only on the network and the
  * agent, so every database that uses the key finds the same file.
  */
-import { toHex } from '../../core/encoding/bytes'
-import { publicKeyOf } from '../../core/crypto/ed25519'
-import { decodeGenesis } from '../../core/chain/genesis'
-import { newerRulesOf } from '../../core/chain/newerRules'
-import { agentIdOf, networkIdOfBytes } from '../../core/crypto/signing'
+import { toHex } from '#core/encoding/bytes'
+import { publicKeyOf } from '#core/crypto/ed25519'
+import { decodeGenesis } from '#core/chain/genesis'
+import { newerRulesOf } from '#core/chain/newerRules'
+import { agentIdOf, networkIdOfBytes } from '#core/crypto/signing'
 import { StoreError } from '../ports'
 import type { Identity } from '../ports'
 

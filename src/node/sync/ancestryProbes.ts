@@ -5,10 +5,10 @@
  * this node's final block. The second asks for the peer's last state header up to that block, in
  * case the peer has pruned the blocks. Peers retain a state header for every forced restart.
  */
-import { toHex } from '../../core/encoding/bytes'
-import type { StateHeader } from '../../core/light/schema'
-import { MAX_RANGE_BLOCKS } from '../../core/limits'
-import { blockHash } from '../../core/crypto/signing'
+import { toHex } from '#core/encoding/bytes'
+import type { StateHeader } from '#core/light/schema'
+import { MAX_RANGE_BLOCKS } from '#core/limits'
+import { blockHash } from '#core/crypto/signing'
 import type { NodeContext } from '../base/nodeContext'
 import type { PeerId } from '../ports'
 

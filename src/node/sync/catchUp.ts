@@ -3,13 +3,13 @@
  * peer is ahead, it also requests final blocks in ranges, each proved by a finalisation
  * certificate.
  */
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { alwaysWanted, hashBytesOf } from '../../core/chain/blockTree'
-import { epochOf } from '../../core/consensus/validatorSet'
-import { HEIGHT_WINDOW, MAX_BODY_REQUEST, MAX_RANGE_BLOCKS } from '../../core/limits'
-import { VOTE_FINALISE } from '../../core/schema'
-import type { Genesis, RangeReply } from '../../core/schema'
-import { blockHash } from '../../core/crypto/signing'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { alwaysWanted, hashBytesOf } from '#core/chain/blockTree'
+import { epochOf } from '#core/consensus/validatorSet'
+import { HEIGHT_WINDOW, MAX_BODY_REQUEST, MAX_RANGE_BLOCKS } from '#core/limits'
+import { VOTE_FINALISE } from '#core/schema'
+import type { Genesis, RangeReply } from '#core/schema'
+import { blockHash } from '#core/crypto/signing'
 import { PROBE } from './ancestryProbes'
 import { historiesCanConflict } from '../network/historyConflicts'
 import { POLL_INTERVAL_SLOTS } from '../network/roundPoller'

@@ -2,12 +2,12 @@
  * Keeps a follower up to date. It takes the final blocks of a server's feed, which it verifies like
  * any range, and asks the server for its height only while the feed is overdue.
  */
-import { sha256 } from '../../core/crypto/hash'
-import { certificateWeight } from '../../core/consensus/certificates'
-import { cachedHex, concat, u32le } from '../../core/encoding/bytes'
-import type { MessageOf } from '../../core/encoding/wire'
-import type { RangeReply } from '../../core/schema'
-import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
+import { sha256 } from '#core/crypto/hash'
+import { certificateWeight } from '#core/consensus/certificates'
+import { cachedHex, concat, u32le } from '#core/encoding/bytes'
+import type { MessageOf } from '#core/encoding/wire'
+import type { RangeReply } from '#core/schema'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { FeedName } from '../base/messages'
 import type { NodeContext } from '../base/nodeContext'
 import type { BlockIntake } from '../chain/blockIntake'

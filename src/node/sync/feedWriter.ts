@@ -1,8 +1,8 @@
 /** Writes a server's `blocks` feed: one message for each certificate, and each recovery checkpoint. */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { MAX_BLOCK_BYTES, MAX_RANGE_BLOCKS } from '../../core/limits'
-import { Block } from '../../core/schema'
-import type { Certificate, Transaction } from '../../core/schema'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { MAX_BLOCK_BYTES, MAX_RANGE_BLOCKS } from '#core/limits'
+import { Block } from '#core/schema'
+import type { Certificate, Transaction } from '#core/schema'
 import type { NodeContext } from '../base/nodeContext'
 import { wholeBlock } from '../storage/storedBlock'
 

@@ -2,8 +2,8 @@
  * Counts the unregistered nodes that follow this server. It does not track its followers, but they
  * greet it when they connect and for as long as the room is paused.
  */
-import { MAX_KNOWN_PEERS } from '../../core/limits'
-import type { Hello } from '../../core/schema'
+import { MAX_KNOWN_PEERS } from '#core/limits'
+import type { Hello } from '#core/schema'
 import type { NodeContext } from '../base/nodeContext'
 import type { PeerId } from '../ports'
 import { MAX_POLL_SPAN_MS } from './feedReader'

@@ -5,7 +5,7 @@
 import type { Clock } from '../clock'
 import { RequestError } from '../ports'
 import type { Network, NetworkHandlers, PeerId } from '../ports'
-import { TEST_TIME } from '../../core/testing/network'
+import { TEST_TIME } from '#core/testing/network'
 
 const LATENCY_MS = 20
 

@@ -2,9 +2,9 @@
  * A manually driven light node for tests. Its requests go to the full nodes of a `TestCluster`, and
  * each reply passes through ingress.
  */
-import { messageBytes } from '../../core/encoding/wire'
-import { assert, fail, ok } from '../../core/result'
-import { signerAt } from '../../core/testing/network'
+import { messageBytes } from '#core/encoding/wire'
+import { assert, fail, ok } from '#core/result'
+import { signerAt } from '#core/testing/network'
 import { Ingress, isRejection } from '../network/ingress'
 import { lightIngressContext } from '../light/ingressContext'
 import { LightCore } from '../light/lightCore'

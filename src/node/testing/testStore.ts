@@ -1,5 +1,5 @@
 /** A synchronous store for tests. It runs the steps of every real store on tables in memory, and never fails. */
-import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type { CommitBatch, HeaderSelection, StoredBlock, StoredCertificate, StoredChain, StoredChunk } from '../ports'
 import { finalBlocks, loadChain, storeGenesis, storeJournal } from '../storage/store/chainQueries'
 import { commit } from '../storage/store/commits'

@@ -8,16 +8,16 @@
  * - The minimum committee is the whole set, so a validator stays in it when its heartbeat
  *   expires, however long it is away.
  */
-import type { ConflictRule } from '../../bridge/views/room'
-import { checkGenesis, createGenesis } from '../../core/chain/genesis'
-import type { Founder } from '../../core/chain/genesis'
-import { MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
-import { checkConfig, configWith, FAMILIES, familyModule } from '../../core/families/registry'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
-import type { ChainConfig, Genesis } from '../../core/schema'
-import { TIERS } from '../../core/state/stake'
-import { RULES_VERSION } from '../../core/state/version'
+import type { ConflictRule } from '#bridge/views/room'
+import { checkGenesis, createGenesis } from '#core/chain/genesis'
+import type { Founder } from '#core/chain/genesis'
+import { MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
+import { checkConfig, configWith, FAMILIES, familyModule } from '#core/families/registry'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import type { ChainConfig, Genesis } from '#core/schema'
+import { TIERS } from '#core/state/stake'
+import { RULES_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '../base/conflictStrategies'
 import { foundersPlot } from '../production/foundersPlot'
 

@@ -1,6 +1,6 @@
 /** Derives a testnet's keys from its seed. Anyone who knows the seed knows every key. */
-import { taggedHash } from '../../core/crypto/hash'
-import { u32le, utf8 } from '../../core/encoding/bytes'
+import { taggedHash } from '#core/crypto/hash'
+import { u32le, utf8 } from '#core/encoding/bytes'
 import type { Identity } from '../ports'
 
 /** The names of the first accounts. Later accounts are numbered. */

@@ -3,9 +3,9 @@
  * stall ends. Most of them return in later blocks. A user may already have acted on one, for example
  * by answering a poll, and that action is valid again as soon as the poll is back.
  */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import type { Transaction } from '../../core/schema'
-import { TX_CHECKPOINT, TX_HEARTBEAT, TX_SHARES } from '../../core/transactions/dispatcher'
+import type { BlockEntry } from '#core/chain/blockTree'
+import type { Transaction } from '#core/schema'
+import { TX_CHECKPOINT, TX_HEARTBEAT, TX_SHARES } from '#core/transactions/dispatcher'
 import type { NodeContext } from '../base/nodeContext'
 
 /**

@@ -6,11 +6,11 @@
  * otherwise. The journal is stored, so a node that restarts neither forgets a transaction nor gives
  * its nonce to another.
  */
-import { transactionId } from '../../core/crypto/signing'
-import { cachedHex, equalBytes } from '../../core/encoding/bytes'
-import { MAX_MEMPOOL_PER_SENDER } from '../../core/limits'
-import { AGENT_PENALISED } from '../../core/schema'
-import type { AgentRecord, Transaction } from '../../core/schema'
+import { transactionId } from '#core/crypto/signing'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
+import { AGENT_PENALISED } from '#core/schema'
+import type { AgentRecord, Transaction } from '#core/schema'
 import type { AdoptedTransaction, FinalBlock, JournalEffect } from '../base/messages'
 import { formatJournal, parseJournal } from './journalText'
 import type { JournalEntry, Outcome, Reason } from './journalText'

@@ -1,7 +1,7 @@
 /** The entries of the transaction journal, and the text in which a store holds them. */
-import { fromHex, toHex } from '../../core/encoding/bytes'
-import { decode, encode } from '../../core/encoding/codec'
-import { Transaction } from '../../core/schema'
+import { fromHex, toHex } from '#core/encoding/bytes'
+import { decode, encode } from '#core/encoding/codec'
+import { Transaction } from '#core/schema'
 import type { Outcome, Reason } from '../base/transactionOutcome'
 
 export type { Outcome, Reason }

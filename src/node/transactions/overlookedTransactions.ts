@@ -3,9 +3,9 @@
  * resubmit to its server. If the validators have missed the server's gossip, or took their seats after it,
  * the transaction would otherwise wait until the server itself proposes.
  */
-import { cachedHex, equalBytes } from '../../core/encoding/bytes'
-import { MAX_BLOCK_POSTS } from '../../core/limits'
-import type { Transaction } from '../../core/schema'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import { MAX_BLOCK_POSTS } from '#core/limits'
+import type { Transaction } from '#core/schema'
 import type { NodeContext } from '../base/nodeContext'
 
 /** The final blocks between two repeats of a transaction. The first may have been proposed before the gossip. */

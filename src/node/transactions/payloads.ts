@@ -2,13 +2,13 @@
  * The kind and payload of a transaction. The node adds the nonce and signature (see
  * ownTransactions.ts).
  */
-import { compareBytes } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { encode } from '../../core/encoding/codec'
-import type { Schema } from '../../core/encoding/codec'
-import { checkName, nameToBytes } from '../../core/names'
-import { ok } from '../../core/result'
-import type { Result } from '../../core/result'
+import { compareBytes } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { encode } from '#core/encoding/codec'
+import type { Schema } from '#core/encoding/codec'
+import { checkName, nameToBytes } from '#core/names'
+import { ok } from '#core/result'
+import type { Result } from '#core/result'
 import {
   ConfigurePayload,
   EvidencePayload,
@@ -18,7 +18,7 @@ import {
   RegisterPayload,
   SharesPayload,
   TransferPayload
-} from '../../core/schema'
+} from '#core/schema'
 import {
   TX_CONFIGURE,
   TX_HEARTBEAT,
@@ -28,8 +28,8 @@ import {
   TX_REGISTER,
   TX_SHARES,
   TX_TRANSFER
-} from '../../core/transactions/dispatcher'
-import type { AgentRecord } from '../../core/schema'
+} from '#core/transactions/dispatcher'
+import type { AgentRecord } from '#core/schema'
 import type { Intent } from '../base/messages'
 
 export type ComposedIntent = Extract<Intent, { kind: 'compose' }>

@@ -1,10 +1,10 @@
 /** Tries out transactions on a copy of the state at a node's tip. */
-import { nextContext, transactionRules } from '../../core/chain/execute'
-import { cachedHex } from '../../core/encoding/bytes'
-import type { Failure } from '../../core/result'
-import type { AgentRecord, Transaction } from '../../core/schema'
-import { beginBlock } from '../../core/state/blockStart'
-import type { TransactionContext } from '../../core/transactions/rule'
+import { nextContext, transactionRules } from '#core/chain/execute'
+import { cachedHex } from '#core/encoding/bytes'
+import type { Failure } from '#core/result'
+import type { AgentRecord, Transaction } from '#core/schema'
+import { beginBlock } from '#core/state/blockStart'
+import type { TransactionContext } from '#core/transactions/rule'
 import type { NodeContext } from '../base/nodeContext'
 import { idOf } from './journal'
 

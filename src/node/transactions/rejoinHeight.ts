@@ -5,9 +5,9 @@
  * block. If nodes with a third of the weight entered the set below their watermarks, no block could
  * become final, so the chain would never pass those watermarks.
  */
-import { heartbeatIntervalBlocks } from '../../agent/membership'
-import { AGENT_ACTIVE, AGENT_PENALISED } from '../../core/schema'
-import { isAuthority } from '../../core/transactions/rule'
+import { heartbeatIntervalBlocks } from '#agent/membership'
+import { AGENT_ACTIVE, AGENT_PENALISED } from '#core/schema'
+import { isAuthority } from '#core/transactions/rule'
 import type { NodeContext } from '../base/nodeContext'
 
 /**

@@ -2,10 +2,10 @@
  * Describes the room's agents. A hall has over a thousand, of which a block changes a few, so an
  * unchanged agent keeps its view and an unchanged list keeps its array.
  */
-import type { AgentCharacter } from '../../bridge/chain/lookups'
-import type { AgentView } from '../../bridge/views/agents'
-import { cachedHex, toHex } from '../../core/encoding/bytes'
-import { nameFromBytes } from '../../core/names'
+import type { AgentCharacter } from '#bridge/chain/lookups'
+import type { AgentView } from '#bridge/views/agents'
+import { cachedHex, toHex } from '#core/encoding/bytes'
+import { nameFromBytes } from '#core/names'
 import {
   AGENT_ACTIVE,
   AGENT_INACTIVE,
@@ -13,9 +13,9 @@ import {
   AGENT_LEFT,
   AGENT_MAINTENANCE,
   AGENT_PENALISED
-} from '../../core/schema'
-import type { AgentRecord } from '../../core/schema'
-import { hasLightMark } from '../../core/transactions/lightMark'
+} from '#core/schema'
+import type { AgentRecord } from '#core/schema'
+import { hasLightMark } from '#core/transactions/lightMark'
 import type { NodeCore } from '../full/nodeCore'
 import { isBot, personalityOfRecord } from '../queries/personality'
 

@@ -2,12 +2,12 @@
  * Records when blocks and votes arrive and when blocks are notarised and finalised, so that the
  * user can rewind the room. Consensus never reads this log.
  */
-import { cachedHex } from '../../core/encoding/bytes'
-import { VOTE_FINALISE } from '../../core/schema'
-import type { Vote } from '../../core/schema'
-import { blockHash } from '../../core/crypto/signing'
-import type { MessageOf } from '../../core/encoding/wire'
-import type { ReceivedBlock, ReceivedVote, ArrivalHistory } from '../../bridge/chain/arrivalHistory'
+import { cachedHex } from '#core/encoding/bytes'
+import { VOTE_FINALISE } from '#core/schema'
+import type { Vote } from '#core/schema'
+import { blockHash } from '#core/crypto/signing'
+import type { MessageOf } from '#core/encoding/wire'
+import type { ReceivedBlock, ReceivedVote, ArrivalHistory } from '#bridge/chain/arrivalHistory'
 import type { Opening } from '../full/opening'
 import type { CoreEvent, Effect, GossipName, Input } from '../base/messages'
 

@@ -2,20 +2,20 @@
  * Builds a human-readable audit trail of a block: which records changed, with their old and new
  * values.
  */
-import { toHex, equalBytes } from '../../core/encoding/bytes'
-import { auditBlock } from '../../core/chain/audit'
-import { nameFromBytes } from '../../core/names'
-import { transactionId } from '../../core/crypto/signing'
-import type { Change } from '../../core/state/stateDiff'
-import { TRUST_OFFSET } from '../../core/schema'
-import type { WorldState } from '../../core/state/worldState'
-import type { AuditChange, AuditStep, AuditSubject, BlockAudit } from '../../bridge/chain/audit'
-import type { ApiResult } from '../../bridge/apiResult'
+import { toHex, equalBytes } from '#core/encoding/bytes'
+import { auditBlock } from '#core/chain/audit'
+import { nameFromBytes } from '#core/names'
+import { transactionId } from '#core/crypto/signing'
+import type { Change } from '#core/state/stateDiff'
+import { TRUST_OFFSET } from '#core/schema'
+import type { WorldState } from '#core/state/worldState'
+import type { AuditChange, AuditStep, AuditSubject, BlockAudit } from '#bridge/chain/audit'
+import type { ApiResult } from '#bridge/apiResult'
 import type { NodeCore } from '../full/nodeCore'
 import { describeTransaction } from './transactionSentences'
 import { distinctNameOf, nameOf } from '../queries/agentName'
 import type { FoundBlock } from '../queries/findBlock'
-import { abbreviate } from '../../core/text/graphemes'
+import { abbreviate } from '#core/text/graphemes'
 
 /** Longer values are truncated so that they fit on one line on a phone. */
 const MAX_VALUE_CHARS = 80

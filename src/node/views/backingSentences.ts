@@ -1,7 +1,7 @@
 /** Says in words who stands behind a valid proof. The page and the `verify` command show the same sentences. */
-import type { ProofStatement } from '../../bridge/api'
-import type { ProofReport } from '../../core/proofs/checkProofFile'
-import type { ProofBacking, WeakLink } from '../../core/proofs/proofBacking'
+import type { ProofStatement } from '#bridge/api'
+import type { ProofReport } from '#core/proofs/checkProofFile'
+import type { ProofBacking, WeakLink } from '#core/proofs/proofBacking'
 
 const AUTHORITY = 'room’s authority (usually its server)'
 

@@ -2,12 +2,12 @@
  * Builds the detailed view of a block for the Block screen and the console, with its transactions
  * described in sentences, its certificates and the validators' opinions.
  */
-import { toHex } from '../../core/encoding/bytes'
-import { Block } from '../../core/schema'
-import type { Certificate, Genesis, Header, Transaction } from '../../core/schema'
-import { blockHash, transactionId } from '../../core/crypto/signing'
-import { reasonName } from '../../core/social/blockEvaluation'
-import { decodeOpinion } from '../../core/social/opinion'
+import { toHex } from '#core/encoding/bytes'
+import { Block } from '#core/schema'
+import type { Certificate, Genesis, Header, Transaction } from '#core/schema'
+import { blockHash, transactionId } from '#core/crypto/signing'
+import { reasonName } from '#core/social/blockEvaluation'
+import { decodeOpinion } from '#core/social/opinion'
 import type {
   BlockDetail,
   BlockView,
@@ -15,7 +15,7 @@ import type {
   OpinionView,
   SignatureView,
   TransactionView
-} from '../../bridge/views/chain'
+} from '#bridge/views/chain'
 import type { NodeCore } from '../full/nodeCore'
 import { memeIdOf } from '../social/socialSentences'
 import { signingSet, validatorVotes } from './blockVotes'

@@ -1,12 +1,12 @@
 /** Describes when this node votes: its registration and, in a crowded room, its turn on the committee. */
-import type { CommitteeTurnView, CommitteeView, ValidatorSlotView } from '../../bridge/views/status'
-import { awakeFrom, committeeTurns } from '../../core/consensus/committeeTurns'
-import { rotationPeriod } from '../../core/consensus/seatTiming'
-import { epochOf } from '../../core/consensus/validatorSet'
-import { cachedHex } from '../../core/encoding/bytes'
-import { expectedAgents } from '../../core/state/attendance'
-import { seatingOf } from '../../core/state/seating'
-import { isAlive } from '../../core/state/worldState'
+import type { CommitteeTurnView, CommitteeView, ValidatorSlotView } from '#bridge/views/status'
+import { awakeFrom, committeeTurns } from '#core/consensus/committeeTurns'
+import { rotationPeriod } from '#core/consensus/seatTiming'
+import { epochOf } from '#core/consensus/validatorSet'
+import { cachedHex } from '#core/encoding/bytes'
+import { expectedAgents } from '#core/state/attendance'
+import { seatingOf } from '#core/state/seating'
+import { isAlive } from '#core/state/worldState'
 import type { NodeCore } from '../full/nodeCore'
 
 function ownTurn({ genesis, publicKey, tree }: NodeCore): CommitteeTurnView | null {

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { FIRST_VERSION } from '../../core/state/version'
-import { signerAt } from '../../core/testing/network'
+import { toHex } from '#core/encoding/bytes'
+import { FIRST_VERSION } from '#core/state/version'
+import { signerAt } from '#core/testing/network'
 import type { NodeCore } from '../full/nodeCore'
 import { expectsOwnBlock } from '../queries/ownSeat'
 import { StandingsLedger } from '../social/standings/standingsLedger'

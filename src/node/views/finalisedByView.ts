@@ -1,8 +1,8 @@
 /** Reports who made a block final, as far as a full node has seen it. */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { cachedHex } from '../../core/encoding/bytes'
-import { finalisedByCheckpoint, finalisedByVotes } from '../../core/light/finalisedBy'
-import type { FinalisedBy } from '../../core/light/finalisedBy'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { cachedHex } from '#core/encoding/bytes'
+import { finalisedByCheckpoint, finalisedByVotes } from '#core/light/finalisedBy'
+import type { FinalisedBy } from '#core/light/finalisedBy'
 import type { NodeCore } from '../full/nodeCore'
 import { signingSet } from './blockVotes'
 

@@ -3,12 +3,12 @@
  * Ratings, trust and influence are part of the state, which a light node lacks, so they are left
  * empty.
  */
-import type { PollView, SocialView } from '../../bridge/social/alliances'
-import type { ApiResult } from '../../bridge/apiResult'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../bridge/social/memes'
-import { equalBytes, fromUtf8, cachedHex, toHex } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
-import { MAX_RECIPE_BYTES } from '../../core/limits'
+import type { PollView, SocialView } from '#bridge/social/alliances'
+import type { ApiResult } from '#bridge/apiResult'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '#bridge/social/memes'
+import { equalBytes, fromUtf8, cachedHex, toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { MAX_RECIPE_BYTES } from '#core/limits'
 import {
   ALLIANCE_BROKEN,
   ALLIANCE_LAPSED,
@@ -19,11 +19,11 @@ import {
   MemePayload,
   PollAction,
   ReactPayload
-} from '../../core/schema'
-import type { AllianceRecord } from '../../core/schema'
-import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadline } from '../../core/state/alliances'
-import { memeId } from '../../core/state/memes'
-import { poll } from '../../core/state/poll'
+} from '#core/schema'
+import type { AllianceRecord } from '#core/schema'
+import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadline } from '#core/state/alliances'
+import { memeId } from '#core/state/memes'
+import { poll } from '#core/state/poll'
 import {
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
@@ -31,8 +31,8 @@ import {
   TX_CUSTOM,
   TX_MEME,
   TX_REACT
-} from '../../core/transactions/dispatcher'
-import { isAutomatic } from '../../agent/social/memeGeneratorMark'
+} from '#core/transactions/dispatcher'
+import { isAutomatic } from '#agent/social/memeGeneratorMark'
 import { allianceView } from '../social/allianceView'
 import { contentView, payloadOfDraft } from '../social/memeContent'
 import { nameOfReaction } from '../social/memeReactions'

@@ -1,8 +1,8 @@
 /** Reports who comes and goes in a large room, and when this node takes and leaves its seat. */
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { AGENT_ACTIVE } from '../../core/schema'
-import { seatingOf } from '../../core/state/seating'
-import { isolate } from '../../core/text/direction'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { AGENT_ACTIVE } from '#core/schema'
+import { seatingOf } from '#core/state/seating'
+import { isolate } from '#core/text/direction'
 import type { CoreEvent } from '../base/messages'
 import type { NodeCore } from '../full/nodeCore'
 import { nameOf } from '../queries/agentName'

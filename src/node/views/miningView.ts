@@ -3,12 +3,12 @@
  * on each call. It works for every consensus family, although some fields apply only to certain
  * families.
  */
-import { cachedHex, toHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { eligibleAgents } from '../../core/families/common'
-import type { Family } from '../../core/families/family'
-import type { WorldState } from '../../core/state/worldState'
-import type { ClaimView, MiningStatus } from '../../bridge/views/production'
+import { cachedHex, toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { eligibleAgents } from '#core/families/common'
+import type { Family } from '#core/families/family'
+import type { WorldState } from '#core/state/worldState'
+import type { ClaimView, MiningStatus } from '#bridge/views/production'
 import type { ClaimReceipt, NetworkSnapshot } from '../base/turnReports'
 import type { NodeCore } from '../full/nodeCore'
 import { takeSnapshot } from '../production/proofOfSync'

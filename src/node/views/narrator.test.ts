@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ROLE_LIGHT } from '../../core/schema'
+import { ROLE_LIGHT } from '#core/schema'
 import { Narrator } from './narrator'
 import { TestCluster } from '../testing/testCluster'
 

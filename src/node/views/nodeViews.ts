@@ -2,18 +2,13 @@
  * Derives a node's status, chain and round views. They are recomputed from the core on each
  * call, so they cannot go stale. The same functions serve live and simulated cores.
  */
-import { cachedHex, equalBytes, toHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { recoveryModeOf } from '../../core/consensus/recoveryMode'
-import {
-  MEMBERSHIP_INVITED,
-  MEMBERSHIP_OPEN,
-  MEMBERSHIP_SPACE,
-  MEMBERSHIP_STAKE
-} from '../../core/consensus/validatorSet'
-import { FAMILIES, parametersOf } from '../../core/families/registry'
-import { isZeroKey } from '../../core/chain/genesis'
-import { nameFromBytes } from '../../core/names'
+import { cachedHex, equalBytes, toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { recoveryModeOf } from '#core/consensus/recoveryMode'
+import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
+import { FAMILIES, parametersOf } from '#core/families/registry'
+import { isZeroKey } from '#core/chain/genesis'
+import { nameFromBytes } from '#core/names'
 import {
   AGENT_ACTIVE,
   AGENT_INACTIVE,
@@ -21,14 +16,14 @@ import {
   AGENT_LEFT,
   AGENT_MAINTENANCE,
   AGENT_PENALISED
-} from '../../core/schema'
-import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
-import { agentIdOf } from '../../core/crypto/signing'
-import { mayRegister } from '../../core/transactions/rule'
-import { featuresOf } from '../../core/state/version'
-import { seatingOf } from '../../core/state/seating'
-import { quorumWeight } from '../../core/state/worldState'
-import type { WorldState } from '../../core/state/worldState'
+} from '#core/schema'
+import type { AgentRecord, ChainConfig, Genesis } from '#core/schema'
+import { agentIdOf } from '#core/crypto/signing'
+import { mayRegister } from '#core/transactions/rule'
+import { featuresOf } from '#core/state/version'
+import { seatingOf } from '#core/state/seating'
+import { quorumWeight } from '#core/state/worldState'
+import type { WorldState } from '#core/state/worldState'
 import type {
   Acceptance,
   BlockStatus,
@@ -37,9 +32,9 @@ import type {
   ChainView,
   OpinionCount,
   RoundView
-} from '../../bridge/views/chain'
-import type { FamilyRules, PayoutView, RoomRules, RoomTerms } from '../../bridge/views/room'
-import type { Status, SyncingView } from '../../bridge/views/status'
+} from '#bridge/views/chain'
+import type { FamilyRules, PayoutView, RoomRules, RoomTerms } from '#bridge/views/room'
+import type { Status, SyncingView } from '#bridge/views/status'
 import { committeeView, registrationView } from './committeeView'
 import { finalisedByView } from './finalisedByView'
 import { finalCertificate } from './finalityView'

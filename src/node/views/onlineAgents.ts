@@ -1,6 +1,6 @@
 /** Decides which agents a full node shows as online. */
-import type { NodeSlices } from '../../bridge/views/update'
-import { cachedHex } from '../../core/encoding/bytes'
+import type { NodeSlices } from '#bridge/views/update'
+import { cachedHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../full/nodeCore'
 import { presenceTest } from '../queries/presence'
 

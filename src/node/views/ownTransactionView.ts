@@ -1,7 +1,7 @@
 /** Describes the entries of a node's transaction journal, in the same way on full and light nodes. */
-import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus } from '../../bridge/chain/lookups'
-import type { TransactionView } from '../../bridge/views/chain'
-import type { Transaction } from '../../core/schema'
+import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus } from '#bridge/chain/lookups'
+import type { TransactionView } from '#bridge/views/chain'
+import type { Transaction } from '#core/schema'
 import type { JournalEntry, Reason } from '../transactions/journalText'
 
 const NO_EFFECT = 'It had no effect and never will.'

@@ -1,5 +1,5 @@
-import type { PauseView } from '../../bridge/views/status'
-import { fromHex } from '../../core/encoding/bytes'
+import type { PauseView } from '#bridge/views/status'
+import { fromHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../full/nodeCore'
 import { SILENCE_SLOTS } from '../recovery/coordinator'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isQuorum } from '../../core/state/worldState'
+import { isQuorum } from '#core/state/worldState'
 import { acceptanceOf } from './proposalAcceptance'
 import type { ProposalFacts } from './proposalAcceptance'
 

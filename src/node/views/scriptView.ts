@@ -2,7 +2,7 @@
  * Builds the view of a node that a script receives, for the current or a past height. The view is
  * plain data and is rebuilt for every call.
  */
-import { VIEW_AGENTS, VIEW_MEMES, VIEW_OPINIONS, VIEW_SOCIAL_AGENTS, VIEW_TRANSACTIONS } from '../../agent/script/view'
+import { VIEW_AGENTS, VIEW_MEMES, VIEW_OPINIONS, VIEW_SOCIAL_AGENTS, VIEW_TRANSACTIONS } from '#agent/script/view'
 import type {
   ScriptAgent,
   ScriptOpinion,
@@ -10,17 +10,17 @@ import type {
   ScriptTransaction,
   ScriptVerdict,
   ScriptView
-} from '../../agent/script/view'
-import { ownOpinionOn } from '../../agent/social/conflictOpinion'
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { nameFromBytes } from '../../core/names'
-import { AGENT_ACTIVE, Transaction } from '../../core/schema'
-import type { AgentRecord } from '../../core/schema'
-import { transactionId } from '../../core/crypto/signing'
-import type { WorldState } from '../../core/state/worldState'
-import { reasonName } from '../../core/social/blockEvaluation'
-import { decodeOpinion } from '../../core/social/opinion'
+} from '#agent/script/view'
+import { ownOpinionOn } from '#agent/social/conflictOpinion'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { nameFromBytes } from '#core/names'
+import { AGENT_ACTIVE, Transaction } from '#core/schema'
+import type { AgentRecord } from '#core/schema'
+import { transactionId } from '#core/crypto/signing'
+import type { WorldState } from '#core/state/worldState'
+import { reasonName } from '#core/social/blockEvaluation'
+import { decodeOpinion } from '#core/social/opinion'
 import type { NodeCore } from '../full/nodeCore'
 import { socialMomentOf } from '../social/socialAgent'
 import { modeName } from './nodeViews'

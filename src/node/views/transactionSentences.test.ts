@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { PostPayload } from '../../core/channels/schema'
-import { utf8 } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { TransferPayload, UpgradePayload } from '../../core/schema'
-import { transactionKinds, TX_POST, TX_TRANSFER, TX_UPGRADE } from '../../core/transactions/dispatcher'
+import { PostPayload } from '#core/channels/schema'
+import { utf8 } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { TransferPayload, UpgradePayload } from '#core/schema'
+import { transactionKinds, TX_POST, TX_TRANSFER, TX_UPGRADE } from '#core/transactions/dispatcher'
 import { describeTransaction } from './transactionSentences'
 
 const [ada, bob] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]

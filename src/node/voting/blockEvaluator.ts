@@ -5,31 +5,25 @@
  * The evaluation only delays this node's vote. It has no say in which blocks are valid or how votes
  * are counted.
  */
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
-import type { Mempool } from '../../core/chain/mempool'
-import { decode } from '../../core/encoding/codec'
-import type { Signer } from '../../core/crypto/ed25519'
-import { GenerationMap } from '../../core/generationMap'
-import { RETAINED_FINAL_BLOCKS, MAX_BLOCK_TRANSACTIONS } from '../../core/limits'
-import type { Failure } from '../../core/result'
-import { MemePayload, SocialPayload, VERDICT_REJECT } from '../../core/schema'
-import type { AgentRecord, Header, Opinion, Transaction } from '../../core/schema'
-import { recentDrama } from '../../core/state/drama'
-import { memeAt, memeId, memePosition, recentMemes } from '../../core/state/memes'
-import { TX_MEME, TX_SOCIAL } from '../../core/transactions/dispatcher'
-import { activeAlliances, trustIn } from '../../core/state/trust'
-import type { WorldState } from '../../core/state/worldState'
-import {
-  evaluateBlock,
-  HELD_BACK,
-  NEUTRAL_FACTS,
-  SLIGHT_BLOCKS,
-  technicalScore
-} from '../../core/social/blockEvaluation'
-import type { EvaluationFacts, BlockEvaluation, Mood } from '../../core/social/blockEvaluation'
-import { createOpinion } from '../../core/social/opinion'
-import type { Personality } from '../../core/social/personalities'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
+import type { Mempool } from '#core/chain/mempool'
+import { decode } from '#core/encoding/codec'
+import type { Signer } from '#core/crypto/ed25519'
+import { GenerationMap } from '#core/generationMap'
+import { RETAINED_FINAL_BLOCKS, MAX_BLOCK_TRANSACTIONS } from '#core/limits'
+import type { Failure } from '#core/result'
+import { MemePayload, SocialPayload, VERDICT_REJECT } from '#core/schema'
+import type { AgentRecord, Header, Opinion, Transaction } from '#core/schema'
+import { recentDrama } from '#core/state/drama'
+import { memeAt, memeId, memePosition, recentMemes } from '#core/state/memes'
+import { TX_MEME, TX_SOCIAL } from '#core/transactions/dispatcher'
+import { activeAlliances, trustIn } from '#core/state/trust'
+import type { WorldState } from '#core/state/worldState'
+import { evaluateBlock, HELD_BACK, NEUTRAL_FACTS, SLIGHT_BLOCKS, technicalScore } from '#core/social/blockEvaluation'
+import type { EvaluationFacts, BlockEvaluation, Mood } from '#core/social/blockEvaluation'
+import { createOpinion } from '#core/social/opinion'
+import type { Personality } from '#core/social/personalities'
 import { OpinionIndex } from './opinionIndex'
 
 /**

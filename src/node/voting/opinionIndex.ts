@@ -4,11 +4,11 @@
  * bounded: a node accepts opinions only from the validators of a height, and each validator may add
  * at most MAX_OPINIONS_PER_AGENT.
  */
-import { toHex } from '../../core/encoding/bytes'
-import { fail } from '../../core/result'
-import type { Failure } from '../../core/result'
-import { VERDICT_APPROVE } from '../../core/schema'
-import type { Opinion } from '../../core/schema'
+import { toHex } from '#core/encoding/bytes'
+import { fail } from '#core/result'
+import type { Failure } from '#core/result'
+import { VERDICT_APPROVE } from '#core/schema'
+import type { Opinion } from '#core/schema'
 
 /**
  * The maximum number of opinions (signed block evaluations) that one agent may add per height. An

@@ -1,5 +1,5 @@
-import type { Network } from '../../node/ports'
-import { peerIdOfPublicKey } from '../../node/peerIds'
+import type { Network } from '#node/ports'
+import { peerIdOfPublicKey } from '#node/peerIds'
 import { CompositeNetwork } from '../network/compositeNetwork'
 import { TabNetwork } from './tabNetwork'
 

@@ -1,5 +1,5 @@
 import '../withResolvers'
-import type { Network } from '../../node/ports'
+import type { Network } from '#node/ports'
 import type { Libp2pNetworkInit } from '../libp2p/libp2pNetwork'
 import { RELAY_DIAL_TIMEOUT_MS } from '../libp2p/limits'
 import { installRtcFacade } from './rtcFacade'

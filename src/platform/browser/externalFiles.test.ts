@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import type { Identity } from '../../node/ports'
+import type { Identity } from '#node/ports'
 import { opfsWatermarks, opfsOwnerRecord } from './externalFiles'
 
 /**

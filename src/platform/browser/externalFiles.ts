@@ -4,11 +4,11 @@
  * that owns a database. Chromium has been seen to drop a whole database after being killed, and
  * these files survive that. Insecure origins and some private windows have no OPFS.
  */
-import { StoreError } from '../../node/ports'
-import type { Identity } from '../../node/ports'
-import type { OwnerRecord } from '../../node/storage/store/backendStore'
-import { WatermarkStore } from '../../node/storage/store/watermarkStore'
-import type { WatermarkFile, OpenWatermark } from '../../node/storage/store/watermarkStore'
+import { StoreError } from '#node/ports'
+import type { Identity } from '#node/ports'
+import type { OwnerRecord } from '#node/storage/store/backendStore'
+import { WatermarkStore } from '#node/storage/store/watermarkStore'
+import type { WatermarkFile, OpenWatermark } from '#node/storage/store/watermarkStore'
 import { errorName, toStoreError } from './idbErrors'
 import { isLocked, openAccessHandle, opfsRoot, writeAll } from './opfs'
 import type { SyncAccessHandle } from './opfs'

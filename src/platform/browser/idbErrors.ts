@@ -1,5 +1,5 @@
 /** Translates the browser's storage exceptions into `StoreError`s. */
-import { StoreError } from '../../node/ports'
+import { StoreError } from '#node/ports'
 
 interface Translation {
   code: StoreError['code']

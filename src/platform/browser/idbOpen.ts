@@ -4,7 +4,7 @@
  */
 import { deleteDB, openDB } from 'idb'
 import type { IDBPDatabase, IDBPTransaction, StoreNames } from 'idb'
-import { StoreError } from '../../node/ports'
+import { StoreError } from '#node/ports'
 import { errorName, toStoreError } from './idbErrors'
 
 interface OpenOptions<Schema> {

@@ -3,8 +3,8 @@
  * releases.
  */
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb'
-import type { VoteRow } from '../../core/consensus/voteGuard'
-import type { StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot, StoredStateHeader } from '../../node/ports'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import type { StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot, StoredStateHeader } from '#node/ports'
 
 /**
  * Increment this when the object stores change, and extend `upgrade` to migrate the existing data.

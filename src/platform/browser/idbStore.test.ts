@@ -1,14 +1,14 @@
 import 'fake-indexeddb/auto'
 import { deleteDB, openDB } from 'idb'
 import { describe, expect, it, vi } from 'vitest'
-import type { VoteRow } from '../../core/consensus/voteGuard'
-import { EMPTY_BATCH } from '../../node/ports'
-import type { Identity, StoredBlock } from '../../node/ports'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import { EMPTY_BATCH } from '#node/ports'
+import type { Identity, StoredBlock } from '#node/ports'
 import { storeContract } from '../contract/storeContract'
 import { databaseName, openIdbStore } from './idbStore'
-import { NO_OWNER_RECORD } from '../../node/storage/store/backendStore'
-import type { ExternalFiles } from '../../node/storage/store/backendStore'
-import type { OpenWatermark } from '../../node/storage/store/watermarkStore'
+import { NO_OWNER_RECORD } from '#node/storage/store/backendStore'
+import type { ExternalFiles } from '#node/storage/store/backendStore'
+import type { OpenWatermark } from '#node/storage/store/watermarkStore'
 
 const externalFiles = (openWatermark: OpenWatermark | null = null): ExternalFiles => ({
   openWatermark,

@@ -3,10 +3,10 @@
  * in idbSchema.ts.
  */
 import type { IDBPTransaction } from 'idb'
-import { CERTIFICATE_KINDS } from '../../node/ports'
-import type { StoredCertificate } from '../../node/ports'
-import { compareRows } from '../../node/storage/store/transaction'
-import type { Addition, Changes, StoreQuery, Removal } from '../../node/storage/store/transaction'
+import { CERTIFICATE_KINDS } from '#node/ports'
+import type { StoredCertificate } from '#node/ports'
+import { compareRows } from '#node/storage/store/transaction'
+import type { Addition, Changes, StoreQuery, Removal } from '#node/storage/store/transaction'
 import { deepCopy } from '../deepCopy'
 
 /** An untyped transaction. Rows are validated when they are read. */

@@ -7,7 +7,7 @@
  * taken from a tab that still exists. A tab that was just reloaded or killed keeps its slot for a
  * moment, so a held slot is retried until it becomes free or its holder answers a probe.
  */
-import { StoreError } from '../../node/ports'
+import { StoreError } from '#node/ports'
 import { toStoreError } from './idbErrors'
 import { databaseName } from './idbStore'
 import { SlotLease } from './slotLease'

@@ -4,7 +4,7 @@
  * stores the leases with which tabs reserve their identities.
  */
 import type { DBSchema, IDBPDatabase } from 'idb'
-import type { Identity } from '../../node/ports'
+import type { Identity } from '#node/ports'
 import { toStoreError } from './idbErrors'
 import { openDatabase } from './idbOpen'
 

@@ -4,8 +4,8 @@
  */
 import { deleteDB } from 'idb'
 import type { IDBPObjectStore } from 'idb'
-import { ALIGNED_BYTES, plotFolderName, PlotError } from '../../node/plots/plotStorage'
-import type { PlotFileHandle, PlotFolder } from '../../node/plots/plotStorage'
+import { ALIGNED_BYTES, plotFolderName, PlotError } from '#node/plots/plotStorage'
+import type { PlotFileHandle, PlotFolder } from '#node/plots/plotStorage'
 import { errorName, isDenied, toStoreError } from './idbErrors'
 import { databaseExists, openDatabase } from './idbOpen'
 import { isLocked, openAccessHandle, opfsRoot, retryWhileLocked, writeAll } from './opfs'

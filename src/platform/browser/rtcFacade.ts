@@ -1,4 +1,4 @@
-import { concat } from '../../core/encoding/bytes'
+import { concat } from '#core/encoding/bytes'
 import type {
   ChannelDescription,
   ChannelName,

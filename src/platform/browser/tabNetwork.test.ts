@@ -1,5 +1,5 @@
 import { networkContract } from '../contract/networkContract'
-import { peerIdOfPublicKey } from '../../node/peerIds'
+import { peerIdOfPublicKey } from '#node/peerIds'
 import { TabNetwork } from './tabNetwork'
 
 const randomPeerId = () => peerIdOfPublicKey(crypto.getRandomValues(new Uint8Array(32)))

@@ -1,5 +1,5 @@
-import type { Delivery, Network, NetworkHandlers, NetworkInfo, PeerId, PeerLink, Topic } from '../../node/ports'
-import { RequestError, TOPICS } from '../../node/ports'
+import type { Delivery, Network, NetworkHandlers, NetworkInfo, PeerId, PeerLink, Topic } from '#node/ports'
+import { RequestError, TOPICS } from '#node/ports'
 
 /**
  * The maximum size of a gossip message. This limit and the two below match those of the other

@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto'
 import { afterEach, expect, it, vi } from 'vitest'
-import { EMPTY_BATCH } from '../../node/ports'
-import { NO_OWNER_RECORD } from '../../node/storage/store/backendStore'
+import { EMPTY_BATCH } from '#node/ports'
+import { NO_OWNER_RECORD } from '#node/storage/store/backendStore'
 import { openIdbStore } from './idbStore'
 import { openPlotFolder } from './plotFolder'
 

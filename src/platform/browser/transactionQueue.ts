@@ -3,7 +3,7 @@
  * connections has several transactions in flight, WebKit can block that database until the browser
  * restarts (WebKit bug 324094). Every reload and navigation ends the node's worker.
  */
-import { StoreError } from '../../node/ports'
+import { StoreError } from '#node/ports'
 import { Mutex } from '../mutex'
 
 /** Runs `transaction` after all earlier ones. It must settle only when its transaction has ended. */

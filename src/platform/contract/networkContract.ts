@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import type { Delivery, Network, NetworkHandlers, PeerLink, Topic, Verdict } from '../../node/ports'
-import { RequestError } from '../../node/ports'
+import type { Delivery, Network, NetworkHandlers, PeerLink, Topic, Verdict } from '#node/ports'
+import { RequestError } from '#node/ports'
 
 /** What a `Network` adapter must provide to run the contract suite. */
 export interface NetworkFixture {

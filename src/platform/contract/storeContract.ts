@@ -4,10 +4,10 @@
  */
 import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import { abstentionToRow } from '../../core/consensus/abstention'
-import { stepToRow } from '../../core/consensus/fallbackMessages'
-import type { VoteRow } from '../../core/consensus/voteGuard'
-import { EMPTY_BATCH, RETAINED_SNAPSHOTS, StoreError } from '../../node/ports'
+import { abstentionToRow } from '#core/consensus/abstention'
+import { stepToRow } from '#core/consensus/fallbackMessages'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import { EMPTY_BATCH, RETAINED_SNAPSHOTS, StoreError } from '#node/ports'
 import type {
   CommitBatch,
   Identity,
@@ -18,10 +18,10 @@ import type {
   StoredChunk,
   StoredSnapshot,
   StoredStateHeader
-} from '../../node/ports'
-import { WatermarkStore, EMPTY_WATERMARK } from '../../node/storage/store/watermarkStore'
-import type { OpenWatermark } from '../../node/storage/store/watermarkStore'
-import { MAX_READ_BLOCKS } from '../../node/storage/store/chainQueries'
+} from '#node/ports'
+import { WatermarkStore, EMPTY_WATERMARK } from '#node/storage/store/watermarkStore'
+import type { OpenWatermark } from '#node/storage/store/watermarkStore'
+import { MAX_READ_BLOCKS } from '#node/storage/store/chainQueries'
 import { StoreModel } from './storeModel'
 
 /** What a `NodeStore` adapter must provide to run the contract suite. */

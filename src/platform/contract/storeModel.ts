@@ -3,7 +3,7 @@
  * reimplements the voting rules (R5, R6), so it also catches bugs in the vote check that the
  * adapters share.
  */
-import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type {
   CommitBatch,
   Stored,
@@ -12,7 +12,7 @@ import type {
   StoredChunk,
   StoredSnapshot,
   StoredStateHeader
-} from '../../node/ports'
+} from '#node/ports'
 
 const by =
   <T>(key: (item: T) => string) =>

@@ -5,9 +5,9 @@
  */
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto'
 import type { KeyObject } from 'node:crypto'
-import type { FastSign } from '../../core/crypto/ed25519'
-import { GenerationMap } from '../../core/generationMap'
-import type { SyncFastVerifier } from '../../core/crypto/verifier'
+import type { FastSign } from '#core/crypto/ed25519'
+import { GenerationMap } from '#core/generationMap'
+import type { SyncFastVerifier } from '#core/crypto/verifier'
 
 /**
  * Size of the key cache, enough for eight validator sets of the maximum size. Each key object uses

@@ -4,10 +4,10 @@
  * (core/crypto/verifier.ts), so browsers still agree even if their WebCrypto implementations differ
  * on edge cases.
  */
-import { fromHex } from '../../core/encoding/bytes'
-import type { SignatureCheck } from '../../core/crypto/ed25519'
-import { GenerationMap } from '../../core/generationMap'
-import type { AsyncFastVerifier } from '../../core/crypto/verifier'
+import { fromHex } from '#core/encoding/bytes'
+import type { SignatureCheck } from '#core/crypto/ed25519'
+import { GenerationMap } from '#core/generationMap'
+import type { AsyncFastVerifier } from '#core/crypto/verifier'
 
 /**
  * Size of the key cache, enough for eight validator sets of the maximum size. Each imported key

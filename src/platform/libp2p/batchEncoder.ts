@@ -1,5 +1,5 @@
 import type { Stream } from '@libp2p/interface'
-import { concat } from '../../core/encoding/bytes'
+import { concat } from '#core/encoding/bytes'
 import { GossipCompressor } from './gossipCodec'
 import { MAX_LINKS } from './limits'
 

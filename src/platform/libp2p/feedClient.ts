@@ -1,7 +1,7 @@
 /** The follower's side of the feed protocol (see feedFrames.ts). */
 import type { Connection, Stream } from '@libp2p/interface'
-import { equalBytes } from '../../core/encoding/bytes'
-import type { Feed, PeerId, Topic } from '../../node/ports'
+import { equalBytes } from '#core/encoding/bytes'
+import type { Feed, PeerId, Topic } from '#node/ports'
 import { decodeFeedFrame, encodeFeedFrame, trySend } from './feedFrames'
 import type { ServerStatus } from './feedFrames'
 import { asError, closeStream, readFrames } from './frames'

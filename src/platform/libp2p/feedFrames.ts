@@ -6,9 +6,9 @@
  * Both ends ignore frames of an unknown kind, so that a later release can add some.
  */
 import type { Stream } from '@libp2p/interface'
-import { concat } from '../../core/encoding/bytes'
-import type { Feed, Topic } from '../../node/ports'
-import { FEEDS, TOPICS } from '../../node/ports'
+import { concat } from '#core/encoding/bytes'
+import type { Feed, Topic } from '#node/ports'
+import { FEEDS, TOPICS } from '#node/ports'
 import { asError, encodeFrame } from './frames'
 import type { Frame } from './frames'
 

@@ -1,7 +1,7 @@
 /** The server's side of the feed protocol (see feedFrames.ts). */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
-import { concat } from '../../core/encoding/bytes'
-import type { Feed, PeerId, PeerLink, Topic } from '../../node/ports'
+import { concat } from '#core/encoding/bytes'
+import type { Feed, PeerId, PeerLink, Topic } from '#node/ports'
 import { afterThisTask } from './afterThisTask'
 import { decodeFeedFrame, encodeFeedFrame, trySend } from './feedFrames'
 import { asError, closeStream, readFrames } from './frames'

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { startBareNode } from '../contract/harness/connectedStream'
 import { topicName } from './protocols'
 

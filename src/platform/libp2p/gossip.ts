@@ -1,6 +1,6 @@
 import { gossipsub } from '@libp2p/gossipsub'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { TOPICS } from '../../node/ports'
+import { TOPICS } from '#node/ports'
 import { MAX_GOSSIP_BACKLOG_BYTES, MAX_GOSSIP_FRAME_BYTES } from './limits'
 import { topicName } from './protocols'
 

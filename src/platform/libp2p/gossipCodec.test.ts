@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { concat } from '../../core/encoding/bytes'
+import { concat } from '#core/encoding/bytes'
 import { GossipCompressor, GossipDecompressor, MalformedGossipError, MAX_EXPANSION } from './gossipCodec'
 
 /** Sends the writes through one stream in chunks of this size, and returns the size of each. */

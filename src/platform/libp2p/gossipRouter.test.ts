@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as ServerWebSocket } from 'ws'
 import '../server/polyfills'
-import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { createRelayNetwork } from '../server/relayNode'
 import { createTabNetwork } from './tabNode'
 

@@ -9,8 +9,8 @@
  */
 import type { Connection } from '@libp2p/interface'
 import type { GossipSub } from '@libp2p/gossipsub'
-import type { PeerId, Topic } from '../../node/ports'
-import { TOPICS } from '../../node/ports'
+import type { PeerId, Topic } from '#node/ports'
+import { TOPICS } from '#node/ports'
 import type { NodeParts } from './createNode'
 import { hasGossipStream } from './workarounds/gossipGate'
 import { GOSSIP_ATTACH_INTERVAL_MS, GOSSIP_LINGER_MS, GOSSIP_TOPICS_WAIT_MS, GOSSIP_UPGRADE_WAIT_MS } from './limits'

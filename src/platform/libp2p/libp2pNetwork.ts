@@ -12,8 +12,8 @@ import type {
   PeerLink,
   Topic,
   Verdict
-} from '../../node/ports'
-import { RequestError, TOPICS } from '../../node/ports'
+} from '#node/ports'
+import { RequestError, TOPICS } from '#node/ports'
 import { ConnectionTable } from './connectionTable'
 import type { NodeParts } from './createNode'
 import { FeedClient } from './feedClient'

@@ -1,5 +1,5 @@
 import type { Connection, IdentifyResult } from '@libp2p/interface'
-import type { PeerId, PeerLink } from '../../node/ports'
+import type { PeerId, PeerLink } from '#node/ports'
 import type { ConnectionTable } from './connectionTable'
 import { EstablishedLinks } from './workarounds/establishedLinks'
 import type { FeedClient } from './feedClient'

@@ -15,7 +15,7 @@ import {
   UPKEEP_INTERVAL_MS
 } from './limits'
 import { LinkManager, transportOf } from './linkManager'
-import { peerIdOfPublicKey } from '../../node/peerIds'
+import { peerIdOfPublicKey } from '#node/peerIds'
 
 beforeEach(() => void vi.useFakeTimers({ now: 1_700_000_000_000 }))
 afterEach(() => void vi.useRealTimers())

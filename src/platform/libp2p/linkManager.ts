@@ -1,6 +1,6 @@
 import type { Connection, Libp2p } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import type { LinkTransport } from '../../node/ports'
+import type { LinkTransport } from '#node/ports'
 import { compareTransports } from '../network/transports'
 import { Backoff } from './backoff'
 import { withoutHttpPath } from './workarounds/httpPath'

@@ -11,7 +11,7 @@
  * every frame lists the ids of the other peers, one per line.
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
-import { publicKeyOfPeerId } from '../../node/peerIds'
+import { publicKeyOfPeerId } from '#node/peerIds'
 import { asError, readFrames, writeFrame } from './frames'
 import { MAX_RELAY_ADDRESSES, MAX_RELAYS, MAX_TABS_PER_RELAY } from './limits'
 import { directoryProtocol, peerListProtocol } from './protocols'

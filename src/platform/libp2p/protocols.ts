@@ -1,4 +1,4 @@
-import type { Topic } from '../../node/ports'
+import type { Topic } from '#node/ports'
 
 /**
  * The prefix of all protocol and topic names. It includes the network id, so that rooms that share

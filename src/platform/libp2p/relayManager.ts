@@ -1,7 +1,7 @@
 import type { Connection, Libp2p, PeerId } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { multiaddr } from '@multiformats/multiaddr'
-import type { NetworkInfo } from '../../node/ports'
+import type { NetworkInfo } from '#node/ports'
 import { Backoff } from './backoff'
 import type { FeedClient } from './feedClient'
 import type { ServerStatus } from './feedFrames'

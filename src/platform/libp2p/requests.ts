@@ -1,5 +1,5 @@
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
-import { RequestError } from '../../node/ports'
+import { RequestError } from '#node/ports'
 import { asError, closeStream, FrameTooLargeError, readFrames, writeFrame } from './frames'
 import type { Frame } from './frames'
 import {

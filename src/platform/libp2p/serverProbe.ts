@@ -1,7 +1,7 @@
 /** Asks over HTTP about a server to which a node has no WebSocket. */
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import type { ServerAnswer, ServerProbe } from '../../node/ports'
+import type { ServerAnswer, ServerProbe } from '#node/ports'
 import { MAX_RELAYS, ROOM_PROBE_TIMEOUT_MS, SERVER_PROBE_TIMEOUT_MS } from './limits'
 
 /** Of several servers' answers, the first in this order counts. */

@@ -1,7 +1,7 @@
 import '../server/polyfills'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../../scripts/test/timeouts.mjs'
-import type { NetworkHandlers } from '../../node/ports'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import type { NetworkHandlers } from '#node/ports'
 import { createRelayNetwork } from '../server/relayNode'
 import { createTabNetwork } from './tabNode'
 

@@ -1,4 +1,4 @@
-import { toHex } from '../../core/encoding/bytes'
+import { toHex } from '#core/encoding/bytes'
 import { sha256 } from '@noble/hashes/sha2.js'
 import type {
   Delivery,
@@ -10,8 +10,8 @@ import type {
   PeerLink,
   Topic,
   Verdict
-} from '../../node/ports'
-import { RequestError } from '../../node/ports'
+} from '#node/ports'
+import { RequestError } from '#node/ports'
 import { compareTransports } from './transports'
 
 /**

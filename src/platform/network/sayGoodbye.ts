@@ -1,5 +1,5 @@
 /** Makes a node leave so that the room's authority can replace it at once (R13, R14). */
-import type { Network } from '../../node/ports'
+import type { Network } from '#node/ports'
 
 /** The time that a goodbye gets to be stored and sent before the node repeats it or stops. */
 const REPEAT_MS = 400

@@ -1,4 +1,4 @@
-import type { LinkTransport } from '../../node/ports'
+import type { LinkTransport } from '#node/ports'
 
 /**
  * The transports from best to worst: direct WebRTC, a tab of the same browser, a WebSocket to a

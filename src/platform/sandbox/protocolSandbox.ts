@@ -3,9 +3,9 @@
  * whole search, and its built-ins are frozen so that nothing passes between nodes or between runs.
  */
 import type { QuickJSHandle } from 'quickjs-emscripten-core'
-import { SCRIPT_MEMORY_BYTES } from '../../agent/script/view'
-import { moduleFunctionOf, type LoadError } from '../../workbench/module'
-import { inChecks, lineIn, type Interpreter } from '../../workbench/protocol'
+import { SCRIPT_MEMORY_BYTES } from '#agent/script/view'
+import { moduleFunctionOf, type LoadError } from '#workbench/module'
+import { inChecks, lineIn, type Interpreter } from '#workbench/protocol'
 import { LOCKDOWN } from './lockdown'
 import { loopLineOf } from './loopLine'
 import { FUEL, INTRINSICS, openQuickJs, STACK_BYTES } from './quickjs'

@@ -3,9 +3,9 @@
  * terminated, which needs no cooperation from the script, and the next call starts a new one. The
  * node never blocks on a script.
  */
-import type { ScriptFailure, ScriptRun, ScriptView } from '../../agent/script/view'
-import type { Clock } from '../../node/clock'
-import type { ScriptRunner } from '../../node/ports'
+import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
+import type { Clock } from '#node/clock'
+import type { ScriptRunner } from '#node/ports'
 import type { SandboxRun } from './quickjs'
 import type { SandboxJob, SandboxMessage } from './serve'
 

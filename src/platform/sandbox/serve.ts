@@ -1,7 +1,7 @@
 /**
  * The worker's side of the sandbox: opens and warms up the interpreter, then runs jobs in order.
  */
-import type { ScriptView } from '../../agent/script/view'
+import type { ScriptView } from '#agent/script/view'
 import { systemClock } from '../systemClock'
 import { openSandbox } from './quickjs'
 import type { SandboxRun } from './quickjs'

@@ -2,7 +2,7 @@
  * Engines compile WebAssembly lazily, so the interpreter's first run is far slower than later
  * ones, most of all in WebKit. The warm-up pays that cost before any script is timed.
  */
-import type { ScriptView } from '../../agent/script/view'
+import type { ScriptView } from '#agent/script/view'
 import type { Sandbox } from './quickjs'
 
 /** Uses the syntax and the built-ins that agent scripts commonly use. */

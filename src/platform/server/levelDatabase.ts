@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { mkdir, realpath } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import type { ClassicLevel, OpenOptions } from 'classic-level'
-import { StoreError } from '../../node/ports'
+import { StoreError } from '#node/ports'
 
 export type Level = ClassicLevel<string, Uint8Array>
 /** Releases a lock. It never rejects. */

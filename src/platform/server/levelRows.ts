@@ -16,8 +16,8 @@
  *     e/<height>                        epoch as u64, then the state header
  *     f/<epoch>/<height>                empty; indexes state headers by epoch
  */
-import type { StoredKey } from '../../node/storage/store/records'
-import type { Addition, RowLocator, StoreQuery, RangedTable } from '../../node/storage/store/transaction'
+import type { StoredKey } from '#node/storage/store/records'
+import type { Addition, RowLocator, StoreQuery, RangedTable } from '#node/storage/store/transaction'
 
 /** Number of hex digits in Number.MAX_SAFE_INTEGER. */
 const HEIGHT_DIGITS = 14

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { ClassicLevel } from 'classic-level'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { EMPTY_BATCH } from '../../node/ports'
+import { EMPTY_BATCH } from '#node/ports'
 import { storeContract } from '../contract/storeContract'
 import { openLevelStore } from './levelStore'
 

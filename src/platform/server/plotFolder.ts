@@ -1,8 +1,8 @@
 /** Stores a server's proof-of-space plots as files in a folder of its data directory. */
 import { constants, mkdir, open, readdir, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
-import { PlotError } from '../../node/plots/plotStorage'
-import type { PlotFileHandle, PlotFolder } from '../../node/plots/plotStorage'
+import { PlotError } from '#node/plots/plotStorage'
+import type { PlotFileHandle, PlotFolder } from '#node/plots/plotStorage'
 import { removeWithRetry, retryWhileLocked } from './lockedFiles'
 import { isSystemFile } from './systemFiles'
 

@@ -1,5 +1,5 @@
 /** Constant-time multiplication on Ed25519 by libsodium's WebAssembly, which is too large for the page. */
-import type { Multiply } from '../../core/crypto/secretKey'
+import type { Multiply } from '#core/crypto/secretKey'
 
 /** Rejects if the library cannot be loaded. */
 export async function loadSodiumMultiply(): Promise<Multiply> {

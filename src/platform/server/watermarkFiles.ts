@@ -6,10 +6,10 @@
 import { mkdir, open } from 'node:fs/promises'
 import type { FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { StoreError } from '../../node/ports'
-import type { Identity } from '../../node/ports'
-import { WatermarkStore } from '../../node/storage/store/watermarkStore'
-import type { WatermarkFile, OpenWatermark } from '../../node/storage/store/watermarkStore'
+import { StoreError } from '#node/ports'
+import type { Identity } from '#node/ports'
+import { WatermarkStore } from '#node/storage/store/watermarkStore'
+import type { WatermarkFile, OpenWatermark } from '#node/storage/store/watermarkStore'
 import { retryWhileLocked } from './lockedFiles'
 
 /** A watermark file holds two records in two disk sectors. Any further bytes are ignored. */

@@ -3,7 +3,7 @@
  * (core/crypto/computeThread.ts).
  */
 import { Worker } from 'node:worker_threads'
-import type { Thread, ThreadEvents } from '../../core/crypto/computeThread'
+import type { Thread, ThreadEvents } from '#core/crypto/computeThread'
 
 /**
  * @param entry the thread's entry module

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { FIRST_VERSION, STATE_VERSION } from '../../core/state/version'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { FIRST_VERSION, STATE_VERSION } from '#core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { checkPlan } from '../faults/faultPlan'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { decodeRun, encodeRun } from '../engine/runFile'

@@ -3,8 +3,8 @@
  * This file also sets up what an attack depends on, such as extra disk space for the attacker or
  * network partitions.
  */
-import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
-import { familyModule } from '../../core/families/registry'
+import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
+import { familyModule } from '#core/families/registry'
 import type { Fault } from '../faults/faultPlan'
 import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'

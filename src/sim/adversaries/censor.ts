@@ -10,18 +10,18 @@
  * - `upstart` is a `censor` that joins a stake-weighted room with a new key and no funds. It
  *   registers a plot, earns a deposit, and takes over the validator set.
  */
-import { equalBytes, cachedHex } from '../../core/encoding/bytes'
-import { plotRoot } from '../../core/families/spacetime/plot'
-import { MAX_COMPUTED_PAGE_LEAVES } from '../../core/families/spacetime/proofSource'
-import { DepositPayload } from '../../core/schema'
-import type { Transaction } from '../../core/schema'
-import { TX_DEPOSIT, TX_PLOT } from '../../core/transactions/dispatcher'
-import type { Intent } from '../../node/base/messages'
-import type { Topic } from '../../node/ports'
-import { composeIntent } from '../../node/transactions/payloads'
+import { equalBytes, cachedHex } from '#core/encoding/bytes'
+import { plotRoot } from '#core/families/spacetime/plot'
+import { MAX_COMPUTED_PAGE_LEAVES } from '#core/families/spacetime/proofSource'
+import { DepositPayload } from '#core/schema'
+import type { Transaction } from '#core/schema'
+import { TX_DEPOSIT, TX_PLOT } from '#core/transactions/dispatcher'
+import type { Intent } from '#node/base/messages'
+import type { Topic } from '#node/ports'
+import { composeIntent } from '#node/transactions/payloads'
 import { Adversary } from './adversary'
 import type { OutgoingMessage } from './adversary'
-import { leafFunctionFor } from '../../core/plots/leafFunctions'
+import { leafFunctionFor } from '#core/plots/leafFunctions'
 
 /**
  * The size of a censor's proof-of-space plot, in leaves. It is 16 times the default, and the largest

@@ -4,13 +4,13 @@
  * votes once it is a validator. If unproved disk space counted as vote weight, one such key per
  * four members would hold a third of the votes and halt finality.
  */
-import { equalBytes } from '../../core/encoding/bytes'
-import { leafFunctionFor } from '../../core/plots/leafFunctions'
-import { MAX_PLOT_LEAVES } from '../../core/transactions/plots'
-import { TX_PLOT } from '../../core/transactions/dispatcher'
-import type { MessageOf } from '../../core/encoding/wire'
-import type { Intent, ReplyName } from '../../node/base/messages'
-import type { Topic } from '../../node/ports'
+import { equalBytes } from '#core/encoding/bytes'
+import { leafFunctionFor } from '#core/plots/leafFunctions'
+import { MAX_PLOT_LEAVES } from '#core/transactions/plots'
+import { TX_PLOT } from '#core/transactions/dispatcher'
+import type { MessageOf } from '#core/encoding/wire'
+import type { Intent, ReplyName } from '#node/base/messages'
+import type { Topic } from '#node/ports'
 import { Adversary } from './adversary'
 import type { OutgoingMessage } from './adversary'
 

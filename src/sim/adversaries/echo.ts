@@ -4,12 +4,12 @@
  * node that has returned appears to announce its departure again. Running nodes drop these
  * duplicates, but a restarted node does not recognise them.
  */
-import { cachedHex } from '../../core/encoding/bytes'
-import { decodeMessage } from '../../core/encoding/wire'
-import type { GossipName } from '../../node/base/messages'
-import { TOPIC_KINDS } from '../../node/base/messages'
-import type { MessageOf } from '../../core/encoding/wire'
-import type { Topic } from '../../node/ports'
+import { cachedHex } from '#core/encoding/bytes'
+import { decodeMessage } from '#core/encoding/wire'
+import type { GossipName } from '#node/base/messages'
+import { TOPIC_KINDS } from '#node/base/messages'
+import type { MessageOf } from '#core/encoding/wire'
+import type { Topic } from '#node/ports'
 import { Adversary } from './adversary'
 import type { OutgoingMessage } from './adversary'
 

@@ -3,10 +3,10 @@
  * authority (node 0) a vote for a block that does not exist. The authority then believes that
  * voting has begun, so it mistakes slow validators for offline ones.
  */
-import { VOTE_NOTARISE } from '../../core/schema'
-import { signVote } from '../../core/crypto/signing'
-import { encodeMessage } from '../../core/encoding/wire'
-import type { Topic } from '../../node/ports'
+import { VOTE_NOTARISE } from '#core/schema'
+import { signVote } from '#core/crypto/signing'
+import { encodeMessage } from '#core/encoding/wire'
+import type { Topic } from '#node/ports'
 import { Adversary } from './adversary'
 import type { OutgoingMessage } from './adversary'
 

@@ -13,14 +13,14 @@
  * proposer has built on that block, the adversaries release their votes. This notarises a second,
  * better parent, on which the proposer might also build.
  */
-import { equalBytes, fromHex, cachedHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import type { Signer } from '../../core/crypto/ed25519'
-import type { Header } from '../../core/schema'
-import { VOTE_NOTARISE } from '../../core/schema'
-import { blockHash, signVote } from '../../core/crypto/signing'
-import { decodeMessage, encodeMessage } from '../../core/encoding/wire'
-import type { Topic } from '../../node/ports'
+import { equalBytes, fromHex, cachedHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import type { Signer } from '#core/crypto/ed25519'
+import type { Header } from '#core/schema'
+import { VOTE_NOTARISE } from '#core/schema'
+import { blockHash, signVote } from '#core/crypto/signing'
+import { decodeMessage, encodeMessage } from '#core/encoding/wire'
+import type { Topic } from '#node/ports'
 import { Adversary } from './adversary'
 import type { OutgoingMessage } from './adversary'
 

@@ -1,10 +1,10 @@
 /** Checks what readers accept from a channel against the transactions of the final blocks (R21). */
-import type { ChannelMessage, ChannelStep } from '../../bridge/apps/channels'
-import type { BlockTree } from '../../core/chain/blockTree'
-import { PostPayload } from '../../core/channels/schema'
-import { fromUtf8, toHex } from '../../core/encoding/bytes'
-import { decodeTrusted } from '../../core/encoding/codec'
-import { TX_POST } from '../../core/transactions/dispatcher'
+import type { ChannelMessage, ChannelStep } from '#bridge/apps/channels'
+import type { BlockTree } from '#core/chain/blockTree'
+import { PostPayload } from '#core/channels/schema'
+import { fromUtf8, toHex } from '#core/encoding/bytes'
+import { decodeTrusted } from '#core/encoding/codec'
+import { TX_POST } from '#core/transactions/dispatcher'
 import type { Checkers } from './checkers'
 import { Violation } from './violation'
 

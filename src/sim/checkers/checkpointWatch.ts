@@ -2,10 +2,10 @@
  * Checks that the authority publishes a recovery checkpoint only after it has stored the
  * checkpoint's block as final (S5).
  */
-import { decode } from '../../core/encoding/codec'
-import { CheckpointPayload } from '../../core/schema'
-import type { Transaction } from '../../core/schema'
-import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
+import { decode } from '#core/encoding/codec'
+import { CheckpointPayload } from '#core/schema'
+import type { Transaction } from '#core/schema'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import { Violation } from './violation'
 
 export class CheckpointWatch {

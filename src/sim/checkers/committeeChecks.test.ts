@@ -1,9 +1,9 @@
 /** Tests the checks of empty seats. The mutants in committeeMutants.ts cover the other parts of R20 and L8. */
 import { expect, it } from 'vitest'
-import { elect } from '../../core/consensus/committee'
-import { cachedHex, equalBytes } from '../../core/encoding/bytes'
-import { Hall } from '../../core/testing/hall'
-import { signerAt } from '../../core/testing/network'
+import { elect } from '#core/consensus/committee'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import { Hall } from '#core/testing/hall'
+import { signerAt } from '#core/testing/network'
 import { CommitteeChecks } from './committeeChecks'
 import { TurnWatch } from './turnWatch'
 

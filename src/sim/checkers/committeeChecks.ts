@@ -2,17 +2,17 @@
  * Checks the properties of a bounded committee (R20) on the reference chain. It reads the states that
  * elections leave behind and uses none of the code that holds them.
  */
-import type { ChainRules } from '../../core/chain/execute'
-import { agentsWithWeight, MEMBERSHIP_INVITED, MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
-import { cachedHex, fromHex } from '../../core/encoding/bytes'
-import { ROTATION_BLOCKS } from '../../core/limits'
-import { AGENT_ACTIVE } from '../../core/schema'
-import type { Block, Genesis } from '../../core/schema'
-import { spaceOf } from '../../core/state/provedSpace'
-import { seatingOf } from '../../core/state/seating'
-import type { Seating } from '../../core/state/seating'
-import type { WorldState } from '../../core/state/worldState'
-import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
+import type { ChainRules } from '#core/chain/execute'
+import { agentsWithWeight, MEMBERSHIP_INVITED, MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
+import { cachedHex, fromHex } from '#core/encoding/bytes'
+import { ROTATION_BLOCKS } from '#core/limits'
+import { AGENT_ACTIVE } from '#core/schema'
+import type { Block, Genesis } from '#core/schema'
+import { spaceOf } from '#core/state/provedSpace'
+import { seatingOf } from '#core/state/seating'
+import type { Seating } from '#core/state/seating'
+import type { WorldState } from '#core/state/worldState'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import { Violation } from './violation'
 
 const keysOf = (members: readonly { publicKey: Uint8Array }[]): string[] =>

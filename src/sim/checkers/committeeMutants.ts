@@ -1,10 +1,10 @@
 /** Deliberate bugs in the rotation of seats (R20). The checkers run the same faulty rules as the nodes. */
-import { elect } from '../../core/consensus/committee'
-import type { Election } from '../../core/consensus/committee'
-import { lowestTicketFirst } from '../../core/families/common'
-import type { AgentRecord, ValidatorEntry } from '../../core/schema'
-import { seatingOf } from '../../core/state/seating'
-import type { Seating } from '../../core/state/seating'
+import { elect } from '#core/consensus/committee'
+import type { Election } from '#core/consensus/committee'
+import { lowestTicketFirst } from '#core/families/common'
+import type { AgentRecord, ValidatorEntry } from '#core/schema'
+import { seatingOf } from '#core/state/seating'
+import type { Seating } from '#core/state/seating'
 import { FAULT_FREE } from '../engine/scenario'
 import type { Mutant } from '../engine/scenario'
 

@@ -1,5 +1,5 @@
 /** Checks that each of a node's queues and caches stays within its limit (S10). */
-import { HOT_STATES } from '../../core/chain/stateCache'
+import { HOT_STATES } from '#core/chain/stateCache'
 import {
   HEIGHT_WINDOW,
   RETAINED_FINAL_BLOCKS,
@@ -8,8 +8,8 @@ import {
   MAX_MEMPOOL_TRANSACTIONS,
   MAX_ORPHANS,
   MAX_REQUESTS
-} from '../../core/limits'
-import type { NodeCore } from '../../node/full/nodeCore'
+} from '#core/limits'
+import type { NodeCore } from '#node/full/nodeCore'
 import type { ReferenceChain } from './referenceChain'
 import { Violation } from './violation'
 

@@ -5,11 +5,11 @@
  * blocks were finalised and when, never a node's report about itself. L4 applies only to fault-free
  * runs.
  */
-import { toHex } from '../../core/encoding/bytes'
-import type { Transaction } from '../../core/schema'
-import { transactionId } from '../../core/crypto/signing'
-import type { Effect } from '../../node/base/messages'
-import type { NodeCore } from '../../node/full/nodeCore'
+import { toHex } from '#core/encoding/bytes'
+import type { Transaction } from '#core/schema'
+import { transactionId } from '#core/crypto/signing'
+import type { Effect } from '#node/base/messages'
+import type { NodeCore } from '#node/full/nodeCore'
 import { Violation } from './violation'
 
 /**

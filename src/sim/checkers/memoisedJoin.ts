@@ -2,10 +2,10 @@
  * Speeds up the check that a snapshot equals a replay from genesis (S8) in large rooms. Many nodes
  * store the same snapshot, and comparing its bytes is cheaper than hashing them again.
  */
-import { equalBytes } from '../../core/encoding/bytes'
-import type { Result } from '../../core/result'
-import { joinState } from '../../core/state/chunks'
-import type { WorldState } from '../../core/state/worldState'
+import { equalBytes } from '#core/encoding/bytes'
+import type { Result } from '#core/result'
+import { joinState } from '#core/state/chunks'
+import type { WorldState } from '#core/state/worldState'
 
 /**
  * Returns a `joinState` that reuses its last successful result when it is called with identical

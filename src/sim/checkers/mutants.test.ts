@@ -2,9 +2,9 @@
  * Tests the checkers: each must detect its deliberate bugs, on a seed that passes without the bug.
  */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../../scripts/test/tier.mjs'
-import { DEFAULT_CONFIG } from '../../agent/config/config'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { sampleOf } from '#scripts/test/tier.mjs'
+import { DEFAULT_CONFIG } from '#agent/config/config'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { planFaults } from '../faults/faultPlan'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { MUTANTS } from './mutants'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { signTransaction } from '../../core/crypto/signing'
-import { signerAt } from '../../core/testing/network'
-import { TransactionJournal } from '../../node/transactions/journal'
-import { transferOf } from '../../node/transactions/payloads'
+import { signTransaction } from '#core/crypto/signing'
+import { signerAt } from '#core/testing/network'
+import { TransactionJournal } from '#node/transactions/journal'
+import { transferOf } from '#node/transactions/payloads'
 import { OUTCOME_HEIGHTS, OutcomeChecks } from './outcomeChecks'
 
 const signer = signerAt(1)

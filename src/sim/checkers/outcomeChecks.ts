@@ -3,12 +3,12 @@
  * reported outcome must be true (T1), and every accepted transaction must get one (T2). A light
  * node must not give one up that it could not send (T3).
  */
-import { cachedHex, equalBytes } from '../../core/encoding/bytes'
-import type { Transaction } from '../../core/schema'
-import { TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER } from '../../core/transactions/dispatcher'
-import { idOf } from '../../node/transactions/journal'
-import type { TransactionJournal } from '../../node/transactions/journal'
-import type { JournalEntry } from '../../node/transactions/journalText'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import type { Transaction } from '#core/schema'
+import { TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER } from '#core/transactions/dispatcher'
+import { idOf } from '#node/transactions/journal'
+import type { TransactionJournal } from '#node/transactions/journal'
+import type { JournalEntry } from '#node/transactions/journalText'
 import { Violation } from './violation'
 
 /**

@@ -2,8 +2,8 @@
  * Deliberate bugs in the rules by which a room recovers after losing its quorum (R14).
  * recoveryMutants.test.ts defines the faults that expose each one.
  */
-import type { RecoveryMode } from '../../core/consensus/recoveryMode'
-import { RecoveryCoordinator } from '../../node/recovery/coordinator'
+import type { RecoveryMode } from '#core/consensus/recoveryMode'
+import { RecoveryCoordinator } from '#node/recovery/coordinator'
 import type { Mutant } from '../engine/scenario'
 
 type Arguments = ConstructorParameters<typeof RecoveryCoordinator>

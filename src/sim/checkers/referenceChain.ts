@@ -1,9 +1,9 @@
 /** The final chain as the checkers have executed it from genesis, independently of every node. */
-import type { ChainRules } from '../../core/chain/execute'
-import { genesisState } from '../../core/chain/genesis'
-import { toHex } from '../../core/encoding/bytes'
-import { StateIndex } from '../../core/state/worldState'
-import type { WorldState } from '../../core/state/worldState'
+import type { ChainRules } from '#core/chain/execute'
+import { genesisState } from '#core/chain/genesis'
+import { toHex } from '#core/encoding/bytes'
+import { StateIndex } from '#core/state/worldState'
+import type { WorldState } from '#core/state/worldState'
 
 /**
  * Number of recent states of the reference chain that are retained. No validator set lookup or

@@ -1,10 +1,10 @@
 /** Derives the validator set of each height from the reference chain and the recovery checkpoints. */
-import { toHex } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
-import { CheckpointPayload } from '../../core/schema'
-import type { Block } from '../../core/schema'
-import type { ValidatorSet } from '../../core/state/worldState'
-import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
+import { toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { CheckpointPayload } from '#core/schema'
+import type { Block } from '#core/schema'
+import type { ValidatorSet } from '#core/state/worldState'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { ReferenceChain } from './referenceChain'
 
 export class ReferenceValidators {

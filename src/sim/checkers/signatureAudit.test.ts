@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect, it, vi } from 'vitest'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
-import { systemClock } from '../../platform/systemClock'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { systemClock } from '#platform/systemClock'
 import { runScenario } from '../service/batchRuns'
 
 const RUN = {

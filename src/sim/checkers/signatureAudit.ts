@@ -4,9 +4,9 @@
  * after all are verified. Forged signatures do not come from a node's signer, so the run verifies
  * those itself.
  */
-import { verifyZip215 } from '../../core/crypto/ed25519'
-import type { SignatureCheck } from '../../core/crypto/ed25519'
-import type { BatchVerifier } from '../../core/crypto/verifier'
+import { verifyZip215 } from '#core/crypto/ed25519'
+import type { SignatureCheck } from '#core/crypto/ed25519'
+import type { BatchVerifier } from '#core/crypto/verifier'
 import { Violation } from './violation'
 
 /**

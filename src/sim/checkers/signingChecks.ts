@@ -2,15 +2,15 @@
  * Checks that an honest node stores a record before it signs, and never contradicts an earlier
  * signature (S5, R6).
  */
-import type { ChainRules } from '../../core/chain/execute'
-import { abstentionFromRows, abstainsAt } from '../../core/consensus/abstention'
-import type { AbstentionRange } from '../../core/consensus/abstention'
-import type { VoteRow } from '../../core/consensus/voteGuard'
-import { blockHash } from '../../core/crypto/signing'
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import type { MessageOf } from '../../core/encoding/wire'
-import { VOTE_FINALISE } from '../../core/schema'
-import type { GossipName } from '../../node/base/messages'
+import type { ChainRules } from '#core/chain/execute'
+import { abstentionFromRows, abstainsAt } from '#core/consensus/abstention'
+import type { AbstentionRange } from '#core/consensus/abstention'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import { blockHash } from '#core/crypto/signing'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import type { MessageOf } from '#core/encoding/wire'
+import { VOTE_FINALISE } from '#core/schema'
+import type { GossipName } from '#node/base/messages'
 import type { SigningHistory } from './signingHistory'
 import { Violation } from './violation'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
-import { Certificate } from '../../core/schema'
+import { toHex } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { Certificate } from '#core/schema'
 import { Random } from '../engine/random'
 import { StoredVoters } from './storedVoters'
 

@@ -3,7 +3,7 @@
  * Every node stores three certificates per height, and decoding them into objects would produce
  * most of a run's garbage.
  */
-import { cachedHex, toHex } from '../../core/encoding/bytes'
+import { cachedHex, toHex } from '#core/encoding/bytes'
 
 /**
  * The certificate layout: kind, height, hash and the offset of the voter list, followed by a key

@@ -2,13 +2,13 @@
  * Checks the part of L8 that concerns a crowded room: no seat stays empty while a member with weight
  * is present and waits, and among equals such a member gets a turn on the committee.
  */
-import { agentsWithWeight } from '../../core/consensus/validatorSet'
-import { fromHex } from '../../core/encoding/bytes'
-import { STANDBY_MEMBERS } from '../../core/limits'
-import type { Genesis } from '../../core/schema'
-import { spaceOf } from '../../core/state/provedSpace'
-import { seatingOf } from '../../core/state/seating'
-import type { WorldState } from '../../core/state/worldState'
+import { agentsWithWeight } from '#core/consensus/validatorSet'
+import { fromHex } from '#core/encoding/bytes'
+import { STANDBY_MEMBERS } from '#core/limits'
+import type { Genesis } from '#core/schema'
+import { spaceOf } from '#core/state/provedSpace'
+import { seatingOf } from '#core/state/seating'
+import type { WorldState } from '#core/state/worldState'
 import { blocksPerRotation, hasEqualWeights } from './committeeChecks'
 import type { NodeKey } from './roomWatch'
 import { Violation } from './violation'

@@ -1,7 +1,7 @@
 /** Turns the command-line options into a campaign: the runs for a range of seeds. */
-import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
-import { FAMILIES } from '../../core/families/registry'
-import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION } from '../../core/state/version'
+import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
+import { FAMILIES } from '#core/families/registry'
+import { featuresOf, FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION } from '#core/state/version'
 import { attackRun, defaultFamilyFor } from '../adversaries/attacks'
 import { MUTANTS } from '../checkers/mutants'
 import type { Run } from '../engine/runFile'

@@ -1,6 +1,6 @@
 /** The simulator's flags. Parsing, validation and `--help` all come from the `FLAGS` table. */
-import { FAMILIES } from '../../core/families/registry'
-import { HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import { FAMILIES } from '#core/families/registry'
+import { HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { MUTANTS } from '../checkers/mutants'
 import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
 import { ADVERSARY_KINDS } from '../engine/scenario'

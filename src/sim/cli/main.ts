@@ -8,10 +8,10 @@ import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname } from 'node:path'
 import { parseArgs } from 'node:util'
-import { ECVRF } from '../../core/crypto/vrfScheme'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
-import { readLines } from '../../platform/server/fileLines'
-import { openSandbox } from '../../platform/sandbox/quickjs'
+import { ECVRF } from '#core/crypto/vrfScheme'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { readLines } from '#platform/server/fileLines'
+import { openSandbox } from '#platform/sandbox/quickjs'
 import { compareOutcomes, supportedFamilies } from '../flawedRules/report'
 import type { LogLine } from '../engine/eventLog'
 import { explore, formatExploreReport } from '../modelChecker/explore'
@@ -37,7 +37,7 @@ import { formatSocietyReport, runSociety, findSocietyProblems } from '../workloa
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimObserver } from '../engine/simulation'
 import { Violation } from '../checkers/violation'
-import { printError, printLine, surviveClosedPipe } from '../../platform/server/output'
+import { printError, printLine, surviveClosedPipe } from '#platform/server/output'
 
 /**
  * Time limit for shrinking one run, since every attempt is a complete simulation. At the limit, the

@@ -2,7 +2,7 @@
  * Stores the rate-limiting token buckets of all simulated nodes in one array. The buckets for one
  * sender are adjacent in memory, because its messages reach all nodes at about the same time.
  */
-import type { Buckets } from '../../node/network/ingress'
+import type { Buckets } from '#node/network/ingress'
 
 export class BucketTable {
   readonly #fullAt: Float64Array

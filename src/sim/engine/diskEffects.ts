@@ -1,7 +1,7 @@
 /** Performs a node's storage effects on its simulated disk, and answers after the disk's latency. */
-import { decodeTrusted } from '../../core/encoding/codec'
-import { Block } from '../../core/schema'
-import type { Effect } from '../../node/base/messages'
+import { decodeTrusted } from '#core/encoding/codec'
+import { Block } from '#core/schema'
+import type { Effect } from '#node/base/messages'
 import type { RunMonitor } from '../checkers/runMonitor'
 import type { EventQueue } from './eventQueue'
 import { Random, streams } from './random'

@@ -2,11 +2,11 @@
  * Replays a recording from an earlier release. Its node set other timers and sent its requests at
  * other times, so the effects cannot all match. The replay must still reach the same final chain.
  */
-import { toHex } from '../../core/encoding/bytes'
-import type { VoteRow } from '../../core/consensus/voteGuard'
-import { replyTo } from '../../node/base/messages'
-import type { Effect, Input } from '../../node/base/messages'
-import type { NodeCore } from '../../node/full/nodeCore'
+import { toHex } from '#core/encoding/bytes'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import { replyTo } from '#node/base/messages'
+import type { Effect, Input } from '#node/base/messages'
+import type { NodeCore } from '#node/full/nodeCore'
 import { STORED_CHECKPOINT_REVISION } from './recoveryRevision'
 
 /** Maximum requests that await a recorded reply. A node has far fewer pending at one time. */

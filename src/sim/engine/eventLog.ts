@@ -3,8 +3,8 @@
  * covers the content and time of every input to every node, so equal hashes mean equal histories,
  * in Node.js and in browsers alike. Exporting does not affect the run.
  */
-import { toHex } from '../../core/encoding/bytes'
-import type { Input } from '../../node/base/messages'
+import { toHex } from '#core/encoding/bytes'
+import type { Input } from '#node/base/messages'
 
 /**
  * One line of an exported log. `t` is the virtual time in milliseconds since the start, `n` is the

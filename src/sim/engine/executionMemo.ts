@@ -2,15 +2,15 @@
  * Caches block execution results for all nodes of a simulation, so that each block is executed only
  * once. The checkers never use the nodes' cache.
  */
-import { GenerationMap } from '../../core/generationMap'
-import type { ExecutionCache, TransactionRules } from '../../core/chain/execute'
-import { memo } from '../../core/memo'
-import { ok } from '../../core/result'
-import type { Result } from '../../core/result'
-import type { Transaction } from '../../core/schema'
-import { isSharedBlockStart } from '../../core/state/blockStart'
-import { applyTransaction, checkTransaction } from '../../core/transactions/dispatcher'
-import type { StateEdit, WorldState } from '../../core/state/worldState'
+import { GenerationMap } from '#core/generationMap'
+import type { ExecutionCache, TransactionRules } from '#core/chain/execute'
+import { memo } from '#core/memo'
+import { ok } from '#core/result'
+import type { Result } from '#core/result'
+import type { Transaction } from '#core/schema'
+import { isSharedBlockStart } from '#core/state/blockStart'
+import { applyTransaction, checkTransaction } from '#core/transactions/dispatcher'
+import type { StateEdit, WorldState } from '#core/state/worldState'
 
 /**
  * Maximum number of cached block executions. It is enough for more than a hundred heights with a

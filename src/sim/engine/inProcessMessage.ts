@@ -3,12 +3,12 @@
  * codec's own tests show that a round trip would give the same value. Most messages repeat parts
  * that nodes already have, so a part whose signatures were verified once is not verified again.
  */
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
-import { MESSAGES, messageBytes, messageSize } from '../../core/encoding/wire'
-import type { Message, MessageOf } from '../../core/encoding/wire'
-import { signatureChecksOf } from '../../node/network/ingress'
-import type { OpenedMessage, ParsableMessage, Rejection } from '../../node/network/ingress'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import { MESSAGES, messageBytes, messageSize } from '#core/encoding/wire'
+import type { Message, MessageOf } from '#core/encoding/wire'
+import { signatureChecksOf } from '#node/network/ingress'
+import type { OpenedMessage, ParsableMessage, Rejection } from '#node/network/ingress'
 
 /** The message parts whose signatures have been verified in one simulation. */
 export type VerifiedParts = WeakSet<object>

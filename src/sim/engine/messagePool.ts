@@ -3,13 +3,13 @@
  * verified only once. Checks that depend on the receiver remain in that node's ingress. Identical
  * bytes that are published separately map to the same message.
  */
-import { GenerationMap } from '../../core/generationMap'
-import { messageId } from '../../core/crypto/signing'
-import { readGossip } from '../../node/network/ingress'
-import type { ParsableMessage, Rejection } from '../../node/network/ingress'
-import type { GossipName, Verified } from '../../node/base/messages'
-import type { MessageOf } from '../../core/encoding/wire'
-import type { Topic } from '../../node/ports'
+import { GenerationMap } from '#core/generationMap'
+import { messageId } from '#core/crypto/signing'
+import { readGossip } from '#node/network/ingress'
+import type { ParsableMessage, Rejection } from '#node/network/ingress'
+import type { GossipName, Verified } from '#node/base/messages'
+import type { MessageOf } from '#core/encoding/wire'
+import type { Topic } from '#node/ports'
 import type { TrackedMessage } from './seenTable'
 
 /**

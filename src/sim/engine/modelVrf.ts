@@ -3,11 +3,11 @@
  * verifiable like the real ones, but they can be computed without the secret key. No simulated node
  * exploits that, and long runs save 3 ms per proposal. Never use it in a live network.
  */
-import { concat, equalBytes } from '../../core/encoding/bytes'
-import { taggedHash } from '../../core/crypto/hash'
-import { createInsecureSigner } from '../../core/crypto/insecureSigner'
-import { VRF_PROOF_BYTES } from '../../core/crypto/vrf'
-import type { VrfScheme } from '../../core/crypto/vrfScheme'
+import { concat, equalBytes } from '#core/encoding/bytes'
+import { taggedHash } from '#core/crypto/hash'
+import { createInsecureSigner } from '#core/crypto/insecureSigner'
+import { VRF_PROOF_BYTES } from '#core/crypto/vrf'
+import type { VrfScheme } from '#core/crypto/vrfScheme'
 
 function proofOf(publicKey: Uint8Array, alpha: Uint8Array): Uint8Array {
   const proof = new Uint8Array(VRF_PROOF_BYTES)

@@ -3,9 +3,9 @@
  * a file of its own (`--replay`) or the first line of an exported event log, whose other lines come
  * from eventLog.ts. See docs/reference/FORMATS.md.
  */
-import { RECOVERY_MODES } from '../../core/consensus/recoveryMode'
-import { familyModule } from '../../core/families/registry'
-import { FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import { RECOVERY_MODES } from '#core/consensus/recoveryMode'
+import { familyModule } from '#core/families/registry'
+import { FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { checkPlan } from '../faults/faultPlan'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MUTANTS } from '../checkers/mutants'

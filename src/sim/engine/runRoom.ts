@@ -3,7 +3,7 @@
  * availability. Violations of the availability limits (L5–L8, see roomWatch.ts) are recorded and
  * the run continues, whereas any other violation ends it.
  */
-import { shouldStartNewRoom } from '../../node/recovery/newRoomPolicy'
+import { shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
 import type { RoomStats } from '../checkers/roomWatch'
 import type { Run } from './runFile'
 import type { RunFailure } from '../cli/shrink'

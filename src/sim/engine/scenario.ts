@@ -2,18 +2,18 @@
  * Defines the parameters of a simulated run and their common presets. A scenario, including its
  * seed, determines the whole run.
  */
-import { MEMBERSHIP_INVITED, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
-import type { RankedRounds } from '../../core/consensus/rankedRounds'
-import type { ChainRules } from '../../core/chain/execute'
-import type { Signer } from '../../core/crypto/ed25519'
-import type { FamilyOf } from '../../core/families/registry'
-import { DEFAULT_PARAMETERS } from '../../core/chain/genesis'
-import type { NetworkOptions } from '../../core/chain/genesis'
-import type { Genesis, Header } from '../../core/schema'
-import type { Personality } from '../../core/social/personalities'
-import { RULES_VERSION } from '../../core/state/version'
-import type { NodeOptions } from '../../node/full/nodeOptions'
-import type { CommitBatch } from '../../node/ports'
+import { MEMBERSHIP_INVITED, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
+import type { RankedRounds } from '#core/consensus/rankedRounds'
+import type { ChainRules } from '#core/chain/execute'
+import type { Signer } from '#core/crypto/ed25519'
+import type { FamilyOf } from '#core/families/registry'
+import { DEFAULT_PARAMETERS } from '#core/chain/genesis'
+import type { NetworkOptions } from '#core/chain/genesis'
+import type { Genesis, Header } from '#core/schema'
+import type { Personality } from '#core/social/personalities'
+import { RULES_VERSION } from '#core/state/version'
+import type { NodeOptions } from '#node/full/nodeOptions'
+import type { CommitBatch } from '#node/ports'
 import type { Invariant } from '../checkers/violation'
 
 /**

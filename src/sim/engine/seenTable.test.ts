@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { GenerationMap } from '../../core/generationMap'
+import { GenerationMap } from '#core/generationMap'
 import { Random } from './random'
 import { SeenTable } from './seenTable'
 

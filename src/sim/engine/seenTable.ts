@@ -3,9 +3,9 @@
  * up a message at about the same time, so this makes better use of the CPU cache than one map per
  * node. Each node remembers and forgets messages as if it had its own `GenerationMap`.
  */
-import { GenerationMap } from '../../core/generationMap'
-import { MAX_SEEN_MESSAGES } from '../../node/network/ingress'
-import type { SeenIds } from '../../node/network/ingress'
+import { GenerationMap } from '#core/generationMap'
+import { MAX_SEEN_MESSAGES } from '#node/network/ingress'
+import type { SeenIds } from '#node/network/ingress'
 
 /**
  * The shared table's capacity, as a multiple of the number of messages that one node remembers.

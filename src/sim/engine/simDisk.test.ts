@@ -1,10 +1,10 @@
-import { StoreError } from '../../node/ports'
-import type { StoreUsage } from '../../node/ports'
-import { BackendStore, NO_OWNER_RECORD } from '../../node/storage/store/backendStore'
-import type { StorageBackend, Step, Transaction } from '../../node/storage/store/transaction'
-import { storeContract } from '../../platform/contract/storeContract'
-import { deepCopy } from '../../platform/deepCopy'
-import { newWriterId } from '../../platform/writerId'
+import { StoreError } from '#node/ports'
+import type { StoreUsage } from '#node/ports'
+import { BackendStore, NO_OWNER_RECORD } from '#node/storage/store/backendStore'
+import type { StorageBackend, Step, Transaction } from '#node/storage/store/transaction'
+import { storeContract } from '#platform/contract/storeContract'
+import { deepCopy } from '#platform/deepCopy'
+import { newWriterId } from '#platform/writerId'
 import { SimDisk } from './simDisk'
 
 /**

@@ -4,8 +4,8 @@
  * durable once it or a later write is acknowledged, or once the system flushes it. A crash
  * therefore leaves a prefix of the writes that includes every acknowledged write.
  */
-import { MemoryTables } from '../../node/storage/store/memoryTables'
-import type { Changes, Step, Transaction } from '../../node/storage/store/transaction'
+import { MemoryTables } from '#node/storage/store/memoryTables'
+import type { Changes, Step, Transaction } from '#node/storage/store/transaction'
 import type { Writes } from '../faults/faultPlan'
 
 /**

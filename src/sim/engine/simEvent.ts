@@ -1,7 +1,7 @@
 /** The events on a simulation's queue, and what the parts that schedule them see of the run. */
-import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
-import type { Effect, Input, Intent } from '../../node/base/messages'
-import type { Feed } from '../../node/ports'
+import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
+import type { Effect, Input, Intent } from '#node/base/messages'
+import type { Feed } from '#node/ports'
 import type { Interrupt } from '../faults/faultInjector'
 import type { Scenario } from './scenario'
 import type { SimLinks } from './simLinks'

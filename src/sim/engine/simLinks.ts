@@ -2,7 +2,7 @@
  * Decides which simulated nodes are linked. Those in gossip form a full mesh, and a follower is linked
  * only to the servers.
  */
-import type { Input } from '../../node/base/messages'
+import type { Input } from '#node/base/messages'
 import type { Scenario } from './scenario'
 import { serverCount } from './simNode'
 import type { SimNode } from './simNode'

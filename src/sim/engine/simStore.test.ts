@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { VoteRow } from '../../core/consensus/voteGuard'
-import { EMPTY_BATCH } from '../../node/ports'
-import type { CommitBatch } from '../../node/ports'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import { EMPTY_BATCH } from '#node/ports'
+import type { CommitBatch } from '#node/ports'
 import { WRITES } from '../faults/faultPlan'
 import { SimStore } from './simStore'
 

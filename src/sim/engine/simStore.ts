@@ -6,8 +6,8 @@
  * and their greatest height. A database with fewer records is outdated (wiped or restored from a
  * backup), so its node abstains up to that height.
  */
-import { admitVote } from '../../core/consensus/voteGuard'
-import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import { admitVote } from '#core/consensus/voteGuard'
+import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type {
   CommitBatch,
   HeaderSelection,
@@ -18,18 +18,18 @@ import type {
   StoredChain,
   StoredChunk,
   StoredSnapshot
-} from '../../node/ports'
-import { commit } from '../../node/storage/store/commits'
+} from '#node/ports'
+import { commit } from '#node/storage/store/commits'
 import {
   castVote,
   closeAfterCheckpoint,
   readSigningWatermark,
   reconcileWithWatermark
-} from '../../node/storage/store/voteRecords'
-import { maxWatermark, EMPTY_WATERMARK } from '../../node/storage/store/watermarkStore'
-import { finalBlocks, storeGenesis, storeJournal, load, loadChain } from '../../node/storage/store/chainQueries'
-import { storeChunks } from '../../node/storage/store/snapshots'
-import type { Step, Transaction } from '../../node/storage/store/transaction'
+} from '#node/storage/store/voteRecords'
+import { maxWatermark, EMPTY_WATERMARK } from '#node/storage/store/watermarkStore'
+import { finalBlocks, storeGenesis, storeJournal, load, loadChain } from '#node/storage/store/chainQueries'
+import { storeChunks } from '#node/storage/store/snapshots'
+import type { Step, Transaction } from '#node/storage/store/transaction'
 import { SimDisk } from './simDisk'
 import type { Written } from './simDisk'
 import type { Writes } from '../faults/faultPlan'

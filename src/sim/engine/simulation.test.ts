@@ -3,9 +3,9 @@
  * between nodes.
  */
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { FIRST_VERSION } from '../../core/state/version'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { toHex } from '#core/encoding/bytes'
+import { FIRST_VERSION } from '#core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import type { LogLine } from './eventLog'
 import { FAULT_KINDS, planFaults } from '../faults/faultPlan'
 import type { FaultKind } from '../faults/faultPlan'

@@ -4,8 +4,8 @@
  * partitions cut some of them off from the server. With Byzantine members, the server recovers the
  * room only in the `proven` mode.
  */
-import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
-import { DEFAULT_COMMITTEE_SIZE } from '../../core/limits'
+import { MEMBERSHIP_SPACE } from '#core/consensus/validatorSet'
+import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
 import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
 import { STANDARD, createScenario } from '../engine/scenario'

@@ -2,7 +2,7 @@
  * Applies faults to the nodes of a simulation: power cuts, lost storage, suspension, clock errors
  * and closed links. `FaultInjector` decides when the planned ones happen.
  */
-import type { Feed } from '../../node/ports'
+import type { Feed } from '#node/ports'
 import type { RunMonitor } from '../checkers/runMonitor'
 import { violationFromError } from '../checkers/violation'
 import type { EventQueue } from '../engine/eventQueue'

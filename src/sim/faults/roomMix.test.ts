@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
+import { MEMBERSHIP_INVITED } from '#core/consensus/validatorSet'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { roomMixRun } from './roomMix'
 import { decodeRun, encodeRun } from '../engine/runFile'

@@ -3,11 +3,11 @@
  * validator's personality decides whether it considers a block valid, and a validator may reject a
  * block indefinitely.
  */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { RankedRounds } from '../../core/consensus/rankedRounds'
-import { equalBytes } from '../../core/encoding/bytes'
-import { ok } from '../../core/result'
-import type { WorldState } from '../../core/state/worldState'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { RankedRounds } from '#core/consensus/rankedRounds'
+import { equalBytes } from '#core/encoding/bytes'
+import { ok } from '#core/result'
+import type { WorldState } from '#core/state/worldState'
 import { defineFlawedRule } from './flawedRule'
 import { useBaseFamily, startTrial } from './trial'
 import type { TrialRoom } from './trial'

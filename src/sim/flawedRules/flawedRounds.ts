@@ -2,15 +2,15 @@
  * Plausible voting rules that are flawed. Each overrides a single step of
  * the real consensus rounds.
  */
-import { toHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { cachedHex } from '../../core/encoding/bytes'
-import { certificateOf } from '../../core/consensus/certificates'
-import { RankedRounds } from '../../core/consensus/rankedRounds'
-import type { ConsensusAction } from '../../core/consensus/rankedRounds'
-import type { RoundRecord } from '../../core/consensus/roundRecord'
-import { VOTE_FINALISE } from '../../core/schema'
-import type { Vote } from '../../core/schema'
+import { toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { cachedHex } from '#core/encoding/bytes'
+import { certificateOf } from '#core/consensus/certificates'
+import { RankedRounds } from '#core/consensus/rankedRounds'
+import type { ConsensusAction } from '#core/consensus/rankedRounds'
+import type { RoundRecord } from '#core/consensus/roundRecord'
+import { VOTE_FINALISE } from '#core/schema'
+import type { Vote } from '#core/schema'
 
 export type RoundsArguments = ConstructorParameters<typeof RankedRounds>
 

@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { FLAWED_RULES } from './index'
 import { formatOutcome } from './report'
 

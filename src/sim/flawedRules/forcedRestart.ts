@@ -2,7 +2,7 @@
  * A flawed way to change the validator set: the authority treats a timeout as proof that the
  * missing validators have left. It runs the real forced restart (`--anchor-after`).
  */
-import { RULES_VERSION } from '../../core/state/version'
+import { RULES_VERSION } from '#core/state/version'
 import { defineFlawedRule } from './flawedRule'
 import { startTrial, useBaseFamily } from './trial'
 

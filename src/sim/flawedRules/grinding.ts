@@ -2,15 +2,15 @@
  * A grinding proposer, which tries many variants of its block and publishes the most favourable
  * one.
  */
-import { compareBytes, equalBytes, u32le } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { buildBlock } from '../../core/chain/execute'
-import type { ChainRules } from '../../core/chain/execute'
-import { RankedRounds } from '../../core/consensus/rankedRounds'
-import type { ConsensusAction } from '../../core/consensus/rankedRounds'
-import type { Signer } from '../../core/crypto/ed25519'
-import type { Turn } from '../../core/families/family'
-import type { Header } from '../../core/schema'
+import { compareBytes, equalBytes, u32le } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { buildBlock } from '#core/chain/execute'
+import type { ChainRules } from '#core/chain/execute'
+import { RankedRounds } from '#core/consensus/rankedRounds'
+import type { ConsensusAction } from '#core/consensus/rankedRounds'
+import type { Signer } from '#core/crypto/ed25519'
+import type { Turn } from '#core/families/family'
+import type { Header } from '#core/schema'
 import type { RoundsArguments } from './flawedRounds'
 
 /**

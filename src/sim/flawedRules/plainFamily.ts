@@ -2,8 +2,8 @@
  * A minimal consensus family (a rule for ranking proposers) on which flawed rules are tested, so
  * that two runs differ only in the rule under test.
  */
-import { u32le } from '../../core/encoding/bytes'
-import { taggedHash } from '../../core/crypto/hash'
+import { u32le } from '#core/encoding/bytes'
+import { taggedHash } from '#core/crypto/hash'
 import {
   byTicket,
   checkKnownRank,
@@ -12,11 +12,11 @@ import {
   cachePerParent,
   rankIn,
   slotAfterStart
-} from '../../core/families/common'
-import type { Family, RankedProposer } from '../../core/families/family'
-import { checkGridTimestamp } from '../../core/families/grid'
-import type { ChainConfig, Genesis } from '../../core/schema'
-import type { WorldState } from '../../core/state/worldState'
+} from '#core/families/common'
+import type { Family, RankedProposer } from '#core/families/family'
+import { checkGridTimestamp } from '#core/families/grid'
+import type { ChainConfig, Genesis } from '#core/schema'
+import type { WorldState } from '#core/state/worldState'
 
 /**
  * Ranks agents by lottery tickets that depend only on the random beacon and their keys, so a

@@ -1,8 +1,8 @@
-import type { LabFetch } from '../../bridge/lab/lab'
-import { blockHash } from '../../core/crypto/signing'
-import { toHex } from '../../core/encoding/bytes'
-import { VOTE_FINALISE, type RoundsReply } from '../../core/schema'
-import type { NodeCore } from '../../node/full/nodeCore'
+import type { LabFetch } from '#bridge/lab/lab'
+import { blockHash } from '#core/crypto/signing'
+import { toHex } from '#core/encoding/bytes'
+import { VOTE_FINALISE, type RoundsReply } from '#core/schema'
+import type { NodeCore } from '#node/full/nodeCore'
 
 /** Lists the blocks and votes in a reply that the node does not have yet and still needs. */
 export function* newsIn(

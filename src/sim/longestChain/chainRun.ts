@@ -3,10 +3,10 @@
  * and follows the longest chain that it knows. Between chains of equal length it keeps the one that
  * it saw first.
  */
-import { nameAt } from '../../agent/names'
-import { DEFAULT_PACE_MS } from '../../bridge/lab/lab'
-import { GENESIS, commonAncestor, faultTimes } from '../../bridge/lab/longestChain'
-import type { ChainBlock, ChainMessage, ChainScript, ChainTrace, TipChange } from '../../bridge/lab/longestChain'
+import { nameAt } from '#agent/names'
+import { DEFAULT_PACE_MS } from '#bridge/lab/lab'
+import { GENESIS, commonAncestor, faultTimes } from '#bridge/lab/longestChain'
+import type { ChainBlock, ChainMessage, ChainScript, ChainTrace, TipChange } from '#bridge/lab/longestChain'
 import { EventQueue } from '../engine/eventQueue'
 import { digestOf } from '../lab/digest'
 import { hashNumbers } from '../lab/labInterceptor'

@@ -14,9 +14,9 @@
  * - A block arrives at a replica only once its parent is notarised there or a certificate names it.
  *   No rule reads the block before then.
  */
-import { toHex } from '../../core/encoding/bytes'
-import { assert } from '../../core/result'
-import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
+import { toHex } from '#core/encoding/bytes'
+import { assert } from '#core/result'
+import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import { ADVERSARY, popcount, QUORUM, Replica, REPLICA_COUNT, SLOT_MS, START_MS, ModelContext } from './replica'
 import type { ReplicaRules, Step } from './replica'
 

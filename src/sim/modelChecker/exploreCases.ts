@@ -2,11 +2,11 @@
  * Configurations for the model checker: small cases of the real rules, and deliberate bugs
  * (mutants) that it must find.
  */
-import { toHex } from '../../core/encoding/bytes'
-import { certificateOf } from '../../core/consensus/certificates'
-import { RankedRounds } from '../../core/consensus/rankedRounds'
-import { VOTE_FINALISE } from '../../core/schema'
-import type { Vote } from '../../core/schema'
+import { toHex } from '#core/encoding/bytes'
+import { certificateOf } from '#core/consensus/certificates'
+import { RankedRounds } from '#core/consensus/rankedRounds'
+import { VOTE_FINALISE } from '#core/schema'
+import type { Vote } from '#core/schema'
 import type { CheckedInvariant, ExploreOptions } from './explore'
 import { QUORUM } from './replica'
 import { MUTANTS } from '../checkers/mutants'

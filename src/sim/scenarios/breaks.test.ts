@@ -5,9 +5,9 @@
  * leak. Each case is named after the bug that its seed once exposed.
  */
 import { describe, expect, it } from 'vitest'
-import { familyModule } from '../../core/families/registry'
-import { STATE_VERSION } from '../../core/state/version'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { familyModule } from '#core/families/registry'
+import { STATE_VERSION } from '#core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { BREAKS, LEAKS, createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'

@@ -4,9 +4,9 @@
  * of the nodes are Byzantine.
  */
 import { describe, expect, it } from 'vitest'
-import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
-import { AGENT_ACTIVE, AGENT_PENALISED } from '../../core/schema'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
+import { AGENT_ACTIVE, AGENT_PENALISED } from '#core/schema'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { STANDARD } from '../engine/scenario'
 import type { Mutant } from '../engine/scenario'

@@ -1,7 +1,7 @@
 /** Tests channels in a room of full and light nodes whose servers lie. The checkers verify R21 and T1 to T3. */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { ChannelReader } from '../../node/channels/channelReader'
-import { LightCore } from '../../node/light/lightCore'
+import { ChannelReader } from '#node/channels/channelReader'
+import { LightCore } from '#node/light/lightCore'
 import { SIM_EPOCH_MS } from '../engine/simulation'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import { SIM_CHANNELS } from '../workloads/channelUsers'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { storedCheckpointHeight } from '../../node/runtime/blocks/storedCheckpoint'
-import { chainView } from '../../node/views/nodeViews'
+import { storedCheckpointHeight } from '#node/runtime/blocks/storedCheckpoint'
+import { chainView } from '#node/views/nodeViews'
 import { defaultRoom } from '../testing/defaultRoom'
 
 const labelsOf = core =>

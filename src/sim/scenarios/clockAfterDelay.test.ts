@@ -1,8 +1,8 @@
 /** Tests that a passing delay, which makes the others' clocks appear late, leaves no lasting error in room time. */
 import { expect, it } from 'vitest'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { RULES_VERSION } from '../../core/state/version'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { RULES_VERSION } from '#core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'

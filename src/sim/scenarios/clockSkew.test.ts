@@ -4,9 +4,9 @@
  * blocks.
  */
 import { expect, it } from 'vitest'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { RULES_VERSION } from '../../core/state/version'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { RULES_VERSION } from '#core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { SimClock } from '../engine/simClock'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'

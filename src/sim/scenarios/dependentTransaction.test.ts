@@ -4,13 +4,13 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { signTransaction } from '../../core/crypto/signing'
-import { AGENT_ACTIVE } from '../../core/schema'
-import { recentMemes } from '../../core/state/memes'
-import { TX_HEARTBEAT, TX_TRANSFER } from '../../core/transactions/dispatcher'
-import { SocialViewCache } from '../../node/social/socialView'
-import { payloadOf } from '../../node/transactions/payloads'
+import { toHex } from '#core/encoding/bytes'
+import { signTransaction } from '#core/crypto/signing'
+import { AGENT_ACTIVE } from '#core/schema'
+import { recentMemes } from '#core/state/memes'
+import { TX_HEARTBEAT, TX_TRANSFER } from '#core/transactions/dispatcher'
+import { SocialViewCache } from '#node/social/socialView'
+import { payloadOf } from '#node/transactions/payloads'
 import { range } from '../testing/defaultRoom'
 import { userRoom } from '../testing/userRoom'
 

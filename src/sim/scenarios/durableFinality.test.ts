@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
+import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { defaultRoom } from '../testing/defaultRoom'
 import {
   DATA_LOSSES,

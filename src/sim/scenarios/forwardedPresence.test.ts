@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** Tests which presence messages the authority of a room forwards, and what the other nodes conclude. */
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
+import { toHex } from '#core/encoding/bytes'
 import { CountedRoom } from '../testing/countedRoom'
 
 const SLOT_MS = 1200

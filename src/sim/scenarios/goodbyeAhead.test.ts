@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** Tests the goodbye of a validator that is a round ahead of the authority (R13, R14). */
 import { expect, it } from 'vitest'
-import { FAMILIES } from '../../core/families/registry'
+import { FAMILIES } from '#core/families/registry'
 import { Random } from '../engine/random'
 import { defaultRoom, range } from '../testing/defaultRoom'
 

@@ -1,10 +1,10 @@
 /** @module-tag slow */
 /** Tests crowded rooms (R20) on real nodes. The checkers verify every election on the way. */
 import { describe, expect, it } from 'vitest'
-import { playgroundConfig } from '../../core/chain/genesis'
-import { FAMILIES } from '../../core/families/registry'
-import { seatingOf } from '../../core/state/seating'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { playgroundConfig } from '#core/chain/genesis'
+import { FAMILIES } from '#core/families/registry'
+import { seatingOf } from '#core/state/seating'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import { defaultRoom, range } from '../testing/defaultRoom'

@@ -1,6 +1,6 @@
 /** Tests that a room whose links return one by one heals by voting, without a recovery (R14). */
 import { describe, expect, it } from 'vitest'
-import { decodeMessage, messageBytes } from '../../core/encoding/wire'
+import { decodeMessage, messageBytes } from '#core/encoding/wire'
 import { NO_AUTHORITY } from '../engine/scenario'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import { passUntil } from '../testing/recoverySchedules'

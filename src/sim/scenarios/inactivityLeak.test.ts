@@ -4,8 +4,8 @@
  * room without an authority recover after it permanently loses more than a third of its validators.
  */
 import { describe, expect, it } from 'vitest'
-import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'

@@ -3,8 +3,8 @@
  * @module-tag slow
  */
 import { expect, it } from 'vitest'
-import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
-import { ABSTENTION_CALL } from '../../core/schema'
+import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
+import { ABSTENTION_CALL } from '#core/schema'
 import { defaultRoom } from '../testing/defaultRoom'
 import { votingRoom } from '../testing/recoverySchedules'
 

@@ -5,10 +5,10 @@
  * presence.
  */
 import { expect, it } from 'vitest'
-import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { statusView } from '../../node/views/nodeViews'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { statusView } from '#node/views/nodeViews'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** Tests the rules that save traffic in rooms of more than seven validators (R2). */
 import { describe, expect, it } from 'vitest'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { NO_AUTHORITY, createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'

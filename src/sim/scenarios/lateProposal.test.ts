@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** Tests recovery (R14) in a round whose first block comes long after the round has stalled. */
 import { expect, it } from 'vitest'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'

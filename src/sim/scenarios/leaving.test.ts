@@ -4,10 +4,10 @@
  * others leave (R13, R14).
  */
 import { describe, expect, it } from 'vitest'
-import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { HIGHEST_UPGRADE, STATE_VERSION } from '../../core/state/version'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { HIGHEST_UPGRADE, STATE_VERSION } from '#core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import { Simulation } from '../engine/simulation'

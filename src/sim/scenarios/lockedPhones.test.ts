@@ -1,9 +1,9 @@
 /** Tests rooms of phones that step aside, are suspended and wake (R13, R14, R20). */
 import { describe, expect, it } from 'vitest'
-import { cachedHex } from '../../core/encoding/bytes'
-import { AGENT_ACTIVE, AGENT_LEFT } from '../../core/schema'
-import { statusView } from '../../node/views/nodeViews'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { cachedHex } from '#core/encoding/bytes'
+import { AGENT_ACTIVE, AGENT_LEFT } from '#core/schema'
+import { statusView } from '#node/views/nodeViews'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import { measureLecture } from '../testing/lectures'

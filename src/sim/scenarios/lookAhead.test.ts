@@ -3,8 +3,8 @@
  * fallback (R18) can make a block final there.
  */
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { Block } from '../../core/schema'
+import { toHex } from '#core/encoding/bytes'
+import { Block } from '#core/schema'
 import type { Scenario } from '../engine/scenario'
 import type { Fault } from '../faults/faultPlan'
 import { defaultRoom, range } from '../testing/defaultRoom'

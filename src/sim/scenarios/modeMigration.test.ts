@@ -5,9 +5,9 @@
  * first. Finally all nodes propose, and a lottery ranks their blocks.
  */
 import { describe, expect, it } from 'vitest'
-import { midnight } from '../../core/families/midnight/rules'
-import { playgroundConfig } from '../../core/chain/genesis'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { midnight } from '#core/families/midnight/rules'
+import { playgroundConfig } from '#core/chain/genesis'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'

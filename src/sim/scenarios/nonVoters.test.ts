@@ -3,10 +3,10 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import type { Transaction } from '../../core/schema'
-import { compose, signerAt } from '../../core/testing/network'
-import { TX_LEAVE } from '../../core/transactions/dispatcher'
-import type { Input } from '../../node/base/messages'
+import type { Transaction } from '#core/schema'
+import { compose, signerAt } from '#core/testing/network'
+import { TX_LEAVE } from '#core/transactions/dispatcher'
+import type { Input } from '#node/base/messages'
 import type { Scenario } from '../engine/scenario'
 import { defaultRoom, range } from '../testing/defaultRoom'
 

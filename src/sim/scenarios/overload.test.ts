@@ -1,8 +1,8 @@
 /** @module-tag slow */
 /** Tests that a large room sends less when it is slow than when it is healthy, and resumes by itself. */
 import { describe, expect, it } from 'vitest'
-import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
-import { toHex } from '../../core/encoding/bytes'
+import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
+import { toHex } from '#core/encoding/bytes'
 import { Bottleneck, costOf } from '../testing/bottleneck'
 import { CountedRoom } from '../testing/countedRoom'
 import { range } from '../testing/defaultRoom'

@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { expect, it } from 'vitest'
-import { transferOf } from '../../node/transactions/payloads'
+import { transferOf } from '#node/transactions/payloads'
 import { sent, watchedRoom } from '../testing/watchedRoom'
 
 const PAYMENTS = 20

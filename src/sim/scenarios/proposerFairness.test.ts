@@ -3,15 +3,15 @@
  * by the real rules.
  */
 import { describe, expect, it } from 'vitest'
-import { buildBlock } from '../../core/chain/execute'
-import { createSigner } from '../../core/crypto/ed25519'
-import type { Signer } from '../../core/crypto/ed25519'
-import { taggedHash } from '../../core/crypto/hash'
-import { familyModule } from '../../core/families/registry'
-import { u32le } from '../../core/encoding/bytes'
-import { blockHash } from '../../core/crypto/signing'
-import { clockOn, createNetwork } from '../../core/testing/network'
-import { nodeFastSign } from '../../platform/crypto/nodeFast'
+import { buildBlock } from '#core/chain/execute'
+import { createSigner } from '#core/crypto/ed25519'
+import type { Signer } from '#core/crypto/ed25519'
+import { taggedHash } from '#core/crypto/hash'
+import { familyModule } from '#core/families/registry'
+import { u32le } from '#core/encoding/bytes'
+import { blockHash } from '#core/crypto/signing'
+import { clockOn, createNetwork } from '#core/testing/network'
+import { nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 
 const HEIGHTS = 10_000

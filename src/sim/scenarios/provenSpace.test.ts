@@ -4,10 +4,10 @@
  * use.
  */
 import { expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { MEMBERSHIP_SPACE } from '../../core/consensus/validatorSet'
-import { FIRST_VERSION } from '../../core/state/version'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { toHex } from '#core/encoding/bytes'
+import { MEMBERSHIP_SPACE } from '#core/consensus/validatorSet'
+import { FIRST_VERSION } from '#core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { attackRun } from '../adversaries/attacks'
 import { MODEL_VRF } from '../engine/modelVrf'
 import type { Scenario } from '../engine/scenario'

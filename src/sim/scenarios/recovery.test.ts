@@ -3,10 +3,10 @@
  * first conflicting final block.
  */
 import { describe, expect, it } from 'vitest'
-import { TX_CHECKPOINT } from '../../core/transactions/dispatcher'
-import { VOTE_FINALISE } from '../../core/schema'
-import { signVote } from '../../core/crypto/signing'
-import { pauseView } from '../../node/views/pauseView'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
+import { VOTE_FINALISE } from '#core/schema'
+import { signVote } from '#core/crypto/signing'
+import { pauseView } from '#node/views/pauseView'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import {
   STUCK_HEIGHT,

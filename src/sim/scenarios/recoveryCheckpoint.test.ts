@@ -4,9 +4,9 @@
  * validators (see "Recovery" in docs/PROTOCOL.md).
  */
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { STATE_VERSION } from '../../core/state/version'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { toHex } from '#core/encoding/bytes'
+import { STATE_VERSION } from '#core/state/version'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'

@@ -3,7 +3,7 @@
  * than the chain that they signed (R6).
  */
 import { describe, expect, it } from 'vitest'
-import { statusView } from '../../node/views/nodeViews'
+import { statusView } from '#node/views/nodeViews'
 import { defaultRoom, range } from '../testing/defaultRoom'
 
 const NODES = 5

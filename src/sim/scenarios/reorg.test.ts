@@ -3,19 +3,19 @@
  * healing, one half abandons its chain without losing any of its transactions.
  */
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import type { BlockEntry } from '../../core/chain/blockTree'
-import { executeBlock } from '../../core/chain/execute'
-import { decode } from '../../core/encoding/codec'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { TransferPayload } from '../../core/schema'
-import { TX_TRANSFER } from '../../core/transactions/dispatcher'
-import type { CoreEvent } from '../../node/base/messages'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { executeBlock } from '#core/chain/execute'
+import { decode } from '#core/encoding/codec'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { TransferPayload } from '#core/schema'
+import { TX_TRANSFER } from '#core/transactions/dispatcher'
+import type { CoreEvent } from '#node/base/messages'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { NO_AUTHORITY, createScenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { transferOf } from '../../node/transactions/payloads'
+import { transferOf } from '#node/transactions/payloads'
 
 const cache = new VerificationCache()
 const PARTITION_START_MS = 20_000

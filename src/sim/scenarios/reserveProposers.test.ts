@@ -1,9 +1,9 @@
 /** @module-tag slow */
 /** Tests that few members of a large room build a block, and that the others step in on time (R2). */
 import { describe, expect, it } from 'vitest'
-import { encode } from '../../core/encoding/codec'
-import { TransferPayload } from '../../core/schema'
-import { TX_TRANSFER } from '../../core/transactions/dispatcher'
+import { encode } from '#core/encoding/codec'
+import { TransferPayload } from '#core/schema'
+import { TX_TRANSFER } from '#core/transactions/dispatcher'
 import { CountedRoom, HOP_MS } from '../testing/countedRoom'
 import { range } from '../testing/defaultRoom'
 

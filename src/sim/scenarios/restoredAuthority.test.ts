@@ -4,10 +4,10 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { ABSTENTION_CALL } from '../../core/schema'
-import { RULES_VERSION, STATE_VERSION } from '../../core/state/version'
-import { TX_UPGRADE } from '../../core/transactions/dispatcher'
-import { RecoveryCoordinator } from '../../node/recovery/coordinator'
+import { ABSTENTION_CALL } from '#core/schema'
+import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
+import { TX_UPGRADE } from '#core/transactions/dispatcher'
+import { RecoveryCoordinator } from '#node/recovery/coordinator'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import { DATA_LOSSES, forgetCheckpoint, passUntil, roomWithBackup, votingRoom } from '../testing/recoverySchedules'
 

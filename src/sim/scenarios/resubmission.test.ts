@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { decodeTrusted } from '../../core/encoding/codec'
-import { Block } from '../../core/schema'
-import { TX_TRANSFER } from '../../core/transactions/dispatcher'
-import { transferOf } from '../../node/transactions/payloads'
-import { MAX_RESUBMITTED, readOwnHistory, resubmit } from '../../node/runtime/resubmission'
+import { decodeTrusted } from '#core/encoding/codec'
+import { Block } from '#core/schema'
+import { TX_TRANSFER } from '#core/transactions/dispatcher'
+import { transferOf } from '#node/transactions/payloads'
+import { MAX_RESUBMITTED, readOwnHistory, resubmit } from '#node/runtime/resubmission'
 import { defaultRoom } from '../testing/defaultRoom'
 
 it(

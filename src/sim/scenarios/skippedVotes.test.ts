@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import type { VoteRow } from '../../core/consensus/voteGuard'
+import type { VoteRow } from '#core/consensus/voteGuard'
 import { defaultRoom, range } from '../testing/defaultRoom'
 import { failWrites, passUntil, votingRoom } from '../testing/recoverySchedules'
 

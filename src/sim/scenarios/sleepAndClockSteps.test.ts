@@ -1,9 +1,9 @@
 /** @module-tag slow */
 /** Tests that sleep and steps of the wall clock neither stop a room nor count as anyone's silence. */
 import { describe, expect, it } from 'vitest'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { NEW_ROOM_AFTER_MS, shouldStartNewRoom } from '../../node/recovery/newRoomPolicy'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { NEW_ROOM_AFTER_MS, shouldStartNewRoom } from '#node/recovery/newRoomPolicy'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'

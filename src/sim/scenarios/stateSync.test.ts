@@ -5,11 +5,11 @@
  * (S1) and matches a replay from genesis byte for byte (S8).
  */
 import { describe, expect, it } from 'vitest'
-import { MEMBERSHIP_OPEN } from '../../core/consensus/validatorSet'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import type { CoreEvent } from '../../node/base/messages'
-import { STATE_SYNC_FROM } from '../../node/sync/stateSync'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import type { CoreEvent } from '#node/base/messages'
+import { STATE_SYNC_FROM } from '#node/sync/stateSync'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import type { AdversaryKind, Scenario } from '../engine/scenario'

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** Measures the time to finality in virtual time, so the results do not depend on the machine. */
 import { describe, expect, it } from 'vitest'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { NO_AUTHORITY, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'

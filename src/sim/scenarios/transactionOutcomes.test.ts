@@ -3,10 +3,10 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { AGENT_ACTIVE, AGENT_LEFT } from '../../core/schema'
-import { MAX_MEMPOOL_PER_SENDER } from '../../core/limits'
-import { transferPayloadOf, TX_MEME, TX_TRANSFER } from '../../core/transactions/dispatcher'
-import { TransactionTracker } from '../../node/runtime/lookups/transactionTracker'
+import { AGENT_ACTIVE, AGENT_LEFT } from '#core/schema'
+import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
+import { transferPayloadOf, TX_MEME, TX_TRANSFER } from '#core/transactions/dispatcher'
+import { TransactionTracker } from '#node/runtime/lookups/transactionTracker'
 import { range } from '../testing/defaultRoom'
 import { userRoom } from '../testing/userRoom'
 

@@ -1,12 +1,12 @@
 /** @module-tag slow */
 /** Runs the vision family's scenarios from the original design on real nodes under virtual time. */
 import { describe, expect, it } from 'vitest'
-import { equalBytes, toHex } from '../../core/encoding/bytes'
-import { decode } from '../../core/encoding/codec'
-import { vision, VisionMemory } from '../../core/families/vision/rules'
-import type { CoreEvent } from '../../node/base/messages'
-import { miningView } from '../../node/views/miningView'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { vision, VisionMemory } from '#core/families/vision/rules'
+import type { CoreEvent } from '#node/base/messages'
+import { miningView } from '#node/views/miningView'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'

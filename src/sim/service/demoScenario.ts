@@ -2,13 +2,13 @@
  * Builds the scenario of the on-screen simulation: an endless, fault-free room with the consensus
  * family that the user chose.
  */
-import type { SimStart } from '../../bridge/api'
-import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import type { Signer } from '../../core/crypto/ed25519'
-import { FAMILIES, familyModule } from '../../core/families/registry'
-import type { NetworkOptions } from '../../core/chain/genesis'
-import { RULES_VERSION } from '../../core/state/version'
-import { foundersPlot } from '../../node/production/foundersPlot'
+import type { SimStart } from '#bridge/api'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { Signer } from '#core/crypto/ed25519'
+import { FAMILIES, familyModule } from '#core/families/registry'
+import type { NetworkOptions } from '#core/chain/genesis'
+import { RULES_VERSION } from '#core/state/version'
+import { foundersPlot } from '#node/production/foundersPlot'
 import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 

@@ -2,10 +2,10 @@
  * Builds a scenario from a few settings for the lab, benchmarks and engine comparisons. The same
  * settings give the same scenario on every platform.
  */
-import type { SimRun } from '../../bridge/api'
-import { familyModule } from '../../core/families/registry'
-import { fail, ok } from '../../core/result'
-import type { Result } from '../../core/result'
+import type { SimRun } from '#bridge/api'
+import { familyModule } from '#core/families/registry'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
 import { FAULT_FREE, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 

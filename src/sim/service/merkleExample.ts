@@ -1,7 +1,7 @@
 /** Builds a real Merkle proof over an example ledger, for the lesson on light clients. */
-import type { MerkleCheck } from '../../bridge/api'
-import { toHex, utf8 } from '../../core/encoding/bytes'
-import { merklePath, merkleTree, rootFromPath } from '../../core/encoding/merkle'
+import type { MerkleCheck } from '#bridge/api'
+import { toHex, utf8 } from '#core/encoding/bytes'
+import { merklePath, merkleTree, rootFromPath } from '#core/encoding/merkle'
 
 /** The number of accounts in the example ledger. */
 const ACCOUNTS = 1024

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { expect, it } from 'vitest'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
-import { systemClock } from '../../platform/systemClock'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { systemClock } from '#platform/systemClock'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { demoScenario } from './demoScenario'
 import { SimPlayer } from './simPlayer'

@@ -2,14 +2,14 @@
  * Plays the on-screen simulation in real time. It publishes the view of one focused node and
  * applies the faults that the user injects.
  */
-import type { SimFault, SimStart, SimUpdate } from '../../bridge/api'
-import type { Update } from '../../bridge/views/update'
-import { findInTree } from '../../node/queries/findBlock'
-import type { FoundBlock } from '../../node/queries/findBlock'
-import type { Clock } from '../../node/clock'
-import type { NodeCore } from '../../node/full/nodeCore'
-import { Narrator } from '../../node/views/narrator'
-import { Publisher } from '../../node/runtime/driver/publisher'
+import type { SimFault, SimStart, SimUpdate } from '#bridge/api'
+import type { Update } from '#bridge/views/update'
+import { findInTree } from '#node/queries/findBlock'
+import type { FoundBlock } from '#node/queries/findBlock'
+import type { Clock } from '#node/clock'
+import type { NodeCore } from '#node/full/nodeCore'
+import { Narrator } from '#node/views/narrator'
+import { Publisher } from '#node/runtime/driver/publisher'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimNode, SimObserver, SimPlatform } from '../engine/simulation'

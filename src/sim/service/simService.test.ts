@@ -1,11 +1,11 @@
 /** @module-tag slow */
 import { afterEach, describe, expect, it } from 'vitest'
-import type { SimStart, SimUpdate } from '../../bridge/api'
-import { TRACE_EVENT_KINDS } from '../../bridge/lab/lab'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { FAMILIES, parametersOf } from '../../core/families/registry'
-import { createNodeFastVerifier } from '../../platform/crypto/nodeFast'
-import { systemClock } from '../../platform/systemClock'
+import type { SimStart, SimUpdate } from '#bridge/api'
+import { TRACE_EVENT_KINDS } from '#bridge/lab/lab'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { FAMILIES, parametersOf } from '#core/families/registry'
+import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
+import { systemClock } from '#platform/systemClock'
 import { SimService } from './simService'
 
 const START: SimStart = {

@@ -1,6 +1,6 @@
 /** Implements `SimApi`, the simulator interface that a page calls. */
-import type { AgentProgram } from '../../agent/config/config'
-import type { BlockAudit } from '../../bridge/chain/audit'
+import type { AgentProgram } from '#agent/config/config'
+import type { BlockAudit } from '#bridge/chain/audit'
 import type {
   FlawedRuleReport,
   FlawedRuleRun,
@@ -11,20 +11,20 @@ import type {
   SimRunReport,
   SimStart,
   SimUpdate
-} from '../../bridge/api'
-import type { ApiFailure, ApiResult } from '../../bridge/apiResult'
-import type { RoomResult } from '../../bridge/contest/contest'
-import type { LabPiece, LabRoom, LabScript } from '../../bridge/lab/lab'
-import type { ChainScript, ChainTrace } from '../../bridge/lab/longestChain'
-import type { Attack, AttackBatch, AttackRun, Tally } from '../../bridge/lab/longestChainAttacks'
-import type { BlockDetail } from '../../bridge/views/chain'
-import type { FoundBlock } from '../../node/queries/findBlock'
-import type { Clock } from '../../node/clock'
-import type { NodeCore } from '../../node/full/nodeCore'
-import { blockAudit } from '../../node/views/auditView'
-import { blockDetail } from '../../node/views/blockDetail'
-import { parseBlockId } from '../../node/queries/blockId'
-import { assert } from '../../core/result'
+} from '#bridge/api'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { RoomResult } from '#bridge/contest/contest'
+import type { LabPiece, LabRoom, LabScript } from '#bridge/lab/lab'
+import type { ChainScript, ChainTrace } from '#bridge/lab/longestChain'
+import type { Attack, AttackBatch, AttackRun, Tally } from '#bridge/lab/longestChainAttacks'
+import type { BlockDetail } from '#bridge/views/chain'
+import type { FoundBlock } from '#node/queries/findBlock'
+import type { Clock } from '#node/clock'
+import type { NodeCore } from '#node/full/nodeCore'
+import { blockAudit } from '#node/views/auditView'
+import { blockDetail } from '#node/views/blockDetail'
+import { parseBlockId } from '#node/queries/blockId'
+import { assert } from '#core/result'
 import { LabRunManager } from '../lab/labRunManager'
 import type { RulesSandbox } from '../lab/customRules'
 import { runAttacks, traceAttack } from '../longestChain/attacks/runAttack'

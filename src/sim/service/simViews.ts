@@ -2,13 +2,13 @@
  * Presents simulated nodes through the same views as live nodes. `shift` converts virtual time to
  * wall-clock time, so that the page's countdowns work.
  */
-import type { SimNodeView } from '../../bridge/api'
-import type { MessagePulse } from '../../bridge/views/network'
-import type { NodeSlices } from '../../bridge/views/update'
-import { toHex } from '../../core/encoding/bytes'
-import { decodeMessage } from '../../core/encoding/wire'
-import { agentsView } from '../../node/views/agentViews'
-import { chainView, roundView, statusView } from '../../node/views/nodeViews'
+import type { SimNodeView } from '#bridge/api'
+import type { MessagePulse } from '#bridge/views/network'
+import type { NodeSlices } from '#bridge/views/update'
+import { toHex } from '#core/encoding/bytes'
+import { decodeMessage } from '#core/encoding/wire'
+import { agentsView } from '#node/views/agentViews'
+import { chainView, roundView, statusView } from '#node/views/nodeViews'
 import { SIM_EPOCH_MS } from '../engine/simulation'
 import type { SimNode, Simulation } from '../engine/simulation'
 

@@ -1,8 +1,8 @@
 /** A simulated midnight room that counts its traffic, and whose links can pass through a relay. */
-import { messageBytes } from '../../core/encoding/wire'
-import type { MessageOf } from '../../core/encoding/wire'
-import type { GossipName } from '../../node/base/messages'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { messageBytes } from '#core/encoding/wire'
+import type { MessageOf } from '#core/encoding/wire'
+import type { GossipName } from '#node/base/messages'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'

@@ -1,5 +1,5 @@
 /** A simulated room with the genesis of `npm start`. Node 0 is the server and the authority. */
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import type { FaultPlan } from '../faults/faultPlan'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { createScenario } from '../engine/scenario'

@@ -2,10 +2,10 @@
  * Generates a lab link from a seed. Across seeds, the links cover every consensus family, every
  * variant of a family and every kind of action.
  */
-import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS } from '../../bridge/lab/lab'
-import type { LabAction, LabMessageId } from '../../bridge/lab/lab'
-import { formatLabLink } from '../../bridge/lab/labLink'
-import { FAMILIES } from '../../core/families/registry'
+import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS } from '#bridge/lab/lab'
+import type { LabAction, LabMessageId } from '#bridge/lab/lab'
+import { formatLabLink } from '#bridge/lab/labLink'
+import { FAMILIES } from '#core/families/registry'
 import { Random } from '../engine/random'
 
 const RULES = FAMILIES.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))

@@ -1,7 +1,7 @@
 /** Runs a lecture (lectureMix.ts), and measures what its projector would show. */
-import type { BlockEntry } from '../../core/chain/blockTree'
-import type { NodeCore } from '../../node/full/nodeCore'
-import { finalisedByView } from '../../node/views/finalisedByView'
+import type { BlockEntry } from '#core/chain/blockTree'
+import type { NodeCore } from '#node/full/nodeCore'
+import { finalisedByView } from '#node/views/finalisedByView'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import type { SimPlatform } from '../engine/simulation'

@@ -3,7 +3,7 @@
  * run, so few of them hit the moments in which the authority calls or writes a checkpoint. Here each
  * fault may wait for such a moment.
  */
-import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
+import { MEMBERSHIP_INVITED } from '#core/consensus/validatorSet'
 import { Random } from '../engine/random'
 import type { Fault } from '../faults/faultPlan'
 import { defaultRoom, range } from './defaultRoom'

@@ -2,12 +2,12 @@
  * Fault schedules that two groups of tests share. The recovery tests show that the real rules
  * survive these faults. The mutant tests show that deliberately broken rules do not.
  */
-import { MEMBERSHIP_INVITED } from '../../core/consensus/validatorSet'
-import type { VoteRow } from '../../core/consensus/voteGuard'
-import { VOTE_FINALISE } from '../../core/schema'
-import type { MessageOf } from '../../core/encoding/wire'
-import type { GossipName, Input } from '../../node/base/messages'
-import { EMPTY_BATCH } from '../../node/ports'
+import { MEMBERSHIP_INVITED } from '#core/consensus/validatorSet'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import { VOTE_FINALISE } from '#core/schema'
+import type { MessageOf } from '#core/encoding/wire'
+import type { GossipName, Input } from '#node/base/messages'
+import { EMPTY_BATCH } from '#node/ports'
 import type { Scenario } from '../engine/scenario'
 import type { SimStore } from '../engine/simStore'
 import type { Fault, Writes } from '../faults/faultPlan'

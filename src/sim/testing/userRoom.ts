@@ -1,8 +1,8 @@
 /** A default room whose users send requests as the page does, with a record of what the final chain executed. */
-import { toHex } from '../../core/encoding/bytes'
-import type { Transaction } from '../../core/schema'
-import { parseIntent, requesterOf } from '../../node/intents/intents'
-import { idOf } from '../../node/transactions/journal'
+import { toHex } from '#core/encoding/bytes'
+import type { Transaction } from '#core/schema'
+import { parseIntent, requesterOf } from '#node/intents/intents'
+import { idOf } from '#node/transactions/journal'
 import type { Scenario } from '../engine/scenario'
 import { defaultRoom } from './defaultRoom'
 

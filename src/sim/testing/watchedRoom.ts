@@ -1,5 +1,5 @@
 /** A simulated room with a small committee, which records what each node receives and sends. */
-import type { Effect, Input } from '../../node/base/messages'
+import type { Effect, Input } from '#node/base/messages'
 import type { Scenario } from '../engine/scenario'
 import { defaultRoom, range } from './defaultRoom'
 

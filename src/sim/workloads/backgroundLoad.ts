@@ -1,8 +1,8 @@
 /** Submits transfers, social transactions and users' requests at random nodes, at the rates that a scenario sets. */
-import { equalBytes } from '../../core/encoding/bytes'
-import type { WorldState } from '../../core/state/worldState'
-import type { Intent } from '../../node/base/messages'
-import { transferOf } from '../../node/transactions/payloads'
+import { equalBytes } from '#core/encoding/bytes'
+import type { WorldState } from '#core/state/worldState'
+import type { Intent } from '#node/base/messages'
+import { transferOf } from '#node/transactions/payloads'
 import type { EventQueue } from '../engine/eventQueue'
 import { Random, streams } from '../engine/random'
 import type { SimEvent, SimHost, PassInput } from '../engine/simEvent'

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { AgentProgram } from '../../agent/config/config'
-import { DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, runContest } from '../../bridge/contest/contest'
-import { differenceOf, rankEntrants } from '../../bridge/contest/contestRanking'
-import type { ScriptRunner } from '../../node/ports'
-import { openScriptsInProcess } from '../../platform/sandbox/testing/inProcess'
+import type { AgentProgram } from '#agent/config/config'
+import { DEFAULT_CONTEST, IDLE_ENTRANT, presetEntrant, runContest } from '#bridge/contest/contest'
+import { differenceOf, rankEntrants } from '#bridge/contest/contestRanking'
+import type { ScriptRunner } from '#node/ports'
+import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
 import { playContestRoom } from './contestRoom'
 
 const readAgent = (file: string) => readFileSync(new URL(`../../../public/agents/${file}`, import.meta.url), 'utf8')

@@ -1,8 +1,8 @@
 /** Watches an entrant's script in one room of a contest, and decides which errors end its entry. */
-import type { ScriptListener } from '../../agent/script/message'
-import type { ScriptFailure, ScriptRun, ScriptView } from '../../agent/script/view'
-import type { EntryProblem } from '../../bridge/contest/contest'
-import type { ScriptRunner } from '../../node/ports'
+import type { ScriptListener } from '#agent/script/message'
+import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
+import type { EntryProblem } from '#bridge/contest/contest'
+import type { ScriptRunner } from '#node/ports'
 
 /**
  * The number of times that a call may exceed the sandbox's time limit. It is the only limit that

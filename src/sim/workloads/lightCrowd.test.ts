@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { createSyncVerifier } from '../../core/crypto/verifier'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createSyncVerifier } from '#core/crypto/verifier'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { LightCrowd } from './lightCrowd'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { Random } from '../engine/random'

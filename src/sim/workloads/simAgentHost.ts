@@ -1,10 +1,10 @@
 /** Connects the agent code of a real node to a simulated node. */
-import type { TransactionIntent } from '../../bridge/api'
-import type { ApiResult } from '../../bridge/apiResult'
-import type { ScriptRunner } from '../../node/ports'
-import type { AgentHost } from '../../node/runtime/agent/agentRunner'
-import { parseIntent, requesterOf } from '../../node/intents/intents'
-import { apiFailure } from '../../node/intents/rejectionMessages'
+import type { TransactionIntent } from '#bridge/api'
+import type { ApiResult } from '#bridge/apiResult'
+import type { ScriptRunner } from '#node/ports'
+import type { AgentHost } from '#node/runtime/agent/agentRunner'
+import { parseIntent, requesterOf } from '#node/intents/intents'
+import { apiFailure } from '#node/intents/rejectionMessages'
 import type { SimNode, Simulation } from '../engine/simulation'
 
 /**

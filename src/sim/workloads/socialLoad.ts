@@ -4,8 +4,8 @@
  * node currently has, as a real user's would be. Most are therefore valid when submitted, but some
  * are no longer valid by the time a block is built.
  */
-import { compareBytes, equalBytes, utf8 } from '../../core/encoding/bytes'
-import { encode } from '../../core/encoding/codec'
+import { compareBytes, equalBytes, utf8 } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
 import {
   ALLIANCE_ACTIVE,
   ALLIANCE_OFFERED,
@@ -20,11 +20,11 @@ import {
   ProfilePayload,
   ReactPayload,
   SocialPayload
-} from '../../core/schema'
-import type { AllianceRecord } from '../../core/schema'
-import { CHOICE_FIRST, CONFLICT_CLASH, conflictAt } from '../../core/state/conflicts'
-import { recentMemes } from '../../core/state/memes'
-import { poll, POLL_ANSWER, POLL_ASK } from '../../core/state/poll'
+} from '#core/schema'
+import type { AllianceRecord } from '#core/schema'
+import { CHOICE_FIRST, CONFLICT_CLASH, conflictAt } from '#core/state/conflicts'
+import { recentMemes } from '#core/state/memes'
+import { poll, POLL_ANSWER, POLL_ASK } from '#core/state/poll'
 import {
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
@@ -36,10 +36,10 @@ import {
   TX_PROFILE,
   TX_REACT,
   TX_SOCIAL
-} from '../../core/transactions/dispatcher'
-import type { WorldState } from '../../core/state/worldState'
-import type { Intent } from '../../node/base/messages'
-import { composeIntent } from '../../node/transactions/payloads'
+} from '#core/transactions/dispatcher'
+import type { WorldState } from '#core/state/worldState'
+import type { Intent } from '#node/base/messages'
+import { composeIntent } from '#node/transactions/payloads'
 import type { Random } from '../engine/random'
 
 const VOCABULARY = [

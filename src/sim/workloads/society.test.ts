@@ -3,8 +3,8 @@
  * A short run of a room with mixed personalities. For the long run, use `npm run sim -- --society`.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { cachedHex } from '../../core/encoding/bytes'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { cachedHex } from '#core/encoding/bytes'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '../engine/modelVrf'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
 import { runSociety, findSocietyProblems, societyScenario } from './societyRun'

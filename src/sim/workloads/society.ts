@@ -3,10 +3,10 @@
  * personalities. Each agent decides with the same pure functions that produce suggestions and
  * reactions in a tab. Only the kind of activity is random, weighted by the agent's traits.
  */
-import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE, suggestAllies } from '../../agent/allies'
-import type { Candidate } from '../../agent/allies'
-import { reactionTo } from '../../agent/memeReaction'
-import { compareBytes, equalBytes, cachedHex } from '../../core/encoding/bytes'
+import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE, suggestAllies } from '#agent/allies'
+import type { Candidate } from '#agent/allies'
+import { reactionTo } from '#agent/memeReaction'
+import { compareBytes, equalBytes, cachedHex } from '#core/encoding/bytes'
 import {
   AGENT_ACTIVE,
   ALLIANCE_ACTIVE,
@@ -14,16 +14,16 @@ import {
   AlliancePayload,
   ReactPayload,
   SocialPayload
-} from '../../core/schema'
-import type { AgentRecord } from '../../core/schema'
-import { influenceAt, memePosition, REACTIONS, recentMemes } from '../../core/state/memes'
-import { TX_ALLIANCE, TX_REACT, TX_SOCIAL } from '../../core/transactions/dispatcher'
-import { influenceOf, trustIn } from '../../core/state/trust'
-import type { WorldState } from '../../core/state/worldState'
-import type { Personality } from '../../core/social/personalities'
-import type { Intent } from '../../node/base/messages'
-import { memeFactsOf } from '../../node/social/memeReactions'
-import { composeIntent } from '../../node/transactions/payloads'
+} from '#core/schema'
+import type { AgentRecord } from '#core/schema'
+import { influenceAt, memePosition, REACTIONS, recentMemes } from '#core/state/memes'
+import { TX_ALLIANCE, TX_REACT, TX_SOCIAL } from '#core/transactions/dispatcher'
+import { influenceOf, trustIn } from '#core/state/trust'
+import type { WorldState } from '#core/state/worldState'
+import type { Personality } from '#core/social/personalities'
+import type { Intent } from '#node/base/messages'
+import { memeFactsOf } from '#node/social/memeReactions'
+import { composeIntent } from '#node/transactions/payloads'
 import type { Random } from '../engine/random'
 import { activeAlliances, allianceAction, ownAlliances, randomMeme, unsignedOffers } from './socialLoad'
 

@@ -3,13 +3,13 @@
  * effect on the chain (R8). Used by `npm run sim -- --society` and, for a shorter run, by
  * society.test.ts.
  */
-import { toHex } from '../../core/encoding/bytes'
-import { MAX_TASTE_SLOTS } from '../../core/social/blockEvaluation'
-import { dramaName, recentDrama } from '../../core/state/drama'
-import { influenceOf } from '../../core/state/trust'
-import type { WorldState } from '../../core/state/worldState'
-import type { CoreEvent } from '../../node/base/messages'
-import { ALLIANCE_STATUS } from '../../node/social/allianceView'
+import { toHex } from '#core/encoding/bytes'
+import { MAX_TASTE_SLOTS } from '#core/social/blockEvaluation'
+import { dramaName, recentDrama } from '#core/state/drama'
+import { influenceOf } from '#core/state/trust'
+import type { WorldState } from '#core/state/worldState'
+import type { CoreEvent } from '#node/base/messages'
+import { ALLIANCE_STATUS } from '#node/social/allianceView'
 import { STANDARD, createScenario } from '../engine/scenario'
 import type { Scenario } from '../engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'

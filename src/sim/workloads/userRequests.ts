@@ -2,11 +2,11 @@
  * Picks what a user asks of a node. Users act on what the screen shows, which is the head. During
  * a partition, their requests therefore depend on transactions that are only in tentative blocks.
  */
-import type { AgentRecord } from '../../core/schema'
-import type { Intent } from '../../node/base/messages'
-import type { NodeCore } from '../../node/full/nodeCore'
-import type { LightCore } from '../../node/light/lightCore'
-import { transferOf } from '../../node/transactions/payloads'
+import type { AgentRecord } from '#core/schema'
+import type { Intent } from '#node/base/messages'
+import type { NodeCore } from '#node/full/nodeCore'
+import type { LightCore } from '#node/light/lightCore'
+import { transferOf } from '#node/transactions/payloads'
 import { Random, streams } from '../engine/random'
 import type { Run } from '../engine/runFile'
 import { socialIntent } from './socialLoad'

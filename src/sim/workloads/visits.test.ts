@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { AGENT_ACTIVE, AGENT_LEFT } from '../../core/schema'
-import { createNodeFastVerifier, nodeFastSign } from '../../platform/crypto/nodeFast'
+import { AGENT_ACTIVE, AGENT_LEFT } from '#core/schema'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { checkPlan } from '../faults/faultPlan'
 import type { FaultPlan } from '../faults/faultPlan'
 import { runRoom } from '../engine/runRoom'

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { toHex } from '../../core/encoding/bytes'
-import { classMessageHash } from '../../core/classroom/classSigning'
-import { signerAt } from '../../core/testing/network'
-import { peerIdOfPublicKey } from '../../node/peerIds'
+import { toHex } from '#core/encoding/bytes'
+import { classMessageHash } from '#core/classroom/classSigning'
+import { signerAt } from '#core/testing/network'
+import { peerIdOfPublicKey } from '#node/peerIds'
 import { handleClassRequest, signForClass } from './classCommands'
 
 const NETWORK = 'a'.repeat(64)

@@ -2,19 +2,19 @@
  * Hosts a classroom lesson in a room that has no server. The tab that founded the room takes the
  * place of the server's `/api/class` endpoint, and serves the other tabs of the same browser.
  */
-import { ClassChannelMessage, fromWireCall } from '../../bridge/classroom/classRequests'
-import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '../../bridge/classroom/classroom'
-import type { ClassCall } from '../../bridge/classroom/classroom'
-import { parse } from '../../bridge/parse'
-import { toHex } from '../../core/encoding/bytes'
-import type { Signer } from '../../core/crypto/ed25519'
-import { ClassHost } from '../../node/runtime/classroom/classHost'
-import { INTERNAL_ERROR } from '../../node/runtime/classroom/classMessages'
-import { parseClassRecord, createClassRecordWriter } from '../../node/runtime/classroom/classRecord'
-import type { ClassStorage } from '../../node/runtime/classroom/classRecord'
-import { createSuspendSwitch } from '../../node/runtime/driver/suspendNode'
-import { forgetOriginGenesis, withOriginDatabase } from '../../platform/browser/originDb'
-import { systemClock } from '../../platform/systemClock'
+import { ClassChannelMessage, fromWireCall } from '#bridge/classroom/classRequests'
+import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '#bridge/classroom/classroom'
+import type { ClassCall } from '#bridge/classroom/classroom'
+import { parse } from '#bridge/parse'
+import { toHex } from '#core/encoding/bytes'
+import type { Signer } from '#core/crypto/ed25519'
+import { ClassHost } from '#node/runtime/classroom/classHost'
+import { INTERNAL_ERROR } from '#node/runtime/classroom/classMessages'
+import { parseClassRecord, createClassRecordWriter } from '#node/runtime/classroom/classRecord'
+import type { ClassStorage } from '#node/runtime/classroom/classRecord'
+import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
+import { forgetOriginGenesis, withOriginDatabase } from '#platform/browser/originDb'
+import { systemClock } from '#platform/systemClock'
 import type { OpenedNode } from '../openNode'
 
 /** Length of the token that identifies a page, the same as on a server. */

@@ -2,12 +2,12 @@
  * Lets a returning tab fetch only the messages that it has not stored. It also remembers that the room's
  * server supplies signatures, so that the server cannot pretend to be release 0.6.0 after a reload.
  */
-import type { ApiResult } from '../../bridge/apiResult'
-import { START_CURSOR } from '../../bridge/apps/channels'
-import type { ChannelCursor, ChannelStep } from '../../bridge/apps/channels'
-import type { NodeCalls } from '../../library/nodeSource'
-import { ChannelStore } from '../../platform/browser/channelStore'
-import { updateLibrarySetting } from '../../platform/browser/originDb'
+import type { ApiResult } from '#bridge/apiResult'
+import { START_CURSOR } from '#bridge/apps/channels'
+import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import type { NodeCalls } from '#library/nodeSource'
+import { ChannelStore } from '#platform/browser/channelStore'
+import { updateLibrarySetting } from '#platform/browser/originDb'
 
 type ChannelRun = Pick<ChannelStep, 'messages' | 'cursor'>
 type ReadChannel = NodeCalls['readChannel']

@@ -1,10 +1,10 @@
 /** Answers the calls of the browser library's page with the light node in this worker. */
-import type { ApiResult } from '../../bridge/apiResult'
-import type { OwnTransaction } from '../../bridge/chain/lookups'
-import type { Update } from '../../bridge/views/update'
-import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from '../../library/browser/messages'
-import { STOPPED } from '../../library/failures'
-import type { LightNodeCalls, LightNodeSource } from '../../library/nodeSource'
+import type { ApiResult } from '#bridge/apiResult'
+import type { OwnTransaction } from '#bridge/chain/lookups'
+import type { Update } from '#bridge/views/update'
+import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from '#library/browser/messages'
+import { STOPPED } from '#library/failures'
+import type { LightNodeCalls, LightNodeSource } from '#library/nodeSource'
 import { failureOf } from '../startFailure'
 
 export interface LibraryNode {

@@ -2,14 +2,14 @@
  * Reads the journals in all of an agent's databases. Release 0.6.0 had no shared outbox, and left each
  * tab's pending transactions in the database of its slot.
  */
-import type { JournalledTransaction } from '../../bridge/apps/outbox'
-import { toJournalled } from '../../node/runtime/driver/signedTransactions'
-import { isInFlight } from '../../node/transactions/journal'
-import { parseJournal } from '../../node/transactions/journalText'
-import { databaseExists, openDatabase } from '../../platform/browser/idbOpen'
-import type { Schema } from '../../platform/browser/idbSchema'
-import { databaseName } from '../../platform/browser/idbStore'
-import { MAX_SLOTS } from '../../platform/browser/identitySlots'
+import type { JournalledTransaction } from '#bridge/apps/outbox'
+import { toJournalled } from '#node/runtime/driver/signedTransactions'
+import { isInFlight } from '#node/transactions/journal'
+import { parseJournal } from '#node/transactions/journalText'
+import { databaseExists, openDatabase } from '#platform/browser/idbOpen'
+import type { Schema } from '#platform/browser/idbSchema'
+import { databaseName } from '#platform/browser/idbStore'
+import { MAX_SLOTS } from '#platform/browser/identitySlots'
 
 /** How long a read waits for a database in which a frozen tab is writing. That tab sends its own when it wakes. */
 const READ_TIMEOUT_MS = 3000

@@ -2,13 +2,13 @@
  * Chooses the network that a tab joins: the one named by a link or by the server, or else this
  * origin's own network, which the first tab creates.
  */
-import type { StartOptions } from '../../bridge/api'
-import type { Limitation } from '../../bridge/views/diagnostics'
-import { fromHex, toHex } from '../../core/encoding/bytes'
-import { decodeGenesis } from '../../core/chain/genesis'
-import { newerRulesOf } from '../../core/chain/newerRules'
-import { networkIdOf } from '../../core/crypto/signing'
-import { knownNetworks } from '../../platform/browser/originDb'
+import type { StartOptions } from '#bridge/api'
+import type { Limitation } from '#bridge/views/diagnostics'
+import { fromHex, toHex } from '#core/encoding/bytes'
+import { decodeGenesis } from '#core/chain/genesis'
+import { newerRulesOf } from '#core/chain/newerRules'
+import { networkIdOf } from '#core/crypto/signing'
+import { knownNetworks } from '#platform/browser/originDb'
 import { refuseNewerRules } from './newerRoom'
 import type { ChosenNetwork } from './originNetwork'
 import { openOriginNetwork } from './originNetwork'

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import type { Feed, Network, NetworkHandlers } from '../../node/ports'
+import type { Feed, Network, NetworkHandlers } from '#node/ports'
 import { DeferredNetwork } from './deferredNetwork'
 
 function setUp() {

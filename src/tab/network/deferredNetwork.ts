@@ -4,13 +4,13 @@
  * handlers, messages are ignored and requests are rejected. Meanwhile the tab follows the smallest
  * feed, so that a class that arrives at once does not crowd into gossip.
  */
-import { decodeGenesis } from '../../core/chain/genesis'
-import { newerRulesOf } from '../../core/chain/newerRules'
-import { networkIdOfBytes } from '../../core/crypto/signing'
-import { equalBytes } from '../../core/encoding/bytes'
-import { encodeMessage } from '../../core/encoding/wire'
-import { RequestError } from '../../node/ports'
-import type { Feed, Network, NetworkHandlers, PeerId, PeerLink } from '../../node/ports'
+import { decodeGenesis } from '#core/chain/genesis'
+import { newerRulesOf } from '#core/chain/newerRules'
+import { networkIdOfBytes } from '#core/crypto/signing'
+import { equalBytes } from '#core/encoding/bytes'
+import { encodeMessage } from '#core/encoding/wire'
+import { RequestError } from '#node/ports'
+import type { Feed, Network, NetworkHandlers, PeerId, PeerLink } from '#node/ports'
 import { refuseNewerRules } from './newerRoom'
 
 /**

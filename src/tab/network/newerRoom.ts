@@ -1,4 +1,4 @@
-import { RULES_VERSION } from '../../core/state/version'
+import { RULES_VERSION } from '#core/state/version'
 import { StartFailure } from '../startFailure'
 
 /**

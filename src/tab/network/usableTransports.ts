@@ -1,6 +1,6 @@
-import type { StartOptions } from '../../bridge/api'
-import type { Limitation } from '../../bridge/views/diagnostics'
-import { openChannel } from '../../platform/browser/openChannel'
+import type { StartOptions } from '#bridge/api'
+import type { Limitation } from '#bridge/views/diagnostics'
+import { openChannel } from '#platform/browser/openChannel'
 import { StartFailure } from '../startFailure'
 
 const REMEDY = 'Allow cookies and site data for this address, then reload.'

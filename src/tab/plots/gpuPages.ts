@@ -3,13 +3,13 @@
  * a time. One page of each batch is compared with the CPU's result. On any failure (no GPU, a lost
  * device or a mismatch) the caller falls back to the CPU.
  */
-import { equalBytes } from '../../core/encoding/bytes'
-import { leafRange } from '../../core/plots/leaves'
-import { PAGE_COST, plotPage } from '../../core/plots/pages'
-import { PAGE_BYTES } from '../../core/plots/romix'
-import { DOUBLE_ROUNDS, PAGE_WORDS, SALSA_STEPS } from '../../core/plots/romixCode'
-import { PAGE_LEAVES } from '../../core/plots/leafFunctions'
-import type { PageGenerator } from '../../node/runtime/plots/plotFile'
+import { equalBytes } from '#core/encoding/bytes'
+import { leafRange } from '#core/plots/leaves'
+import { PAGE_COST, plotPage } from '#core/plots/pages'
+import { PAGE_BYTES } from '#core/plots/romix'
+import { DOUBLE_ROUNDS, PAGE_WORDS, SALSA_STEPS } from '#core/plots/romixCode'
+import { PAGE_LEAVES } from '#core/plots/leafFunctions'
+import type { PageGenerator } from '#node/runtime/plots/plotFile'
 import { compileGpuProgram } from './gpuProgram'
 
 /** Threads per workgroup. Each thread computes one page of the proof-of-space plot. */

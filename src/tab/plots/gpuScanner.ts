@@ -5,11 +5,11 @@
  * one. Reading the plot and copying it to the GPU remain, so even an infinitely fast GPU would make a
  * scan only about three times as fast.
  */
-import { HASH_BYTES } from '../../core/crypto/hash'
-import { leafOf, scoreOf } from '../../core/plots/challenge'
-import { scanLeaves } from '../../core/plots/scan'
-import { fillConstants, SCORE_OFFSETS } from '../../core/plots/scoreCode'
-import type { LeafScanner } from '../../node/runtime/plots/plotFile'
+import { HASH_BYTES } from '#core/crypto/hash'
+import { leafOf, scoreOf } from '#core/plots/challenge'
+import { scanLeaves } from '#core/plots/scan'
+import { fillConstants, SCORE_OFFSETS } from '#core/plots/scoreCode'
+import type { LeafScanner } from '#node/runtime/plots/plotFile'
 import { compileGpuProgram } from './gpuProgram'
 
 /** Threads per workgroup. Each thread scores one entry (leaf) of the proof-of-space plot. */

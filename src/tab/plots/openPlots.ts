@@ -1,13 +1,13 @@
 /** Starts the worker that manages a tab's proof-of-space plots. */
 import { wrap } from 'comlink'
-import { RetryingWorker } from '../../bridge/workers/retryingWorker'
-import { TrustedWorker as Worker } from '../../bridge/workers/trustedWorker'
-import { PLOT_BYTES } from '../../core/limits'
-import type { PlotThread } from '../../node/runtime/plots/plotService'
-import type { OpenedPlots } from '../../node/runtime/plots/minerLauncher'
-import { hasPlots } from '../../platform/browser/plotFolder'
+import { RetryingWorker } from '#bridge/workers/retryingWorker'
+import { TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
+import { PLOT_BYTES } from '#core/limits'
+import type { PlotThread } from '#node/runtime/plots/plotService'
+import type { OpenedPlots } from '#node/runtime/plots/minerLauncher'
+import { hasPlots } from '#platform/browser/plotFolder'
 
-export { removePlots } from '../../platform/browser/plotFolder'
+export { removePlots } from '#platform/browser/plotFolder'
 
 /** @param onlyIfStored if true, returns null unless this agent already has plots in this browser */
 export async function openPlots(owner: Uint8Array, onlyIfStored: boolean): Promise<OpenedPlots | null> {

@@ -3,8 +3,8 @@
  * threads.
  */
 import { wrap } from 'comlink'
-import { TrustedWorker as Worker } from '../../bridge/workers/trustedWorker'
-import type { HelperThread, PlotThread } from '../../node/runtime/plots/plotService'
+import { TrustedWorker as Worker } from '#bridge/workers/trustedWorker'
+import type { HelperThread, PlotThread } from '#node/runtime/plots/plotService'
 
 /** Starts another instance of the current worker script. Must be called from the plot worker. */
 export function spawnPlotHelper(): HelperThread {

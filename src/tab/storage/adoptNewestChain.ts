@@ -3,10 +3,10 @@
  * agents may have extended the chain and then left. All databases of such a network are in this
  * browser, so the highest final chain among them is authoritative.
  */
-import { databaseExists } from '../../platform/browser/idbOpen'
-import { databaseName, openIdbStore } from '../../platform/browser/idbStore'
-import { NO_OWNER_RECORD } from '../../node/storage/store/backendStore'
-import type { Identity, NodeStore } from '../../node/ports'
+import { databaseExists } from '#platform/browser/idbOpen'
+import { databaseName, openIdbStore } from '#platform/browser/idbStore'
+import { NO_OWNER_RECORD } from '#node/storage/store/backendStore'
+import type { Identity, NodeStore } from '#node/ports'
 import { exportStore, importIntoStore, verifyNodeFile } from './nodeFiles'
 
 /**

@@ -1,9 +1,9 @@
 /** Protects a tab's key with a passphrase, using the browser's random number generator. */
-import type { KeyProtection } from '../../bridge/api'
-import type { ApiResult } from '../../bridge/apiResult'
-import { SEAL_RANDOM_BYTES } from '../../core/crypto/seal'
-import { changePassphrase, sealKey } from '../../node/storage/keyLock'
-import type { Identity, NodeStore, SealedKey } from '../../node/ports'
+import type { KeyProtection } from '#bridge/api'
+import type { ApiResult } from '#bridge/apiResult'
+import { SEAL_RANDOM_BYTES } from '#core/crypto/seal'
+import { changePassphrase, sealKey } from '#node/storage/keyLock'
+import type { Identity, NodeStore, SealedKey } from '#node/ports'
 
 const sealRandomness = (): Uint8Array => crypto.getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))
 

@@ -2,17 +2,17 @@
  * Opens the store of a tab's node. It is either the database of one of the browser's stored
  * identities (an identity slot) or an in-memory store.
  */
-import type { StartOptions } from '../../bridge/api'
-import type { Limitation } from '../../bridge/views/diagnostics'
-import { unlockStore } from '../../node/storage/keyLock'
-import { agentIdText, watermarkFileName } from '../../node/storage/watermarkFileName'
-import type { NodeStore } from '../../node/ports'
-import { isDenied } from '../../platform/browser/idbErrors'
-import { openIdbStore } from '../../platform/browser/idbStore'
-import { takeSlot } from '../../platform/browser/identitySlots'
-import type { HeldSlot, SlotRequest } from '../../platform/browser/identitySlots'
-import { opfsWatermarks, opfsOwnerRecord } from '../../platform/browser/externalFiles'
-import { MemoryStore } from '../../platform/memoryStore'
+import type { StartOptions } from '#bridge/api'
+import type { Limitation } from '#bridge/views/diagnostics'
+import { unlockStore } from '#node/storage/keyLock'
+import { agentIdText, watermarkFileName } from '#node/storage/watermarkFileName'
+import type { NodeStore } from '#node/ports'
+import { isDenied } from '#platform/browser/idbErrors'
+import { openIdbStore } from '#platform/browser/idbStore'
+import { takeSlot } from '#platform/browser/identitySlots'
+import type { HeldSlot, SlotRequest } from '#platform/browser/identitySlots'
+import { opfsWatermarks, opfsOwnerRecord } from '#platform/browser/externalFiles'
+import { MemoryStore } from '#platform/memoryStore'
 import { LockedKeyError } from '../startFailure'
 
 const LOST_ON_RELOAD =

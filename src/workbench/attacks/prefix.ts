@@ -3,8 +3,8 @@
  * decides. Random faults seldom arrange that, but it is easy with hindsight. The search repeats the *prefix* of an
  * earlier run up to such a step, and the nemesis then withholds what led to it from everybody else.
  */
-import type { Fault, ProtocolSettings, Scenario, TracedMessage } from '../../bridge/workbench/workbench'
-import type { Random } from '../../sim/engine/random'
+import type { Fault, ProtocolSettings, Scenario, TracedMessage } from '#bridge/workbench/workbench'
+import type { Random } from '#sim/engine/random'
 import type { RunResult } from '../run'
 import { roundIn, roundKeyOf } from './rounds'
 import type { Style } from './style'

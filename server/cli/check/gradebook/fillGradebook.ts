@@ -1,5 +1,5 @@
 /** Puts the scores into a copy of the teacher's gradebook, and says whose grade is missing. */
-import type { Cell } from '../../../../src/bridge/text/csvReader'
+import type { Cell } from '#bridge/text/csvReader'
 import { StartError } from '../../startError'
 import { writeOutput } from '../checkOutput'
 import type { Gradebook } from './gradebookFile'

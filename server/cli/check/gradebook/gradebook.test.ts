@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { collectNotes, folderWith, zipOf } from '../../../testing/submissions'
+import { collectNotes, folderWith, zipOf } from '#server/testing/submissions'
 import { findSubmissions } from '../submissions/submissions'
 import { fillGradebook, verifyClass } from './fillGradebook'
 import { readGradebook } from './gradebookFile'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Fault } from '../../../../src/bridge/workbench/workbench'
-import { nativeInterpreter } from '../../../../src/platform/sandbox/testing/nativeInterpreter'
-import { traceRun } from '../../../../src/workbench/check'
+import type { Fault } from '#bridge/workbench/workbench'
+import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
+import { traceRun } from '#workbench/check'
 import { lastSteps } from './runLines'
 import { describeChange } from './stateChanges'
 

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { collectNotes, protocol, saved, zipOf } from '../../../testing/submissions'
-import type { Files } from '../../../testing/submissions'
+import { collectNotes, protocol, saved, zipOf } from '#server/testing/submissions'
+import type { Files } from '#server/testing/submissions'
 import { findSubmissions } from './submissions'
 
 const NAMES = ['ada', 'bo', 'cy', 'di']

@@ -1,8 +1,8 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { collectNotes, folderWith, protocol, rowsIn, saved, zipOf } from '../../../testing/submissions'
-import type { Files } from '../../../testing/submissions'
+import { collectNotes, folderWith, protocol, rowsIn, saved, zipOf } from '#server/testing/submissions'
+import type { Files } from '#server/testing/submissions'
 import { findSubmissions } from './submissions'
 
 let notes: string[]

@@ -1,9 +1,9 @@
 /** Finds the submissions that `quorumble check` grades. Every student gets at least one row. */
 import { realpath } from 'node:fs/promises'
 import { dirname, resolve, sep } from 'node:path'
-import { compareText, sharedFolder } from '../../../../src/bridge/contest/contestEntrants'
-import type { ProtocolFile } from '../../../../src/bridge/workbench/protocolFile'
-import { printError } from '../../../../src/platform/server/output'
+import { compareText, sharedFolder } from '#bridge/contest/contestEntrants'
+import type { ProtocolFile } from '#bridge/workbench/protocolFile'
+import { printError } from '#platform/server/output'
 import { chooseFiles } from './gradedFiles'
 import { isPlatform, LAYOUT_NAMES } from './layouts'
 import type { Layout } from './layouts'

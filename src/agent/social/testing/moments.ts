@@ -1,6 +1,6 @@
 /** Fixtures for tests of an agent's social behaviour. */
-import { personalityOf } from '../../../core/social/personalities'
-import type { PersonalityType } from '../../../core/social/personalities'
+import { personalityOf } from '#core/social/personalities'
+import type { PersonalityType } from '#core/social/personalities'
 import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../view'
 
 const hex = (digit: string): string => digit.repeat(64)

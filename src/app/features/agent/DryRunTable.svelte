@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { SCRIPT_MEMORY_BYTES } from '../../../agent/script/view'
-  import type { DryRunRow } from '../../../bridge/views/agents'
+  import { SCRIPT_MEMORY_BYTES } from '#agent/script/view'
+  import type { DryRunRow } from '#bridge/views/agents'
   import { agentText } from '../../i18n/agent/agent'
   import { percent } from '../../ui/format'
   import { blockHref } from '../../shell/routes'

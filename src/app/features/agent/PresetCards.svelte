@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { PRESETS, type PresetName } from '../../../agent/config/presets'
+  import { PRESETS, type PresetName } from '#agent/config/presets'
 
   /** A program that the user can run with one press. `default` is the one that a node starts with. */
   export type ReadyProgram = PresetName | 'default'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { AgentProgram } from '../../../agent/config/config'
-  import { parseConfig } from '../../../agent/config/toml'
+  import type { AgentProgram } from '#agent/config/config'
+  import { parseConfig } from '#agent/config/toml'
   import { agentText } from '../../i18n/agent/agent'
   import { unpackAgent } from './agentLink'
   import CodeEditor from './editor/CodeEditor.svelte'

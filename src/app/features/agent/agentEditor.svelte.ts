@@ -3,12 +3,12 @@
  * is the source of truth, and the form reads from it and writes to it, so the editors cannot
  * disagree. Changes can be undone, and the draft and its earlier versions survive a reload.
  */
-import type { PresetName } from '../../../agent/config/presets'
-import { configKeyPath } from '../../../agent/config/schema'
-import type { ProducerConfig } from '../../../agent/config/config'
-import type { ConfigKey } from '../../../agent/config/schema'
-import { changeValue, parseConfig } from '../../../agent/config/toml'
-import type { Problem } from '../../../agent/config/toml'
+import type { PresetName } from '#agent/config/presets'
+import { configKeyPath } from '#agent/config/schema'
+import type { ProducerConfig } from '#agent/config/config'
+import type { ConfigKey } from '#agent/config/schema'
+import { changeValue, parseConfig } from '#agent/config/toml'
+import type { Problem } from '#agent/config/toml'
 import type { RememberedProgram } from '../../session/node/agentPrograms'
 import type { Version } from '../../session/drafts/draftHistory.svelte'
 import { SavedDraft } from '../../session/drafts/savedDraft.svelte'

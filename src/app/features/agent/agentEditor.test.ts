@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { CONFIG_KEYS, configKeyPath } from '../../../agent/config/schema'
+import { CONFIG_KEYS, configKeyPath } from '#agent/config/schema'
 import { fakeStorage } from '../../testing/fakeStorage'
 import { AgentEditor } from './agentEditor.svelte'
 

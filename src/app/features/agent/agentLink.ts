@@ -3,8 +3,8 @@
  * untrusted input, so its size is limited during decompression and the agent is only displayed
  * until the user accepts it.
  */
-import type { AgentProgram } from '../../../agent/config/config'
-import { packText, unpackText } from '../../../bridge/text/packedText'
+import type { AgentProgram } from '#agent/config/config'
+import { packText, unpackText } from '#bridge/text/packedText'
 
 /**
  * Limit on the decompressed JSON, which guards against decompression bombs. The longest valid

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { AllianceView } from '../../../bridge/social/alliances'
-  import { isolate } from '../../../core/text/direction'
+  import type { AllianceView } from '#bridge/social/alliances'
+  import { isolate } from '#core/text/direction'
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AllianceView } from '../../../bridge/social/alliances'
+  import type { AllianceView } from '#bridge/social/alliances'
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import { hasOpinions } from '../live/turnSummary'

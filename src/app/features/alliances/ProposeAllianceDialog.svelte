@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { Hex } from '../../../bridge/hex'
+  import type { Hex } from '#bridge/hex'
   import { allianceText } from '../../i18n/social/alliances'
   import { useApp } from '../../shell/appContext'
   import { Submission } from '../transactions/submission.svelte'
@@ -10,7 +10,7 @@
   import Dialog from '../../ui/Dialog.svelte'
   import NumberInput from '../../ui/NumberInput.svelte'
   import { wholeNumber, type NumberRule } from '../../ui/parseNumber'
-  import { onChainName } from '../../../core/text/displayName'
+  import { onChainName } from '#core/text/displayName'
   import { nameProblem, onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
   import { hasOpinions } from '../live/turnSummary'

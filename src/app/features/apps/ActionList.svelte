@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ChannelMessage } from '../../../bridge/apps/channels'
-  import type { Member } from '../../../library/frame/messages'
+  import type { ChannelMessage } from '#bridge/apps/channels'
+  import type { Member } from '#library/frame/messages'
   import { appText } from '../../i18n/room/apps'
   import { copiesDiffer, type ActionLog } from './actionLog.svelte'
   import ActionRow from './ActionRow.svelte'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { APP_SANDBOX } from '../../../bridge/apps/appSandbox'
-  import type { FramePlace, Member } from '../../../library/frame/messages'
-  import type { AppSource } from '../../../library/host/appSource'
-  import type { FrameEvent } from '../../../library/host/frameHost'
+  import { APP_SANDBOX } from '#bridge/apps/appSandbox'
+  import type { FramePlace, Member } from '#library/frame/messages'
+  import type { AppSource } from '#library/host/appSource'
+  import type { FrameEvent } from '#library/host/frameHost'
   import { appText } from '../../i18n/room/apps'
   import { problemOf, type Problem } from './frameProblems'
   import { hasFrozenPage } from './freezeMark'

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { AppFile } from '../../../bridge/apps/apps'
+  import type { AppFile } from '#bridge/apps/apps'
 
   /** The file in the trial. It outlasts this screen, because the teacher's application can interrupt a trial. */
   let tried = $state.raw<AppFile | null>(null)

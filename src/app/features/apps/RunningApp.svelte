@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { RoomApp } from '../../../bridge/apps/apps'
+  import type { RoomApp } from '#bridge/apps/apps'
   import { appText } from '../../i18n/room/apps'
   import { useApp } from '../../shell/appContext'
   import { openClass } from '../classroom/openClass.svelte'

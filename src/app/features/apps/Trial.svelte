@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte'
-  import { titleOf } from '../../../bridge/apps/appFile'
-  import type { AppFile } from '../../../bridge/apps/apps'
-  import { workerBackend } from '../../../bridge/workers/client'
+  import { titleOf } from '#bridge/apps/appFile'
+  import type { AppFile } from '#bridge/apps/apps'
+  import { workerBackend } from '#bridge/workers/client'
   import { appText } from '../../i18n/room/apps'
   import ActionList from './ActionList.svelte'
   import { ActionLog } from './actionLog.svelte'

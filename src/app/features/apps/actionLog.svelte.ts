@@ -1,6 +1,6 @@
 /** Collects an application's final actions, what each player's copy made of them, and its errors. */
-import type { ChannelMessage } from '../../../bridge/apps/channels'
-import type { FrameEvent } from '../../../library/host/frameHost'
+import type { ChannelMessage } from '#bridge/apps/channels'
+import type { FrameEvent } from '#library/host/frameHost'
 import { problemOf } from './frameProblems'
 import type { Problem } from './frameProblems'
 

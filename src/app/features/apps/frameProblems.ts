@@ -1,4 +1,4 @@
-import type { FrameEvent } from '../../../library/host/frameHost'
+import type { FrameEvent } from '#library/host/frameHost'
 import { appText } from '../../i18n/room/apps'
 
 export interface Problem {

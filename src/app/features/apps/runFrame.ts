@@ -1,8 +1,8 @@
 /** Hands a file to a sandboxed frame, connects the frame to its host, and notices if it stops responding. */
-import { APP_FRAME_FILE } from '../../../bridge/apps/appSandbox'
-import { FrameHost } from '../../../library/host/frameHost'
-import type { FrameEvent, FrameHostInit } from '../../../library/host/frameHost'
-import { LaunchChannels } from '../../../library/host/launchChannels'
+import { APP_FRAME_FILE } from '#bridge/apps/appSandbox'
+import { FrameHost } from '#library/host/frameHost'
+import type { FrameEvent, FrameHostInit } from '#library/host/frameHost'
+import { LaunchChannels } from '#library/host/launchChannels'
 import { markWhileRunning } from './freezeMark'
 
 /** How often the frame is asked whether it still runs. */

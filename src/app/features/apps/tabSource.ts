@@ -1,8 +1,8 @@
-import type { NodeApi } from '../../../bridge/api'
-import type { AppSource } from '../../../library/host/appSource'
-import { LaunchChannels } from '../../../library/host/launchChannels'
-import { storedOutbox } from '../../../library/host/storedOutbox'
-import { WorkerSource } from '../../../library/host/workerSource'
+import type { NodeApi } from '#bridge/api'
+import type { AppSource } from '#library/host/appSource'
+import { LaunchChannels } from '#library/host/launchChannels'
+import { storedOutbox } from '#library/host/storedOutbox'
+import { WorkerSource } from '#library/host/workerSource'
 import type { TabNode } from '../../session/node/tabNode.svelte'
 import { studentLink } from './studentLink'
 

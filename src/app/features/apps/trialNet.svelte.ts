@@ -1,9 +1,9 @@
 /** A browser testnet in memory, with one validator for each player of a trial. The tab's own node stays in its room. */
-import type { NodeApi } from '../../../bridge/api'
-import type { Backend, Connection } from '../../../bridge/workers/client'
-import { messageOf } from '../../../bridge/text/errorMessage'
-import type { TrialNode } from '../../../bridge/testnet'
-import { WorkerSource } from '../../../library/host/workerSource'
+import type { NodeApi } from '#bridge/api'
+import type { Backend, Connection } from '#bridge/workers/client'
+import { messageOf } from '#bridge/text/errorMessage'
+import type { TrialNode } from '#bridge/testnet'
+import { WorkerSource } from '#library/host/workerSource'
 import { testnetStartOptions } from '../testnet/startOptions'
 
 interface Player {

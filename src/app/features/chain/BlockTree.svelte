@@ -13,7 +13,7 @@
   import { statusText } from './blockStatusText'
   import type { TreeCell, TreeRow } from './treeLayout'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { isolate } from '../../../core/text/direction'
+  import { isolate } from '#core/text/direction'
 
   /**
    * Draws the block tree with each child above its parent, newest first. Lane 0 holds the head's

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { parsePastedBlock } from '../../../core/encoding/pastedText'
+  import { parsePastedBlock } from '#core/encoding/pastedText'
   import { t } from '../../i18n'
   import { chainText } from '../../i18n/chain/chain'
   import DisclosureList from '../../ui/DisclosureList.svelte'

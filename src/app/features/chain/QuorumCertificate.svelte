@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SignatureView } from '../../../bridge/views/chain'
+  import type { SignatureView } from '#bridge/views/chain'
   import { blockText } from '../../i18n/chain/chain'
   import { shortHash } from '../../ui/format'
   import AgentLabel from '../../ui/AgentLabel.svelte'

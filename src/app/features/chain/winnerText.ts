@@ -2,8 +2,8 @@
  * Explains in one sentence why a block won, using the wording of the family that ranked the
  * proposers.
  */
-import type { Candidate } from '../../../bridge/views/chain'
-import type { FamilyRules } from '../../../bridge/views/room'
+import type { Candidate } from '#bridge/views/chain'
+import type { FamilyRules } from '#bridge/views/room'
 import { t } from '../../i18n'
 import { winText } from '../../i18n/chain/chain'
 import { familyText } from '../../ui/familyText'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, ClassPause } from '../../../bridge/classroom/classroom'
+  import type { ClassBoard, ClassPause } from '#bridge/classroom/classroom'
   import { pauseText } from '../../i18n/classroom/pausedRoom'
   import { pauseDetail } from './pauseDetail'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { verdictOf } from '../../../node/classroom/verdict'
+import { verdictOf } from '#node/classroom/verdict'
 import { classText } from '../../i18n/classroom/classroom'
 import { correctAnswer, headline, isQuorumAsleep, listedStateText, resultText, stateText } from './boardText'
 import { voterCountText } from './classStatus'

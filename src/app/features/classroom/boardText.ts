@@ -2,15 +2,15 @@
  * Derives the text of the class views from the class's shared state (the board). The correct answer
  * to a question always comes from the host's verdict and is never fixed in advance.
  */
-import type { ClassBoard, ClassStudent, Experiment, Outcome } from '../../../bridge/classroom/classroom'
-import { headcountOf } from '../../../core/classroom/hall'
+import type { ClassBoard, ClassStudent, Experiment, Outcome } from '#bridge/classroom/classroom'
+import { headcountOf } from '#core/classroom/hall'
 import { classText as c } from '../../i18n/classroom/classroom'
 import { hallText } from '../../i18n/classroom/hall'
 import { rosterText } from '../../i18n/classroom/roster'
 import { blockedStudentsText } from '../../i18n/classroom/serverLink'
 import { familyText } from '../../ui/familyText'
 import { attendanceText, needsUnlocking } from './classStatus'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 interface Headline {
   heading: string

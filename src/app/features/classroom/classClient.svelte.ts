@@ -2,7 +2,7 @@
  * Connects the projector view and the teacher's screen to the class. It polls for the class's
  * shared state (the board) and sends the teacher's commands.
  */
-import type { ClassAddress } from '../../../bridge/classroom/classAddress'
+import type { ClassAddress } from '#bridge/classroom/classAddress'
 import type {
   ClassBoard,
   ClassResults,
@@ -10,7 +10,7 @@ import type {
   OwnQuestion,
   PreparedList,
   TeacherCommand
-} from '../../../bridge/classroom/classroom'
+} from '#bridge/classroom/classroom'
 import { declaredServer } from '../../session/declaredServer'
 import { askClass } from './classTransport'
 

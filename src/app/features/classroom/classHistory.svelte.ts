@@ -4,12 +4,12 @@
  */
 import { untrack } from 'svelte'
 import * as v from 'valibot'
-import { packFrame } from '../../../bridge/classroom/classFrames'
-import { ClassFrames } from '../../../bridge/classroom/classReplies'
-import type { ClassBoard, ClassFrame } from '../../../bridge/classroom/classroom'
-import { decodeTextFile } from '../../../bridge/text/fileText'
-import { parseJson } from '../../../bridge/parse'
-import { MAX_LISTED_STUDENTS } from '../../../core/classroom/hall'
+import { packFrame } from '#bridge/classroom/classFrames'
+import { ClassFrames } from '#bridge/classroom/classReplies'
+import type { ClassBoard, ClassFrame } from '#bridge/classroom/classroom'
+import { decodeTextFile } from '#bridge/text/fileText'
+import { parseJson } from '#bridge/parse'
+import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
 import { askClass } from './classTransport'
 
 /** The format marker that distinguishes a saved class from other files. */

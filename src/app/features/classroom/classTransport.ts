@@ -2,13 +2,13 @@
  * Sends the page's classroom requests to the host of the class. If the page came from a server,
  * requests go to that server over HTTP. Otherwise they go to the browser tab that founded the room.
  */
-import { PAGE_URL_HEADER } from '../../../bridge/classroom/classAddress'
-import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '../../../bridge/classroom/classReplies'
-import { ClassChannelMessage, toWireCall } from '../../../bridge/classroom/classRequests'
-import { CLASS_CHANNEL } from '../../../bridge/classroom/classroom'
-import type { ClassCall, ClassReply } from '../../../bridge/classroom/classroom'
-import { parse } from '../../../bridge/parse'
-import { isTemporaryStatus } from '../../../bridge/serverUrl'
+import { PAGE_URL_HEADER } from '#bridge/classroom/classAddress'
+import { ClassFrames, ClassRefusal, ClassUpdateSchema } from '#bridge/classroom/classReplies'
+import { ClassChannelMessage, toWireCall } from '#bridge/classroom/classRequests'
+import { CLASS_CHANNEL } from '#bridge/classroom/classroom'
+import type { ClassCall, ClassReply } from '#bridge/classroom/classroom'
+import { parse } from '#bridge/parse'
+import { isTemporaryStatus } from '#bridge/serverUrl'
 import { declaredServer } from '../../session/declaredServer'
 
 /** The reply used when the host has no class API. */

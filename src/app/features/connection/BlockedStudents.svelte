@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassStudent, WebSocketBlock } from '../../../bridge/classroom/classroom'
+  import type { ClassStudent, WebSocketBlock } from '#bridge/classroom/classroom'
   import { blockedStudentsText as text, linkProblemText } from '../../i18n/classroom/serverLink'
 
   /** Tells the teacher why some students cannot connect, and what to do about each cause. */

@@ -1,4 +1,4 @@
-import type { Transport } from '../../../bridge/views/network'
+import type { Transport } from '#bridge/views/network'
 import type { LinkProblem } from './diagnoseServerLink'
 import type { ServerLink } from './serverLink.svelte'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LabAction } from '../../../bridge/lab/lab'
+  import type { LabAction } from '#bridge/lab/lab'
   import { labText } from '../../i18n/lab/lab'
   import { endFault, nodeFaults } from './faults'
   import type { Lab } from './labState.svelte'

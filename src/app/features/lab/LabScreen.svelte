@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Component } from 'svelte'
-  import { parseLabLink } from '../../../bridge/lab/labLink'
+  import { parseLabLink } from '#bridge/lab/labLink'
   import { t } from '../../i18n'
   import { useApp } from '../../shell/appContext'
   import type { Route } from '../../shell/routes'

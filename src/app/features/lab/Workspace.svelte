@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte'
-  import type { LabMessageId, LabScript } from '../../../bridge/lab/lab'
-  import { MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '../../../bridge/lab/labLink'
+  import type { LabMessageId, LabScript } from '#bridge/lab/lab'
+  import { MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '#bridge/lab/labLink'
   import { useFrame } from '../../embed/frameContext'
   import { t } from '../../i18n'
   import { labText } from '../../i18n/lab/lab'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { LabAction, LabScript } from '../../../bridge/lab/lab'
+import type { LabAction, LabScript } from '#bridge/lab/lab'
 import { applyFaultKey, togglePartitionSide } from './faults'
 
 const room = (acts: readonly LabAction[] = []): LabScript => ({

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import type { LabAction, LabScript } from '../../../bridge/lab/lab'
-import { VerificationCache } from '../../../core/crypto/verificationCache'
-import { LabRunManager } from '../../../sim/lab/labRunManager'
+import type { LabAction, LabScript } from '#bridge/lab/lab'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { LabRunManager } from '#sim/lab/labRunManager'
 import { dividerOf, layoutOf } from './diagram/layout'
 import { inFlightAt, findMessageIndex, momentAt, messageNameOf } from './moment'
 import { isSampled } from './diagram/scene'
 import { narrateMoment } from './narration'
 import { TimeScale } from './timeScale'
 import { Trace } from './trace'
-import { MODEL_VRF } from '../../../sim/engine/modelVrf'
+import { MODEL_VRF } from '#sim/engine/modelVrf'
 
 const runs = new LabRunManager(async () => ({
   fastVerify: null,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { FLAWED_RULES } from '../../../sim/flawedRules/index'
+import { FLAWED_RULES } from '#sim/flawedRules/index'
 import { labText } from '../../i18n/lab/lab'
 import { parseLabPath } from './labRoutes'
 import { LESSONS } from './lessons/outline'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { LabRecorder } from '../../../sim/lab/labRecorder'
+import { LabRecorder } from '#sim/lab/labRecorder'
 import { Trace } from './trace'
 
 it('attributes a double vote to the validator that cast it, not to the block’s proposer', () => {

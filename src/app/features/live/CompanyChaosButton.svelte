@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { messageOf } from '../../../bridge/text/errorMessage'
+  import { messageOf } from '#bridge/text/errorMessage'
   import { chaosRoomText as text } from '../../i18n/room/company'
   import { useApp } from '../../shell/appContext'
   import { openClass } from '../classroom/openClass.svelte'

@@ -10,7 +10,7 @@
   import BotProfile from './BotProfile.svelte'
   import PeerActions from './PeerActions.svelte'
   import Dialog from '../../ui/Dialog.svelte'
-  import { isolate } from '../../../core/text/direction'
+  import { isolate } from '#core/text/direction'
 
   /** Shows the identity and status of one node on the ring, and the actions available for it. */
   let { node, onclose }: { node: RingNode; onclose: () => void } = $props()

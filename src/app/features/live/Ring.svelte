@@ -23,7 +23,7 @@
   import Dial from './Dial.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import VoteDots from './VoteDots.svelte'
-  import { isolate } from '../../../core/text/direction'
+  import { isolate } from '#core/text/direction'
 
   /**
    * Draws the nodes in a ring around the clock, with the proposals for the next block in the

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Hex } from '../../../bridge/hex'
-  import type { MessagePulse } from '../../../bridge/views/network'
+  import type { Hex } from '#bridge/hex'
+  import type { MessagePulse } from '#bridge/views/network'
   import type { RingPosition } from './ringLayout'
   import { glide } from '../../ui/motion'
   import type { NodeState } from '../../session/nodeState.svelte'

@@ -1,8 +1,8 @@
 /** Merges the room's events, memes and poll and the user's payments into the rows of one list. */
-import type { AllianceView, PollView } from '../../../bridge/social/alliances'
-import type { OwnTransaction } from '../../../bridge/chain/lookups'
-import type { MemeView } from '../../../bridge/social/memes'
-import type { EventView } from '../../../bridge/views/events'
+import type { AllianceView, PollView } from '#bridge/social/alliances'
+import type { OwnTransaction } from '#bridge/chain/lookups'
+import type { MemeView } from '#bridge/social/memes'
+import type { EventView } from '#bridge/views/events'
 
 export type ActivityFilter = 'all' | 'mine'
 

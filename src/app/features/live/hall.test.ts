@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { AgentView } from '../../../bridge/views/agents'
-import type { Status } from '../../../bridge/views/status'
+import type { AgentView } from '#bridge/views/agents'
+import type { Status } from '#bridge/views/status'
 import { conditionOf, type ConditionInput } from '../../shell/nodeCondition'
 import { FakeNetwork } from '../../testing/fakeBackend'
 import { nextStep } from '../goals/goals'

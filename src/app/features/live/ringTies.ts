@@ -1,7 +1,7 @@
 /** Chooses the alliances that the ring shows, and lays out their lines. */
-import type { AllianceView } from '../../../bridge/social/alliances'
-import type { Hex } from '../../../bridge/hex'
-import type { EventView } from '../../../bridge/views/events'
+import type { AllianceView } from '#bridge/social/alliances'
+import type { Hex } from '#bridge/hex'
+import type { EventView } from '#bridge/views/events'
 import { dialRadius, RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from './ringLayout'
 
 export interface Tie {

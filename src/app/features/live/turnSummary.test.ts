@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Objection, StanceView, Sway } from '../../../bridge/social/persuasion'
+import type { Objection, StanceView, Sway } from '#bridge/social/persuasion'
 import { adviceFor, stanceLines } from './turnSummary'
 
 const stance = (judge: string, objection: Objection | null, delayMs = 0, ...swayedBy: Sway[]): StanceView => ({

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MemeView } from '../../../bridge/social/memes'
+  import type { MemeView } from '#bridge/social/memes'
   import { memeText } from '../../i18n/social/memes'
 
   /** Says what a published meme earned its creator. A light node does not know. */

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { MemeContentView } from '../../../bridge/social/memes'
+  import type { MemeContentView } from '#bridge/social/memes'
   import { describeMeme } from './describeMeme'
   import { thumbnailOf, type PictureUse } from './thumbnails'
-  import { isolate } from '../../../core/text/direction'
+  import { isolate } from '#core/text/direction'
 
   /** Renders a meme as an image, with a text description for screen readers. */
   let {

@@ -3,14 +3,14 @@
  * `loadFontFor` first. Pixels differ between browsers, so a meme is identified by its encoded
  * drawing instructions (its recipe).
  */
-import type { MemeContentView, MemeLayer, MemePicture } from '../../../bridge/social/memes'
+import type { MemeContentView, MemeLayer, MemePicture } from '#bridge/social/memes'
 import { colourOf, INK, PAPER } from './art/shapes'
 import type { Shape } from './art/shapes'
 import { stickerOf } from './art/stickers'
 import { templateOf } from './art/templates'
 import { MONO, SANS } from './font'
 import { LINE_HEIGHT, fitText, type TextBox } from './textLayout'
-import { directionOf } from '../../../core/text/direction'
+import { directionOf } from '#core/text/direction'
 
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { LAYER_TEXT_RULE, TEXT_RULE } from '../../../core/social/memeText'
-import { graphemes } from '../../../core/text/graphemes'
+import { LAYER_TEXT_RULE, TEXT_RULE } from '#core/social/memeText'
+import { graphemes } from '#core/text/graphemes'
 import { LINE_HEIGHT, fitText } from './textLayout'
 
 /** Every grapheme is one font size wide. */

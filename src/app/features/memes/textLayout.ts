@@ -1,5 +1,5 @@
 /** Breaks a meme's text into lines and chooses its font size. A canvas does neither by itself. */
-import { graphemes } from '../../../core/text/graphemes'
+import { graphemes } from '#core/text/graphemes'
 
 /** The distance between two lines, as a multiple of the font size. */
 export const LINE_HEIGHT = 1.12

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { plainTextOf } from '../../../bridge/text/fileText'
+  import { plainTextOf } from '#bridge/text/fileText'
   import { t } from '../../i18n'
   import { nodeText } from '../../i18n/node/node'
   import { useApp } from '../../shell/appContext'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { IMPORT_ROLLED_BACK } from '../../../bridge/api'
-  import type { ImportedNode } from '../../../bridge/api'
+  import { IMPORT_ROLLED_BACK } from '#bridge/api'
+  import type { ImportedNode } from '#bridge/api'
   import { t } from '../../i18n'
   import { storageText as s } from '../../i18n/node/storage'
   import { useApp } from '../../shell/appContext'

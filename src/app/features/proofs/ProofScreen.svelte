@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import type { CheckedProof } from '../../../bridge/api'
-  import { plainTextOf } from '../../../bridge/text/fileText'
-  import { parsePastedBlock, extractPastedJson } from '../../../core/encoding/pastedText'
+  import type { CheckedProof } from '#bridge/api'
+  import { plainTextOf } from '#bridge/text/fileText'
+  import { parsePastedBlock, extractPastedJson } from '#core/encoding/pastedText'
   import { createBootstrap } from '../../session/bootstrap'
   import { declaredServer } from '../../session/declaredServer'
   import { useApp } from '../../shell/appContext'

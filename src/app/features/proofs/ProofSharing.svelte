@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ProofReport } from '../../../core/proofs/checkProofFile'
+  import type { ProofReport } from '#core/proofs/checkProofFile'
   import { proofText } from '../../i18n/chain/proof'
 
   /** Says how another person checks a proof file, with or without trusting this site. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ProofReport } from '../../../core/proofs/checkProofFile'
+  import type { ProofReport } from '#core/proofs/checkProofFile'
   import { proofText } from '../../i18n/chain/proof'
   import { shortHash } from '../../ui/format'
   import { groupSteps } from './proofSteps'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ProofStep } from '../../../core/proofs/checkProofFile'
+  import type { ProofStep } from '#core/proofs/checkProofFile'
   import { proofText } from '../../i18n/chain/proof'
   import { shortHash } from '../../ui/format'
   import { isAlterable } from './proofSteps'

@@ -1,6 +1,6 @@
 /** Adds to a transaction's proof the records that prove its parties' names. */
-import type { ApiResult } from '../../../bridge/apiResult'
-import type { ProofFile } from '../../../core/proofs/proofFile'
+import type { ApiResult } from '#bridge/apiResult'
+import type { ProofFile } from '#core/proofs/proofFile'
 
 /** How often the proofs are requested before the file is left without names. */
 const ATTEMPTS = 3

@@ -1,5 +1,5 @@
 /** Compares a proof's network with those that this page knows. Anyone can found one and prove anything in it. */
-import type { ProofReport } from '../../../core/proofs/checkProofFile'
+import type { ProofReport } from '#core/proofs/checkProofFile'
 
 export function proofOrigin(
   { network, checkpoint }: Pick<ProofReport, 'network' | 'checkpoint'>,

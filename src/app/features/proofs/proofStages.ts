@@ -1,5 +1,5 @@
 /** Condenses the many steps of a proof into a few stages, each described in plain words. */
-import type { ProofReport, ProofStep } from '../../../core/proofs/checkProofFile'
+import type { ProofReport, ProofStep } from '#core/proofs/checkProofFile'
 import { outlineText as text } from '../../i18n/chain/proofOutline'
 import { shortHash } from '../../ui/format'
 

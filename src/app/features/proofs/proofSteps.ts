@@ -2,7 +2,7 @@
  * Prepares a proof for display: groups its steps, formats the proved value and lets the user tamper
  * with the proof file.
  */
-import type { ProofReport, ProofStep } from '../../../core/proofs/checkProofFile'
+import type { ProofReport, ProofStep } from '#core/proofs/checkProofFile'
 import type { GroupKind } from '../../i18n/chain/proof'
 
 export interface StepGroup {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { cleanPastedHex } from '../../../core/encoding/pastedText'
+  import { cleanPastedHex } from '#core/encoding/pastedText'
   import { t } from '../../i18n'
   import { transportText } from '../../i18n/node/transport'
   import { roomText } from '../../i18n/room/roomRules'
@@ -8,7 +8,7 @@
   import TransactionFate from '../transactions/TransactionFate.svelte'
   import { shortHash } from '../../ui/format'
   import Dialog from '../../ui/Dialog.svelte'
-  import { onChainName } from '../../../core/text/displayName'
+  import { onChainName } from '#core/text/displayName'
   import { nameProblem, onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
 

@@ -1,5 +1,5 @@
 /** Holds the name under which the user is about to join. Every form that joins a room edits it. */
-import { onChainName } from '../../../core/text/displayName'
+import { onChainName } from '#core/text/displayName'
 import { rememberDisplayName } from '../../session/displayName'
 import type { Session } from '../../session/session.svelte'
 import type { Room } from '../../session/settings.svelte'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { FIRST_VERSION } from '../../../core/state/version'
+import { FIRST_VERSION } from '#core/state/version'
 import { examplesFor } from './examples'
 
 it('offers the examples only in a room that has channels', () => {

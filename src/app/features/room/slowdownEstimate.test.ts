@@ -1,13 +1,13 @@
 /** Checks the UI's slowdown estimate against a real node whose room changes to one block a day. */
 import { expect, it } from 'vitest'
-import { verifyZip215 } from '../../../core/crypto/ed25519'
-import { DAY_MS, encodeParameters } from '../../../core/families/midnight/parameters'
-import { midnight } from '../../../core/families/midnight/rules'
-import { RECOVERABLE_PARAMETERS, playgroundConfig } from '../../../core/chain/genesis'
-import { FIRST_VERSION } from '../../../core/state/version'
-import { signerAt, TEST_TIME } from '../../../core/testing/network'
-import { TestCluster } from '../../../node/testing/testCluster'
-import { roomOf, roomTerms, roundView } from '../../../node/views/nodeViews'
+import { verifyZip215 } from '#core/crypto/ed25519'
+import { DAY_MS, encodeParameters } from '#core/families/midnight/parameters'
+import { midnight } from '#core/families/midnight/rules'
+import { RECOVERABLE_PARAMETERS, playgroundConfig } from '#core/chain/genesis'
+import { FIRST_VERSION } from '#core/state/version'
+import { signerAt, TEST_TIME } from '#core/testing/network'
+import { TestCluster } from '#node/testing/testCluster'
+import { roomOf, roomTerms, roundView } from '#node/views/nodeViews'
 import { estimateSlowdown } from './governance'
 
 /**

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PRESETS, type PresetName } from '../../../agent/config/presets'
+  import { PRESETS, type PresetName } from '#agent/config/presets'
   import { testnetText as text } from '../../i18n/node/testnet'
   import { useApp } from '../../shell/appContext'
   import Avatar from '../../ui/avatars/Avatar.svelte'

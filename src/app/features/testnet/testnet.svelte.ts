@@ -3,12 +3,12 @@
  * changes that one's plan. A page has one instance, which keeps running while other screens are shown.
  */
 import { untrack } from 'svelte'
-import type { PresetName } from '../../../agent/config/presets'
-import type { NodeApi } from '../../../bridge/api'
-import type { ApiResult } from '../../../bridge/apiResult'
-import { callOnce } from '../../../bridge/workers/client'
-import { messageOf } from '../../../bridge/text/errorMessage'
-import { MAX_TESTNET_WORKERS, type TestnetChoice } from '../../../bridge/testnet'
+import type { PresetName } from '#agent/config/presets'
+import type { NodeApi } from '#bridge/api'
+import type { ApiResult } from '#bridge/apiResult'
+import { callOnce } from '#bridge/workers/client'
+import { messageOf } from '#bridge/text/errorMessage'
+import { MAX_TESTNET_WORKERS, type TestnetChoice } from '#bridge/testnet'
 import { testnetText } from '../../i18n/node/testnet'
 import { browserStorage, saveJson } from '../../session/browserStorage'
 import type { Session } from '../../session/session.svelte'

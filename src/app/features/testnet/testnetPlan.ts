@@ -2,11 +2,11 @@
  * Describes how the user wants a testnet to be. Each plan is stored in `localStorage`, so any tab
  * can change it, every tab follows it, and it survives a reload.
  */
-import { PRESETS, type PresetName } from '../../../agent/config/presets'
-import { CONFLICT_RULES } from '../../../bridge/views/room'
-import { CAST } from '../../../bridge/social/practiceNodes'
-import { MAX_TESTNET_WORKERS, type TestnetChoice, type TestnetMember } from '../../../bridge/testnet'
-import type { Hex } from '../../../bridge/hex'
+import { PRESETS, type PresetName } from '#agent/config/presets'
+import { CONFLICT_RULES } from '#bridge/views/room'
+import { CAST } from '#bridge/social/practiceNodes'
+import { MAX_TESTNET_WORKERS, type TestnetChoice, type TestnetMember } from '#bridge/testnet'
+import type { Hex } from '#bridge/hex'
 import { loadFields } from '../../session/browserStorage'
 import { CHAOS_ROOM_STORAGE_KEY, TESTNET_STORAGE_KEY } from '../../session/settings.svelte'
 

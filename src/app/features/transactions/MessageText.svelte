@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { printable } from '../../../core/text/printable'
+  import { printable } from '#core/text/printable'
   import { transactionText } from '../../i18n/chain/transactions'
 
   /** Shows a channel's message in full. Anyone can post any text, so it is set apart from the page's own. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { TransactionIntent } from '../../../bridge/api'
-  import type { Hex } from '../../../bridge/hex'
-  import { cleanPastedHex } from '../../../core/encoding/pastedText'
+  import type { TransactionIntent } from '#bridge/api'
+  import type { Hex } from '#bridge/hex'
+  import { cleanPastedHex } from '#core/encoding/pastedText'
   import { accountText } from '../../i18n/chain/account'
   import { useApp } from '../../shell/appContext'
   import AgentLabel from '../../ui/AgentLabel.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Hex } from '../../../bridge/hex'
+  import type { Hex } from '#bridge/hex'
   import { transactionText as text } from '../../i18n/chain/transactions'
   import { useApp } from '../../shell/appContext'
   import { blockHref, proofHref } from '../../shell/routes'

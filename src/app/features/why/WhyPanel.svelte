@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BlockDetail } from '../../../bridge/views/chain'
+  import type { BlockDetail } from '#bridge/views/chain'
   import { whyText } from '../../i18n/room/why'
   import { useApp } from '../../shell/appContext'
   import { blockHref } from '../../shell/routes'

@@ -1,5 +1,5 @@
 /** Text for the Account screen and the form that sends units. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 export const accountText = {
   notYet: 'Take part to get a name and a balance of play money, which you can send to others.',

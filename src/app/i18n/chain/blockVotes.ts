@@ -1,5 +1,5 @@
 /** Text for the picture of one block with its voters, the check of its certificate and the slider. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 import { plural } from '../en'
 
 const possessive = (name: string | null) => (name === null ? 'Your' : `${isolate(name)}’s`)

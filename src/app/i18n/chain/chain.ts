@@ -1,6 +1,6 @@
 /** Text for the Blocks screen and the page of one block. */
 import { plural } from '../en'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 export const chainText = {
   simulation: 'This is the simulation’s chain.',

@@ -1,5 +1,5 @@
 /** Text for the Proof screen. */
-import type { ProvedValue, StepKind } from '../../../core/proofs/checkProofFile'
+import type { ProvedValue, StepKind } from '#core/proofs/checkProofFile'
 import { plural } from '../en'
 
 export type GroupKind =

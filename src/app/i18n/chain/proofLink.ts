@@ -1,5 +1,5 @@
 /** Text for the link beside a value that opens the proof of that value. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 export const proofLinkText = {
   label: 'see proof',

@@ -1,5 +1,5 @@
 /** Text about the outcomes of this node's own transactions. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 import { listed, plural } from '../en'
 
 const ANSWERS = {

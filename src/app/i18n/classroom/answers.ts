@@ -1,5 +1,5 @@
 /** Text for a student's answers, and for the summary at the end of a class. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 import { plural } from '../en'
 
 export const answerText = {

@@ -1,5 +1,5 @@
 /** Text for applications on the teacher's screen and the projector. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 const waiting = (count: number) => (count === 1 ? '1 action waits' : `${count} actions wait`)
 

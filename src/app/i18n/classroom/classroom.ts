@@ -1,8 +1,8 @@
 /** Text for a class: the projector view and the teacher's screen. */
-import type { ClassTally, ExperimentName, Finding, InconclusiveReason } from '../../../bridge/classroom/classroom'
-import type { Obstacle } from '../../../core/classroom/readiness'
+import type { ClassTally, ExperimentName, Finding, InconclusiveReason } from '#bridge/classroom/classroom'
+import type { Obstacle } from '#core/classroom/readiness'
 import { plural } from '../en'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 const seconds = (ms: number): string => plural(Math.max(1, Math.round(ms / 1000)), 'second')
 const ofVotes = (n: number, all: number): string => `${n} of ${plural(all, 'vote')}`

@@ -1,6 +1,6 @@
 /** Text for a paused room and a forced restart, shared by all screens. */
 import { listed, plural } from '../en'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 /**
  * The most names listed in one sentence. Without a limit, a whole class leaving would fill the

@@ -4,9 +4,9 @@ import {
   MAX_OPTIONS,
   MAX_PREPARED_QUESTIONS,
   MAX_QUESTION_LENGTH
-} from '../../../bridge/classroom/classQuestions'
-import { isolate } from '../../../core/text/direction'
-import { abbreviate } from '../../../core/text/graphemes'
+} from '#bridge/classroom/classQuestions'
+import { isolate } from '#core/text/direction'
+import { abbreviate } from '#core/text/graphemes'
 import type { QuestionProblem } from '../../features/classroom/questions/reading'
 import type { FileProblem } from '../../features/classroom/questions/questionFile'
 import { plural } from '../en'

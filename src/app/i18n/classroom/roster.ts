@@ -1,5 +1,5 @@
 /** Text for the controls with which the teacher decides who has a place in the class. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 export const rosterText = {
   close: 'Close the class to new students',

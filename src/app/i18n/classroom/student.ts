@@ -1,7 +1,7 @@
 /** Text for a student's page in a class. */
 import { plural } from '../en'
-import { isolate } from '../../../core/text/direction'
-import { abbreviate } from '../../../core/text/graphemes'
+import { isolate } from '#core/text/direction'
+import { abbreviate } from '#core/text/graphemes'
 
 export const studentText = {
   in: (joinCode: string, n: number) =>

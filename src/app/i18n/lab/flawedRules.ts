@@ -1,5 +1,5 @@
 /** Text for the list of flawed rules and for their runs. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 import { seconds } from '../../ui/format'
 import { listed, plural } from '../en'
 

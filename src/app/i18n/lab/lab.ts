@@ -1,7 +1,7 @@
 /** Text for the Lab screen. */
-import type { LabAction, LabMessageKind, ByzantineBehaviour } from '../../../bridge/lab/lab'
+import type { LabAction, LabMessageKind, ByzantineBehaviour } from '#bridge/lab/lab'
 import { listed, plural } from '../en'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 import { capitalise, seconds } from '../../ui/format'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']

@@ -1,6 +1,6 @@
 /** The sentences with which the lab describes a moment of a run. */
-import type { Fate, LabAction, LabMessageKind } from '../../../bridge/lab/lab'
-import { isolate } from '../../../core/text/direction'
+import type { Fate, LabAction, LabMessageKind } from '#bridge/lab/lab'
+import { isolate } from '#core/text/direction'
 import { capitalise } from '../../ui/format'
 import { listed, plural } from '../en'
 import { labText, MESSAGE, number, possessive, shortDuration } from './lab'

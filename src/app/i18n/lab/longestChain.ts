@@ -1,5 +1,5 @@
 /** Text for the lab's longest-chain views. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 import { listed, plural } from '../en'
 
 const seconds = (ms: number) => `${Number((ms / 1000).toFixed(1))} s`

@@ -1,7 +1,7 @@
 /** Text for the glossary page. The definitions themselves are in glossary.ts. */
 import { plural } from '../en'
 import type { TermId } from './glossary'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 /** What other protocols and papers call a term, or its closest counterpart. */
 export const SYNONYMS: Partial<Record<TermId, string>> = {

@@ -1,7 +1,7 @@
 /** Text for the reference. The descriptions of individual messages are in the generated catalogue. */
-import type { CatalogueGroup } from '../../../bridge/chain/catalogue'
-import type { RoundView } from '../../../bridge/views/chain'
-import type { Status } from '../../../bridge/views/status'
+import type { CatalogueGroup } from '#bridge/chain/catalogue'
+import type { RoundView } from '#bridge/views/chain'
+import type { Status } from '#bridge/views/status'
 import { duration, interval, percent } from '../../ui/format'
 import { formatAmount } from '../../ui/formatAmount'
 import { plural } from '../en'

@@ -1,6 +1,6 @@
 /** Text for protecting a key with a passphrase, used by the Node screen and the unlock panel. */
-import type { KeyProtection } from '../../../bridge/api'
-import { isolate } from '../../../core/text/direction'
+import type { KeyProtection } from '#bridge/api'
+import { isolate } from '#core/text/direction'
 
 export const keyLockText = {
   field: 'Key on this device',

@@ -1,8 +1,8 @@
 /** Text for the Node screen. */
-import type { SignatureCountView } from '../../../bridge/views/diagnostics'
-import type { LightSyncView } from '../../../bridge/views/light'
+import type { SignatureCountView } from '#bridge/views/diagnostics'
+import type { LightSyncView } from '#bridge/views/light'
 import { byteSize, percent } from '../../ui/format'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 import { plural } from '../en'
 
 const TRANSPORT_NAMES = { webrtc: 'WebRTC', relay: 'relay', tab: 'tab links' }

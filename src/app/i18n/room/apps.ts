@@ -1,5 +1,5 @@
 /** Text for the applications that run in the room, and for trying one. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 const actions = (count: number) => (count === 1 ? '1 action' : `${count.toLocaleString('en-GB')} actions`)
 

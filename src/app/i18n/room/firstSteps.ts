@@ -1,5 +1,5 @@
 /** Text about what an agent needs before it can vote. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 export const stepsText = {
   uninvited: (name: string) =>

@@ -1,6 +1,6 @@
 /** Text for the goals and the next step. */
-import type { CriticView } from '../../../bridge/social/standings'
-import { isolate } from '../../../core/text/direction'
+import type { CriticView } from '#bridge/social/standings'
+import { isolate } from '#core/text/direction'
 import type { Goal } from '../../features/goals/step'
 import { signed } from '../social/standings'
 

@@ -1,5 +1,5 @@
 /** Text for the screen that a room link opens. */
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 const asName = (name: string | null) => (name === null ? '' : ` as ${isolate(name)}`)
 

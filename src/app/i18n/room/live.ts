@@ -1,6 +1,6 @@
 /** Text for the Live screen while this tab is a node. */
-import type { ReactionName } from '../../../bridge/social/memes'
-import { isolate } from '../../../core/text/direction'
+import type { ReactionName } from '#bridge/social/memes'
+import { isolate } from '#core/text/direction'
 
 export const liveText = {
   ownName: 'This is your node. Its name is fixed once it is registered on the chain.',

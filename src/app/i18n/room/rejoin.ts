@@ -2,7 +2,7 @@
  * Text for the notices shown when the room, its rules or the page's code changed while this tab was
  * away.
  */
-import type { ResubmissionReport } from '../../../bridge/chain/resubmission'
+import type { ResubmissionReport } from '#bridge/chain/resubmission'
 import { byteSize } from '../../ui/format'
 
 export const returningText = {

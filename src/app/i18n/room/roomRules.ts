@@ -1,8 +1,8 @@
 /** Text for a room's rules and the actions of its authority. */
-import type { RoomRules } from '../../../bridge/views/room'
+import type { RoomRules } from '#bridge/views/room'
 import { duration, interval } from '../../ui/format'
 import { plural } from '../en'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 /** Formats a time as its UTC day, such as `Thursday 24 December`. */
 const utcDay = (ms: number): string =>

@@ -1,6 +1,6 @@
 /** Text for the answers in the "Why?" panel. */
 import { listed, plural } from '../en'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
 const possessive = (name: string, mine: boolean) => (mine ? 'your' : `${isolate(name)}’s`)

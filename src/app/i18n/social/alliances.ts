@@ -1,11 +1,11 @@
 /** Text for the Allies screen. */
-import type { AllianceStatus } from '../../../bridge/social/alliances'
-import type { AllianceEffectView, AllianceRecordView, BeforeAndAfter } from '../../../bridge/social/standings'
+import type { AllianceStatus } from '#bridge/social/alliances'
+import type { AllianceEffectView, AllianceRecordView, BeforeAndAfter } from '#bridge/social/standings'
 import { duration } from '../../ui/format'
 import { formatAmount } from '../../ui/formatAmount'
 import { listed, plural } from '../en'
 import { signed, withMinus } from './standings'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 const formatPermille = (value: number): string => `${value / 10}\u00A0%`
 /** The compatibility, in permille, above which two personalities are called similar. */

@@ -1,8 +1,8 @@
 /** Text for conflicts, the on-chain disputes about an agent's contradictory actions. */
-import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView } from '../../../bridge/social/conflicts'
+import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView } from '#bridge/social/conflicts'
 import { duration } from '../../ui/format'
 import { plural } from '../en'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 const choices: Record<ConflictKind, Record<ConflictChoice, string>> = {
   divergent: { keepFirst: 'Uphold the first', keepSecond: 'Uphold the second', void: 'Dismiss the dispute' },

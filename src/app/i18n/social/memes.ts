@@ -1,8 +1,8 @@
 /** Text for the Memes screen: the studio, the gallery and the accessible descriptions of memes. */
-import type { MemeQuality, TextStyle } from '../../../bridge/social/memes'
+import type { MemeQuality, TextStyle } from '#bridge/social/memes'
 import { byteSize } from '../../ui/format'
 import { plural } from '../en'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 /** Says what a quality means, and names the part of the score that has most to gain. */
 function qualityInWords({ quality, creativity, relevance, virality }: MemeQuality): string {

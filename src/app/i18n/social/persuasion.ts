@@ -1,6 +1,6 @@
 /** Text about how validators take a block, on the ring and in the activity list. */
-import type { JudgedBlockView, Objection, Sway } from '../../../bridge/social/persuasion'
-import { isolate } from '../../../core/text/direction'
+import type { JudgedBlockView, Objection, Sway } from '#bridge/social/persuasion'
+import { isolate } from '#core/text/direction'
 import { interval } from '../../ui/format'
 
 /** For each objection, a few words for the ring, and the reason in full. */

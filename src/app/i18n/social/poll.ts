@@ -1,6 +1,6 @@
 /** Text for the poll on the Live screen. */
 import { plural } from '../en'
-import { isolate } from '../../../core/text/direction'
+import { isolate } from '#core/text/direction'
 
 export const pollText = {
   heading: 'Start a poll',

@@ -1,6 +1,6 @@
 /** Text for the standings. */
-import type { InfluenceCause, StandingsMeasure, StandingsView, StandingView } from '../../../bridge/social/standings'
-import { isolate } from '../../../core/text/direction'
+import type { InfluenceCause, StandingsMeasure, StandingsView, StandingView } from '#bridge/social/standings'
+import { isolate } from '#core/text/direction'
 import { plural } from '../en'
 
 /** Formats a change with its sign, such as `+12` or `−3`. */

@@ -1,7 +1,7 @@
 /** Text for the fields that take a name or the words of a meme. */
-import { MAX_NAME_BYTES } from '../../../core/limits'
-import { isolate } from '../../../core/text/direction'
-import { MAX_DISPLAY_NAME_LENGTH, type NameProblem } from '../../../core/text/displayName'
+import { MAX_NAME_BYTES } from '#core/limits'
+import { isolate } from '#core/text/direction'
+import { MAX_DISPLAY_NAME_LENGTH, type NameProblem } from '#core/text/displayName'
 
 export const nameText = {
   problem: {

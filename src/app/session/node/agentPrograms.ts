@@ -2,8 +2,8 @@
  * Stores the program of each agent in this browser, so that a reload resumes it. It never stores
  * keys or consensus data. If storage is denied, programs last until the tab closes.
  */
-import type { AgentProgram } from '../../../agent/config/config'
-import type { Hex } from '../../../bridge/hex'
+import type { AgentProgram } from '#agent/config/config'
+import type { Hex } from '#bridge/hex'
 import { loadFields, loadJson, saveFields, saveJson } from '../browserStorage'
 
 const STORAGE_KEY = 'quorumble.agents'

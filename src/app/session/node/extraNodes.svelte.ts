@@ -2,12 +2,12 @@
  * Runs extra nodes in this tab to form a local testnet. Each has its own worker, identity, database
  * and agent, so a crash of one does not affect the others.
  */
-import type { AgentProgram } from '../../../agent/config/config'
-import type { NodeApi, StartOptions } from '../../../bridge/api'
-import type { ApiResult } from '../../../bridge/apiResult'
-import type { Backend, Connection } from '../../../bridge/workers/client'
-import { messageOf } from '../../../bridge/text/errorMessage'
-import { castMemberOf } from '../../../bridge/social/practiceNodes'
+import type { AgentProgram } from '#agent/config/config'
+import type { NodeApi, StartOptions } from '#bridge/api'
+import type { ApiResult } from '#bridge/apiResult'
+import type { Backend, Connection } from '#bridge/workers/client'
+import { messageOf } from '#bridge/text/errorMessage'
+import { castMemberOf } from '#bridge/social/practiceNodes'
 import { NodeState } from '../nodeState.svelte'
 
 /**

@@ -4,7 +4,7 @@
  * are still stored, so the tab starts them once more and lets them leave properly (R13).
  */
 import { untrack } from 'svelte'
-import type { StartOptions } from '../../../bridge/api'
+import type { StartOptions } from '#bridge/api'
 import { browserStorage, loadFields, saveFields } from '../browserStorage'
 import type { Session } from '../session.svelte'
 import { ExtraNodes } from './extraNodes.svelte'

@@ -2,7 +2,7 @@
  * Node avatars: coloured outlines that help users recognise each other. bridge/faces.ts chooses
  * them for the members of a room, and a simulation takes them in order.
  */
-import { faceOf } from '../../../bridge/social/faces'
+import { faceOf } from '#bridge/social/faces'
 import { OUTLINES } from './outlines'
 import type { Outline } from './outlines'
 

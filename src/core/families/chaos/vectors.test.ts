@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { fromHex } from '../../encoding/bytes'
 import { ECVRF } from '../../crypto/vrfScheme'
-import { referenceTaggedHash, u32 } from '../../../../scripts/test/referenceHash'
+import { referenceTaggedHash, u32 } from '#scripts/test/referenceHash'
 import { chaosVectors } from './testing/vectors'
 
 const FILE = new URL('../../../../vectors/chaos.json', import.meta.url)

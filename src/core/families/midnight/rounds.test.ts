@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Random } from '../../../sim/engine/random'
+import { Random } from '#sim/engine/random'
 import { concat, equalBytes, toHex, u32le } from '../../encoding/bytes'
 import { BlockTree, genesisHeader, rootEntry } from '../../chain/blockTree'
 import type { BlockEntry } from '../../chain/blockTree'

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { fromHex } from '../../encoding/bytes'
 import { ECVRF } from '../../crypto/vrfScheme'
 import { midnightVectors } from '../../testing/midnightVectors'
-import { referenceTaggedHash, u32 } from '../../../../scripts/test/referenceHash'
+import { referenceTaggedHash, u32 } from '#scripts/test/referenceHash'
 
 const FILE = new URL('../../../../vectors/midnight.json', import.meta.url)
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { plotSeedAt } from '../../../agent/plotting'
+import { plotSeedAt } from '#agent/plotting'
 import { PAGE_FUNCTION } from '../../plots/leafFunctions'
 import { signerAt } from '../../testing/network'
 import { ProofCache } from './proofCache'

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { referenceTaggedHash, u32 } from '../../../../scripts/test/referenceHash'
+import { referenceTaggedHash, u32 } from '#scripts/test/referenceHash'
 import { visionVectors } from '../../testing/visionVectors'
 
 const FILE = new URL('../../../../vectors/vision.json', import.meta.url)

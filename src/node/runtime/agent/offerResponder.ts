@@ -2,14 +2,14 @@
  * Answers alliance offers for a node without a user: a server, a bot or a simulated student.
  * The answers are ordinary transactions without a fee.
  */
-import type { TransactionIntent } from '../../../bridge/api'
-import { equalBytes, toHex } from '../../../core/encoding/bytes'
-import { MAX_ALLIANCES } from '../../../core/limits'
-import { AGENT_ACTIVE, ALLIANCE_OFFERED } from '../../../core/schema'
-import type { AgentRecord, AllianceRecord } from '../../../core/schema'
-import { OFFER_BLOCKS } from '../../../core/state/alliances'
-import type { WorldState } from '../../../core/state/worldState'
-import { TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN } from '../../../core/transactions/dispatcher'
+import type { TransactionIntent } from '#bridge/api'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import { MAX_ALLIANCES } from '#core/limits'
+import { AGENT_ACTIVE, ALLIANCE_OFFERED } from '#core/schema'
+import type { AgentRecord, AllianceRecord } from '#core/schema'
+import { OFFER_BLOCKS } from '#core/state/alliances'
+import type { WorldState } from '#core/state/worldState'
+import { TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN } from '#core/transactions/dispatcher'
 import type { NodeCore } from '../../full/nodeCore'
 import { judgeOffer } from '../../social/offerRule'
 import type { OfferVerdict } from '../../social/offerRule'

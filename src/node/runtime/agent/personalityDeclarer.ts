@@ -2,13 +2,13 @@
  * Declares on the chain the personality that the user's program chooses, so that other agents aim
  * their memes and alliance offers at the right type. An agent that chooses none sends nothing.
  */
-import type { TransactionIntent } from '../../../bridge/api'
-import type { ApiResult } from '../../../bridge/apiResult'
-import { equalBytes, toHex } from '../../../core/encoding/bytes'
-import type { AgentRecord } from '../../../core/schema'
-import { PERSONALITY_TYPES } from '../../../core/social/personalities'
-import type { Personality } from '../../../core/social/personalities'
-import { TX_PROFILE } from '../../../core/transactions/dispatcher'
+import type { TransactionIntent } from '#bridge/api'
+import type { ApiResult } from '#bridge/apiResult'
+import { equalBytes, toHex } from '#core/encoding/bytes'
+import type { AgentRecord } from '#core/schema'
+import { PERSONALITY_TYPES } from '#core/social/personalities'
+import type { Personality } from '#core/social/personalities'
+import { TX_PROFILE } from '#core/transactions/dispatcher'
 import { characterOf, traitsHashOf } from '../../queries/personality'
 import type { NodeCore } from '../../full/nodeCore'
 

@@ -3,14 +3,14 @@
  * uses real runtimes on an in-memory network.
  */
 import { describe, expect, it, vi } from 'vitest'
-import { encode } from '../../../core/encoding/codec'
-import { createSigner } from '../../../core/crypto/ed25519'
-import { VerificationCache } from '../../../core/crypto/verificationCache'
-import { createAsyncVerifier } from '../../../core/crypto/verifier'
-import { createGenesis } from '../../../core/chain/genesis'
-import { Genesis } from '../../../core/schema'
-import { createNodeFastVerifier, nodeFastSign } from '../../../platform/crypto/nodeFast'
-import { MemoryDatabase, MemoryStore } from '../../../platform/memoryStore'
+import { encode } from '#core/encoding/codec'
+import { createSigner } from '#core/crypto/ed25519'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createAsyncVerifier } from '#core/crypto/verifier'
+import { createGenesis } from '#core/chain/genesis'
+import { Genesis } from '#core/schema'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
 import type { CoreEvent, Effect, Input } from '../../base/messages'
 import { loadChain } from '../../storage/storedChain'
 import { StoreError } from '../../ports'
@@ -18,7 +18,7 @@ import type { NodeStore } from '../../ports'
 import type { Opening } from '../../full/opening'
 import { NodeRuntime } from '../nodeRuntime'
 import { Hub, TestClock } from '../../testing/inMemoryPorts'
-import { TEST_TIME } from '../../../core/testing/network'
+import { TEST_TIME } from '#core/testing/network'
 
 const settle = (): Promise<void> => new Promise(resolve => setImmediate(resolve))
 const fast = createNodeFastVerifier()

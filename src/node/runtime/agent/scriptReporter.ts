@@ -1,5 +1,5 @@
 /** Reports a script's output and errors, without repeating the same error at every height. */
-import type { ScriptListener } from '../../../agent/script/message'
+import type { ScriptListener } from '#agent/script/message'
 
 /** The number of different errors that are counted separately. Further ones share one count. */
 const MAX_DISTINCT_ERRORS = 32

@@ -3,14 +3,14 @@
  * use in proofs. The state holds only each era's Merkle root. Records that do not hash to that root
  * are discarded, so the store need not be trusted.
  */
-import { cachedHex, toHex } from '../../../core/encoding/bytes'
-import { decode } from '../../../core/encoding/codec'
-import { genesisState } from '../../../core/chain/genesis'
-import { RECENT_HASHES } from '../../../core/limits'
-import { Block, RecentBlocks } from '../../../core/schema'
-import type { BlockRecord, Genesis } from '../../../core/schema'
-import { blockHash, networkIdOf } from '../../../core/crypto/signing'
-import { StateIndex } from '../../../core/state/worldState'
+import { cachedHex, toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { genesisState } from '#core/chain/genesis'
+import { RECENT_HASHES } from '#core/limits'
+import { Block, RecentBlocks } from '#core/schema'
+import type { BlockRecord, Genesis } from '#core/schema'
+import { blockHash, networkIdOf } from '#core/crypto/signing'
+import { StateIndex } from '#core/state/worldState'
 import type { NodeStore } from '../../ports'
 
 /**

@@ -2,11 +2,11 @@
  * Fetches a final block that this node has pruned or skipped by starting from a snapshot. The node
  * first obtains the block's hash from its own state or from a proof, then asks peers for the block.
  */
-import { equalBytes, utf8 } from '../../../core/encoding/bytes'
-import { MAX_RANGE_BLOCKS } from '../../../core/limits'
-import type { Block, BlockRecord } from '../../../core/schema'
-import { blockHash, transactionRoot } from '../../../core/crypto/signing'
-import { messageBytes } from '../../../core/encoding/wire'
+import { equalBytes, utf8 } from '#core/encoding/bytes'
+import { MAX_RANGE_BLOCKS } from '#core/limits'
+import type { Block, BlockRecord } from '#core/schema'
+import { blockHash, transactionRoot } from '#core/crypto/signing'
+import { messageBytes } from '#core/encoding/wire'
 import { openProofOnOwnChain } from './proofQueries'
 import { blocksLeadTo } from '../../light/blockLinks'
 import type { NodeCore } from '../../full/nodeCore'

@@ -1,6 +1,6 @@
 /** Reads a run of a full node's final blocks from memory, from its store or from a peer. */
-import { MAX_RANGE_BLOCKS } from '../../../core/limits'
-import type { Block } from '../../../core/schema'
+import { MAX_RANGE_BLOCKS } from '#core/limits'
+import type { Block } from '#core/schema'
 import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
 import { findInTree } from '../../queries/findBlock'

@@ -1,7 +1,7 @@
 /** Searches the store for the recovery checkpoint that finalised an old block. */
-import { decode } from '../../../core/encoding/codec'
-import { MAX_RANGE_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../../../core/limits'
-import { Block } from '../../../core/schema'
+import { decode } from '#core/encoding/codec'
+import { MAX_RANGE_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '#core/limits'
+import { Block } from '#core/schema'
 import { checkpointHeightsIn } from '../../chain/checkpointLabels'
 import type { NodeStore } from '../../ports'
 

@@ -3,9 +3,9 @@
  * `/api/class` endpoint, and by the tab that founded a room without a server. See docs/TEACHING.md
  * for the user guide.
  */
-import type { TransactionIntent } from '../../../bridge/api'
-import type { ApiResult } from '../../../bridge/apiResult'
-import { SignedGreeting, StudentMessage, TeacherMessage } from '../../../bridge/classroom/classRequests'
+import type { TransactionIntent } from '#bridge/api'
+import type { ApiResult } from '#bridge/apiResult'
+import { SignedGreeting, StudentMessage, TeacherMessage } from '#bridge/classroom/classRequests'
 import type {
   ClassBoard,
   ClassCall,
@@ -14,12 +14,12 @@ import type {
   ClassStudent,
   SignedPayload,
   TeacherCommand
-} from '../../../bridge/classroom/classroom'
-import type { Hex } from '../../../bridge/hex'
-import { parse } from '../../../bridge/parse'
-import { toHex } from '../../../core/encoding/bytes'
-import { classMessageHash } from '../../../core/classroom/classSigning'
-import type { Signer } from '../../../core/crypto/ed25519'
+} from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import { parse } from '#bridge/parse'
+import { toHex } from '#core/encoding/bytes'
+import { classMessageHash } from '#core/classroom/classSigning'
+import type { Signer } from '#core/crypto/ed25519'
 import { AwakeClock } from '../../awakeClock'
 import { BoardExcerpts } from '../../classroom/boardExcerpts'
 import { ClassState } from '../../classroom/classState'

@@ -3,9 +3,9 @@
  * host can resume a lesson after a restart.
  */
 import * as v from 'valibot'
-import { OwnQuestion } from '../../../bridge/classroom/classRequests'
-import { Finite, parseJson } from '../../../bridge/parse'
-import type { Result } from '../../../core/result'
+import { OwnQuestion } from '#bridge/classroom/classRequests'
+import { Finite, parseJson } from '#bridge/parse'
+import type { Result } from '#core/result'
 import { SavedClass } from '../../classroom/savedClass'
 
 /** The version of the saved format. */

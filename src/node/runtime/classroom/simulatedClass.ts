@@ -2,13 +2,13 @@
  * The rules for a class's simulated students: how many there may be, when one volunteers to
  * equivocate, and when they leave. The host's `StudentPool` runs their nodes.
  */
-import { keepsSeat, VOLUNTEER_BLOCKS } from '../../../core/classroom/hall'
-import { needsVolunteer } from '../../../core/classroom/readiness'
-import type { ClassBoard, ClassStudent, TeacherCommand } from '../../../bridge/classroom/classroom'
-import type { Hex } from '../../../bridge/hex'
-import type { SimulationView } from '../../../bridge/classroom/simulatedStudents'
-import { fail, ok } from '../../../core/result'
-import type { Result } from '../../../core/result'
+import { keepsSeat, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
+import { needsVolunteer } from '#core/classroom/readiness'
+import type { ClassBoard, ClassStudent, TeacherCommand } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import type { SimulationView } from '#bridge/classroom/simulatedStudents'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
 import type { ClassState } from '../../classroom/classState'
 import { MAX_STUDENTS } from '../../classroom/roster'
 

@@ -2,14 +2,14 @@
  * Authenticates students. A page signs a greeting once with its node's key, and receives a session
  * token for its later messages.
  */
-import { Greeting } from '../../../bridge/classroom/classRequests'
-import type { SignedGreeting } from '../../../bridge/classroom/classRequests'
-import type { ClassReply } from '../../../bridge/classroom/classroom'
-import type { Hex } from '../../../bridge/hex'
-import { parseJson } from '../../../bridge/parse'
-import { classMessageHash } from '../../../core/classroom/classSigning'
-import { verifyZip215 } from '../../../core/crypto/ed25519'
-import { fromHex } from '../../../core/encoding/bytes'
+import { Greeting } from '#bridge/classroom/classRequests'
+import type { SignedGreeting } from '#bridge/classroom/classRequests'
+import type { ClassReply } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import { parseJson } from '#bridge/parse'
+import { classMessageHash } from '#core/classroom/classSigning'
+import { verifyZip215 } from '#core/crypto/ed25519'
+import { fromHex } from '#core/encoding/bytes'
 import type { ClassState } from '../../classroom/classState'
 import { MAX_STUDENTS } from '../../classroom/roster'
 import type { Refusal } from '../../classroom/roster'

@@ -2,13 +2,13 @@
  * Decodes inbound messages from peers, verifies their signatures asynchronously and counts the
  * verdicts.
  */
-import type { AsyncVerifier } from '../../../core/crypto/verifier'
-import { equalBytes } from '../../../core/encoding/bytes'
-import { fail, ok } from '../../../core/result'
-import type { Result } from '../../../core/result'
-import { messageId } from '../../../core/crypto/signing'
-import type { Message, MessageOf } from '../../../core/encoding/wire'
-import type { NodeInfoView } from '../../../bridge/views/diagnostics'
+import type { AsyncVerifier } from '#core/crypto/verifier'
+import { equalBytes } from '#core/encoding/bytes'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import { messageId } from '#core/crypto/signing'
+import type { Message, MessageOf } from '#core/encoding/wire'
+import type { NodeInfoView } from '#bridge/views/diagnostics'
 import type { Clock } from '../../clock'
 import type { FeedName, GossipName, ReplyName, RequestName, Verified } from '../../base/messages'
 import { isKeyOf } from '../../peerIds'

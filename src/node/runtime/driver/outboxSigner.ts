@@ -2,12 +2,12 @@
  * Signs transactions for the library's outbox without sending them. The outbox stores each one first and
  * then has the node adopt it, so that a request can never get two nonces.
  */
-import type { ApiResult } from '../../../bridge/apiResult'
-import type { SignedTransaction } from '../../../bridge/apps/outbox'
-import { MAX_MEMPOOL_PER_SENDER } from '../../../core/limits'
-import { fail } from '../../../core/result'
-import type { Result } from '../../../core/result'
-import type { Transaction } from '../../../core/schema'
+import type { ApiResult } from '#bridge/apiResult'
+import type { SignedTransaction } from '#bridge/apps/outbox'
+import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
+import { fail } from '#core/result'
+import type { Result } from '#core/result'
+import type { Transaction } from '#core/schema'
 import type { Intent } from '../../base/messages'
 import { apiFailure } from '../../intents/rejectionMessages'
 import type { TransactionJournal } from '../../transactions/journal'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { toHex } from '../../../core/encoding/bytes'
+import { toHex } from '#core/encoding/bytes'
 import { PeerBook } from '../../base/peerBook'
 import { peerIdOfPublicKey } from '../../peerIds'
 import { PeerLinks } from './peerLinks'

@@ -1,7 +1,7 @@
 /** Tracks the best link to each connected peer, for display to the user. */
-import type { PeerView } from '../../../bridge/views/network'
+import type { PeerView } from '#bridge/views/network'
 import type { PeerBook } from '../../base/peerBook'
-import { toHex } from '../../../core/encoding/bytes'
+import { toHex } from '#core/encoding/bytes'
 import { publicKeyOfPeerId } from '../../peerIds'
 import type { Feed, LinkTransport, PeerId, PeerLink } from '../../ports'
 

@@ -2,8 +2,8 @@
  * Tracks calls that are answered asynchronously. Each call resolves once, and any that are still
  * pending when the node stops resolve as `stopped`.
  */
-import { fail } from '../../../core/result'
-import type { Failure } from '../../../core/result'
+import { fail } from '#core/result'
+import type { Failure } from '#core/result'
 
 const STOPPED = fail('stopped', 'this node has stopped')
 const BUSY = fail('busy', 'too many calls are pending')

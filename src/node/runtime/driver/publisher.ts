@@ -4,9 +4,9 @@
  * one, and never while the page is hidden. Ten thousand separate callbacks would block the page for
  * 200 ms, whereas ten coalesced updates are unnoticeable.
  */
-import type { EventView } from '../../../bridge/views/events'
-import type { MessagePulse } from '../../../bridge/views/network'
-import type { NodeSlices, SliceName, Update } from '../../../bridge/views/update'
+import type { EventView } from '#bridge/views/events'
+import type { MessagePulse } from '#bridge/views/network'
+import type { NodeSlices, SliceName, Update } from '#bridge/views/update'
 import type { Clock } from '../../clock'
 
 /**

@@ -2,11 +2,11 @@
  * Sets up a node's signature verifier. Its counters show how many signatures the cache and the
  * compute thread handle.
  */
-import type { SignatureCountView } from '../../../bridge/views/diagnostics'
-import type { ComputeThread } from '../../../core/crypto/computeThread'
-import { VerificationCache } from '../../../core/crypto/verificationCache'
-import { createAsyncVerifier, createOffloadingVerifier } from '../../../core/crypto/verifier'
-import type { AsyncFastVerifier, AsyncVerifier } from '../../../core/crypto/verifier'
+import type { SignatureCountView } from '#bridge/views/diagnostics'
+import type { ComputeThread } from '#core/crypto/computeThread'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { createAsyncVerifier, createOffloadingVerifier } from '#core/crypto/verifier'
+import type { AsyncFastVerifier, AsyncVerifier } from '#core/crypto/verifier'
 
 /** The counts shown before any have been collected. */
 export const ZERO_SIGNATURE_COUNTS: SignatureCountView = { known: 0, here: 0, elsewhere: 0 }

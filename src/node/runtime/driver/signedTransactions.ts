@@ -1,15 +1,10 @@
 /** Converts transactions between a node's journal and the library's outbox. */
-import type {
-  Adoption,
-  JournalledTransaction,
-  SignedTransaction,
-  TransactionOutcome
-} from '../../../bridge/apps/outbox'
-import { PostPayload } from '../../../core/channels/schema'
-import { fromHex, fromUtf8, toHex } from '../../../core/encoding/bytes'
-import { decode, encode } from '../../../core/encoding/codec'
-import { Transaction } from '../../../core/schema'
-import { TX_POST } from '../../../core/transactions/dispatcher'
+import type { Adoption, JournalledTransaction, SignedTransaction, TransactionOutcome } from '#bridge/apps/outbox'
+import { PostPayload } from '#core/channels/schema'
+import { fromHex, fromUtf8, toHex } from '#core/encoding/bytes'
+import { decode, encode } from '#core/encoding/codec'
+import { Transaction } from '#core/schema'
+import { TX_POST } from '#core/transactions/dispatcher'
 import type { AdoptedTransaction } from '../../base/messages'
 import { idOf } from '../../transactions/journal'
 import type { JournalEntry, Outcome } from '../../transactions/journalText'

@@ -5,10 +5,10 @@
  * faster, they wait in order and are verified in batches, and everything else that has reached the
  * node runs between two batches. A batch is also large enough for the compute thread to take it.
  */
-import type { SignatureCheck } from '../../../core/crypto/ed25519'
-import type { AsyncVerifier } from '../../../core/crypto/verifier'
-import { fail } from '../../../core/result'
-import type { Failure } from '../../../core/result'
+import type { SignatureCheck } from '#core/crypto/ed25519'
+import type { AsyncVerifier } from '#core/crypto/verifier'
+import { fail } from '#core/result'
+import type { Failure } from '#core/result'
 import type { Clock } from '../../clock'
 
 /** The number of transactions per second that a node verifies as they arrive, without queueing them. */

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { transactionRoot } from '../../../core/crypto/signing'
-import { ok } from '../../../core/result'
-import { systemClock } from '../../../platform/systemClock'
+import { transactionRoot } from '#core/crypto/signing'
+import { ok } from '#core/result'
+import { systemClock } from '#platform/systemClock'
 import { lookUpCurrent } from './currentLookup'
 import type { LookupHost } from './currentLookup'
 

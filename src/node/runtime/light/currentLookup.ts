@@ -3,11 +3,11 @@
  * A proof alone does not ensure that: a peer may lag, and the state after the last block of an epoch can
  * be proved only once the next block is final.
  */
-import { transactionRoot } from '../../../core/crypto/signing'
-import { equalBytes } from '../../../core/encoding/bytes'
-import { fail } from '../../../core/result'
-import type { Result } from '../../../core/result'
-import type { Header } from '../../../core/schema'
+import { transactionRoot } from '#core/crypto/signing'
+import { equalBytes } from '#core/encoding/bytes'
+import { fail } from '#core/result'
+import type { Result } from '#core/result'
+import type { Header } from '#core/schema'
 import type { Clock } from '../../clock'
 import type { LightCore } from '../../light/lightCore'
 import type { LookupResult } from '../../light/messages'

@@ -2,7 +2,7 @@
  * Stores a light node's header chain for its next start. Each write replaces the stored head, but the
  * headers that lead to it stay permanently, so new ones of those are written rarely.
  */
-import type { StateHeader } from '../../../core/light/schema'
+import type { StateHeader } from '#core/light/schema'
 import type { Clock } from '../../clock'
 import type { StoredStateHeader } from '../../ports'
 import { toStoredHeaders } from '../../storage/storedHeaders'

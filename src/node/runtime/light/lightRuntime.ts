@@ -2,19 +2,19 @@
  * Runs a light node behind the same interface as a full node. Calls for data that a light node
  * lacks (rounds, blocks and vote records) report that it is unavailable.
  */
-import { fromHex, toHex } from '../../../core/encoding/bytes'
-import { createSigner } from '../../../core/crypto/ed25519'
-import { decodeGenesis } from '../../../core/chain/genesis'
-import type { Checkpoint } from '../../../core/light/stateHeader'
-import { formatProofFile, buildProofFile } from '../../../core/proofs/proofFile'
-import { fail } from '../../../core/result'
-import type { Failure, Result } from '../../../core/result'
-import type { Block } from '../../../core/schema'
-import type { BlockAudit, BlockCheck } from '../../../bridge/chain/audit'
-import type { ChannelCursor, ChannelStep } from '../../../bridge/apps/channels'
-import type { CertificateCheck } from '../../../bridge/chain/blockVotes'
-import type { SharedCheckpoint, TransactionIntent } from '../../../bridge/api'
-import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
+import { fromHex, toHex } from '#core/encoding/bytes'
+import { createSigner } from '#core/crypto/ed25519'
+import { decodeGenesis } from '#core/chain/genesis'
+import type { Checkpoint } from '#core/light/stateHeader'
+import { formatProofFile, buildProofFile } from '#core/proofs/proofFile'
+import { fail } from '#core/result'
+import type { Failure, Result } from '#core/result'
+import type { Block } from '#core/schema'
+import type { BlockAudit, BlockCheck } from '#bridge/chain/audit'
+import type { ChannelCursor, ChannelStep } from '#bridge/apps/channels'
+import type { CertificateCheck } from '#bridge/chain/blockVotes'
+import type { SharedCheckpoint, TransactionIntent } from '#bridge/api'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
 import type {
   AgentAccount,
   AgentTrust,
@@ -22,12 +22,12 @@ import type {
   OwnTransaction,
   PaymentPage,
   TransactionStatus
-} from '../../../bridge/chain/lookups'
-import type { BlockDetail } from '../../../bridge/views/chain'
-import type { CheckpointTrustView, FinalHead } from '../../../bridge/views/light'
-import type { MiningStatus } from '../../../bridge/views/production'
-import type { Status } from '../../../bridge/views/status'
-import type { NodeSlices } from '../../../bridge/views/update'
+} from '#bridge/chain/lookups'
+import type { BlockDetail } from '#bridge/views/chain'
+import type { CheckpointTrustView, FinalHead } from '#bridge/views/light'
+import type { MiningStatus } from '#bridge/views/production'
+import type { Status } from '#bridge/views/status'
+import type { NodeSlices } from '#bridge/views/update'
 import { badBlockId } from '../../queries/findBlock'
 import { loadChain } from '../../storage/storedChain'
 import type { StoredChain } from '../../storage/storedChain'

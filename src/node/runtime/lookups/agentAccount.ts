@@ -1,8 +1,8 @@
 /** Looks up one agent in the state after the newest final block. */
-import type { ApiResult } from '../../../bridge/apiResult'
-import type { AgentAccount } from '../../../bridge/chain/lookups'
-import { agentIdOf } from '../../../core/crypto/signing'
-import { equalBytes, fromHex, toHex } from '../../../core/encoding/bytes'
+import type { ApiResult } from '#bridge/apiResult'
+import type { AgentAccount } from '#bridge/chain/lookups'
+import { agentIdOf } from '#core/crypto/signing'
+import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
 import { agentCharacter, agentView } from '../../views/agentViews'
 

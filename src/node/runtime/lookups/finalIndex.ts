@@ -2,12 +2,12 @@
  * An in-memory index from transaction id to final block. It covers consecutive blocks up to the
  * newest final one, and grows backwards from the stored blocks when a look-up needs older ones.
  */
-import type { FinalTransaction } from '../../../bridge/chain/lookups'
-import type { BlockEntry, BlockTree } from '../../../core/chain/blockTree'
-import { toHex } from '../../../core/encoding/bytes'
-import { decode } from '../../../core/encoding/codec'
-import { Block } from '../../../core/schema'
-import type { Transaction } from '../../../core/schema'
+import type { FinalTransaction } from '#bridge/chain/lookups'
+import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
+import { toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { Block } from '#core/schema'
+import type { Transaction } from '#core/schema'
 import type { NodeStore } from '../../ports'
 import { idOf } from '../../transactions/journal'
 

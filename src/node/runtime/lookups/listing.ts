@@ -2,10 +2,10 @@
  * Paginated lists of a node's peers, agents, alliances, pending transactions and memes, for
  * scripts.
  */
-import type { ApiResult } from '../../../bridge/apiResult'
-import type { ListName, ListPage } from '../../../bridge/views/lists'
-import type { NodeSlices } from '../../../bridge/views/update'
-import { fromHex } from '../../../core/encoding/bytes'
+import type { ApiResult } from '#bridge/apiResult'
+import type { ListName, ListPage } from '#bridge/views/lists'
+import type { NodeSlices } from '#bridge/views/update'
+import { fromHex } from '#core/encoding/bytes'
 import type { NodeCore } from '../../full/nodeCore'
 import { idOf } from '../../transactions/journal'
 import type { SocialQueries } from '../social/socialQueries'

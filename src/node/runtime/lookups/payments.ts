@@ -1,13 +1,13 @@
 /** Finds the payments to an account in final blocks, for both kinds of node. */
-import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
-import type { Payment, PaymentPage } from '../../../bridge/chain/lookups'
-import { blockHash } from '../../../core/crypto/signing'
-import { toHex } from '../../../core/encoding/bytes'
-import { decode } from '../../../core/encoding/codec'
-import { GenerationMap } from '../../../core/generationMap'
-import { SocialPayload } from '../../../core/schema'
-import type { Block, Transaction } from '../../../core/schema'
-import { transferPayloadOf, TX_SOCIAL } from '../../../core/transactions/dispatcher'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { Payment, PaymentPage } from '#bridge/chain/lookups'
+import { blockHash } from '#core/crypto/signing'
+import { toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { GenerationMap } from '#core/generationMap'
+import { SocialPayload } from '#core/schema'
+import type { Block, Transaction } from '#core/schema'
+import { transferPayloadOf, TX_SOCIAL } from '#core/transactions/dispatcher'
 import { idOf } from '../../transactions/journal'
 
 /**

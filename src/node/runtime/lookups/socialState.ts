@@ -1,10 +1,10 @@
 /** Describes the state's records of trust and disputes, for both kinds of node. */
-import type { ConflictChoice } from '../../../bridge/social/conflicts'
-import type { AgentTrust, DisputeList } from '../../../bridge/chain/lookups'
-import { toHex } from '../../../core/encoding/bytes'
-import type { ConflictRecord, Relation } from '../../../core/schema'
-import { CHOICES } from '../../../core/state/conflicts'
-import { trustAsOf } from '../../../core/state/trust'
+import type { ConflictChoice } from '#bridge/social/conflicts'
+import type { AgentTrust, DisputeList } from '#bridge/chain/lookups'
+import { toHex } from '#core/encoding/bytes'
+import type { ConflictRecord, Relation } from '#core/schema'
+import { CHOICES } from '#core/state/conflicts'
+import { trustAsOf } from '#core/state/trust'
 import { CONFLICT_KIND_NAMES } from '../../social/conflictView'
 
 /** Returns the public key of the agent at a position in the registry. */

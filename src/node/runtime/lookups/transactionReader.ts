@@ -1,8 +1,8 @@
 /** Adds the transaction itself to the result of a look-up. */
-import type { TransactionStatus } from '../../../bridge/chain/lookups'
-import { decode } from '../../../core/encoding/codec'
-import { Block } from '../../../core/schema'
-import type { Transaction } from '../../../core/schema'
+import type { TransactionStatus } from '#bridge/chain/lookups'
+import { decode } from '#core/encoding/codec'
+import { Block } from '#core/schema'
+import type { Transaction } from '#core/schema'
 import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
 import { transactionView } from '../../views/blockDetail'

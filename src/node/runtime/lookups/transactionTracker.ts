@@ -2,10 +2,10 @@
  * Answers look-ups by transaction id. It observes the mempool and the final chain after each input
  * to the core, and changes neither.
  */
-import type { ApiResult } from '../../../bridge/apiResult'
-import type { PendingTransaction, TransactionStatus } from '../../../bridge/chain/lookups'
-import type { BlockEntry } from '../../../core/chain/blockTree'
-import type { Transaction } from '../../../core/schema'
+import type { ApiResult } from '#bridge/apiResult'
+import type { PendingTransaction, TransactionStatus } from '#bridge/chain/lookups'
+import type { BlockEntry } from '#core/chain/blockTree'
+import type { Transaction } from '#core/schema'
 import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
 import { idOf } from '../../transactions/journal'

@@ -1,5 +1,5 @@
-import type { BlockTree } from '../../../core/chain/blockTree'
-import { toHex } from '../../../core/encoding/bytes'
+import type { BlockTree } from '#core/chain/blockTree'
+import { toHex } from '#core/encoding/bytes'
 import type { Clock } from '../../clock'
 
 /** The longest wait for a body. It is about half a slot, so the peer can still ask another node. */

@@ -2,8 +2,8 @@
  * Serves ranges of final blocks, and keeps the encoded replies. Newcomers start from the genesis or
  * the newest snapshot, so a class that arrives together asks for the same few ranges.
  */
-import { messageBytes } from '../../../core/encoding/wire'
-import { MAX_BLOCK_BYTES } from '../../../core/limits'
+import { messageBytes } from '#core/encoding/wire'
+import { MAX_BLOCK_BYTES } from '#core/limits'
 import type { NodeStore } from '../../ports'
 import { serveRange } from './serveRange'
 

@@ -2,11 +2,11 @@
  * Serves ranges of final blocks from the store to peers that are catching up. Each range ends at a
  * block that has a finalisation certificate.
  */
-import { toHex } from '../../../core/encoding/bytes'
-import { decode } from '../../../core/encoding/codec'
-import { MAX_BLOCK_BYTES, MAX_RANGE_BLOCKS } from '../../../core/limits'
-import { Block, Certificate } from '../../../core/schema'
-import type { MessageOf } from '../../../core/encoding/wire'
+import { toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { MAX_BLOCK_BYTES, MAX_RANGE_BLOCKS } from '#core/limits'
+import { Block, Certificate } from '#core/schema'
+import type { MessageOf } from '#core/encoding/wire'
 import type { NodeStore, StoredBlock, StoredCertificate } from '../../ports'
 
 /** The space for blocks in one reply. It is below the size limit of the message. */

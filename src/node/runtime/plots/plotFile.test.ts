@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { equalBytes, toHex, u32le } from '../../../core/encoding/bytes'
-import { sha256, taggedHash } from '../../../core/crypto/hash'
-import { MAX_SHARES } from '../../../core/limits'
-import { bestProof, bestScore, createPlot, plotRoot, findShares } from '../../../core/families/spacetime/plot'
-import { selectLeafRange } from '../../../core/families/spacetime/sampling'
+import { equalBytes, toHex, u32le } from '#core/encoding/bytes'
+import { sha256, taggedHash } from '#core/crypto/hash'
+import { MAX_SHARES } from '#core/limits'
+import { bestProof, bestScore, createPlot, plotRoot, findShares } from '#core/families/spacetime/plot'
+import { selectLeafRange } from '#core/families/spacetime/sampling'
 import { MemoryFolder } from './memoryFolder'
 import { PlotFile } from './plotFile'
-import { PAGE_FUNCTION } from '../../../core/plots/leafFunctions'
-import { columnOf } from '../../../core/plots/challenge'
+import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
+import { columnOf } from '#core/plots/challenge'
 
 const owner = taggedHash('test-key', u32le(1))
 const seed = taggedHash('test-plot', u32le(0))

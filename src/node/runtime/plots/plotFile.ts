@@ -6,23 +6,23 @@
  * Parts are independent, and a part is complete once its root has been written after its leaves. An
  * interrupted plot therefore resumes where it stopped, and a damaged part can be regenerated alone.
  */
-import { compareBytes, equalBytes } from '../../../core/encoding/bytes'
-import { HASH_BYTES, sha256 } from '../../../core/crypto/hash'
-import { MAX_SHARES } from '../../../core/limits'
-import { plotPages } from '../../../core/plots/pages'
-import { PAGE_BYTES } from '../../../core/plots/romix'
-import { contiguousRuns } from '../../../core/families/spacetime/leafRange'
-import type { LeafRange } from '../../../core/families/spacetime/leafRange'
-import { selectLeafRange } from '../../../core/families/spacetime/sampling'
-import type { Sampling } from '../../../core/families/spacetime/sampling'
-import { scanLeavesFast } from '../../../core/plots/fastScan'
-import type { ScanResult } from '../../../core/plots/scan'
-import { merklePath, merkleTree, treeFromRoots, rootOf } from '../../../core/encoding/merkle'
-import type { MerkleTree } from '../../../core/encoding/merkle'
+import { compareBytes, equalBytes } from '#core/encoding/bytes'
+import { HASH_BYTES, sha256 } from '#core/crypto/hash'
+import { MAX_SHARES } from '#core/limits'
+import { plotPages } from '#core/plots/pages'
+import { PAGE_BYTES } from '#core/plots/romix'
+import { contiguousRuns } from '#core/families/spacetime/leafRange'
+import type { LeafRange } from '#core/families/spacetime/leafRange'
+import { selectLeafRange } from '#core/families/spacetime/sampling'
+import type { Sampling } from '#core/families/spacetime/sampling'
+import { scanLeavesFast } from '#core/plots/fastScan'
+import type { ScanResult } from '#core/plots/scan'
+import { merklePath, merkleTree, treeFromRoots, rootOf } from '#core/encoding/merkle'
+import type { MerkleTree } from '#core/encoding/merkle'
 import { ALIGNED_BYTES, PlotError } from '../../plots/plotStorage'
 import type { PlotFileHandle } from '../../plots/plotStorage'
-import { PAGE_FUNCTION, PAGE_LEAVES } from '../../../core/plots/leafFunctions'
-import { columnOf, isShare, scoreOf, leafWithTreeValue } from '../../../core/plots/challenge'
+import { PAGE_FUNCTION, PAGE_LEAVES } from '#core/plots/leafFunctions'
+import { columnOf, isShare, scoreOf, leafWithTreeValue } from '#core/plots/challenge'
 
 /** The ASCII text `QPLT`, which identifies the file in an editor. */
 const MAGIC = 0x51_50_4c_54

@@ -2,22 +2,22 @@
  * Generates, checks and scans one agent's proof-of-space plots in a dedicated thread. Work is done
  * in steps of about 0.1 s, so that a search for a proof can start promptly.
  */
-import type { PlotView } from '../../../bridge/space'
-import { compareBytes, equalBytes, cachedHex, toHex } from '../../../core/encoding/bytes'
-import { HASH_BYTES, taggedHash } from '../../../core/crypto/hash'
-import { GenerationMap } from '../../../core/generationMap'
-import type { ExternalAnswer } from '../../../core/families/spacetime/proofCache'
-import type { Sampling } from '../../../core/families/spacetime/sampling'
-import { plotPages } from '../../../core/plots/pages'
-import { scanLeavesFast } from '../../../core/plots/fastScan'
-import type { ScanResult } from '../../../core/plots/scan'
-import { assert } from '../../../core/result'
+import type { PlotView } from '#bridge/space'
+import { compareBytes, equalBytes, cachedHex, toHex } from '#core/encoding/bytes'
+import { HASH_BYTES, taggedHash } from '#core/crypto/hash'
+import { GenerationMap } from '#core/generationMap'
+import type { ExternalAnswer } from '#core/families/spacetime/proofCache'
+import type { Sampling } from '#core/families/spacetime/sampling'
+import { plotPages } from '#core/plots/pages'
+import { scanLeavesFast } from '#core/plots/fastScan'
+import type { ScanResult } from '#core/plots/scan'
+import { assert } from '#core/result'
 import { PlotError } from '../../plots/plotStorage'
 import type { PlotFileHandle, PlotFolder } from '../../plots/plotStorage'
 import { PlotFile, READ_LEAVES } from './plotFile'
 import { sortByPriority, PlotRecord } from '../../plots/plotRecord'
 import type { ShouldStop, LeafScanner, PageGenerator, PlotAnswer, PlotPlan } from './plotFile'
-import { PAGE_PARTS } from '../../../core/plots/leafFunctions'
+import { PAGE_PARTS } from '#core/plots/leafFunctions'
 
 /**
  * The plot thread's view of one file, which is `PlotView` without the fields that come from the

@@ -2,14 +2,14 @@
  * Loads memes for display. Records come from the state, and contents come from the blocks that
  * published them, which may be in memory, in storage or on a peer.
  */
-import type { ApiFailure, ApiResult } from '../../../bridge/apiResult'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../../bridge/social/memes'
-import { fromHex, fromUtf8, toHex } from '../../../core/encoding/bytes'
-import { decode } from '../../../core/encoding/codec'
-import { GenerationMap } from '../../../core/generationMap'
-import { Block } from '../../../core/schema'
-import type { MemeRecord, Transaction } from '../../../core/schema'
-import { memeAt, memePosition } from '../../../core/state/memes'
+import type { ApiFailure, ApiResult } from '#bridge/apiResult'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from '#bridge/social/memes'
+import { fromHex, fromUtf8, toHex } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { GenerationMap } from '#core/generationMap'
+import { Block } from '#core/schema'
+import type { MemeRecord, Transaction } from '#core/schema'
+import { memeAt, memePosition } from '#core/state/memes'
 import type { NodeCore } from '../../full/nodeCore'
 import type { NodeStore } from '../../ports'
 import { findInTree } from '../../queries/findBlock'

@@ -5,25 +5,19 @@
  * With this data, an imported node resumes as it would after a restart. Without it, the key must
  * abstain at those heights, which stalls a room that needs its vote.
  */
-import { fromHex, toHex } from '../../../core/encoding/bytes'
-import { decode, encode } from '../../../core/encoding/codec'
-import type { VoteRow } from '../../../core/consensus/voteGuard'
-import type { AsyncVerifier } from '../../../core/crypto/verifier'
-import { decodeAbstention } from '../../../core/consensus/abstentionRow'
-import { fail, ok } from '../../../core/result'
-import type { Result } from '../../../core/result'
-import { Block, CheckpointPayload, Transaction } from '../../../core/schema'
-import type { Genesis } from '../../../core/schema'
-import { blockHash, networkIdOf, proposalBytes, transactionBytes } from '../../../core/crypto/signing'
-import {
-  ByteListType,
-  ByteVectorType,
-  ContainerType,
-  ListCompositeType,
-  UintNumberType
-} from '../../../core/encoding/ssz'
-import { isAuthority } from '../../../core/transactions/rule'
-import { TX_CHECKPOINT } from '../../../core/transactions/dispatcher'
+import { fromHex, toHex } from '#core/encoding/bytes'
+import { decode, encode } from '#core/encoding/codec'
+import type { VoteRow } from '#core/consensus/voteGuard'
+import type { AsyncVerifier } from '#core/crypto/verifier'
+import { decodeAbstention } from '#core/consensus/abstentionRow'
+import { fail, ok } from '#core/result'
+import type { Result } from '#core/result'
+import { Block, CheckpointPayload, Transaction } from '#core/schema'
+import type { Genesis } from '#core/schema'
+import { blockHash, networkIdOf, proposalBytes, transactionBytes } from '#core/crypto/signing'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '#core/encoding/ssz'
+import { isAuthority } from '#core/transactions/rule'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { FinalPointer, NodeStore, Stored, StoredBlock } from '../../ports'
 import { subjectsOf } from '../../storage/blockSubjects'
 

@@ -8,31 +8,25 @@
  * An import trusts nothing in the file. It checks states against their roots, replays the blocks,
  * and verifies the certificate of the last block.
  */
-import { concat, equalBytes, fromHex, fromUtf8, toHex, utf8 } from '../../../core/encoding/bytes'
-import { decode, encode } from '../../../core/encoding/codec'
-import { certificateChecks, checkCertificate, inspectCertificate } from '../../../core/consensus/certificates'
-import { epochOf } from '../../../core/consensus/validatorSet'
-import { createSigner } from '../../../core/crypto/ed25519'
-import { seal, unseal } from '../../../core/crypto/seal'
-import type { AsyncVerifier } from '../../../core/crypto/verifier'
-import { decodeGenesis } from '../../../core/chain/genesis'
-import { fail, ok } from '../../../core/result'
-import type { Failure, Result } from '../../../core/result'
-import { Block, Certificate, CheckpointPayload, VOTE_FINALISE, VOTE_NOTARISE } from '../../../core/schema'
-import type { Genesis } from '../../../core/schema'
-import { blockHash, networkIdOf } from '../../../core/crypto/signing'
-import { isAuthority } from '../../../core/transactions/rule'
-import { TX_CHECKPOINT } from '../../../core/transactions/dispatcher'
-import { validatorSet } from '../../../core/state/worldState'
-import type { ValidatorSet } from '../../../core/state/worldState'
-import {
-  ByteListType,
-  ByteVectorType,
-  ContainerType,
-  ListCompositeType,
-  UintNumberType
-} from '../../../core/encoding/ssz'
-import type { ValueOf } from '../../../core/encoding/ssz'
+import { concat, equalBytes, fromHex, fromUtf8, toHex, utf8 } from '#core/encoding/bytes'
+import { decode, encode } from '#core/encoding/codec'
+import { certificateChecks, checkCertificate, inspectCertificate } from '#core/consensus/certificates'
+import { epochOf } from '#core/consensus/validatorSet'
+import { createSigner } from '#core/crypto/ed25519'
+import { seal, unseal } from '#core/crypto/seal'
+import type { AsyncVerifier } from '#core/crypto/verifier'
+import { decodeGenesis } from '#core/chain/genesis'
+import { fail, ok } from '#core/result'
+import type { Failure, Result } from '#core/result'
+import { Block, Certificate, CheckpointPayload, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
+import type { Genesis } from '#core/schema'
+import { blockHash, networkIdOf } from '#core/crypto/signing'
+import { isAuthority } from '#core/transactions/rule'
+import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
+import { validatorSet } from '#core/state/worldState'
+import type { ValidatorSet } from '#core/state/worldState'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '#core/encoding/ssz'
+import type { ValueOf } from '#core/encoding/ssz'
 import { checkInFlight, collectInFlight, NOTHING_IN_FLIGHT, restoreVotes, storedBlockOf } from './inFlight'
 import type { InFlight } from './inFlight'
 import { readKeyFile, importWatermark, writeKeyFile } from '../../storage/keyFile'

@@ -3,13 +3,13 @@
  * each rival block from the validators' opinions of both, with that one cause taken away.
  * Whatever this node does not know counts against the claim.
  */
-import type { DecisiveWin } from '../../../bridge/social/persuasion'
-import type { BlockEntry } from '../../../core/chain/blockTree'
-import { cachedHex, equalBytes } from '../../../core/encoding/bytes'
-import { evaluateBlock, NEUTRAL_FACTS, technicalScore } from '../../../core/social/blockEvaluation'
-import { decodeOpinion } from '../../../core/social/opinion'
-import { quorumWeight } from '../../../core/state/worldState'
-import { TX_MEME } from '../../../core/transactions/dispatcher'
+import type { DecisiveWin } from '#bridge/social/persuasion'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import { evaluateBlock, NEUTRAL_FACTS, technicalScore } from '#core/social/blockEvaluation'
+import { decodeOpinion } from '#core/social/opinion'
+import { quorumWeight } from '#core/state/worldState'
+import { TX_MEME } from '#core/transactions/dispatcher'
 import type { NodeCore } from '../../full/nodeCore'
 import { isBot, personalityOfRecord } from '../../queries/personality'
 import { bestMemeQuality, moodOf, relationFacts, slightAgeOf } from '../../voting/blockEvaluator'

@@ -7,11 +7,11 @@
  * weights, which are not signed and may differ from those of its declared personality. A difference
  * is therefore reported only if the declared weights reproduce the signed points exactly.
  */
-import type { Objection, Sway } from '../../../bridge/social/persuasion'
-import { evaluateBlock, NEUTRAL_FACTS, REASON_CODES, reasonName } from '../../../core/social/blockEvaluation'
-import type { EvaluationFacts, Reason } from '../../../core/social/blockEvaluation'
-import type { DecodedOpinion } from '../../../core/social/opinion'
-import type { Personality } from '../../../core/social/personalities'
+import type { Objection, Sway } from '#bridge/social/persuasion'
+import { evaluateBlock, NEUTRAL_FACTS, REASON_CODES, reasonName } from '#core/social/blockEvaluation'
+import type { EvaluationFacts, Reason } from '#core/social/blockEvaluation'
+import type { DecodedOpinion } from '#core/social/opinion'
+import type { Personality } from '#core/social/personalities'
 
 /** The step of the vote delay in `evaluateBlock`. A test checks that the two agree. */
 const POINTS_PER_SLOT = 100

@@ -2,12 +2,12 @@
  * Works out who earned what from a block. The state holds only balances, which transfers change too.
  * A test checks the result against the balances of real blocks.
  */
-import type { ChainRules } from '../../../core/chain/execute'
-import { cachedHex, equalBytes } from '../../../core/encoding/bytes'
-import type { AllianceRecord } from '../../../core/schema'
-import { rewardWeightsOf } from '../../../core/state/miningPool'
-import { activeAlliances } from '../../../core/state/trust'
-import { TX_INVITE, TX_REGISTER } from '../../../core/transactions/dispatcher'
+import type { ChainRules } from '#core/chain/execute'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import type { AllianceRecord } from '#core/schema'
+import { rewardWeightsOf } from '#core/state/miningPool'
+import { activeAlliances } from '#core/state/trust'
+import { TX_INVITE, TX_REGISTER } from '#core/transactions/dispatcher'
 import { replay } from './influenceSteps'
 import type { ExecutedBlock } from './influenceSteps'
 

@@ -2,19 +2,19 @@
  * Explains how a block changed one agent's influence. It applies the block's transactions again and
  * measures the agent after each, so the steps follow the chain's own rules and add up exactly.
  */
-import type { AllianceEffectView, InfluenceCause } from '../../../bridge/social/standings'
-import { transactionRules } from '../../../core/chain/execute'
-import type { ChainRules } from '../../../core/chain/execute'
-import { cachedHex, equalBytes } from '../../../core/encoding/bytes'
-import { decode } from '../../../core/encoding/codec'
-import { ALLIANCE_EXPIRED, ReactPayload, SocialPayload } from '../../../core/schema'
-import type { AllianceRecord, Header, Transaction } from '../../../core/schema'
-import { breakAlliance } from '../../../core/state/alliances'
-import { beginBlock } from '../../../core/state/blockStart'
-import { REACTIONS } from '../../../core/state/memes'
-import { activeAlliances, incomingTrust, influenceParts } from '../../../core/state/trust'
-import type { IncomingTrust, InfluenceParts } from '../../../core/state/trust'
-import type { StateReader, WorldState } from '../../../core/state/worldState'
+import type { AllianceEffectView, InfluenceCause } from '#bridge/social/standings'
+import { transactionRules } from '#core/chain/execute'
+import type { ChainRules } from '#core/chain/execute'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import { decode } from '#core/encoding/codec'
+import { ALLIANCE_EXPIRED, ReactPayload, SocialPayload } from '#core/schema'
+import type { AllianceRecord, Header, Transaction } from '#core/schema'
+import { breakAlliance } from '#core/state/alliances'
+import { beginBlock } from '#core/state/blockStart'
+import { REACTIONS } from '#core/state/memes'
+import { activeAlliances, incomingTrust, influenceParts } from '#core/state/trust'
+import type { IncomingTrust, InfluenceParts } from '#core/state/trust'
+import type { StateReader, WorldState } from '#core/state/worldState'
 import {
   TX_ALLIANCE_BREAK,
   TX_ALLIANCE_SIGN,
@@ -25,8 +25,8 @@ import {
   TX_SOCIAL,
   TX_TRANSFER,
   TX_VOTE_EVIDENCE
-} from '../../../core/transactions/dispatcher'
-import { SOCIAL_OFFER, SOCIAL_SUPPORT } from '../../../core/transactions/social'
+} from '#core/transactions/dispatcher'
+import { SOCIAL_OFFER, SOCIAL_SUPPORT } from '#core/transactions/social'
 
 /** A final block with the states before and after it. */
 export interface ExecutedBlock {

@@ -2,14 +2,14 @@
  * Follows the final chain and keeps the recent history that the standings show. Nothing is stored:
  * after a restart, the history begins with the blocks that the node replayed from its snapshot.
  */
-import type { StandingsView } from '../../../bridge/social/standings'
-import type { BlockEntry } from '../../../core/chain/blockTree'
-import { memberPredicate } from '../../../core/consensus/committee'
-import { cachedHex, equalBytes } from '../../../core/encoding/bytes'
-import { expectedAgents } from '../../../core/state/attendance'
-import { activeAlliances, cachedRelationsOf, influenceParts, trustAsOf } from '../../../core/state/trust'
-import type { InfluenceParts } from '../../../core/state/trust'
-import type { WorldState } from '../../../core/state/worldState'
+import type { StandingsView } from '#bridge/social/standings'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { memberPredicate } from '#core/consensus/committee'
+import { cachedHex, equalBytes } from '#core/encoding/bytes'
+import { expectedAgents } from '#core/state/attendance'
+import { activeAlliances, cachedRelationsOf, influenceParts, trustAsOf } from '#core/state/trust'
+import type { InfluenceParts } from '#core/state/trust'
+import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '../../full/nodeCore'
 import { AllianceRecords } from './allianceRecords'
 import { blockEarnings } from './blockEarnings'

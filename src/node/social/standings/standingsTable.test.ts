@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { InfluenceParts } from '../../../core/state/trust'
+import type { InfluenceParts } from '#core/state/trust'
 import { leadersOf, standingRows } from './standingsTable'
 
 it('lists the leaders of a hall, and the own agent with its rank among all members', () => {

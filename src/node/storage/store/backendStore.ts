@@ -2,8 +2,8 @@
  * Implements NodeStore on top of any transactional storage backend, so that every backend reads and
  * writes the same data.
  */
-import { KEY_IN_USE } from '../../../core/consensus/voteGuard'
-import type { VoteOutcome, VoteRow } from '../../../core/consensus/voteGuard'
+import { KEY_IN_USE } from '#core/consensus/voteGuard'
+import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import { EMPTY_BATCH } from '../../ports'
 import type {
   CommitBatch,

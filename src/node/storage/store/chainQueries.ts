@@ -1,7 +1,7 @@
 /**
  * Store steps that load the chain at start-up, write the genesis and read final blocks for peers.
  */
-import { equalBytes } from '../../../core/encoding/bytes'
+import { equalBytes } from '#core/encoding/bytes'
 import { StoreError } from '../../ports'
 import type { HeaderSelection, Stored, StoredBlock, StoredChain } from '../../ports'
 import { newestSnapshot } from './snapshots'

@@ -2,7 +2,7 @@
  * Gives a store handle access to its key, which is either unencrypted or has been unlocked once for
  * this handle. Encryption and decryption happen outside the store.
  */
-import { equalBytes } from '../../../core/encoding/bytes'
+import { equalBytes } from '#core/encoding/bytes'
 import { StoreError } from '../../ports'
 import type { Identity, SealedKey } from '../../ports'
 import type { StoredKey } from './records'

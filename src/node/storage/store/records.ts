@@ -1,5 +1,5 @@
 /** Defines the records that a node stores, on any backend, and the checks that validate them. */
-import type { VoteRow } from '../../../core/consensus/voteGuard'
+import type { VoteRow } from '#core/consensus/voteGuard'
 import { CERTIFICATE_KINDS, StoreError } from '../../ports'
 import type {
   FinalPointer,

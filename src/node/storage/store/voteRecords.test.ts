@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { abstentionToRow } from '../../../core/consensus/abstention'
+import { abstentionToRow } from '#core/consensus/abstention'
 import { closeUpTo, castVote } from './voteRecords'
 import { MemoryTables } from './memoryTables'
 import { Transaction } from './transaction'

@@ -2,9 +2,9 @@
  * Stores the records of what a node has signed, and tracks which heights are closed to further
  * votes (R5, R6).
  */
-import { equalBytes } from '../../../core/encoding/bytes'
-import { admitVote } from '../../../core/consensus/voteGuard'
-import type { VoteOutcome, VoteRow } from '../../../core/consensus/voteGuard'
+import { equalBytes } from '#core/encoding/bytes'
+import { admitVote } from '#core/consensus/voteGuard'
+import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type { Identity, SigningWatermark, SealedKey, StoredBlock, StoredCertificate } from '../../ports'
 import type { KeyAccess } from './keyAccess'
 import type { LoadedWatermark } from './watermarkStore'

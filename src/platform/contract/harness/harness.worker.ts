@@ -1,6 +1,6 @@
 import { createBrowserNetwork } from '../../browser/createBrowserNetwork'
-import { publicKeyOf } from '../../../core/crypto/ed25519'
-import type { Network } from '../../../node/ports'
+import { publicKeyOf } from '#core/crypto/ed25519'
+import type { Network } from '#node/ports'
 
 export interface HarnessOptions {
   networkId: string

@@ -1,5 +1,5 @@
 import type { MessageStream } from '@libp2p/interface'
-import { concat } from '../../../core/encoding/bytes'
+import { concat } from '#core/encoding/bytes'
 import { afterThisTask } from '../afterThisTask'
 
 /** The most bytes that wait on one connection. Above this, the cost of a write lies in its bytes. */

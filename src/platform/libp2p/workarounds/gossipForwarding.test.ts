@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { TopicValidatorResult } from '@libp2p/gossipsub'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '../../../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { startBareNode } from '../../contract/harness/connectedStream'
 import { MIN_SHARING_STREAMS } from '../batchEncoder'
 import type { NodeParts } from '../createNode'

@@ -1,7 +1,7 @@
 import type { GossipSub, Message } from '@libp2p/gossipsub'
 import { RPC } from '@libp2p/gossipsub/message'
-import { concat } from '../../../core/encoding/bytes'
-import type { PeerId } from '../../../node/ports'
+import { concat } from '#core/encoding/bytes'
+import type { PeerId } from '#node/ports'
 import { MIN_SHARING_STREAMS } from '../batchEncoder'
 import { SCORE_THRESHOLDS } from '../gossip'
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { expect, it, vi } from 'vitest'
-import { scaledTimeout } from '../../../../scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { connectStream } from '../../contract/harness/connectedStream'
 import { readFrames, writeFrame } from '../frames'
 import { MIN_WINDOW_UPDATE_BYTES } from './windowUpdates'

@@ -2,7 +2,7 @@
  * Malicious or accidentally harmful scripts, with the outcomes allowed for each. quickjs.test.ts
  * runs them in Node; e2e/agent.spec.ts runs its own list in a real browser.
  */
-import type { ScriptFailure } from '../../../agent/script/view'
+import type { ScriptFailure } from '#agent/script/view'
 
 export interface HostileScript {
   name: string

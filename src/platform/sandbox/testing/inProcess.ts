@@ -1,5 +1,5 @@
 /** Runs trusted scripts without a worker, and so without the time limit. */
-import type { ScriptRunner } from '../../../node/ports'
+import type { ScriptRunner } from '#node/ports'
 import { openSandbox } from '../quickjs'
 
 export async function openScriptsInProcess(): Promise<ScriptRunner> {

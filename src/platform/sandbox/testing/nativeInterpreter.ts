@@ -3,8 +3,8 @@
  * same results. It has no limits and no isolation, so it is only for the project's own files.
  */
 import { runInThisContext } from 'node:vm'
-import { moduleFunctionOf } from '../../../workbench/module'
-import type { GuestCall, Interpreter } from '../../../workbench/protocol'
+import { moduleFunctionOf } from '#workbench/module'
+import type { GuestCall, Interpreter } from '#workbench/protocol'
 
 export const nativeInterpreter = (): Interpreter => ({
   load(guest, scripts) {

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { AgentProgram } from '../../../../agent/config/config'
-  import type { PresetName } from '../../../../agent/config/presets'
+  import type { AgentProgram } from '#agent/config/config'
+  import type { PresetName } from '#agent/config/presets'
   import {
     contestProgress,
     DEFAULT_CONTEST,
@@ -10,16 +10,16 @@
     presetEntrant,
     replayCommand,
     type Entrant
-  } from '../../../../bridge/contest/contest'
-  import { describeProblem, readEntrants } from '../../../../bridge/contest/contestEntrants'
-  import { contestTable, rankEntrants } from '../../../../bridge/contest/contestRanking'
-  import { toCsv } from '../../../../bridge/text/csv'
-  import { contestText as text } from '../../../i18n/agent/contest'
-  import { useApp } from '../../../shell/appContext'
-  import Bar from '../../../ui/Bar.svelte'
-  import CopyButton from '../../../ui/CopyButton.svelte'
-  import { pickedFiles } from '../../../ui/pickedFiles'
-  import { saveFile } from '../../../ui/saveFile'
+  } from '#bridge/contest/contest'
+  import { describeProblem, readEntrants } from '#bridge/contest/contestEntrants'
+  import { contestTable, rankEntrants } from '#bridge/contest/contestRanking'
+  import { toCsv } from '#bridge/text/csv'
+  import { contestText as text } from '#app/i18n/agent/contest'
+  import { useApp } from '#app/shell/appContext'
+  import Bar from '#app/ui/Bar.svelte'
+  import CopyButton from '#app/ui/CopyButton.svelte'
+  import { pickedFiles } from '#app/ui/pickedFiles'
+  import { saveFile } from '#app/ui/saveFile'
   import { agentResults } from '../agentResults.svelte'
   import ContestChart from './ContestChart.svelte'
   import ContestVerdict from './ContestVerdict.svelte'

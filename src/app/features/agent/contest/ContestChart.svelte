@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { formatEstimate, hasClearLead, MIN_SEEDS_FOR_MARGIN } from '../../../../bridge/contest/contestRanking'
-  import type { Measure, Standing } from '../../../../bridge/contest/contestRanking'
-  import { contestText as text } from '../../../i18n/agent/contest'
+  import { formatEstimate, hasClearLead, MIN_SEEDS_FOR_MARGIN } from '#bridge/contest/contestRanking'
+  import type { Measure, Standing } from '#bridge/contest/contestRanking'
+  import { contestText as text } from '#app/i18n/agent/contest'
 
   /** The ranking as a table. Each cell plots every room as a dot, and the mean with its interval. */
   let { standings }: { standings: readonly Standing[] } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { AgentProgram } from '../../../../agent/config/config'
-  import { differenceOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '../../../../bridge/contest/contestRanking'
-  import { contestText as text } from '../../../i18n/agent/contest'
+  import type { AgentProgram } from '#agent/config/config'
+  import { differenceOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '#bridge/contest/contestRanking'
+  import { contestText as text } from '#app/i18n/agent/contest'
   import { agentResults } from '../agentResults.svelte'
   import { isSameProgram } from './contestRun.svelte'
 

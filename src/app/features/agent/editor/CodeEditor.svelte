@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { agentText } from '../../../i18n/agent/agent'
+  import { agentText } from '#app/i18n/agent/agent'
   import type { EditorProblem } from '../agentEditor.svelte'
   import type { ObjectHelp } from './memberCompletion'
 

@@ -32,8 +32,8 @@
     lineNumbers
   } from '@codemirror/view'
   import { tags } from '@lezer/highlight'
-  import { INVISIBLE } from '../../../../bridge/workbench/workbenchText'
-  import { codeEditorText } from '../../../i18n/agent/codeEditor'
+  import { INVISIBLE } from '#bridge/workbench/workbenchText'
+  import { codeEditorText } from '#app/i18n/agent/codeEditor'
   import type { EditorProblem } from '../agentEditor.svelte'
   import { memberCompletion, type ObjectHelp } from './memberCompletion'
   import SearchBar from './SearchBar.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { CONFIG_KEYS, configKeyPath, type ConfigKey, type Effect } from '../../../../agent/config/schema'
-  import { agentText } from '../../../i18n/agent/agent'
+  import { CONFIG_KEYS, configKeyPath, type ConfigKey, type Effect } from '#agent/config/schema'
+  import { agentText } from '#app/i18n/agent/agent'
   import type { AgentEditor } from '../agentEditor.svelte'
   import FormField from './FormField.svelte'
 

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { configKeyPath, type ConfigKey, type Effect } from '../../../../agent/config/schema'
-  import { capitalise } from '../../../../agent/config/toml'
-  import { agentText } from '../../../i18n/agent/agent'
+  import { configKeyPath, type ConfigKey, type Effect } from '#agent/config/schema'
+  import { capitalise } from '#agent/config/toml'
+  import { agentText } from '#app/i18n/agent/agent'
   import type { AgentEditor } from '../agentEditor.svelte'
-  import NumberInput from '../../../ui/NumberInput.svelte'
-  import { SHARE, type NumberRule } from '../../../ui/parseNumber'
+  import NumberInput from '#app/ui/NumberInput.svelte'
+  import { SHARE, type NumberRule } from '#app/ui/parseNumber'
   import PersonalityField from './PersonalityField.svelte'
 
   /**

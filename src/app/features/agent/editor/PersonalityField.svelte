@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { ConfigKey } from '../../../../agent/config/schema'
-  import { capitalise } from '../../../../agent/config/toml'
-  import { PERSONALITY_TYPES, personalityOf, type Personality } from '../../../../core/social/personalities'
-  import { agentText } from '../../../i18n/agent/agent'
-  import NumberInput from '../../../ui/NumberInput.svelte'
-  import { SHARE } from '../../../ui/parseNumber'
+  import type { ConfigKey } from '#agent/config/schema'
+  import { capitalise } from '#agent/config/toml'
+  import { PERSONALITY_TYPES, personalityOf, type Personality } from '#core/social/personalities'
+  import { agentText } from '#app/i18n/agent/agent'
+  import NumberInput from '#app/ui/NumberInput.svelte'
+  import { SHARE } from '#app/ui/parseNumber'
   import type { AgentEditor } from '../agentEditor.svelte'
 
   /**

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { EXAMPLES, type ExampleName } from '../../../../agent/config/presets'
-  import { agentText } from '../../../i18n/agent/agent'
+  import { EXAMPLES, type ExampleName } from '#agent/config/presets'
+  import { agentText } from '#app/i18n/agent/agent'
   import type { EditorProblem, AgentEditor } from '../agentEditor.svelte'
   import CodeEditor from './CodeEditor.svelte'
-  import Disclosure from '../../../ui/Disclosure.svelte'
+  import Disclosure from '#app/ui/Disclosure.svelte'
 
   /**
    * The script tab of the agent editor, with a switch that enables the script, example scripts, the

@@ -2,7 +2,7 @@
   import * as search from '@codemirror/search'
   import type { EditorState } from '@codemirror/state'
   import { runScopeHandlers, type EditorView } from '@codemirror/view'
-  import { codeEditorText as text } from '../../../i18n/agent/codeEditor'
+  import { codeEditorText as text } from '#app/i18n/agent/codeEditor'
 
   /** Finds and replaces text in an editor. `current` is the editor's latest state. */
   let { view, current, onclose }: { view: EditorView; current: EditorState; onclose: () => void } = $props()

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassAddress } from '../../../../bridge/classroom/classAddress'
-  import { addressText as t } from '../../../i18n/classroom/classAddress'
+  import type { ClassAddress } from '#bridge/classroom/classAddress'
+  import { addressText as t } from '#app/i18n/classroom/classAddress'
   import { addressWarning } from './addressWarning'
   import type { ClassClient } from '../classClient.svelte'
   import LocalLink from './LocalLink.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classText } from '../../../i18n/classroom/classroom'
+  import { classText } from '#app/i18n/classroom/classroom'
   import { resolveClassAddress } from './classAddress'
 
   /**

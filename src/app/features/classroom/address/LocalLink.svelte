@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { addressText } from '../../../i18n/classroom/classAddress'
+  import { addressText } from '#app/i18n/classroom/classAddress'
 
   /** Leads from an address that has stopped responding to the same screen on the server's loopback. */
   let { localUrl }: { localUrl: string } = $props()

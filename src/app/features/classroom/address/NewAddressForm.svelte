@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { studentText } from '../../../i18n/classroom/student'
-  import { useApp } from '../../../shell/appContext'
+  import { studentText } from '#app/i18n/classroom/student'
+  import { useApp } from '#app/shell/appContext'
   import ClassAddressForm from './ClassAddressForm.svelte'
   import { leaveThrough } from '../joining/followClass'
   import { returnUrl } from './returnUrl'

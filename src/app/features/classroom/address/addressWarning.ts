@@ -1,5 +1,5 @@
-import type { ClassAddress } from '../../../../bridge/classroom/classAddress'
-import { addressText } from '../../../i18n/classroom/classAddress'
+import type { ClassAddress } from '#bridge/classroom/classAddress'
+import { addressText } from '#app/i18n/classroom/classAddress'
 
 /** Says why students may be unable to open the address, or returns null if there is no reason. */
 export function addressWarning(advertised: ClassAddress | null): string | null {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { joinCodeOfAddress } from '../../../../core/classroom/joinCode'
+import { joinCodeOfAddress } from '#core/classroom/joinCode'
 import { resolveClassAddress, urlOfAddress } from './classAddress'
 
 const LETTERS = joinCodeOfAddress('192.168.1.5:8080')!

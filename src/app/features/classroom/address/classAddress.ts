@@ -1,5 +1,5 @@
 /** Turns a class code or an address, as typed by the user, into the URL of the class. */
-import { addressOfJoinCode } from '../../../../core/classroom/joinCode'
+import { addressOfJoinCode } from '#core/classroom/joinCode'
 
 /**
  * Why the input does not lead to a class:

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { isExampleApp, type AppSummary } from '../../../../bridge/apps/apps'
-  import type { AppCommand } from '../../../../bridge/apps/appSchemas'
-  import { t } from '../../../i18n'
-  import { appText } from '../../../i18n/room/apps'
-  import { classAppText as text } from '../../../i18n/classroom/classApps'
+  import { isExampleApp, type AppSummary } from '#bridge/apps/apps'
+  import type { AppCommand } from '#bridge/apps/appSchemas'
+  import { t } from '#app/i18n'
+  import { appText } from '#app/i18n/room/apps'
+  import { classAppText as text } from '#app/i18n/classroom/classApps'
   import { appNote } from '../../apps/appNote'
 
   interface Props {

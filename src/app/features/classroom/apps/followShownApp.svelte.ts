@@ -1,7 +1,7 @@
 import { untrack } from 'svelte'
-import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-import type { Router } from '../../../shell/router.svelte'
-import { appHref } from '../../../shell/routes'
+import type { ClassBoard } from '#bridge/classroom/classroom'
+import type { Router } from '#app/shell/router.svelte.js'
+import { appHref } from '#app/shell/routes'
 
 export const isAppOpen = ({ route }: Router, id: string | undefined): boolean =>
   route.screen === 'apps' && route.id === id

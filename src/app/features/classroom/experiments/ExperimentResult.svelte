@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard, ClassQuestion, Outcome } from '../../../../bridge/classroom/classroom'
-  import { classText as c } from '../../../i18n/classroom/classroom'
+  import type { ClassBoard, ClassQuestion, Outcome } from '#bridge/classroom/classroom'
+  import { classText as c } from '#app/i18n/classroom/classroom'
   import { correctAnswer } from '../boardText'
   import AnswerBars from '../questions/AnswerBars.svelte'
   import { resultFacts, voteLanes } from './resultDetails'

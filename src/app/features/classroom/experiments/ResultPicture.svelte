@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import type { Outcome } from '../../../../bridge/classroom/classroom'
-  import Drawing from '../../../ui/drawing/Drawing.svelte'
-  import { wordsOf } from '../../../ui/drawing/marks'
+  import type { Outcome } from '#bridge/classroom/classroom'
+  import Drawing from '#app/ui/drawing/Drawing.svelte'
+  import { wordsOf } from '#app/ui/drawing/marks'
   import { RESULT_HEIGHT, resultDrawing } from './resultDrawing'
 
   /** The drawing of an experiment's result, or `children` if it has none. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { classText as c } from '../../../i18n/classroom/classroom'
-import { outlineText } from '../../../i18n/course/outline'
+import { classText as c } from '#app/i18n/classroom/classroom'
+import { outlineText } from '#app/i18n/course/outline'
 import { headline, resultText } from '../boardText'
 import { resultFacts, voteLanes } from './resultDetails'
 

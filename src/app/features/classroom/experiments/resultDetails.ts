@@ -1,7 +1,7 @@
 /** Derives the bars and the facts under "What happened" from an experiment's outcome. */
-import type { Outcome } from '../../../../bridge/classroom/classroom'
-import { classText as c } from '../../../i18n/classroom/classroom'
-import { hallText } from '../../../i18n/classroom/hall'
+import type { Outcome } from '#bridge/classroom/classroom'
+import { classText as c } from '#app/i18n/classroom/classroom'
+import { hallText } from '#app/i18n/classroom/hall'
 
 interface Lane {
   label: string

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { wordsOf } from '../../../ui/drawing/marks'
+import { wordsOf } from '#app/ui/drawing/marks'
 import { resultDrawing } from './resultDrawing'
 
 const MAYA = { name: 'Maya', face: 1 }

@@ -1,10 +1,10 @@
 /** Draws what an experiment has shown, with the same figures as the lesson on that subject. */
-import type { Outcome } from '../../../../bridge/classroom/classroom'
-import { abbreviate } from '../../../../core/text/graphemes'
-import { classText as c } from '../../../i18n/classroom/classroom'
-import { drawingText } from '../../../i18n/ui/drawings'
-import { avatarAt } from '../../../ui/avatars/avatars'
-import type { Avatar } from '../../../ui/avatars/avatars'
+import type { Outcome } from '#bridge/classroom/classroom'
+import { abbreviate } from '#core/text/graphemes'
+import { classText as c } from '#app/i18n/classroom/classroom'
+import { drawingText } from '#app/i18n/ui/drawings'
+import { avatarAt } from '#app/ui/avatars/avatars'
+import type { Avatar } from '#app/ui/avatars/avatars'
 import {
   block,
   cross,
@@ -16,10 +16,10 @@ import {
   tag,
   tear,
   tinted
-} from '../../../ui/drawing/figures'
-import type { Member, SignedMessage } from '../../../ui/drawing/figures'
-import { arrow, box, COLOUR, disc, face, label, line, MIDDLE, placeInGrid } from '../../../ui/drawing/marks'
-import type { Marks, Point, Size } from '../../../ui/drawing/marks'
+} from '#app/ui/drawing/figures'
+import type { Member, SignedMessage } from '#app/ui/drawing/figures'
+import { arrow, box, COLOUR, disc, face, label, line, MIDDLE, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 
 /** A projector is wide, so these drawings are lower than a lesson's. */
 export const RESULT_HEIGHT = 192

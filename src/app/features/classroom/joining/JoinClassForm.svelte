@@ -6,11 +6,11 @@
 </script>
 
 <script lang="ts">
-  import { useApp } from '../../../shell/appContext'
-  import { t } from '../../../i18n'
-  import { studentText as s } from '../../../i18n/classroom/student'
-  import { hallText } from '../../../i18n/classroom/hall'
-  import { headcountOf } from '../../../../core/classroom/hall'
+  import { useApp } from '#app/shell/appContext'
+  import { t } from '#app/i18n'
+  import { studentText as s } from '#app/i18n/classroom/student'
+  import { hallText } from '#app/i18n/classroom/hall'
+  import { headcountOf } from '#core/classroom/hall'
   import { findClass } from './findClass'
   import NameForm from './NameForm.svelte'
   import ReturnChoice from './ReturnChoice.svelte'
@@ -20,10 +20,10 @@
   import { openClass } from '../openClass.svelte'
   import { rememberDiscoveredClass, announceName } from '../student/studentClient.svelte'
   import { nameToRegister } from './studentName'
-  import { checkDisplayName } from '../../../../core/text/displayName'
-  import { rememberDisplayName } from '../../../session/displayName'
-  import { allowAwakeVideoOnTap } from '../../../ui/awakeVideo'
-  import { onChainNote } from '../../../ui/nameFeedback'
+  import { checkDisplayName } from '#core/text/displayName'
+  import { rememberDisplayName } from '#app/session/displayName'
+  import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
+  import { onChainNote } from '#app/ui/nameFeedback'
 
   /**
    * The form for joining while a class is running. It asks for the name that the class will see,
@@ -68,7 +68,7 @@
     if (board) rememberNamedRoom(board.networkId)
     if (board && !board.isOver) void session.tab.enterClass(board.networkId)
     // Load the code that connects to the class while the node is starting.
-    void import('../../../shell/Notices.svelte').catch(() => undefined)
+    void import('#app/shell/Notices.svelte').catch(() => undefined)
     const taken = board?.pupils.flatMap(student => (student === claimed ? [] : student.name)) ?? []
     const displayName = nameToRegister(wanted, taken)
     const replaces = claimed?.publicKey

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import { headcountOf } from '../../../../core/classroom/hall'
-  import { hallText } from '../../../i18n/classroom/hall'
-  import { studentText as s } from '../../../i18n/classroom/student'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
-  import { avatarAt } from '../../../ui/avatars/avatars'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { headcountOf } from '#core/classroom/hall'
+  import { hallText } from '#app/i18n/classroom/hall'
+  import { studentText as s } from '#app/i18n/classroom/student'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
+  import { avatarAt } from '#app/ui/avatars/avatars'
   import JoinPanel from '../../room/JoinPanel.svelte'
 
   /** The first screen while a class is running: the join form and the nodes that are already in. */

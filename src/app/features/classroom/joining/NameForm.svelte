@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { checkDisplayName } from '../../../../core/text/displayName'
-  import { studentText as s } from '../../../i18n/classroom/student'
-  import { nameProblem } from '../../../ui/nameFeedback'
-  import NameInput from '../../../ui/NameInput.svelte'
+  import { checkDisplayName } from '#core/text/displayName'
+  import { studentText as s } from '#app/i18n/classroom/student'
+  import { nameProblem } from '#app/ui/nameFeedback'
+  import NameInput from '#app/ui/NameInput.svelte'
 
   /**
    * Asks for a student's name. `onsubmit` receives a valid name and resolves to the reason why it

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import { studentText as s } from '../../../i18n/classroom/student'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { studentText as s } from '#app/i18n/classroom/student'
   import { findClass } from './findClass'
   import { rememberNamedRoom } from './namedRoom'
   import NameForm from './NameForm.svelte'

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { ClassStudent } from '../../../../bridge/classroom/classroom'
-  import { useApp } from '../../../shell/appContext'
-  import { volunteerText as v } from '../../../i18n/classroom/volunteer'
-  import { rememberDisplayName } from '../../../session/displayName'
-  import { eraseAgent } from '../../../session/node/replaceNode'
+  import type { ClassStudent } from '#bridge/classroom/classroom'
+  import { useApp } from '#app/shell/appContext'
+  import { volunteerText as v } from '#app/i18n/classroom/volunteer'
+  import { rememberDisplayName } from '#app/session/displayName'
+  import { eraseAgent } from '#app/session/node/replaceNode'
   import type { StudentClient } from '../student/studentClient.svelte'
 
   /** Replaces a student's penalised agent with a new one that keeps the student's name, place and answers. */

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { ClassStudent } from '../../../../bridge/classroom/classroom'
-  import { studentText } from '../../../i18n/classroom/student'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
-  import { avatarAt } from '../../../ui/avatars/avatars'
+  import type { ClassStudent } from '#bridge/classroom/classroom'
+  import { studentText } from '#app/i18n/classroom/student'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
+  import { avatarAt } from '#app/ui/avatars/avatars'
   import { claimedPlace, isUndecided, namesakes } from './returningStudent'
   import type { PlaceChoice } from './returningStudent'
 

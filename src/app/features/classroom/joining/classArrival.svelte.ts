@@ -1,7 +1,7 @@
 /** Opens the page on the join form of a running class, without the front page and its simulator. */
 import { untrack } from 'svelte'
-import { parseRoute } from '../../../shell/routes'
-import type { Session } from '../../../session/session.svelte'
+import { parseRoute } from '#app/shell/routes'
+import type { Session } from '#app/session/session.svelte.js'
 import { findClass } from './findClass'
 import { openClass } from '../openClass.svelte'
 // Importing the screen here loads it together with the request's code.

@@ -1,7 +1,7 @@
 /** Asks the host of this page whether a class is running. */
-import type { ClassUpdate } from '../../../../bridge/classroom/classroom'
-import { checkDisplayName } from '../../../../core/text/displayName'
-import { declaredServer } from '../../../session/declaredServer'
+import type { ClassUpdate } from '#bridge/classroom/classroom'
+import { checkDisplayName } from '#core/text/displayName'
+import { declaredServer } from '#app/session/declaredServer'
 import { askClass } from '../classTransport'
 
 /** A phone's node waits for this request before it starts, so the timeout is short. */

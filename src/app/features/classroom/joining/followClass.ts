@@ -1,5 +1,5 @@
-import { relayAddressAt, serverFolder } from '../../../../bridge/serverUrl'
-import type { TabNode } from '../../../session/node/tabNode.svelte'
+import { relayAddressAt, serverFolder } from '#bridge/serverUrl'
+import type { TabNode } from '#app/session/node/tabNode.svelte.js'
 
 /**
  * Connects this tab's node to its server at a new address, where it says goodbye. The server's peer

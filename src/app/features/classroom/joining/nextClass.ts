@@ -1,7 +1,7 @@
 /** Takes a student from one class into the next, which the server has opened in a new room. */
-import type { Status } from '../../../../bridge/views/status'
-import { displayNameOf, rememberDisplayName } from '../../../session/displayName'
-import type { Session } from '../../../session/session.svelte'
+import type { Status } from '#bridge/views/status'
+import { displayNameOf, rememberDisplayName } from '#app/session/displayName'
+import type { Session } from '#app/session/session.svelte.js'
 import { findClass } from './findClass'
 import { rememberNamedRoom } from './namedRoom'
 import { openClass } from '../openClass.svelte'

@@ -1,6 +1,6 @@
 /** Remembers the place in the class that this tab asks for with its new key, until the class has replied. */
-import type { Hex } from '../../../../bridge/hex'
-import { browserStorage, loadFields, saveJson } from '../../../session/browserStorage'
+import type { Hex } from '#bridge/hex'
+import { browserStorage, loadFields, saveJson } from '#app/session/browserStorage'
 
 const STORAGE_KEY = 'quorumble.class.claim'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ClassStudent } from '../../../../bridge/classroom/classroom'
+import type { ClassStudent } from '#bridge/classroom/classroom'
 import { claimedPlace, isUndecided } from './returningStudent'
 import type { PlaceChoice } from './returningStudent'
 

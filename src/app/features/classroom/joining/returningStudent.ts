@@ -1,7 +1,7 @@
 /** Finds a returning student on the class list by the name that they type. */
-import type { ClassStudent } from '../../../../bridge/classroom/classroom'
-import type { Hex } from '../../../../bridge/hex'
-import { namesakeKey, namesakeKeysOf } from '../../../../core/classroom/uniqueName'
+import type { ClassStudent } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import { namesakeKey, namesakeKeysOf } from '#core/classroom/uniqueName'
 
 /** The entry that the student says is theirs, `new` for none, or null if they have not chosen. */
 export type PlaceChoice = Hex | 'new' | null

@@ -1,5 +1,5 @@
-import { UniqueNames } from '../../../../core/classroom/uniqueName'
-import { checkDisplayName } from '../../../../core/text/displayName'
+import { UniqueNames } from '#core/classroom/uniqueName'
+import { checkDisplayName } from '#core/text/displayName'
 
 /**
  * Appends a number if the name is taken, so that a second Anna becomes "Anna 2". A name that has no

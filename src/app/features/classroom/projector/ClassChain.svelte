@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { ClassBlock, ClassBoard } from '../../../../bridge/classroom/classroom'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
-  import { classText as c } from '../../../i18n/classroom/classroom'
-  import { avatarAt } from '../../../ui/avatars/avatars'
+  import type { ClassBlock, ClassBoard } from '#bridge/classroom/classroom'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
+  import { classText as c } from '#app/i18n/classroom/classroom'
+  import { avatarAt } from '#app/ui/avatars/avatars'
   import FittedName from './FittedName.svelte'
 
   /**

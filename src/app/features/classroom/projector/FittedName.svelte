@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { graphemes } from '../../../../core/text/graphemes'
+  import { graphemes } from '#core/text/graphemes'
 
   /**
    * A name that fits the width of its container. A long name gets smaller type, then a second line

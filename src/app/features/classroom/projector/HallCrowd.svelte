@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import { headcountOf } from '../../../../core/classroom/hall'
-  import { hallText } from '../../../i18n/classroom/hall'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
-  import { avatarAt } from '../../../ui/avatars/avatars'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { headcountOf } from '#core/classroom/hall'
+  import { hallText } from '#app/i18n/classroom/hall'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
+  import { avatarAt } from '#app/ui/avatars/avatars'
   import { eyesOf } from '../boardText'
   import { crowdLayout } from './hallLayout'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import { classText as c } from '../../../i18n/classroom/classroom'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { classText as c } from '#app/i18n/classroom/classroom'
   import ClassChain from './ClassChain.svelte'
 
   /** Shows the newest blocks of the host's node, and the votes that it has verified for one. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ClassBoard, PartitionSide } from '../../../../bridge/classroom/classroom'
-  import { classAppText } from '../../../i18n/classroom/classApps'
-  import { classText as c } from '../../../i18n/classroom/classroom'
+  import type { ClassBoard, PartitionSide } from '#bridge/classroom/classroom'
+  import { classAppText } from '#app/i18n/classroom/classApps'
+  import { classText as c } from '#app/i18n/classroom/classroom'
   import { isQuorumAsleep } from '../boardText'
   import ClassChain from './ClassChain.svelte'
   import StudentGrid from './StudentGrid.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassBoard, ClassQuestion } from '../../../../bridge/classroom/classroom'
+  import type { ClassBoard, ClassQuestion } from '#bridge/classroom/classroom'
   import { answeredText } from '../boardText'
   import { letterOf } from '../questions/letterOf'
 

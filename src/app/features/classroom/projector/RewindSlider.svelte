@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { notUnicodeMessage } from '../../../../bridge/text/fileText'
-  import { classText as c } from '../../../i18n/classroom/classroom'
-  import { saveFile } from '../../../ui/saveFile'
+  import { notUnicodeMessage } from '#bridge/text/fileText'
+  import { classText as c } from '#app/i18n/classroom/classroom'
+  import { saveFile } from '#app/ui/saveFile'
   import type { ClassHistory } from '../classHistory.svelte'
 
   /**

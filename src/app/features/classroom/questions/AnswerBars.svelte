@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { ClassQuestion } from '../../../../bridge/classroom/classroom'
-  import { MAX_LISTED_STUDENTS } from '../../../../core/classroom/hall'
-  import { classText as c } from '../../../i18n/classroom/classroom'
-  import { hallText } from '../../../i18n/classroom/hall'
+  import type { ClassQuestion } from '#bridge/classroom/classroom'
+  import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
+  import { classText as c } from '#app/i18n/classroom/classroom'
+  import { hallText } from '#app/i18n/classroom/hall'
   import { letterOf } from './letterOf'
 
   /**

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { OwnQuestion, PreparedList } from '../../../../bridge/classroom/classroom'
-  import { questionText as q } from '../../../i18n/classroom/questions'
+  import type { OwnQuestion, PreparedList } from '#bridge/classroom/classroom'
+  import { questionText as q } from '#app/i18n/classroom/questions'
   import type { ClassClient } from '../classClient.svelte'
   import { letterOf } from './letterOf'
   import QuestionEditor from './QuestionEditor.svelte'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { MAX_PREPARED_QUESTIONS } from '../../../../bridge/classroom/classQuestions'
-  import type { OwnQuestion } from '../../../../bridge/classroom/classroom'
-  import { questionText as q } from '../../../i18n/classroom/questions'
-  import { pickedFiles } from '../../../ui/pickedFiles'
+  import { MAX_PREPARED_QUESTIONS } from '#bridge/classroom/classQuestions'
+  import type { OwnQuestion } from '#bridge/classroom/classroom'
+  import { questionText as q } from '#app/i18n/classroom/questions'
+  import { pickedFiles } from '#app/ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte'
   import { formatQuestions, parseQuestions } from './parseQuestions'
   import { readQuestionFile } from './questionFile'

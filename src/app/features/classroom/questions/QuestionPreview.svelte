@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { OwnQuestion } from '../../../../bridge/classroom/classroom'
-  import { questionText } from '../../../i18n/classroom/questions'
+  import type { OwnQuestion } from '#bridge/classroom/classroom'
+  import { questionText } from '#app/i18n/classroom/questions'
   import { letterOf } from './letterOf'
 
   /** Shows questions as a student's phone will, but with the correct answers, so that a misreading is plain to see. */

@@ -1,10 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import {
-  MAX_OPTION_LENGTH,
-  MAX_PREPARED_QUESTIONS,
-  MAX_QUESTION_LENGTH
-} from '../../../../bridge/classroom/classQuestions'
+import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS, MAX_QUESTION_LENGTH } from '#bridge/classroom/classQuestions'
 import { formatQuestions, MAX_QUESTIONS_TEXT_LENGTH, parseQuestions } from './parseQuestions'
 
 const QUIZ = [

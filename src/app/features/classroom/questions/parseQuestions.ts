@@ -4,8 +4,8 @@ import {
   MAX_OPTIONS,
   MAX_PREPARED_QUESTIONS,
   MAX_QUESTION_LENGTH
-} from '../../../../bridge/classroom/classQuestions'
-import type { OwnQuestion } from '../../../../bridge/classroom/classroom'
+} from '#bridge/classroom/classQuestions'
+import type { OwnQuestion } from '#bridge/classroom/classroom'
 import { readAiken } from './aiken'
 import { readGift } from './gift'
 import { letterOf } from './letterOf'

@@ -1,6 +1,6 @@
 /** Reads the text of a file of questions, or says what kind of file it is instead. */
-import { decodeTextFile, documentFormatOf } from '../../../../bridge/text/fileText'
-import type { DocumentFormat } from '../../../../bridge/text/fileText'
+import { decodeTextFile, documentFormatOf } from '#bridge/text/fileText'
+import type { DocumentFormat } from '#bridge/text/fileText'
 
 /** The largest file of questions that is opened, in bytes. It holds the longest valid list in any encoding. */
 export const MAX_QUESTIONS_FILE_BYTES = 200_000

@@ -1,5 +1,5 @@
 /** What the reader of each format returns. */
-import type { OwnQuestion } from '../../../../bridge/classroom/classroom'
+import type { OwnQuestion } from '#bridge/classroom/classroom'
 
 export interface QuestionProblem {
   code:

@@ -1,8 +1,8 @@
 /** Reads questions that were copied from a spreadsheet or saved as CSV, one in each row. Cells are taken literally. */
-import { MAX_OPTIONS } from '../../../../bridge/classroom/classQuestions'
-import type { OwnQuestion } from '../../../../bridge/classroom/classroom'
-import { readTable } from '../../../../bridge/text/csvReader'
-import type { Separator } from '../../../../bridge/text/csvReader'
+import { MAX_OPTIONS } from '#bridge/classroom/classQuestions'
+import type { OwnQuestion } from '#bridge/classroom/classroom'
+import { readTable } from '#bridge/text/csvReader'
+import type { Separator } from '#bridge/text/csvReader'
 import { letterOf } from './letterOf'
 import { problem } from './reading'
 import type { QuestionProblem, Reading, ReadQuestion } from './reading'

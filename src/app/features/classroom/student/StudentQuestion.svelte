@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ClassBoard, ClassStudent } from '../../../../bridge/classroom/classroom'
-  import { useApp } from '../../../shell/appContext'
-  import { answerText as a } from '../../../i18n/classroom/answers'
+  import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+  import { useApp } from '#app/shell/appContext'
+  import { answerText as a } from '#app/i18n/classroom/answers'
   import { answeredText, headline } from '../boardText'
   import { answerFeedback } from './predictionFeedback'
   import { letterOf } from '../questions/letterOf'

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { useApp } from '../../../shell/appContext'
-  import { hallText } from '../../../i18n/classroom/hall'
-  import { roleText } from '../../../i18n/node/nodeRole'
-  import { studentText as s } from '../../../i18n/classroom/student'
+  import { useApp } from '#app/shell/appContext'
+  import { hallText } from '#app/i18n/classroom/hall'
+  import { roleText } from '#app/i18n/node/nodeRole'
+  import { studentText as s } from '#app/i18n/classroom/student'
   import type { LostTurn } from './lostTurn'
   import type { OwnVote } from './ownVote'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { Status } from '../../../../bridge/views/status'
-import { reasonOf } from '../../../../node/views/eligibilityReasons'
-import { FakeNetwork } from '../../../testing/fakeBackend'
+import type { Status } from '#bridge/views/status'
+import { reasonOf } from '#node/views/eligibilityReasons'
+import { FakeNetwork } from '#app/testing/fakeBackend'
 import { explainOwnVote } from '../../why/explainOwnVote'
 import { ownVote } from './ownVote'
 

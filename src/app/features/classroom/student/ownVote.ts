@@ -1,8 +1,8 @@
 /** Tells a student whether the device votes, and why. */
-import type { Status } from '../../../../bridge/views/status'
-import { committeeText } from '../../../i18n/node/committee'
-import { hallText } from '../../../i18n/classroom/hall'
-import { studentText } from '../../../i18n/classroom/student'
+import type { Status } from '#bridge/views/status'
+import { committeeText } from '#app/i18n/node/committee'
+import { hallText } from '#app/i18n/classroom/hall'
+import { studentText } from '#app/i18n/classroom/student'
 import { voteOutlook } from '../../live/newcomerProgress'
 import { describeTurn } from '../../room/committeeTurn'
 import { explainOwnVote } from '../../why/explainOwnVote'

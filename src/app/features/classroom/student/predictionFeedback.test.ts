@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { classText } from '../../../i18n/classroom/classroom'
-import { GLOSSARY } from '../../../i18n/learn/glossary'
+import { classText } from '#app/i18n/classroom/classroom'
+import { GLOSSARY } from '#app/i18n/learn/glossary'
 import { resultText } from '../boardText'
 import { answerFeedback, FINDING_TERMS, predictionFeedback } from './predictionFeedback'
 

@@ -1,7 +1,7 @@
 /** Tells a student how their prediction compares with an experiment's verified result. */
-import type { ClassQuestion, Finding, Outcome } from '../../../../bridge/classroom/classroom'
-import type { TermId } from '../../../i18n/learn/glossary'
-import { answerText } from '../../../i18n/classroom/answers'
+import type { ClassQuestion, Finding, Outcome } from '#bridge/classroom/classroom'
+import type { TermId } from '#app/i18n/learn/glossary'
+import { answerText } from '#app/i18n/classroom/answers'
 import { correctAnswer } from '../boardText'
 
 /** The glossary's terms that each finding's explanation uses. */

@@ -1,5 +1,5 @@
 /** Tells the class that this device has been away, so that it does not blame the missing votes on overload. */
-import { suspendsHiddenPages } from '../../../session/node/hiddenPages'
+import { suspendsHiddenPages } from '#app/session/node/hiddenPages'
 
 /** How long a return is reported. The first messages after it may be lost. */
 const REPORTED_MS = 5000

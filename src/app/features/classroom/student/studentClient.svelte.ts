@@ -11,16 +11,16 @@ import type {
   ClassScore,
   StudentMessage,
   SignedPayload
-} from '../../../../bridge/classroom/classroom'
-import type { Hex } from '../../../../bridge/hex'
-import type { Status } from '../../../../bridge/views/status'
-import type { TabNode } from '../../../session/node/tabNode.svelte'
+} from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import type { Status } from '#bridge/views/status'
+import type { TabNode } from '#app/session/node/tabNode.svelte.js'
 import { studentLink } from '../../apps/studentLink'
 import { wasJustAway } from './recentAbsence'
 import { reportedBlock } from '../../connection/serverLink.svelte'
 import { askClass, onTabClassEvent, setHasServer } from '../classTransport'
 import { getPlaceClaim, setPlaceClaim } from '../joining/placeClaim'
-import { displayNameOf } from '../../../session/displayName'
+import { displayNameOf } from '#app/session/displayName'
 
 /** How often the node's state is reported during a class. The projector lags by a second or two. */
 const REPORT_INTERVAL_MS = 1000

@@ -1,6 +1,6 @@
 import { on } from 'svelte/events'
-import { suspendsHiddenPages } from '../../../session/node/hiddenPages'
-import type { Session } from '../../../session/session.svelte'
+import { suspendsHiddenPages } from '#app/session/node/hiddenPages'
+import type { Session } from '#app/session/session.svelte.js'
 import { lostTurn } from './lostTurn'
 import type { LostTurn, TurnMoment } from './lostTurn'
 

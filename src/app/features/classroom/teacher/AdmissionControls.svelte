@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import { rosterText } from '../../../i18n/classroom/roster'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { rosterText } from '#app/i18n/classroom/roster'
   import type { SendCommand } from '../classClient.svelte'
 
   /** Lets the teacher close the class to new students and remove the entries that have no node. */

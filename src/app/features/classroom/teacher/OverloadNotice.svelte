@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import { classText as c } from '../../../i18n/classroom/classroom'
-  import { teacherText } from '../../../i18n/classroom/teacherScreen'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { classText as c } from '#app/i18n/classroom/classroom'
+  import { teacherText } from '#app/i18n/classroom/teacherScreen'
   import type { SendCommand } from '../classClient.svelte'
   import { BLOCK_INTERVALS_MS } from './blockIntervals'
 

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte'
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import type { Hex } from '../../../../bridge/hex'
-  import { isHall } from '../../../../core/classroom/hall'
-  import { weightOf } from '../../../../core/classroom/readiness'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
-  import { classText as c } from '../../../i18n/classroom/classroom'
-  import { avatarAt } from '../../../ui/avatars/avatars'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { Hex } from '#bridge/hex'
+  import { isHall } from '#core/classroom/hall'
+  import { weightOf } from '#core/classroom/readiness'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
+  import { classText as c } from '#app/i18n/classroom/classroom'
+  import { avatarAt } from '#app/ui/avatars/avatars'
   import { eyesOf } from '../boardText'
 
   /**

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard, ClassStudent } from '../../../../bridge/classroom/classroom'
-  import { rosterText } from '../../../i18n/classroom/roster'
+  import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+  import { rosterText } from '#app/i18n/classroom/roster'
   import type { SendCommand } from '../classClient.svelte'
   import { byName } from './studentRows'
 

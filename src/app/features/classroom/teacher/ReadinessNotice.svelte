@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import type { Unready } from '../../../../core/classroom/readiness'
-  import { classText as c } from '../../../i18n/classroom/classroom'
-  import { simulatedText } from '../../../i18n/classroom/simulatedStudents'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { Unready } from '#core/classroom/readiness'
+  import { classText as c } from '#app/i18n/classroom/classroom'
+  import { simulatedText } from '#app/i18n/classroom/simulatedStudents'
   import { lockedCount } from '../classStatus'
   import { simulatedProgress } from './simulatedProgress'
   import SimulatedProgress from './SimulatedProgress.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { questionText as q } from '../../../i18n/classroom/questions'
-  import { saveFile } from '../../../ui/saveFile'
+  import { questionText as q } from '#app/i18n/classroom/questions'
+  import { saveFile } from '#app/ui/saveFile'
   import type { ClassClient } from '../classClient.svelte'
-  import { toCsv } from '../../../../bridge/text/csv'
+  import { toCsv } from '#bridge/text/csv'
   import { resultsTable } from './resultsTable'
 
   /** Lets the teacher download every student's answers as a spreadsheet. */

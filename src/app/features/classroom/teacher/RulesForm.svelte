@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import { classText as c } from '../../../i18n/classroom/classroom'
-  import { FAMILIES } from '../../../i18n/room/families'
-  import { describeRules } from '../../../ui/familyText'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { classText as c } from '#app/i18n/classroom/classroom'
+  import { FAMILIES } from '#app/i18n/room/families'
+  import { describeRules } from '#app/ui/familyText'
   import { BLOCK_INTERVALS_MS } from './blockIntervals'
   import type { SendCommand } from '../classClient.svelte'
 

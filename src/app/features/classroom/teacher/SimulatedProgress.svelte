@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import { simulatedText as text } from '../../../i18n/classroom/simulatedStudents'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import { simulatedText as text } from '#app/i18n/classroom/simulatedStudents'
   import { simulatedProgress } from './simulatedProgress'
 
   /** Shows how many simulated students vote, with a progress bar while others are still joining. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import type { SimulationView } from '../../../../bridge/classroom/simulatedStudents'
-  import { simulatedText as text } from '../../../i18n/classroom/simulatedStudents'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { SimulationView } from '#bridge/classroom/simulatedStudents'
+  import { simulatedText as text } from '#app/i18n/classroom/simulatedStudents'
   import SimulatedProgress from './SimulatedProgress.svelte'
   import type { SendCommand } from '../classClient.svelte'
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { ClassBoard, ClassScore } from '../../../../bridge/classroom/classroom'
-  import type { MemeView } from '../../../../bridge/social/memes'
-  import { useApp } from '../../../shell/appContext'
-  import { classText as c } from '../../../i18n/classroom/classroom'
-  import { answerText as s } from '../../../i18n/classroom/answers'
+  import type { ClassBoard, ClassScore } from '#bridge/classroom/classroom'
+  import type { MemeView } from '#bridge/social/memes'
+  import { useApp } from '#app/shell/appContext'
+  import { classText as c } from '#app/i18n/classroom/classroom'
+  import { answerText as s } from '#app/i18n/classroom/answers'
   import MemeImage from '../../memes/MemeImage.svelte'
 
   /** A printable summary of what the student did in class. */

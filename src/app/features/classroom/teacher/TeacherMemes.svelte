@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ClassBoard } from '../../../../bridge/classroom/classroom'
-  import type { MemeView } from '../../../../bridge/social/memes'
-  import { classText as c } from '../../../i18n/classroom/classroom'
+  import type { ClassBoard } from '#bridge/classroom/classroom'
+  import type { MemeView } from '#bridge/social/memes'
+  import { classText as c } from '#app/i18n/classroom/classroom'
   import type { SendCommand } from '../classClient.svelte'
 
   /**

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ClassAddress } from '../../../../bridge/classroom/classAddress'
-  import { teacherText } from '../../../i18n/classroom/teacherScreen'
-  import QrCode from '../../../ui/QrCode.svelte'
+  import type { ClassAddress } from '#bridge/classroom/classAddress'
+  import { teacherText } from '#app/i18n/classroom/teacherScreen'
+  import QrCode from '#app/ui/QrCode.svelte'
   import { addressWarning } from '../address/addressWarning'
   import { urlOfAddress } from '../address/classAddress'
 

@@ -1,7 +1,7 @@
 /** Lays out the results of a class as a table with one row per student. */
-import type { AnsweredQuestion, ClassResults } from '../../../../bridge/classroom/classroom'
-import { questionText } from '../../../i18n/classroom/questions'
-import type { CsvCell } from '../../../../bridge/text/csv'
+import type { AnsweredQuestion, ClassResults } from '#bridge/classroom/classroom'
+import { questionText } from '#app/i18n/classroom/questions'
+import type { CsvCell } from '#bridge/text/csv'
 
 const text = questionText.download
 

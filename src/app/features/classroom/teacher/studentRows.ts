@@ -1,7 +1,7 @@
 /** Selects and orders the rows of the teacher's list of students. */
-import type { ClassBoard, ClassStudent } from '../../../../bridge/classroom/classroom'
-import type { Hex } from '../../../../bridge/hex'
-import { isHall } from '../../../../core/classroom/hall'
+import type { ClassBoard, ClassStudent } from '#bridge/classroom/classroom'
+import type { Hex } from '#bridge/hex'
+import { isHall } from '#core/classroom/hall'
 import { searchByName } from './nameSearch'
 
 export interface StudentRow {

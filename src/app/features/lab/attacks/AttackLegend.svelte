@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { ATTACKER } from '../../../../bridge/lab/longestChainAttacks'
-  import { attackScreenText } from '../../../i18n/lab/attackScreens'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { ATTACKER } from '#bridge/lab/longestChainAttacks'
+  import { attackScreenText } from '#app/i18n/lab/attackScreens'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import '../longestChain/blockLegend.css'
 
   /** Explains the block tree of an attack with this many nodes. */

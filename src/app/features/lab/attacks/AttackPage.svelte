@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { attackScreenText as text } from '../../../i18n/lab/attackScreens'
-  import { useApp } from '../../../shell/appContext'
+  import { attackScreenText as text } from '#app/i18n/lab/attackScreens'
+  import { useApp } from '#app/shell/appContext'
   import ShareButtons from '../ShareButtons.svelte'
   import './attacks.css'
 

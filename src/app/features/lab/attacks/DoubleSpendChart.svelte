@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { attackText, doubleSpendChartText as text } from '../../../i18n/lab/attacks'
+  import { attackText, doubleSpendChartText as text } from '#app/i18n/lab/attacks'
   import type { DoubleSpendResults } from './measurements'
   import RateChart from './RateChart.svelte'
 

@@ -1,8 +1,8 @@
 <script lang="ts" generics="Results">
   import type { Snippet } from 'svelte'
-  import { ATTACK_INTERVAL_MS, type Attack } from '../../../../bridge/lab/longestChainAttacks'
-  import { attackScreenText as text } from '../../../i18n/lab/attackScreens'
-  import Bar from '../../../ui/Bar.svelte'
+  import { ATTACK_INTERVAL_MS, type Attack } from '#bridge/lab/longestChainAttacks'
+  import { attackScreenText as text } from '#app/i18n/lab/attackScreens'
+  import Bar from '#app/ui/Bar.svelte'
   import type { AttackLab } from './attackLab.svelte'
 
   /** A measurement as it progresses: its finding, its chart and how it was made. */

@@ -15,8 +15,8 @@
 </script>
 
 <script lang="ts">
-  import { attackText as text } from '../../../i18n/lab/attacks'
-  import Table from '../../../ui/Table.svelte'
+  import { attackText as text } from '#app/i18n/lab/attacks'
+  import Table from '#app/ui/Table.svelte'
 
   /**
    * Plots measured rates with error bars against theory curves, on a scale from 0 to 100 %. The

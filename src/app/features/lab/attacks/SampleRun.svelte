@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { ATTACKER, type AttackRun } from '../../../../bridge/lab/longestChainAttacks'
-  import { attackScreenText as text } from '../../../i18n/lab/attackScreens'
+  import { ATTACKER, type AttackRun } from '#bridge/lab/longestChainAttacks'
+  import { attackScreenText as text } from '#app/i18n/lab/attackScreens'
   import ChainTree from '../longestChain/ChainTree.svelte'
   import AttackLegend from './AttackLegend.svelte'
   import { momentOf, type AttackStep } from './attackSteps'

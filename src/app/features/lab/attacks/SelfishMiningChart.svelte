@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { attackText, selfishMiningChartText as text } from '../../../i18n/lab/attacks'
+  import { attackText, selfishMiningChartText as text } from '#app/i18n/lab/attacks'
   import type { SelfishMiningResults } from './measurements'
   import RateChart from './RateChart.svelte'
   import { selfishShare } from './theory'

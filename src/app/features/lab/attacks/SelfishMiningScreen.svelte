@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { ATTACK_LIMITS } from '../../../../bridge/lab/longestChainAttacks'
-  import { attackText } from '../../../i18n/lab/attacks'
-  import { doubleSpendText, selfishMiningText as text } from '../../../i18n/lab/attackScreens'
+  import { ATTACK_LIMITS } from '#bridge/lab/longestChainAttacks'
+  import { attackText } from '#app/i18n/lab/attacks'
+  import { doubleSpendText, selfishMiningText as text } from '#app/i18n/lab/attackScreens'
   import { doubleSpendHref, parseSelfishMiningLink, selfishMiningHref } from './attackLinks'
   import AttackPage from './AttackPage.svelte'
   import { useAttackScreen } from './attackScreen.svelte'

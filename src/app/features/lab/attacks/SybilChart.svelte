@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { attackText, sybilChartText as text } from '../../../i18n/lab/attacks'
+  import { attackText, sybilChartText as text } from '#app/i18n/lab/attacks'
   import type { SybilResults } from './measurements'
   import RateChart from './RateChart.svelte'
 

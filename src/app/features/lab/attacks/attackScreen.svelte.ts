@@ -1,6 +1,6 @@
 import { onDestroy } from 'svelte'
-import { ATTACK_LIMITS, type Attack } from '../../../../bridge/lab/longestChainAttacks'
-import { useApp } from '../../../shell/appContext'
+import { ATTACK_LIMITS, type Attack } from '#bridge/lab/longestChainAttacks'
+import { useApp } from '#app/shell/appContext'
 import { AttackLab } from './attackLab.svelte'
 import { nextIn } from './attackLinks'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { ATTACKER, type Attack, type AttackRun } from '../../../../bridge/lab/longestChainAttacks'
-import { traceAttack } from '../../../../sim/longestChain/attacks/runAttack'
+import { ATTACKER, type Attack, type AttackRun } from '#bridge/lab/longestChainAttacks'
+import { traceAttack } from '#sim/longestChain/attacks/runAttack'
 import { doubleSpendSteps, momentOf, selfishMiningSteps, type AttackStep } from './attackSteps'
 
 function runsOf(attack: Attack, count: number): AttackRun[] {

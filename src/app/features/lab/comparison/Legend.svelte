@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { comparisonText } from '../../../i18n/lab/comparison'
+  import { comparisonText } from '#app/i18n/lab/comparison'
 
   export type LegendKey = keyof typeof comparisonText.legend
 </script>

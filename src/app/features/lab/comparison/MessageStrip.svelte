@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { LabAction } from '../../../../bridge/lab/lab'
-  import { useAvatars } from '../../../shell/appContext'
+  import type { LabAction } from '#bridge/lab/lab'
+  import { useAvatars } from '#app/shell/appContext'
   import { isSampled } from '../diagram/scene'
   import { ARRIVED, FINAL_VOTE } from '../moment'
   import type { Trace } from '../trace'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { useAvatars } from '../../../shell/appContext'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { useAvatars } from '#app/shell/appContext'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import type { Moment } from '../moment'
 
   /**

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { comparisonText as text } from '../../../i18n/lab/comparison'
+  import { comparisonText as text } from '#app/i18n/lab/comparison'
   import { forkOf, haltOf, statsOf } from '../runStats'
   import type { Trace } from '../trace'
 

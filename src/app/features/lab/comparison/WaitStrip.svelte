@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { comparisonText as text } from '../../../i18n/lab/comparison'
+  import { comparisonText as text } from '#app/i18n/lab/comparison'
   import { haltOf } from '../runStats'
   import type { Trace } from '../trace'
   import { LATE_MS, waitsOf } from './rowLayout'

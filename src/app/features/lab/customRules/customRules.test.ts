@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '../../../../bridge/lab/lab'
-import type { LabPiece, LabScript, CustomRules } from '../../../../bridge/lab/lab'
-import { parseLabLink, formatLabLink } from '../../../../bridge/lab/labLink'
-import { VerificationCache } from '../../../../core/crypto/verificationCache'
-import { openSandbox } from '../../../../platform/sandbox/quickjs'
-import { MODEL_VRF } from '../../../../sim/engine/modelVrf'
-import { LabRunManager } from '../../../../sim/lab/labRunManager'
+import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '#bridge/lab/lab'
+import type { LabPiece, LabScript, CustomRules } from '#bridge/lab/lab'
+import { parseLabLink, formatLabLink } from '#bridge/lab/labLink'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { openSandbox } from '#platform/sandbox/quickjs'
+import { MODEL_VRF } from '#sim/engine/modelVrf'
+import { LabRunManager } from '#sim/lab/labRunManager'
 import { exampleOf } from './examples'
 
 const runs = new LabRunManager(

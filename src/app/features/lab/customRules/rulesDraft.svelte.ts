@@ -3,9 +3,9 @@
  * script that its run uses, so that opening a shared link neither hides that link's script nor
  * overwrites the user's own. Text that would be lost or hidden moves to the earlier versions.
  */
-import { loadJson } from '../../../session/browserStorage'
-import { DraftHistory, type Version } from '../../../session/drafts/draftHistory.svelte'
-import { isUnsaved, loadDraft, saveDraft } from '../../../session/drafts/draftStorage'
+import { loadJson } from '#app/session/browserStorage'
+import { DraftHistory, type Version } from '#app/session/drafts/draftHistory.svelte.js'
+import { isUnsaved, loadDraft, saveDraft } from '#app/session/drafts/draftStorage'
 
 const STORAGE_KEY = 'quorumble.labDrafts'
 /** How many drafts are kept. The least recently changed one is dropped first. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fakeStorage } from '../../../testing/fakeStorage'
+import { fakeStorage } from '#app/testing/fakeStorage'
 import { RulesDraft } from './rulesDraft.svelte'
 
 const earlierIn = (storage: Storage) => new RulesDraft(storage, '').earlier.map(({ value }) => value)

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { labText } from '../../../i18n/lab/lab'
+  import { labText } from '#app/i18n/lab/lab'
 
   /** Explains the marks on the lanes. It sits at the bottom of the diagram, to the right of `left`. */
   let { left }: { left: number } = $props()

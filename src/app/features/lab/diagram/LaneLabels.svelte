@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { CROWDED_NODE_COUNT, type Layout } from './layout'
 
   /**

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { LabScript } from '../../../../bridge/lab/lab'
-  import { labText } from '../../../i18n/lab/lab'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import type { LabScript } from '#bridge/lab/lab'
+  import { labText } from '#app/i18n/lab/lab'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { partitionAt } from '../moment'
   import { votersAt } from '../voters'
   import { CROWDED_NODE_COUNT, dividerOf, type Layout } from './layout'

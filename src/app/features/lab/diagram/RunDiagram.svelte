@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { labText } from '../../../i18n/lab/lab'
-  import { useAvatars } from '../../../shell/appContext'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { labText } from '#app/i18n/lab/lab'
+  import { useAvatars } from '#app/shell/appContext'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import type { Playback } from '../playback.svelte'
   import { drawing } from './canvas'
   import { centreBlockOf } from './centreBlock'

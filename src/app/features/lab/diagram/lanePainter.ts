@@ -1,5 +1,5 @@
 /** Paints the nodes' lanes: the past on one side of the ring, and the future on the other. */
-import { labText } from '../../../i18n/lab/lab'
+import { labText } from '#app/i18n/lab/lab'
 import { BLOCK, FINAL_VOTE, outageAt } from '../moment'
 import type { HeightTimeline } from '../trace'
 import { COMPACT_NODE_COUNT, dividerOf, pointOf, type Point } from './layout'

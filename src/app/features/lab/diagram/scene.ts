@@ -1,6 +1,6 @@
 /** What the diagram's painters draw, and the rules that they share. */
-import { FATES, type LabScript } from '../../../../bridge/lab/lab'
-import type { Avatar } from '../../../ui/avatars/avatars'
+import { FATES, type LabScript } from '#bridge/lab/lab'
+import type { Avatar } from '#app/ui/avatars/avatars'
 import { ARRIVED, partitionAt, type Moment } from '../moment'
 import type { Trace } from '../trace'
 import { dividerOf, type Layout } from './layout'

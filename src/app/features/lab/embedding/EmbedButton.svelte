@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { useFrame } from '../../../embed/frameContext'
-  import { embedText } from '../../../i18n/lab/embed'
+  import { useFrame } from '#app/embed/frameContext'
+  import { embedText } from '#app/i18n/lab/embed'
   import EmbedDialog from './EmbedDialog.svelte'
 
   /** Opens the dialog with the snippet for a run or a lesson. Hidden in the embedded view itself. */

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { embedText as text } from '../../../i18n/lab/embed'
-  import type { Theme } from '../../../session/settings.svelte'
-  import CopyButton from '../../../ui/CopyButton.svelte'
-  import Dialog from '../../../ui/Dialog.svelte'
-  import SegmentedControl from '../../../ui/SegmentedControl.svelte'
+  import { embedText as text } from '#app/i18n/lab/embed'
+  import type { Theme } from '#app/session/settings.svelte.js'
+  import CopyButton from '#app/ui/CopyButton.svelte'
+  import Dialog from '#app/ui/Dialog.svelte'
+  import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import { addressProblem, embedSnippet, embedUrl, type FrameSize } from './snippet'
 
   /** Offers the HTML that embeds a run or a lesson, with a choice of size and theme. */

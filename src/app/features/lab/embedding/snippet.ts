@@ -1,5 +1,5 @@
 /** Builds the address and the HTML that put a run or a lesson into another page. */
-import type { Theme } from '../../../session/settings.svelte'
+import type { Theme } from '#app/session/settings.svelte.js'
 
 export const FRAME_SIZES = {
   page: { width: '100%', height: '700' },

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { flawText } from '../../../i18n/lab/flawedRules'
-  import { labText } from '../../../i18n/lab/lab'
+  import { flawText } from '#app/i18n/lab/flawedRules'
+  import { labText } from '#app/i18n/lab/lab'
   import { FLAWS, type Property } from './flaws'
   import '../workspace.css'
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { messageOf } from '../../../../bridge/text/errorMessage'
-  import { flawText } from '../../../i18n/lab/flawedRules'
-  import { labText } from '../../../i18n/lab/lab'
-  import { useApp } from '../../../shell/appContext'
+  import { messageOf } from '#bridge/text/errorMessage'
+  import { flawText } from '#app/i18n/lab/flawedRules'
+  import { labText } from '#app/i18n/lab/lab'
+  import { useApp } from '#app/shell/appContext'
   import { FailingSeedSearch } from './failingSeedSearch'
   import { FLAWS } from './flaws'
   import { TrialPlayback, runTrial } from './trialPlayback.svelte'

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { FLAWED_RULES } from '../../../../sim/flawedRules/index'
-import { Random } from '../../../../sim/engine/random'
+import { FLAWED_RULES } from '#sim/flawedRules/index'
+import { Random } from '#sim/engine/random'
 import { FailingSeedSearch } from './failingSeedSearch'
 
 const platform = { fastVerify: null, trustOwn: true }

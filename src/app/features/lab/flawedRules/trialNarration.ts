@@ -2,7 +2,7 @@
  * Describes a moment of a rule's trial. The lab's usual narration explains the sound protocol, so
  * it would be false here. These sentences report only what the trace shows.
  */
-import { flawText } from '../../../i18n/lab/flawedRules'
+import { flawText } from '#app/i18n/lab/flawedRules'
 import type { Moment } from '../moment'
 import type { Narration } from '../narration'
 import type { HeightTimeline, Trace } from '../trace'

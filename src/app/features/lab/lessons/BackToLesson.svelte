@@ -10,7 +10,7 @@
 </script>
 
 <script lang="ts">
-  import { backToLesson } from '../../../i18n/lab/lessonLink'
+  import { backToLesson } from '#app/i18n/lab/lessonLink'
 
   const entry = origin
   leaveLesson(null)

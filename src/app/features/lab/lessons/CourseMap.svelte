@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { courseText as text } from '../../../i18n/course/screen'
-  import { levelText } from '../../../i18n/lab/levels'
-  import Bar from '../../../ui/Bar.svelte'
+  import { courseText as text } from '#app/i18n/course/screen'
+  import { levelText } from '#app/i18n/lab/levels'
+  import Bar from '#app/ui/Bar.svelte'
   import ContinueCourse from '../../learn/ContinueCourse.svelte'
   import { LEVELS, levelHref, loadSolvedLevels } from '../levels/levels'
   import { loadCourseProgress, nextEntry } from './courseProgress'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { courseText as text } from '../../../i18n/course/screen'
-  import { GLOSSARY } from '../../../i18n/learn/glossary'
-  import { useApp } from '../../../shell/appContext'
+  import { courseText as text } from '#app/i18n/course/screen'
+  import { GLOSSARY } from '#app/i18n/learn/glossary'
+  import { useApp } from '#app/shell/appContext'
   import { PROTOCOLS_HREF, glossaryHref } from '../../learn/learnLinks'
   import { loadCourseProgress } from './courseProgress'
   import type { Lesson } from './lesson'

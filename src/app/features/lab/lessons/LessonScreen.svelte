@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { useFrame } from '../../../embed/frameContext'
-  import { courseText as text } from '../../../i18n/course/screen'
-  import { outlineText } from '../../../i18n/course/outline'
-  import { embedText } from '../../../i18n/lab/embed'
+  import { useFrame } from '#app/embed/frameContext'
+  import { courseText as text } from '#app/i18n/course/screen'
+  import { outlineText } from '#app/i18n/course/outline'
+  import { embedText } from '#app/i18n/lab/embed'
   import EmbedButton from '../embedding/EmbedButton.svelte'
   import { leaveLesson } from './BackToLesson.svelte'
   import { saveLatestLesson } from './courseProgress'

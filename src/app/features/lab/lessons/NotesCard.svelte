@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { courseText } from '../../../i18n/course/screen'
+  import { courseText } from '#app/i18n/course/screen'
 
   /** The card that holds the notes for teachers. `children` are pairs of `dt` and `dd`. */
   let { children }: { children: Snippet } = $props()

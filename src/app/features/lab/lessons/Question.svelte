@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { SimApi } from '../../../../bridge/api'
-  import { courseText as text } from '../../../i18n/course/screen'
+  import type { SimApi } from '#bridge/api'
+  import { courseText as text } from '#app/i18n/course/screen'
   import FigureView from './figures/FigureView.svelte'
   import type { Step } from './lesson'
   import { nonBreaking } from './nonBreaking'

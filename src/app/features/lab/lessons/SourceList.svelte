@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { SOURCES, type SourceId } from '../../../i18n/course/sources'
+  import { SOURCES, type SourceId } from '#app/i18n/course/sources'
 
   /** Links to a lesson's sources. A printout spells out their addresses. */
   let { ids }: { ids: readonly SourceId[] } = $props()

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { LessonText } from '../../../i18n/course/lessonText'
-  import { courseText } from '../../../i18n/course/screen'
+  import type { LessonText } from '#app/i18n/course/lessonText'
+  import { courseText } from '#app/i18n/course/screen'
   import { STEPS } from './lesson'
   import NotesCard from './NotesCard.svelte'
   import SourceList from './SourceList.svelte'

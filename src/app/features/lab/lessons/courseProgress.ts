@@ -1,5 +1,5 @@
 /** Which lessons and exercises the student has done in this browser, and which comes next. */
-import { browserStorage, loadFields, saveFields } from '../../../session/browserStorage'
+import { browserStorage, loadFields, saveFields } from '#app/session/browserStorage'
 import { Progress } from '../progress.svelte'
 import { EXERCISE_PART, LESSONS, type CourseEntry } from './outline'
 

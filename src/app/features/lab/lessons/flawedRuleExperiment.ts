@@ -1,9 +1,9 @@
 /**
  * Experiments that run a flawed rule (docs/reference/FLAWED-RULES.md) beside its sound replacement.
  */
-import type { FlawedRuleReport, SimApi } from '../../../../bridge/api'
-import type { LabScript } from '../../../../bridge/lab/lab'
-import { runNames } from '../../../i18n/course/results'
+import type { FlawedRuleReport, SimApi } from '#bridge/api'
+import type { LabScript } from '#bridge/lab/lab'
+import { runNames } from '#app/i18n/course/results'
 import { finalBlocks } from '../finalBlocks'
 import { TrialPlayback, runTrial, type TrialSide } from '../flawedRules/trialPlayback.svelte'
 import { forkOf, haltOf } from '../runStats'

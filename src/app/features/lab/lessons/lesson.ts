@@ -1,6 +1,6 @@
 /** What a lesson consists of: its text, its scene, and an experiment for each of its two questions. */
-import type { SimApi } from '../../../../bridge/api'
-import type { LessonText } from '../../../i18n/course/lessonText'
+import type { SimApi } from '#bridge/api'
+import type { LessonText } from '#app/i18n/course/lessonText'
 import type { Figure } from './figures/figure'
 import type { LessonSlug } from './outline'
 import type { Scene } from './scenes/story'

@@ -1,8 +1,8 @@
 /** A student's answers in one lesson, and the runs that checked them. */
-import type { SimApi } from '../../../../bridge/api'
-import { messageOf } from '../../../../bridge/text/errorMessage'
-import type { QuestionText } from '../../../i18n/course/lessonText'
-import { courseText } from '../../../i18n/course/screen'
+import type { SimApi } from '#bridge/api'
+import { messageOf } from '#bridge/text/errorMessage'
+import type { QuestionText } from '#app/i18n/course/lessonText'
+import { courseText } from '#app/i18n/course/screen'
 import type { Experiment, Lesson, Outcome, Step } from './lesson'
 import { COMPARE } from './scenes/comparison'
 import type { Scene, Story } from './scenes/story'

@@ -1,6 +1,6 @@
 /** The order of the course, and the addresses and stored names of its lessons and exercises. */
-import { EXERCISES, type ExerciseId } from '../../../../bridge/workbench/exercises'
-import { outlineText } from '../../../i18n/course/outline'
+import { EXERCISES, type ExerciseId } from '#bridge/workbench/exercises'
+import { outlineText } from '#app/i18n/course/outline'
 
 export type LessonSlug = keyof typeof outlineText.lessons
 export type PartName = keyof typeof outlineText.parts

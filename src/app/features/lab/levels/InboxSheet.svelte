@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../../../i18n'
-  import { levelText } from '../../../i18n/lab/levels'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { t } from '#app/i18n'
+  import { levelText } from '#app/i18n/lab/levels'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import type { Lab } from '../labState.svelte'
   import { receivedProposals } from './inbox'
 

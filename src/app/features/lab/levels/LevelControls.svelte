@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { levelText } from '../../../i18n/lab/levels'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
-  import FamilyChoice from '../../../ui/FamilyChoice.svelte'
-  import { familyText, rulesName } from '../../../ui/familyText'
-  import SegmentedControl from '../../../ui/SegmentedControl.svelte'
+  import { levelText } from '#app/i18n/lab/levels'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
+  import FamilyChoice from '#app/ui/FamilyChoice.svelte'
+  import { familyText, rulesName } from '#app/ui/familyText'
+  import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import type { LevelRun } from './levelRun.svelte'
 
   /** The controls with which the user submits a time, a node, other rules or a number of nodes. */

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { formatLabLink } from '../../../../bridge/lab/labLink'
-  import { t } from '../../../i18n'
-  import { GLOSSARY } from '../../../i18n/learn/glossary'
-  import { levelText } from '../../../i18n/lab/levels'
+  import { formatLabLink } from '#bridge/lab/labLink'
+  import { t } from '#app/i18n'
+  import { GLOSSARY } from '#app/i18n/learn/glossary'
+  import { levelText } from '#app/i18n/lab/levels'
   import { glossaryHref } from '../../learn/learnLinks'
   import { lessonEntry, lessonHref } from '../lessons/outline'
   import { isPhone } from '../phoneLayout'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { isPhone } from '../phoneLayout'
-  import { labText } from '../../../i18n/lab/lab'
-  import { levelText } from '../../../i18n/lab/levels'
+  import { labText } from '#app/i18n/lab/lab'
+  import { levelText } from '#app/i18n/lab/levels'
   import type { Narration } from '../narration'
   import LevelControls from './LevelControls.svelte'
   import type { LevelRun } from './levelRun.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { levelText } from '../../../i18n/lab/levels'
+  import { levelText } from '#app/i18n/lab/levels'
   import InboxSheet from './InboxSheet.svelte'
   import type { LevelRun } from './levelRun.svelte'
   import PredictionPrompt from './PredictionPrompt.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { levelText } from '../../../i18n/lab/levels'
-  import { useApp } from '../../../shell/appContext'
+  import { levelText } from '#app/i18n/lab/levels'
+  import { useApp } from '#app/shell/appContext'
   import { isDiagramKey } from '../keyboard'
 
   /**

@@ -1,7 +1,7 @@
 /** Decides whether a level allows the user's script, whatever the run then does. */
-import { DEFAULT_PACE_MS } from '../../../../bridge/lab/lab'
-import type { LabScript } from '../../../../bridge/lab/lab'
-import { verdictText } from '../../../i18n/lab/levelVerdicts'
+import { DEFAULT_PACE_MS } from '#bridge/lab/lab'
+import type { LabScript } from '#bridge/lab/lab'
+import { verdictText } from '#app/i18n/lab/levelVerdicts'
 import type { Level } from './levels'
 import { classifyFaults } from './moves'
 

@@ -1,7 +1,7 @@
 /** One attempt at a level: the user's prediction, moves and answer, and the verdict on them. */
 import { untrack } from 'svelte'
-import type { LabScript } from '../../../../bridge/lab/lab'
-import { levelText } from '../../../i18n/lab/levels'
+import type { LabScript } from '#bridge/lab/lab'
+import { levelText } from '#app/i18n/lab/levels'
 import { endFault, slowdownAt } from '../faults'
 import type { Lab } from '../labState.svelte'
 import type { Trace } from '../trace'

@@ -1,6 +1,6 @@
 /** Decides whether an attempt solves a level. */
-import type { LevelName } from '../../../i18n/lab/levels'
-import { sameRules } from '../../../ui/familyText'
+import type { LevelName } from '#app/i18n/lab/levels'
+import { sameRules } from '#app/ui/familyText'
 import { unsolved } from './checks/attempt'
 import type { Attempt, LevelCheck, Verdict } from './checks/attempt'
 import { BREAK_CHECKS } from './checks/break'

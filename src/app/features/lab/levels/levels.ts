@@ -1,7 +1,7 @@
 /** Defines the lab's twenty levels: how each starts, what the user may change, and one solution. */
-import type { LabAction, LabMessageId, LabScript } from '../../../../bridge/lab/lab'
-import type { TermId } from '../../../i18n/learn/glossary'
-import type { LevelName } from '../../../i18n/lab/levels'
+import type { LabAction, LabMessageId, LabScript } from '#bridge/lab/lab'
+import type { TermId } from '#app/i18n/learn/glossary'
+import type { LevelName } from '#app/i18n/lab/levels'
 import { LESSONS, type LessonSlug } from '../lessons/outline'
 import { Progress } from '../progress.svelte'
 import { FERN, MOTH, OTTER, QUARTZ, WREN, crash, equivocate, partition, slow } from '../scriptedFaults'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { confirmations } from '../../../../bridge/lab/longestChain'
-  import { chainText } from '../../../i18n/lab/longestChain'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { confirmations } from '#bridge/lab/longestChain'
+  import { chainText } from '#app/i18n/lab/longestChain'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import type { ChainLab } from './chainLab.svelte'
   import { confirmationHistory } from './chainStats'
   import Panel from '../Panel.svelte'

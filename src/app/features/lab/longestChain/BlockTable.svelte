@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { ChainTrace } from '../../../../bridge/lab/longestChain'
-  import { labText } from '../../../i18n/lab/lab'
-  import { chainText } from '../../../i18n/lab/longestChain'
-  import Table from '../../../ui/Table.svelte'
+  import type { ChainTrace } from '#bridge/lab/longestChain'
+  import { labText } from '#app/i18n/lab/lab'
+  import { chainText } from '#app/i18n/lab/longestChain'
+  import Table from '#app/ui/Table.svelte'
   import { displayedStatus, type ChainMoment } from './chainStats'
 
   /** The text alternative to the block tree. It lists every block mined so far, newest first. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { chainText } from '../../../i18n/lab/longestChain'
+  import { chainText } from '#app/i18n/lab/longestChain'
   import { partitionAt } from '../moment'
   import { bftStats, hasQuorum, narrateBoth, type BothRuns } from './bothRuns'
   import { chainMomentAt, chainStats, partitionsOf } from './chainStats'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ChainTrace } from '../../../../bridge/lab/longestChain'
-  import { useAvatars } from '../../../shell/appContext'
+  import type { ChainTrace } from '#bridge/lab/longestChain'
+  import { useAvatars } from '#app/shell/appContext'
   import { partitionsOf, reorganisations } from './chainStats'
   import TimeTrack from '../TimeTrack.svelte'
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { GENESIS, confirmations, type ChainTrace } from '../../../../bridge/lab/longestChain'
-  import { chainText } from '../../../i18n/lab/longestChain'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { GENESIS, confirmations, type ChainTrace } from '#bridge/lab/longestChain'
+  import { chainText } from '#app/i18n/lab/longestChain'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { chainMomentAt, displayedStatus, powerShares, type ChainMoment } from './chainStats'
   import { treeRows } from './treeLayout'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { LabAction } from '../../../../bridge/lab/lab'
-  import { labText } from '../../../i18n/lab/lab'
-  import { chainText } from '../../../i18n/lab/longestChain'
+  import type { LabAction } from '#bridge/lab/lab'
+  import { labText } from '#app/i18n/lab/lab'
+  import { chainText } from '#app/i18n/lab/longestChain'
   import { applyFaultKey, messageFaults, slowdownAt } from '../faults'
   import { partitionAt } from '../moment'
   import type { ChainLab } from './chainLab.svelte'

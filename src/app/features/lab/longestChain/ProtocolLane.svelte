@@ -13,10 +13,10 @@
 </script>
 
 <script lang="ts">
-  import type { ChainTrace } from '../../../../bridge/lab/longestChain'
-  import { DEFAULT_PACE_MS } from '../../../../bridge/lab/lab'
-  import { useAvatars } from '../../../shell/appContext'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import type { ChainTrace } from '#bridge/lab/longestChain'
+  import { DEFAULT_PACE_MS } from '#bridge/lab/lab'
+  import { useAvatars } from '#app/shell/appContext'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { partitionAt } from '../moment'
   import { partitionsOf } from './chainStats'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { ancestorAt } from '../../../../bridge/lab/longestChain'
-  import { chainText } from '../../../i18n/lab/longestChain'
+  import { ancestorAt } from '#bridge/lab/longestChain'
+  import { chainText } from '#app/i18n/lab/longestChain'
   import type { ChainLab } from './chainLab.svelte'
   import { chainStats, reorganisations } from './chainStats'
   import Panel from '../Panel.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { chainText } from '../../../i18n/lab/longestChain'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { chainText } from '#app/i18n/lab/longestChain'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import './blockLegend.css'
 
   const { legend: text } = chainText

@@ -1,7 +1,7 @@
 /** Describes one moment of a longest-chain run with honest miners in a headline and a note. */
-import { GENESIS, confirmations } from '../../../../bridge/lab/longestChain'
-import type { ChainTrace } from '../../../../bridge/lab/longestChain'
-import { chainText } from '../../../i18n/lab/longestChain'
+import { GENESIS, confirmations } from '#bridge/lab/longestChain'
+import type { ChainTrace } from '#bridge/lab/longestChain'
+import { chainText } from '#app/i18n/lab/longestChain'
 import { partitionAt } from '../moment'
 import { partitionStats, reorganisations } from './chainStats'
 import type { ChainMoment } from './chainStats'

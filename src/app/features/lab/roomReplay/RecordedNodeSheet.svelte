@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { LAB_MESSAGE_KINDS } from '../../../../bridge/lab/lab'
-  import { t } from '../../../i18n'
-  import { labText } from '../../../i18n/lab/lab'
-  import { clockTime } from '../../../ui/format'
-  import Avatar from '../../../ui/avatars/Avatar.svelte'
+  import { LAB_MESSAGE_KINDS } from '#bridge/lab/lab'
+  import { t } from '#app/i18n'
+  import { labText } from '#app/i18n/lab/lab'
+  import { clockTime } from '#app/ui/format'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { outageAt } from '../moment'
   import type { RoomPlayback } from './roomPlayback.svelte'
 

@@ -1,5 +1,5 @@
 /** Describes a moment of the real room, using only what this tab's node knew at that time. */
-import { labText } from '../../../i18n/lab/lab'
+import { labText } from '#app/i18n/lab/lab'
 import { describeDelivery } from '../eventNarration'
 import type { Moment } from '../moment'
 import { sentences as note, type Narration } from '../narration'

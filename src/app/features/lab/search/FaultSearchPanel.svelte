@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { scriptWithCastNames } from '../../../../bridge/lab/labLink'
-  import { labText } from '../../../i18n/lab/lab'
+  import { scriptWithCastNames } from '#bridge/lab/labLink'
+  import { labText } from '#app/i18n/lab/lab'
   import type { BackgroundSearch } from './backgroundSearch.svelte'
   import type { Lab } from '../labState.svelte'
 

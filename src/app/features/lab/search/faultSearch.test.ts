@@ -1,11 +1,11 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import type { SimApi } from '../../../../bridge/api'
-import type { LabScript } from '../../../../bridge/lab/lab'
-import { VerificationCache } from '../../../../core/crypto/verificationCache'
-import { LabRunManager } from '../../../../sim/lab/labRunManager'
-import { MODEL_VRF } from '../../../../sim/engine/modelVrf'
-import { Random } from '../../../../sim/engine/random'
+import type { SimApi } from '#bridge/api'
+import type { LabScript } from '#bridge/lab/lab'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { LabRunManager } from '#sim/lab/labRunManager'
+import { MODEL_VRF } from '#sim/engine/modelVrf'
+import { Random } from '#sim/engine/random'
 import { BackgroundSearch } from './backgroundSearch.svelte'
 import { FaultSearch } from './faultSearch'
 

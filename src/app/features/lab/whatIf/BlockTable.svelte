@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { whatIfText } from '../../../i18n/lab/whatIf'
-  import Table from '../../../ui/Table.svelte'
+  import { whatIfText } from '#app/i18n/lab/whatIf'
+  import Table from '#app/ui/Table.svelte'
   import { SIDES } from './divergence'
   import type { Effect } from './effect'
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { labText } from '../../../i18n/lab/lab'
-  import { useApp } from '../../../shell/appContext'
-  import { familyName, familyText, modeName } from '../../../ui/familyText'
-  import SegmentedControl from '../../../ui/SegmentedControl.svelte'
+  import { labText } from '#app/i18n/lab/lab'
+  import { useApp } from '#app/shell/appContext'
+  import { familyName, familyText, modeName } from '#app/ui/familyText'
+  import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import { handlePlaybackKeydown } from '../keyboard'
   import type { Lab } from '../labState.svelte'
   import { isPhone } from '../phoneLayout'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { whatIfText as text } from '../../../i18n/lab/whatIf'
-  import { useApp } from '../../../shell/appContext'
+  import { whatIfText as text } from '#app/i18n/lab/whatIf'
+  import { useApp } from '#app/shell/appContext'
   import { handlePlaybackKeydown, isDiagramKey } from '../keyboard'
   import type { Lab } from '../labState.svelte'
   import { Playback, type StepBy } from '../playback.svelte'

@@ -1,7 +1,7 @@
 /** Measures what a change did to a run, and describes it. */
-import { LAB_MESSAGE_KINDS } from '../../../../bridge/lab/lab'
-import type { LabAction } from '../../../../bridge/lab/lab'
-import { whatIfText as text } from '../../../i18n/lab/whatIf'
+import { LAB_MESSAGE_KINDS } from '#bridge/lab/lab'
+import type { LabAction } from '#bridge/lab/lab'
+import { whatIfText as text } from '#app/i18n/lab/whatIf'
 import { outageAt } from '../moment'
 import { compareHeight, compareHeights, differenceOf, outcomeOf } from '../runDifference'
 import type { HeightComparison } from '../runDifference'

@@ -1,4 +1,4 @@
-import { comparisonText } from '../../../i18n/lab/comparison'
+import { comparisonText } from '#app/i18n/lab/comparison'
 import { forkOf, haltOf, statsOf } from '../runStats'
 import type { Trace } from '../trace'
 

@@ -1,9 +1,9 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import type { LabAction, LabMessageId, LabScript } from '../../../../bridge/lab/lab'
-import { VerificationCache } from '../../../../core/crypto/verificationCache'
-import { MODEL_VRF } from '../../../../sim/engine/modelVrf'
-import { LabRunManager } from '../../../../sim/lab/labRunManager'
+import type { LabAction, LabMessageId, LabScript } from '#bridge/lab/lab'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { MODEL_VRF } from '#sim/engine/modelVrf'
+import { LabRunManager } from '#sim/lab/labRunManager'
 import { chipWidthFor, layOutRow, waitsOf } from '../comparison/rowLayout'
 import { SharedAxis } from '../comparison/sharedAxis'
 import { findMessageIndex } from '../moment'

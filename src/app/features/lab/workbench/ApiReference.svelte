@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { workbenchText as text } from '../../../i18n/lab/workbench'
-  import Disclosure from '../../../ui/Disclosure.svelte'
+  import { workbenchText as text } from '#app/i18n/lab/workbench'
+  import Disclosure from '#app/ui/Disclosure.svelte'
 
   const sections = [
     { heading: text.exportsHeading, entries: text.exports, isCode: true },

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { parseAssignment, readAssignmentLink } from '../../../../bridge/workbench/assignment'
-  import { assignmentText as text } from '../../../i18n/lab/assignment'
-  import { workbenchText } from '../../../i18n/lab/workbench'
-  import { saveFile } from '../../../ui/saveFile'
+  import { parseAssignment, readAssignmentLink } from '#bridge/workbench/assignment'
+  import { assignmentText as text } from '#app/i18n/lab/assignment'
+  import { workbenchText } from '#app/i18n/lab/workbench'
+  import { saveFile } from '#app/ui/saveFile'
   import AssignmentBody from './AssignmentBody.svelte'
   import CodeText from './exercises/CodeText.svelte'
   import OpenFileButton from './OpenFileButton.svelte'

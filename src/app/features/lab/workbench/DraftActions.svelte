@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { formatProtocolFile } from '../../../../bridge/workbench/protocolFile'
-  import { workbenchText as text } from '../../../i18n/lab/workbench'
-  import { saveFile } from '../../../ui/saveFile'
+  import { formatProtocolFile } from '#bridge/workbench/protocolFile'
+  import { workbenchText as text } from '#app/i18n/lab/workbench'
+  import { saveFile } from '#app/ui/saveFile'
   import { reportRunToFrame } from '../runAddress.svelte'
   import ShareButtons from '../ShareButtons.svelte'
   import OpenFileButton from './OpenFileButton.svelte'

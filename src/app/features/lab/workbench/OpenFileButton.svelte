@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { workbenchText as text } from '../../../i18n/lab/workbench'
-  import { useApp } from '../../../shell/appContext'
-  import { pickedFiles } from '../../../ui/pickedFiles'
+  import { workbenchText as text } from '#app/i18n/lab/workbench'
+  import { useApp } from '#app/shell/appContext'
+  import { pickedFiles } from '#app/ui/pickedFiles'
   import { openFile, type Opened } from './sharing'
 
   /** Passes a protocol's file to `onopen`, and takes an assignment's to its own screen. */

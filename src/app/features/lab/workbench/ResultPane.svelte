@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { MediaQuery } from 'svelte/reactivity'
-  import { workbenchText as text } from '../../../i18n/lab/workbench'
+  import { workbenchText as text } from '#app/i18n/lab/workbench'
   import type { ProtocolRuns } from './protocolRuns.svelte'
   import RunViewer from './viewer/RunViewer.svelte'
 

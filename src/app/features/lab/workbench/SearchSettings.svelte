@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { SvelteSet } from 'svelte/reactivity'
-  import { BEYOND_MODEL, DEFAULT_RUNS, MODEL_ATTACKS, WORKBENCH_LIMITS } from '../../../../bridge/workbench/workbench'
-  import type { Attack, CheckOptions, FaultModel } from '../../../../bridge/workbench/workbench'
-  import { workbenchText as text } from '../../../i18n/lab/workbench'
-  import Disclosure from '../../../ui/Disclosure.svelte'
-  import NumberInput from '../../../ui/NumberInput.svelte'
-  import { wholeNumber } from '../../../ui/parseNumber'
+  import { BEYOND_MODEL, DEFAULT_RUNS, MODEL_ATTACKS, WORKBENCH_LIMITS } from '#bridge/workbench/workbench'
+  import type { Attack, CheckOptions, FaultModel } from '#bridge/workbench/workbench'
+  import { workbenchText as text } from '#app/i18n/lab/workbench'
+  import Disclosure from '#app/ui/Disclosure.svelte'
+  import NumberInput from '#app/ui/NumberInput.svelte'
+  import { wholeNumber } from '#app/ui/parseNumber'
 
   /** The folded section in which the user chooses the runs, the seed and the attacks of a search. */
   let { model, firstSeed = 1 }: { model: FaultModel; firstSeed?: number | undefined } = $props()

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { scoreStages, sumOfPoints, type Score, type Stage } from '../../../../bridge/workbench/stages'
-  import type { CheckOptions, CheckResult } from '../../../../bridge/workbench/workbench'
-  import { WorkbenchClient } from '../../../../bridge/workbench/workbenchClient'
-  import { assignmentText as text } from '../../../i18n/lab/assignment'
-  import { workbenchText } from '../../../i18n/lab/workbench'
+  import { scoreStages, sumOfPoints, type Score, type Stage } from '#bridge/workbench/stages'
+  import type { CheckOptions, CheckResult } from '#bridge/workbench/workbench'
+  import { WorkbenchClient } from '#bridge/workbench/workbenchClient'
+  import { assignmentText as text } from '#app/i18n/lab/assignment'
+  import { workbenchText } from '#app/i18n/lab/workbench'
   import { spawnWorker } from './spawnWorker'
 
   /** An assignment's stages, and which of them the last attack reached. */

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { EXERCISES } from '../../../../bridge/workbench/exercises'
-  import { plantBug, REFERENCE_PROTOCOLS } from '../../../../bridge/workbench/referenceProtocols'
-  import { t } from '../../../i18n'
-  import { referenceText } from '../../../i18n/lab/referenceProtocols'
-  import { workbenchText as text } from '../../../i18n/lab/workbench'
-  import { useApp } from '../../../shell/appContext'
+  import { EXERCISES } from '#bridge/workbench/exercises'
+  import { plantBug, REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
+  import { t } from '#app/i18n'
+  import { referenceText } from '#app/i18n/lab/referenceProtocols'
+  import { workbenchText as text } from '#app/i18n/lab/workbench'
+  import { useApp } from '#app/shell/appContext'
   import { ASSIGNMENT_ADDRESS } from './sharing'
   import Workbench from './Workbench.svelte'
 

@@ -2,11 +2,11 @@
  * The code in the workbench's editor and its last counterexample, saved on every change. Code that
  * a file, a link, a reset or another tab would overwrite moves to a list of earlier versions.
  */
-import type { Scenario } from '../../../../bridge/workbench/workbench'
-import { parseScenario } from '../../../../bridge/workbench/workbenchScenario'
-import { loadJson, onStorageChange } from '../../../session/browserStorage'
-import { MAX_EARLIER_VERSIONS } from '../../../session/drafts/draftHistory.svelte'
-import { isUnsaved, loadDraft, saveDraft } from '../../../session/drafts/draftStorage'
+import type { Scenario } from '#bridge/workbench/workbench'
+import { parseScenario } from '#bridge/workbench/workbenchScenario'
+import { loadJson, onStorageChange } from '#app/session/browserStorage'
+import { MAX_EARLIER_VERSIONS } from '#app/session/drafts/draftHistory.svelte.js'
+import { isUnsaved, loadDraft, saveDraft } from '#app/session/drafts/draftStorage'
 
 const STORAGE_PREFIX = 'quorumble.protocolDraft.'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Scenario } from '../../../../bridge/workbench/workbench'
-import { fakeStorage } from '../../../testing/fakeStorage'
+import type { Scenario } from '#bridge/workbench/workbench'
+import { fakeStorage } from '#app/testing/fakeStorage'
 import { ProtocolDraft } from './protocolDraft.svelte'
 
 const SCENARIO: Scenario = { seed: 3, twins: [], faults: [{ kind: 'crash', node: 0, at: 5, until: null }] }

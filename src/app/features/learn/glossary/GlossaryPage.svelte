@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { glossaryText as text } from '../../../i18n/learn/glossaryPage'
-  import { useApp } from '../../../shell/appContext'
+  import { glossaryText as text } from '#app/i18n/learn/glossaryPage'
+  import { useApp } from '#app/shell/appContext'
   import { COURSE } from '../../lab/lessons/outline'
   import { GLOSSARY_HREF } from '../learnLinks'
   import TermLinks from '../TermLinks.svelte'

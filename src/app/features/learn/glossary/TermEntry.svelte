@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { GLOSSARY } from '../../../i18n/learn/glossary'
-  import { RUN_NOTES, SYNONYMS, glossaryText as text } from '../../../i18n/learn/glossaryPage'
+  import { GLOSSARY } from '#app/i18n/learn/glossary'
+  import { RUN_NOTES, SYNONYMS, glossaryText as text } from '#app/i18n/learn/glossaryPage'
   import { glossaryHref } from '../learnLinks'
   import LessonLink from '../LessonLink.svelte'
   import type { IndexedTerm } from './termIndex'

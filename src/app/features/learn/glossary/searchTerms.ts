@@ -1,6 +1,6 @@
 /** Searches the glossary. */
-import { GLOSSARY } from '../../../i18n/learn/glossary'
-import { SYNONYMS } from '../../../i18n/learn/glossaryPage'
+import { GLOSSARY } from '#app/i18n/learn/glossary'
+import { SYNONYMS } from '#app/i18n/learn/glossaryPage'
 import { TERM_INDEX } from './termIndex'
 import type { IndexedTerm } from './termIndex'
 

@@ -1,5 +1,5 @@
 /** Groups the glossary's terms, and names the lesson that teaches each of them. */
-import type { TermId } from '../../../i18n/learn/glossary'
+import type { TermId } from '#app/i18n/learn/glossary'
 import type { LessonSlug, PartName } from '../../lab/lessons/outline'
 
 /** The terms of each part of the course, with their lessons. */

@@ -2,7 +2,7 @@
  * Links each term to the simulated run that shows it. The tests beside this file play the runs and
  * check what the glossary says about them.
  */
-import type { TermId } from '../../../i18n/learn/glossary'
+import type { TermId } from '#app/i18n/learn/glossary'
 
 const LOTTERY = 'r=midnight.lowestHash&n=5&s=7'
 const LEADER = 'r=midnight.leader&n=5&s=7'

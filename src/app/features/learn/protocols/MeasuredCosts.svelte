@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { protocolsText } from '../../../i18n/learn/protocols'
-  import { referenceText } from '../../../i18n/lab/referenceProtocols'
+  import { protocolsText } from '#app/i18n/learn/protocols'
+  import { referenceText } from '#app/i18n/lab/referenceProtocols'
   import { referenceHref } from '../learnLinks'
   import costs from './costs.json'
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { ASPECTS, CONCEPTS, PROTOCOLS, protocolsText as text } from '../../../i18n/learn/protocols'
-  import type { ProtocolId } from '../../../i18n/learn/protocols'
-  import { useApp } from '../../../shell/appContext'
-  import SegmentedControl from '../../../ui/SegmentedControl.svelte'
+  import { ASPECTS, CONCEPTS, PROTOCOLS, protocolsText as text } from '#app/i18n/learn/protocols'
+  import type { ProtocolId } from '#app/i18n/learn/protocols'
+  import { useApp } from '#app/shell/appContext'
+  import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import MeasuredCosts from './MeasuredCosts.svelte'
   import ReadingGuide from './ReadingGuide.svelte'
   import ReferenceLinks from './ReferenceLinks.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { PROTOCOLS, protocolsText as text } from '../../../i18n/learn/protocols'
-  import type { ProtocolId } from '../../../i18n/learn/protocols'
+  import { PROTOCOLS, protocolsText as text } from '#app/i18n/learn/protocols'
+  import type { ProtocolId } from '#app/i18n/learn/protocols'
   import LessonLink from '../LessonLink.svelte'
   import { PREPARATION } from './preparation'
 

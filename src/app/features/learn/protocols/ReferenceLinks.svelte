@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { REFERENCE_PROTOCOLS } from '../../../../bridge/workbench/referenceProtocols'
-  import { protocolsText } from '../../../i18n/learn/protocols'
-  import { referenceText } from '../../../i18n/lab/referenceProtocols'
+  import { REFERENCE_PROTOCOLS } from '#bridge/workbench/referenceProtocols'
+  import { protocolsText } from '#app/i18n/learn/protocols'
+  import { referenceText } from '#app/i18n/lab/referenceProtocols'
   import { referenceHref } from '../learnLinks'
 
   /** Links to a protocol and its planted bugs in the workbench. Shows nothing if it has no reference there. */

@@ -1,5 +1,5 @@
 /** The lessons that prepare a student for each protocol's paper, in the order of the course. */
-import type { ProtocolId } from '../../../i18n/learn/protocols'
+import type { ProtocolId } from '#app/i18n/learn/protocols'
 import type { LessonSlug } from '../../lab/lessons/outline'
 
 export const PREPARATION: Readonly<Record<ProtocolId, readonly LessonSlug[]>> = {

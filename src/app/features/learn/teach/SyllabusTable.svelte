@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { classText } from '../../../i18n/classroom/classroom'
-  import { levelText } from '../../../i18n/lab/levels'
-  import { syllabusText as text } from '../../../i18n/learn/teach'
+  import { classText } from '#app/i18n/classroom/classroom'
+  import { levelText } from '#app/i18n/lab/levels'
+  import { syllabusText as text } from '#app/i18n/learn/teach'
   import { EXERCISE_PART, LESSONS, lessonEntry, minutesOf } from '../../lab/lessons/outline'
   import { LEVELS, levelHref } from '../../lab/levels/levels'
   import LessonLink from '../LessonLink.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { teachText as text } from '../../../i18n/learn/teach'
-  import CopyButton from '../../../ui/CopyButton.svelte'
-  import NoBreakText from '../../../ui/NoBreakText.svelte'
-  import SegmentedControl from '../../../ui/SegmentedControl.svelte'
+  import { teachText as text } from '#app/i18n/learn/teach'
+  import CopyButton from '#app/ui/CopyButton.svelte'
+  import NoBreakText from '#app/ui/NoBreakText.svelte'
+  import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import SyllabusTable from './SyllabusTable.svelte'
   import TabClassCard from './TabClassCard.svelte'
 

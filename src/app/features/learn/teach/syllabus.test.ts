@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { classText } from '../../../i18n/classroom/classroom'
-import { syllabusText } from '../../../i18n/learn/teach'
+import { classText } from '#app/i18n/classroom/classroom'
+import { syllabusText } from '#app/i18n/learn/teach'
 import { EXERCISE_PART, LESSONS } from '../../lab/lessons/outline'
 import { SYLLABUS } from './syllabus'
 

@@ -1,7 +1,7 @@
 /** Maps the usual topics of a consensus syllabus to lessons, exercises and class experiments. */
-import type { ExperimentName } from '../../../../bridge/classroom/classroom'
-import type { ExerciseId } from '../../../../bridge/workbench/exercises'
-import type { syllabusText } from '../../../i18n/learn/teach'
+import type { ExperimentName } from '#bridge/classroom/classroom'
+import type { ExerciseId } from '#bridge/workbench/exercises'
+import type { syllabusText } from '#app/i18n/learn/teach'
 import type { LessonSlug } from '../../lab/lessons/outline'
 
 interface SyllabusRow {

@@ -32,7 +32,7 @@ import {
   VIOLET
 } from './shapes'
 import type { Shape } from './shapes'
-import { templateText } from '../../../i18n/social/memeTemplates'
+import { templateText } from '#app/i18n/social/memeTemplates'
 
 /**
  * The position and style of a text in a template. `hint` is its initial text, which becomes part of

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { WindowVirtualizer } from 'virtua/svelte'
-  import type { MemeView } from '../../../../bridge/social/memes'
-  import { memeText } from '../../../i18n/social/memes'
-  import { useApp } from '../../../shell/appContext'
+  import type { MemeView } from '#bridge/social/memes'
+  import { memeText } from '#app/i18n/social/memes'
+  import { useApp } from '#app/shell/appContext'
   import { openClass } from '../../classroom/openClass.svelte'
   import NodeNeeded from '../../room/NodeNeeded.svelte'
   import { classModeration } from '../classModeration.svelte'

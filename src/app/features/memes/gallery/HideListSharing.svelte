@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { memeText } from '../../../i18n/social/memes'
-  import { useApp } from '../../../shell/appContext'
-  import CopyButton from '../../../ui/CopyButton.svelte'
+  import { memeText } from '#app/i18n/social/memes'
+  import { useApp } from '#app/shell/appContext'
+  import CopyButton from '#app/ui/CopyButton.svelte'
   import type { HiddenMemes } from './hiddenMemes.svelte'
 
   /**

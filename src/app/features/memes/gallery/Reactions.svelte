@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { MemeView, ReactionName } from '../../../../bridge/social/memes'
-  import { memeText } from '../../../i18n/social/memes'
-  import { useApp } from '../../../shell/appContext'
+  import type { MemeView, ReactionName } from '#bridge/social/memes'
+  import { memeText } from '#app/i18n/social/memes'
+  import { useApp } from '#app/shell/appContext'
   import { Submission } from '../../transactions/submission.svelte'
   import SubmissionStatus from '../../transactions/SubmissionStatus.svelte'
   import ReactionIcon from './ReactionIcon.svelte'

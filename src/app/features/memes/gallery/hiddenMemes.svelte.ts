@@ -3,11 +3,11 @@
  * affects only this device and removes nothing from the chain. The list can be shared as text, for
  * example between a teacher and a class.
  */
-import type { ApiResult } from '../../../../bridge/apiResult'
-import { extractPastedJson } from '../../../../core/encoding/pastedText'
-import { loadJson, saveJson, onStorageChange } from '../../../session/browserStorage'
+import type { ApiResult } from '#bridge/apiResult'
+import { extractPastedJson } from '#core/encoding/pastedText'
+import { loadJson, saveJson, onStorageChange } from '#app/session/browserStorage'
 import { classModeration } from '../classModeration.svelte'
-import { hiddenMemesText } from '../../../i18n/social/hiddenMemes'
+import { hiddenMemesText } from '#app/i18n/social/hiddenMemes'
 
 const STORAGE_KEY = 'quorumble.hidden-memes'
 /**

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { MemeChange, MemeInspection } from '../../../../bridge/social/memes'
-  import { audienceText as text } from '../../../i18n/social/memeAudience'
-  import { memeText } from '../../../i18n/social/memes'
-  import { useApp } from '../../../shell/appContext'
+  import type { MemeChange, MemeInspection } from '#bridge/social/memes'
+  import { audienceText as text } from '#app/i18n/social/memeAudience'
+  import { memeText } from '#app/i18n/social/memes'
+  import { useApp } from '#app/shell/appContext'
   import CompanyChaosButton from '../../live/CompanyChaosButton.svelte'
   import CompanyOffer from '../../live/CompanyOffer.svelte'
   import AudienceRow from '../AudienceRow.svelte'

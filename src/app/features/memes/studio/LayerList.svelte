@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { memeText } from '../../../i18n/social/memes'
-  import { useApp } from '../../../shell/appContext'
+  import { memeText } from '#app/i18n/social/memes'
+  import { useApp } from '#app/shell/appContext'
   import { layerName } from '../describeMeme'
   import { colourOf } from '../art/shapes'
   import { contrastingColour } from '../memePainter'

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { MemeLayer } from '../../../../bridge/social/memes'
-  import { memeText } from '../../../i18n/social/memes'
-  import SegmentedControl from '../../../ui/SegmentedControl.svelte'
+  import type { MemeLayer } from '#bridge/social/memes'
+  import { memeText } from '#app/i18n/social/memes'
+  import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import { LAYER_SIZE_RANGES } from './pictureEdits'
   import type { StudioState } from './studioState.svelte'
   import PalettePicker from './PalettePicker.svelte'
-  import { LAYER_TEXT_RULE } from '../../../../core/social/memeText'
+  import { LAYER_TEXT_RULE } from '#core/social/memeText'
   import TextLimitNote from './TextLimitNote.svelte'
 
   /** Controls for the selected layer's text, style, size, rotation, position and colour. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { memeText } from '../../../i18n/social/memes'
-  import { pickedFiles } from '../../../ui/pickedFiles'
+  import { memeText } from '#app/i18n/social/memes'
+  import { pickedFiles } from '#app/ui/pickedFiles'
   import { openPicture, type PictureError } from './pictureFile'
   import type { StudioState } from './studioState.svelte'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MemeLayer } from '../../../../bridge/social/memes'
-  import { memeText } from '../../../i18n/social/memes'
+  import type { MemeLayer } from '#bridge/social/memes'
+  import { memeText } from '#app/i18n/social/memes'
   import { describeMeme } from '../describeMeme'
   import { strokeFromPoints } from './pictureEdits'
   import { loadFontFor, textOf } from '../font'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { sanitiseMemeText, type TextRule } from '../../../../core/social/memeText'
-  import { memeInputText as t } from '../../../i18n/ui/textInput'
+  import { sanitiseMemeText, type TextRule } from '#core/social/memeText'
+  import { memeInputText as t } from '#app/i18n/ui/textInput'
 
   /** Says, while the user types, that a field is full or that some of its text will be left out. */
   let { text, maxLength, maxLines }: TextRule & { text: string } = $props()

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { memeText } from '../../../i18n/social/memes'
-  import SegmentedControl from '../../../ui/SegmentedControl.svelte'
+  import { memeText } from '#app/i18n/social/memes'
+  import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import { STICKERS } from '../art/stickers'
   import { TEMPLATES } from '../art/templates'
   import { LAYERS_MAX, LAYER_SIZE_RANGES } from './pictureEdits'

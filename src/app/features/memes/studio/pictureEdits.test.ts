@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { MemePicture } from '../../../../bridge/social/memes'
-import { MAX_LAYER_BYTES, MAX_LAYERS } from '../../../../core/limits'
+import type { MemePicture } from '#bridge/social/memes'
+import { MAX_LAYER_BYTES, MAX_LAYERS } from '#core/limits'
 import {
   CANVAS,
   LAYER_SIZES,
@@ -11,8 +11,8 @@ import {
   ORIGIN,
   PALETTE_SIZE,
   STROKE_STEP
-} from '../../../../core/social/memeRecipe'
-import { checkMemeText, LAYER_TEXT_RULE } from '../../../../core/social/memeText'
+} from '#core/social/memeRecipe'
+import { checkMemeText, LAYER_TEXT_RULE } from '#core/social/memeText'
 import { PALETTE } from '../art/shapes'
 import { STICKERS } from '../art/stickers'
 import { TEMPLATES, templateOf } from '../art/templates'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { QUADRANTS, syntheticPhoto } from '../../../../../scripts/test/fixtures/syntheticPhoto'
+import { QUADRANTS, syntheticPhoto } from '#scripts/test/fixtures/syntheticPhoto'
 import { jpegOrientation, jpegSize } from './jpegHeader'
 import { decodeReducedJpeg } from './reducedJpeg'
 

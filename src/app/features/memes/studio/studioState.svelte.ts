@@ -2,10 +2,10 @@
  * The state of the meme studio: the draft, the selected layer and the undo history. The studio's
  * components read it and call its methods.
  */
-import type { MemeContentView, MemeDraft, MemeLayer, MemePicture } from '../../../../bridge/social/memes'
-import { memeText } from '../../../i18n/social/memes'
-import type { Version } from '../../../session/drafts/draftHistory.svelte'
-import type { SavedDraft } from '../../../session/drafts/savedDraft.svelte'
+import type { MemeContentView, MemeDraft, MemeLayer, MemePicture } from '#bridge/social/memes'
+import { memeText } from '#app/i18n/social/memes'
+import type { Version } from '#app/session/drafts/draftHistory.svelte.js'
+import type { SavedDraft } from '#app/session/drafts/savedDraft.svelte.js'
 import { STICKERS, stickerOf } from '../art/stickers'
 import { TEMPLATES, templateOf } from '../art/templates'
 import { PAPER, INK } from '../art/shapes'

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { StudioState } from './studioState.svelte'
-import { fakeStorage } from '../../../testing/fakeStorage'
+import { fakeStorage } from '#app/testing/fakeStorage'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

@@ -1,5 +1,5 @@
 /** The sentences of the scenes of part 4. */
-import { seconds } from '../../../ui/format'
+import { seconds } from '#app/ui/format'
 
 export const proposersScenes = {
   share: (name: string, wins: number, blocks: number, nodes: number) =>

@@ -2,16 +2,16 @@
  * Builds spacetime networks for tests. Never use them for a live network, because their secret keys
  * are public.
  */
-import { u32le } from '../../../encoding/bytes'
-import type { BlockEntry } from '../../../chain/blockTree'
-import { taggedHash } from '../../../crypto/hash'
-import type { Genesis, Plot } from '../../../schema'
-import { featuresOf, STATE_VERSION } from '../../../state/version'
-import { appendBlock, createNetwork, signerAt } from '../../../testing/network'
-import type { TestNetwork } from '../../../testing/network'
+import { u32le } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { taggedHash } from '#core/crypto/hash'
+import type { Genesis, Plot } from '#core/schema'
+import { featuresOf, STATE_VERSION } from '#core/state/version'
+import { appendBlock, createNetwork, signerAt } from '#core/testing/network'
+import type { TestNetwork } from '#core/testing/network'
 import { plotRoot } from '../plot'
 import { spacetime } from '../rules'
-import { LEAF_FUNCTION, leafFunctionFor } from '../../../plots/leafFunctions'
+import { LEAF_FUNCTION, leafFunctionFor } from '#core/plots/leafFunctions'
 
 /** Returns the deterministic seed of the test plot with this number. */
 function plotSeed(number: number): Uint8Array {

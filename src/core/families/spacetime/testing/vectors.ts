@@ -4,16 +4,16 @@
  * difficulty adjustments at the limits of a u64. A test regenerates them and recomputes every
  * score, rank and root independently.
  */
-import { toHex } from '../../../encoding/bytes'
-import type { BlockEntry } from '../../../chain/blockTree'
-import { encode } from '../../../encoding/codec'
-import { Genesis } from '../../../schema'
-import { appendBlock, clockOn } from '../../../testing/network'
-import type { TestNetwork } from '../../../testing/network'
+import { toHex } from '#core/encoding/bytes'
+import type { BlockEntry } from '#core/chain/blockTree'
+import { encode } from '#core/encoding/codec'
+import { Genesis } from '#core/schema'
+import { appendBlock, clockOn } from '#core/testing/network'
+import type { TestNetwork } from '#core/testing/network'
 import { decodeSpaceClaim } from '../claim'
 import { scorePositionPermille, retarget, SpaceMemory, targetOf } from '../difficulty'
 import { createSpaceNetwork } from './spaceNetwork'
-import { challengeOf } from '../../../plots/challenge'
+import { challengeOf } from '#core/plots/challenge'
 
 const VECTOR_HEIGHTS = 14
 const SINGLE_HEIGHTS = 3

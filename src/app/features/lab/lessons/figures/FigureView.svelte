@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../../../i18n'
+  import { t } from '#app/i18n'
   import RunComparison from '../../RunComparison.svelte'
   import StoryPlayer from '../scenes/StoryPlayer.svelte'
   import type { Figure } from './figure'

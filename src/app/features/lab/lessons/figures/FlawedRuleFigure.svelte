@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { FlawedRuleReport } from '../../../../../bridge/api'
-  import { figureText, runNames } from '../../../../i18n/course/results'
-  import Table from '../../../../ui/Table.svelte'
+  import type { FlawedRuleReport } from '#bridge/api'
+  import { figureText, runNames } from '#app/i18n/course/results'
+  import Table from '#app/ui/Table.svelte'
 
   /** What was measured under a flawed rule and under its sound version. */
   let { report }: { report: FlawedRuleReport } = $props()

@@ -1,7 +1,7 @@
 /** The data behind each kind of figure that a lesson can show. */
-import type { FlawedRuleReport } from '../../../../../bridge/api'
-import type { LabScript } from '../../../../../bridge/lab/lab'
-import type { ChainTrace } from '../../../../../bridge/lab/longestChain'
+import type { FlawedRuleReport } from '#bridge/api'
+import type { LabScript } from '#bridge/lab/lab'
+import type { ChainTrace } from '#bridge/lab/longestChain'
 import type { DoubleSpendResults, SelfishMiningResults, SybilResults } from '../../attacks/measurements'
 import type { Trace } from '../../trace'
 import type { Story } from '../scenes/story'

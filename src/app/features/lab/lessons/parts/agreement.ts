@@ -1,6 +1,6 @@
 /** The experiments of part 1: what consensus is for. */
-import { agreementText as text } from '../../../../i18n/course/agreement'
-import { facts, runNames } from '../../../../i18n/course/results'
+import { agreementText as text } from '#app/i18n/course/agreement'
+import { facts, runNames } from '#app/i18n/course/results'
 import { FERN, MOTH, WREN } from '../../scriptedFaults'
 import { answerWhere, messageRecords, momentHref, showRuns, simulate } from '../experiments'
 import { flawedRule, hasForked, hasHalted, type AnswerReader } from '../flawedRuleExperiment'

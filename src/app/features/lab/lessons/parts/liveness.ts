@@ -1,6 +1,6 @@
 /** The experiments of part 3: liveness. */
-import { livenessText as text } from '../../../../i18n/course/liveness'
-import { facts, runNames } from '../../../../i18n/course/results'
+import { livenessText as text } from '#app/i18n/course/liveness'
+import { facts, runNames } from '#app/i18n/course/results'
 import { outcomeOf } from '../../runDifference'
 import { finalBlockAt, finalBlocks, type FinalBlock } from '../../finalBlocks'
 import { LAST_OF_FOUR } from '../../flawedRules/flaws'

@@ -1,7 +1,7 @@
 /** The experiments of part 4: who proposes. */
-import type { Tally } from '../../../../../bridge/lab/longestChainAttacks'
-import { proposersText as text } from '../../../../i18n/course/proposers'
-import { facts, runNames } from '../../../../i18n/course/results'
+import type { Tally } from '#bridge/lab/longestChainAttacks'
+import { proposersText as text } from '#app/i18n/course/proposers'
+import { facts, runNames } from '#app/i18n/course/results'
 import { sumOf } from '../../attacks/estimates'
 import { measureSybil } from '../../attacks/measurements'
 import { chainHref } from '../../longestChain/chainRuns'

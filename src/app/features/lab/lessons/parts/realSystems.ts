@@ -1,6 +1,6 @@
 /** The experiments of part 6: real systems. */
-import { realSystemsText as text } from '../../../../i18n/course/realSystems'
-import { facts, runNames } from '../../../../i18n/course/results'
+import { realSystemsText as text } from '#app/i18n/course/realSystems'
+import { facts, runNames } from '#app/i18n/course/results'
 import { finalBlocks } from '../../finalBlocks'
 import { FAULT_MS, FERN, MOTH, WREN, crash, firstNodes, partition, slow } from '../../scriptedFaults'
 import { answerWhere, finalSinceFault, forkTime, hasProgress, showRuns, simulate } from '../experiments'

@@ -1,6 +1,6 @@
 /** The experiments of part 2: safety. */
-import { facts, runNames } from '../../../../i18n/course/results'
-import { safetyText as text } from '../../../../i18n/course/safety'
+import { facts, runNames } from '#app/i18n/course/results'
+import { safetyText as text } from '#app/i18n/course/safety'
 import { finalBlocks } from '../../finalBlocks'
 import { outageAt } from '../../moment'
 import { FAULT_MS, FERN, MOTH, OTTER, QUARTZ, WREN, crash, partition } from '../../scriptedFaults'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import type { SimApi } from '../../../../../bridge/api'
-  import { courseText, sceneText as text } from '../../../../i18n/course/screen'
-  import SegmentedControl from '../../../../ui/SegmentedControl.svelte'
+  import type { SimApi } from '#bridge/api'
+  import { courseText, sceneText as text } from '#app/i18n/course/screen'
+  import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import type { SceneState } from '../lessonState.svelte'
   import ScenePicture from './ScenePicture.svelte'
   import StoryPlayer from './StoryPlayer.svelte'

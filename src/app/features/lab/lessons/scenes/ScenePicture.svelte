@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { sceneText as text } from '../../../../i18n/course/screen'
-  import Drawing from '../../../../ui/drawing/Drawing.svelte'
-  import { HEIGHT, WIDTH, wordsOf } from '../../../../ui/drawing/marks'
+  import { sceneText as text } from '#app/i18n/course/screen'
+  import Drawing from '#app/ui/drawing/Drawing.svelte'
+  import { HEIGHT, WIDTH, wordsOf } from '#app/ui/drawing/marks'
   import { heightOf } from './paintScene'
   import RingPicture from './RingPicture.svelte'
   import type { Flight, Move, Picture } from './story'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import { Tween, prefersReducedMotion } from 'svelte/motion'
-  import { sceneText as text } from '../../../../i18n/course/screen'
+  import { sceneText as text } from '#app/i18n/course/screen'
   import { nonBreaking } from '../nonBreaking'
   import { heightOf } from './paintScene'
   import ScenePicture from './ScenePicture.svelte'

@@ -1,7 +1,7 @@
 /** The nodes of a simulated run, for pictures that are drawn before it or from it. */
-import { sceneText } from '../../../../i18n/course/screen'
-import { simulatedAvatarAt } from '../../../../ui/avatars/avatars'
-import type { Member } from '../../../../ui/drawing/figures'
+import { sceneText } from '#app/i18n/course/screen'
+import { simulatedAvatarAt } from '#app/ui/avatars/avatars'
+import type { Member } from '#app/ui/drawing/figures'
 import { firstNodes } from '../../scriptedFaults'
 import type { Chip, Creature, Frame } from './story'
 

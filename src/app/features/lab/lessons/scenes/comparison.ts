@@ -1,7 +1,7 @@
 /** Plays several runs of a scene one after the other, and ends with all of them in one picture. */
-import { sceneText as text } from '../../../../i18n/course/screen'
-import { box, COLOUR, group, HEIGHT, label, MIDDLE, moved, placeInGrid, WIDTH } from '../../../../ui/drawing/marks'
-import type { Marks, Size } from '../../../../ui/drawing/marks'
+import { sceneText as text } from '#app/i18n/course/screen'
+import { box, COLOUR, group, HEIGHT, label, MIDDLE, moved, placeInGrid, WIDTH } from '#app/ui/drawing/marks'
+import type { Marks, Size } from '#app/ui/drawing/marks'
 import { drawnStep } from './story'
 import type { Scene, Story } from './story'
 

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { expect } from 'vitest'
-import { confirmations } from '../../../../../bridge/lab/longestChain'
-import { parseChainLink } from '../../../../../bridge/lab/longestChainLink'
-import { parseRoute } from '../../../../shell/routes'
+import { confirmations } from '#bridge/lab/longestChain'
+import { parseChainLink } from '#bridge/lab/longestChainLink'
+import { parseRoute } from '#app/shell/routes'
 import { parseDoubleSpendLink, parseSelfishMiningLink } from '../../attacks/attackLinks'
 import { api, checkScene } from './testing/checkScene'
 

@@ -1,7 +1,7 @@
 /** Turns a longest-chain run into the steps of a story. Everything that it draws comes from the trace. */
-import type { ChainMessage, ChainTrace } from '../../../../../bridge/lab/longestChain'
-import { miningText as text } from '../../../../i18n/course/scenes/longestChain'
-import { UNKNOWN_AVATAR, simulatedAvatarAt } from '../../../../ui/avatars/avatars'
+import type { ChainMessage, ChainTrace } from '#bridge/lab/longestChain'
+import { miningText as text } from '#app/i18n/course/scenes/longestChain'
+import { UNKNOWN_AVATAR, simulatedAvatarAt } from '#app/ui/avatars/avatars'
 import { chainMomentAt } from '../../longestChain/chainStats'
 import { treeRows } from '../../longestChain/treeLayout'
 import { partitionAt } from '../../moment'

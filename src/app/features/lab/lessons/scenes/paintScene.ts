@@ -1,6 +1,6 @@
 /** Places a scene's creatures in a ring, and paints what lies between them with the lab's shapes. */
-import { LAB_MESSAGE_KINDS } from '../../../../../bridge/lab/lab'
-import { HEIGHT, WIDTH } from '../../../../ui/drawing/marks'
+import { LAB_MESSAGE_KINDS } from '#bridge/lab/lab'
+import { HEIGHT, WIDTH } from '#app/ui/drawing/marks'
 import type { Point } from '../../diagram/layout'
 import type { Palette } from '../../diagram/palette'
 import { bead, cross, FULL_TURN, interpolate, line, zigzag } from '../../diagram/shapes'

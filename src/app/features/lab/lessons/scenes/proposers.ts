@@ -1,7 +1,7 @@
 /** The scenes of part 4: who proposes. */
-import { proposersScenes } from '../../../../i18n/course/scenes/proposers'
-import { fractionOf } from '../../../../ui/drawing/marks'
-import type { Marks } from '../../../../ui/drawing/marks'
+import { proposersScenes } from '#app/i18n/course/scenes/proposers'
+import { fractionOf } from '#app/ui/drawing/marks'
+import type { Marks } from '#app/ui/drawing/marks'
 import { finalBlocks } from '../../finalBlocks'
 import { FERN, firstNodes, MOTH, OTTER, slow, WREN } from '../../scriptedFaults'
 import { momentHref, simulate } from '../experiments'

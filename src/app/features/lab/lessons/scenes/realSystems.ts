@@ -1,6 +1,6 @@
 /** The scenes of part 6: real systems. */
-import type { MerkleCheck, SimApi } from '../../../../../bridge/api'
-import { realSystemsScenes } from '../../../../i18n/course/scenes/realSystems'
+import type { MerkleCheck, SimApi } from '#bridge/api'
+import { realSystemsScenes } from '#app/i18n/course/scenes/realSystems'
 import { finalBlocks, inOrder } from '../../finalBlocks'
 import { crash, FERN, firstNodes, OTTER, QUARTZ, slow, WREN } from '../../scriptedFaults'
 import { momentHref, simulate } from '../experiments'

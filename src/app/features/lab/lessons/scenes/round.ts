@@ -1,7 +1,7 @@
 /** Turns one height of a voting run into the steps of a story. Everything that it draws comes from the trace. */
-import type { LabMessageKind, LabScript } from '../../../../../bridge/lab/lab'
-import { sceneText as text } from '../../../../i18n/course/screen'
-import { simulatedAvatarAt } from '../../../../ui/avatars/avatars'
+import type { LabMessageKind, LabScript } from '#bridge/lab/lab'
+import { sceneText as text } from '#app/i18n/course/screen'
+import { simulatedAvatarAt } from '#app/ui/avatars/avatars'
 import { inOrder } from '../../finalBlocks'
 import { isActiveAt, outageAt, partitionAt } from '../../moment'
 import { firstNodes } from '../../scriptedFaults'

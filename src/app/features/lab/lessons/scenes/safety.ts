@@ -1,8 +1,8 @@
 /** The scenes of part 2: safety. */
-import type { SimApi } from '../../../../../bridge/api'
-import { runNames } from '../../../../i18n/course/results'
-import { safetyScenes } from '../../../../i18n/course/scenes/safety'
-import { fractionOf } from '../../../../ui/drawing/marks'
+import type { SimApi } from '#bridge/api'
+import { runNames } from '#app/i18n/course/results'
+import { safetyScenes } from '#app/i18n/course/scenes/safety'
+import { fractionOf } from '#app/ui/drawing/marks'
 import { finalBlocks, inOrder } from '../../finalBlocks'
 import { equivocate, FERN, firstNodes, MOTH, OTTER, partition, QUARTZ, WREN } from '../../scriptedFaults'
 import { forkTime, momentHref, simulate } from '../experiments'

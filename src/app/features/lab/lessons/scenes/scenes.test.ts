@@ -1,9 +1,9 @@
 /** What all scenes share: their openings, their comparisons and their activities. */
 import { describe, expect, it } from 'vitest'
-import { nameAt } from '../../../../../agent/names'
-import { TIMING } from '../../../../../sim/lab/labRun'
-import { sceneText } from '../../../../i18n/course/screen'
-import { HEIGHT, WIDTH, wordsOf } from '../../../../ui/drawing/marks'
+import { nameAt } from '#agent/names'
+import { TIMING } from '#sim/lab/labRun'
+import { sceneText } from '#app/i18n/course/screen'
+import { HEIGHT, WIDTH, wordsOf } from '#app/ui/drawing/marks'
 import { crash, firstNodes, partition } from '../../scriptedFaults'
 import { hasProgress, simulate } from '../experiments'
 import { SceneState } from '../lessonState.svelte'

@@ -1,7 +1,7 @@
 /** A lesson's scene as data: the steps in which one simulated run is told, and what each step shows. */
-import type { SimApi } from '../../../../../bridge/api'
-import type { LabMessageKind } from '../../../../../bridge/lab/lab'
-import type { Marks, Point, Size } from '../../../../ui/drawing/marks'
+import type { SimApi } from '#bridge/api'
+import type { LabMessageKind } from '#bridge/lab/lab'
+import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 
 /** How a block is drawn. Its votes have the same colour. */
 export interface BlockLook {

@@ -1,5 +1,5 @@
 /** The checks of the second chapter, in which the user attacks the network. */
-import { verdictText } from '../../../../i18n/lab/levelVerdicts'
+import { verdictText } from '#app/i18n/lab/levelVerdicts'
 import { VOTE } from '../../moment'
 import { finalBlockAt, inOrder } from '../../finalBlocks'
 import { byzantineNodes, groupsAt, longestGap, messageIndices, nameOf, namesOf, solved, unsolved } from './attempt'

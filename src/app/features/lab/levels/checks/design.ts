@@ -1,6 +1,6 @@
 /** The checks of the last chapter, in which the user chooses the rules or finds their limits. */
-import { verdictText } from '../../../../i18n/lab/levelVerdicts'
-import { familyText, rulesName } from '../../../../ui/familyText'
+import { verdictText } from '#app/i18n/lab/levelVerdicts'
+import { familyText, rulesName } from '#app/ui/familyText'
 import { outcomeOf } from '../../runDifference'
 import type { Trace } from '../../trace'
 import { finalBlocks, inOrder } from '../../finalBlocks'

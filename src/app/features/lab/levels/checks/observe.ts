@@ -1,5 +1,5 @@
 /** The checks of the first chapter, in which the user watches how one block becomes final. */
-import { verdictText } from '../../../../i18n/lab/levelVerdicts'
+import { verdictText } from '#app/i18n/lab/levelVerdicts'
 import { ARRIVED, FINAL_VOTE, VOTE, findMessageIndex, momentAt, outageAt } from '../../moment'
 import { finalBlockAt, inOrder } from '../../finalBlocks'
 import { messageIndices, nameOf, solved, unsolved } from './attempt'

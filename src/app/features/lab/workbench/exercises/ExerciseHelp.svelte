@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { courseText } from '../../../../i18n/course/screen'
-  import CopyButton from '../../../../ui/CopyButton.svelte'
-  import CodeEditor from '../../../agent/editor/CodeEditor.svelte'
+  import { courseText } from '#app/i18n/course/screen'
+  import CopyButton from '#app/ui/CopyButton.svelte'
+  import CodeEditor from '#app/features/agent/editor/CodeEditor.svelte'
   import CodeText from './CodeText.svelte'
 
   /** Reveals hints one at a time. The solution opens in an editor of its own, so the student's code stays. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { findExercise } from '../../../../../bridge/workbench/exercises'
-  import { courseText } from '../../../../i18n/course/screen'
+  import { findExercise } from '#bridge/workbench/exercises'
+  import { courseText } from '#app/i18n/course/screen'
   import ExerciseBody from './ExerciseBody.svelte'
 
   /** Shows the exercise that an address names, or says that there is none. */

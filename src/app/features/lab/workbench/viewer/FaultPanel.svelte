@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { viewerText as text } from '../../../../i18n/lab/workbenchViewer'
+  import { viewerText as text } from '#app/i18n/lab/workbenchViewer'
   import Panel from '../../Panel.svelte'
   import type { RunPlayback } from './runPlayback.svelte'
 

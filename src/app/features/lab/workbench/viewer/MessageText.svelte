@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { TracedMessage } from '../../../../../bridge/workbench/workbench'
-  import { alterationOf } from '../../../../../bridge/workbench/workbenchText'
-  import { viewerText } from '../../../../i18n/lab/workbenchViewer'
+  import type { TracedMessage } from '#bridge/workbench/workbench'
+  import { alterationOf } from '#bridge/workbench/workbenchText'
+  import { viewerText } from '#app/i18n/lab/workbenchViewer'
   import { messageLines } from './narration'
 
   /** The fields of a message. An altered message appears beside its original. */

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { RunTrace } from '../../../../../bridge/workbench/workbench'
-  import { callOf } from '../../../../../bridge/workbench/workbenchText'
-  import { capitalise } from '../../../../ui/format'
-  import { viewerText as text } from '../../../../i18n/lab/workbenchViewer'
+  import type { RunTrace } from '#bridge/workbench/workbench'
+  import { callOf } from '#bridge/workbench/workbenchText'
+  import { capitalise } from '#app/ui/format'
+  import { viewerText as text } from '#app/i18n/lab/workbenchViewer'
   import { isDiagramKey } from '../../keyboard'
   import { startPlaybackLoop } from '../../playhead.svelte'
   import PlaybackControls from '../../PlaybackControls.svelte'

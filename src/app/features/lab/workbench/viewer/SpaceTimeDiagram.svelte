@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { labText } from '../../../../i18n/lab/lab'
-  import { viewerText as text } from '../../../../i18n/lab/workbenchViewer'
-  import Avatar from '../../../../ui/avatars/Avatar.svelte'
+  import { labText } from '#app/i18n/lab/lab'
+  import { viewerText as text } from '#app/i18n/lab/workbenchViewer'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { drawing } from '../../diagram/canvas'
   import { AXIS_PX, Geometry, INSET_PX } from './geometry'
   import { MARKS, typeMark } from './marks'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { viewerText as text } from '../../../../i18n/lab/workbenchViewer'
-  import Avatar from '../../../../ui/avatars/Avatar.svelte'
+  import { viewerText as text } from '#app/i18n/lab/workbenchViewer'
+  import Avatar from '#app/ui/avatars/Avatar.svelte'
   import Panel from '../../Panel.svelte'
   import type { RunPlayback } from './runPlayback.svelte'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { viewerText } from '../../../../i18n/lab/workbenchViewer'
+  import { viewerText } from '#app/i18n/lab/workbenchViewer'
   import Panel from '../../Panel.svelte'
   import MessageText from './MessageText.svelte'
   import { changedPart, describeStep } from './narration'

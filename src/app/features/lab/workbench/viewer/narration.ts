@@ -1,7 +1,7 @@
 /** Puts a step into words, for the step's panel and for screen readers. */
-import { callOf, head, notation, unsigned } from '../../../../../bridge/workbench/workbenchText'
-import { capitalise } from '../../../../ui/format'
-import { viewerText } from '../../../../i18n/lab/workbenchViewer'
+import { callOf, head, notation, unsigned } from '#bridge/workbench/workbenchText'
+import { capitalise } from '#app/ui/format'
+import { viewerText } from '#app/i18n/lab/workbenchViewer'
 import type { RunModel } from './runModel'
 
 /** A value up to this length is shown whole when it changes, which takes about a line. */

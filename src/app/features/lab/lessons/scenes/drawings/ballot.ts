@@ -1,10 +1,10 @@
 /** Draws the candidate blocks with their seats, and below them what each of four nodes says and votes for. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/ui/drawings'
-import { block, CARD, member, seats, tag } from '../../../../../ui/drawing/figures'
-import { arrow, between, box, label, MIDDLE, moved, note, path, placeInGrid } from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { firstNodes } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { drawingText } from '#app/i18n/ui/drawings'
+import { block, CARD, member, seats, tag } from '#app/ui/drawing/figures'
+import { arrow, between, box, label, MIDDLE, moved, note, path, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { firstNodes } from '#app/features/lab/scriptedFaults'
 import { avatarOf, colourOf, memberOf, nameOf, quorumOf } from '../cast'
 
 const text = pictureText.ballot

@@ -1,21 +1,10 @@
 /** Draws the two sides of a room whose server is cut off, and the checkpoint with which it may remove the others. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/ui/drawings'
-import { block, member, RIVAL_COLOURS, seats, solid, tag, tear } from '../../../../../ui/drawing/figures'
-import {
-  box,
-  COLOUR,
-  face,
-  faded,
-  label,
-  line,
-  MIDDLE,
-  moved,
-  note,
-  placeInGrid
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { FERN, firstNodes, MOTH } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { drawingText } from '#app/i18n/ui/drawings'
+import { block, member, RIVAL_COLOURS, seats, solid, tag, tear } from '#app/ui/drawing/figures'
+import { box, COLOUR, face, faded, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { FERN, firstNodes, MOTH } from '#app/features/lab/scriptedFaults'
 import { avatarOf, memberOf, quorumOf } from '../cast'
 import { GREY } from './things'
 

@@ -1,22 +1,9 @@
 /** Draws the messages of one block along an axis of time, as papers do, for a usual and a slower network. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { block, portrait, solid, tinted } from '../../../../../ui/drawing/figures'
-import {
-  arrow,
-  bar,
-  between,
-  COLOUR,
-  face,
-  group,
-  label,
-  line,
-  MIDDLE,
-  moved,
-  note,
-  path
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { firstNodes, MOTH, OTTER } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { block, portrait, solid, tinted } from '#app/ui/drawing/figures'
+import { arrow, bar, between, COLOUR, face, group, label, line, MIDDLE, moved, note, path } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { firstNodes, MOTH, OTTER } from '#app/features/lab/scriptedFaults'
 import { avatarOf, memberOf } from '../cast'
 
 const text = pictureText.delays

@@ -1,20 +1,9 @@
 /** Draws five people with a computer each, and the keys by which the network knows them. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { EMPTY, member, tag, tinted } from '../../../../../ui/drawing/figures'
-import {
-  between,
-  box,
-  COLOUR,
-  faded,
-  label,
-  line,
-  MIDDLE,
-  moved,
-  note,
-  placeInGrid
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { firstNodes, QUARTZ } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { EMPTY, member, tag, tinted } from '#app/ui/drawing/figures'
+import { between, box, COLOUR, faded, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { firstNodes, QUARTZ } from '#app/features/lab/scriptedFaults'
 import { colourOf, memberOf } from '../cast'
 import { GREY, key, laptop } from './things'
 

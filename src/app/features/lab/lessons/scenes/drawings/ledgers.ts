@@ -1,21 +1,9 @@
 /** Draws Alice's coin, her two payments, and the copy of the ledger on each of five nodes. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { CARD, cross, portrait, RIVAL_COLOURS, solid, tag, tick } from '../../../../../ui/drawing/figures'
-import {
-  arrow,
-  between,
-  box,
-  COLOUR,
-  faded,
-  group,
-  label,
-  line,
-  MIDDLE,
-  moved,
-  note
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { FERN, firstNodes, MOTH, OTTER, QUARTZ, WREN } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { CARD, cross, portrait, RIVAL_COLOURS, solid, tag, tick } from '#app/ui/drawing/figures'
+import { arrow, between, box, COLOUR, faded, group, label, line, MIDDLE, moved, note } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { FERN, firstNodes, MOTH, OTTER, QUARTZ, WREN } from '#app/features/lab/scriptedFaults'
 import { memberOf, nameOf, toggled } from '../cast'
 import type { Position } from '../story'
 import { coin, GREY, person } from './things'

@@ -1,9 +1,9 @@
 /** Draws the lists of names from which nodes draw a leader with one shared number. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { CARD, cross, tag, tick, tinted } from '../../../../../ui/drawing/figures'
-import { box, COLOUR, face, label, MIDDLE, moved, note, placeInGrid } from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { FERN, firstNodes, MOTH } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { CARD, cross, tag, tick, tinted } from '#app/ui/drawing/figures'
+import { box, COLOUR, face, label, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { FERN, firstNodes, MOTH } from '#app/features/lab/scriptedFaults'
 import { avatarOf, nameOf } from '../cast'
 
 const text = pictureText.lists

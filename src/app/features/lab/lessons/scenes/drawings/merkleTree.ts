@@ -1,22 +1,11 @@
 /** Draws a Merkle tree, and the path from Alice's account to its root. */
-import { hashOf } from '../../../../../../bridge/social/faces'
-import type { MerkleCheck } from '../../../../../../bridge/api'
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { block, CARD, EMPTY, RIVAL_COLOURS, solid, tag } from '../../../../../ui/drawing/figures'
-import {
-  arrow,
-  box,
-  COLOUR,
-  group,
-  label,
-  line,
-  MIDDLE,
-  moved,
-  note,
-  placeInGrid
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { firstNodes } from '../../../scriptedFaults'
+import { hashOf } from '#bridge/social/faces'
+import type { MerkleCheck } from '#bridge/api'
+import { pictureText } from '#app/i18n/course/pictures'
+import { block, CARD, EMPTY, RIVAL_COLOURS, solid, tag } from '#app/ui/drawing/figures'
+import { arrow, box, COLOUR, group, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { firstNodes } from '#app/features/lab/scriptedFaults'
 import { toggled } from '../cast'
 import type { Position } from '../story'
 import { coin, GREY, person } from './things'

@@ -1,6 +1,6 @@
 /** Draws a challenge as a target, on which each value lands as far from the centre as its score says. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { CARD, cross, EMPTY, member, solid, tag } from '../../../../../ui/drawing/figures'
+import { pictureText } from '#app/i18n/course/pictures'
+import { CARD, cross, EMPTY, member, solid, tag } from '#app/ui/drawing/figures'
 import {
   between,
   COLOUR,
@@ -14,9 +14,9 @@ import {
   note,
   path,
   placeInGrid
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { firstNodes, WREN } from '../../../scriptedFaults'
+} from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { firstNodes, WREN } from '#app/features/lab/scriptedFaults'
 import { colourOf, memberOf, nameOf } from '../cast'
 
 const text = pictureText.plots

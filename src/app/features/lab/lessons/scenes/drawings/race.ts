@@ -1,10 +1,10 @@
 /** Draws five blocks that race to the validators, each in a lane. Otter's connection is slow. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/ui/drawings'
-import { block, EMPTY, member, tag } from '../../../../../ui/drawing/figures'
-import { between, COLOUR, label, line, note } from '../../../../../ui/drawing/marks'
-import type { Marks } from '../../../../../ui/drawing/marks'
-import { OTTER } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { drawingText } from '#app/i18n/ui/drawings'
+import { block, EMPTY, member, tag } from '#app/ui/drawing/figures'
+import { between, COLOUR, label, line, note } from '#app/ui/drawing/marks'
+import type { Marks } from '#app/ui/drawing/marks'
+import { OTTER } from '#app/features/lab/scriptedFaults'
 import { colourOf, memberOf } from '../cast'
 import { GREY, ticket } from './things'
 

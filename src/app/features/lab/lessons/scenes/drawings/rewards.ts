@@ -1,21 +1,10 @@
 /** Draws a block that pays its proposer far too much, beside a usual one, and the nodes that vote on them. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/ui/drawings'
-import { CARD, cross, seats, tag, tinted } from '../../../../../ui/drawing/figures'
-import {
-  arrow,
-  between,
-  box,
-  COLOUR,
-  face,
-  group,
-  label,
-  MIDDLE,
-  moved,
-  placeInGrid
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Paint, Point } from '../../../../../ui/drawing/marks'
-import { firstNodes, WREN } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { drawingText } from '#app/i18n/ui/drawings'
+import { CARD, cross, seats, tag, tinted } from '#app/ui/drawing/figures'
+import { arrow, between, box, COLOUR, face, group, label, MIDDLE, moved, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Paint, Point } from '#app/ui/drawing/marks'
+import { firstNodes, WREN } from '#app/features/lab/scriptedFaults'
 import { avatarOf, nameOf, quorumOf } from '../cast'
 import { coin, magnifier } from './things'
 

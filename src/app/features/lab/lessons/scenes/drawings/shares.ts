@@ -1,22 +1,10 @@
 /** Draws who gets how much. Every number in these pictures counts what is drawn beside it. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { CARD, EMPTY, member, portrait, solid } from '../../../../../ui/drawing/figures'
-import type { Member } from '../../../../../ui/drawing/figures'
-import {
-  bar,
-  box,
-  COLOUR,
-  dots,
-  face,
-  label,
-  line,
-  MIDDLE,
-  moved,
-  note,
-  placeInGrid
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Point, Size } from '../../../../../ui/drawing/marks'
-import { firstNodes } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { CARD, EMPTY, member, portrait, solid } from '#app/ui/drawing/figures'
+import type { Member } from '#app/ui/drawing/figures'
+import { bar, box, COLOUR, dots, face, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point, Size } from '#app/ui/drawing/marks'
+import { firstNodes } from '#app/features/lab/scriptedFaults'
 import { avatarOf, colourOf, memberOf, nameOf } from '../cast'
 
 const text = pictureText.lottery

@@ -1,10 +1,10 @@
 /** Draws the two sides of a partition, each with the votes that it has for a block of its own. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/ui/drawings'
-import { member, portrait, seats, tag, tear } from '../../../../../ui/drawing/figures'
-import { MIDDLE, moved, note, placeInGrid } from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { FERN, firstNodes, MOTH } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { drawingText } from '#app/i18n/ui/drawings'
+import { member, portrait, seats, tag, tear } from '#app/ui/drawing/figures'
+import { MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { FERN, firstNodes, MOTH } from '#app/features/lab/scriptedFaults'
 import { avatarOf, memberOf, nameOf, quorumOf, toggled } from '../cast'
 import type { Position } from '../story'
 

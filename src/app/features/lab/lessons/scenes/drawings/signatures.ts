@@ -1,6 +1,6 @@
 /** Draws the messages that Quartz signs, and what another node can prove with them. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/ui/drawings'
+import { pictureText } from '#app/i18n/course/pictures'
+import { drawingText } from '#app/i18n/ui/drawings'
 import {
   block,
   cross,
@@ -13,11 +13,11 @@ import {
   solid,
   tag,
   tear
-} from '../../../../../ui/drawing/figures'
-import type { SignedMessage } from '../../../../../ui/drawing/figures'
-import { between, box, COLOUR, face, label, line, MIDDLE, moved, placeInGrid } from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { firstNodes, QUARTZ } from '../../../scriptedFaults'
+} from '#app/ui/drawing/figures'
+import type { SignedMessage } from '#app/ui/drawing/figures'
+import { between, box, COLOUR, face, label, line, MIDDLE, moved, placeInGrid } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { firstNodes, QUARTZ } from '#app/features/lab/scriptedFaults'
 import { avatarOf, memberOf, nameOf } from '../cast'
 import { FAULTY_HEIGHT } from '../round'
 

@@ -1,7 +1,7 @@
 /** Everyday objects for the lessons' drawings. Each is drawn around the given point. */
-import { solid } from '../../../../../ui/drawing/figures'
-import { box, COLOUR, disc, group, label, line, moved, path } from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
+import { solid } from '#app/ui/drawing/figures'
+import { box, COLOUR, disc, group, label, line, moved, path } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
 
 const GOLD = '#ffd23f'
 /** The fill of something that belongs to nobody in particular. */

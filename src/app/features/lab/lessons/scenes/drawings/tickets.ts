@@ -1,6 +1,6 @@
 /** Draws a lottery in which Moth makes a thousand attempts, and nine other nodes one each. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { block, member, portrait, tag } from '../../../../../ui/drawing/figures'
+import { pictureText } from '#app/i18n/course/pictures'
+import { block, member, portrait, tag } from '#app/ui/drawing/figures'
 import {
   arrow,
   between,
@@ -13,9 +13,9 @@ import {
   moved,
   note,
   placeInGrid
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { firstNodes, MOTH } from '../../../scriptedFaults'
+} from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { firstNodes, MOTH } from '#app/features/lab/scriptedFaults'
 import { avatarOf, colourOf, memberOf } from '../cast'
 import { ticket } from './things'
 

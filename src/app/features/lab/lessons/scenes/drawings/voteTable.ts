@@ -1,10 +1,10 @@
 /** Draws who has voted for which block, with a column for each node and a row for each node's block. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/ui/drawings'
-import { block, CARD, EMPTY, member, seats, stopwatch, tag, tick, tinted } from '../../../../../ui/drawing/figures'
-import { box, COLOUR, disc, label, line, note } from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { firstNodes } from '../../../scriptedFaults'
+import { pictureText } from '#app/i18n/course/pictures'
+import { drawingText } from '#app/i18n/ui/drawings'
+import { block, CARD, EMPTY, member, seats, stopwatch, tag, tick, tinted } from '#app/ui/drawing/figures'
+import { box, COLOUR, disc, label, line, note } from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { firstNodes } from '#app/features/lab/scriptedFaults'
 import { avatarOf, colourOf, memberOf, quorumOf } from '../cast'
 
 const text = pictureText.voteTable

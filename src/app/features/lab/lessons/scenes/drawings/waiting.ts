@@ -1,8 +1,8 @@
 /** Draws how nodes wait for a block that may never come, and where their time goes. */
-import { pictureText } from '../../../../../i18n/course/pictures'
-import { drawingText } from '../../../../../i18n/ui/drawings'
-import { block, EMPTY, member, portrait, seats, solid, stopwatch, tag, tinted } from '../../../../../ui/drawing/figures'
-import type { Member } from '../../../../../ui/drawing/figures'
+import { pictureText } from '#app/i18n/course/pictures'
+import { drawingText } from '#app/i18n/ui/drawings'
+import { block, EMPTY, member, portrait, seats, solid, stopwatch, tag, tinted } from '#app/ui/drawing/figures'
+import type { Member } from '#app/ui/drawing/figures'
 import {
   arrow,
   bar,
@@ -15,9 +15,9 @@ import {
   moved,
   note,
   placeInGrid
-} from '../../../../../ui/drawing/marks'
-import type { Marks, Point } from '../../../../../ui/drawing/marks'
-import { FERN, MOTH } from '../../../scriptedFaults'
+} from '#app/ui/drawing/marks'
+import type { Marks, Point } from '#app/ui/drawing/marks'
+import { FERN, MOTH } from '#app/features/lab/scriptedFaults'
 import { avatarOf, colourOf, memberOf, nameOf, quorumOf, TIMEOUT_MS } from '../cast'
 import { GREY, ticket } from './things'
 

@@ -3,16 +3,16 @@
  * so a claim reads the simulator's own record and nothing that the scene computed.
  */
 import { describe, expect, it } from 'vitest'
-import { parseLabLink } from '../../../../../../bridge/lab/labLink'
-import { VerificationCache } from '../../../../../../core/crypto/verificationCache'
-import { systemClock } from '../../../../../../platform/systemClock'
-import { SimService } from '../../../../../../sim/service/simService'
-import { parseRoute } from '../../../../../shell/routes'
-import { parseLabPath } from '../../../labRoutes'
+import { parseLabLink } from '#bridge/lab/labLink'
+import { VerificationCache } from '#core/crypto/verificationCache'
+import { systemClock } from '#platform/systemClock'
+import { SimService } from '#sim/service/simService'
+import { parseRoute } from '#app/shell/routes'
+import { parseLabPath } from '#app/features/lab/labRoutes'
 import { messageRecords, simulate } from '../../experiments'
 import { trialRun } from '../../flawedRuleExperiment'
 import { loadLesson } from '../../loadLesson'
-import { wordsOf } from '../../../../../ui/drawing/marks'
+import { wordsOf } from '#app/ui/drawing/marks'
 import { COMPARE } from '../comparison'
 
 export const api = new SimService(

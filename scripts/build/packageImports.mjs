@@ -1,0 +1,25 @@
+// @ts-check
+/** Resolves imports such as `#core/result`, for the scripts that read the source themselves. */
+import { readFileSync } from 'node:fs'
+
+/** @type {{imports: Record<string, string>}} */
+const { imports } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
+
+/** The longest pattern comes first, because it is the most specific. */
+const PATTERNS = Object.entries(imports).sort(([a], [b]) => b.length - a.length)
+
+/**
+ * @param {string} specifier
+ * @returns {string | null} the file's path from the root, or null if `imports` in package.json does not cover it
+ */
+export function packageImportPath(specifier) {
+  for (const [pattern, target] of PATTERNS) {
+    const path = target.slice('./'.length)
+    if (specifier === pattern) return path
+    const [prefix = '', suffix] = pattern.split('*')
+    if (suffix === undefined) continue
+    if (specifier.startsWith(prefix) && specifier.endsWith(suffix))
+      return path.replace('*', specifier.slice(prefix.length, specifier.length - suffix.length))
+  }
+  return null
+}

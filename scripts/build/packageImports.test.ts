@@ -1,0 +1,20 @@
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { packageImportPath } from './packageImports.mjs'
+import { root } from './runCommand.mjs'
+
+it.each([
+  '#core/result',
+  '#app/i18n',
+  '#app/i18n/en',
+  '#app/App.svelte',
+  '#app/features/lab/playhead.svelte.js',
+  '#scripts/build/setup.mjs'
+])('resolves %s as Node does', specifier => {
+  expect(join(root, packageImportPath(specifier))).toBe(createRequire(import.meta.url).resolve(specifier))
+})
+
+it.each(['./result', 'svelte', '#/lab', '#wall'])('does not take %s for a package import', specifier => {
+  expect(packageImportPath(specifier)).toBeNull()
+})
